@@ -6,6 +6,7 @@ import json
 import os
 import pathlib
 import random
+import re
 import shutil
 import statistics
 import sys
@@ -54,11 +55,10 @@ def answer(program, output, result):
         with open(result / "results.csv") as file:
             nation = [row for row in csv.DictReader(file) if row["level"] == "nation"]
         return {(row["contest"], name): int(row[name]) for row in nation for name in row if name.startswith(row["contest"])}
-    counted = json.loads(output.read_text())
     if program.startswith("tally"):
-        options = [option for contest in counted["contests"] for option in contest["options"]]
-        counted = [(option["name"].rsplit(" ", 1)[0], option["name"], option["votes"]) for option in options]
-    return {(contest, option): votes for contest, option, votes in counted}
+        options = re.findall(r"^ *([\d,]+) +[\d.]+%  ((\w+) \d)$", output.read_text(), re.MULTILINE)
+        return {(contest, option): int(votes.replace(",", "")) for votes, option, contest in options}
+    return {(contest, option): votes for contest, option, votes in json.loads(output.read_text())}
 
 
 def main():
@@ -75,7 +75,7 @@ def main():
         table = str(election / "table.csv")
         profile = work / "profile.toml"
         profile.write_text(SOURCE)
-        tally = [arguments.saylau, "tally", table, "--format", "json"]
+        tally = [arguments.saylau, "tally", table, "--lang", "en"]
         commands = {
             "certify": [arguments.saylau, "certify", str(election), "--out", str(result)],
             "tally --profile": [*tally, "--profile", str(profile)],

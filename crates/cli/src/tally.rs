@@ -400,7 +400,7 @@ fn as_json(out: impl Write, loaded: &Loaded, decided: Option<&Documents>) -> Res
         more["results"] = serde_json::to_value(&record.results).map_err(io::Error::from)?;
         more["provisional"] = record.provisional.into();
     }
-    let mut out = BufWriter::new(out);
+    let mut out = BufWriter::with_capacity(1 << 16, out);
     write!(out, "{{\"contests\":")?;
     serde_json::to_writer(&mut out, &contests).map_err(io::Error::from)?;
     for (name, value) in more.as_object().into_iter().flatten() {

@@ -98,17 +98,19 @@ impl Work<'_> {
         let mut protocols = Vec::new();
         let mut long = Vec::new();
         let mut tallies = Vec::new();
+        let mut entries = BTreeMap::new();
         protocols.reserve_exact(readings.iter().map(|reading| reading.protocols.len()).sum());
         for mut reading in readings {
             protocols.append(&mut reading.protocols);
             long.append(&mut reading.long);
+            entries.append(&mut reading.stations);
             self.assembled.taken[reading.usage] +=
                 reading.counted_apart.unwrap_or_else(|| reading.tallies.iter().map(ballots).sum());
             tallies.append(&mut reading.tallies);
         }
         let long = self.merge_long(long);
         protocols.extend(self.complete(long));
-        let mut entries = self.one_of_each_station(protocols);
+        entries.append(&mut self.one_of_each_station(protocols));
         let from_protocols: Vec<usize> = entries.keys().copied().collect();
         for (contest, tallied) in self.merge_tallies(tallies) {
             if from_protocols.contains(&contest) {
@@ -441,7 +443,8 @@ pub(crate) fn place(inputs: &Inputs, origin: Origin) -> Place {
     Place { file: inputs.path(origin.usage).to_owned(), line: origin.place.line, column: None }
 }
 
-fn other_place(first: &Located, later: &Located) -> Option<Reason> {
+/// Why a later row of a station does not fit its first one.
+pub(crate) fn other_place(first: &Located, later: &Located) -> Option<Reason> {
     let differs = |code, name, ours: &Id, theirs: &Id| {
         let reason = Reason::new(code);
         Some(reason.text(name, ours.as_str()).text("register", theirs.as_str()))

@@ -140,11 +140,7 @@ impl Inputs {
         }
         for (usage, file, reading) in read_apart {
             let place = &mut files[self.usages[usage].file];
-            if let Some(other) = place.as_ref().filter(|other: &&ReadFile| other.sha256 != file.sha256) {
-                let message = say!("the file changed while it was read: {} became {}", other.sha256, file.sha256);
-                return Err(Error::new(ErrorKind::Unreadable, self.path(usage), message)
-                    .help(say!("read it again when nobody writes to it")));
-            }
+            place.iter().try_for_each(|other| unchanged(self.path(usage), &other.sha256, &file.sha256))?;
             place.get_or_insert(file);
             readings.push(reading);
         }
@@ -271,6 +267,25 @@ impl Inputs {
         sources
     }
 
+    /// Reads the long tables again of which rows were set aside when their text was gone.
+    pub(crate) fn read_again(
+        &self,
+        scope: &Scope,
+        folder: &Folder,
+        files: &mut [ReadFile],
+        aside: &[Aside],
+    ) -> Result<(), Error> {
+        for row in aside.iter().filter(|row| row.row.is_none()) {
+            let Usage { file, source } = self.usages[row.origin.usage];
+            if files[file].bytes.is_none() && matches!(scope.settings.sources[source].layout, Layout::Described(_)) {
+                let bytes = folder.read_text(&self.files[file].path, &self.files[file].opening)?;
+                unchanged(&bytes.path, &files[file].sha256, &bytes.sha256)?;
+                files[file].bytes = Some(bytes);
+            }
+        }
+        Ok(())
+    }
+
     /// The rows that were not counted, as they stand in their files. A row that several sources set aside for the same reason
     /// is listed once.
     pub(crate) fn set_aside(&self, scope: &Scope, files: &[ReadFile], aside: &[Aside]) -> Vec<SetAside> {
@@ -300,4 +315,13 @@ impl Inputs {
         let place = Place { file: self.files[file].path.clone(), line: row.line, column: None };
         SetAside { place, code: aside.code.to_string(), row: text }
     }
+}
+
+/// Refuses a file that has another digest than when it was first read.
+fn unchanged(path: &str, first: &str, now: &str) -> Result<(), Error> {
+    if first == now {
+        return Ok(());
+    }
+    let message = say!("the file changed while it was read: {} became {}", first, now);
+    Err(Error::new(ErrorKind::Unreadable, path, message).help(say!("read it again when nobody writes to it")))
 }

@@ -185,7 +185,7 @@ fn read_by(
     };
     described::fill_in(&mut settings, &inputs, &described)?;
     let scope = Scope::new(&settings, file, registered.as_ref());
-    let (files, readings) = inputs.read(&scope, folder, options, described)?;
+    let (mut files, readings) = inputs.read(&scope, folder, options, described)?;
     votes_are_said(&scope, &inputs, &readings)?;
     let mut rows_of = |reading: &Reading| Rows {
         read: reading.rows,
@@ -213,6 +213,7 @@ fn read_by(
     findings.extend(checks::compare(&scope, &inputs, &assembled));
     findings.extend(copies::look(&scope, &inputs, &assembled));
     sources.extend(inputs.sources(&files, (&rows, &selected), &assembled.taken, &assembled.aside));
+    inputs.read_again(&scope, folder, &mut files, &assembled.aside)?;
     let set_aside = inputs.set_aside(&scope, &files, &assembled.aside);
 
     let counts = counts(&scope, &mut assembled);

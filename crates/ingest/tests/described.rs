@@ -310,3 +310,50 @@ fn a_long_file_is_read_in_parts_and_none_is_cut_within_a_cell() {
         assert!(by(2) == by(1), "the parts make another result");
     }
 }
+
+#[test]
+fn a_row_far_down_in_a_long_file_is_set_aside_with_its_line_and_its_text() {
+    let remark = "x".repeat(400);
+    let mut rows: Vec<String> =
+        (0..7000).map(|row| format!("{},{},{row},{remark}", row / 2, ["Ann", "Ben"][row % 2])).collect();
+    rows.push("17,Ann,5,again".to_owned());
+    let text = format!("\u{feff}Place,Name,Votes,Remark\r\n{}", rows.join("\r\n"));
+    let loaded = described("files = \"r.csv\"\ncolumns = { station = 1, choice = 2, votes = 3 }", &[("r.csv", &text)]);
+    let aside: Vec<_> = loaded.set_aside.iter().map(|row| (row.place.line, row.row.as_str())).collect();
+    assert_eq!(aside, [(7002, "17,Ann,5,again")]);
+    assert_eq!(sums(&loaded), expected([("Ann", 3499 * 3500), ("Ben", 3500 * 3500)]));
+}
+
+#[test]
+fn rows_that_look_like_earlier_ones_give_what_they_give_when_each_is_taken_apart() {
+    let mut seed = 11_u64;
+    let mut below = |most: usize| {
+        seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        usize::try_from(seed >> 33).unwrap() % most
+    };
+    let odd = ["", " 7", "7x", "\"7\"", "7,", "99999999999999999999", "\"a\nb\"", "Total", "Ann", "7\r", "7\n"];
+    for _ in 0..60 {
+        let mut text = String::from("Size,Place,Name,Votes,More\n");
+        for row in 0..90 {
+            let name = ["Ann", "\"Ben, Jr\"", "Cid"][row % 3].to_owned();
+            let mut cells = [
+                (row / 9).to_string(),
+                format!("P{}", row / 3),
+                name,
+                below(900).to_string(),
+                ["1", "x", ""][row % 3].to_owned(),
+            ];
+            if below(9) == 0 {
+                odd[below(odd.len())].clone_into(&mut cells[below(5)]);
+            }
+            text += &(cells.join(",") + ["\n", "\r\n"][below(2)]);
+        }
+        // Where `lines` is said, every row is taken apart.
+        let [known, apart] = ["", "lines = \"2-\""].map(|lines| {
+let source = format!("files = \"r.csv\"\n{lines}\ndrop = {{ Name = \"Total\" }}\ncolumns = {{ station = 2, choice = 3, votes = 4 }}");
+let mut loaded = described(&source, &[("r.csv", &text)]);
+loaded.sources.retain(|source| source.path == "r.csv");
+loaded });
+        assert!(known == apart, "{text}");
+    }
+}

@@ -149,7 +149,7 @@ pub(crate) fn of(group: &Inspected, wanted: &Wanted) -> Result<Survey, Error> {
         let bytes = Bytes { path: file.path.clone(), content, read_as: opened.read_as, ..Bytes::default() };
         let header_rows = u64::try_from(group.header_rows).unwrap_or(0);
         let shape = Shape { delimiter: group.delimiter, header_rows };
-        let mut sheet = Sheet::open_part(&bytes, shape, None, !file.whole)?;
+        let mut sheet = Sheet::open_part(&bytes, shape, !file.whole)?;
         let mut above = BTreeMap::new();
         while let Some(row) = sheet.next_row()? {
             columns.carry_down(&row, &mut above);

@@ -499,12 +499,18 @@ impl Groups {
     /// Rows of one group that have the same name in this column, too.
     #[must_use]
     pub fn and(&self, column: &Column) -> Self {
+        if column.filled == 0 {
+            return self.clone();
+        }
         self.numbered(column.texts.len(), |row| column.name_code(row))
     }
 
     /// Rows of one group that are in one group of the others, too.
     #[must_use]
     pub fn with(&self, other: &Self) -> Self {
+        if other.count() == 1 {
+            return self.clone();
+        }
         self.numbered(other.count(), |row| other.of[row])
     }
 
@@ -603,6 +609,7 @@ impl Pairs {
     }
 
     /// The number of a pair, which is the `next` one where it has not come yet.
+    #[inline]
     fn number(&mut self, group: u32, value: u32, next: u32) -> u32 {
         match self {
             Self::Table(numbers, values) => {

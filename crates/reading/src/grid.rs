@@ -66,12 +66,15 @@ impl Store {
         if cell.is_empty() {
             return;
         }
-        self.cells.resize(row, 0);
+        if self.cells.len() != row {
+            self.cells.resize(row, 0);
+        }
         let is = |code: &u32| self.texts.get(*code as usize).is_some_and(|text| text.as_bytes() == cell);
         let next = self.next.get(self.last as usize).copied().unwrap_or(0);
-        if !is(&self.last) {
-            let known = Some(next).filter(is).or_else(|| self.codes.get(cell).copied());
-            let code = known.unwrap_or_else(|| self.add(cell));
+        if is(&next) {
+            self.last = next;
+        } else if !is(&self.last) {
+            let code = self.codes.get(cell).copied().unwrap_or_else(|| self.add(cell));
             self.next.resize(self.texts.len(), 0);
             self.next[self.last as usize] = code;
             self.last = code;

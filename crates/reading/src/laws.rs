@@ -162,6 +162,9 @@ impl Judged<'_> {
                 | u128::from(fact.choice) << 32
                 | u128::from(fact.part)
         };
+        if list.is_sorted_by(|one, next| key(one) < key(next)) {
+            return;
+        }
         // Where rows are sorted by place, as nearly always, this is nearly done before it begins.
         let mut order: Vec<(u128, u32)> = list.iter().zip(0..).map(|(fact, at)| (key(fact), at)).collect();
         order.sort_unstable();

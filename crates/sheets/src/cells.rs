@@ -27,7 +27,7 @@ impl Inside {
 }
 
 /// Where in a row a cell begins and ends, its quotes included.
-pub(crate) fn cell_span(raw: &[u8], delimiter: u8, column: usize) -> Option<std::ops::Range<usize>> {
+pub fn cell_span(raw: &[u8], delimiter: u8, column: usize) -> Option<std::ops::Range<usize>> {
     let (mut start, mut cell, mut inside) = (0, 0, Inside::Start);
     for (at, &byte) in raw.iter().enumerate() {
         inside = inside.next(byte, delimiter);

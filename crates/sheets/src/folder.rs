@@ -14,7 +14,7 @@ use saylau_tally::message::say;
 
 use crate::error::{Error, ErrorKind};
 use crate::nearest::did_you_mean;
-use crate::opening::{self, MOST_TEXT, Wanted};
+use crate::opening::{self, MOST_TEXT, Opened, Wanted};
 
 /// The text of a file and what identifies the file.
 #[derive(Default)]
@@ -85,6 +85,21 @@ impl Folder {
         let bytes = self.read_up_to(name, wanted.max_bytes.unwrap_or(MOST_TEXT))?;
         let text = opening::whole(name, bytes.content, wanted)?;
         Ok(Bytes { content: text.content, read_as: text.read_as, ..bytes })
+    }
+
+    /// The same as a stream, where the file is longer than `long`. Nothing where it has to be seen as a whole: an archive, a workbook, or a text whose encoding
+    /// is yet to be found out.
+    pub fn stream_text(&self, name: &str, wanted: &Wanted, long: u64) -> Option<Opened> {
+        let (path, most) = (self.locate(name).ok()?, wanted.max_bytes.unwrap_or(MOST_TEXT));
+        let mut file = File::open(&path).ok()?;
+        let mut head = [0; 8];
+        file.read_exact(&mut head).ok()?;
+        if !(long..=most).contains(&file.metadata().ok()?.len()) || opening::has_parts(&head) {
+            return None;
+        }
+        let opened = opening::stream(name, &path, &Wanted { max_bytes: Some(most), ..wanted.clone() }).ok()?;
+        let is_utf8 = opened.read_as.as_ref().is_none_or(|read_as| read_as.encoding.is_none());
+        (is_utf8 || wanted.encoding.is_some()).then_some(opened)
     }
 
     fn read_up_to(&self, name: &str, most: u64) -> Result<Bytes, Error> {

@@ -21,6 +21,7 @@
 #![forbid(unsafe_code)]
 
 pub mod alike;
+pub mod blocks;
 pub mod cells;
 pub mod column_name;
 pub mod elements;

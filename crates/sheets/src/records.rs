@@ -20,6 +20,7 @@ pub struct Record {
 
 impl Record {
     /// A cell; nothing where the row is too short.
+    #[inline]
     pub fn get(&self, column: usize) -> Option<&[u8]> {
         self.cells.get(column).map(|(start, end)| &self.text[*start..*end])
     }
@@ -30,6 +31,7 @@ impl Record {
     }
 
     /// How many cells there are.
+    #[inline]
     pub fn len(&self) -> usize {
         self.cells.len()
     }
@@ -48,6 +50,7 @@ impl Record {
     }
 
     /// How many of the first cells are the same as in the row that was read before; there may be more.
+    #[inline]
     pub fn repeated(&self) -> usize {
         self.repeated
     }
@@ -96,8 +99,6 @@ pub struct Records<'a> {
     delimiter: u8,
     /// The byte behind the last row.
     at: usize,
-    /// No row is taken that begins at this byte or behind it.
-    end: usize,
     /// The line it is in, 1 for the first.
     line: u64,
     /// Room for a cell with quotes.
@@ -107,7 +108,7 @@ pub struct Records<'a> {
 impl<'a> Records<'a> {
     /// The rows of a text whose first line has this number.
     pub fn new(content: &'a [u8], delimiter: u8, line: u64) -> Self {
-        Self { content, delimiter, at: 0, end: content.len(), line, cell: Vec::new() }
+        Self { content, delimiter, at: 0, line, cell: Vec::new() }
     }
 
     /// Puts the cells of the next row into `record`, without their quotes, and says where it stands; nothing at the end.
@@ -117,7 +118,7 @@ impl<'a> Records<'a> {
             self.at += 1;
         }
         let (start, line) = (self.at, self.line);
-        if start >= self.end {
+        if start == self.content.len() {
             record.clear();
             return None;
         }
@@ -138,26 +139,14 @@ impl<'a> Records<'a> {
         Some(RowPlace { line, start, end })
     }
 
-    /// The rows that are left in parts of about the same length. They are cut behind line ends, which may be within quotes: then the part before
-    /// such a cut does not [end](Self::is_at_end) where the next one begins.
-    pub fn parts(&self, parts: usize) -> Vec<Self> {
-        let (mut rest, mut all) = (self.clone(), Vec::new());
-        for part in (1..parts).rev() {
-            let middle = rest.at + (rest.end - rest.at) / (part + 1);
-            let line_end = memchr::memchr(b'\n', &self.content[middle..rest.end]).map_or(rest.end, |at| middle + at);
-            let empty = self.content[line_end..rest.end].iter().take_while(|byte| matches!(byte, b'\r' | b'\n'));
-            let cut = line_end + empty.count();
-            let line = rest.line + line_ends(&self.content[rest.at..cut]);
-            all.push(Self { end: cut, ..rest.clone() });
-            rest = Self { at: cut, line, ..rest };
-        }
-        all.push(rest);
-        all
+    /// Goes on behind a row of one line that somebody else has read.
+    pub(crate) fn skip_past(&mut self, row: RowPlace) {
+        (self.at, self.line) = (row.end, row.line);
     }
 
-    /// Whether all rows were taken and the last one ends where the text does, or this part of it.
-    pub fn is_at_end(&self) -> bool {
-        self.at == self.end
+    /// The line that reading has come to.
+    pub fn line(&self) -> u64 {
+        self.line
     }
 
     /// Takes a row with quotes apart, and gives its length.
@@ -244,6 +233,19 @@ mod tests {
         rows
     }
 
+    fn by_blocks(text: &[u8], bytes: usize) -> Vec<(u64, Vec<Vec<u8>>)> {
+        let mut blocks = crate::blocks::Blocks::new(text, b';');
+        let (mut block, mut rows, mut lines) = (Vec::new(), Vec::new(), 0);
+        loop {
+            blocks.read(&mut block, bytes).unwrap();
+            if block.is_empty() {
+                return rows;
+            }
+            rows.extend(by_records(&block).into_iter().map(|(line, cells)| (lines + line, cells)));
+            lines += line_ends(&block);
+        }
+    }
+
     #[test]
     fn rows_are_those_of_the_csv_crate_whatever_stands_where() {
         let mut seed = 7_u64;
@@ -257,22 +259,7 @@ mod tests {
             let length = below(40);
             let text: Vec<u8> = (0..length).map(|_| letters[below(letters.len())]).collect();
             assert_eq!(by_records(&text), by_csv(&text), "{:?}", String::from_utf8_lossy(&text));
-        }
-    }
-
-    #[test]
-    fn parts_have_the_rows_of_the_whole_unless_they_say_otherwise() {
-        for (text, whole) in [("a;b\n1;2\n\n3;4\n5;6\n7;8", true), ("a;b\n1;\"2\n\n3;4\n5;6\n7\";8", false)] {
-            for number in 1..6 {
-                let mut parts = Records::new(text.as_bytes(), b';', 1).parts(number);
-                let (mut record, mut lines) = (Record::default(), Vec::new());
-                for part in &mut parts {
-                    lines.extend(std::iter::from_fn(|| part.next(&mut record)).map(|place| place.line));
-                }
-                assert_eq!(parts.len(), number);
-                assert_eq!(parts.iter().all(Records::is_at_end), whole || number == 1, "{number} parts");
-                assert!(!whole || lines == [1, 2, 4, 5, 6], "{lines:?}");
-            }
+            assert_eq!(by_blocks(&text, 1 + below(12)), by_csv(&text), "{:?}", String::from_utf8_lossy(&text));
         }
     }
 

@@ -54,6 +54,7 @@ pub enum Cells {
 
 impl Cells {
     /// The text of a cell.
+    #[inline]
     pub(crate) fn text(self, cell: &[u8]) -> &[u8] {
         let inner = match self {
             Self::Plain => None,
@@ -111,10 +112,12 @@ const SPACES: [char; 4] = [' ', '\u{a0}', '\u{202f}', '\u{2009}'];
 
 impl Numbers {
     /// The whole number that a cell writes.
+    #[inline]
     pub(crate) fn whole_number(self, cell: &[u8]) -> Option<u64> {
-        if self == Self::default() {
-            return digits(cell);
-        }
+        if self == Self::default() { digits(cell) } else { self.with_marks(cell) }
+    }
+
+    fn with_marks(self, cell: &[u8]) -> Option<u64> {
         let mut cell = std::str::from_utf8(cell).ok()?;
         if self.share {
             cell = without_share(cell);
@@ -156,6 +159,7 @@ impl Numbers {
 }
 
 /// A whole number written with digits only; spaces around it have been taken off.
+#[inline]
 pub fn digits(cell: &[u8]) -> Option<u64> {
     if cell.is_empty() {
         return None;

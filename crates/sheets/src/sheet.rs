@@ -52,12 +52,8 @@ pub struct Sheet<'a> {
     least: Option<usize>,
     /// Whether all bytes are UTF-8 text, so that no row needs a check of its own.
     all_utf8: bool,
-    /// Where the last row stands; before the first one, the line in which these bytes begin.
-    last: RowPlace,
     /// Whether the file goes on behind these bytes, so that a quote open at their end may be closed later.
     goes_on: bool,
-    /// The start of a row that these bytes hold only a part of.
-    cut: Option<usize>,
     /// Whether spaces around a cell belong to it.
     exact: bool,
     /// The sheet, where the rows are those of a workbook.
@@ -105,13 +101,6 @@ pub struct Skipped {
 
 /// How many lines of rows passed over are listed.
 const LISTED: usize = 10;
-
-/// What is known of a file when a part of it has been read.
-pub struct Before {
-    headers: Vec<String>,
-    width: Option<usize>,
-    lines: u64,
-}
 
 /// Where a row stands in its file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -182,6 +171,7 @@ pub struct Row<'r> {
 
 impl Row<'_> {
     /// A cell, without the spaces around it unless they belong to it; empty where the row is too short.
+    #[inline]
     pub fn cell(&self, column: usize) -> &[u8] {
         if let Some(named) = named_cell(column) {
             return self.named_cells[named].get().map(|(_, text)| text.as_bytes()).unwrap_or_default();
@@ -199,11 +189,13 @@ impl Row<'_> {
     }
 
     /// Whether a cell is known to be the same as in the row that was given before.
+    #[inline]
     pub fn repeats(&self, column: usize) -> bool {
         column < self.cells.repeated()
     }
 
     /// The whole number that a cell of this row writes, in the way the file writes numbers.
+    #[inline]
     pub fn whole_number(&self, cell: &[u8]) -> Option<u64> {
         self.numbers.whole_number(cell)
     }
@@ -212,13 +204,13 @@ impl Row<'_> {
 impl<'a> Sheet<'a> {
     /// Opens a file and reads its header.
     pub fn open(bytes: &'a Bytes, shape: Shape) -> Result<Self, Error> {
-        Self::open_part(bytes, shape, None, false)
+        Self::open_part(bytes, shape, false)
     }
 
     /// Opens a file whose rows have rules, and reads its header.
     pub fn open_by(bytes: &'a Bytes, shape: Shape, rules: &RowRules, file: &TomlText) -> Result<Self, Error> {
         let header_rows = rules.skip_rows.saturating_add(shape.header_rows);
-        let mut sheet = Self::open_part(bytes, Shape { header_rows, ..shape }, None, false)?;
+        let mut sheet = Self::open_part(bytes, Shape { header_rows, ..shape }, false)?;
         sheet = sheet.with_cells(rules.cells);
         if shape.header_rows == 0 {
             // Notes are no header.
@@ -261,29 +253,25 @@ impl<'a> Sheet<'a> {
         self
     }
 
-    /// Opens a part of a file that begins with a row, and reads the header if nothing was read before. `goes_on` says that
-    /// more of the file follows.
-    pub fn open_part(bytes: &'a Bytes, shape: Shape, before: Option<Before>, goes_on: bool) -> Result<Self, Error> {
+    /// Opens a file, or its beginning where it `goes_on`, and reads its header.
+    pub fn open_part(bytes: &'a Bytes, shape: Shape, goes_on: bool) -> Result<Self, Error> {
         let path = bytes.path.as_str();
-        let content = if before.is_none() { without_mark(bytes)? } else { &bytes.content };
-        if before.is_none() && content.trim_ascii().is_empty() {
+        let content = without_mark(bytes)?;
+        if content.trim_ascii().is_empty() {
             return Err(Error::new(ErrorKind::Empty, path, say!("the file is empty")));
         }
-        let line = before.as_ref().map_or(0, |before| before.lines) + 1;
         let mut sheet = Self {
             path,
             content,
             shape,
-            records: Records::new(content, shape.delimiter, line),
+            records: Records::new(content, shape.delimiter, 1),
             record: Record::default(),
             headers: Vec::new(),
             header_at: RowPlace::default(),
             width: None,
             least: None,
             all_utf8: std::str::from_utf8(content).is_ok(),
-            last: RowPlace { line, ..RowPlace::default() },
             goes_on,
-            cut: None,
             exact: false,
             part: is_workbook(bytes.read_as.as_ref()).then(|| part_of(bytes)),
             numbers: Numbers::default(),
@@ -295,33 +283,34 @@ impl<'a> Sheet<'a> {
             passed_over: Vec::new(),
             named_cells: NamedCells::default(),
         };
-        match before {
-            None => sheet.read_header()?,
-            Some(before) => {
-                sheet.headers = before.headers;
-                sheet.width = before.width;
-            }
-        }
+        sheet.read_header()?;
         Ok(sheet)
     }
 
-    /// The rows that are left in parts that can be read at the same time, where no row needs the one above it. If one does not
-    /// [end with its part](Self::ends_with_its_part), the file was cut within a quoted cell, and its rows are no rows.
-    #[must_use]
-    pub fn parts(&self, parts: usize) -> Vec<Self> {
-        self.records.parts(parts).into_iter().map(|records| Self { records, ..self.clone() }).collect()
+    /// Lets `read` take the rows of the next [block](crate::blocks) of the file, once all before it are taken. Their bytes are counted from its beginning.
+    pub fn go_on<T>(&mut self, content: &[u8], read: impl FnOnce(&mut Sheet) -> T) -> T {
+        let records = Records::new(content, self.shape.delimiter, self.records.line());
+        let mut next = Sheet { content, records, all_utf8: std::str::from_utf8(content).is_ok(), ..self.clone() };
+        let read = read(&mut next);
+        self.records = Records::new(&[], self.shape.delimiter, next.records.line());
+        self.all_utf8 &= next.all_utf8;
+        (self.merged, self.width) = (next.merged, next.width);
+        read
     }
 
-    /// Whether the last row ends where the file does, or the part of it that is read.
-    pub fn ends_with_its_part(&self) -> bool {
-        self.records.is_at_end()
+    /// The text in which the rows have their places.
+    pub fn content(&self) -> &'a [u8] {
+        self.content
     }
 
-    /// What the next part of the file must know, and the bytes at the end of this part that belong to it.
-    pub fn into_before(self) -> (Before, &'a [u8]) {
-        let rest = self.cut.unwrap_or(self.content.len());
-        let lines = self.last.line - 1 + line_ends(&self.content[self.last.start..rest]);
-        (Before { headers: self.headers, width: self.width, lines }, &self.content[rest..])
+    /// Goes on behind a row of one line that was read from that text.
+    pub fn skip_past(&mut self, row: RowPlace) {
+        self.records.skip_past(row);
+    }
+
+    /// Whether all text so far is UTF-8.
+    pub fn is_utf8(&self) -> bool {
+        self.all_utf8
     }
 
     fn read_header(&mut self) -> Result<(), Error> {
@@ -360,13 +349,12 @@ impl<'a> Sheet<'a> {
     }
 
     /// The next row; empty lines are not rows, and those to be passed over are counted apart.
+    #[inline]
     pub fn next_row(&mut self) -> Result<Option<Row<'_>>, Error> {
         loop {
             let Some(place) = self.records.next(&mut self.record) else { return Ok(None) };
-            self.last = place;
             let malformed = self.malformed(place);
             if self.goes_on && malformed == Some(Malformed::QuoteUnclosed) {
-                self.cut = Some(place.start);
                 return Ok(None);
             }
             if self.of_stations && self.record.iter().all(|cell| cell.trim_ascii().is_empty()) {
@@ -431,6 +419,7 @@ impl<'a> Sheet<'a> {
         memchr::memchr_iter(b'\n', self.content).count() + 1
     }
 
+    #[inline]
     fn malformed(&self, place: RowPlace) -> Option<Malformed> {
         let raw = &self.content[place.start..place.end];
         let last = self.content[place.end..].iter().all(|byte| matches!(byte, b'\r' | b'\n'));
@@ -669,7 +658,8 @@ pub fn row_text(bytes: &Bytes, row: RowPlace) -> String {
     String::from_utf8_lossy(&content[row.start..row.end]).into_owned()
 }
 
-pub(crate) const BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
+/// What some programs put before UTF-8 text. The bytes of rows are counted from behind it.
+pub const BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
 
 /// The content without the mark that some programs put before UTF-8 text.
 fn without_mark(bytes: &Bytes) -> Result<&[u8], Error> {

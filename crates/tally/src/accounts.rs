@@ -1,7 +1,6 @@
-//! Figures by account: a map from [`Account`] to [`Figure`] that is copied and added without asking for memory.
+//! Figures by account: a map from [`Account`] to [`Figure`].
 //!
-//! A nation has tens of thousands of counts, and each is added up several times: by region, by constituency, in the tree of the
-//! record. So the fifteen accounts have fixed places here.
+//! A nation has hundreds of thousands of counts, most with few accounts or none. So only those that are there take room.
 
 use std::fmt;
 
@@ -18,8 +17,8 @@ static PLACES: [Account; Account::ALL.len()] = Account::ALL;
 pub struct Accounts {
     /// A bit for each account that is there.
     known: u16,
-    /// The figures at their places; those that are not there are zero.
-    figures: [Figure; PLACES.len()],
+    /// Their figures, in their order.
+    figures: Box<[Figure]>,
 }
 
 impl Accounts {
@@ -40,7 +39,12 @@ impl Accounts {
 
     /// The figure of an account.
     pub fn get(&self, account: &Account) -> Option<&Figure> {
-        self.contains_key(account).then(|| &self.figures[*account as usize])
+        self.contains_key(account).then(|| &self.figures[self.place(*account)])
+    }
+
+    /// How many of the accounts before this one are there.
+    fn place(&self, account: Account) -> usize {
+        (self.known & ((1 << account as usize) - 1)).count_ones() as usize
     }
 
     /// The figure of an account, which begins with `first` where it is not there yet.
@@ -48,42 +52,57 @@ impl Accounts {
         if !self.contains_key(&account) {
             self.insert(account, first);
         }
-        &mut self.figures[account as usize]
+        &mut self.figures[self.place(account)]
     }
 
     /// Puts a figure in its place, and gives the one that was there.
     pub fn insert(&mut self, account: Account, figure: Figure) -> Option<Figure> {
-        let before = self.get(&account).copied();
+        let place = self.place(account);
+        if self.contains_key(&account) {
+            return Some(std::mem::replace(&mut self.figures[place], figure));
+        }
         self.known |= 1 << account as usize;
-        self.figures[account as usize] = figure;
-        before
+        self.figures = [&self.figures[..place], &[figure], &self.figures[place..]].concat().into();
+        None
     }
 
-    /// The sum of each account in either, or nothing where one is too large.
-    pub(crate) fn plus(&self, other: &Self) -> Option<Self> {
-        let mut sum = Self { known: self.known | other.known, figures: self.figures };
-        let mut fits = true;
-        for (ours, theirs) in sum.figures.iter_mut().zip(&other.figures) {
-            // An account that is not there is zero.
-            let (figure, figure_over) = ours.sum.overflowing_add(theirs.sum);
-            let (stations, stations_over) = ours.stations.overflowing_add(theirs.stations);
-            *ours = Figure { sum: figure, stations };
-            fits &= !(figure_over | stations_over);
+    /// Adds the figures of others; where a sum is too large, nothing is changed.
+    pub(crate) fn add(&mut self, other: &Self) -> Option<()> {
+        let sum = |ours: &Figure, theirs: &Figure| {
+            Some(Figure {
+                sum: ours.sum.checked_add(theirs.sum)?,
+                stations: ours.stations.checked_add(theirs.stations)?,
+            })
+        };
+        if self.known != other.known {
+            let own = |account| self.get(account).copied().unwrap_or_default();
+            let sums = other.iter().map(|(account, theirs)| Some((*account, sum(&own(account), theirs)?)));
+            *self = self.iter().map(|(account, ours)| Some((*account, *ours))).chain(sums).collect::<Option<_>>()?;
+            return Some(());
         }
-        fits.then_some(sum)
+        self.values().zip(other.values()).try_for_each(|(ours, theirs)| sum(ours, theirs).map(drop))?;
+        for (ours, theirs) in self.values_mut().zip(other.values()) {
+            *ours = sum(ours, theirs)?;
+        }
+        Some(())
     }
 
     /// Takes an account away, and gives the figure that was there.
     pub fn remove(&mut self, account: &Account) -> Option<Figure> {
-        let before = self.get(account).copied();
+        let (before, place) = (*self.get(account)?, self.place(*account));
         self.known &= !(1 << *account as usize);
-        self.figures[*account as usize] = Figure::default();
-        before
+        self.figures = [&self.figures[..place], &self.figures[place + 1..]].concat().into();
+        Some(before)
     }
 
     /// The accounts with their figures.
     pub fn iter(&self) -> impl Iterator<Item = (&Account, &Figure)> + Clone {
-        PLACES.iter().zip(&self.figures).filter(|(account, _)| self.contains_key(account))
+        let mut left = self.known;
+        self.figures.iter().map(move |figure| {
+            let account = &PLACES[left.trailing_zeros() as usize];
+            left &= left - 1;
+            (account, figure)
+        })
     }
 
     /// The accounts.
@@ -93,23 +112,25 @@ impl Accounts {
 
     /// The figures.
     pub fn values(&self) -> impl Iterator<Item = &Figure> + Clone {
-        self.iter().map(|(_, figure)| figure)
+        self.figures.iter()
     }
 
     /// The figures, to be changed.
     pub fn values_mut(&mut self) -> impl Iterator<Item = &mut Figure> {
-        let known = self.known;
-        self.figures.iter_mut().enumerate().filter(move |(place, _)| known >> place & 1 == 1).map(|(_, figure)| figure)
+        self.figures.iter_mut()
     }
 }
 
 impl FromIterator<(Account, Figure)> for Accounts {
     fn from_iter<I: IntoIterator<Item = (Account, Figure)>>(figures: I) -> Self {
-        let mut accounts = Self::new();
+        let (mut known, mut all) = (0_u16, [Figure::default(); PLACES.len()]);
         for (account, figure) in figures {
-            accounts.insert(account, figure);
+            known |= 1 << account as usize;
+            all[account as usize] = figure;
         }
-        accounts
+        let mut there = (0..all.len()).filter(|place| known >> place & 1 == 1);
+        let figures = (0..known.count_ones()).map(|_| there.next().map_or_else(Figure::default, |place| all[place]));
+        Self { known, figures: figures.collect() }
     }
 }
 
@@ -154,6 +175,15 @@ impl<'de> Deserialize<'de> for Accounts {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    impl Accounts {
+        fn plus(&self, other: &Self) -> Option<Self> {
+            let mut sum = self.clone();
+            let added = sum.add(other);
+            assert!(added.is_some() || sum == *self, "a sum that is too large has changed something");
+            added.map(|()| sum)
+        }
+    }
 
     #[test]
     fn every_account_has_its_own_place() {

@@ -144,7 +144,7 @@ impl Count {
         for (ours, theirs) in self.votes.iter().zip(&other.votes) {
             fits(*ours, *theirs)?;
         }
-        self.accounts = self.accounts.plus(&other.accounts).ok_or(Overflow)?;
+        self.accounts.add(&other.accounts).ok_or(Overflow)?;
         self.stations += other.stations;
         for (ours, theirs) in self.votes.iter_mut().zip(&other.votes) {
             *ours += theirs;

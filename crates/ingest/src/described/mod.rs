@@ -1,12 +1,15 @@
 //! Tables without a layout: the description in `election.toml` says where their figures stand.
 //!
 //! Every table is a list of figures, each of a place, a contest and a choice. `shape` makes a table of whatever lies in the file, `columns` finds
-//! what its columns hold, `rows` takes the figures out of each row, `papers` gives the contests the options that were found, and `stations` makes protocols
-//! of the figures of all files.
+//! what its columns hold, `rows` takes the figures out of each row and `found` keeps them, `papers` gives the contests the options that were found, and `stations` brings
+//! the rows of each station together for `protocol`.
 
 mod columns;
 mod fits;
+mod found;
+mod known;
 mod papers;
+mod protocol;
 mod rows;
 mod select;
 mod shape;
@@ -64,13 +67,12 @@ pub(crate) fn read(
     for (usage, used) in inputs.usages.iter().enumerate() {
         let source = &settings.sources[used.source];
         let Layout::Described(description) = &source.layout else { continue };
-        let input = &inputs.files[used.file];
-        let bytes = folder.read_text(&input.path, &input.opening)?;
-        if let Some(progress) = options.progress {
-            progress(bytes.length);
-        }
         let given = rows::Context { file, settings, source, description };
-        described.uses.push(rows::read(&given, usage, bytes, &mut described.texts)?);
+        let extract = rows::read(&given, usage, (folder, &inputs.files[used.file]), &mut described.texts)?;
+        if let Some(progress) = options.progress {
+            progress(extract.file.length);
+        }
+        described.uses.push(extract);
     }
     Ok(described)
 }

@@ -9,8 +9,7 @@ use saylau_tally::election::{BallotOption, Constituency, Role};
 use saylau_tally::message::say;
 use saylau_tally::text::{Id, Text};
 
-use super::rows::Place;
-use super::{Described, Texts};
+use super::Described;
 use crate::inputs::Inputs;
 
 /// Gives each constituency of such a contest the options that its rows name, in their order.
@@ -18,12 +17,11 @@ pub(crate) fn fill_in(settings: &mut Settings, inputs: &Inputs, described: &Desc
     if settings.contests.iter().all(|contest| !contest.options_as_found) {
         return Ok(());
     }
-    let named = named(described);
     for contest in 0..settings.contests.len() {
         if !settings.contests[contest].options_as_found {
             continue;
         }
-        let papers = papers(settings, inputs, (&described.texts, &named), contest);
+        let papers = papers(settings, inputs, described, contest);
         let id = &settings.election.contests[contest].id;
         // Rows that cannot be taken say themselves why.
         if papers.values().all(Vec::is_empty) && described.uses.iter().all(|figures| figures.refused.is_empty()) {
@@ -58,45 +56,19 @@ fn constituency(id: Id, options: Vec<BallotOption>) -> Constituency {
     Constituency { name: Text::same(id.as_str()), id, region: None, seats: None, entitled: None, options }
 }
 
-/// A choice as a file names it, with the places of its rows.
-#[derive(Clone, Copy, PartialEq, Eq, Hash)]
-struct Named {
-    usage: usize,
-    contest: u32,
-    constituency: u32,
-    choice: u32,
-}
-
-/// What rows name, once and in their order.
-fn named(described: &Described) -> Vec<Named> {
-    let (mut all, mut seen) = (Vec::new(), HashSet::new());
-    // Most rows of a choice are of the same place as the one before.
-    let mut last = vec![None; described.texts.count()];
-    for figures in &described.uses {
-        figures.found.each(|place, _, figure| {
-            let Place { contest, constituency, .. } = place;
-            let named = Named { usage: figures.usage, contest, constituency, choice: figure.choice };
-            if last[figure.choice as usize].replace(named) != Some(named) && seen.insert(named) {
-                all.push(named);
-            }
-        });
-    }
-    all
-}
-
 /// The options of each constituency of a contest.
 fn papers(
     settings: &Settings,
     inputs: &Inputs,
-    (texts, named): (&Texts, &[Named]),
+    Described { texts, uses }: &Described,
     contest: usize,
 ) -> BTreeMap<Id, Vec<BallotOption>> {
     let of_nation = settings.contests[contest].constituencies == Constituencies::Nation;
     let id = texts.known(settings.election.contests[contest].id.as_str());
     let mut papers: BTreeMap<Id, Vec<BallotOption>> = BTreeMap::new();
     let mut seen = HashSet::new();
-    for named in named {
-        let source = &settings.sources[inputs.usages[named.usage].source];
+    for (usage, named) in uses.iter().flat_map(|one| one.found.named.iter().map(|named| (one.usage, named))) {
+        let source = &settings.sources[inputs.usages[usage].source];
         let Layout::Described(description) = &source.layout else { continue };
         let is_of_it = match &source.contest {
             ContestOf::Source(only) => *only == contest,

@@ -1,21 +1,25 @@
 //! The figures that stand in each row of a described table.
 
-use rayon::prelude::*;
 use saylau_definition::{ContestOf, Description, ElectionFile, Settings, SourceSettings};
+use saylau_sheets::blocks::Blocks;
 use saylau_sheets::error::Error;
-use saylau_sheets::folder::{Bytes, ReadFile};
+use saylau_sheets::folder::{Bytes, Folder, ReadFile};
+use saylau_sheets::opening::{Digest, Opened, explain};
 use saylau_sheets::reason::Reason;
 use saylau_sheets::reshaped::Reshaped;
-use saylau_sheets::sheet::{Row, RowPlace, Shape, Sheet, Skipped, one_line, text};
+use saylau_sheets::sheet::{BYTE_ORDER_MARK, Row, RowPlace, Shape, Sheet, Skipped, one_line, text};
 use saylau_tally::count::Account;
 use saylau_tally::finding::Code;
 use saylau_tally::mapping::Mapping;
 use saylau_tally::text::Id;
 
 use super::columns::{Columns, Group, PlaceColumns, Sum, columns, not_votes, one};
+use super::found::{Figure, Found, Place};
+use super::known::Known;
 use super::select::star;
 use super::shape;
 use super::texts::Texts;
+use crate::inputs::InputFile;
 use crate::readers::reading::{CellPlace, malformed, not_a_number};
 use crate::readers::unused::{Unused, UnusedColumns};
 
@@ -25,120 +29,6 @@ pub(super) struct Context<'a> {
     pub settings: &'a Settings,
     pub source: &'a SourceSettings,
     pub description: &'a Description,
-}
-
-/// What a row says of its place, each by the number of its text.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Place {
-    /// The contest; 0 where the source names it.
-    pub contest: u32,
-    pub constituency: u32,
-    pub region: u32,
-    pub station: u32,
-}
-
-impl Place {
-    /// The same with other numbers of the texts.
-    fn by(self, number: impl Fn(u32) -> u32) -> Self {
-        let Self { contest, constituency, region, station } = self;
-        Self {
-            contest: number(contest),
-            constituency: number(constituency),
-            region: number(region),
-            station: number(station),
-        }
-    }
-}
-
-/// One figure.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Figure {
-    /// The choice or account as the file calls it.
-    pub choice: u32,
-    /// The cells in which the rows of one figure differ.
-    pub part: u32,
-    pub number: u64,
-    /// Whether it stands in every row of its station and counts once.
-    pub repeats: bool,
-}
-
-/// A row with figures.
-pub(super) struct FoundRow {
-    pub at: RowPlace,
-    /// How many figures it has.
-    pub figures: usize,
-}
-
-/// Rows of one place that follow each other.
-pub(super) struct Run {
-    pub place: Place,
-    /// The part of the file that they stand in.
-    part: usize,
-    /// Where its rows and its figures begin among those of the part; they end where those of the next run begin.
-    rows: usize,
-    figures: usize,
-}
-
-/// Rows with their figures.
-#[derive(Default)]
-pub(super) struct Found {
-    pub runs: Vec<Run>,
-    rows: Vec<FoundRow>,
-    figures: Vec<Figure>,
-    /// Those of the later parts of the file.
-    later: Vec<(Vec<FoundRow>, Vec<Figure>)>,
-}
-
-impl Found {
-    /// Adds a row, whose figures from this one on are there already.
-    fn push(&mut self, at: RowPlace, place: Place, first: usize) {
-        if self.runs.last().is_none_or(|last| last.place != place) {
-            self.runs.push(Run { place, part: 0, rows: self.rows.len(), figures: first });
-        }
-        self.rows.push(FoundRow { at, figures: self.figures.len() - first });
-    }
-
-    /// How many rows there are.
-    pub fn count(&self) -> usize {
-        self.rows.len() + self.later.iter().map(|(rows, _)| rows.len()).sum::<usize>()
-    }
-
-    /// The rows of a run and their figures.
-    pub fn of_run(&self, run: usize) -> (&[FoundRow], &[Figure]) {
-        let Run { part, rows, figures, .. } = self.runs[run];
-        let (all_rows, all_figures) = match part.checked_sub(1) {
-            None => (&self.rows, &self.figures),
-            Some(later) => (&self.later[later].0, &self.later[later].1),
-        };
-        match self.runs.get(run + 1).filter(|next| next.part == part) {
-            Some(next) => (&all_rows[rows..next.rows], &all_figures[figures..next.figures]),
-            None => (&all_rows[rows..], &all_figures[figures..]),
-        }
-    }
-
-    /// Calls `take` with every figure, the place of its row, and the row.
-    pub fn each<'f>(&'f self, mut take: impl FnMut(Place, &'f FoundRow, &'f Figure)) {
-        for (number, run) in self.runs.iter().enumerate() {
-            let (rows, mut figures) = self.of_run(number);
-            for row in rows {
-                let (own, later) = figures.split_at(row.figures);
-                for figure in own {
-                    take(run.place, row, figure);
-                }
-                figures = later;
-            }
-        }
-    }
-
-    /// Adds the rows of the next part of a file, whose texts have other numbers there.
-    fn append(&mut self, mut later: Self, number: impl Fn(u32) -> u32) {
-        let part = self.later.len() + 1;
-        self.runs.extend(later.runs.into_iter().map(|run| Run { place: run.place.by(&number), part, ..run }));
-        for figure in &mut later.figures {
-            (figure.choice, figure.part) = (number(figure.choice), number(figure.part));
-        }
-        self.later.push((later.rows, later.figures));
-    }
 }
 
 /// A row that cannot be taken.
@@ -168,75 +58,67 @@ pub(crate) struct Extract {
 /// How many lines of rows that are passed over are listed.
 const LISTED: usize = 10;
 
-/// A part of a file that is worth a thread of its own.
-const PART: usize = 1 << 20;
+/// A longer file is read block by block, and its text is not kept.
+const LONG: usize = 2 << 20;
+
+/// A block of this size is still in the processor's cache when its rows are taken.
+const BLOCK: usize = 512 << 10;
 
 /// Reads a file by its description.
-pub(super) fn read(given: &Context, usage: usize, bytes: Bytes, texts: &mut Texts) -> Result<Extract, Error> {
-    let Context { file, source, description, .. } = *given;
-    let reshaped = shape::reshaped(&bytes, source, description)?;
-    let mut sheet = open(given, &bytes, reshaped.as_ref())?;
-    let (columns, mapping) = columns(given, &sheet, texts)?;
-    let merged = description.merged.iter().map(|name| one(&sheet, name, file)).collect::<Result<Vec<_>, _>>()?;
-    sheet = sheet.with_merged(merged.clone());
-    let used = [columns.used(&merged), not_votes(given, &sheet)?].concat();
-    // What a row means may depend on those above it, and so may what the columns beside its figures are.
-    let alone = columns.groups.is_empty() || !merged.is_empty() || sheet.width().is_none();
-    let threads = if alone { 1 } else { rayon::current_num_threads().min(bytes.content.len() / PART).max(1) };
-    let begin = |sheet: &Sheet, texts| Part {
-        given,
-        columns: &columns,
-        reshaped: reshaped.as_ref(),
-        texts,
-        unused: Unused::new(sheet, &used),
-        found: Found::default(),
-        totals: Found::default(),
-        refused: Vec::new(),
-        skipped: Skipped::default(),
-        selected: (!columns.keep.is_empty() || source.leaves_out_others).then(Vec::new),
-    };
-    let mut sheets = sheet.parts(threads);
-    let parts = loop {
-        let known = if sheets.len() == 1 { vec![std::mem::take(texts)] } else { vec![texts.clone(); sheets.len()] };
-        let parts = sheets.into_par_iter().zip(known).map(|(mut sheet, texts)| {
-            let part = begin(&sheet, texts).read(&mut sheet)?;
-            Ok((part, sheet.ends_with_its_part()))
-        });
-        let parts = parts.collect::<Result<Vec<_>, Error>>()?;
-        if parts.iter().all(|(_, whole)| *whole) {
-            break parts;
-        }
-        // A file was cut within a quoted cell.
-        sheets = sheet.parts(1);
-    };
-    let part = parts.into_iter().map(|(part, _)| part).reduce(Part::with);
-    let part = part.ok_or_else(|| Error::internal("a sheet without parts"))?;
-    let Part { found, totals, refused, skipped, selected, unused, texts: named, .. } = part;
-    *texts = named;
-    let cell_of_file = |at: RowPlace, column: Option<usize>| match &reshaped {
-        None => sheet.place(at, column),
-        Some(_) => saylau_tally::finding::Place {
-            line: place_in_file(reshaped.as_ref(), at).line,
-            column: None,
-            file: sheet.path().to_owned(),
-        },
-    };
-    let refused = refused.into_iter().map(|(at, place, reason)| Refused {
-        at: place_in_file(reshaped.as_ref(), at),
-        cell: CellPlace {
-            place: cell_of_file(at, reason.column),
-            column: reason.column.map(|column| sheet.column_name(column)),
-            in_sheet: sheet.cell_name(at, reason.column),
-        },
-        place,
-        text: sheet.text(at),
-        reason,
-    });
-    let (refused, unused) = (refused.collect(), unused.columns(&sheet));
-    let (sha256, length, read_as) = (bytes.sha256.clone(), bytes.length, bytes.read_as.clone());
-    let file = ReadFile { sha256, length, read_as, bytes: Some(bytes) };
-    let columns = columns.place;
-    Ok(Extract { usage, file, mapping, columns, found, totals, refused, skipped, selected, unused })
+pub(super) fn read(
+    given: &Context,
+    usage: usize,
+    (folder, input): (&Folder, &InputFile),
+    texts: &mut Texts,
+) -> Result<Extract, Error> {
+    let Description { each, tables, turned, .. } = given.description;
+    if each.is_none()
+        && tables.is_none()
+        && !turned
+        && let Some(opened) = folder.stream_text(&input.path, &input.opening, LONG as u64)
+        && let Some(extract) = in_blocks(given, usage, (&input.path, opened), texts)?
+    {
+        return Ok(extract);
+    }
+    let bytes = folder.read_text(&input.path, &input.opening)?;
+    let reshaped = shape::reshaped(&bytes, given.source, given.description)?;
+    let (mut table, mut sheet) = Table::open(given, &bytes, reshaped.as_ref(), texts)?;
+    table.read(&mut sheet, 0)?;
+    let file =
+        ReadFile { sha256: bytes.sha256.clone(), length: bytes.length, read_as: bytes.read_as.clone(), bytes: None };
+    let mut extract = table.extract(&sheet, usage, file);
+    extract.file.bytes = Some(bytes);
+    Ok(extract)
+}
+
+/// Reads a long file; nothing where its beginning does not show its header, or its encoding.
+fn in_blocks(
+    given: &Context,
+    usage: usize,
+    (path, opened): (&str, Opened),
+    texts: &mut Texts,
+) -> Result<Option<Extract>, Error> {
+    let Opened { text, read_as, stamp } = opened;
+    let mut blocks = Blocks::new(text, given.source.opening.delimiter);
+    let mut fill = |block: &mut Vec<u8>| blocks.read(block, BLOCK).map_err(|error| explain(path, error));
+    let mut first = Bytes { path: path.to_owned(), ..Bytes::default() };
+    fill(&mut first.content)?;
+    let Ok((mut table, mut sheet)) = Table::open(given, &first, None, texts) else { return Ok(None) };
+    if sheet.lines() as u64 <= given.description.header.last {
+        return Ok(None);
+    }
+    table.read(&mut sheet, 0)?;
+    let mut before = first.content.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&first.content).len();
+    let (mut block, mut next) = (Vec::new(), Vec::new());
+    fill(&mut block)?;
+    while !block.is_empty() && sheet.is_utf8() {
+        let (taken, filled) = rayon::join(|| sheet.go_on(&block, |rows| table.read(rows, before)), || fill(&mut next));
+        taken.and(filled)?;
+        before += block.len();
+        std::mem::swap(&mut block, &mut next);
+    }
+    let file = |Digest { sha256, length }| ReadFile { sha256, length, read_as, bytes: None };
+    Ok(stamp.take().filter(|_| sheet.is_utf8()).map(|digest| table.extract(&sheet, usage, file(digest))))
 }
 
 /// Where a row of a table stands in the file that the table was made of.
@@ -245,30 +127,64 @@ fn place_in_file(reshaped: Option<&Reshaped>, at: RowPlace) -> RowPlace {
     usize::try_from(at.line - 1).ok().and_then(|line| reshaped.places.get(line)).copied().unwrap_or_default()
 }
 
-/// What the rows of a file gave, or of a part of it.
-struct Part<'a> {
+/// What the rows of a file have given so far.
+struct Table<'a> {
     given: &'a Context<'a>,
-    columns: &'a Columns,
+    columns: Columns,
+    mapping: Mapping,
     reshaped: Option<&'a Reshaped>,
-    texts: Texts,
+    texts: &'a mut Texts,
     unused: Unused,
+    known: Option<Known>,
     found: Found,
     totals: Found,
-    refused: Vec<(RowPlace, Option<Place>, Reason)>,
+    refused: Vec<Refused>,
     skipped: Skipped,
     selected: Option<Vec<bool>>,
 }
 
-impl Part<'_> {
-    /// Reads every row of a sheet.
-    fn read(mut self, sheet: &mut Sheet) -> Result<Self, Error> {
+impl<'a> Table<'a> {
+    fn open(
+        given: &'a Context<'a>,
+        bytes: &'a Bytes,
+        reshaped: Option<&'a Reshaped>,
+        texts: &'a mut Texts,
+    ) -> Result<(Self, Sheet<'a>), Error> {
+        let sheet = open(given, bytes, reshaped)?;
+        let (columns, mapping) = columns(given, &sheet, texts)?;
+        let merged = given.description.merged.iter().map(|name| one(&sheet, name, given.file));
+        let merged = merged.collect::<Result<Vec<_>, _>>()?;
+        let is_plain = reshaped.is_none() && merged.is_empty() && given.description.lines.is_none();
+        let table = Self {
+            known: Known::of(&columns, given.source.opening.delimiter).filter(|_| is_plain),
+            unused: Unused::new(&sheet, &[columns.used(&merged), not_votes(given, &sheet)?].concat()),
+            selected: (!columns.keep.is_empty() || given.source.leaves_out_others).then(Vec::new),
+            found: Found::default(),
+            totals: Found::default(),
+            refused: Vec::new(),
+            skipped: Skipped::default(),
+            given,
+            columns,
+            mapping,
+            reshaped,
+            texts,
+        };
+        Ok((table, sheet.with_merged(merged)))
+    }
+
+    /// Reads every row of a sheet, which has so many bytes of its file `before` it.
+    fn read(&mut self, sheet: &mut Sheet, before: usize) -> Result<(), Error> {
         let Context { settings, source, description, .. } = *self.given;
-        let (columns, texts) = (self.columns, &mut self.texts);
+        let (columns, texts) = (&self.columns, &mut *self.texts);
+        let in_file = |at: RowPlace| {
+            place_in_file(self.reshaped, RowPlace { start: before + at.start, end: before + at.end, ..at })
+        };
+        let (mut figures, last_of_place) = (Vec::new(), columns.place.last());
         let lines = description.lines.map_or(description.header.last + 1..=u64::MAX, |lines| lines.first..=lines.last);
         let (mut name, mut above, mut place_is_known) = (String::new(), Place::default(), false);
         while let Some(row) = sheet.next_row()? {
             // Where rows are sorted, most are of the same place as the one above.
-            let is_of_place_above = std::mem::take(&mut place_is_known) && row.repeats(columns.place.last());
+            let is_of_place_above = std::mem::take(&mut place_is_known) && row.repeats(last_of_place);
             if !lines.contains(&row.place.line) {
                 continue;
             }
@@ -277,7 +193,7 @@ impl Part<'_> {
             if any(&columns.drop) || is_total {
                 self.skipped.rows += 1;
                 if self.skipped.first.len() < LISTED {
-                    self.skipped.first.push(place_in_file(self.reshaped, row.place).line);
+                    self.skipped.first.push(in_file(row.place).line);
                 }
                 if !is_total || row.malformed.is_some() {
                     continue;
@@ -295,8 +211,6 @@ impl Part<'_> {
             if !own && row.malformed.is_none() {
                 continue;
             }
-            let found = if is_total { &mut self.totals } else { &mut self.found };
-            let before = found.figures.len();
             let taken = match malformed(&row) {
                 Some(reason) => Err((None, reason)),
                 // A total is of no station.
@@ -304,44 +218,46 @@ impl Part<'_> {
                     Err((None, Reason::at(Code::CellEmpty, columns.place.station[0])))
                 }
                 None => {
-                    let taken = columns.figures(&row, texts, &mut name, &mut found.figures);
+                    let taken = columns.figures(&row, texts, &mut name, &mut figures);
                     taken.map_err(|reason| (Some(place), reason))
                 }
             };
-            match taken {
-                Ok(()) => found.push(place_in_file(self.reshaped, row.place), place, before),
-                Err((place, reason)) => {
-                    found.figures.truncate(before);
-                    if !is_total {
-                        self.refused.push((row.place, place, reason));
-                    }
-                }
-            }
             if !is_total {
                 self.unused.look(&row);
-                if columns.groups.is_empty() {
-                    weigh(self.given, texts, &mut self.unused, (&row, place), &self.found.figures[before..]);
+            }
+            let at = row.place;
+            match taken {
+                Ok(()) if is_total => self.totals.push(in_file(at), place, &figures),
+                Ok(()) => {
+                    self.found.push(in_file(at), place, &figures);
+                    if columns.groups.is_empty() {
+                        weigh(self.given, texts, &mut self.unused, (&row, place), &figures);
+                    } else if let (Some(known), [figure]) = (&mut self.known, &mut figures[..]) {
+                        known.follow(sheet, (at, figure), &mut self.unused, |at, figure| {
+                            self.found.push(in_file(at), place, &[figure]);
+                            if let Some(selected) = &mut self.selected {
+                                selected.push(true);
+                            }
+                        });
+                    }
+                }
+                Err(_) if is_total => {}
+                Err((place, reason)) => {
+                    let mut cell = CellPlace::of(sheet, at, reason.column);
+                    if self.reshaped.is_some() {
+                        (cell.place.line, cell.place.column) = (in_file(at).line, None);
+                    }
+                    self.refused.push(Refused { at: in_file(at), cell, place, reason, text: sheet.text(at) });
                 }
             }
         }
-        Ok(self)
+        Ok(())
     }
 
-    /// The same with those of the next part.
-    fn with(mut self, later: Self) -> Self {
-        let numbers = self.texts.take(&later.texts);
-        let number = |text: u32| numbers[text as usize];
-        self.found.append(later.found, number);
-        self.totals.append(later.totals, number);
-        let refused =
-            later.refused.into_iter().map(|(at, place, reason)| (at, place.map(|place| place.by(number)), reason));
-        self.refused.extend(refused);
-        self.skipped.rows += later.skipped.rows;
-        self.skipped.first.extend(later.skipped.first);
-        self.skipped.first.truncate(LISTED);
-        self.selected = self.selected.zip(later.selected).map(|(own, later)| [own, later].concat());
-        self.unused.add(&later.unused);
-        self
+    fn extract(self, sheet: &Sheet, usage: usize, file: ReadFile) -> Extract {
+        let Self { columns, mapping, unused, found, totals, refused, skipped, selected, .. } = self;
+        let (columns, unused) = (columns.place, unused.columns(sheet));
+        Extract { usage, file, mapping, columns, found, totals, refused, skipped, selected, unused }
     }
 }
 
@@ -401,7 +317,7 @@ impl Columns {
         }
     }
 
-    /// The figures of a row, those that stand in every row of their station last.
+    /// Puts the figures of a row in the place of those of the row above, those that stand in every row of their station last.
     fn figures(
         &self,
         row: &Row,
@@ -410,6 +326,7 @@ impl Columns {
         figures: &mut Vec<Figure>,
     ) -> Result<(), Reason> {
         let last = figures.last().map_or((0, 0), |figure| (figure.part, figure.choice));
+        figures.clear();
         let part = if self.parts.is_empty() { 0 } else { named(row, &self.parts, last.0, texts, name) };
         for Group { choice, votes } in &self.groups {
             let called = named(row, choice, last.1, texts, name);

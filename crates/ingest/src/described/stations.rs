@@ -1,26 +1,26 @@
 //! The figures of all described files become protocols, one a station: sources of one contest complete each other.
-//!
-//! A row is taken whole or set aside whole, and so is a protocol.
 
-use std::collections::hash_map::Entry;
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use rayon::prelude::*;
-use saylau_definition::{ContestOf, Description, Layout, Purpose};
+use rustc_hash::FxHashMap;
+use saylau_definition::{ContestOf, Description, Layout, Purpose, SourceSettings};
 use saylau_sheets::folder::ReadFile;
 use saylau_sheets::reason::Reason;
 use saylau_sheets::sheet::RowPlace;
-use saylau_tally::count::Account;
+use saylau_tally::count::{Account, Count, StationCount};
 use saylau_tally::finding::{Code, Finding, Place as CellOfFile, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
-use super::rows::{Extract, Figure, Place, Refused, Run};
+use super::found::{Figure, Place};
+use super::protocol::Station;
+use super::rows::{Extract, Refused};
 use super::{Described, Texts};
+use crate::assemble::{Entry, other_place, place};
 use crate::inputs::Inputs;
-use crate::readers::long::{Line, repeated};
-use crate::readers::reading::{Aside, CellPlace, Origin, Protocol, Reading, without_figures};
+use crate::readers::long::Line;
+use crate::readers::reading::{Aside, CellPlace, Origin, Protocol, Reading};
 use crate::scope::{Located, Scope, Told};
 
 /// Which sources make one count: all that are counted, or one that checks them.
@@ -29,7 +29,7 @@ type Group = Option<usize>;
 /// What each use of a described file gives to the count.
 pub(crate) fn readings(scope: &Scope, inputs: &Inputs, described: Described) -> Vec<(usize, ReadFile, Reading)> {
     let Described { texts, uses } = described;
-    let mut groups: BTreeMap<Group, Stations> = BTreeMap::new();
+    let mut groups: BTreeMap<Group, Vec<Vec<Arrival>>> = BTreeMap::new();
     let (mut all, mut readings) = (Vec::new(), Vec::new());
     for figures in &uses {
         let number = inputs.usages[figures.usage].source;
@@ -37,7 +37,7 @@ pub(crate) fn readings(scope: &Scope, inputs: &Inputs, described: Described) -> 
         let Layout::Described(description) = &source.layout else { continue };
         let mut reading = Reading {
             usage: figures.usage,
-            rows: u64::try_from(figures.found.count() + figures.refused.len()).unwrap_or(u64::MAX),
+            rows: figures.found.rows + figures.refused.len() as u64,
             selected: figures.selected.clone(),
             skipped: figures.skipped.clone(),
             unused: Some(figures.unused.clone()),
@@ -50,25 +50,42 @@ pub(crate) fn readings(scope: &Scope, inputs: &Inputs, described: Described) -> 
         };
         let using = Using { scope, inputs, texts: &texts, description, figures, only };
         let group = (source.purpose == Purpose::Check).then_some(number);
-        groups.entry(group).or_default().take((all.len(), &using), &mut reading);
+        let contests = groups.entry(group).or_insert_with(|| vec![Vec::new(); scope.settings.contests.len()]);
+        using.sort(all.len(), contests, &mut reading);
         all.push(using);
         readings.push(reading);
     }
-    let groups: Vec<_> = groups.into_values().map(|stations| stations.protocols(&all, &mut readings)).collect();
+    let has_layout =
+        |source: &SourceSettings| source.purpose == Purpose::Count && !matches!(source.layout, Layout::Described(_));
+    let mut stations = Stations {
+        scope,
+        all: &all,
+        readings: &mut readings,
+        alone: !scope.settings.sources.iter().any(has_layout),
+        station: Station::new(&all),
+        figures: Vec::new(),
+        around: FxHashMap::default(),
+        ids: vec![None; texts.count()],
+        aside: Vec::new(),
+    };
+    for (contest, arrivals) in groups.into_values().flat_map(|contests| contests.into_iter().enumerate()) {
+        stations.of_contest(contest, arrivals);
+    }
+    let aside = stations.aside;
     for (using, reading) in all.iter().zip(&mut readings).filter(|(_, reading)| reading.aside.is_empty()) {
         using.compare_totals(reading);
     }
-    for stations in groups {
-        finish(scope, inputs, stations, &mut readings);
+    for row in aside {
+        of_use(&mut readings, row.origin.usage).aside.push(row);
     }
     uses.into_iter().zip(readings).map(|(figures, reading)| (figures.usage, figures.file, reading)).collect()
 }
 
 /// One use of a file, and all that its rows are understood by.
-struct Using<'a> {
-    scope: &'a Scope<'a>,
+pub(super) struct Using<'a> {
+    pub scope: &'a Scope<'a>,
     inputs: &'a Inputs,
-    texts: &'a Texts,
+    pub texts: &'a Texts,
     description: &'a Description,
     figures: &'a Extract,
     /// The contest of all rows, where the source names it.
@@ -76,6 +93,34 @@ struct Using<'a> {
 }
 
 impl Using<'_> {
+    /// Hands the rows of the file to their contests; this is the use of this `number`.
+    fn sort(&self, number: usize, contests: &mut [Vec<Arrival>], reading: &mut Reading) {
+        let Extract { found, refused, .. } = self.figures;
+        let using = u32::try_from(number).unwrap_or(u32::MAX);
+        let mut known = FxHashMap::default();
+        for (run, place) in found.runs.iter().map(|run| run.place).enumerate() {
+            match known.entry(place.contest).or_insert_with(|| self.contest(place)) {
+                Ok(contest) => contests[*contest].push(Arrival { station: place.station, using, run }),
+                Err(reason) => self.refuse_run(reading, run, reason),
+            }
+        }
+        for (Refused { at, cell, place, reason, text }, run) in refused.iter().zip(found.runs.len()..) {
+            refuse(self, reading, cell.clone(), (*at, *place), reason, Some(text.clone()));
+            if let Some(place) = *place
+                && let Ok(contest) = self.contest(place)
+            {
+                contests[contest].push(Arrival { station: place.station, using, run });
+            }
+        }
+    }
+
+    fn refuse_run(&self, reading: &mut Reading, run: usize, reason: &Reason) {
+        let mut rows = self.figures.found.of_run(run);
+        while let Some(at) = rows.next(&mut Vec::new()) {
+            self.refuse(reading, at, self.figures.found.runs[run].place, reason);
+        }
+    }
+
     fn contest(&self, place: Place) -> Result<usize, Reason> {
         let name = self.texts.text(place.contest);
         let known = self.only.or_else(|| self.scope.contest(name));
@@ -94,7 +139,7 @@ impl Using<'_> {
         told.locate(self.scope, self.contest(place)?, self.texts.text(place.station))
     }
 
-    fn meant(&self, located: &Located, choice: u32) -> Result<Line, Reason> {
+    pub fn meant(&self, located: &Located, choice: u32) -> Result<Line, Reason> {
         let written = self.texts.text(choice);
         let called = self.description.choices.get(written).map_or(written, String::as_str);
         if let Some(account) = Account::from_name(called) {
@@ -118,7 +163,7 @@ impl Using<'_> {
         refuse(self, reading, at, (row, Some(place)), reason, None);
     }
 
-    fn place_text(&self, origin: Origin) -> String {
+    pub fn place_text(&self, origin: Origin) -> String {
         format!("{}:{}", self.inputs.path(origin.usage), origin.place.line)
     }
 
@@ -128,19 +173,17 @@ impl Using<'_> {
         if totals.runs.is_empty() {
             return;
         }
-        let mut counted: HashMap<(u32, u32, u32), u128> = HashMap::new();
+        let mut counted: FxHashMap<(u32, u32, u32), u128> = FxHashMap::default();
         self.figures.found.each(|place, _, figure| {
             // The total of a whole contest names no constituency.
-            let mut constituencies = vec![0, place.constituency];
-            constituencies.dedup();
-            for constituency in constituencies {
+            for constituency in [0].into_iter().chain(Some(place.constituency).filter(|named| *named > 0)) {
                 *counted.entry((place.contest, constituency, figure.choice)).or_default() += u128::from(figure.number);
             }
         });
         let mut stated: BTreeMap<(u32, u32, u32), Vec<(u64, u64)>> = BTreeMap::new();
         totals.each(|place, row, figure| {
             let key = (place.contest, place.constituency, figure.choice);
-            stated.entry(key).or_default().push((figure.number, row.at.line));
+            stated.entry(key).or_default().push((figure.number, row.line));
         });
         for (key, numbers) in stated {
             let rows = counted.get(&key).copied().unwrap_or_default();
@@ -163,315 +206,147 @@ impl Using<'_> {
     }
 }
 
-/// The stations of one count, with the rows that name them.
-#[derive(Default)]
-struct Stations {
-    /// The place of each station, by contest and name.
-    index: HashMap<(usize, Id), usize>,
-    all: Vec<Located>,
-    /// What has come for each station, in the order of the files.
-    arrivals: Vec<Arrival>,
-    /// Identifiers by the numbers of their texts: a station has a protocol in each contest, and a region many stations.
-    ids: Vec<Option<Id>>,
-}
-
 /// Something that came for a station.
+#[derive(Clone, Copy)]
 struct Arrival {
-    station: usize,
+    station: u32,
     /// The use of a file, by its place among all.
-    using: usize,
-    what: What,
+    using: u32,
+    /// Rows that follow each other, by their number among such. Rows that cannot be taken are numbered on behind these.
+    run: usize,
 }
 
-#[derive(Clone, Copy)]
-enum What {
-    /// Rows that follow each other, by their number among such.
-    Run(usize),
-    /// A row that cannot be taken, so that the protocol is not whole.
-    Refused(Code),
-}
-
-/// The protocol that the rows of a station make.
-struct Made {
-    /// Its rows, the first one first.
-    rows: Vec<Origin>,
-    votes: Vec<u64>,
-    accounts: Vec<(Account, u64)>,
-    /// Why it is no whole protocol, and whether a finding about one of its rows says so.
-    refused: Option<(Reason, bool)>,
-    /// Rows with a figure that it had already, each by the use of its file.
-    repeated: Vec<(usize, RowPlace, Place, Reason)>,
-}
-
-impl Stations {
-    /// Finds the stations of the rows of a file.
-    fn take(&mut self, (number, using): (usize, &Using), reading: &mut Reading) {
-        // The places of a file are few beside its rows.
-        let mut known: HashMap<Place, Result<usize, Box<Reason>>> = HashMap::new();
-        let found = &using.figures.found;
-        self.arrivals.reserve(found.runs.len());
-        for (run, Run { place, .. }) in found.runs.iter().enumerate() {
-            match known.entry(*place).or_insert_with(|| self.station(using, *place).map_err(Box::new)) {
-                Ok(station) => self.arrivals.push(Arrival { station: *station, using: number, what: What::Run(run) }),
-                Err(reason) => found.of_run(run).0.iter().for_each(|row| using.refuse(reading, row.at, *place, reason)),
-            }
-        }
-        for Refused { at, cell, place, reason, text } in &using.figures.refused {
-            let cell =
-                CellPlace { place: cell.place.clone(), column: cell.column.clone(), in_sheet: cell.in_sheet.clone() };
-            refuse(using, reading, cell, (*at, *place), reason, Some(text.clone()));
-            if let Some(Ok(station)) = place.map(|place| self.station(using, place)) {
-                self.arrivals.push(Arrival { station, using: number, what: What::Refused(reason.code) });
-            }
-        }
-    }
-
-    /// The place of a station, which is a new one where no row has named it yet.
-    fn station(&mut self, using: &Using, place: Place) -> Result<usize, Reason> {
-        let mut located = using.locate(place)?;
-        self.ids.resize(using.texts.count(), None);
-        self.share(place.station, &mut located.station);
-        if let Some(region) = &mut located.region {
-            self.share(place.region, region);
-        }
-        match self.index.entry((located.contest, located.station.clone())) {
-            Entry::Vacant(new) => {
-                new.insert(self.all.len());
-                self.all.push(located);
-                Ok(self.all.len() - 1)
-            }
-            Entry::Occupied(known) => {
-                let first = &self.all[*known.get()];
-                let differs = |code, what, ours: &str, theirs: &str| {
-                    Err(Reason::new(code).text(what, ours).text("register", theirs))
-                };
-                match (&located.region, &first.region) {
-                    _ if located.constituency != first.constituency => differs(
-                        Code::ConstituencyDiffers,
-                        "constituency",
-                        located.constituency.as_str(),
-                        first.constituency.as_str(),
-                    ),
-                    (Some(ours), Some(theirs)) if ours != theirs => {
-                        differs(Code::RegionDiffers, "region", ours.as_str(), theirs.as_str())
-                    }
-                    _ => Ok(*known.get()),
-                }
-            }
-        }
-    }
-
-    /// Lets an identifier be the one that the same text made before: then it takes no room, and is sooner compared.
-    fn share(&mut self, text: u32, id: &mut Id) {
-        let known = self.ids[text as usize].get_or_insert_with(|| id.clone());
-        if known == id {
-            id.clone_from(known);
-        }
-    }
-
-    /// Makes the protocol of each station, and sets rows aside that repeat a figure.
-    fn protocols(mut self, all: &[Using], readings: &mut [Reading]) -> Vec<(Located, Made)> {
-        // Most often they are in order already.
-        self.arrivals.sort_by_key(|arrival| arrival.station);
-        let of_stations = self.arrivals.par_chunk_by(|one, next| one.station == next.station);
-        let made = of_stations
-            .map_init(|| Station::new(all), |room, arrivals| room.make(&self.all[arrivals[0].station], arrivals));
-        let made: Vec<Made> = made.collect();
-        let mut repeated: Vec<_> = made.iter().flat_map(|made| &made.repeated).collect();
-        repeated.sort_by_key(|(using, at, ..)| (*using, *at));
-        for (using, at, place, reason) in repeated {
-            all[*using].refuse(&mut readings[*using], *at, *place, reason);
-        }
-        self.all.into_iter().zip(made).collect()
-    }
-}
-
-/// Gives each protocol to the reading of its first row. One that is not whole has all of its rows set aside.
-fn finish(scope: &Scope, inputs: &Inputs, stations: Vec<(Located, Made)>, readings: &mut [Reading]) {
-    let usages: Vec<usize> = readings.iter().map(|reading| reading.usage).collect();
-    // They are in the order of the uses.
-    let of = |usage: usize| usages.binary_search(&usage).ok();
-    for (located, Made { mut rows, votes, accounts, refused, .. }) in stations {
-        let Some(&origin) = rows.first() else { continue };
-        let Some((reason, is_told)) = refused else {
-            rows.remove(0);
-            if let Some(at) = of(origin.usage) {
-                let protocol = Protocol { origin, more: rows, located, version: None, votes, accounts };
-                readings[at].protocols.push(protocol);
-            }
-            continue;
-        };
-        if let Some(at) = of(origin.usage).filter(|_| !is_told) {
-            let place =
-                CellOfFile { file: inputs.path(origin.usage).to_owned(), line: origin.place.line, column: None };
-            let mut finding = Finding::new(reason.code, Severity::Blocking).at(place);
-            finding = finding.about(scope.contest_id(located.contest)).station(&located.station);
-            finding.values.extend(reason.values.iter().map(|(name, value)| ((*name).to_owned(), value.clone())));
-            readings[at].findings.push(finding);
-        }
-        for origin in rows {
-            if let Some(at) = of(origin.usage) {
-                let about = (Some(located.contest), Some(located.station.clone()));
-                readings[at].aside.push(Aside { origin, code: reason.code, about, row: None });
-            }
-        }
-    }
-}
-
-/// A figure, and how it is spelt and which part it is where it stands first.
-#[derive(Clone, Copy)]
-struct Taken {
-    number: u64,
-    choice: u32,
-    part: u32,
-    repeats: bool,
-    /// The place of its row among those of the station.
-    row: u32,
-}
-
-/// What a text was when it last named a choice: in this use of a file, on this ballot paper of this contest.
-type Meant = Option<(usize, (usize, usize), Line)>;
-
-/// The protocol of a station while its rows come; the room that it takes serves for the next one.
-struct Station<'a> {
+/// Makes one protocol after another.
+struct Stations<'a> {
+    scope: &'a Scope<'a>,
     all: &'a [Using<'a>],
-    lines: Vec<Meant>,
-    votes: Vec<Option<Taken>>,
-    accounts: BTreeMap<Account, Taken>,
-    /// What was added to the first figure of a line: its spelling and part.
-    added: Vec<(Line, u32, u32)>,
-    rows: Vec<Origin>,
-    /// Why a row of it could not be taken, which has a finding of its own.
-    unread: Option<Code>,
+    readings: &'a mut [Reading],
+    /// Whether no source with a layout may have the same stations: then nobody asks for the rows of a protocol again.
+    alone: bool,
+    station: Station<'a>,
+    figures: Vec<Figure>,
+    /// Where the last station belonged that had these names around it, by the use of its file.
+    around: FxHashMap<(usize, Place), Located>,
+    /// The identifiers of stations by the numbers of their texts.
+    ids: Vec<Option<Id>>,
+    /// The rows of protocols that are not whole.
+    aside: Vec<Aside>,
 }
 
-impl<'a> Station<'a> {
-    fn new(all: &'a [Using<'a>]) -> Self {
-        Self {
-            all,
-            lines: vec![None; all.first().map_or(0, |using| using.texts.count())],
-            votes: Vec::new(),
-            accounts: BTreeMap::new(),
-            added: Vec::new(),
-            rows: Vec::new(),
-            unread: None,
+impl Stations<'_> {
+    fn of_contest(&mut self, contest: usize, mut arrivals: Vec<Arrival>) {
+        // Most often they are in order already.
+        arrivals.sort_by_key(|arrival| arrival.station);
+        let stations = || arrivals.chunk_by(|one, next| one.station == next.station);
+        let mut entries = Vec::with_capacity(stations().count());
+        for arrivals in stations() {
+            let Some(located) = self.take(arrivals) else { continue };
+            self.station.rows.sort_unstable();
+            let Some(&origin) = self.station.rows.first() else { continue };
+            if let Some(reason) = self.station.fault(self.scope, &located) {
+                self.set_aside(origin, &located, &reason);
+                continue;
+            }
+            let (votes, accounts) = (self.station.votes(), self.station.accounts());
+            if self.alone {
+                for rows in self.station.rows.chunk_by(|one, next| one.usage == next.usage) {
+                    *of_use(self.readings, rows[0].usage).counted_apart.get_or_insert(0) += rows.len() as u64;
+                }
+                let Located { station, region, constituency, .. } = located;
+                let count = StationCount { station, region, constituency, count: Count::of_station(votes, accounts) };
+                entries.push(Entry { origin: Some(origin), count });
+            } else {
+                let more = self.station.rows[1..].to_vec();
+                let protocol = Protocol { origin, more, located, version: None, votes, accounts };
+                of_use(self.readings, origin.usage).protocols.push(protocol);
+            }
+        }
+        if !entries.is_empty() {
+            self.readings[arrivals[0].using as usize].stations.insert(contest, entries);
         }
     }
 
-    /// Makes the protocol of a station of what has come for it.
-    fn make(&mut self, located: &Located, arrivals: &[Arrival]) -> Made {
-        let scope = self.all[arrivals[0].using].scope;
-        let paper = scope.ballot(located.contest, located.ballot);
-        self.votes.clear();
-        self.votes.resize(paper.len(), None);
-        self.accounts.clear();
-        self.added.clear();
-        self.unread = None;
-        let mut repeated = Vec::new();
-        for Arrival { using, what, .. } in arrivals {
-            let run = match what {
-                What::Run(run) => *run,
-                What::Refused(code) => {
-                    self.unread = Some(*code);
+    /// Enters all that came for a station, and says where it belongs.
+    fn take(&mut self, arrivals: &[Arrival]) -> Option<Located> {
+        let mut first: Option<Located> = None;
+        for &Arrival { using: number, run, .. } in arrivals {
+            let (number, using) = (number as usize, &self.all[number as usize]);
+            let Extract { usage, found, refused, .. } = using.figures;
+            let refused = run.checked_sub(found.runs.len()).map(|at| &refused[at]);
+            let place = refused.and_then(|row| row.place).unwrap_or_else(|| found.runs[run].place);
+            let located = self.locate(number, place).and_then(|located| {
+                first.as_ref().and_then(|first| other_place(first, &located)).map_or(Ok(located), Err)
+            });
+            let located = match located {
+                Ok(located) => &*first.get_or_insert_with(|| {
+                    self.station.begin(self.scope, &located);
+                    located
+                }),
+                Err(reason) => {
+                    if refused.is_none() {
+                        using.refuse_run(&mut self.readings[number], run, &reason);
+                    }
                     continue;
                 }
             };
-            let Extract { usage, found, .. } = self.all[*using].figures;
-            let (rows, mut figures) = found.of_run(run);
-            for row in rows {
-                let (own, later) = figures.split_at(row.figures);
-                figures = later;
-                if let Err(reason) = self.take(*using, located, own, Origin { usage: *usage, place: row.at }) {
-                    repeated.push((*using, row.at, found.runs[run].place, reason));
+            if let Some(row) = refused {
+                self.station.unread = Some(row.reason.code);
+                continue;
+            }
+            let mut rows = found.of_run(run);
+            while let Some(at) = rows.next(&mut self.figures) {
+                if let Err(reason) =
+                    self.station.take(number, located, &self.figures, Origin { usage: *usage, place: at })
+                {
+                    using.refuse(&mut self.readings[number], at, place, &reason);
                 }
             }
         }
-        self.rows.sort();
-        let accounts: Vec<(Account, u64)> =
-            self.accounts.iter().map(|(account, taken)| (*account, taken.number)).collect();
-        let as_found = scope.settings.contests[located.contest].options_as_found;
-        let missing = self.votes.iter().position(Option::is_none).filter(|_| !as_found);
-        let refused = match (self.unread, missing) {
-            (Some(code), _) => Some((Reason::new(code), true)),
-            _ if without_figures(self.votes.iter().any(Option::is_some), &accounts) => {
-                Some((Reason::new(Code::ProtocolWithoutFigures).text("station", located.station.as_str()), false))
-            }
-            (None, Some(option)) => {
-                Some((Reason::new(Code::CellEmpty).text("column", paper[option].id.as_str()), false))
-            }
-            (None, None) => None,
-        };
-        let votes = self.votes.iter().map(|taken| taken.map_or(0, |taken| taken.number)).collect();
-        let rows = self.rows.clone();
-        self.rows.clear();
-        Made { rows, votes, accounts, refused, repeated }
+        first
     }
 
-    /// What a figure is of.
-    fn line(&mut self, using: usize, located: &Located, choice: u32) -> Result<Line, Reason> {
-        let paper = (located.contest, located.ballot);
-        match self.lines[choice as usize] {
-            Some((of, on, line)) if (of, on) == (using, paper) => Ok(line),
-            _ => {
-                let line = self.all[using].meant(located, choice)?;
-                self.lines[choice as usize] = Some((using, paper, line));
-                Ok(line)
-            }
+    /// Where a station belongs. Without a register that does not depend on its own name.
+    fn locate(&mut self, number: usize, place: Place) -> Result<Located, Reason> {
+        let (using, key) = (&self.all[number], (number, Place { station: 0, ..place }));
+        if self.scope.register.is_some() {
+            return using.locate(place);
         }
+        let id = &mut self.ids[place.station as usize];
+        if id.is_none() {
+            *id = using.texts.id(place.station);
+        }
+        if let (Some(station), Some(Located { contest, region, constituency, ballot, .. })) =
+            (id.clone(), self.around.get(&key))
+        {
+            let (region, constituency) = (region.clone(), constituency.clone());
+            return Ok(Located { contest: *contest, station, region, constituency, ballot: *ballot });
+        }
+        let located = using.locate(place)?;
+        self.around.insert(key, located.clone());
+        Ok(located)
     }
 
-    /// Enters the figures of a row.
-    fn take(&mut self, using: usize, located: &Located, figures: &[Figure], origin: Origin) -> Result<(), Reason> {
-        // Most rows have one figure, and need no list.
-        if let [figure] = figures {
-            let line = self.line(using, located, figure.choice)?;
-            self.enter(line, figure).map_err(|first| self.repeated(using, located, line, (first, origin)))?;
-            self.rows.push(origin);
-            return Ok(());
+    /// Sets all rows of a protocol aside, with a finding at the `first` where none of them has one.
+    fn set_aside(&mut self, first: Origin, located: &Located, reason: &Reason) {
+        if self.station.unread.is_none() {
+            let mut finding = Finding::new(reason.code, Severity::Blocking).at(place(self.all[0].inputs, first));
+            finding = finding.about(self.scope.contest_id(located.contest)).station(&located.station);
+            finding.values.extend(reason.values.iter().map(|(name, value)| ((*name).to_owned(), value.clone())));
+            of_use(self.readings, first.usage).findings.push(finding);
         }
-        let lines = figures.iter().map(|figure| self.line(using, located, figure.choice));
-        let lines = lines.collect::<Result<Vec<_>, _>>()?;
-        for (at, (figure, line)) in figures.iter().zip(lines).enumerate() {
-            if let Err(first) = self.enter(line, figure) {
-                // The figures before it are in already, and nobody can tell which of two rows is right.
-                if at > 0 {
-                    self.unread = Some(Code::FigureRepeated);
-                }
-                return Err(self.repeated(using, located, line, (first, origin)));
-            }
-        }
-        self.rows.push(origin);
-        Ok(())
+        let about = || (Some(located.contest), Some(located.station.clone()));
+        self.aside.extend(self.station.rows.iter().map(|&origin| Aside {
+            origin,
+            code: reason.code,
+            about: about(),
+            row: None,
+        }));
     }
+}
 
-    /// Why the second row of a figure is set aside. The first one may be the same row.
-    fn repeated(&self, using: usize, located: &Located, line: Line, (first, origin): (u32, Origin)) -> Reason {
-        let first = self.rows.get(first as usize).copied().unwrap_or(origin);
-        repeated(self.all[using].scope, located, &line, self.all[using].place_text(first))
-    }
-
-    /// Enters a figure, or gives the place among its rows of the one that is there already. Parts of a figure are added up, and so are two spellings of an account.
-    fn enter(&mut self, line: Line, figure: &Figure) -> Result<(), u32> {
-        let Figure { choice, part, number, repeats } = *figure;
-        let row = u32::try_from(self.rows.len()).unwrap_or(u32::MAX);
-        let new = Taken { number, choice, part, repeats, row };
-        let there = match line {
-            Line::Option(option) => &mut self.votes[option],
-            Line::Account(account) => {
-                let mut vacant = true;
-                let taken = self.accounts.entry(account).and_modify(|_| vacant = false).or_insert(new);
-                if vacant {
-                    return Ok(());
-                }
-                return add(taken, new, line, &mut self.added);
-            }
-        };
-        if let Some(taken) = there {
-            return add(taken, new, line, &mut self.added);
-        }
-        *there = Some(new);
-        Ok(())
-    }
+/// The reading of a use; they are in the order of these.
+fn of_use(readings: &mut [Reading], usage: usize) -> &mut Reading {
+    &mut readings[readings.partition_point(|reading| reading.usage < usage)]
 }
 
 fn refuse(
@@ -485,18 +360,4 @@ fn refuse(
     let contest = place.and_then(|place| using.contest(place).ok());
     let station = place.map(|place| using.texts.text(place.station)).filter(|station| !station.is_empty());
     reading.refuse_at(using.scope, cell, at, (contest, station), reason, text);
-}
-
-fn add(first: &mut Taken, new: Taken, line: Line, added: &mut Vec<(Line, u32, u32)>) -> Result<(), u32> {
-    let same = first.choice == new.choice && first.part == new.part;
-    if same && first.repeats && new.repeats {
-        return if first.number == new.number { Ok(()) } else { Err(first.row) };
-    }
-    let another_spelling = matches!(line, Line::Account(_)) && first.choice != new.choice && !new.repeats;
-    let is_part = first.part != new.part || another_spelling;
-    let key = (line, new.choice, new.part);
-    let sum = first.number.checked_add(new.number).filter(|_| is_part && !same && !added.contains(&key));
-    first.number = sum.ok_or(first.row)?;
-    added.push(key);
-    Ok(())
 }

@@ -3,8 +3,9 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 
+use saylau_tally::text::Id;
+
 /// Texts, each held once and known by its number; the empty one is 0.
-#[derive(Clone)]
 pub(crate) struct Texts {
     numbers: HashMap<Arc<str>, u32>,
     all: Vec<Arc<str>>,
@@ -44,13 +45,9 @@ impl Texts {
     }
 
     /// The number of a text that is the same again, or what came after that one before. Nobody need know whether it is a text at all.
+    #[inline]
     pub(super) fn seen_after(&self, last: u32, text: &[u8]) -> Option<u32> {
-        [last, self.next[last as usize]].into_iter().find(|known| self.text(*known).as_bytes() == text)
-    }
-
-    /// Takes over the texts of others, and gives the numbers they have here.
-    pub(super) fn take(&mut self, others: &Self) -> Vec<u32> {
-        others.all.iter().map(|text| self.number(text)).collect()
+        [self.next[last as usize], last].into_iter().find(|known| self.text(*known).as_bytes() == text)
     }
 
     /// How many there are.
@@ -61,6 +58,11 @@ impl Texts {
     /// The number of a text, where a file has it.
     pub(crate) fn known(&self, text: &str) -> Option<u32> {
         self.numbers.get(text).copied()
+    }
+
+    /// A text as an identifier, which takes no room of its own.
+    pub(super) fn id(&self, number: u32) -> Option<Id> {
+        Id::new(Arc::clone(&self.all[number as usize])).ok()
     }
 
     /// The text of a number.

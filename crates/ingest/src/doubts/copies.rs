@@ -1,8 +1,9 @@
 //! Stations that are none: rows whose figures are the sum of other rows, and one protocol under two names.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 
 use rayon::prelude::*;
+use rustc_hash::{FxBuildHasher, FxHashMap};
 use saylau_tally::count::{Account, Count};
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::outcome::Value;
@@ -94,7 +95,7 @@ fn sums_of_others(rows: &[&Entry]) -> BTreeMap<usize, u64> {
     let mut found = BTreeMap::new();
     let places: [fn(&Entry) -> Option<&Id>; 2] =
         [|entry| entry.count.region.as_ref(), |entry| Some(&entry.count.constituency)];
-    for place in places {
+    for place in places.into_iter().filter(|place| rows.iter().any(|entry| place(entry) != place(rows[0]))) {
         let mut groups: BTreeMap<&Id, Vec<usize>> = BTreeMap::new();
         for (row, entry) in rows.iter().enumerate() {
             if let Some(place) = place(entry) {
@@ -114,17 +115,20 @@ fn sums_of_others(rows: &[&Entry]) -> BTreeMap<usize, u64> {
     let below: Vec<usize> = (0..rows.len()).collect();
     let above: Vec<usize> = (0..rows.len()).rev().collect();
     for order in [below, above] {
-        let (mut block, mut all) = (Sum::default(), Sum::default());
+        // Up to the first sum, all rows are one block.
+        let (mut block, mut all) = (None::<Sum>, Sum::default());
         for row in order {
             let entry = rows[row];
-            let summed = [&block, &all].into_iter().find(|sum| sum.is(entry, false, rows.len())).map(|sum| sum.rows);
+            let summed = block.iter().chain([&all]).find(|sum| sum.is(entry, false, rows.len())).map(|sum| sum.rows);
             if let Some(others) = summed {
                 found.entry(row).or_insert(others);
             }
             if found.contains_key(&row) {
-                block = Sum::default();
+                block = Some(Sum::default());
             } else {
-                block.add(entry);
+                if let Some(block) = &mut block {
+                    block.add(entry);
+                }
                 all.add(entry);
             }
         }
@@ -139,7 +143,7 @@ fn same_protocols(rows: &[&Entry]) -> Vec<(usize, usize)> {
         accounts.map(|(account, figure)| (*account, figure.sum)).collect::<Vec<_>>()
     };
     // Few rows have their votes in common with another, and only those need a closer look.
-    let mut same_votes: HashMap<&[u64], usize> = HashMap::with_capacity(rows.len());
+    let mut same_votes: FxHashMap<&[u64], usize> = FxHashMap::with_capacity_and_hasher(rows.len(), FxBuildHasher);
     let mut firsts: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
     let mut found = Vec::new();
     for (row, entry) in rows.iter().enumerate() {

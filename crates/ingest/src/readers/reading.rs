@@ -2,7 +2,7 @@
 //!
 //! Several sources may use one file; each use of it accounts for every row on its own.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use saylau_tally::count::Account;
@@ -11,6 +11,7 @@ use saylau_tally::mapping::Mapping;
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
+use crate::assemble::Entry;
 use crate::readers::long::Line;
 use crate::readers::unused::UnusedColumns;
 use crate::scope::{Located, Locator, Scope};
@@ -41,6 +42,7 @@ pub(crate) struct Aside {
 }
 
 /// Where a cell stands that a finding is about, or a whole row.
+#[derive(Clone)]
 pub(crate) struct CellPlace {
     /// The place in the file.
     pub place: Place,
@@ -48,6 +50,17 @@ pub(crate) struct CellPlace {
     pub column: Option<String>,
     /// Its name in the sheet of a workbook.
     pub in_sheet: Option<String>,
+}
+
+impl CellPlace {
+    /// That of a cell of a sheet.
+    pub(crate) fn of(sheet: &Sheet, row: RowPlace, column: Option<usize>) -> Self {
+        Self {
+            place: sheet.place(row, column),
+            column: column.map(|column| sheet.column_name(column)),
+            in_sheet: sheet.cell_name(row, column),
+        }
+    }
 }
 
 /// The protocol of a station.
@@ -253,6 +266,8 @@ pub(crate) struct Reading {
     pub selected: Option<Vec<bool>>,
     /// Protocols of one row each.
     pub protocols: Vec<Protocol>,
+    /// All stations of some contests, of which no other reading has any.
+    pub stations: BTreeMap<usize, Vec<Entry>>,
     /// Protocols of a row a figure.
     pub long: Vec<LongProtocol>,
     /// Ballots.
@@ -284,12 +299,7 @@ impl Reading {
         about: (Option<usize>, Option<&str>),
         reason: &Reason,
     ) {
-        let at = CellPlace {
-            place: sheet.place(place, reason.column),
-            column: reason.column.map(|column| sheet.column_name(column)),
-            in_sheet: sheet.cell_name(place, reason.column),
-        };
-        self.refuse_at(scope, at, place, about, reason, None);
+        self.refuse_at(scope, CellPlace::of(sheet, place, reason.column), place, about, reason, None);
     }
 
     /// Sets a row aside and says why, at a place; `row` is its text, where the bytes of its file are not kept.
@@ -350,6 +360,7 @@ pub(crate) fn without_figures(has_votes: bool, accounts: &[(Account, u64)]) -> b
 }
 
 /// The reason a malformed row is set aside.
+#[inline]
 pub(crate) fn malformed(row: &Row) -> Option<Reason> {
     let (code, values) = row.malformed?.finding();
     Some(Reason { code, column: None, values })

@@ -23,11 +23,16 @@ pub(crate) struct Unused {
     all_accounted: bool,
 }
 
+/// Whether a cell is filled, and whether with a number.
+pub(crate) type Seen = (bool, bool);
+
 /// A column that is not used.
 struct Watched {
     position: usize,
     filled: u64,
     numbers: u64,
+    /// Its cell in the last row that was looked at.
+    seen: Seen,
     /// The figures it would add to each constituency as votes.
     votes: ByConstituency,
     /// Whether each figure so far is the sum of the votes beside it.
@@ -51,6 +56,7 @@ impl Unused {
             position,
             filled: 0,
             numbers: 0,
+            seen: (false, false),
             votes: BTreeMap::new(),
             is_sum: true,
             last: None,
@@ -67,16 +73,23 @@ impl Unused {
         }
         for column in &mut self.columns {
             let cell = row.cell(column.position);
-            column.filled += u64::from(!cell.is_empty());
-            column.numbers += u64::from(row.whole_number(cell).is_some());
+            column.seen = (!cell.is_empty(), row.whole_number(cell).is_some());
         }
+        self.look_again(&[]);
     }
 
-    /// Adds what the rows of the next part of a file have in columns that nobody weighs.
-    pub(crate) fn add(&mut self, later: &Self) {
-        for (own, later) in self.columns.iter_mut().zip(&later.columns) {
-            own.filled += later.filled;
-            own.numbers += later.numbers;
+    /// What that row has behind a column, from its end.
+    pub(crate) fn seen_behind(&self, column: usize) -> Vec<Seen> {
+        self.columns.iter().rev().take_while(|watched| watched.position > column).map(|watched| watched.seen).collect()
+    }
+
+    /// Counts a row that begins as that one does and has another end.
+    #[inline]
+    pub(crate) fn look_again(&mut self, end: &[Seen]) {
+        for (at, column) in self.columns.iter_mut().rev().enumerate() {
+            let (filled, number) = *end.get(at).unwrap_or(&column.seen);
+            column.filled += u64::from(filled);
+            column.numbers += u64::from(number);
         }
     }
 

@@ -279,7 +279,7 @@ impl<'t> Reader<'t, '_> {
             said.push(votes);
         }
         // What is said once for all who stand is no vote for any of them.
-        if !said.iter().all(|votes| counts_all(votes)) {
+        if said.len() > 1 && !said.iter().all(|votes| counts_all(votes)) {
             said.retain(|votes| !counts_all(votes));
         }
         // The votes of a choice stand beside each, and those of all beside the first.

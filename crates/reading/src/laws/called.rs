@@ -40,7 +40,8 @@ struct Held {
 
 impl Odd {
     fn of(facts: &Facts, written: BTreeSet<u32>, sums: &BTreeSet<u32>) -> Option<Self> {
-        let places: BTreeSet<u32> = facts.list.iter().map(|fact| fact.place).collect();
+        let places: BTreeSet<u32> =
+            facts.list.chunk_by(|one, next| one.place == next.place).map(|run| run[0].place).collect();
         let names = &facts.places;
         let width = names.columns.len();
         let mut totals: Vec<FxHashMap<u32, bool>> = vec![FxHashMap::default(); width];

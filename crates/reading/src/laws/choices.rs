@@ -31,10 +31,12 @@ impl Judged<'_> {
         if facts.ballots {
             return;
         }
+        // Hardly a contest has such names, and only its places are looked at.
+        let compared = with_names_alike(facts);
         let mut places: BTreeMap<(u32, u32), FxHashSet<u32>> = BTreeMap::new();
         let mut all: FxHashMap<u32, FxHashSet<u32>> = FxHashMap::default();
         let mut last = None;
-        for fact in facts.list.iter().filter(|fact| fact.figure > 0) {
+        for fact in facts.list.iter().filter(|fact| compared[fact.contest as usize] && fact.figure > 0) {
             places.entry((fact.contest, fact.choice)).or_default().insert(fact.place);
             if last != Some((fact.contest, fact.place)) {
                 all.entry(fact.contest).or_default().insert(fact.place);
@@ -52,8 +54,6 @@ impl Judged<'_> {
             let contest = &contest[..contest.len().min(COMPARED)];
             for (at, (one, words, places)) in contest.iter().enumerate() {
                 for (other, others, elsewhere) in &contest[at + 1..] {
-                    let holds =
-                        |all: &str, part: &str| part.split(' ').all(|word| all.split(' ').any(|one| one == word));
                     let named = !words.is_empty() && !others.is_empty();
                     // `A.B` is neither `A` nor `B`, but both together.
                     let joint = || {
@@ -109,6 +109,27 @@ impl Judged<'_> {
             self.doubts.extend(doubts);
         }
     }
+}
+
+/// Whether a name has all words of another.
+fn holds(all: &str, part: &str) -> bool {
+    part.split(' ').all(|word| all.split(' ').any(|one| one == word))
+}
+
+/// For each contest, whether one of its names may hold the words of another.
+fn with_names_alike(facts: &Facts) -> Vec<bool> {
+    let mut standing = vec![FxHashSet::default(); facts.contests.len()];
+    let mut last = vec![u32::MAX; facts.choices.len()];
+    for fact in &facts.list {
+        if std::mem::replace(&mut last[fact.choice as usize], fact.contest) != fact.contest {
+            standing[fact.contest as usize].insert(fact.choice as usize);
+        }
+    }
+    let names: Vec<String> = facts.choices.iter().map(|choice| words::norm(&choice.text)).collect();
+    let alike = |all: &FxHashSet<usize>| {
+        all.iter().any(|one| all.iter().any(|other| one != other && holds(&names[*one], &names[*other])))
+    };
+    standing.iter().map(|all| all.len() > COMPARED || alike(all)).collect()
 }
 
 /// The choices of all contests, contest by contest, in the order in which they come.

@@ -1,5 +1,6 @@
 //! Places that are sums of others. They are found by arithmetic, in all contests together, whatever they are called.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::{FxHashMap, FxHashSet};
@@ -70,12 +71,26 @@ fn standings(facts: &Facts, marks: &Marks) -> Vec<Standing> {
     found
 }
 
+/// The standings of so many figures. They are worked out anew only when some have been left out.
+#[derive(Default)]
+struct Standings(usize, Vec<Standing>);
+
+impl Standings {
+    fn of(&mut self, facts: &Facts) -> &[Standing] {
+        if self.0 != facts.list.len() {
+            *self = Self(facts.list.len(), standings(facts, &Marks::default()));
+        }
+        &self.1
+    }
+}
+
 impl Judged<'_> {
     /// Leaves out places that are sums of others, and holds the rest against them.
     pub(super) fn without_sums(&mut self) {
         let mut totals = self.subtotals();
+        let mut known = Standings::default();
         for level in 0..LEVELS {
-            let found = self.sums(level > 0);
+            let found = self.sums(known.of(&self.facts), level > 0);
             if found.is_empty() {
                 break;
             }
@@ -87,13 +102,8 @@ impl Judged<'_> {
         }
         totals.extend(self.called(&totals));
         totals.extend(self.written_as_sums(&totals));
-        let mut found = standings(&self.facts, &Marks::default());
-        let again = self.again(&found);
-        if !again.is_empty() {
-            found = standings(&self.facts, &Marks::default());
-        }
-        totals.extend(again);
-        totals.extend(self.levels(&found));
+        totals.extend(self.again(known.of(&self.facts)));
+        totals.extend(self.levels(known.of(&self.facts)));
         self.larger(&totals);
         self.reached(&totals);
         self.whole();
@@ -131,6 +141,9 @@ impl Judged<'_> {
     /// Towns that are sums of villages may stand beside provinces that are sums of towns. So what is larger than every sum that was found is asked about,
     /// where there are several.
     fn larger(&mut self, totals: &[Fact]) {
+        if totals.is_empty() {
+            return;
+        }
         let size = |facts: &[Fact]| {
             let mut sizes: BTreeMap<u32, u64> = BTreeMap::new();
             for fact in facts {
@@ -185,8 +198,7 @@ impl Judged<'_> {
 
     /// The places that are the sum of a run of neighbours, or of all others. Where such are known, a town with a single precinct repeats it: then its
     /// name lies in the one before it.
-    fn sums(&self, again: bool) -> BTreeSet<u32> {
-        let standings = standings(&self.facts, &Marks::default());
+    fn sums(&self, standings: &[Standing], again: bool) -> BTreeSet<u32> {
         let places = self.facts.places.count();
         let (mut agree, mut stated) = (vec![0_u64; places], vec![0_u64; places]);
         let mut after: FxHashMap<u32, Option<u32>> = FxHashMap::default();
@@ -273,15 +285,13 @@ impl Judged<'_> {
 
     /// Cities below precincts: the same votes a second time in another division, as one run of places after the other.
     fn again(&mut self, standings: &[Standing]) -> Vec<Fact> {
-        let mut votes: FxHashMap<(u32, u32), u64> = FxHashMap::default();
-        for fact in self.facts.list.iter().filter(|fact| self.facts.is_choice(fact)) {
-            let sum = votes.entry((fact.contest, fact.choice)).or_default();
-            *sum = sum.saturating_add(fact.figure);
-        }
-        let mut weights: FxHashMap<u32, Vec<u64>> = FxHashMap::default();
-        for ((contest, _), votes) in votes.into_iter().collect::<BTreeMap<_, _>>() {
-            weights.entry(contest).or_default().push(votes);
-        }
+        let weights = LazyCell::new(|| {
+            let mut votes: FxHashMap<u32, BTreeMap<u32, u64>> = FxHashMap::default();
+            for fact in self.facts.list.iter().filter(|fact| self.facts.is_choice(fact)) {
+                add(votes.entry(fact.contest).or_default().entry(fact.choice).or_default(), fact.figure);
+            }
+            votes
+        });
         let mut twice: FxHashSet<(u32, u32)> = FxHashSet::default();
         for contest in standings.chunk_by(|one, other| one.contest == other.contest) {
             let places: Vec<&Standing> = contest.iter().filter(|standing| standing.print != 0).collect();
@@ -303,7 +313,7 @@ impl Judged<'_> {
                 let Some(_) = first.filter(|_| places.len() > usize::try_from(parts).unwrap_or(6)) else { continue };
                 let cuts: Option<Vec<usize>> =
                     (0..=parts).map(|part| reached.get(&share.wrapping_mul(part)).copied()).collect();
-                let all = weights.get(&contest[0].contest).into_iter().flatten();
+                let all = weights.get(&contest[0].contest).into_iter().flat_map(BTreeMap::values);
                 let weight: u64 = all.map(|votes| bits(votes / u64::try_from(parts).unwrap_or(6))).sum();
                 let enough = u64::try_from(parts - 1).unwrap_or(1) * weight > 20 * BIT + bits(places.len() as u64);
                 if let Some(cuts) = cuts.filter(|_| enough) {
@@ -314,6 +324,7 @@ impl Judged<'_> {
                 }
             }
         }
+        drop(weights);
         if twice.is_empty() {
             return Vec::new();
         }
@@ -341,6 +352,9 @@ impl Judged<'_> {
 
     /// What a row called a total says, the rows that are left of its region must still make.
     fn reached(&mut self, totals: &[Fact]) {
+        if totals.is_empty() {
+            return;
+        }
         let names = &self.facts.places;
         let width = names.columns.len();
         let named_total = |cell: &str| {
@@ -453,6 +467,14 @@ impl Judged<'_> {
         let Some((&top, _)) = of_place.iter().max_by_key(|(_, size)| **size).filter(|_| of_place.len() > 2) else {
             return;
         };
+        // A whole has about half of the votes of the contests that it has.
+        let mut of_contests = vec![[0_u128; 2]; self.facts.contests.len()];
+        for fact in &self.facts.list {
+            of_contests[fact.contest as usize][usize::from(fact.place == top)] += u128::from(fact.figure);
+        }
+        if of_contests.iter().all(|[rest, own]| 2 * own < *rest) {
+            return;
+        }
         // Only contests that are held elsewhere, too.
         let held = |here: bool| -> BTreeSet<u32> {
             let facts = self.facts.list.iter().filter(|fact| (fact.place == top) == here && fact.figure > 0);

@@ -98,6 +98,11 @@ pub fn is_workbook(read_as: Option<&ReadAs>) -> bool {
     container.is_some_and(|container| matches!(container, "xlsx" | "xlsb" | "xls" | "ods"))
 }
 
+/// Whether a file that begins so is an archive or a workbook.
+pub(crate) fn has_parts(head: &[u8]) -> bool {
+    matches!(kind::of(head), Kind::Zip | Kind::CompoundFile)
+}
+
 /// Opens a file whose bytes are in memory.
 pub(crate) fn whole(name: &str, raw: Vec<u8>, wanted: &Wanted) -> Result<Text, Error> {
     let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
