@@ -280,5 +280,5 @@ fn absences_are_added_up_over_several_lists() {
     assert_eq!(undated.code, Some(2), "{}", undated.stderr);
     let totals = fixtures().join("votes/no-confidence-exactly-two-thirds").display().to_string();
     let totals = saylau(["absences", &totals]);
-    assert!(totals.code == Some(2) && totals.stderr.contains("no vote by name"), "{}", totals.stderr);
+    assert!(totals.code == Some(2) && totals.stderr.contains("not a roll-call vote"), "{}", totals.stderr);
 }

@@ -9,6 +9,7 @@ mod chambers;
 mod cli;
 mod composition;
 mod corrections;
+mod deciding;
 mod dependencies;
 mod describing;
 mod findings_doc;

@@ -323,7 +323,7 @@ fn what_does_not_count_is_named_and_not_counted() {
         fs::write(signatures.join("observer.sig"), made.stdout).unwrap();
         let run = required(&out);
         assert_eq!(run.code, Some(1));
-        assert!(run.stdout.contains("observer.sig: by a key that is no member's, SHA256:"), "{}", run.stdout);
+        assert!(run.stdout.contains("observer.sig: by a key that belongs to no member, SHA256:"), "{}", run.stdout);
         assert_eq!(verify(&out).code, Some(0), "a stranger's signature is no false one");
     }
 }

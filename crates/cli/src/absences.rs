@@ -84,7 +84,7 @@ impl Arguments {
             None => load_vote(Path::new(vote))?,
         };
         if loaded.members.is_none() || loaded.motion.rule().voters == Voters::Together {
-            return Err(say!("{vote}: this is no vote by name, and does not say who was absent").into());
+            return Err(say!("{vote}: this is not a roll-call vote, so it does not say who was absent").into());
         }
         Ok(loaded)
     }

@@ -21,7 +21,7 @@ use crate::progress::Progress;
 
 /// An election's folder, read and decided.
 pub(crate) struct Decided {
-    loaded: Loaded,
+    pub loaded: Loaded,
     edition: &'static Edition,
     results: Vec<ContestResult>,
     /// What an earlier election gave, where the election's file names its result.

@@ -7,12 +7,9 @@ use std::iter;
 use std::path::{Path, PathBuf};
 
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
-use jiff::civil::{Date, date};
-use saylau_ingest::{Options, load_files};
-use saylau_inspect::{
-    Assumed, BYTES, Beginning, Draft, DraftChoices, DraftKind, DraftRule, Inspected, NewContest, NewOption, Settled,
-    draft, settled, sheets_with_votes,
-};
+use jiff::civil::Date;
+use saylau_ingest::Options;
+use saylau_inspect::{Assumed, Beginning, Draft, DraftChoices, DraftKind, DraftRule, NewContest, NewOption, settled};
 use saylau_record::staging::Staging;
 use saylau_report::finding_messages;
 use saylau_tally::finding::Code;
@@ -25,7 +22,7 @@ use tempfile::TempPath;
 
 use crate::arguments::{Lang, certify_command, day, new_beside, number};
 use crate::exit::{Exit, Failure, told_as};
-use crate::inspect::{Opening, Told, looked_at};
+use crate::inspect::{Opening, Told};
 use crate::limits::max_bytes;
 use crate::profile::described;
 use crate::tally::uncounted;
@@ -206,6 +203,8 @@ impl Begun {
     fn told(&self, arguments: &Arguments, out: &Path) -> Result<Exit, Failure> {
         let Self { draft, said, written } = self;
         let language = arguments.lang.into();
+        let copy = draft.copy.iter().map(|(file, _)| Phrases::of(language).say("init-copy", &[("file", file)]));
+        let said: &Vec<String> = &copy.chain(said.iter().cloned()).collect();
         let object = || {
             let assumed = |one: &Assumed| json!({ "why": one.why.get(language), "about": one.about });
             json!({
@@ -226,6 +225,13 @@ pub(crate) fn folder(arguments: &Arguments, out: &Path) -> Result<Begun, Failure
         Some(described) => described,
         None => by_its_own(arguments, &options)?,
     };
+    let scratch =
+        tempfile::tempdir().map_err(|error| cannot(&say!("make"), Path::new("a temporary folder"), &error))?;
+    if let Some((name, figures)) = &draft.copy {
+        let path = scratch.path().join(name);
+        fs::write(&path, figures).map_err(|error| cannot(&say!("write"), &path, &error))?;
+        draft.files.push((path, name.clone()));
+    }
     let copied = places(out, &mut draft)?;
     write(out, &draft, &copied)?;
     let written = iter::once(out.join("election.toml")).chain(copied.into_iter().map(|(_, to)| to)).collect();
@@ -234,21 +240,12 @@ pub(crate) fn folder(arguments: &Arguments, out: &Path) -> Result<Begun, Failure
 
 /// The draft of files as their columns and figures say it, and what is said of columns that nobody counts.
 fn by_its_own(arguments: &Arguments, options: &Options) -> Result<(Draft, Vec<String>), Failure> {
-    let look = arguments.opening.look();
-    let (mut draft, said) = match settled(&arguments.files, &look, &arguments.choices(), options).map_err(uncounted)? {
-        Settled::Headers(choices) => {
-            let groups = looked_at(&arguments.files, BYTES, &arguments.opening, choices.describe_votes())?;
-            let draft = draft(&groups, &choices)?;
-            (draft, not_counted(&groups, &choices, arguments.lang.into()))
-        }
-        Settled::Figures(draft) => (draft, Vec::new()),
-    };
-    let sheets = sheets_with_votes(&arguments.files, &look, options).join("”, “");
-    if !sheets.is_empty() {
-        let why = say!("votes stand on several sheets, and this election has those of one; name it with --sheet");
-        draft.assumed.insert(0, Assumed { why, about: format!("“{sheets}”") });
-    }
-    Ok((draft, said))
+    let (draft, loaded) = settled(&arguments.files, &arguments.opening.look(), &arguments.choices(), options)
+        .map_err(|error| uncounted(&arguments.files, error))?;
+    let mut findings = loaded.map(|loaded| loaded.findings).unwrap_or_default();
+    findings.retain(|finding| finding.code == Code::ColumnsMayBeVotes);
+    let messages = finding_messages(&findings, &[], None, arguments.lang.into());
+    Ok((draft, messages.into_iter().map(|one| one.message).collect()))
 }
 
 /// The draft of files that a profile describes, and what is said of it where nobody named the profile.
@@ -270,18 +267,6 @@ fn by_profile(arguments: &Arguments, options: &Options) -> Result<Option<(Draft,
         }
         None => Ok(None),
     }
-}
-
-/// What is said of columns of numbers that nobody counts in protocols with a row a station. What is still open does not matter for it.
-fn not_counted(groups: &[Inspected], choices: &DraftChoices, language: Language) -> Vec<String> {
-    let choices = DraftChoices { date: choices.date.or(Some(date(2000, 1, 1))), ..choices.clone() };
-    let draft = draft(groups, &choices).ok().filter(|draft| draft.toml.contains("layout = \"wide\""));
-    let options = Options { max_bytes: max_bytes(), ..Options::default() };
-    // A folder that cannot be read is told by `certify`, with the place.
-    let loaded = draft.and_then(|draft| load_files(&draft.toml, &draft.files, &options).ok());
-    let findings = loaded.map(|loaded| loaded.findings).unwrap_or_default();
-    let messages = finding_messages(&findings, &[], None, language);
-    messages.into_iter().filter(|one| one.finding.code == Code::ColumnsMayBeVotes).map(|one| one.message).collect()
 }
 
 /// Begins an election of which there is no figure yet.
@@ -351,7 +336,8 @@ fn places(out: &Path, draft: &mut Draft) -> Result<Vec<(PathBuf, PathBuf)>, Fail
     let root = fs::canonicalize(out).ok();
     let mut copied = Vec::new();
     for (from, name) in draft.files.clone() {
-        let inside = root.as_ref().and_then(|root| {
+        let is_copy = draft.copy.as_ref().is_some_and(|(copy, _)| *copy == name);
+        let inside = root.as_ref().filter(|_| !is_copy).and_then(|root| {
             let full = fs::canonicalize(&from).ok()?;
             Some(full.strip_prefix(root).ok()?.to_string_lossy().replace('\\', "/"))
         });

@@ -91,7 +91,7 @@ pub(crate) struct Told {
 }
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
-    let groups = looked_at(&arguments.files, arguments.bytes, &arguments.opening, false)?;
+    let groups = looked_at(&arguments.files, arguments.bytes, &arguments.opening)?;
     let mut out = io::stdout().lock();
     if arguments.json {
         serde_json::to_writer_pretty(&mut out, &groups.iter().map(as_json).collect::<Vec<_>>())
@@ -113,17 +113,11 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     Ok(Exit::Done)
 }
 
-/// What the files are. A person may have `described` which columns have the votes.
-pub(crate) fn looked_at(
-    files: &[PathBuf],
-    bytes: u64,
-    opening: &Opening,
-    described: bool,
-) -> Result<Vec<Inspected>, Failure> {
+/// What the files are.
+fn looked_at(files: &[PathBuf], bytes: u64, opening: &Opening) -> Result<Vec<Inspected>, Failure> {
     let lengths = files.iter().filter_map(|file| file.metadata().ok()).map(|metadata| metadata.len()).sum();
     let progress = Progress::new(lengths);
-    let options =
-        InspectOptions { bytes, described, progress: Some(&|bytes| progress.advance(bytes)), ..opening.look() };
+    let options = InspectOptions { bytes, progress: Some(&|bytes| progress.advance(bytes)), ..opening.look() };
     Ok(inspect(files, &options)?)
 }
 

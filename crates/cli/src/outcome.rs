@@ -7,8 +7,10 @@ use std::path::{Path, PathBuf};
 use jiff::civil::Date;
 use saylau_ballots::Scanner;
 use saylau_inspect::{DraftKind, Open};
-use saylau_report::{Documents, render_text};
+use saylau_report::{Documents, finding_messages, render_text};
+use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::message::say;
+use saylau_tally::text::visible;
 use saylau_words::Phrases;
 use tempfile::NamedTempFile;
 
@@ -18,6 +20,7 @@ use crate::exit::Failure;
 use crate::init::{self, Begun, By, assumptions, cannot, folder};
 use crate::inspect::{Opening, Told};
 use crate::output::{quiet, with_headline};
+use crate::tally::SHOWN;
 
 /// By which rule somebody is elected, and where the page goes.
 #[derive(Debug, clap::Args)]
@@ -43,6 +46,8 @@ pub(crate) struct Read<'a> {
     pub profile: Option<&'a str>,
     pub reading: Option<usize>,
     pub lang: Lang,
+    /// The findings that were told already.
+    pub said: &'a [Finding],
 }
 
 impl Wanted {
@@ -59,6 +64,9 @@ impl Wanted {
         if self.asks() && self.by.rule.is_none() && self.by.kind == DraftKind::Custom {
             return Err(say!("to say who is elected, add the rule: --rule plurality if the most votes win, --rule majority if it takes more than half; \
                         others are party-list and question").into());
+        }
+        if self.page.as_deref().and_then(Path::extension).is_some_and(|ending| ending.eq_ignore_ascii_case("pdf")) {
+            return Err(say!("--page writes a web page, such as result.html; a browser can print it as PDF").into());
         }
         if self.asks() && self.date.is_none() {
             return Err(say!("add the day of voting, such as --date 2024-06-09").into());
@@ -89,7 +97,7 @@ impl Wanted {
             json: false,
             lang: read.lang,
         };
-        let Begun { draft, said, .. } = folder(&arguments, &election)?;
+        let Begun { draft, .. } = folder(&arguments, &election)?;
         if draft.open == [Open::Seats] {
             return Err(say!("say how many seats there are, such as --seats 1").into());
         }
@@ -98,7 +106,7 @@ impl Wanted {
             let open = draft.open.iter().map(|open| phrases.plain(&format!("init-open-{}", open.name())));
             let open = open.collect::<Vec<_>>().join("; ");
             return Err(say!(
-                "who is elected cannot be said without this: {open}; `saylau init` writes a file to say it in"
+                "the outcome cannot be decided without knowing: {open}; `saylau init` writes a file where you can fill this in"
             )
             .into());
         }
@@ -111,12 +119,25 @@ impl Wanted {
                 assumed.join("\n  ")
             )?;
         }
-        for message in said {
-            writeln!(io::stderr(), "{message}")?;
-        }
         let decided = Decided::of_folder(&election, None, Scanner::Fastest, read.lang.into())?;
         let provisional = !decided.certification(false)?.can_be_certified();
         let documents = Documents::of(&decided.certification(provisional)?)?;
+        let messages =
+            finding_messages(&decided.loaded.findings, &[], Some(&decided.loaded.election), read.lang.into());
+        // What stands in the way, unless it was said when the files were added up.
+        let is_new = |finding: &Finding| !read.said.iter().any(|said| said.code == finding.code);
+        let matters =
+            |finding: &Finding| finding.severity == Severity::Blocking || finding.code == Code::ColumnsMayBeVotes;
+        for one in messages.iter().filter(|one| matters(one.finding) && is_new(one.finding)).take(SHOWN) {
+            let place =
+                one.finding.place.as_ref().filter(|place| draft.copy.is_none() && place.file != "election.toml");
+            let place = place
+                .map(|place| format!("{}:{}: ", place.file, place.line))
+                .or_else(|| Some(format!("{}: ", one.finding.station.as_ref()?)));
+            let said =
+                format!("{}: {}{}", say!("warning").get(read.lang.into()), place.unwrap_or_default(), one.message);
+            writeln!(io::stderr(), "{}", visible(&said))?;
+        }
         if let Some(page) = &self.page {
             put(&documents.page_alone()?, page, read.files)?;
         }
@@ -145,6 +166,7 @@ fn put(bytes: &[u8], page: &Path, files: &[PathBuf]) -> Result<(), Failure> {
     }
     let folder = page.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
     let failed = |error: io::Error| cannot(&say!("write"), page, &error);
+    fs::create_dir_all(folder).map_err(failed)?;
     let mut whole = NamedTempFile::new_in(folder).map_err(failed)?;
     whole.write_all(bytes).map_err(failed)?;
     #[cfg(unix)]

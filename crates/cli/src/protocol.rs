@@ -21,7 +21,7 @@ members sign with keys too (`saylau sign`), print after that. A result that does
 
 The PDF also has the outcome with its articles, and annexes by region and constituency (docs/protocol.md). It takes a program built with PDF, which \
 needs Rust 1.92 or later:
-  cargo build --release --locked --features pdf";
+  cargo install --git URL --locked --features pdf saylau";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
@@ -81,5 +81,5 @@ fn pdf(arguments: &Arguments) -> Result<Vec<u8>, Failure> {
 #[cfg(not(feature = "pdf"))]
 fn pdf(_arguments: &Arguments) -> Result<Vec<u8>, Failure> {
     Err(say!("this program was built without PDF, and nothing was written; without --pdf it writes a page that any browser prints. To have the PDF, \
-         build it with `cargo build --release --locked --features pdf`, which needs Rust 1.92 or later").into())
+         build it with `cargo install --git URL --locked --features pdf saylau`, which needs Rust 1.92 or later").into())
 }

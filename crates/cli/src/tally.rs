@@ -6,14 +6,14 @@ use std::path::PathBuf;
 
 use clap::ValueEnum;
 use saylau_ingest::{Loaded, Options};
-use saylau_inspect::{Draft, DraftChoices, Tally, TallyError, tally};
+use saylau_inspect::{Draft, DraftChoices, DraftError, Tally, TallyError, tally};
 use saylau_record::cell::defuse;
 use saylau_report::{Documents, FindingMessage, finding_messages};
 use saylau_tally::count::{Account, Count, StationCount};
 use saylau_tally::election::{BallotOption, Constituency, Contest};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::mapping::Meaning;
-use saylau_tally::message::say;
+use saylau_tally::message::{ToMessage, say};
 use saylau_tally::text::{Id, Language, is_control};
 use saylau_words::{Values, Words, numbers};
 use serde::{Serialize, Serializer};
@@ -66,7 +66,7 @@ pub(crate) struct Arguments {
     /// The form of the sums; csv and json also give every station
     #[arg(long, value_enum, default_value = "table")]
     format: Format,
-    /// Print JSON instead of text: the sums, the figures of every station and, by a rule that you name, the results as in record.json
+    /// Print JSON instead of text: the sums, the figures of every station, what was assumed or is in doubt and, by a rule that you name, the results as in record.json
     #[arg(long, conflicts_with = "format")]
     json: bool,
 }
@@ -102,7 +102,10 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
             Tally { draft: Draft::default(), loaded, proven: None },
             Some(profile).filter(|_| arguments.profile.is_none()),
         ),
-        None => (tally(&arguments.files, &look, &choices, &options).map_err(uncounted)?, None),
+        None => (
+            tally(&arguments.files, &look, &choices, &options).map_err(|error| uncounted(&arguments.files, error))?,
+            None,
+        ),
     };
     drop(progress);
     ask_about_numbers(&counted.loaded)?;
@@ -121,6 +124,7 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
             profile: arguments.profile.as_deref(),
             reading: arguments.reading,
             lang: arguments.lang,
+            said: &counted.loaded.findings,
         };
         Some(arguments.wanted.decide(&read)?)
     } else {
@@ -136,7 +140,7 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
             // Whoever takes the sums into a program gets nothing else on that stream.
             decided.iter().try_for_each(|decided| arguments.wanted.say(decided, arguments.lang, io::stderr()))?;
         }
-        (Format::Json, decided) => as_json(&mut out, &counted.loaded, decided.as_ref())?,
+        (Format::Json, decided) => as_json(&mut out, &counted, decided.as_ref())?,
     }
     if let (Some(profile), MessageFormat::Text, false) = (profile, format, quiet()) {
         writeln!(io::stderr(), "{}", words.say("init-profile", &Values::default().text("profile", profile.name())))?;
@@ -163,9 +167,12 @@ fn ask_about_numbers(loaded: &Loaded) -> Result<(), Failure> {
 const MOST_REPEATED: u64 = 10;
 
 /// Why files were not counted.
-pub(crate) fn uncounted(error: TallyError) -> Failure {
+pub(crate) fn uncounted(files: &[PathBuf], error: TallyError) -> Failure {
     match error {
         TallyError::File(error) => Failure::from(*error),
+        TallyError::Draft(error @ DraftError::NothingToCount) if files.len() == 1 => {
+            say!("{}: {}", files[0].display(), error.to_message()).into()
+        }
         TallyError::Draft(error) => error.into(),
     }
 }
@@ -219,7 +226,7 @@ fn say_what_was_read(counted: &Tally, decided: bool, words: &Words) -> io::Resul
 }
 
 /// How many doubts are told one by one.
-const SHOWN: usize = 20;
+pub(crate) const SHOWN: usize = 20;
 
 /// The sums of each contest, in each of its constituencies.
 fn sums(loaded: &Loaded) -> Result<Vec<(&Contest, &Constituency, Count)>, Failure> {
@@ -367,7 +374,7 @@ impl<I: Iterator<Item: Serialize>, F: Fn() -> I> Serialize for Each<F> {
     }
 }
 
-fn as_json(out: impl Write, loaded: &Loaded, decided: Option<&Documents>) -> Result<(), Failure> {
+fn as_json(out: impl Write, Tally { loaded, draft, .. }: &Tally, decided: Option<&Documents>) -> Result<(), Failure> {
     let accounts = |count: &Count| {
         let reported = Account::ALL.into_iter().filter_map(|account| Some((account.name(), count.account(account)?)));
         reported.collect()
@@ -395,7 +402,13 @@ fn as_json(out: impl Write, loaded: &Loaded, decided: Option<&Documents>) -> Res
             }
         })
     });
-    let mut more = json!({ "set_aside": loaded.set_aside, "sources": loaded.sources });
+    let mut more = json!({
+        "assumed": assumptions(draft, Language::English),
+        "expected": loaded.expected,
+        "findings": loaded.findings,
+        "set_aside": loaded.set_aside,
+        "sources": loaded.sources,
+    });
     if let Some(record) = decided.map(Documents::record) {
         more["results"] = serde_json::to_value(&record.results).map_err(io::Error::from)?;
         more["provisional"] = record.provisional.into();

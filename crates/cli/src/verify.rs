@@ -86,7 +86,7 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
     let known = arguments.commission.as_ref().map(|from| known(from, arguments)).transpose()?;
     let Some(result) = &arguments.result else {
         let Some(Known::Announced(Announced { commission, .. })) = known else {
-            return Err(say!("name the result whose signatures are to be held against these keys").into());
+            return Err(say!("name the result whose signatures should be checked against these keys").into());
         };
         write!(io::stdout(), "{}", render_commission(&commission, arguments.lang.into()))?;
         return Ok(Exit::Done);

@@ -198,6 +198,11 @@ pub fn speaks_of_stations(note: &str) -> bool {
     plain(note).split_whitespace().any(|word| HEADERS.list("of-stations").contains(&word))
 }
 
+/// Whether a note says how far a count is.
+pub fn speaks_of_progress(note: &str) -> bool {
+    plain(note).split_whitespace().any(|word| HEADERS.list("of-progress").contains(&word))
+}
+
 /// Whether a header speaks of votes, among other things.
 pub fn speaks_of_votes(header: &str) -> bool {
     plain(header).split_whitespace().any(|word| HEADERS.list("of-votes").contains(&word))
@@ -453,7 +458,7 @@ mod tests {
 
     #[test]
     fn every_rule_is_about_something() {
-        let of_reports = ["not-reported", "reports", "all-stations", "of-stations"];
+        let of_reports = ["not-reported", "reports", "all-stations", "of-stations", "of-progress"];
         let lists = ["refusals", "names", "of-votes", "around-votes", "surnames", "no-first-names"];
         for line in include_str!("headers.txt").lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
             let name = line.split([' ', '=', ':', '~']).next().unwrap();

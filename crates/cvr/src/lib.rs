@@ -103,7 +103,15 @@ pub const BEGINNINGS: [&str; 3] = ["CastVoteRecordReport", "<Cvr", "\"Sessions\"
 pub fn is_table(beginning: &str, described: bool, is_line: impl Fn(&str) -> bool) -> bool {
     table::recognise(beginning.as_bytes()).is_some_and(|(system, separator)| match system {
         System::List => !described,
-        System::Qualtrics => !table::header(beginning.as_bytes(), separator).iter().any(|name| is_line(name)),
+        System::Qualtrics => {
+            // A printed protocol names its lines in the first column.
+            let first = beginning
+                .lines()
+                .take(10)
+                .filter_map(|line| table::header(line.as_bytes(), separator).into_iter().next());
+            let names = table::header(beginning.as_bytes(), separator).into_iter();
+            !names.chain(first.filter(|cell| cell.trim_end().ends_with(':'))).any(|name| is_line(&name))
+        }
         _ => true,
     })
 }

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use saylau_sheets::column_name::ColumnName;
+use saylau_sheets::column_name::{ColumnName, FileCell};
 use saylau_sheets::error::Error;
 use saylau_sheets::opening::Encoding;
 use saylau_sheets::row_rules::{Cells, RowRules};
@@ -76,6 +76,11 @@ pub(crate) struct DescribedFormat {
 }
 
 impl DescribedFormat {
+    /// Whether it names its contest, or the columns that do.
+    pub(super) fn has_contest(&self) -> bool {
+        self.contest.is_some() || self.columns.get_ref().contest.is_some()
+    }
+
     /// Whether a column names the constituency of a row.
     pub(super) fn has_constituencies(&self) -> bool {
         self.columns.get_ref().constituency.is_some()
@@ -91,7 +96,7 @@ enum OfProtocols {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct ColumnsFormat {
-    station: OneOrMany<ColumnName>,
+    station: Option<OneOrMany<ColumnName>>,
     region: Option<Spanned<ColumnName>>,
     constituency: Option<Spanned<ColumnName>>,
     contest: Option<OneOrMany<ColumnName>>,
@@ -249,7 +254,9 @@ pub(super) fn read(reading: &Reading, format: Spanned<DescribedFormat>) -> Resul
         purpose: format.purpose,
         contest,
         leaves_out_others: format.other_contests.is_some(),
-        station: columns.station.0,
+        station: columns
+            .station
+            .map_or_else(|| vec![Spanned::new(columns_at.clone(), ColumnName::File(FileCell::NAME))], |named| named.0),
         station_else: Vec::new(),
         region: columns.region,
         constituency: columns.constituency,

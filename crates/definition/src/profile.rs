@@ -42,6 +42,9 @@ impl ElectionFile {
                 }
                 None => files.iter().map(|file| Spanned::new(span.clone(), file.clone())).collect(),
             };
+            if !source.has_contest() {
+                source.contest = Some(Spanned::new(span.clone(), "contest".to_owned()));
+            }
             source.files = Some(Spanned::new(span, OneOrMany(own)));
             named.extend(source.contest.as_ref().map(|contest| contest.get_ref().clone()));
         }

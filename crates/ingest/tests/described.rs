@@ -357,3 +357,12 @@ loaded });
         assert!(known == apart, "{text}");
     }
 }
+
+#[test]
+fn a_profile_needs_neither_contest_nor_station_and_adds_up_a_range_of_votes() {
+    let folder = folder(&[("r.csv", "Name,North,South\nAnn,5,7\nBen,11,2\n")]);
+    let profile = b"[[source]]\ncolumns = { choice = \"Name\", votes = \"2-3\" }";
+    let loaded =
+        load_by_profile(("p.toml", profile), &[(folder.path().join("r.csv"), "r.csv".to_owned())], &Options::default());
+    assert_eq!(sums(&loaded.unwrap()), expected([("Ann", 12), ("Ben", 13)]));
+}

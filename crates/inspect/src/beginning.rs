@@ -201,7 +201,10 @@ fn text(text: &str) -> String {
 }
 
 /// A table as CSV.
-fn table<R: IntoIterator<Item = C>, C: AsRef<[u8]>>(header: &[&str], rows: impl IntoIterator<Item = R>) -> String {
+pub(crate) fn table<R: IntoIterator<Item = C>, C: AsRef<[u8]>>(
+    header: &[&str],
+    rows: impl IntoIterator<Item = R>,
+) -> String {
     let mut writer = csv::Writer::from_writer(Vec::new());
     // Writing to memory cannot fail, and all rows have the length of their header.
     let _ = writer.write_record(header);

@@ -4,7 +4,7 @@
 //! hold and mean, each with the reason, and [`draft`](fn@draft) makes an `election.toml` of that, with a comment wherever something was only recognised. So a file has one
 //! meaning, whoever asks.
 //!
-//! Begin reading with `tally` and `proven`, which hold a file against its figures; `look`, `roles` and `survey` say what headers seem to mean.
+//! Begin reading with `tally` and `proven`, which hold a file against its figures, and `settle`, which drafts what they found; `look`, `roles` and `survey` say what headers seem to mean.
 //! Memory and time are bounded: of a very long file only the beginning is looked at, and the answer says so.
 //!
 //! ```
@@ -27,6 +27,7 @@ mod look;
 mod profiles;
 mod proven;
 mod roles;
+mod settle;
 mod shape;
 mod sheets;
 mod stations;
@@ -49,8 +50,10 @@ pub use self::draft::{Assumed, Draft, DraftChoices, DraftError, DraftKind, Draft
 pub use self::forms::{Form, Turned};
 pub use self::profiles::Profile;
 pub use self::roles::{Layout, Role, Roles, Why};
+
+pub use self::settle::{Proven, Settled, settled};
 pub use self::sheets::sheets_with_votes;
-pub use self::tally::{Proven, Settled, Tally, TallyError, settled, tally};
+pub use self::tally::{Tally, TallyError, tally};
 pub use saylau_columns::cell::Written;
 pub use saylau_columns::column::{Column, ColumnType};
 pub use saylau_columns::relations::{Compared, Relation};

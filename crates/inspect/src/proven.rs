@@ -17,9 +17,10 @@ use saylau_tally::mapping::Layout;
 use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::text::{Language, is_control};
 
-use crate::draft::{Assumed, Described, DraftChoices, DraftError};
+use crate::draft::{Described, DraftChoices, DraftError};
+use crate::settle::Proven;
 use crate::sheets::Parts;
-use crate::tally::{Proven, Tally, TallyError};
+use crate::tally::{Tally, TallyError};
 use crate::whole::{Whole, tables_of};
 use crate::{Form, InspectOptions, Inspected, Role, Why};
 
@@ -48,20 +49,13 @@ pub(crate) fn weigh(
     let Some((whole, tables)) = tables_of(paths, look, told, options) else { return by_headers };
     match &tables[..] {
         [table] => weigh_table(&whole, table, choices, (ballots, drafted), by_headers),
-        tables if choices.contest.is_none() && choices.reading.is_none() => {
-            weigh_tables(&whole, tables, drafted, by_headers)
-        }
+        tables if choices.contest.is_none() && choices.reading.is_none() => weigh_tables(&whole, tables, by_headers),
         _ => by_headers,
     }
 }
 
 /// The same for files with different columns, whose votes are not added to each other.
-fn weigh_tables(
-    whole: &Whole,
-    tables: &[Table],
-    drafted: bool,
-    by_headers: Result<Tally, TallyError>,
-) -> Result<Tally, TallyError> {
+fn weigh_tables(whole: &Whole, tables: &[Table], by_headers: Result<Tally, TallyError>) -> Result<Tally, TallyError> {
     if by_headers.is_ok() {
         return by_headers;
     }
@@ -86,7 +80,6 @@ fn weigh_tables(
     let counted = parts.tally();
     match (asked, counted) {
         (Some(question), _) => Err(question),
-        (None, Some(_)) if drafted => Err(DraftError::Undrafted(whole.called(&tables[0])).into()),
         (None, Some(counted)) => Ok(counted),
         (None, None) => by_headers,
     }
@@ -102,7 +95,14 @@ fn weigh_table(
 ) -> Result<Tally, TallyError> {
     let name = whole.called(table);
     let counted = |reading: &Reading| {
-        let proven = || Proven { columns: columns(reading), described: Described::of(table, reading) };
+        let proven = || Proven {
+            columns: columns(reading),
+            described: Described::of(table, reading),
+            misfits: reading.misfit.iter().cloned().collect(),
+            signatures: signatures(table),
+            no_votes: no_votes(table, reading),
+            notes: reading.notes.iter().map(plain).collect(),
+        };
         Ok(Tally { proven: drafted.then(proven), ..whole.tally(table, reading) })
     };
     let verdict = match &choices.contest {
@@ -143,7 +143,7 @@ fn weigh_table(
         }
         (Err(_), Verdict::Ask(mut question)) if described && !question.readings.is_empty() => {
             let mut tally = counted(&question.readings.swap_remove(0))?;
-            tally.draft.assumed.insert(0, Assumed { why: plain(&question.text), about: String::new() });
+            tally.draft.assumed.insert(0, plain(&question.text).into());
             Ok(tally)
         }
         // Ballots may be written in ways that only their own reader knows. Votes that are counted already are no ballots.
@@ -151,10 +151,11 @@ fn weigh_table(
         (Ok(tally), Verdict::Ask(question))
             if (ballots || ((numbered || chosen) && of_ballots(&tally.loaded)))
                 && !question.readings.iter().any(counts)
-                && (chosen || !(lists_people(table) || measures(table))) =>
+                && (chosen || !(lists_people(table) || measures(table) || has_protocols(table))) =>
         {
             Ok(tally)
         }
+        (Ok(_), Verdict::Read(reading)) if !reading.roles.votes.is_empty() => counted(&reading),
         (Ok(tally), Verdict::Read(reading)) => {
             // A ballot that lists several names has as many votes; one that is lost has none.
             let votes = |contests: &mut dyn Iterator<Item = u64>| contests.map(u128::from).sum::<u128>();
@@ -181,7 +182,17 @@ fn weigh_table(
         (Ok(_), Verdict::Ask(question)) => Err(unclear(&name, &question)),
         (Err(error), Verdict::Ask(question)) => {
             let headed = table.columns.iter().any(|column| column.header == Some(Header::Votes));
-            if question.readings.is_empty() && !headed { Err(error) } else { Err(unclear(&name, &question)) }
+            let figures = table
+                .columns
+                .iter()
+                .any(|column| column.account.is_none() && column.header.is_none() && column.whole() > 0);
+            let says_less =
+                figures && choices.columns.is_empty() && matches!(error, TallyError::Draft(DraftError::NothingToCount));
+            if question.readings.is_empty() && !headed && !says_less {
+                Err(error)
+            } else {
+                Err(unclear(&name, &question))
+            }
         }
     }
 }
@@ -214,8 +225,8 @@ fn of_contest<'t>(verdict: Verdict<'t>, name: &str) -> Result<Verdict<'t>, Draft
 /// Whether a column is headed as votes or proven to hold them, or columns side by side make stated sums.
 fn counts(reading: &Reading) -> bool {
     match reading.votes {
-        Votes::Header | Votes::Sum => !reading.roles.votes.is_empty() || reading.proof == Proof::Sums,
-        Votes::Stations | Votes::Account | Votes::Election => reading.proof == Proof::Sums,
+        Votes::Header | Votes::Sum | Votes::Stations => !reading.roles.votes.is_empty() || reading.proof == Proof::Sums,
+        Votes::Account | Votes::Election => reading.proof == Proof::Sums,
         Votes::Ranks => true,
         Votes::Ballots | Votes::Unknown => false,
     }
@@ -228,10 +239,20 @@ fn measures(table: &Table) -> bool {
     table.columns.iter().any(|column| most(column) && in_percent(column))
 }
 
-/// Whether every row names somebody else who may be voted for.
+/// Whether cells name the valid votes, as those of a protocol do and no ballot does.
+fn has_protocols(table: &Table) -> bool {
+    let is_valid = |text: &str| text.contains(' ') && words::account(text) == Some(words::Account::Valid);
+    table.columns.iter().any(|column| column.texts.iter().any(|text| is_valid(text)))
+}
+
+/// Whether most rows name somebody else who may be voted for.
 fn lists_people(table: &Table) -> bool {
     let people = |column: &Column| matches!(column.header, Some(Header::Choice | Header::Party));
-    table.columns.iter().any(|column| people(column) && 10 * column.distinct > 9 * table.rows())
+    table.columns.iter().any(|column| {
+        people(column)
+            && (10 * column.distinct > 9 * table.rows()
+                || (column.distinct > 200 && 3 * column.distinct > table.rows()))
+    })
 }
 
 /// The question with its readings, and how each of them is chosen.
@@ -291,6 +312,29 @@ fn columns(reading: &Reading) -> Vec<String> {
         [] => vec![format!("option={choices}")],
         votes => vec![format!("choice={choices}"), format!("votes={}", at(votes))],
     }
+}
+
+/// The lines of a single file that are signatures below its figures.
+fn signatures(table: &Table) -> BTreeSet<u64> {
+    table
+        .others
+        .iter()
+        .filter(|(_, class)| *class == Class::Signature && table.files.len() == 1)
+        .map(|(line, _)| *line)
+        .collect()
+}
+
+/// The positions of the columns beside choices side by side that hold no votes: their headers say so, or the choices make the stated sum without them.
+pub(crate) fn no_votes(table: &Table, reading: &Reading) -> Vec<usize> {
+    let is_wide = reading.roles.votes.is_empty() && !reading.facts.ballots && !table.turned;
+    let others = table
+        .columns
+        .iter()
+        .filter(|column| is_wide && column.kind == Kind::Figure && !reading.roles.choices.contains(&column.at));
+    others
+        .filter(|column| reading.votes == Votes::Sum || column.account.is_some())
+        .map(|column| column.at + 1)
+        .collect()
 }
 
 /// The votes of each contest of a count, without their names.

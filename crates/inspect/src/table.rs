@@ -309,6 +309,15 @@ impl<'o> Reader<'o> {
             if filled == 0 {
                 continue;
             }
+            // A line to sign on.
+            let cells = || record.iter().map(String::from_utf8_lossy);
+            if !record.as_slice().iter().any(u8::is_ascii_digit)
+                && self.rows > before
+                && cells().any(|cell| cell.contains("___"))
+            {
+                self.below.add(&name, line, &record, shape.delimiter);
+                continue;
+            }
             let ragged = record.len() != self.width;
             // Rows with hardly a cell filled are notes, if nothing but such rows comes behind them.
             if (filled * 4 <= self.width || (ragged && filled * 2 <= self.width)) && sparse.len() < NOTES_BELOW {

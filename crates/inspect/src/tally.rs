@@ -20,17 +20,18 @@ use saylau_reading::told::Told;
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::opening::{Wanted, explain};
 use saylau_tally::expected::{Expected, StatedBy};
-use saylau_tally::finding::{Code, Finding, Severity};
+use saylau_tally::finding::Code;
 use saylau_tally::message::{ToMessage, say};
 use saylau_tally::text::Id;
 use tempfile::TempDir;
 
 use crate::another_table;
-use crate::draft::{self, Described, Draft, DraftChoices, DraftError, Open};
+use crate::draft::{self, Draft, DraftChoices, DraftError, Open};
 use crate::files;
 use crate::forms::Form;
 use crate::look::inspect;
 use crate::proven::{self, weigh};
+use crate::settle::Proven;
 use crate::sheets::{all_sheets, each_sheet};
 use crate::survey::{Contest, Survey};
 use crate::{BYTES, HEAD, InspectOptions, Inspected, Layout, Role, Roles, System, refuse_long_tables};
@@ -47,26 +48,8 @@ pub struct Tally {
     pub draft: Draft,
     /// What they hold.
     pub loaded: Loaded,
-    /// How an election of them is drafted, where that was asked and their figures prove another reading than their headers.
+    /// How an election of them is drafted, where they were read by their figures.
     pub proven: Option<Proven>,
-}
-
-/// A reading by figures, as an election's file can say it.
-#[derive(Debug)]
-pub struct Proven {
-    /// What would have to be said of the columns, as [`DraftChoices::columns`] has it.
-    pub(crate) columns: Vec<String>,
-    /// Where the figures stand, if the file can say it.
-    pub(crate) described: Option<Described>,
-}
-
-/// What an election of files is drafted by.
-#[derive(Debug)]
-pub enum Settled {
-    /// Their headers, and what is said of the columns.
-    Headers(Box<DraftChoices>),
-    /// Their figures: this is the draft.
-    Figures(Draft),
 }
 
 /// Why files were not counted.
@@ -97,7 +80,7 @@ pub fn tally(
 }
 
 /// Counts files, and where their figures are to be drafted, says where they stand.
-fn read(
+pub(crate) fn read(
     paths: &[PathBuf],
     look: &InspectOptions,
     choices: &DraftChoices,
@@ -131,11 +114,14 @@ fn read(
     // What is known by its format, described by a person, or spread over several files is read as it is said to be.
     let system = |group: &Inspected| if let Form::Records { system, .. } = group.form { Some(system) } else { None };
     let plain = |groups: &[Inspected]| groups.iter().all(|group| matches!(system(group), None | Some(System::List)));
+    // The first sheet may be a cover.
+    let least =
+        if groups.iter().all(|group| matches!(group.roles.layout, Layout::Unknown | Layout::Register)) { 1 } else { 2 };
     if let [path] = &paths[..]
         && look.sheet.is_none()
         && plain(&groups)
         && untold
-        && let Some(counted) = all_sheets(path, &look, options)
+        && let Some(counted) = all_sheets(path, &look, options, least)
     {
         return Ok(counted);
     }
@@ -190,16 +176,19 @@ fn read(
         };
         counted.loaded.expected = counted.loaded.counts.iter().map(|count| of(&count.contest)).collect();
     }
+    counted.draft.assumed.extend(
+        groups.iter().find_map(draft::reported::in_part).map(|said| say!("the count is not complete: “{said}”").into()),
+    );
     another_table::question(&groups, &counted.loaded.set_aside).map_or(Ok(counted), |question| Err(question.into()))
 }
 
 /// The files without a register, which has no votes.
-fn with_votes(groups: &[Inspected]) -> impl Iterator<Item = &Inspected> {
+pub(crate) fn with_votes(groups: &[Inspected]) -> impl Iterator<Item = &Inspected> {
     groups.iter().filter(|group| groups.len() == 1 || group.roles.layout != Layout::Register)
 }
 
 /// Counts files by what their headers say.
-fn by_headers(
+pub(crate) fn by_headers(
     paths: &[PathBuf],
     before: &[Option<(u64, Option<SystemTime>, u64)>],
     groups: &[Inspected],
@@ -239,67 +228,6 @@ fn by_headers(
     Ok(Tally { draft, loaded, proven: None })
 }
 
-/// What an election of files is drafted by, so that it has the figures that [`tally`] gives. Where no draft has them, or a question is open, that is
-/// the error.
-pub fn settled(
-    paths: &[PathBuf],
-    look: &InspectOptions,
-    choices: &DraftChoices,
-    options: &Options,
-) -> Result<Settled, TallyError> {
-    let by_headers = || Ok(Settled::Headers(Box::new(choices.clone())));
-    let length: u64 = paths.iter().filter_map(|path| stamp(path)).map(|(length, ..)| length).sum();
-    if length > BYTES {
-        return by_headers();
-    }
-    let DraftChoices { contest, columns, votes_each, encoding, member, sheet, reading, .. } = choices.clone();
-    let to_count =
-        DraftChoices { votes_each, contest, columns, encoding, member, sheet, reading, ..DraftChoices::default() };
-    let counted = match read(paths, look, &to_count, options, true) {
-        Ok(counted) => counted,
-        Err(error @ TallyError::Draft(DraftError::Unclear { .. } | DraftError::NoReading(_))) => return Err(error),
-        // What else keeps files from being counted is said of the draft, with the place.
-        Err(_) => return by_headers(),
-    };
-    let Some(Proven { columns, described }) = counted.proven else { return by_headers() };
-    let figures = proven::figures_of(&counted.loaded);
-    let groups = inspect(paths, &InspectOptions { described: choices.describe_votes(), ..*look })?;
-    let stamps: Vec<_> = paths.iter().map(|path| stamp(path)).collect();
-    let counting: Vec<Inspected> = with_votes(&groups).cloned().collect();
-    for columns in [choices.columns.clone(), [&choices.columns[..], &columns].concat()] {
-        let to_count = DraftChoices { columns: columns.clone(), reading: None, ..to_count.clone() };
-        let said = self::by_headers(paths, &stamps, &counting, &to_count, options);
-        if said.is_ok_and(|said| proven::figures_of(&said.loaded) == figures) {
-            return Ok(Settled::Headers(Box::new(DraftChoices { columns, ..choices.clone() })));
-        }
-    }
-    let undrafted = || {
-        let file = paths.first().map_or_else(String::new, |path| path.display().to_string());
-        Err(DraftError::Undrafted(file).into())
-    };
-    let ([group], Some(described)) = (&groups[..], described) else { return undrafted() };
-    let files = draft::place::of_paths(counted.draft.files.iter().map(|(path, _)| path));
-    // A count needs no day, and nobody is elected by it.
-    let to_count = DraftChoices { date: Some(date(2000, 1, 1)), ..to_count };
-    let holds = |described: &Described| {
-        let draft = described.draft(&files, group, &to_count);
-        let loaded = load_files(&draft.toml, &draft.files, options).ok();
-        loaded.is_some_and(|loaded| proven::figures_of(&loaded) == figures && !contradicts(&loaded))
-    };
-    let bare = described.clone().without_accounts();
-    match [described, bare].iter().find(|described| holds(described)) {
-        Some(described) => Ok(Settled::Figures(described.draft(&files, group, choices))),
-        None => undrafted(),
-    }
-}
-
-/// Whether figures of ballots contradict the votes: then they count something else. That stations are missing contradicts nothing.
-fn contradicts(loaded: &Loaded) -> bool {
-    let contradicts =
-        |finding: &Finding| finding.severity == Severity::Blocking && finding.code != Code::StationsNotAsStated;
-    loaded.findings.iter().any(contradicts)
-}
-
 /// A file that can be read more than once: what comes through a pipe is copied.
 fn kept(path: &Path, copies: &TempDir) -> Result<PathBuf, Error> {
     let name = path.display().to_string();
@@ -325,7 +253,7 @@ fn kept(path: &Path, copies: &TempDir) -> Result<PathBuf, Error> {
 }
 
 /// What changes where a file is written or replaced.
-fn stamp(path: &Path) -> Option<(u64, Option<SystemTime>, u64)> {
+pub(crate) fn stamp(path: &Path) -> Option<(u64, Option<SystemTime>, u64)> {
     let metadata = path.metadata().ok().filter(Metadata::is_file)?;
     #[cfg(unix)]
     let number = std::os::unix::fs::MetadataExt::ino(&metadata);

@@ -7,7 +7,7 @@ use jiff::civil::date;
 use saylau_columns::headers::{self, Says};
 use saylau_cvr::votes_in;
 use saylau_ingest::{Loaded, Options};
-use saylau_reading::column::{Column, Kind};
+use saylau_reading::column::{Column, Figure, Kind};
 use saylau_reading::facts::{Fact, Places};
 use saylau_reading::grid::{Aside, Class};
 use saylau_reading::told::Told;
@@ -25,7 +25,7 @@ use saylau_tally::text::{Id, Text, is_control};
 use crate::draft::{Assumed, Draft, account, says};
 use crate::profiles::named;
 use crate::tally::Tally;
-use crate::{BYTES, InspectOptions};
+use crate::{BYTES, InspectOptions, Proven};
 
 /// A wider table is no table of results.
 const COLUMNS: usize = 20_000;
@@ -166,7 +166,7 @@ impl Whole {
         let guessed = guessed.filter(|encoding| !encoding.starts_with("utf-")).collect::<BTreeSet<_>>();
         let letters = guessed.into_iter().map(|encoding| say!("its letters are read as {encoding}: look at the names"));
         let said = says(table, reading).into_iter().chain(letters);
-        let assumed: Vec<Assumed> = said.map(|why| Assumed { why, about: String::new() }).collect();
+        let assumed: Vec<Assumed> = said.map(Assumed::from).collect();
         let toml =
             assumed.iter().flat_map(|one| ["# CHECK: ".to_owned(), one.why.to_string(), "\n".to_owned()]).collect();
         let loaded = Loaded {
@@ -198,10 +198,14 @@ impl Whole {
         let draft = Draft {
             toml,
             files: files.iter().map(|file| (file.path.clone(), short(&file.path))).collect(),
-            open: Vec::new(),
             assumed,
+            ..Draft::default()
         };
-        Tally { draft, loaded, proven: None }
+        Tally {
+            draft,
+            loaded,
+            proven: Some(Proven { misfits: reading.misfit.iter().cloned().collect(), ..Proven::default() }),
+        }
     }
 }
 
@@ -276,7 +280,10 @@ fn set_aside(
         };
         let mut finding = Finding::new(code, Severity::Blocking).at(place(*line));
         if let Some(column) = column.and_then(|column| table.columns.get(column)) {
-            let at = table.lines.binary_search(line).ok();
+            // People side by side have several rows of one line.
+            let of_line =
+                table.lines.partition_point(|other| other < line)..table.lines.partition_point(|other| other <= line);
+            let at = of_line.min_by_key(|row| column.figure(*row) != Figure::Odd);
             let called = if code == Code::ChoiceUnknown { "choice" } else { "cell" };
             finding = finding.with(called, Value::Text(at.map_or("", |row| column.text(row)).to_owned()));
         } else if let (Class::SetAside(Aside::Again), Some(station)) = (class, places.station()) {
@@ -292,6 +299,11 @@ fn set_aside(
         }
         findings.push(finding);
         set_aside.push(SetAside { place: place(*line), code: code.to_string(), row });
+    }
+    for row in reading.unreported(table) {
+        let station = places.columns.iter().map(|column| column.text(row)).collect::<Vec<_>>().join(" ");
+        let finding = Finding::new(Code::ProtocolWithoutFigures, Severity::Warning).at(place(table.lines[row]));
+        findings.push(finding.with("station", Value::Text(station)));
     }
     if let (_, Some((line, column))) = reading.missing {
         let header = table.columns.get(column).map_or("", |column: &Column| &column.name);
@@ -442,7 +454,7 @@ fn accounts<'t>(table: &'t Table, reading: &Reading) -> Vec<(Account, &'t Column
 }
 
 /// The line of a protocol that a text means, which is known to stand for nobody.
-fn line_of(text: &str, known: Option<words::Account>) -> Option<Account> {
+pub(crate) fn line_of(text: &str, known: Option<words::Account>) -> Option<Account> {
     let known = known?;
     match headers::read(text) {
         Some(Says::Account(account) | Says::Part(account)) => Some(account),

@@ -8,7 +8,7 @@ use crate::folder::folder;
 use jiff::civil::date;
 use saylau_ingest::{Options, load};
 use saylau_inspect::{
-    DraftChoices, InspectOptions, Role, Settled, Tally, TallyError, draft, inspect, settled, sheets_with_votes, tally,
+    DraftChoices, InspectOptions, Role, Tally, TallyError, draft, inspect, settled, sheets_with_votes, tally,
 };
 use saylau_sheets::error::ErrorKind;
 use saylau_tally::count::Account;
@@ -188,7 +188,7 @@ fn a_register_beside_protocols_is_kept_though_it_lacks_a_station() {
         ["contest: a 540, b 300, c 160"]
     );
     let settled = settled(&files, &InspectOptions::default(), &choices, &Options::default()).unwrap();
-    assert!(matches!(settled, Settled::Headers(_)), "{settled:?}");
+    assert!(settled.0.toml.contains("[register]"), "{}", settled.0.toml);
 }
 
 #[test]

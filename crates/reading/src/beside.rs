@@ -1,4 +1,4 @@
-//! People side by side in a row, each with the same headers.
+//! People side by side in a row, each with columns for a name and its votes.
 
 use crate::column::{Column, Kind};
 use crate::grid::Store;
@@ -12,15 +12,22 @@ pub(crate) fn side_by_side(mut table: Table) -> Table {
         let names: Vec<Told> = table.columns.iter().map(|column| told(&column.name)).collect();
         repeated(&names, &table.columns).map(|found| (found, names))
     });
-    let Some((Repeated { start, size, times, last }, names)) = found else { return table };
-    let end = start + (times - 1) * size + last;
-    let rest: Vec<usize> = (0..start).chain(end..names.len()).collect();
+    let alike = found.map(|(Repeated { start, size, times, last }, names)| {
+        let end = start + (times - 1) * size + last;
+        People {
+            each: (start..end).step_by(size).map(|first| (first..end.min(first + size)).collect()).collect(),
+            names: names[start..start + size].iter().map(|name| name.text.clone()).collect(),
+            rest: (0..start).chain(end..names.len()).collect(),
+        }
+    });
+    // Of two that find as many people, the last one knows more about each.
+    let most = paired(&table.columns).into_iter().chain(alike).max_by_key(|people| people.each.len());
+    let Some(People { each, names, rest }) = most else { return table };
     let mut rows = Vec::new();
     let mut groups = Vec::new();
     for row in 0..table.rows() {
-        for group in 0..times {
-            let first = start + group * size;
-            if table.columns[first..end.min(first + size)].iter().any(|column| column.cells[row] > 0) {
+        for group in &each {
+            if group.iter().any(|at| table.columns[*at].cells[row] > 0) {
                 rows.push(row);
                 groups.push(group);
             }
@@ -32,24 +39,57 @@ pub(crate) fn side_by_side(mut table: Table) -> Table {
         let cells = rows.iter().map(|&row| column.cells[row]).collect();
         columns.push(Column::new(columns.len(), column.name.clone(), String::new(), cells, column.texts.clone()));
     }
-    for (at, name) in names.iter().enumerate().skip(start).take(size) {
+    for (at, name) in names.iter().enumerate() {
         let mut store = Store::default();
         for (new, (&row, group)) in rows.iter().zip(&groups).enumerate() {
-            if at + group * size < end {
-                store.push(new, table.columns[at + group * size].text(row).as_bytes());
+            if let Some(at) = group.get(at) {
+                store.push(new, table.columns[*at].text(row).as_bytes());
             }
         }
         let all: Vec<usize> = (0..rows.len()).collect();
         let (cells, texts) = chosen(&store, &all);
-        let mut column = Column::new(columns.len(), name.text.clone(), String::new(), cells, texts);
-        let only = texts_of(start, size, &table.columns) == [at];
-        if column.header.is_none() && (only || (name.text.is_empty() && column.kind == Kind::Text)) {
+        let mut column = Column::new(columns.len(), name.clone(), String::new(), cells, texts);
+        let only = each[0].iter().filter(|at| table.columns[**at].kind == Kind::Text).eq([&each[0][at]]);
+        if column.header.is_none() && (only || (name.is_empty() && column.kind == Kind::Text)) {
             // Whoever stands beside others in a row is somebody to choose.
             column.header = Some(Header::Choice);
         }
         columns.push(column);
     }
     table.rebuilt(columns, &rows)
+}
+
+/// The columns of people who stand side by side.
+struct People {
+    /// Those of each, in the same order.
+    each: Vec<Vec<usize>>,
+    /// What these are called.
+    names: Vec<String>,
+    /// Those that say something of the whole row.
+    rest: Vec<usize>,
+}
+
+/// People whose headers differ: each column of votes, with the names that stand between it and the one before.
+fn paired(columns: &[Column]) -> Option<People> {
+    let is_name = |column: &&Column| {
+        column.kind == Kind::Text && (words::names_choice(&column.name) || words::is_winner(&column.name))
+    };
+    let (mut each, mut from) = (Vec::new(), 0);
+    for votes in columns.iter().filter(|column| column.may_hold_votes()) {
+        // People differ from row to row more than their parties do.
+        let named = columns[from..votes.at].iter().filter(is_name);
+        let name =
+            named.max_by_key(|column| (column.distinct, column.texts.iter().map(|text| text.len()).sum::<usize>()));
+        each.extend(name.filter(|name| 2 * name.distinct > name.filled).map(|name| vec![name.at, votes.at]));
+        from = votes.at + 1;
+    }
+    let first = each.first().filter(|_| each.len() > 2)?[0];
+    let of_row = |column: &&Column| {
+        matches!(column.header, Some(Header::Place | Header::Contest))
+            || (column.at < first && column.header.is_none() && !is_name(column))
+    };
+    let rest = columns.iter().filter(of_row).map(|column| column.at).collect();
+    Some(People { each, names: vec!["candidate".to_owned(), "votes".to_owned()], rest })
 }
 
 /// Gives the columns behind the last name those of the group before them, where they hold the same sorts of cells again and again: everybody has the headers

@@ -2,6 +2,7 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
+use crate::parties;
 use crate::words::{self, Account, Header};
 
 /// What a cell says where a figure is expected.
@@ -69,7 +70,7 @@ pub struct Column {
     pub numbering: bool,
     /// Whether it holds days or years.
     pub time: bool,
-    /// Whether its header ends in an answer, and another one gives the other answer to the same: `prop1_yes` and `prop1_no`.
+    /// Whether its header begins or ends with an answer, and another one gives the other answer to the same: `prop1_yes` and `prop1_no`.
     pub answers: bool,
     /// How many different names it holds, empty cells left out.
     pub distinct: usize,
@@ -122,17 +123,8 @@ impl Column {
             _ => Figure::Odd,
         });
         let figures: Vec<Figure> = figures.collect();
-        let mut keys: FxHashMap<String, u32> = FxHashMap::default();
-        let mut same: Vec<u32> = Vec::with_capacity(texts.len());
-        let mut distinct = 0;
-        for (code, text) in texts.iter().enumerate() {
-            let number = u32::try_from(code).unwrap_or(u32::MAX);
-            // Numbers are written in one way only.
-            let plain = matches!(written[code], Written::Whole(_)) && text.bytes().all(|byte| byte.is_ascii_digit());
-            let first = if plain || nothing[code] { number } else { *keys.entry(words::key(text)).or_insert(number) };
-            same.push(if nothing[code] { 0 } else { first });
-            distinct += usize::from(first == number && there(&code));
-        }
+        let same = same_names(&texts, &written, &nothing);
+        let distinct = (0..texts.len()).filter(|code| same[*code] as usize == *code && there(code)).count();
         let used = || (0..texts.len()).filter(there).map(|code| &*texts[code]);
         let told = words::is_year(&name) || matches!(words::norm(&name).as_str(), "date" | "election date");
         // Where the header says it, an odd cell changes nothing.
@@ -148,7 +140,12 @@ impl Column {
             text.len() > 1 && text[0] == b'0' && text.iter().all(u8::is_ascii_digit)
         });
         let length = used().next().map_or(0, str::len);
-        let codes = filled > 20 && length > 4 && used().all(|text| text.len() == length) && !counts(&name);
+        let codes = filled > 20
+            && length > 4
+            && used().all(|text| text.len() == length)
+            && !counts(&name)
+            && !counts(&above)
+            && !parties::is_party(&name);
         let mut column = Self {
             spelling: usual(&same, &times),
             header: words::header(&name),
@@ -188,6 +185,19 @@ impl Column {
     /// Whether the header says that its numbers name something, such as `Precinct_name` or `Ward no.`.
     fn has_mark(&self) -> bool {
         words::norm(&self.name).split(' ').any(|word| words::is_mark(word) || word == "name")
+    }
+
+    /// Whether nothing but their equal length makes codes of its numbers: they go up and down and hardly come again, as votes do.
+    fn may_count(&self) -> bool {
+        let rows = self.cells.len();
+        let falls = || (1..rows).filter(|&row| self.number(row) < self.number(row - 1)).count();
+        self.numbering
+            && self.header.is_none()
+            && !self.time
+            && !self.has_mark()
+            && 10 * self.distinct > 9 * rows
+            && 3 * falls() > rows
+            && self.texts[1..].iter().all(|text| !text.starts_with('0') && text.len() < 8)
     }
 
     /// Whether it holds the same number everywhere, as nobody has votes.
@@ -261,6 +271,15 @@ impl Column {
         if let Figure::Whole(number) = self.figure(row) { number } else { 0 }
     }
 
+    /// Whether its header speaks of votes, and of no account of ballots.
+    pub(crate) fn may_hold_votes(&self) -> bool {
+        self.account.is_none()
+            && words::speaks_of_votes(&self.name)
+            && (self.kind == Kind::Figure || (self.kind == Kind::Text && self.whole() > 0))
+            && !words::hints_at_account(&self.name)
+            && !words::has_total(&self.name)
+    }
+
     /// Whether it tells the votes of men and women apart: they are added up.
     pub fn by_sex(&self) -> bool {
         let others = self.texts[1..].iter().filter(|text| !words::is_sex(&words::norm(text))).count();
@@ -302,6 +321,9 @@ impl Column {
 
     /// Whether its numbers only name something. Not known where only a word says it: numbers that never come again, without a name beside them.
     pub fn code(&self, others: &[Column]) -> Code {
+        if self.may_count() {
+            return Code::Maybe;
+        }
         if self.numbering || self.header.is_some_and(|header| header != Header::Votes) || words::is_header(&self.name) {
             return Code::Yes;
         }
@@ -313,6 +335,20 @@ impl Column {
         let clear = words::norm(&self.name).split(' ').any(words::is_code);
         if clear || beside || 2 * self.distinct <= self.cells.len() { Code::Yes } else { Code::Maybe }
     }
+}
+
+/// For each text the first one that is the same name; 0 where it says that there is none.
+fn same_names(texts: &[Box<str>], written: &[Written], nothing: &[bool]) -> Vec<u32> {
+    let mut keys: FxHashMap<String, u32> = FxHashMap::default();
+    let mut same: Vec<u32> = Vec::with_capacity(texts.len());
+    for (code, text) in texts.iter().enumerate() {
+        let number = u32::try_from(code).unwrap_or(u32::MAX);
+        // Numbers are written in one way only.
+        let plain = matches!(written[code], Written::Whole(_)) && text.bytes().all(|byte| byte.is_ascii_digit());
+        let first = if plain || nothing[code] { number } else { *keys.entry(words::key(text)).or_insert(number) };
+        same.push(if nothing[code] { 0 } else { first });
+    }
+    same
 }
 
 /// For the first text of each name the one that comes most often.
@@ -553,6 +589,11 @@ impl Groups {
             several[group as usize] |= *known != value;
         }
         several
+    }
+
+    /// Whether the rows of most groups follow each other.
+    pub fn are_sorted(&self) -> bool {
+        2 * self.of.chunk_by(|one, next| one == next).count() < 3 * self.count()
     }
 
     /// How many groups there are.

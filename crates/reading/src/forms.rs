@@ -150,12 +150,17 @@ fn each_row(
 fn is_alike(column: &Column, votes: &mut dyn Iterator<Item = (usize, u32, u64)>) -> bool {
     words::is_district(&column.name)
         && column.distinct > 2
-        && stand_in(column, votes, |places| 2 * places > column.distinct)
+        && have_tenths(&standing(column, votes), column.distinct / 2 + 1, 9)
 }
 
 /// The same where people are voted for, who stand in one constituency alone: where nearly all stand in several, these are parts of one.
 fn is_alike_for_people(column: &Column, votes: &mut dyn Iterator<Item = (usize, u32, u64)>) -> bool {
-    words::is_constituency(&column.name) && column.distinct > 1 && stand_in(column, votes, |places| places > 1)
+    if !words::is_constituency(&column.name) || column.distinct < 2 {
+        return false;
+    }
+    let standing = standing(column, votes);
+    // A mayor stands in all districts, beside councillors who stand in one.
+    have_tenths(&standing, 2, 9) || (column.distinct > 2 && have_tenths(&standing, column.distinct / 2 + 1, 5))
 }
 
 /// Whether a row states the sum of all constituencies: then they decide together.
@@ -165,21 +170,21 @@ fn has_whole(column: &Column) -> bool {
         && column.texts.iter().any(|text| words::account(text) == Some(words::Account::Total))
 }
 
-/// Whether those with nearly all votes have some in so many places.
-fn stand_in(
-    column: &Column,
-    votes: &mut dyn Iterator<Item = (usize, u32, u64)>,
-    enough: impl Fn(usize) -> bool,
-) -> bool {
+/// For each choice, in how many districts it has votes, and how many.
+fn standing(column: &Column, votes: &mut dyn Iterator<Item = (usize, u32, u64)>) -> Vec<(usize, u128)> {
     let mut stands: rustc_hash::FxHashMap<u32, (rustc_hash::FxHashSet<u32>, u128)> = rustc_hash::FxHashMap::default();
     for (row, choice, figure) in votes.filter(|(.., figure)| *figure > 0) {
         let (districts, size) = stands.entry(choice).or_default();
         districts.insert(column.name_code(row));
         *size += u128::from(figure);
     }
-    let all: u128 = stands.values().map(|(_, size)| size).sum();
-    let common: u128 = stands.values().filter(|(at, _)| enough(at.len())).map(|(_, size)| size).sum();
-    10 * common > 9 * all && all > 0
+    stands.into_values().map(|(districts, size)| (districts.len(), size)).collect()
+}
+
+/// Whether those who stand in so many `districts` have more than so many `tenths` of the votes.
+fn have_tenths(standing: &[(usize, u128)], districts: usize, tenths: u128) -> bool {
+    let votes = |least: usize| standing.iter().filter(|(at, _)| *at >= least).map(|(_, size)| size).sum::<u128>();
+    10 * votes(districts) > tenths * votes(0)
 }
 
 /// What a contest is called by these columns in a row.

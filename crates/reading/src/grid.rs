@@ -31,6 +31,8 @@ pub enum Class {
     Shares,
     /// A title or a remark.
     Note,
+    /// Who signs below the figures.
+    Signature,
     /// A row that doesn't fit the others.
     SetAside(Aside),
 }

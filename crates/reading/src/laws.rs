@@ -4,6 +4,7 @@
 
 mod called;
 mod choices;
+mod contests;
 mod places;
 mod regions;
 
@@ -112,6 +113,17 @@ impl Change {
     }
 }
 
+/// What a total says of a choice, whose places make something else.
+#[derive(Clone, Debug)]
+pub struct Misfit {
+    /// The name of the choice.
+    pub choice: String,
+    /// The stated total.
+    pub said: u64,
+    /// The sum of the places.
+    pub made: u64,
+}
+
 /// Figures under the laws.
 pub struct Judged<'t> {
     /// The figures that count.
@@ -126,16 +138,26 @@ pub struct Judged<'t> {
     pub doubts: Vec<Doubt>,
     /// A stated sum that the places don't make.
     pub open: Option<Message>,
+    /// A total of all places that is not their sum.
+    pub misfit: Option<Misfit>,
 }
 
 /// Holds figures against the laws.
 pub fn judge(facts: Facts<'_>) -> Judged<'_> {
-    let mut judged =
-        Judged { facts, contests: Vec::new(), classes: Vec::new(), notes: Vec::new(), doubts: Vec::new(), open: None };
+    let mut judged = Judged {
+        facts,
+        contests: Vec::new(),
+        classes: Vec::new(),
+        notes: Vec::new(),
+        doubts: Vec::new(),
+        open: None,
+        misfit: None,
+    };
     if !judged.facts.ballots {
         if !judged.facts.namesakes {
             judged.once();
         }
+        judged.without_sums_of_contests();
         judged.without_sums();
     }
     judged.spellings();

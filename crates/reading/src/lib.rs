@@ -27,6 +27,7 @@ mod files;
 pub mod forms;
 pub mod grid;
 pub mod laws;
+mod objections;
 pub mod parties;
 pub mod sums;
 pub mod table;

@@ -97,6 +97,7 @@ impl Table {
             head.extend(body.first().and_then(|first| rows.uneven_head(*first, &numeric)));
         }
         rows.without_figures_beyond(&mut body, &head);
+        rows.without_signatures(&mut body, &numeric);
         let (data, titles) = rows.data(&body, &head, &numeric);
         let Sorting { width, mut others, blank, .. } = rows;
         let texts = |row: &usize| grid.row(*row, width).into_iter().map(str::to_owned).collect();
@@ -401,7 +402,10 @@ impl<'g> Sorting<'g> {
             if is_head(row) {
                 self.others.push((grid.line(row), Class::Header));
                 sections = true;
-            } else if self.filled[row] == 1 && self.width > 2 && (grid.stores[0].code(row) > 0 || numeric.is_empty()) {
+            } else if self.filled[row] == 1 && self.width > 2 && (grid.stores[0].code(row) > 0 || numeric.is_empty())
+// A number alone is a station without figures.
+&& !(numeric.first() == Some(&0) && looks_like_number(grid.stores[0].text(row)))
+            {
                 self.others.push((grid.line(row), Class::Note));
                 title = titled(&above, &first_cell(grid, row, self.width));
                 above.clone_from(&title);
@@ -463,12 +467,14 @@ fn name_the_fuller(columns: &mut [Column]) {
 fn mark_answers(columns: &mut [Column]) {
     let asked = |column: &Column| {
         let said = words::norm(&column.name);
-        let (question, answer) = said.rsplit_once(' ')?;
-        words::is_answer(answer).then(|| question.to_owned())
+        let mut all: Vec<&str> = said.split(' ').collect();
+        let at = [0, all.len() - 1].into_iter().find(|at| words::is_answer(all[*at]))?;
+        Some((all.remove(at).to_owned(), all.join(" ")))
     };
-    let questions: Vec<Option<String>> = columns.iter().map(asked).collect();
-    for (column, question) in columns.iter_mut().zip(&questions) {
-        column.answers = question.is_some() && questions.iter().filter(|other| *other == question).count() > 1;
+    let asked: Vec<Option<(String, String)>> = columns.iter().map(asked).collect();
+    for (column, own) in columns.iter_mut().zip(&asked) {
+        column.answers =
+            own.as_ref().is_some_and(|own| asked.iter().flatten().any(|other| other.0 != own.0 && other.1 == own.1));
     }
 }
 
@@ -597,7 +603,7 @@ fn headings(head: &[Vec<String>], width: usize) -> (Vec<(String, String)>, bool)
     low.dedup();
     let answers = low.iter().filter(|name| words::is_answer(name)).count();
     // Answers stand below their questions.
-    let grouped = all > 0 && answers < 2 && (3 * low.len() <= all || (2 * low.len() <= all && by_way(&low)));
+    let grouped = all > 0 && answers < 2 && (3 * low.len() <= all || (2 * low.len() <= all + 1 && by_way(&low)));
     // A party may have its full name above its initials: both rows name it, and neither is a contest.
     let different = |at: fn(&Vec<String>) -> usize| {
         let mut cells: Vec<&String> = paths.iter().filter(|path| path.len() > 2).map(|path| &path[at(path)]).collect();

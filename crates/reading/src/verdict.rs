@@ -7,7 +7,8 @@ use crate::facts::Facts;
 use crate::files;
 use crate::forms::{Choice, Proof, Proposal, Roles, Votes, ballot_a_row, figure_a_row, place_a_row};
 use crate::grid::{Aside, Class};
-use crate::laws::{Judged, judge};
+use crate::laws::{Change, Judged, Misfit, judge};
+use crate::objections::{cautions, objection};
 use crate::table::{Counts, Table};
 use crate::told::Is;
 use crate::words::{self, Account, Header};
@@ -36,6 +37,8 @@ pub struct Reading<'t> {
     pub contests: Vec<Contest>,
     /// What was found on the way.
     pub notes: Vec<Message>,
+    /// A total of all places that is not their sum.
+    pub misfit: Option<Misfit>,
     /// The lines of data that are not counted as such, with what they are.
     pub classes: Vec<(u64, Class)>,
     /// How many cells hold nothing where votes are expected, and the line and column of the first.
@@ -98,14 +101,19 @@ pub fn read(table: &Table) -> Verdict<'_> {
         return ask(table, say!("How is this table to be read?"), rivals);
     }
     let Some(mut proposal) = rivals.pop() else { return ask(table, open(table), Vec::new()) };
-    if let Some(why) = why(table, &proposal) {
+    if let Some(why) = why(table, &proposal).or_else(|| objection(table, &proposal)) {
         let question = if table.head.is_empty() || matches!(proposal.votes, Votes::Ballots | Votes::Ranks) {
             say!("Is it so that {}? {why}", proposal.says)
         } else {
             say!("Are these votes? {why}")
         };
-        return ask(table, question, vec![proposal]);
+        let whole = whole_alone(table, &proposal);
+        return Verdict::Ask(Question {
+            text: question,
+            readings: [Reading::new(table, proposal)].into_iter().chain(whole).collect(),
+        });
     }
+    proposal.judged.notes.extend(cautions(table, &proposal));
     proposal.judged.doubts.extend(files::again(table, &proposal.judged.facts));
     for doubt in std::mem::take(&mut proposal.judged.doubts) {
         let given: Vec<(Message, Judged)> = doubt
@@ -120,6 +128,19 @@ pub fn read(table: &Table) -> Verdict<'_> {
         proposal.judged.notes.push(say!("{} The result hardly depends on it.", doubt.question));
     }
     Verdict::Read(Box::new(Reading::new(table, proposal)))
+}
+
+/// Where places may be sums of others, the reading in which the largest is the whole of all.
+fn whole_alone<'t>(table: &Table, proposal: &Proposal<'t>) -> Option<Reading<'t>> {
+    let Judged { facts, open: Some(_), .. } = &proposal.judged else { return None };
+    let mut sizes = vec![0_u128; facts.places.count()];
+    for fact in &facts.list {
+        sizes[fact.place as usize] += u128::from(fact.figure);
+    }
+    let (place, size) = (0..).zip(&sizes).max_by_key(|(_, size)| **size)?;
+    let answer = say!("only “{}” counts, as the whole of all other places", facts.places.name(place));
+    (sizes.len() > 50 && 8 * size > sizes.iter().sum())
+        .then(|| Reading::of(table, proposal, judge(Change::OnlyPlace(place).of(facts)), answer))
 }
 
 /// Why a person has to be asked about the only reading.
@@ -188,7 +209,7 @@ fn why(table: &Table, proposal: &Proposal) -> Option<Message> {
     });
     crowd.map(|contest| {
         say!(
-            "{} choices stand in one contest, and nobody has 4 % of its votes. Something may tell contests apart.",
+            "{} choices stand in one contest, and nobody has 4 % of its votes. There may be several contests here.",
             contest.options.len()
         )
     })
@@ -231,7 +252,7 @@ fn open(table: &Table) -> Message {
     let mut votes = table.columns.iter().filter(|one| one.header == Some(Header::Votes) && one.whole() > 0);
     if let Some((column, row)) = votes.find_map(|column| Some((column, odd(column)?))) {
         return say!(
-            "“{}” holds “{}” in line {}, which is no number of votes. Mend it and count the file again.",
+            "“{}” holds “{}” in line {}, which is no number of votes. Correct it and count the file again.",
             column.name,
             column.text(row),
             table.said(table.lines[row])
@@ -362,10 +383,13 @@ fn nameless<'t>(table: &'t Table, texts: &[&'t Column]) -> Vec<Proposal<'t>> {
     let only = table.columns.len() == 2 && rows <= LISTED;
     for column in finest {
         // Names beside those of places are people or parties.
-        let clear = alone && (((places || only) && words::is_called(&column.name)) || answers(&column));
+        let clear = alone
+            && (((places || only) && words::is_called(&column.name))
+                || answers(&column)
+                || words::names_choice(&column.name));
         for mut proposal in figure_a_row(table, &Choice { named: vec![column], lists: Vec::new() }, Proof::Shape) {
             if !clear {
-                proposal.why.get_or_insert_with(|| say!("No header says whose the votes are."));
+                proposal.why.get_or_insert_with(|| say!("No header says who the votes are for."));
             }
             found.push(proposal);
         }
@@ -453,11 +477,23 @@ impl<'t> Reading<'t> {
             proof,
             roles,
             contests: judged.contests.into_iter().map(contest).collect(),
+            misfit: judged.misfit,
             notes: table.notes.iter().cloned().chain(judged.notes).collect(),
             classes,
             missing: (missing.0, missing.1.map(|(row, column)| (line(row), column))),
             facts,
         }
+    }
+
+    /// The rows of polling stations in which no choice has a figure, where choices stand side by side.
+    pub fn unreported(&self, table: &Table) -> Vec<usize> {
+        let Roles { choices, votes, .. } = &self.roles;
+        let station = self.facts.places.columns.iter().find(|column| votes.is_empty() && words::is_poll(&column.name));
+        let Some(station) = station else { return Vec::new() };
+        let is_empty = |row: &usize| {
+            station.name_code(*row) > 0 && choices.iter().all(|at| table.columns[*at].figure(*row) == Figure::Nothing)
+        };
+        (0..table.rows()).filter(is_empty).collect()
     }
 
     /// Who leads in the first contests, in one line.

@@ -83,6 +83,9 @@ struct Words {
     hours: FxHashSet<String>,
     numbers: FxHashSet<String>,
     unclear: FxHashSet<String>,
+    hints: FxHashSet<String>,
+    signers: FxHashSet<String>,
+    unnamed: FxHashSet<String>,
     nothing: FxHashSet<String>,
 }
 
@@ -164,6 +167,9 @@ static WORDS: LazyLock<Words> = LazyLock::new(|| {
                         "version" => &mut words.versions,
                         "early" => &mut words.early,
                         "late" => &mut words.late,
+                        "hint" => &mut words.hints,
+                        "signer" => &mut words.signers,
+                        "unnamed" => &mut words.unnamed,
                         "hour" => &mut words.hours,
                         "number" => &mut words.numbers,
                         _ => &mut words.unclear,
@@ -584,6 +590,36 @@ pub fn is_name(header: &str) -> bool {
         |word: &str| WORDS.headers.get(word).is_some_and(|one| headers.contains(one)) && !WORDS.names.contains(word);
     let known = |word: &str| matches!(part(word), Some(Part::Votes | Part::Account(_))) || is_header(word);
     !norm(header).split(' ').any(|word| known(word.trim_end_matches(|last: char| last.is_ascii_digit())))
+}
+
+/// Whether one of the words of a header is one for voters or for a sort of ballots.
+pub fn hints_at_account(header: &str) -> bool {
+    let counts =
+        |word: &str| word.len() > 4 && WORDS.accounts.get(word).is_some_and(|account| *account <= Account::Part);
+    norm(header).split(' ').any(|word| counts(word) || WORDS.hints.iter().any(|hint| word.starts_with(hint.as_str())))
+}
+
+/// Whether one of the words of a header is one for a sum.
+pub fn has_total(header: &str) -> bool {
+    norm(header).split(' ').any(|word| {
+        WORDS.accounts.get(word) == Some(&Account::Total) && !WORDS.unclear.contains(word) || word == "total"
+    })
+}
+
+/// Whether one of the words of a header is one for who is voted for, and none for something else about them, such as their age.
+pub fn names_choice(header: &str) -> bool {
+    let parts: Vec<Part> = norm(header).split(' ').filter_map(part).collect();
+    parts.contains(&Part::Choice) && !parts.iter().any(|part| matches!(part, Part::Account(_)))
+}
+
+/// Whether a cell begins the signatures below a protocol.
+pub fn is_signature(cell: &str) -> bool {
+    cell.contains("___") || norm(cell).split(' ').take(3).any(|word| WORDS.signers.contains(word))
+}
+
+/// Whether a header stands for votes for nobody on the ballot paper, as nothing but an election has them.
+pub fn is_unnamed(header: &str) -> bool {
+    says(&WORDS.unnamed, header)
 }
 
 /// Whether a header speaks of men or of women.

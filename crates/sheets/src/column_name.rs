@@ -51,6 +51,9 @@ enum FilePart {
 const ENDINGS: [&str; 11] = [".csv", ".tsv", ".txt", ".gz", ".zst", ".zip", ".xlsx", ".xlsm", ".xlsb", ".xls", ".ods"];
 
 impl FileCell {
+    /// The whole name without its endings.
+    pub const NAME: Self = Self { file: FilePart::Name, pattern: None };
+
     /// The same as a result tells it.
     pub(crate) fn mapped(&self) -> Column {
         let file = match self.file {

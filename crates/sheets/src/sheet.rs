@@ -563,7 +563,8 @@ impl<'a> Sheet<'a> {
         let error = Error::new(ErrorKind::ColumnMissing, file.name(), say!("there is no column `{header}`"));
         let names = || self.headers.iter().map(String::as_str).filter(|name| !name.is_empty());
         if let Some(settings) = header_elsewhere::settings(self.content, self.shape, header) {
-            return error.help(say!("`{}` has it if the source says {settings}", self.path));
+            return error
+                .help(say!("`{}` has it if you write {settings} where election.toml names this file", self.path));
         }
         let meant = did_you_mean(header, names());
         error.help(say!("{meant}the columns of `{}` are: {}", self.path, list(names())))

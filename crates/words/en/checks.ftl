@@ -32,7 +32,7 @@ check-difference = { $place }: expected { $expected }, found { $found }
 
 verdict-passed = The result is verified: everything was made again from the inputs, and nothing differs.
 verdict-same-figures = The result is verified: its inputs were counted again, and no figure and no outcome differs.
-verdict-passed-in-part = The result is consistent in itself. Whether its figures are those of the original files, and whether any was left out, only these files can show: name their folder with --inputs.
+verdict-passed-in-part = The result is internally consistent. Whether its figures are those of the original files, and whether any was left out, only these files can show: name their folder with --inputs.
 verdict-failed = The result is NOT verified. Checks that failed: { $failed }.
 
 standing-page-not-compared = { $program } wrote it, another version than this one, so its page was not compared: who won stands above, and saylau page writes the page again.

@@ -183,7 +183,7 @@ finding-votes-unchecked = The files give votes and no number of ballots that the
 finding-columns-unused = Columns with numbers that are not counted: { $columns } (files: { $files }).
     .heading = Columns of numbers not used
     .help = Look whether one of them is an option or a line of the protocol; saylau inspect shows what they hold.
-finding-columns-may-be-votes = Not counted: { $columns }. If they are choices: --column option={ $choices }; if they are not votes, write not_votes = [{ $positions }] into the source in election.toml.
+finding-columns-may-be-votes = Not counted: { $columns }. If they are choices: --column option={ $choices }; if they are not votes: --column "none={ $positions }", or not_votes = [{ $positions }] in the source in election.toml.
     .heading = Numbers that nobody counts
     .help = If they are choices, run saylau init again with --column, or name them in [source.options].
 finding-rows-skipped = Rows skipped, as election.toml says: { $rows }; lines { $lines }.

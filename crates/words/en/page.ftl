@@ -26,7 +26,7 @@ section-verify = Check it yourself
 section-parameters = Parameters
 page-contents = On this page
 
-reason-findings = To be solved before the result can be certified: { $findings }.
+reason-findings = Problems to solve before the result can be certified: { $findings }.
 
 base-of = Shares are taken of { $base }.
 bar-line = { $bar } ({ $least } votes)
@@ -157,7 +157,7 @@ verify-outputs = To check that no file of the result was changed, run in its fol
 verify-inputs = To check that the input files are unchanged, run in their folder:
 verify-again = To check that the input files give this result, run:
 verify-note = record.json has the sums, the edition of the law and every step, so any other program can check the result, too.
-verify-second = checks this result in a browser, without a network: a second program, written apart from the first.
+verify-second = checks this result in a browser, without a network: a second program, written independently of the first.
 verify-made = Made by { $program }.
 
 parameter-president-term-years = Term of the President, years

@@ -183,7 +183,7 @@ finding-votes-unchecked = Файлдарда дауыстар бар, бірақ
 finding-columns-unused = Есепке алынбайтын сандары бар бағандар: { $columns } (файл саны: { $files }).
     .heading = Пайдаланылмаған сандар бағандары
     .help = Олардың ішінде нұсқа немесе хаттама жолы бар-жоғын қараңыз; не бар екенін saylau inspect көрсетеді.
-finding-columns-may-be-votes = Есептелмеген: { $columns }. Егер бұлар таңдау нұсқалары болса: --column option={ $choices }; дауыс болмаса, election.toml дереккөзінде жазыңыз: not_votes = [{ $positions }].
+finding-columns-may-be-votes = Есептелмеген: { $columns }. Егер бұлар таңдау нұсқалары болса: --column option={ $choices }; дауыс болмаса: --column "none={ $positions }" немесе election.toml дереккөзінде not_votes = [{ $positions }].
     .heading = Ешкім есептемейтін сандар
     .help = Бұлар таңдау нұсқалары болса, папканы --column кілтімен saylau init арқылы қайта жасаңыз немесе оларды [source.options] ішінде атаңыз.
 finding-rows-skipped = election.toml нұсқауымен өткізіп жіберілген жолдар саны: { $rows }; жол нөмірлері: { $lines }.

@@ -76,7 +76,9 @@ init-open-station = учаске көрсетілген баған
 init-open-constituency = барлық учаске бір округте ме; олай болмаса, округ қай бағанда көрсетілген
 init-open-rule = қорытынды шығаратын ереже: --rule немесе [contest.rule]
 init-open-seats = қанша мандат бар: --seats немесе [contest.rule] ішіндегі seats
+init-open-stations = барлығы қанша учаске бар және қаншасы саналды (stations, reported): файлда санау аяқталмағаны жазылған
 init-open-answers = қай нұсқалар «иә» және «жоқ» жауаптары екені (role)
+init-copy = Сандар { $file } файлына көшірілді, осы көшірме саналады: оны түпнұсқамен салыстырыңыз. Түпнұсқаның өзін санау үшін оны сипаттаңыз (docs/describing.md).
 init-then = Содан кейін: { $command }
 tally-read = { $file }: есепке алынған жол – { $rows }{ $aside-any ->
     [yes] , алынбағаны – { $aside }

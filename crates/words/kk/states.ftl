@@ -1,10 +1,10 @@
 # Нәтиже қалай аталады және толық емес санау туралы не айтылады.
 
 state-counting = Учаске: { $stations } ішінен { $counted }
-state-counting-unknown = Саналған учаске: { $counted }; басқалары жетіспейді
+state-counting-unknown = Саналған учаске: { $counted }; қалғандарынан дерек жоқ
 state-other-edition = Сол күнгі заң бойынша емес, «{ $name }» редакциясы бойынша
 state-open = Шешілмеді
-state-certified = Бекітілді: { $members } мүшенің { $signed } қол қойды
+state-certified = Бекітілді: { $members } мүшеден { $signed } мүше қол қойды
 state-unofficial = Ресми емес санау
 state-counted = Түпкілікті санау, қол қойылмаған
 state-counted-with-commission = Түпкілікті санау; кім қол қойғанын қасындағы қолтаңбалар көрсетеді
@@ -43,7 +43,7 @@ close-after = Кемінде { $ballots } бюллетень басқаша то
 close-votes = { $votes } дауыс
 close-ballots = { $ballots } бюллетень
 would-tie = дауыс тең болар еді
-would-open = қорытынды ашық қалар еді
+would-open = қорытынды анықталмай қалар еді
 would-elect = { $options } сайланар еді
 would-elect-nobody = ешкім сайланбас еді
 would-runoff = екінші тур болар еді: { $options }
@@ -65,16 +65,16 @@ change-quorum = кворум өзгереді
 change-nobody = ешкімде жарамды дауыс жоқ
 
 section-certain = Не анық болды
-certain-whole = Жетіспейтін учаскелерде не болса да анық: { $outcome }
-certain-question-open = Ашық: жетіспейтін учаскелер қорытындыны әлі өзгерте алады.
+certain-whole = Қалған учаскелердің нәтижесіне қарамастан анық: { $outcome }
+certain-question-open = Әлі белгісіз: қалған учаскелер қорытындыны әлі өзгерте алады.
 certain-voters = Жетіспейтін учаскелердің сайлаушылары: { $voters }.
-certain-elected = { $option }: жетіспейтін учаскелерде не болса да сайланады
-certain-admitted = { $option }: жетіспейтін учаскелерде не болса да кедергіден өтеді
-certain-goes-on = { $option }: жетіспейтін учаскелерде не болса да сайланады немесе екінші турға шығады
+certain-elected = { $option }: қалған учаскелердің нәтижесіне қарамастан сайланады
+certain-admitted = { $option }: қалған учаскелердің нәтижесіне қарамастан кедергіден өтеді
+certain-goes-on = { $option }: қалған учаскелердің нәтижесіне қарамастан сайланады немесе екінші турға шығады
 certain-open = { $option }: ашық
 certain-short = { $option }: ашық, кедергіге жетпейтін дауыс саны { $short }
-certain-out-of-reach = { $option }: енді қолжетімсіз
-certain-seats = мандат саны { $from } пен { $to } аралығында
+certain-out-of-reach = { $option }: енді мүмкіндігі жоқ
+certain-seats = мандат саны { $from }–{ $to } аралығында
 certain-seats-exactly = мандат саны { $from }
 certain-one-station = Қорытындыны осы учаскелердің біреуі-ақ әлі өзгерте алады: { $stations }.
 certain-stations = Енді ешбір учаске жалғыз өзі қорытындыны өзгерте алмайды; бірге кемінде { $stations } керек.

@@ -183,7 +183,7 @@ finding-votes-unchecked = В файлах есть голоса и нет чис
 finding-columns-unused = Столбцы с числами, которые не учитываются: { $columns } (файлов: { $files }).
     .heading = Неиспользуемые столбцы чисел
     .help = Посмотрите, нет ли среди них варианта или строки протокола; что в них, покажет saylau inspect.
-finding-columns-may-be-votes = Не подсчитано: { $columns }. Если это варианты выбора: --column option={ $choices }; если это не голоса, напишите в источнике election.toml: not_votes = [{ $positions }].
+finding-columns-may-be-votes = Не подсчитано: { $columns }. Если это варианты выбора: --column option={ $choices }; если это не голоса: --column "none={ $positions }" или в источнике election.toml not_votes = [{ $positions }].
     .heading = Числа, которые никто не считает
     .help = Если это варианты выбора, создайте папку заново командой saylau init с --column или укажите их в [source.options].
 finding-rows-skipped = Строк пропущено по указанию election.toml: { $rows }; номера строк: { $lines }.

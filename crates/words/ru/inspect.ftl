@@ -76,7 +76,9 @@ init-open-station = столбец, в котором указан участо�
 init-open-constituency = все ли участки в одном округе; если нет – в каком столбце указан округ
 init-open-rule = правило, по которому определяют результат: --rule или [contest.rule]
 init-open-seats = сколько мандатов: --seats или seats в [contest.rule]
+init-open-stations = сколько всего участков и сколько учтено (stations, reported): в файле сказано, что подсчёт не закончен
 init-open-answers = какие варианты – ответы «за» и «против» (role)
+init-copy = Числа скопированы в { $file }, и считается эта копия: сверьте её с оригиналом. Чтобы считать сам оригинал, опишите его (docs/describing.md).
 init-then = Затем: { $command }
 tally-read = { $file }: учтено строк – { $rows }{ $aside-any ->
     [yes] , не учтено – { $aside }

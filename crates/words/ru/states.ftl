@@ -1,7 +1,7 @@
 # Как называется результат и что говорится о неполном подсчёте.
 
 state-counting = Участков: { $counted } из { $stations }
-state-counting-unknown = Подсчитано участков: { $counted }; других недостаёт
+state-counting-unknown = Подсчитано участков: { $counted }; по остальным данных нет
 state-other-edition = По редакции «{ $name }», а не по закону того дня
 state-open = Не решено
 state-certified = Утверждено: подписали { $signed } из { $members }
@@ -91,15 +91,15 @@ change-quorum = меняется кворум
 change-nobody = действительных голосов нет ни у кого
 
 section-certain = Что уже ясно
-certain-whole = Ясно при любых данных недостающих участков: { $outcome }
-certain-question-open = Открыто: недостающие участки ещё могут изменить исход.
+certain-whole = Оставшиеся участки этого уже не изменят: { $outcome }
+certain-question-open = Пока неясно: недостающие участки ещё могут изменить исход.
 certain-voters = Избирателей на недостающих участках: { $voters }.
 certain-elected = { $option }: избрание обеспечено при любых данных недостающих участков
 certain-admitted = { $option }: барьер преодолён при любых данных недостающих участков
 certain-goes-on = { $option }: избрание или второй тур обеспечены при любых данных недостающих участков
 certain-open = { $option }: открыто
 certain-short = { $option }: открыто, до барьера не хватает голосов: { $short }
-certain-out-of-reach = { $option }: уже недостижимо
+certain-out-of-reach = { $option }: шансов уже нет
 certain-seats = мандатов от { $from } до { $to }
 certain-seats-exactly = мандатов: { $from }
 certain-one-station = Исход ещё может изменить один из этих участков: { $stations }.

@@ -144,6 +144,16 @@ fn groups(given: &Context, sheet: &Sheet) -> Result<Vec<Group>, Error> {
     if votes.is_empty() {
         return Ok(Vec::new());
     }
+    // Several columns of votes beside one choice are added up.
+    if choice.iter().all(|columns| columns.len() == 1)
+        && !description.choice.iter().any(|name| name.get_ref().is_pattern(sheet.headers()))
+    {
+        let all = |columns: &[Vec<Selected>]| columns.concat().into_iter().map(|(_, column)| column);
+        return Ok(vec![Group {
+            choice: all(&choice).collect(),
+            votes: all(&votes).map(|column| (column, false)).collect(),
+        }]);
+    }
     let stars: Vec<&str> = match choice.iter().chain(&votes).find(|columns| columns.len() > 1) {
         Some(several) => several.iter().map(|(star, _)| star.as_str()).collect(),
         None => vec![""],

@@ -117,8 +117,8 @@ fn in_blocks(
         before += block.len();
         std::mem::swap(&mut block, &mut next);
     }
-    let file = |Digest { sha256, length }| ReadFile { sha256, length, read_as, bytes: None };
-    Ok(stamp.take().filter(|_| sheet.is_utf8()).map(|digest| table.extract(&sheet, usage, file(digest))))
+    let whole = |Digest { sha256, length }| ReadFile { sha256, length, read_as, bytes: None };
+    Ok(stamp.take().filter(|_| sheet.is_utf8()).map(|digest| table.extract(&sheet, usage, whole(digest))))
 }
 
 /// Where a row of a table stands in the file that the table was made of.

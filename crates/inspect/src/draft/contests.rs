@@ -15,7 +15,7 @@ use crate::{FileContest, Inspected, Layout, Role};
 pub(super) const CONTEST: &str = "contest";
 
 /// A contest as it is drafted.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Contest {
     /// Its identifier: where rows name it, the text by which they do.
     pub id: String,
@@ -178,7 +178,8 @@ impl Contests {
                 known.map_or_else(|| format!("{CONTEST}-{}", self.contests.len() + 1), |known| known.id.clone())
             }
         };
-        let drafted = self.add(&id, Some(contest.name.clone()), &options::of_records(contest));
+        let drafted =
+            self.add(&id, Some(contest.name.clone()), &options::of_names(contest.choices.iter().map(String::as_str)));
         drafted.votes_each = drafted.votes_each.max(contest.votes_each);
         drafted.votes_found |= contest.votes_found;
         drafted.ranked |= contest.ranked;
@@ -187,15 +188,7 @@ impl Contests {
 
     fn add(&mut self, id: &str, title: Option<String>, options: &[BallotOption]) -> &mut Contest {
         let at = self.contests.iter().position(|contest| contest.id == id).unwrap_or_else(|| {
-            self.contests.push(Contest {
-                id: id.to_owned(),
-                title: None,
-                votes_each: 1,
-                votes_found: false,
-                ranked: false,
-                options: Vec::new(),
-                papers: Vec::new(),
-            });
+            self.contests.push(Contest { id: id.to_owned(), votes_each: 1, ..Contest::default() });
             self.contests.len() - 1
         });
         let contest = &mut self.contests[at];

@@ -20,7 +20,7 @@ use saylau_tally::message::{Message, ToMessage, say};
 
 pub use self::choices::{DraftChoices, DraftKind, DraftRule};
 use self::place::Placed;
-pub(crate) use self::write::{Described, account, by_profile, says};
+pub(crate) use self::write::{Described, account, by_profile, copy, says};
 use super::survey::{self, Survey};
 use super::{ColumnType, Inspected, Layout, Role, Why, headings, look};
 
@@ -31,6 +31,8 @@ pub struct Draft {
     pub toml: String,
     /// Each file as it was given, and its name in the election's folder.
     pub files: Vec<(PathBuf, String)>,
+    /// The name and the text of one more file for the folder, where a copy of the figures is counted and not the files themselves.
+    pub copy: Option<(String, String)>,
     /// What a person has to fill in before anything can be decided.
     pub open: Vec<Open>,
     /// What was only recognised; the text says it too, in comments.
@@ -44,6 +46,12 @@ pub struct Assumed {
     pub why: Message,
     /// The line or the cells that it is about; may be empty.
     pub about: String,
+}
+
+impl From<Message> for Assumed {
+    fn from(why: Message) -> Self {
+        Self { why, about: String::new() }
+    }
 }
 
 impl Draft {
@@ -79,6 +87,8 @@ pub enum Open {
     Seats,
     /// Which of the options are the answers yes and no.
     Answers,
+    /// How many stations there are, where a file says only what share of them is counted.
+    Stations,
 }
 
 impl Open {
@@ -92,6 +102,7 @@ impl Open {
             Self::Rule => "rule",
             Self::Seats => "seats",
             Self::Answers => "answers",
+            Self::Stations => "stations",
         }
     }
 }
@@ -134,12 +145,6 @@ pub enum DraftError {
         /// The profiles, as they are named on the command line.
         profiles: String,
     },
-    /// The figures prove a reading that no draft can say.
-    #[error(
-        "{0}: its headers do not show how to read it, only its figures do; `saylau tally` without --rule adds it up, and docs/describing.md shows how \
-         to describe it in election.toml"
-    )]
-    Undrafted(String),
     /// Another reading was chosen than there is.
     #[error("`--reading {0}`: the file has no such reading; without the option they are listed")]
     NoReading(usize),
@@ -183,7 +188,7 @@ pub enum DraftError {
         roles: String,
     },
     /// A contest that is not in the files was named.
-    #[error("`--contest {given}`: the files have no such contest, but {contests}")]
+    #[error("`--contest {given}`: the files have no such contest; they have {contests}")]
     NoContest {
         /// What was given.
         given: String,
@@ -266,6 +271,7 @@ fn why_unknown(group: &Inspected) -> Option<DraftError> {
     });
     let columns: Vec<String> = figures.map(|column| format!("--column votes={}", column.position)).collect();
     Some(match columns.as_slice() {
+        [] if !group.columns.iter().any(|column| column.kind == ColumnType::OtherNumbers) => return None,
         [] => DraftError::OnlyShares(file),
         _ => DraftError::WhichVotes { file, columns: columns.join(", ") },
     })

@@ -7,7 +7,7 @@ use saylau_tally::text::Id;
 
 use super::{Ballot, BallotOption};
 use crate::survey::Contest;
-use crate::{FileContest, Inspected, Layout, Role};
+use crate::{Inspected, Layout, Role};
 use saylau_columns::headers::{self, Says};
 use saylau_cvr::ballot::is_write_in;
 use saylau_cvr::words;
@@ -49,16 +49,16 @@ fn name_of(group: &Inspected, position: usize) -> String {
     visible(name)
 }
 
-/// The ballot paper of a contest on cast vote records.
-pub(super) fn of_records(contest: &FileContest) -> Vec<BallotOption> {
+/// The ballot paper of these names.
+pub(super) fn of_names<'n>(names: impl Iterator<Item = &'n str>) -> Vec<BallotOption> {
     let mut taken = BTreeSet::new();
-    let option = |(at, choice): (usize, &String)| BallotOption {
+    let option = |(at, choice): (usize, &str)| BallotOption {
         id: free_id(&mut taken, choice, at + 1),
         name: visible(choice),
         role: role(choice),
         column: None,
     };
-    contest.choices.iter().enumerate().map(option).collect()
+    names.enumerate().map(option).collect()
 }
 
 /// The ballot paper of a contest whose choices come in the rows: as votes of protocols, or as ballots. Names may stand there in several parts.
@@ -113,7 +113,9 @@ fn mark(account: Option<Account>) -> Option<&'static str> {
 }
 
 pub(super) fn role(name: &str) -> Option<&'static str> {
-    match headers::read(name) {
+    // `Yes, I agree`.
+    let begins = || headers::read(name.split_once(',')?.0).filter(|says| matches!(says, Says::Yes | Says::No));
+    match headers::read(name).or_else(begins) {
         _ if is_write_in(name) => Some("write-in"),
         Some(Says::AgainstAll) => Some("against-all"),
         Some(Says::Yes) => Some("yes"),

@@ -36,6 +36,18 @@ pub(crate) fn stations(group: &Inspected) -> Option<Stated> {
     noted.or_else(|| if group.roles.layout == Layout::Wide { in_columns(group) } else { None })
 }
 
+/// A note that gives the share of the stations that are counted, where that is not all: `75% of precincts reporting`.
+pub(crate) fn in_part(group: &Inspected) -> Option<String> {
+    let is_part = |note: &&String| {
+        let Some((before, _)) = note.split_once('%') else { return false };
+        let share = before.trim_end().rsplit(|letter: char| !letter.is_ascii_digit() && !".,".contains(letter)).next();
+        let whole = share.and_then(|share| share.split(['.', ',']).next()?.parse::<u8>().ok());
+        whole.is_some_and(|whole| whole < 100) && of_all(note).is_none() && headers::speaks_of_progress(note)
+    };
+    let rows = group.notes_above.iter().chain(&group.below.first).chain(&group.sections.first);
+    rows.map(|row| &row.text).find(is_part).map(|note| super::options::visible(note))
+}
+
 /// The cells of rows whose stations have not reported, by the position of their column.
 pub(super) fn not_reported(group: &Inspected) -> Option<(usize, BTreeSet<String>)> {
     let texts = group.columns.iter().filter(|column| column.kind == ColumnType::Text);

@@ -1,15 +1,18 @@
 //! Writes the text of a drafted `election.toml`.
 
+mod copy;
 mod described;
 mod profile;
 mod rows;
 mod rule;
 
 use std::fmt::Write;
+use std::path::PathBuf;
 
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
+pub(crate) use self::copy::copy;
 pub(crate) use self::profile::by_profile;
 use super::contests::{Contest, Contests, InFiles};
 use super::options::visible;
@@ -19,7 +22,7 @@ use super::{
 };
 use crate::look;
 use crate::survey::Survey;
-use crate::{FileRead, Form, Inspected, Layout, Role, Unnamed};
+use crate::{FileRead, Form, Inspected, Layout, Role, Unnamed, Why};
 use saylau_columns::headers;
 use saylau_cvr::votes_in;
 
@@ -39,7 +42,7 @@ pub(super) fn draft(groups: &[Inspected], choices: &DraftChoices, files: &Files,
     let mut writer = Writer::default();
     writer.head(groups, choices);
     for contest in &contests.contests {
-        writer.contest(contest, contests.contests.len() > 1, groups, choices);
+        writer.contest(contest, (contests.contests.len() > 1, in_constituencies(groups, choices)), groups, choices);
     }
     for ((group, names), told) in groups.iter().zip(&files.named).zip(&contests.groups) {
         match group.roles.layout {
@@ -48,7 +51,7 @@ pub(super) fn draft(groups: &[Inspected], choices: &DraftChoices, files: &Files,
             _ => writer.source((group, told), groups, names, choices),
         }
     }
-    Draft { toml: writer.out, files: files.files.clone(), open: writer.open, assumed: writer.assumed }
+    writer.finish(files.files.clone())
 }
 
 #[derive(Default)]
@@ -59,6 +62,10 @@ struct Writer {
 }
 
 impl Writer {
+    fn finish(self, files: Vec<(PathBuf, String)>) -> Draft {
+        Draft { toml: self.out, files, copy: None, open: self.open, assumed: self.assumed }
+    }
+
     fn head(&mut self, groups: &[Inspected], choices: &DraftChoices) {
         self.line("# Drafted by `saylau init` from the files beside it. Lines marked CHECK are assumptions: look at each of them.");
         let file = groups.iter().flat_map(|group| &group.files).next().map_or("election", |file| file.path.as_str());
@@ -66,7 +73,7 @@ impl Writer {
         self.key("id", &text(&visible(&id)));
         match choices.date {
             Some(date) => self.key("date", &day(date)),
-            None => self.open(Open::Date, "# date = 2004-09-19  # OPEN: the day of voting"),
+            None => self.open(Open::Date, "# date = YYYY-MM-DD  # OPEN: the day of voting"),
         }
         match (&choices.title, groups.first().and_then(title_above)) {
             (None, Some(title)) => {
@@ -77,7 +84,7 @@ impl Writer {
         if let Some(stated) = groups.iter().find_map(reported::stations) {
             let (stations, said) = (format!("stations = {}", stated.stations), visible(&stated.said));
             if stated.in_part {
-                let why = say!("not all have reported ({said}); nobody is elected before as many are counted");
+                let why = say!("not all have reported ({said}); nobody is elected until all are counted");
                 self.check(&stations, why);
             } else {
                 self.line(&format!("{stations}  # {said}"));
@@ -85,6 +92,8 @@ impl Writer {
             if let Some(reported) = stated.reported {
                 self.key("reported", &reported.to_string());
             }
+        } else if let Some(said) = groups.iter().find_map(reported::in_part) {
+            self.open(Open::Stations, &format!("stations = \"?\"  # OPEN: how many there are; the file says “{said}”"));
         }
     }
 
@@ -94,7 +103,13 @@ impl Writer {
         self.key("kind", &text(choices.kind.name()));
     }
 
-    fn contest(&mut self, contest: &Contest, several: bool, groups: &[Inspected], choices: &DraftChoices) {
+    fn contest(
+        &mut self,
+        contest: &Contest,
+        (several, apart): (bool, bool),
+        groups: &[Inspected],
+        choices: &DraftChoices,
+    ) {
         self.begin_contest(&contest.id, choices);
         if let Some(title) = &contest.title {
             self.key("title", &text(title));
@@ -113,7 +128,10 @@ impl Writer {
                 ),
                 (1, _) => {}
                 (each, _) if contest.votes_found && choices.votes_each.is_none() => {
-                    self.check(&format!("votes_each = {each}"), say!("no ballot has more; a voter may have"));
+                    self.check(
+                        &format!("votes_each = {each}"),
+                        say!("no ballot has more marks, but more may be allowed"),
+                    );
                 }
                 (each, _) => self.key("votes_each", &each.to_string()),
             }
@@ -124,7 +142,6 @@ impl Writer {
                 say!("the ballots are ranked; first preferences are counted, and elect only where this line says so"),
             );
         }
-        let apart = in_constituencies(groups, choices);
         if apart && contest.papers.is_empty() {
             if groups.iter().any(|group| !group.roles.of(Role::Constituency).is_empty()) {
                 self.line("constituencies = \"as-found\"  # in the files");
@@ -184,7 +201,7 @@ impl Writer {
                 _ => {}
             }
         }
-        if unsaid {
+        if unsaid && !self.open.contains(&Open::Answers) {
             self.open.push(Open::Answers);
         }
     }
@@ -232,6 +249,11 @@ impl Writer {
         }
         self.lie_of_the_rows(group, &told.survey, choices);
         self.blank_votes(group, &told.survey);
+        let is_told = |at: &usize| group.roles.columns[at - 1].1 == Why::Person && group.roles.layout == Layout::Wide;
+        let no_votes: Vec<usize> = group.roles.of(Role::Beside).into_iter().filter(is_told).collect();
+        if !no_votes.is_empty() {
+            self.columns("not_votes", group, &no_votes);
+        }
         if told.left_out {
             self.line("other_contests = \"left-out\"");
         }
@@ -348,10 +370,10 @@ impl Writer {
         let Form::Columns(turned) = &group.form else { return };
         self.key("line", &turned.line.to_string());
         if let Some(first) = turned.first_station {
-            self.check(&format!("first_station = {first}"), say!("what stands before are totals"));
+            self.check(&format!("first_station = {first}"), say!("what comes before it is read as totals"));
         }
         if let Some(last) = turned.last_station {
-            self.check(&format!("last_station = {last}"), say!("what stands behind are totals"));
+            self.check(&format!("last_station = {last}"), say!("what comes after it is read as totals"));
         }
         let merged: Vec<String> = turned.merged.iter().map(|&line| column_name(group, line)).collect();
         if !merged.is_empty() {
@@ -463,11 +485,21 @@ impl Writer {
         self.line(&format!("{line}{between}# CHECK: {why}"));
         // The name of a table and a line that is none yet say nothing more.
         let about = if line.starts_with(['#', '[']) || line.ends_with('[') { "" } else { line };
-        self.assumed.push(Assumed { why, about: about.to_owned() });
+        // A person reads the value, and not its key.
+        let about = about
+            .strip_prefix("merged = ")
+            .or(about.strip_prefix("title = "))
+            .map_or(about, |value| value.trim_matches(['[', ']']));
+        let assumed = Assumed { why, about: about.to_owned() };
+        if !self.assumed.contains(&assumed) {
+            self.assumed.push(assumed);
+        }
     }
 
     fn open(&mut self, what: Open, line: &str) {
-        self.open.push(what);
+        if !self.open.contains(&what) {
+            self.open.push(what);
+        }
         self.line(line);
     }
 

@@ -1,12 +1,13 @@
 //! What tells contests apart that have one name: regions, rounds, ranks.
 
+use rustc_hash::FxHashSet;
 use saylau_tally::message::{Message, say};
 
 use super::around::{Around, is_stage, tells_who_won};
 use super::as_many_vote_again;
 use super::rows::Reader;
 use crate::column::{Column, Groups, Kind};
-use crate::words::{self, Account};
+use crate::words::{self, Account, Header};
 
 impl<'t> Reader<'t, '_> {
     /// The first district of Ohio is not that of Iowa, and each county has a sheriff: where a contest has other people in each region, each region has a
@@ -24,11 +25,7 @@ impl<'t> Reader<'t, '_> {
         let mut regions: Vec<&Column> = around.places.iter().copied().filter(is_region).collect();
         regions.sort_by_key(|place| place.distinct);
         let mut found = Vec::new();
-        let person = |row: &u32| {
-            let called = self.choice.named.first().map_or("", |column| column.name_of(*row as usize));
-            words::account(called).is_none()
-        };
-        let people: Vec<bool> = names.first.iter().map(person).collect();
+        let people = self.people(names);
         for region in regions {
             let standing = contests.with(names);
             let everywhere = standing.several(|row| region.name_code(row));
@@ -64,6 +61,12 @@ impl<'t> Reader<'t, '_> {
             }
         }
         found
+    }
+
+    /// For each name, whether it is somebody's and no line of a protocol.
+    pub(super) fn people(&self, names: &Groups) -> Vec<bool> {
+        let called = |row: u32| self.choice.named.first().map_or("", |column| column.name_of(row as usize));
+        names.first.iter().map(|row| words::account(called(*row)).is_none()).collect()
     }
 
     /// What tells the rows of a choice in a place apart where as many people vote in each: for a person and for a list. Ways of voting have other numbers.
@@ -144,6 +147,35 @@ impl<'t> Reader<'t, '_> {
         telling.min_by_key(|(groups, _)| groups.count()).map(|(_, column)| column)
     }
 
+    /// Where parties have several people in a contest, gives the column by which the rows are sorted and by which each has one: it names constituencies.
+    pub(super) fn one_of_each_party(&self, contests: &Groups, around: &Around, names: &Groups) -> Option<&'t Column> {
+        let party = around.parties.first()?;
+        let mut standing: Vec<usize> = contests.with(names).first.iter().map(|row| *row as usize).collect();
+        let people = standing.len();
+        standing.retain(|row| party.name_code(*row) > 0);
+        let parties = |groups: &Groups| {
+            standing.iter().map(|&row| (groups.of[row], party.name_code(row))).collect::<FxHashSet<_>>().len()
+        };
+        if standing.len() < 20 || 2 * parties(contests) > standing.len() {
+            return None;
+        }
+        let may_name = |column: &&Column| {
+            column.distinct > 1
+                && (column.kind == Kind::Text || matches!(column.header, Some(Header::Contest | Header::Place)))
+        };
+        let tells = |(groups, _): &(Groups, &Column)| {
+            2 * groups.count() <= people
+                && 10 * parties(groups) > 8 * standing.len()
+                && groups.are_sorted()
+                && 10 * groups.with(names).count() < 11 * people
+        };
+        let telling =
+            self.table.columns.iter().filter(may_name).map(|column| (contests.and(column), column)).filter(tells);
+        telling
+            .max_by_key(|(groups, column)| (parties(groups), column.kind == Kind::Text, !column.coded()))
+            .map(|(_, column)| column)
+    }
+
     /// Why rows that tell stages of a count apart have to be asked about: they are no parts of one figure.
     pub(super) fn stages(&self, groups: &Groups, around: &Around) -> Option<Message> {
         let again = self.table.rows() - groups.count();
@@ -156,7 +188,7 @@ impl<'t> Reader<'t, '_> {
         let is_told =
             |column: &&Column| !self.is_read(around, column) && (is_stage(column) || round(column)) && tells(column);
         let column = self.table.columns.iter().find(is_told)?;
-        Some(say!("The same people stand there again, told apart by “{}”. Which of these rows count?", column.name))
+        Some(say!("The same people appear again, with a different “{}”. Which of these rows count?", column.name))
     }
 }
 

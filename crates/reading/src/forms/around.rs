@@ -31,7 +31,10 @@ impl<'t> Reader<'t, '_> {
         // Parties stand in every constituency with people of their own, and lists as they are.
         let by_party = called.iter().all(|column| is(column, &[Header::Party]));
         let stands = if by_party { is_alike } else { is_alike_for_people };
-        let votes = || (0..rows).map(|row| (row, names.of[row], votes.number(row)));
+        let people = self.people(names);
+        let votes = || {
+            (0..rows).filter(|&row| people[names.of[row] as usize]).map(|row| (row, names.of[row], votes.number(row)))
+        };
         let mut around = Around::default();
         for column in &keys {
             match column.header {

@@ -18,7 +18,13 @@ pub fn ballot_a_row<'t>(table: &'t Table) -> Vec<Proposal<'t>> {
     // A text that is headed as a vote is one, whatever numbers stand beside it.
     let votes = table.columns.iter().any(|column| column.kind == Kind::Text && column.header == Some(Header::Votes));
     let counts = |column: &Column| match column.kind {
-        Kind::Figure => column.header == Some(Header::Votes) || (!votes && unknown(column)),
+        Kind::Figure => {
+            column.header == Some(Header::Votes)
+                || (!votes && unknown(column))
+                || (column.account.is_some_and(|account| account != Account::Other)
+                    && column.distinct > 20
+                    && !column.coded())
+        }
         // Votes may be written as no count can be read: `1.3E+03`.
         Kind::Share => column.header == Some(Header::Votes),
         _ => false,

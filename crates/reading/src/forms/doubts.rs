@@ -41,7 +41,11 @@ impl Doubts<'_, '_> {
         }
         // Only ballots are spoilt.
         let spoilt = self.kinds.iter().any(|kind| kind.account() == Some(Account::Invalid));
-        if self.clear || spoilt { title() } else { Some(say!("They add up, and no header says to what.")) }
+        if self.clear || spoilt {
+            title()
+        } else {
+            Some(say!("They add up to another column, but no header says what it is."))
+        }
     }
 
     /// What speaks against choices that no sum has found: a stated one must not contradict them, and they must look like choices.
@@ -51,12 +55,16 @@ impl Doubts<'_, '_> {
         let constant = |column: &&Column| self.table.rows() > 5 && column.distinct == 1 && column.whole() > 0;
         let headed = matches!(words::header(&shared_words(self.columns)), Some(Header::Votes | Header::Party));
         let account = |group: &Group| {
-            group.columns.len() > 2 && ((!headed && nested(&group.columns)) || !contested(&group.columns))
+            // Nobody is written into an account.
+            group.columns.len() > 2
+                && !group.columns.iter().any(|column| words::is_unnamed(&column.name))
+                && ((!headed && nested(&group.columns)) || !contested(&group.columns))
         };
         let lines = texts || self.columns.iter().any(constant) || self.groups.iter().any(account);
+        let shared = if headed { shared_words(self.columns) } else { String::new() };
         // A part of a header decides nothing, but it's worth a question.
         let total = |column: &&&Column| {
-            let said = words::norm(&column.name);
+            let said = own_words(&column.name, &shared);
             said.split(' ').any(|word| matches!(word, "total" | "totals" | "valid" | "turnout"))
         };
         let total = || self.columns.iter().find(total).map(|column| say!("“{}” is called a total.", column.name));
@@ -69,7 +77,9 @@ impl Doubts<'_, '_> {
             .or_else(|| lines.then(|| say!("They add up to no stated figure and look like lines of an account.")))
             .or_else(total)
             .or_else(|| {
-                silent.then(|| say!("No header says that these are votes, and places have people and houses as well."))
+                silent.then(|| {
+                    say!("No header says that these are votes; they could be other figures, such as population.")
+                })
             })
     }
 
@@ -92,13 +102,14 @@ impl Doubts<'_, '_> {
             // Nobody has more votes than all have.
             Is::Account(account @ (Account::Valid | Account::Ballots | Account::Total)) => {
                 let stated = (0..self.table.rows()).filter(|&row| column.number(row) > 0);
-                let pairs: Vec<(u64, u64)> = stated.map(|row| (self.sum(row), column.number(row))).collect();
+                let pairs: Vec<_> = stated.map(|row| (self.sum(row), column.number(row), row)).collect();
                 let each = self.table.told.votes_each.unwrap_or(1);
-                let off = pairs.iter().filter(|(sum, said)| {
+                let off = pairs.iter().filter(|(sum, said, _)| {
                     *sum > said.saturating_mul(each) || (account == Account::Valid && each == 1 && sum != said)
                 });
-                let (sum, said) = off.clone().next().filter(|_| 5 * off.count() > pairs.len())?;
-                Some(say!("“{}” says {said} where they make {sum}.", column.name))
+                let (sum, said, row) = off.clone().next().filter(|_| 5 * off.count() > pairs.len())?;
+                let line = self.table.said(self.table.lines[*row]);
+                Some(say!("“{}” says {said} where they make {sum}, in line {line}.", column.name))
             }
             _ => None,
         }
@@ -108,7 +119,7 @@ impl Doubts<'_, '_> {
     fn is_like_them(&self, column: &Column) -> bool {
         let sizes = || self.columns.iter().map(|column| column.whole());
         let (one, all) = (column.whole(), sizes().sum::<u128>());
-        20 * one > all && one < 2 * sizes().max().unwrap_or(0)
+        20 * one > all && one < if column.numbering { 20 } else { 2 } * sizes().max().unwrap_or(0)
     }
 
     /// What these columns make in a row.

@@ -8,10 +8,11 @@ use crate::parties;
 use crate::table::{Counts, Table};
 use crate::words::{self, Header};
 
-/// Whether parties stand in the header, or the file says that votes are counted, or another column shows who wins by them.
+/// Whether parties or write-ins stand in the header, or the file says that votes are counted, or another column shows who wins by them.
 pub(super) fn is_election(table: &Table, columns: &[&Column]) -> bool {
     let headed = || counts_many(table, columns) && (by_file(table, columns) || are_parties(columns));
-    !matches!(table.counts, Some(Counts::Seats | Counts::Others)) && (headed() || shows_winners(table, columns))
+    !matches!(table.counts, Some(Counts::Seats | Counts::Others))
+        && (headed() || columns.iter().any(|column| words::is_unnamed(&column.name)) || shows_winners(table, columns))
 }
 
 /// Whether the figures are too large for seats.

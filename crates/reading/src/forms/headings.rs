@@ -70,6 +70,29 @@ pub(super) fn totals(figures: &[&Column], kinds: &[Is]) -> Option<Vec<String>> {
     (found > 1 && run.is_empty()).then_some(of)
 }
 
+/// The sum that each column belongs to, where the last columns take turns between two: a first and a second vote for each party.
+pub(super) fn in_turn(figures: &[&Column], kinds: &[Is]) -> Option<Vec<String>> {
+    let rows = figures.first()?.cells.len();
+    let sizes: Vec<u128> = figures.iter().map(|column| column.whole()).collect();
+    let turn = |first: usize| (first..figures.len()).step_by(2);
+    let total = |first: usize| {
+        let size: u128 = turn(first).map(|at| sizes[at]).sum();
+        let made = |row| turn(first).map(|at| u128::from(figures[at].number(row))).sum::<u128>();
+        let is_total =
+            |at: &usize| sizes[*at] == size && (0..rows).all(|row| made(row) == u128::from(figures[*at].number(row)));
+        (0..first)
+            .find(is_total)
+            .filter(|_| rows > 2 && turn(first).filter(|at| sizes[*at] > 0 && kinds[*at] == Is::Open).count() > 2)
+    };
+    let both =
+        (2..figures.len().min(60)).find_map(|first| Some([(first, total(first)?), (first + 1, total(first + 1)?)]))?;
+    let mut of = vec![String::new(); figures.len()];
+    for (first, total) in both {
+        turn(first).chain([total]).for_each(|at| of[at].clone_from(&figures[total].name));
+    }
+    (figures[both[0].1].name != figures[both[1].1].name).then_some(of)
+}
+
 /// The reading in which every heading is a contest; each column has one.
 pub(super) fn below_headings<'t>(
     table: &'t Table,
@@ -95,7 +118,8 @@ pub(super) fn below_headings<'t>(
             |name: &str| parts.iter().filter(|(other, _)| *other == name).map(|(_, figure)| figure).sum::<u128>();
         titles.len() > 2
             && below(title).len() > 1
-            && below(title).iter().all(|(name, figure)| *figure > 0 && made(name) == *figure)
+            && below(title).iter().any(|(_, figure)| *figure > 0)
+            && below(title).iter().all(|(name, figure)| made(name) == *figure)
     };
     if let Some(sum) = titles.iter().copied().find(is_sum) {
         titles = vec![sum];
@@ -103,6 +127,10 @@ pub(super) fn below_headings<'t>(
     // Seats stand below them as well.
     if !titles.iter().all(|title| words::counts_elected(title)) {
         titles.retain(|title| !words::counts_elected(title));
+    }
+    // What has no heading beside several that have one is said of all of them.
+    if titles.len() > 2 {
+        titles.retain(|title| !title.is_empty());
     }
     // The election before stands beside this one.
     let (before, mut titles): (Vec<&str>, Vec<&str>) = titles.into_iter().partition(|title| words::is_before(title));

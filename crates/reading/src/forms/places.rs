@@ -6,7 +6,7 @@ use saylau_tally::message::say;
 
 use super::doubts::{Doubts, own_words, same_names, shared_words};
 use super::evidence::is_election;
-use super::headings::{below_headings, totals, years};
+use super::headings::{below_headings, in_turn, totals, years};
 use super::sides::{Group, Is, Side, sides};
 use super::together::joint;
 use super::{
@@ -20,6 +20,9 @@ use crate::laws::{Change, Doubt, Judged, judge};
 use crate::table::{Counts, Table};
 use crate::told;
 use crate::words::{self, Account, Header};
+
+/// No table lists so many questions.
+const QUESTIONS: usize = 2000;
 
 /// Readings in which choices stand side by side. Several contests do so where the same words stand below every heading.
 pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
@@ -79,7 +82,7 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
     let apart = years(&figures, &kinds).or_else(|| {
         found = sides(&figures, &kinds);
         let proven = found.iter().any(|side| side.proof == Proof::Sums);
-        if proven { None } else { totals(&figures, &kinds) }
+        if proven { None } else { totals(&figures, &kinds).or_else(|| in_turn(&figures, &kinds)) }
     });
     if let Some(years) = apart {
         let dated: Vec<usize> = (0..figures.len()).filter(|at| !years[*at].is_empty()).collect();
@@ -151,7 +154,15 @@ fn one_row_each(table: &Table, first: &Column) -> bool {
                 4 * pairs > one.distinct * other.distinct && 3 * pairs > 4 * one.distinct.max(other.distinct)
             }
     };
-    let tells = |column: &&Column| column.kind == Kind::Text || column.coded() || column.header == Some(Header::Place);
+    let tells = |column: &&Column| {
+        column.kind == Kind::Text
+            || column.coded()
+            || column.header == Some(Header::Place)
+            || (column.kind == Kind::Figure
+                && column.at < first.at
+                && column.account.is_none()
+                && 10 * column.distinct < rows)
+    };
     let all: Vec<&Column> = table.columns.iter().filter(tells).collect();
     if all.is_empty() {
         // Places without a name.
@@ -221,7 +232,7 @@ fn questions(table: &Table, proposal: &Proposal) -> Option<Doubt> {
     let again = || 10 * Groups::by(&places, table.rows()).count() < 9 * table.rows();
     let open = places.is_empty() || (others.iter().any(asked_about) && again());
     // Questions have no sum.
-    let several = judged.facts.places.count() > 1
+    let several = (2..QUESTIONS).contains(&judged.facts.places.count())
         && roles.contests.is_empty()
         && !judged.classes.iter().any(|(_, class)| *class == Class::Total);
     (open && several && names.iter().filter(is_answer).count() > 1).then(|| Doubt {
@@ -270,6 +281,7 @@ fn names<'t>(table: &'t Table, groups: &[Group<'t>]) -> (Vec<&'t Column>, Vec<&'
     if let [district] = contests[..] {
         let apart = |column: &&Column| {
             column.at != district.at
+                && !words::is_poll(&column.name)
                 && !single(column)
                 && 10 * Groups::by(&[*column, district], rows).count() > 9 * rows
         };
@@ -413,7 +425,11 @@ pub(super) fn read<'t>(table: &'t Table, figures: &[&'t Column], kinds: &[Is], s
         doubt => proposal.judged.doubts.extend(doubt),
     }
     // Nobody but voters says yes and no to the same.
-    let answers = columns.iter().filter(|column| column.answers).count() > 1;
+    let answers = columns
+        .iter()
+        .filter(|column| column.answers && (!contests.is_empty() || !words::is_answer(&column.name)))
+        .count()
+        > 1;
     // Only for votes do the same parties stand for several offices.
     let party = |column: &&Column| words::norm(&column.name).rsplit(' ').next().is_some_and(words::holds_primaries);
     let answers = answers || (groups.len() > 1 && columns.iter().all(party));

@@ -68,7 +68,7 @@ pub(super) fn primary(
             parties[at + 1..].iter().any(|other| !one.is_disjoint(other) && own(one, other) && own(other, one))
         });
         // `Other` has several people in every election.
-        if spoilt || (common && 2 * with_several > parties.len()) {
+        if spoilt || (common && (holding > 0 || said == Some(true)) && 2 * with_several > parties.len()) {
             return Primary::Yes;
         }
     }

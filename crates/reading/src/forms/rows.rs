@@ -101,7 +101,7 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
         return reader.read(&votes, proof, Votes::Header).into_iter().collect();
     }
     let people = choice.named.iter().any(|column| column.header == Some(Header::Choice));
-    if votes.len() > 1 && people && words::header(&shared_words(&votes)) == Some(Header::Place) {
+    if votes.len() > 1 && people && are_numbered_places(&votes) {
         // `Ward 1` and `Ward 2`: places stand side by side.
         let beside = |mut proposal: Proposal<'t>| {
             total_beside(&mut proposal, &votes, figures, &choice.named);
@@ -143,6 +143,13 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
     }
     found.extend(votes.iter().take(PROPOSED).filter_map(propose));
     found
+}
+
+/// Whether the headers share a word for a place. Above whole numbers that are no percentages, `Pct` is one.
+fn are_numbered_places(votes: &[&Column]) -> bool {
+    let shared = shared_words(votes);
+    let counts = |column: &&Column| (0..column.cells.len()).any(|row| column.number(row) > 100);
+    words::header(&shared) == Some(Header::Place) || (shared == "pct" && votes.iter().any(counts))
 }
 
 /// The reading in a sentence.
@@ -212,7 +219,7 @@ fn elections_side_by_side<'t>(reader: &Reader<'t, '_>, votes: &[&'t Column], pro
 /// Whether a header of votes names what the choice is called: `MPVotes` are those of `MPName`.
 fn is_of(votes: &Column, choice: &[&Column]) -> bool {
     let said = words::norm(&votes.name);
-    let own = |word: &&str| words::header(word) != Some(Header::Votes) && !words::is_kind(word);
+    let own = |word: &&str| !words::speaks_of_votes(word) && !words::is_kind(word);
     said.split(' ')
         .filter(own)
         .any(|word| choice.iter().any(|column| words::norm(&column.name).split(' ').any(|other| other == word)))
@@ -267,8 +274,10 @@ impl<'t> Reader<'t, '_> {
                 && words::speaks_of_votes(&column.name)
                 && is_of(column, &self.choice.named)
         };
-        let own: Vec<&Column> = self.figures.iter().copied().filter(of_choice).collect();
-        let mut said = if own.is_empty() { self.figures.iter().copied().filter(is_votes).collect() } else { own };
+        let own = self.figures.iter().any(of_choice);
+        let is_said =
+            |column: &&Column| of_choice(column) || (is_votes(column) && (!own || is_of(column, &self.choice.named)));
+        let mut said: Vec<&Column> = self.figures.iter().copied().filter(is_said).collect();
         // Valid votes that differ from choice to choice are those for each, and so is the only column that speaks of votes.
         if said.is_empty() {
             said.extend(self.figures.iter().copied().filter(|column| column.account == Some(Account::Valid)));
@@ -343,7 +352,9 @@ impl<'t> Reader<'t, '_> {
         }
         let mut contests = Groups::by(&around.contests, rows);
         let apart_by = self.apart_by(votes[0], &mut contests, &mut around, &names);
-        if let Some(column) = self.ranked_apart(&contests, &names) {
+        if let Some(column) =
+            self.ranked_apart(&contests, &names).or_else(|| self.one_of_each_party(&contests, &around, &names))
+        {
             contests = contests.and(column);
             around.contests.push(column);
         }

@@ -431,13 +431,15 @@ fn with_votes(columns: Vec<&Column>) -> Vec<&Column> {
 fn nearly_total(columns: &[&Column]) -> Option<usize> {
     let rows = columns.first().map_or(0, |column| column.cells.len());
     let largest = (0..columns.len()).max_by_key(|at| columns[*at].whole()).filter(|_| columns.len() > 2)?;
+    // Where its header says so too, more may lack.
+    let most = if words::has_total(&columns[largest].name) { 15 } else { 11 };
     let (mut all, mut near) = (0, 0);
     for row in 0..rows {
         let sum: u128 = columns.iter().map(|column| u128::from(column.number(row))).sum();
         let one = u128::from(columns[largest].number(row));
         let others = sum - one;
         all += usize::from(others > 0);
-        near += usize::from(others > 0 && one >= others && 10 * one <= 11 * others);
+        near += usize::from(others > 0 && one >= others && 10 * one <= most * others);
     }
     (all > 9 && 20 * near > 19 * all).then_some(largest)
 }

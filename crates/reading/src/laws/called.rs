@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use saylau_tally::message::{Message, say};
+use saylau_tally::message::say;
 
 use super::places::add;
 use super::regions::Regions;
-use super::{Change, Doubt, Judged};
+use super::{Change, Doubt, Judged, Misfit};
 use crate::facts::{Fact, Facts};
 use crate::words::{self, Account};
 
@@ -140,12 +140,15 @@ impl Judged<'_> {
         }
         let left: BTreeSet<u32> = odd.called.union(&sums).copied().collect();
         let whole = left.iter().find(|place| !off.contains(place) && odd.regions[place].iter().all(|code| *code == 0));
-        self.notes.extend(whole.and_then(|place| self.slip(*place, &left)));
+        self.misfit = whole.and_then(|place| self.slip(*place, &left));
+        if let Some((total, Misfit { choice, said, made })) = whole.zip(self.misfit.as_ref()) {
+            self.notes.push(say!("{} says {said} for “{choice}”, and the places make {made}", self.quoted(*total)));
+        }
         self.leave_places(&left)
     }
 
     /// Where a total of all places says something else than they make without these.
-    fn slip(&self, total: u32, without: &BTreeSet<u32>) -> Option<Message> {
+    fn slip(&self, total: u32, without: &BTreeSet<u32>) -> Option<Misfit> {
         let mut sums: BTreeMap<(u32, u32), (Option<u64>, u64)> = BTreeMap::new();
         for fact in &self.facts.list {
             let (said, made) = sums.entry((fact.contest, fact.choice)).or_default();
@@ -157,7 +160,6 @@ impl Judged<'_> {
         }
         let ((_, choice), said, made) =
             sums.into_iter().find_map(|(key, (said, made))| Some((key, said?, made)).filter(|_| said != Some(made)))?;
-        let choice = &self.facts.choices[choice as usize].text;
-        Some(say!("{} says {said} for “{choice}”, and the places make {made}", self.quoted(total)))
+        Some(Misfit { choice: self.facts.choices[choice as usize].text.clone(), said, made })
     }
 }

@@ -100,12 +100,14 @@ impl Judged<'_> {
                 break;
             }
         }
+        let proven = totals.iter().map(|fact| fact.place).collect();
         totals.extend(self.called(&totals));
         totals.extend(self.written_as_sums(&totals));
         totals.extend(self.again(known.of(&self.facts)));
         totals.extend(self.levels(known.of(&self.facts)));
+        self.open = self.like_sums(&totals);
         self.larger(&totals);
-        self.reached(&totals);
+        self.reached(&totals, &proven);
         self.whole();
     }
 
@@ -171,13 +173,38 @@ impl Judged<'_> {
                 )
             });
         }
-        if sums.len() > 20 && larger.len() > 2 {
+        // Nothing is left to ask where the places make the largest sum to the vote.
+        if sums.len() > 20 && larger.len() > 2 && sizes.last().is_none_or(|whole| u128::from(*whole) != all) {
             self.open = Some(say!(
                 "{} places are sums of others, and {} has more votes than any of these. Is it a sum as well?",
                 sums.len(),
                 self.quoted(larger[0])
             ));
         }
+    }
+
+    /// Where most sums lack a name that most places have, other places without it are asked about if they have a tenth of the votes.
+    fn like_sums(&self, totals: &[Fact]) -> Option<Message> {
+        let Facts { places, list, .. } = &self.facts;
+        let sums: BTreeSet<u32> = totals.iter().map(|fact| fact.place).collect();
+        let marks_sums = |at: &usize| {
+            let column = places.columns[*at];
+            sums.len() > 2
+                && 2 * column.filled > column.cells.len()
+                && 2 * sums.iter().filter(|sum| places.code(**sum, *at) == 0).count() > sums.len()
+        };
+        (0..places.columns.len()).filter(marks_sums).find_map(|at| {
+            let lacking = || list.iter().filter(|fact| places.code(fact.place, at) == 0);
+            let size = |fact: &Fact| u128::from(fact.figure);
+            let largest = lacking().max_by_key(|fact| fact.figure)?.place;
+            (10 * lacking().map(size).sum::<u128>() > list.iter().map(size).sum()).then(|| {
+                say!(
+                    "{} lacks a name in “{}”, as the rows of sums do. Is it a sum as well?",
+                    self.quoted(largest),
+                    places.columns[at].name
+                )
+            })
+        })
     }
 
     pub(super) fn leave_places(&mut self, places: &BTreeSet<u32>) -> Vec<Fact> {
@@ -351,7 +378,7 @@ impl Judged<'_> {
     }
 
     /// What a row called a total says, the rows that are left of its region must still make.
-    fn reached(&mut self, totals: &[Fact]) {
+    fn reached(&mut self, totals: &[Fact], proven: &BTreeSet<u32>) {
         if totals.is_empty() {
             return;
         }
@@ -412,7 +439,8 @@ impl Judged<'_> {
         for (key, said) in &stated {
             // A choice that only the total has is a line of an account.
             let makes = made.get(key).copied();
-            if makes.is_none() && contests.contains(&(key.0, key.1)) {
+            // A proven sum may have cells that none of its places has.
+            if makes.is_none() && (contests.contains(&(key.0, key.1)) || proven.contains(&key.0)) {
                 continue;
             }
             // What names neither contest nor choice is the sum of all.

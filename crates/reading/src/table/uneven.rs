@@ -28,6 +28,21 @@ impl Sorting<'_> {
         }
     }
 
+    /// Below the last figures, nothing from the first signature on is data.
+    pub(super) fn without_signatures(&mut self, body: &mut Vec<usize>, numeric: &[usize]) {
+        let grid = self.grid;
+        let has_figures =
+            |row: &usize| numeric.iter().any(|&at| at > 0 && looks_like_number(grid.stores[at].text(*row)));
+        let Some(last) = (0..grid.rows.len()).rfind(has_figures) else { return };
+        let signs = |row: &usize| grid.row(*row, grid.stores.len()).into_iter().any(words::is_signature);
+        let Some(first) = (last + 1..grid.rows.len()).find(signs) else { return };
+        body.retain(|row| *row < first);
+        self.others.retain(|(line, _)| *line < grid.line(first));
+        self.others.extend(
+            (first..grid.rows.len()).filter(|row| self.filled[*row] > 0).map(|row| (grid.line(row), Class::Signature)),
+        );
+    }
+
     /// The row right above the data, if its cells are headers: it may name a column more than there is, or leave the last ones without a name.
     pub(super) fn uneven_head(&mut self, first: usize, numeric: &[usize]) -> Option<usize> {
         let row = (0..first).rev().find(|&row| self.filled[row] > 0)?;

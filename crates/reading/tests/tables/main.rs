@@ -3,6 +3,7 @@
 mod beside;
 mod evidence;
 mod kinds;
+mod objections;
 mod written;
 
 use std::collections::BTreeMap;

@@ -189,6 +189,9 @@ pub(super) fn detect(head: &[u8]) -> Encoding {
     Encoding::Windows1251
 }
 
+/// Letters of KZ-1048 that are none of Russian or Ukrainian in windows-1251.
+const KAZAKH_ALONE: [u8; 6] = [0x8d, 0x9d, 0xa3, 0xbc, 0xbd, 0xbe];
+
 /// How many letters beyond ASCII make a text one that somebody wrote in another encoding; fewer may be broken.
 const WRITTEN: usize = 3;
 
@@ -200,6 +203,14 @@ pub(super) fn guess(head: &[u8]) -> Option<Encoding> {
     }
     if is_hebrew(head) {
         return Encoding::from_name("windows-1255");
+    }
+    // Russian letters, and among them those that only Kazakh has.
+    let as_russian = |byte: &u8| if KAZAKH.iter().any(|(own, _)| own == byte) { 0xc0 } else { *byte };
+    if is_cyrillic(&head.iter().map(as_russian).collect::<Vec<_>>())
+        && head.utf8_chunks().filter(|chunk| !chunk.invalid().is_empty()).count() > 2 * multibyte(head)
+        && head.iter().any(|byte| KAZAKH_ALONE.contains(byte))
+    {
+        return Some(Encoding::Kz1048);
     }
     let in_words = head
         .windows(3)

@@ -15,8 +15,9 @@ use super::super::BallotOption;
 use super::super::options::{can_be_id, role, visible};
 use super::super::seats;
 use super::{Writer, answers, splits, text};
-use crate::proven::plain;
-use crate::{Draft, DraftChoices, DraftKind, Inspected};
+use crate::proven::{no_votes, plain};
+use crate::whole::line_of;
+use crate::{Draft, DraftChoices, DraftKind, Inspected, Role};
 
 /// Rows that are passed over are named by no more cells than this.
 const CELLS: usize = 100;
@@ -39,6 +40,8 @@ pub(crate) struct Described {
     headers: BTreeMap<usize, String>,
     /// How the header of each table begins, where several with a title each stand below each other.
     tables: Option<String>,
+    /// All columns that name places, and those that tell stations apart.
+    places: Vec<usize>,
     station: Vec<usize>,
     constituency: Option<usize>,
     contest: Vec<usize>,
@@ -46,11 +49,15 @@ pub(crate) struct Described {
     votes: Vec<usize>,
     /// The columns that are choices, where a row is a place.
     options: Vec<usize>,
+    /// Those beside them that are known to be none.
+    no_votes: Vec<usize>,
     /// Columns that count ballots, and cells that stand for ballots without a choice.
     accounts: BTreeMap<Account, usize>,
     spellings: BTreeMap<String, Account>,
     /// Rows that are sums of others, or stand there twice, by their cells.
     drop: BTreeMap<usize, BTreeSet<String>>,
+    /// Whether that is one row, the total of all others, which can be checked.
+    is_total: bool,
 }
 
 impl Described {
@@ -92,6 +99,7 @@ impl Described {
                 .collect(),
             header: of_data(Some(((last + 1).saturating_sub(head), last))).unwrap_or((1, 1)),
             lines: of_data((below && one).then(|| Some((*table.lines.first()?, *table.lines.last()?))).flatten()),
+            places: positions(&roles.places),
             station: positions(&telling(table, &roles.places)),
             constituency: constituency.map(|column| column.at + 1),
             contest: positions(&roles.contests),
@@ -99,6 +107,8 @@ impl Described {
             votes: positions(&roles.votes),
             options: if long { Vec::new() } else { positions(&roles.choices) },
             drop: passed_over(table, reading)?,
+            is_total: !long && roles.contests.is_empty() && matches!(reading.classes[..], [(_, Class::Total)]),
+            no_votes: no_votes(table, reading),
             headers,
             tables,
             ..Self::default()
@@ -116,11 +126,20 @@ impl Described {
             }
         } else {
             let columns = table.columns.iter().filter(|column| !roles.choices.contains(&column.at));
-            for (account, column) in columns.filter_map(|column| Some((account(column.account?)?, column.at + 1))) {
+            for (account, column) in
+                columns.filter_map(|column| Some((line_of(&column.name, column.account)?, column.at + 1)))
+            {
                 described.accounts.entry(account).or_insert(column);
             }
         }
-        Some(described)
+        // A total that does not fit must not be dropped unchecked.
+        (described.is_total || reading.misfit.is_none()).then_some(described)
+    }
+
+    /// Whether such an election can be drafted by it. Options that are found have no roles, and answers are listed for one question.
+    pub(crate) fn fits(&self, choices: &DraftChoices) -> bool {
+        let has_role = self.answers.iter().any(|option| matches!(option.role, Some("against-all" | "write-in")));
+        if answers(choices) { self.contests.len() < 2 } else { !has_role && !choices.kind.in_constituencies() }
     }
 
     /// The same without what is said of ballots that are no votes.
@@ -151,13 +170,15 @@ impl Described {
         for (contest, apart) in contests {
             writer.begin_contest(contest, choices);
             if *apart && constituency.is_some() {
-                writer.check("constituencies = \"as-found\"", say!("each decides for itself"));
+                writer.check("constituencies = \"as-found\"", say!("each constituency is decided separately"));
             }
             if !answers(choices) {
                 writer.line("options = \"as-found\"  # whoever the file names");
             }
-            if let Some(votes) =
-                votes_in(contest).filter(|votes| (2..100).contains(votes) && choices.kind == DraftKind::Custom)
+            if let Some(votes) = choices
+                .votes_each
+                .or_else(|| votes_in(contest))
+                .filter(|votes| (2..100).contains(votes) && choices.kind == DraftKind::Custom)
             {
                 writer.key("votes_each", &votes.to_string());
             }
@@ -182,25 +203,9 @@ impl Described {
         }
         writer.how_it_is_written(group, choices);
         writer.numbers(group);
-        if let Some(begins) = &self.tables {
-            writer.key("tables", &text(begins));
-        }
-        if self.header != (1, 1) {
-            writer.key("header", &lines(self.header));
-        }
-        if let Some(data) = self.lines {
-            writer.key("lines", &lines(data));
-        }
-        if !self.drop.is_empty() {
-            let rule = |(column, cells): (&usize, &BTreeSet<String>)| {
-                format!(
-                    "{} = [{}]",
-                    text(&self.header(*column)),
-                    cells.iter().map(|cell| text(cell)).collect::<Vec<_>>().join(", ")
-                )
-            };
-            let rules = self.drop.iter().map(rule).collect::<Vec<_>>().join(", ");
-            writer.check(&format!("drop = {{ {rules} }}"), say!("not counted, as they are rows of totals"));
+        self.rows(&mut writer);
+        if !self.no_votes.is_empty() {
+            writer.key("not_votes", &self.named(&self.no_votes));
         }
         writer.line("[source.columns]");
         if self.station.is_empty() {
@@ -210,8 +215,16 @@ impl Described {
             );
         }
         let constituency: Vec<usize> = constituency.into_iter().collect();
+        let region: Vec<usize> = group
+            .roles
+            .of(Role::Region)
+            .into_iter()
+            .filter(|at| self.tables.is_none() && self.places.contains(at))
+            .take(1)
+            .collect();
         let columns = [
             ("station", &self.station[..]),
+            ("region", &region),
             ("constituency", &constituency),
             ("contest", contest),
             ("choice", &self.choice),
@@ -233,7 +246,32 @@ impl Described {
                 writer.key(&text(spelling), &text(account.name()));
             }
         }
-        Draft { toml: writer.out, files: files.to_vec(), open: writer.open, assumed: writer.assumed }
+        writer.finish(files.to_vec())
+    }
+
+    /// Writes which rows are the header, data and totals.
+    fn rows(&self, writer: &mut Writer) {
+        if let Some(begins) = &self.tables {
+            writer.key("tables", &text(begins));
+        }
+        if self.header != (1, 1) {
+            writer.key("header", &lines(self.header));
+        }
+        if let Some(data) = self.lines {
+            writer.key("lines", &lines(data));
+        }
+        if !self.drop.is_empty() {
+            let rule = |(column, cells): (&usize, &BTreeSet<String>)| {
+                format!(
+                    "{} = [{}]",
+                    text(&self.header(*column)),
+                    cells.iter().map(|cell| text(cell)).collect::<Vec<_>>().join(", ")
+                )
+            };
+            let rules = self.drop.iter().map(rule).collect::<Vec<_>>().join(", ");
+            let key = if self.is_total { "total" } else { "drop" };
+            writer.check(&format!("{key} = {{ {rules} }}"), say!("not counted, as they are rows of totals"));
+        }
     }
 
     fn header(&self, position: usize) -> String {
@@ -369,7 +407,8 @@ fn passed_over(table: &Table, reading: &Reading) -> Option<BTreeMap<usize, BTree
             && !of_others().any(|cell| cells.contains(cell))
     };
     let names = table.columns.iter().filter(|column| !reading.roles.votes.contains(&column.at));
-    let column = names.filter(|column| column.kind == Kind::Text).find(tells)?;
+    let column =
+        names.filter(|column| column.kind == Kind::Text || reading.roles.places.contains(&column.at)).find(tells)?;
     Some(BTreeMap::from([(column.at + 1, rows.iter().map(|row| column.text(*row).to_owned()).collect())]))
 }
 

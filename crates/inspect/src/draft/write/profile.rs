@@ -52,7 +52,7 @@ pub(crate) fn by_profile(
     writer.line("");
     let names: Vec<String> = files.iter().map(|(_, name)| text(name)).collect();
     writer.out.push_str(&with_files(profile, &format!("[{}]", names.join(", ")))?);
-    Some(Draft { toml: writer.out, files, open: writer.open, assumed: writer.assumed })
+    Some(writer.finish(files))
 }
 
 /// The comment and the sources of a profile, each with its files.

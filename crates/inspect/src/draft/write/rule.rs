@@ -19,11 +19,7 @@ impl Writer {
         self.line("[contest.rule]");
         let Some(rule) = choices.rule else {
             let line = "rule = \"count\"  # OPEN: nobody is elected by this; write the rule that decides";
-            if self.open.contains(&Open::Rule) {
-                self.line(line);
-            } else {
-                self.open(Open::Rule, line);
-            }
+            self.open(Open::Rule, line);
             if let Some(seats) = choices.seats {
                 self.line(&format!("# seats = {seats}"));
             }
@@ -35,7 +31,6 @@ impl Writer {
             match (seats.number, seats.check) {
                 (Some(seats), Some(check)) => self.check(&format!("seats = {seats}"), check),
                 (Some(seats), None) => self.key("seats", &seats.to_string()),
-                (None, _) if self.open.contains(&Open::Seats) => self.line(SEATS),
                 (None, _) => self.open(Open::Seats, SEATS),
             }
         }

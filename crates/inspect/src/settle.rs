@@ -1,0 +1,144 @@
+//! Drafts an election that has the figures which [`tally`](fn@crate::tally) gives. Each way to say it is counted and compared before it is taken.
+
+use std::collections::BTreeSet;
+use std::path::PathBuf;
+
+use jiff::civil::date;
+use saylau_ingest::{Loaded, Options, load_files};
+use saylau_reading::laws::Misfit;
+use saylau_tally::finding::{Code, Severity};
+use saylau_tally::message::{Message, say};
+
+use crate::draft::{self, Assumed, Described, Draft, DraftChoices, DraftError, Open, copy};
+use crate::look::inspect;
+use crate::proven::figures_of;
+use crate::sheets::sheets_with_votes;
+use crate::tally::{Tally, TallyError, by_headers, read, stamp, with_votes};
+use crate::{BYTES, InspectOptions, Inspected, Layout, Role};
+
+/// A longer table with a row for each figure is described rather than given a layout: so it is counted sooner, and in far less memory.
+const LONG: u64 = 16 << 20;
+
+/// A reading by figures, as an election's file can say it.
+#[derive(Debug, Default)]
+pub struct Proven {
+    /// What would have to be said of the columns, as [`DraftChoices::columns`] has it. Nothing where several tables were read.
+    pub(crate) columns: Vec<String>,
+    /// The positions of the columns of figures that are known to hold no votes.
+    pub(crate) no_votes: Vec<usize>,
+    /// The lines that hold signatures.
+    pub(crate) signatures: BTreeSet<u64>,
+    /// Totals that are not the sums of their places.
+    pub(crate) misfits: Vec<Misfit>,
+    /// Where the figures stand, if the file can say it.
+    pub(crate) described: Option<Described>,
+    /// What a person should look at, however the election is drafted.
+    pub(crate) notes: Vec<Message>,
+}
+
+/// A draft, and what was counted by it where that is known.
+pub type Settled = (Draft, Option<Loaded>);
+
+/// The election of some files: by a fixed layout, else by a description, else by a copy of their figures. An open question is the error.
+pub fn settled(
+    paths: &[PathBuf],
+    look: &InspectOptions,
+    choices: &DraftChoices,
+    options: &Options,
+) -> Result<Settled, TallyError> {
+    let look = &InspectOptions { described: choices.describe_votes(), ..*look };
+    let as_headed = |loaded| Ok((draft::draft(&crate::inspect(paths, look)?, choices)?, loaded));
+    let stamps: Vec<_> = paths.iter().map(|path| stamp(path)).collect();
+    let length: u64 = stamps.iter().flatten().map(|(length, ..)| length).sum();
+    if length > BYTES {
+        return as_headed(None);
+    }
+    if paths.iter().any(|path| path.as_os_str() == "-") {
+        return Err(DraftError::StandardInput.into());
+    }
+    // A count needs no day, and nobody is elected by it.
+    let to_count =
+        DraftChoices { date: Some(date(2000, 1, 1)), kind: draft::DraftKind::Custom, rule: None, ..choices.clone() };
+    // Of a workbook the first sheet is meant, unless the votes are on others.
+    let of_sheets = |error| read(paths, look, &to_count, options, false).map_err(|_| error);
+    let counted = match read(paths, look, &to_count, options, true).or_else(of_sheets) {
+        Ok(counted) => counted,
+        Err(error @ TallyError::Draft(DraftError::Unclear { .. } | DraftError::NoReading(_))) => return Err(error),
+        // What else keeps files from being counted is said of the draft, with the place.
+        Err(_) => return as_headed(None),
+    };
+    let Some(proven) = &counted.proven else { return as_headed(Some(counted.loaded)) };
+    if proven.columns.is_empty() {
+        return Ok((copy(&counted, &[], choices), None));
+    }
+    let groups = inspect(paths, look)?;
+    let counting: Vec<Inspected> = with_votes(&groups).cloned().collect();
+    let by_layout = |columns: Vec<String>| {
+        let to_count = DraftChoices { columns: columns.clone(), reading: None, ..to_count.clone() };
+        let said = by_headers(paths, &stamps, &counting, &to_count, options).ok()?.loaded;
+        let mut draft = draft::draft(&groups, &DraftChoices { columns, ..choices.clone() }).ok()?;
+        draft.assumed.extend(proven.notes.iter().cloned().map(Assumed::from));
+        let stumbles = said.set_aside.iter().any(|row| proven.signatures.contains(&row.place.line));
+        (!stumbles && figures_of(&said) == figures_of(&counted.loaded)).then_some((draft, Some(said)))
+    };
+    let told = [no_votes(proven, &counting), choices.columns.clone()].concat();
+    let by_layout = || by_layout(told.clone()).or_else(|| by_layout([&told[..], &proven.columns].concat()));
+    let described =
+        || Some((by_description(proven.described.as_ref()?, &counted, &groups, [&to_count, choices], options)?, None));
+    let is_long = length > LONG && groups.iter().all(|group| group.roles.layout == Layout::Long);
+    let direct = if is_long { described().or_else(by_layout) } else { by_layout().or_else(described) };
+    // Only a copy can make blank ballots of abstentions.
+    let asks = |draft: &Draft| draft.open.contains(&Open::Answers);
+    let mut settled = match direct {
+        Some(direct) if !asks(&direct.0) || asks(&copy(&counted, &groups, choices)) => direct,
+        _ => (copy(&counted, &groups, choices), None),
+    };
+    let sheets = sheets_with_votes(paths, look, options).join("”, “");
+    if !sheets.is_empty() {
+        let why = say!("several sheets have votes, and this election uses only one; name it with --sheet");
+        settled.0.assumed.insert(0, Assumed { why, about: format!("“{sheets}”") });
+    }
+    Ok(settled)
+}
+
+/// What is said of the columns that hold no votes and have no other use.
+fn no_votes(proven: &Proven, groups: &[Inspected]) -> Vec<String> {
+    let role = |position: usize| Some(groups.first()?.roles.columns.get(position - 1)?.0);
+    let unused =
+        proven.no_votes.iter().filter(|at| matches!(role(**at), Some(Role::Unknown | Role::Beside | Role::Option)));
+    unused.map(|position| format!("none={position}-{position}")).collect()
+}
+
+/// The draft of a description that gives the same figures, with its accounts unless they contradict the votes in most stations: then they count something
+/// else.
+fn by_description(
+    described: &Described,
+    counted: &Tally,
+    groups: &[Inspected],
+    [to_count, choices]: [&DraftChoices; 2],
+    options: &Options,
+) -> Option<Draft> {
+    let [group] = groups else { return None };
+    let files = draft::place::of_paths(counted.draft.files.iter().map(|(path, _)| path));
+    let holds = |described: &&Described| {
+        let draft = described.draft(&files, group, to_count);
+        let Ok(loaded) = load_files(&draft.toml, &draft.files, options) else { return false };
+        let blocking = loaded.findings.iter().filter(|finding| {
+            finding.severity == Severity::Blocking
+                && finding.code != Code::StationsNotAsStated
+                && finding.code != Code::TotalNotOfRows
+        });
+        let stations: Option<BTreeSet<_>> =
+            blocking.map(|finding| Some((&finding.contest, finding.station.as_ref()?))).collect();
+        let all: usize = loaded.counts.iter().map(|count| count.stations.len()).sum();
+        figures_of(&loaded) == figures_of(&counted.loaded)
+            && loaded.set_aside.len() == counted.loaded.set_aside.len()
+            && stations.is_some_and(|stations| 2 * stations.len() <= all)
+    };
+    let bare = described.clone().without_accounts();
+    [described, &bare]
+        .into_iter()
+        .find(holds)
+        .filter(|described| described.fits(choices))
+        .map(|described| described.draft(&files, group, choices))
+}

@@ -1,0 +1,206 @@
+//! What speaks against a reading once it is counted, whichever form proposed it: the table holds signs of votes that it does not explain.
+
+use saylau_tally::message::{Message, say};
+
+use crate::column::{Column, Groups, Kind};
+use crate::forms::{Proposal, Votes};
+use crate::table::Table;
+use crate::words::{self, Account, Header};
+
+type Objection = fn(&Table, &Proposal) -> Option<Message>;
+
+/// Why a person has to be asked.
+pub(crate) fn objection(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let objections: &[Objection] = if table.told.says_votes() || proposal.judged.facts.ballots {
+        &[]
+    } else if proposal.roles.votes.is_empty() {
+        &[counts_voters, rows_of_people, by_rank, numbered]
+    } else {
+        &[other_votes, unopposed, two_tables, interleaved]
+    };
+    objections.iter().find_map(|objection| objection(table, proposal))
+}
+
+/// What a person should know, although the reading holds.
+pub(crate) fn cautions(table: &Table, proposal: &Proposal) -> Vec<Message> {
+    if !proposal.roles.votes.is_empty() || proposal.judged.facts.ballots {
+        return Vec::new();
+    }
+    let first =
+        above_all(table, proposal).filter(|column| column.at == proposal.roles.choices[0] && !table.told.says_votes());
+    let first = first.map(|Column { name, at, .. }| {
+        say!(
+            "“{name}” has more than all others together in every row; if it counts voters, add --column none={}",
+            at + 1
+        )
+    });
+    first.into_iter().chain(without_votes(table, proposal)).collect()
+}
+
+fn choices<'t>(table: &'t Table, proposal: &Proposal) -> Vec<&'t Column> {
+    proposal.roles.choices.iter().map(|at| &table.columns[*at]).collect()
+}
+
+/// The choice that has as much as all others together in every row, as the voters have, where no stated figure shows that it is none.
+fn above_all<'t>(table: &'t Table, proposal: &Proposal) -> Option<&'t Column> {
+    let choices = choices(table, proposal);
+    let all: u128 = choices.iter().map(|column| column.whole()).sum();
+    let bounds = |column: &Column| {
+        column.account.is_some_and(|account| account != Account::Other) && 50 * column.whole() >= 49 * all
+    };
+    let largest = *choices.iter().max_by_key(|column| column.whole())?;
+    let holds =
+        |row| 2 * u128::from(largest.number(row)) >= choices.iter().map(|column| u128::from(column.number(row))).sum();
+    (choices.len() > 2
+        && !proposal.judged.facts.stated
+        && !table.columns.iter().any(bounds)
+        && (0..table.rows()).all(holds))
+    .then_some(largest)
+}
+
+/// A word within a name decides nothing. It is worth a question where the figures are those of voters too, or where all choices of a contest have one.
+fn counts_voters(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let judged = &proposal.judged;
+    let hints: Vec<bool> = judged.facts.choices.iter().map(|choice| words::hints_at_account(&choice.text)).collect();
+    let all_hint = judged.contests.iter().find_map(|contest| {
+        let (first, _) = contest.options.iter().max_by_key(|(_, votes)| *votes)?;
+        let all = contest.options.len() > 1 && contest.options.iter().all(|(choice, _)| hints[*choice as usize]);
+        (all && (proposal.votes != Votes::Header || contest.options.len() == 2))
+            .then(|| &judged.facts.choices[*first as usize].text)
+    });
+    let name = all_hint.or_else(|| {
+        above_all(table, proposal).map(|column| &column.name).filter(|name| words::hints_at_account(name))
+    })?;
+    Some(say!("“{name}” may count voters or ballots. If so, leave it out with --column \"none={name}\"."))
+}
+
+/// Rows that each name a person, beside several others of the same place, are no places.
+fn rows_of_people(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let rows = table.rows();
+    let repeats = |column: &Column| {
+        2 * (1..rows).filter(|&row| column.number(row) > 20 && column.number(row) == column.number(row - 1)).count()
+            > rows
+    };
+    let voters = table.columns.iter().any(|column| column.account == Some(Account::Electors) && repeats(column));
+    let named = |column: &&Column| matches!(column.header, Some(Header::Choice | Header::Party)) && column.distinct > 2;
+    let name =
+        &table.columns.iter().find(named).filter(|_| voters || choices(table, proposal).into_iter().any(repeats))?.name;
+    Some(say!("The rows seem to be those of candidates or parties (“{name}”), and not of places."))
+}
+
+/// Whoever is often just ahead is sometimes behind. If not, the columns are those of the winner and the runner-up, whoever they are.
+fn by_rank(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let mut choices = choices(table, proposal);
+    choices.sort_by_cached_key(|column| column.whole());
+    let [.., second, first] = choices[..] else { return None };
+    let pairs = || (0..table.rows()).map(|row| (first.number(row), second.number(row)));
+    let close = pairs().filter(|(first, second)| *second > 100 && first.abs_diff(*second) < first / 10).count();
+    let apart = pairs().any(|(first, second)| second < first / 2);
+    (close > 5 && apart && pairs().all(|(first, second)| first >= second)).then(|| {
+        say!(
+            "“{}” is never behind “{}”: they may be the winner and the runner-up of each row.",
+            first.name,
+            second.name
+        )
+    })
+}
+
+/// `Day 1`, `Day 2` and `Day 3` are no names, as `List 1` and `D1` may be. They are choices only if they make the valid votes.
+fn numbered(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let choices = choices(table, proposal);
+    let word = |column: &Column| {
+        words::norm(&column.name).trim_end_matches(|last: char| last.is_ascii_digit() || last == ' ').to_owned()
+    };
+    let above = word(choices.first()?);
+    let is_name = above.chars().count() < 3 || words::names_choice(&above) || words::speaks_of_votes(&above);
+    let with_invalid =
+        table.columns.iter().any(|column| matches!(column.account, Some(Account::Valid | Account::Invalid)));
+    (choices.len() > 2 && !is_name && !with_invalid && choices.iter().all(|column| word(column) == above))
+        .then(|| say!("“{above}” stands above them all."))
+}
+
+/// Where everybody has one row, those of a contest follow each other. A column that changes back and forth among them may only describe people.
+fn interleaved(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let rows = table.rows();
+    let people: usize = proposal.judged.contests.iter().map(|contest| contest.options.len()).sum();
+    let columns: Vec<&Column> = proposal.roles.contests.iter().map(|at| &table.columns[*at]).collect();
+    if rows < 30 || 10 * people < 7 * rows || Groups::by(&columns, rows).are_sorted() {
+        return None;
+    }
+    let describes = |column: &&&Column| {
+        let others =
+            Groups::by(&columns.iter().copied().filter(|other| other.at != column.at).collect::<Vec<_>>(), rows);
+        let few = (2..9).contains(&column.distinct) && !column.time && column.header != Some(Header::Party);
+        let changes = (1..rows).filter(|&row| column.name_code(row) != column.name_code(row - 1)).count();
+        few && 4 * changes > rows && (column.header.is_none() || (others.count() > 5 && others.are_sorted()))
+    };
+    let name = &columns.iter().find(describes)?.name;
+    Some(say!(
+        "“{name}” may describe the candidates and not name their contest. If so, leave it out with --column \"none={name}\"."
+    ))
+}
+
+/// Two columns of names under one header belong to two tables that are printed side by side.
+fn two_tables(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let names = choices(table, proposal);
+    let again = |one: &&&Column| names.iter().any(|other| other.at > one.at + 1 && other.name == one.name);
+    let name = &names.iter().find(again)?.name;
+    Some(say!("Several of them are called “{name}”."))
+}
+
+/// Where people stand side by side, somebody else may have a column of votes that is headed in another way.
+fn other_votes(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let side_by_side = table.lines.windows(2).any(|pair| pair[0] == pair[1]);
+    let votes = &table.columns[proposal.roles.votes[0]];
+    // What is never less than all votes of its line is their sum.
+    let is_sum = |column: &Column| {
+        let made = |rows: &[usize]| rows.iter().map(|row| u128::from(votes.number(*row))).sum::<u128>();
+        let rows: Vec<usize> = (0..table.rows()).collect();
+        let lines: Vec<_> = rows.chunk_by(|one, next| table.lines[*one] == table.lines[*next]).collect();
+        20 * lines.iter().filter(|rows| u128::from(column.number(rows[0])) < made(rows)).count() <= lines.len()
+    };
+    let is_other = |column: &&Column| {
+        side_by_side
+            && column.at < proposal.roles.choices[0]
+            && column.at != votes.at
+            && column.may_hold_votes()
+            && column.whole() > votes.whole()
+            && !is_sum(column)
+    };
+    table
+        .columns
+        .iter()
+        .find(is_other)
+        .map(|column| say!("“{}” seems to hold votes too, and is not counted.", column.name))
+}
+
+/// Most votes are cast where somebody stands against somebody else. If not, the contests are cut too fine or the names are those of places.
+fn unopposed(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let contests = || proposal.judged.contests.iter().map(|contest| &contest.options);
+    let all: u128 = contests().flatten().map(|(_, votes)| u128::from(*votes)).sum();
+    let alone: Vec<u128> = contests().filter(|options| options.len() == 1).map(|options| options[0].1.into()).collect();
+    let column = |at: &usize| &table.columns[*at];
+    let of_party = proposal.roles.contests.iter().map(column).any(|column| column.header == Some(Header::Party));
+    let headed = proposal
+        .roles
+        .choices
+        .iter()
+        .map(column)
+        .any(|column| column.header.is_some() || column.kind != Kind::Text || words::is_winner(&column.name));
+    let doubtful = !headed || (of_party && table.primary != Some(true));
+    (doubtful && alone.len() > 10 && 4 * alone.iter().sum::<u128>() > 3 * all)
+        .then(|| say!("In {} contests there would be only one choice.", alone.len()))
+}
+
+/// Places with voters and without a single vote may not have reported, which matters where they have more voters than the first is ahead.
+fn without_votes(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let ([contest], choices) = (&proposal.judged.contests[..], choices(table, proposal)) else { return None };
+    let electors = table.columns.iter().find(|column| column.account == Some(Account::Electors))?;
+    let is_empty = |row: &usize| electors.number(*row) > 0 && choices.iter().all(|column| column.number(*row) == 0);
+    let line = table.said(table.lines[(0..table.rows()).find(is_empty)?]);
+    let voters = (0..table.rows()).filter(is_empty).fold(0_u64, |sum, row| sum.saturating_add(electors.number(row)));
+    let mut votes: Vec<u64> = contest.options.iter().map(|(_, votes)| *votes).collect();
+    votes.sort_unstable();
+    let [.., second, first] = votes[..] else { return None };
+    (voters >= first - second).then(|| say!("places with {voters} voters have no votes, the first in line {line}; if they have not reported yet, the lead may change"))
+}

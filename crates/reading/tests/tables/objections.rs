@@ -1,0 +1,109 @@
+//! Tables whose likeliest reading leaves something unexplained.
+
+use crate::{is, leaders, results};
+
+/// A header and so many rows.
+fn table(header: &str, rows: u64, row: impl Fn(u64) -> String) -> String {
+    [header.to_owned()].into_iter().chain((0..rows).map(row)).collect::<Vec<_>>().join("\n")
+}
+
+/// A name of letters for each number.
+fn name(number: u64) -> String {
+    let letter = |digit: u64| char::from(b'a' + u8::try_from(digit % 26).unwrap_or(0));
+    format!("Mar{}{}son", letter(number / 26), letter(number))
+}
+
+fn asks(text: &str, about: &str) {
+    let question = results("results.csv", text).expect_err("the table leaves a question");
+    assert!(question.contains(about), "{question}");
+}
+
+#[test]
+fn the_voters_are_not_elected() {
+    let rows = "\n1;900;300;200;4\n2;1100;350;310;6\n3;950;280;290;3\n";
+    is(&leaders(&format!("Учаске;По списку;Әбенов;Серіков;Жарамсыз{rows}")), &[("", "Әбенов", 930)]);
+    asks(&format!("Учаске;Граждан по спискам;Әбенов;Серіков;Жарамсыз{rows}"), "may count voters");
+}
+
+#[test]
+fn the_winner_beside_numbered_opponents_is_counted() {
+    let text = "Constituency,Winner,Votes,Opponent 1,Votes Opponent 1,Opponent 2,Votes Opponent 2\n\
+        North,Ann Hill,900,Bo Lake,610,Cy Moor,55\nSouth,Di Nook,720,Ed Park,700,Flo Reed,81\n";
+    is(&leaders(text), &[("North", "Ann Hill", 900), ("South", "Di Nook", 720)]);
+}
+
+#[test]
+fn who_is_often_just_ahead_and_never_behind_is_the_winner_of_each_row() {
+    let row = |at| format!("{},{},{}", name(at), 1000 + at * 37 % 50, 990 - at * at * 7 % 23 - at % 3 * 350);
+    asks(&table("Precinct,Alpha,Beta", 30, row), "never behind");
+}
+
+#[test]
+fn days_are_no_choices() {
+    let row = |at| format!("{},{},{},{}", name(at), 100 + at * 37 % 90, 90 + at * 53 % 97, 80 + at * 71 % 113);
+    asks(&table("Ward,Day 1,Day 2,Day 3", 12, row), "“day” stands above them all");
+}
+
+#[test]
+fn what_describes_candidates_splits_no_constituency() {
+    let row = |at| {
+        format!(
+            "{},{},{},{}",
+            name(200 + at / 6),
+            name(at),
+            ["GEN", "SC"][usize::from(at % 2 == 1)],
+            100 + at * at * 37 % 911
+        )
+    };
+    asks(&table("Constituency,Candidate,Category,Votes", 60, row), "--column \"none=Category\"");
+}
+
+#[test]
+fn a_table_of_turnout_holds_no_ballots() {
+    let row =
+        |at| format!("{},{},{}", name(at / 2), 900 + at * 37 % 911, ["camara", "senado"][usize::from(at % 2 == 1)]);
+    assert!(results("t.csv", &table("municipio,votantes,votacion", 60, row)).is_err());
+}
+
+#[test]
+fn votes_of_five_digits_in_every_row_are_no_codes() {
+    let first = |at: u64| 60_000 + at * at * 7919 % 30_000;
+    let row = |at| format!("{},{},{},{}", name(at), first(at), 5000 + at * 5303 % 9000, 4000 + at * 3701 % 9000);
+    is(&leaders(&table("Precinct,CDU,FDP,AfD", 30, row)), &[("", "CDU", (0..30).map(first).sum())]);
+    asks(&table("Precinct,Ash,Birch,Cedar", 30, row), "“Ash” may be one more of them");
+}
+
+#[test]
+fn a_mayor_stands_in_all_districts_beside_a_councillor_of_one() {
+    let text = "District,Office,Candidate,Votes\n1,Mayor,Ann Hill,500\n1,Mayor,Bo Lake,310\n2,Mayor,Ann Hill,220\n2,Mayor,Bo Lake,290\n\
+        3,Mayor,Ann Hill,410\n3,Mayor,Bo Lake,170\n3,Council,Cy Moor,330\n3,Council,Di Nook,240\n";
+    is(&leaders(text), &[("Council", "Cy Moor", 330), ("Mayor", "Ann Hill", 1130)]);
+}
+
+#[test]
+fn a_sum_of_constituencies_is_no_constituency() {
+    let text = "Constituency,Labour,Conservative,Green,Rejected\nAsh,21011,15302,3107,88\nBirch,9120,24417,2250,71\n\
+        Cedar,17003,16900,5021,93\nWessex,47134,56619,10378,252\n";
+    is(&leaders(text), &[("Ash", "Labour", 21011), ("Birch", "Conservative", 24417), ("Cedar", "Labour", 17003)]);
+}
+
+#[test]
+fn the_votes_of_a_candidate_are_those_of_all_ways_of_voting() {
+    let text = "Candidate,Candidate Booth Votes,Candidate Postal Votes,Candidate Total Votes\n\
+        Ann Hill,6148,216,6364\nBo Lake,6020,931,6951\nCy Moor,1207,55,1262\n";
+    is(&leaders(text), &[("", "Bo Lake", 6951)]);
+}
+
+#[test]
+fn first_and_second_votes_may_take_turns() {
+    let votes = |at: u64| [37, 53, 71, 89, 101, 113].map(|step| 200 + (at + 3) * (at + step) * step % 997);
+    let row = |at| {
+        let all = votes(at);
+        let [first, second] = [0, 1].map(|turn| all.iter().skip(turn).step_by(2).sum::<u64>());
+        format!("{},{first},{second},{}", name(at), all.map(|votes| votes.to_string()).join(","))
+    };
+    let found = results("t.csv", &table("Precinct,D,F,Ash,Ashlist,Elm,Elmlist,Oak,Oaklist", 12, row)).unwrap();
+    let of = |name: &str, column: usize| (name.to_owned(), (0..12).map(|at| votes(at)[column]).sum::<u64>());
+    assert_eq!(found["D"], [of("Ash", 0), of("Elm", 2), of("Oak", 4)]);
+    assert_eq!(found["F"], [of("Ashlist", 1), of("Elmlist", 3), of("Oaklist", 5)]);
+}
