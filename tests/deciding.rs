@@ -37,7 +37,7 @@ fn a_table_that_no_description_fits_is_certified_by_a_copy_of_its_figures() {
 fn a_row_that_is_not_counted_elects_nobody_in_any_contest_of_a_copy() {
     for text in ["Candidate,Votes\nAnn,1200\nBob,13OO\nCid,700\n", &SIDE_BY_SIDE.replace("720", "13OO")] {
         let run = tally(text, PLURALITY);
-        says(&run, &["13OO is not a whole number", "leading"]);
+        says(&run, &["13OO is not a whole number", "Nobody is elected yet"]);
         assert!(!run.stdout.contains("Ann is elected") && !run.stdout.contains("Ed Park is elected"), "{}", run.stdout);
     }
 }
@@ -61,6 +61,10 @@ fn a_count_that_is_not_complete_says_so() {
     assert_eq!(tally(part, PLURALITY).code, Some(2));
     says(&tally(part.replace("75", "100"), PLURALITY), &["Ann is elected"]);
     says(&tally("Precinct,Smith,Jones\n1,300,280\n2,410,390\n3,,\n4,200,215\n", &[]), &["station 3 has no figures"]);
+    says(
+        &tally("Candidate,Votes\nAnn,45\nBob,43\n3 of 10 precincts reporting,\n", PLURALITY),
+        &["Nobody is elected yet"],
+    );
     let zeros = "Precinct,Registered,Smith,Jones\n1,900,300,280\n2,1100,410,390\n3,1200,0,0\n";
     says(&tally(zeros, PLURALITY), &["1200 voters have no votes"]);
 }
@@ -95,4 +99,36 @@ fn a_total_that_does_not_fit_stops_a_copy_too() {
 #[test]
 fn rows_with_votes_by_precinct_are_no_ballots() {
     says(&tally("pct_1,pct_2,candidate\n129,311,Ann\n78,205,Bob\n14,9,Cid\n", &[]), &["Ann is 157 votes ahead of Bob"]);
+}
+
+#[test]
+fn nobody_is_elected_while_votes_beside_the_others_are_left_out() {
+    let people = "Constituency,Candidate 1,Votes 1,Candidate 2,Votes 2,Candidate 3,Votes 3,Other Votes\n\
+        North,Ann Hill,900,Bo Lake,610,Cy Moor,55,1000\nSouth,Di Nook,720,Ed Park,700,Flo Reed,81,40\n";
+    says(&tally(people, PLURALITY), &["error", "“Other Votes” seems to hold votes"]);
+    let rounded = "Precinct,Ash,Birch,Cedar\nNorth,1.2E+03,150,310\nSouth,2.4E+03,330,120\n";
+    says(&tally(rounded, PLURALITY), &["error", "“Ash” holds no whole numbers"]);
+    says(&tally(SIDE_BY_SIDE.replace("Winner,Votes", "Winner,Winner Votes"), PLURALITY), &["Ann Hill is elected"]);
+}
+
+#[test]
+fn an_elected_secretary_signs_nothing_and_turnout_is_no_progress() {
+    let offices =
+        "Office,Candidate,Votes\nChair,Ann Hill,120\nChair,Bo Lake,90\nSecretary,Cy Moor,80\nSecretary,Di Nook,13O\n";
+    says(&tally(offices, PLURALITY), &["13O is not a whole number"]);
+    says(
+        &tally("All precincts reporting. Turnout 64%,\nCandidate,Votes\nAnn,45\nBob,43\n", PLURALITY),
+        &["Ann is elected"],
+    );
+}
+
+#[test]
+fn a_copy_keeps_empty_answers_and_ballots_that_do_not_add_up() {
+    let question = |text: &str| tally(text, &["--date=2024-06-09", "--rule=question"]);
+    let votes = "Precinct,Ballots,Invalid,Yes,No,Abstain\n1,517,3,300,200,14\n2,290,4,150,110,26\n3,603,2,280,290,31\n";
+    says(&question(votes), &["\nAdopted"]);
+    for text in [votes.replace("517", "617").replace("603", "703"), votes.replace("290,4,150,110", "180,4,150,")] {
+        let run = question(&text);
+        assert!(run.stderr.contains("warning") && !run.stdout.contains("\nAdopted"), "{}{}", run.stderr, run.stdout);
+    }
 }

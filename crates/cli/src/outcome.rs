@@ -125,7 +125,10 @@ impl Wanted {
         let messages =
             finding_messages(&decided.loaded.findings, &[], Some(&decided.loaded.election), read.lang.into());
         // What stands in the way, unless it was said when the files were added up.
-        let is_new = |finding: &Finding| !read.said.iter().any(|said| said.code == finding.code);
+        let is_new = |finding: &Finding| {
+            !(read.said.iter().any(|said| said.code == finding.code)
+                || (draft.copy.is_some() && finding.code == Code::VotesNotANumber))
+        };
         let matters =
             |finding: &Finding| finding.severity == Severity::Blocking || finding.code == Code::ColumnsMayBeVotes;
         for one in messages.iter().filter(|one| matters(one.finding) && is_new(one.finding)).take(SHOWN) {

@@ -182,12 +182,18 @@ fn weigh_table(
         (Ok(_), Verdict::Ask(question)) => Err(unclear(&name, &question)),
         (Err(error), Verdict::Ask(question)) => {
             let headed = table.columns.iter().any(|column| column.header == Some(Header::Votes));
+            // Protocols whose votes are yet to come can be drafted.
+            let awaited = drafted
+                && table.columns.iter().filter(|column| column.kind == Kind::Empty && !column.name.is_empty()).count()
+                    > 1;
             let figures = table
                 .columns
                 .iter()
-                .any(|column| column.account.is_none() && column.header.is_none() && column.whole() > 0);
-            let says_less =
-                figures && choices.columns.is_empty() && matches!(error, TallyError::Draft(DraftError::NothingToCount));
+                .any(|column| (drafted || column.account.is_none()) && column.header.is_none() && column.whole() > 0);
+            let says_less = figures
+                && !awaited
+                && choices.columns.is_empty()
+                && matches!(error, TallyError::Draft(DraftError::NothingToCount));
             if question.readings.is_empty() && !headed && !says_less {
                 Err(error)
             } else {

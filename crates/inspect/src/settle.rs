@@ -6,10 +6,11 @@ use std::path::PathBuf;
 use jiff::civil::date;
 use saylau_ingest::{Loaded, Options, load_files};
 use saylau_reading::laws::Misfit;
+use saylau_sheets::opening::is_workbook;
 use saylau_tally::finding::{Code, Severity};
 use saylau_tally::message::{Message, say};
 
-use crate::draft::{self, Assumed, Described, Draft, DraftChoices, DraftError, Open, copy};
+use crate::draft::{self, Assumed, Described, Draft, DraftChoices, DraftError, Open, copy, reported};
 use crate::look::inspect;
 use crate::proven::figures_of;
 use crate::sheets::sheets_with_votes;
@@ -69,11 +70,23 @@ pub fn settled(
     };
     let Some(proven) = &counted.proven else { return as_headed(Some(counted.loaded)) };
     if proven.columns.is_empty() {
-        return Ok((copy(&counted, &[], choices), None));
+        // Any of the tables may say that its count is not complete.
+        let sheets: BTreeSet<_> = counted
+            .loaded
+            .sources
+            .iter()
+            .map(|source| source.read_as.as_ref().filter(|read_as| is_workbook(Some(read_as)))?.part.as_deref())
+            .collect();
+        let groups =
+            sheets.into_iter().filter_map(|sheet| inspect(paths, &InspectOptions { sheet, ..*look }).ok()).flatten();
+        let in_part = |group: &Inspected| {
+            reported::stations(group).is_some_and(|stated| stated.in_part) || reported::in_part(group).is_some()
+        };
+        return Ok((copy(&counted, &groups.filter(in_part).collect::<Vec<_>>(), choices), None));
     }
     let groups = inspect(paths, look)?;
     let counting: Vec<Inspected> = with_votes(&groups).cloned().collect();
-    let by_layout = |columns: Vec<String>| {
+    let with_columns = |columns: Vec<String>| {
         let to_count = DraftChoices { columns: columns.clone(), reading: None, ..to_count.clone() };
         let said = by_headers(paths, &stamps, &counting, &to_count, options).ok()?.loaded;
         let mut draft = draft::draft(&groups, &DraftChoices { columns, ..choices.clone() }).ok()?;
@@ -82,7 +95,7 @@ pub fn settled(
         (!stumbles && figures_of(&said) == figures_of(&counted.loaded)).then_some((draft, Some(said)))
     };
     let told = [no_votes(proven, &counting), choices.columns.clone()].concat();
-    let by_layout = || by_layout(told.clone()).or_else(|| by_layout([&told[..], &proven.columns].concat()));
+    let by_layout = || with_columns(told.clone()).or_else(|| with_columns([&told[..], &proven.columns].concat()));
     let described =
         || Some((by_description(proven.described.as_ref()?, &counted, &groups, [&to_count, choices], options)?, None));
     let is_long = length > LONG && groups.iter().all(|group| group.roles.layout == Layout::Long);
@@ -109,8 +122,7 @@ fn no_votes(proven: &Proven, groups: &[Inspected]) -> Vec<String> {
     unused.map(|position| format!("none={position}-{position}")).collect()
 }
 
-/// The draft of a description that gives the same figures, with its accounts unless they contradict the votes in most stations: then they count something
-/// else.
+/// The draft of a description that gives the same figures, with its accounts unless they count something else.
 fn by_description(
     described: &Described,
     counted: &Tally,
@@ -133,7 +145,7 @@ fn by_description(
         let all: usize = loaded.counts.iter().map(|count| count.stations.len()).sum();
         figures_of(&loaded) == figures_of(&counted.loaded)
             && loaded.set_aside.len() == counted.loaded.set_aside.len()
-            && stations.is_some_and(|stations| 2 * stations.len() <= all)
+            && stations.is_some_and(|stations| !count_something_else(stations.len(), all))
     };
     let bare = described.clone().without_accounts();
     [described, &bare]
@@ -141,4 +153,14 @@ fn by_description(
         .find(holds)
         .filter(|described| described.fits(choices))
         .map(|described| described.draft(&files, group, choices))
+}
+
+/// What is said where accounts are left out.
+pub(crate) const UNCHECKED: Message = say!(
+    "the numbers of ballots contradict the votes nearly everywhere; they are left out, and the votes are not checked against them"
+);
+
+/// Whether accounts count something else than they seem to: they contradict the votes in nearly all of several stations.
+pub(crate) fn count_something_else(contradicted: usize, stations: usize) -> bool {
+    stations > 3 && 10 * contradicted > 9 * stations
 }

@@ -19,6 +19,7 @@ use saylau_columns::headers::{self, Says};
 use saylau_columns::matrix::{At, CELLS_HELD, Matrix};
 use saylau_columns::rows::Rows;
 use saylau_cvr::{BEGINNINGS, Described, ExportFile, describe, is_table};
+use saylau_reading::words::is_signature;
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::opening::{self, Digest, Encoding, Members, Opened, Stamp, Wanted, explain};
 use saylau_sheets::width::{LONGEST_HEADER, refuse_wide};
@@ -309,12 +310,7 @@ impl<'o> Reader<'o> {
             if filled == 0 {
                 continue;
             }
-            // A line to sign on.
-            let cells = || record.iter().map(String::from_utf8_lossy);
-            if !record.as_slice().iter().any(u8::is_ascii_digit)
-                && self.rows > before
-                && cells().any(|cell| cell.contains("___"))
-            {
+            if self.rows > before && is_remark(&record, filled) {
                 self.below.add(&name, line, &record, shape.delimiter);
                 continue;
             }
@@ -417,6 +413,15 @@ impl<'o> Reader<'o> {
             matrix,
         }
     }
+}
+
+/// Whether a row is a line to sign on, or says in a table of few columns how far the count is.
+fn is_remark(record: &ByteRecord, filled: usize) -> bool {
+    let cells = || record.iter().map(String::from_utf8_lossy);
+    if record.as_slice().iter().any(u8::is_ascii_digit) {
+        return filled == 1 && (2..4).contains(&record.len()) && cells().any(|cell| headers::speaks_of_progress(&cell));
+    }
+    cells().any(|cell| cell.contains("___")) && cells().any(|cell| is_signature(&cell))
 }
 
 /// Whether a row among the data is the last row of the header again, as it is where files were put behind each other.

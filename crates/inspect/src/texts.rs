@@ -256,4 +256,10 @@ saylau_tally::message::texts! {
     "the same choices stand in several tables; each is counted by itself, and they are not added up"
         "бірдей нұсқалар бірнеше кестеде бар; әр кесте бөлек саналады, олар қосылмайды"
         "одни и те же варианты есть в нескольких таблицах; каждая считается отдельно, они не суммируются"
+    "empty cells count as no votes"
+        "бос ұяшықтар нөл дауыс болып саналады"
+        "пустые ячейки считаются нулями"
+    "the numbers of ballots contradict the votes nearly everywhere; they are left out, and the votes are not checked against them"
+        "бюллетеньдер саны барлық жерде дерлік дауыстарға қайшы; ол есепке алынбайды, дауыстар онымен салыстырылмайды"
+        "число бюллетеней почти везде расходится с голосами; оно не учитывается, и голоса с ним не сверяются"
 }

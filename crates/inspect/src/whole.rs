@@ -413,7 +413,12 @@ fn stations(table: &Table, reading: &Reading, contest: &Read, (facts, names): (&
 /// Whether ballots without a mark are counted beside the other invalid ones, as in France, and not among them.
 fn parts_stand_apart<'s>(stations: impl Iterator<Item = &'s (Vec<u64>, BTreeMap<Account, u64>)>) -> bool {
     let (mut votes, mut accounts) = (0_u128, BTreeMap::new());
+    let (mut all, mut more) = (0, 0);
     for (of_options, of_accounts) in stations {
+        all += 1;
+        more += usize::from(
+            of_accounts.get(&Account::Invalid).is_some_and(|invalid| parts_of_invalid(of_accounts) > *invalid),
+        );
         votes += of_options.iter().map(|votes| u128::from(*votes)).sum::<u128>();
         for (account, figure) in of_accounts {
             *accounts.entry(*account).or_default() += u128::from(*figure);
@@ -423,7 +428,7 @@ fn parts_stand_apart<'s>(stations: impl Iterator<Item = &'s (Vec<u64>, BTreeMap<
     let Some(invalid) = of(Account::Invalid) else { return false };
     let parts = of(Account::Blank).unwrap_or(0) + of(Account::Overvoted).unwrap_or(0);
     let together = of(Account::Valid).unwrap_or(votes) + invalid + parts;
-    parts > 0 && (parts > invalid || of(Account::InBoxes) == Some(together))
+    parts > 0 && (parts > invalid || (more > 1 && 100 * more > all) || of(Account::InBoxes) == Some(together))
 }
 
 fn parts_of_invalid(accounts: &BTreeMap<Account, u64>) -> u64 {

@@ -80,13 +80,18 @@ fn paired(columns: &[Column]) -> Option<People> {
         let named = columns[from..votes.at].iter().filter(is_name);
         let name =
             named.max_by_key(|column| (column.distinct, column.texts.iter().map(|text| text.len()).sum::<usize>()));
-        each.extend(name.filter(|name| 2 * name.distinct > name.filled).map(|name| vec![name.at, votes.at]));
+        match name.filter(|name| 2 * name.distinct > name.filled) {
+            Some(name) => each.push(vec![name.at, votes.at]),
+            None if each.is_empty() || votes.whole() == 0 => {}
+            // These votes would be lost.
+            None => return None,
+        }
         from = votes.at + 1;
     }
     let first = each.first().filter(|_| each.len() > 2)?[0];
     let of_row = |column: &&Column| {
         matches!(column.header, Some(Header::Place | Header::Contest))
-            || (column.at < first && column.header.is_none() && !is_name(column))
+            || (column.at < first && (column.kind == Kind::Figure || (column.header.is_none() && !is_name(column))))
     };
     let rest = columns.iter().filter(of_row).map(|column| column.at).collect();
     Some(People { each, names: vec!["candidate".to_owned(), "votes".to_owned()], rest })

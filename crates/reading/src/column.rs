@@ -273,7 +273,7 @@ impl Column {
 
     /// Whether its header speaks of votes, and of no account of ballots.
     pub(crate) fn may_hold_votes(&self) -> bool {
-        self.account.is_none()
+        (self.account.is_none() || words::norm(&self.name).split(' ').any(words::is_winner))
             && words::speaks_of_votes(&self.name)
             && (self.kind == Kind::Figure || (self.kind == Kind::Text && self.whole() > 0))
             && !words::hints_at_account(&self.name)

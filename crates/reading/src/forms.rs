@@ -154,13 +154,14 @@ fn is_alike(column: &Column, votes: &mut dyn Iterator<Item = (usize, u32, u64)>)
 }
 
 /// The same where people are voted for, who stand in one constituency alone: where nearly all stand in several, these are parts of one.
-fn is_alike_for_people(column: &Column, votes: &mut dyn Iterator<Item = (usize, u32, u64)>) -> bool {
+fn is_alike_for_people(column: &Column, offices: bool, votes: &mut dyn Iterator<Item = (usize, u32, u64)>) -> bool {
     if !words::is_constituency(&column.name) || column.distinct < 2 {
         return false;
     }
     let standing = standing(column, votes);
     // A mayor stands in all districts, beside councillors who stand in one.
-    have_tenths(&standing, 2, 9) || (column.distinct > 2 && have_tenths(&standing, column.distinct / 2 + 1, 5))
+    have_tenths(&standing, 2, 9)
+        || (offices && column.distinct > 2 && have_tenths(&standing, column.distinct / 2 + 1, 5))
 }
 
 /// Whether a row states the sum of all constituencies: then they decide together.

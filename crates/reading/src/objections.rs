@@ -14,7 +14,7 @@ pub(crate) fn objection(table: &Table, proposal: &Proposal) -> Option<Message> {
     let objections: &[Objection] = if table.told.says_votes() || proposal.judged.facts.ballots {
         &[]
     } else if proposal.roles.votes.is_empty() {
-        &[counts_voters, rows_of_people, by_rank, numbered]
+        &[counts_voters, rows_of_people, by_rank, numbered, no_whole_numbers]
     } else {
         &[other_votes, unopposed, two_tables, interleaved]
     };
@@ -119,6 +119,25 @@ fn numbered(table: &Table, proposal: &Proposal) -> Option<Message> {
         .then(|| say!("“{above}” stands above them all."))
 }
 
+/// Beside the choices may stand one more, whose votes a spreadsheet has rounded: `1.2E+03`.
+fn no_whole_numbers(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let is_rounded = |text: &&str| text.contains("E+");
+    let beside = |column: &&Column| {
+        column.kind == Kind::Share
+            && column.header.is_none()
+            && column.account.is_none()
+            && proposal.roles.choices.iter().any(|at| at.abs_diff(column.at) == 1)
+    };
+    let mut others = table.columns.iter().filter(beside).filter(|_| !proposal.judged.facts.stated);
+    let (column, cell) =
+        others.find_map(|column| Some((column, column.texts.iter().map(AsRef::as_ref).find(is_rounded)?)))?;
+    Some(say!(
+        "“{}” holds no whole numbers: {}. Votes are counted one by one. Which column holds them?",
+        column.name,
+        cell
+    ))
+}
+
 /// Where everybody has one row, those of a contest follow each other. A column that changes back and forth among them may only describe people.
 fn interleaved(table: &Table, proposal: &Proposal) -> Option<Message> {
     let rows = table.rows();
@@ -152,20 +171,22 @@ fn two_tables(table: &Table, proposal: &Proposal) -> Option<Message> {
 fn other_votes(table: &Table, proposal: &Proposal) -> Option<Message> {
     let side_by_side = table.lines.windows(2).any(|pair| pair[0] == pair[1]);
     let votes = &table.columns[proposal.roles.votes[0]];
-    // What is never less than all votes of its line is their sum.
-    let is_sum = |column: &Column| {
-        let made = |rows: &[usize]| rows.iter().map(|row| u128::from(votes.number(*row))).sum::<u128>();
-        let rows: Vec<usize> = (0..table.rows()).collect();
-        let lines: Vec<_> = rows.chunk_by(|one, next| table.lines[*one] == table.lines[*next]).collect();
-        20 * lines.iter().filter(|rows| u128::from(column.number(rows[0])) < made(rows)).count() <= lines.len()
+    if !side_by_side {
+        return None;
+    }
+    let rows: Vec<usize> = (0..table.rows()).collect();
+    let lines: Vec<_> = rows.chunk_by(|one, next| table.lines[*one] == table.lines[*next]).collect();
+    // What is the sum of the votes of its line, or the most of them, says nothing new.
+    let is_new = |column: &Column, rows: &[usize]| {
+        let (own, all) = (column.number(rows[0]), rows.iter().map(|row| votes.number(*row)));
+        let is_sum = u128::from(own) == all.clone().map(u128::from).sum();
+        own > 0 && rows.iter().all(|row| column.number(*row) == own) && !is_sum && Some(own) != all.max()
     };
     let is_other = |column: &&Column| {
-        side_by_side
-            && column.at < proposal.roles.choices[0]
+        column.at < proposal.roles.choices[0]
             && column.at != votes.at
             && column.may_hold_votes()
-            && column.whole() > votes.whole()
-            && !is_sum(column)
+            && 20 * lines.iter().filter(|rows| is_new(column, rows)).count() > lines.len()
     };
     table
         .columns
@@ -199,8 +220,8 @@ fn without_votes(table: &Table, proposal: &Proposal) -> Option<Message> {
     let is_empty = |row: &usize| electors.number(*row) > 0 && choices.iter().all(|column| column.number(*row) == 0);
     let line = table.said(table.lines[(0..table.rows()).find(is_empty)?]);
     let voters = (0..table.rows()).filter(is_empty).fold(0_u64, |sum, row| sum.saturating_add(electors.number(row)));
-    let mut votes: Vec<u64> = contest.options.iter().map(|(_, votes)| *votes).collect();
-    votes.sort_unstable();
-    let [.., second, first] = votes[..] else { return None };
+    let mut sums: Vec<u64> = contest.options.iter().map(|(_, sum)| *sum).collect();
+    sums.sort_unstable();
+    let [.., second, first] = sums[..] else { return None };
     (voters >= first - second).then(|| say!("places with {voters} voters have no votes, the first in line {line}; if they have not reported yet, the lead may change"))
 }

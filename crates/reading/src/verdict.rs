@@ -485,10 +485,17 @@ impl<'t> Reading<'t> {
         }
     }
 
-    /// The rows of polling stations in which no choice has a figure, where choices stand side by side.
+    /// The rows of places in which no choice has a figure, where choices stand side by side.
     pub fn unreported(&self, table: &Table) -> Vec<usize> {
         let Roles { choices, votes, .. } = &self.roles;
-        let station = self.facts.places.columns.iter().find(|column| votes.is_empty() && words::is_poll(&column.name));
+        // Of several contests some may be held without a poll.
+        let places = self
+            .facts
+            .places
+            .columns
+            .iter()
+            .filter(|column| votes.is_empty() && (self.contests.len() == 1 || words::is_poll(&column.name)));
+        let station = places.max_by_key(|column| column.distinct);
         let Some(station) = station else { return Vec::new() };
         let is_empty = |row: &usize| {
             station.name_code(*row) > 0 && choices.iter().all(|at| table.columns[*at].figure(*row) == Figure::Nothing)

@@ -614,7 +614,7 @@ pub fn names_choice(header: &str) -> bool {
 
 /// Whether a cell begins the signatures below a protocol.
 pub fn is_signature(cell: &str) -> bool {
-    cell.contains("___") || norm(cell).split(' ').take(3).any(|word| WORDS.signers.contains(word))
+    norm(cell).split(' ').take(3).any(|word| WORDS.signers.contains(word))
 }
 
 /// Whether a header stands for votes for nobody on the ballot paper, as nothing but an election has them.

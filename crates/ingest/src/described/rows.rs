@@ -104,7 +104,9 @@ fn in_blocks(
     let mut first = Bytes { path: path.to_owned(), ..Bytes::default() };
     fill(&mut first.content)?;
     let Ok((mut table, mut sheet)) = Table::open(given, &first, None, texts) else { return Ok(None) };
-    if sheet.lines() as u64 <= given.description.header.last {
+    if sheet.lines() as u64 <= given.description.header.last
+        || (first.content.is_ascii() && read_as.as_ref().is_some_and(|read_as| read_as.encoding.is_some()))
+    {
         return Ok(None);
     }
     table.read(&mut sheet, 0)?;

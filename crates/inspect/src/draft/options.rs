@@ -52,10 +52,12 @@ fn name_of(group: &Inspected, position: usize) -> String {
 /// The ballot paper of these names.
 pub(super) fn of_names<'n>(names: impl Iterator<Item = &'n str>) -> Vec<BallotOption> {
     let mut taken = BTreeSet::new();
+    // A ballot paper has each role once.
+    let mut roles = BTreeSet::new();
     let option = |(at, choice): (usize, &str)| BallotOption {
         id: free_id(&mut taken, choice, at + 1),
         name: visible(choice),
-        role: role(choice),
+        role: role(choice).filter(|role| roles.insert(*role)),
         column: None,
     };
     names.enumerate().map(option).collect()

@@ -38,14 +38,17 @@ pub(crate) fn stations(group: &Inspected) -> Option<Stated> {
 
 /// A note that gives the share of the stations that are counted, where that is not all: `75% of precincts reporting`.
 pub(crate) fn in_part(group: &Inspected) -> Option<String> {
-    let is_part = |note: &&String| {
+    let is_part = |note: &str| {
         let Some((before, _)) = note.split_once('%') else { return false };
         let share = before.trim_end().rsplit(|letter: char| !letter.is_ascii_digit() && !".,".contains(letter)).next();
         let whole = share.and_then(|share| share.split(['.', ',']).next()?.parse::<u8>().ok());
         whole.is_some_and(|whole| whole < 100) && of_all(note).is_none() && headers::speaks_of_progress(note)
     };
+    // Another part of the same note may give the turnout.
     let rows = group.notes_above.iter().chain(&group.below.first).chain(&group.sections.first);
-    rows.map(|row| &row.text).find(is_part).map(|note| super::options::visible(note))
+    rows.map(|row| &row.text)
+        .find(|note| note.replace(". ", ";").replace(", ", ";").split([';', '|', '(']).any(is_part))
+        .map(|note| super::options::visible(note))
 }
 
 /// The cells of rows whose stations have not reported, by the position of their column.

@@ -30,21 +30,25 @@ impl<'t> Reader<'t, '_> {
         let keys: Vec<&Column> = keys.collect();
         // Parties stand in every constituency with people of their own, and lists as they are.
         let by_party = called.iter().all(|column| is(column, &[Header::Party]));
-        let stands = if by_party { is_alike } else { is_alike_for_people };
+        let offices = keys.iter().copied().any(names_offices);
         let people = self.people(names);
         let votes = || {
             (0..rows).filter(|&row| people[names.of[row] as usize]).map(|row| (row, names.of[row], votes.number(row)))
+        };
+        let stands = |column| {
+            if by_party { is_alike(column, &mut votes()) } else { is_alike_for_people(column, offices, &mut votes()) }
         };
         let mut around = Around::default();
         for column in &keys {
             match column.header {
                 // A number of a `position` tells who came first.
                 Some(Header::Contest) if column.kind == Kind::Figure && words::is_rank(&column.name) => {}
-                Some(Header::Contest) if !(has_whole(column) || stands(column, &mut votes())) => {
+                Some(Header::Contest) if !(has_whole(column) || stands(column)) => {
                     around.contests.push(column);
                 }
                 Some(Header::Contest | Header::Place) => around.places.push(column),
                 Some(Header::Party) => around.parties.push(column),
+                None if names_rounds(column) => around.contests.push(column),
                 _ if holds_totals(column) => around.places.push(column),
                 _ => {}
             }
@@ -144,6 +148,19 @@ impl<'t> Reader<'t, '_> {
         let named = self.choice.named.iter().chain(&around.places).chain(&around.contests).chain(&around.parties);
         named.into_iter().any(|other| other.at == column.at)
     }
+}
+
+/// Whether a column tells several offices apart.
+fn names_offices(column: &Column) -> bool {
+    is(column, &[Header::Contest]) && column.distinct > 1 && !words::is_constituency(&column.name)
+}
+
+/// Whether each cell of a column names another round of an election.
+fn names_rounds(column: &Column) -> bool {
+    let is_round = |text: &str| words::year_of(text).is_none() && words::election_of(text).is_some();
+    column.kind == Kind::Text
+        && (2..4).contains(&column.distinct)
+        && column.texts[1..].iter().all(|text| is_round(text))
 }
 
 /// Whether a column only says yes or no of each row, as `writein` does.

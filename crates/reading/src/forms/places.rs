@@ -259,7 +259,15 @@ fn names<'t>(table: &'t Table, groups: &[Group<'t>]) -> (Vec<&'t Column>, Vec<&'
             && !is_choice(column)
             && !names_choices(column, groups)
     };
-    let places: Vec<&Column> = table.columns.iter().filter(names).collect();
+    let mut places: Vec<&Column> = table.columns.iter().filter(names).collect();
+    if places.is_empty() {
+        // Without names no row could be the sum of others. Numbers in front name them, whatever they are called.
+        places.extend(
+            table.columns.first().filter(|first| {
+                first.kind == Kind::Figure && first.account.is_none() && !first.time && !is_choice(first)
+            }),
+        );
+    }
     let options = &groups[0].columns;
     let votes = || {
         let cells = options.iter().zip(0_u32..);

@@ -500,7 +500,7 @@ impl Judged<'_> {
         for fact in &self.facts.list {
             of_contests[fact.contest as usize][usize::from(fact.place == top)] += u128::from(fact.figure);
         }
-        if of_contests.iter().all(|[rest, own]| 2 * own < *rest) {
+        if of_contests.iter().all(|[rest, own]| 4 * own < *rest) {
             return;
         }
         // Only contests that are held elsewhere, too.
@@ -543,7 +543,10 @@ impl Judged<'_> {
             self.leave(Class::Total, |fact| fact.place != top && both.contains(&fact.contest));
             return;
         }
-        if sums.len() > 1 && (above_many || like_all || sums.values().all(over)) {
+        // For some it is the sum to the vote, and for others somebody slipped.
+        let exact = sums.values().filter(|(own, rest)| own == rest).map(|(own, _)| bits(*own)).sum::<u64>() > 12 * BIT
+            && of_place.len() > 10;
+        if sums.len() > 1 && (exact || above_many || like_all || sums.values().all(over)) {
             self.doubts.push(Doubt {
                 question: say!("Is {} the whole, and are the other places parts of it?", self.quoted(top)),
                 answers: vec![(say!("no"), Change::None), (say!("yes"), Change::OnlyPlace(top))],

@@ -31,10 +31,16 @@ impl Sorting<'_> {
     /// Below the last figures, nothing from the first signature on is data.
     pub(super) fn without_signatures(&mut self, body: &mut Vec<usize>, numeric: &[usize]) {
         let grid = self.grid;
-        let has_figures =
-            |row: &usize| numeric.iter().any(|&at| at > 0 && looks_like_number(grid.stores[at].text(*row)));
+        let has_figures = |row: &usize| {
+            numeric.iter().any(|&at| grid.stores[at].text(*row).starts_with(|first: char| first.is_ascii_digit()))
+        };
         let Some(last) = (0..grid.rows.len()).rfind(has_figures) else { return };
-        let signs = |row: &usize| grid.row(*row, grid.stores.len()).into_iter().any(words::is_signature);
+        // A secretary may be elected, too: then the word stands beside figures above.
+        let signs = |row: &usize| {
+            grid.stores.iter().find(|store| store.code(*row) > 0).is_some_and(|store| {
+                words::is_signature(store.text(*row)) && (0..=last).all(|above| store.code(above) != store.code(*row))
+            })
+        };
         let Some(first) = (last + 1..grid.rows.len()).find(signs) else { return };
         body.retain(|row| *row < first);
         self.others.retain(|(line, _)| *line < grid.line(first));

@@ -107,3 +107,17 @@ fn first_and_second_votes_may_take_turns() {
     assert_eq!(found["D"], [of("Ash", 0), of("Elm", 2), of("Oak", 4)]);
     assert_eq!(found["F"], [of("Ashlist", 1), of("Elmlist", 3), of("Oaklist", 5)]);
 }
+
+#[test]
+fn two_rounds_are_not_added_up() {
+    let text = "candidato;etapa_x;votos\nAna;Primera vuelta;500\nBeto;Primera vuelta;610\nCruz;Primera vuelta;270\nAna;Segunda vuelta;720\nBeto;Segunda vuelta;690\n";
+    is(&leaders(text), &[("Primera vuelta", "Beto", 610), ("Segunda vuelta", "Ana", 720)]);
+}
+
+#[test]
+fn a_place_that_is_the_sum_of_the_others_for_some_choices_is_asked_about() {
+    let votes = |at: u64| [37, 53, 71].map(|step| 200 + at * at * step % 397);
+    let row = |at| format!("{},{}", name(at), votes(at).map(|votes| votes.to_string()).join(","));
+    let [ash, elm] = [0, 1].map(|choice| (0..15).map(|at| votes(at)[choice]).sum::<u64>());
+    asks(&format!("{}\nKlgft,{ash},{elm},17", table("Precinct,Ash,Elm,Oak", 15, row)), "“Klgft” the whole");
+}

@@ -192,6 +192,9 @@ pub(super) fn detect(head: &[u8]) -> Encoding {
 /// Letters of KZ-1048 that are none of Russian or Ukrainian in windows-1251.
 const KAZAKH_ALONE: [u8; 6] = [0x8d, 0x9d, 0xa3, 0xbc, 0xbd, 0xbe];
 
+/// Some of these are Serbian there, which has none of the following.
+const NOT_SERBIAN: [u8; 6] = [0x8d, 0xb3, 0xe9, 0xfb, 0xfc, 0xff];
+
 /// How many letters beyond ASCII make a text one that somebody wrote in another encoding; fewer may be broken.
 const WRITTEN: usize = 3;
 
@@ -208,7 +211,7 @@ pub(super) fn guess(head: &[u8]) -> Option<Encoding> {
     let as_russian = |byte: &u8| if KAZAKH.iter().any(|(own, _)| own == byte) { 0xc0 } else { *byte };
     if is_cyrillic(&head.iter().map(as_russian).collect::<Vec<_>>())
         && head.utf8_chunks().filter(|chunk| !chunk.invalid().is_empty()).count() > 2 * multibyte(head)
-        && head.iter().any(|byte| KAZAKH_ALONE.contains(byte))
+        && [KAZAKH_ALONE, NOT_SERBIAN].iter().all(|letters| head.iter().any(|byte| letters.contains(byte)))
     {
         return Some(Encoding::Kz1048);
     }

@@ -14,6 +14,7 @@ use super::super::options::{of_names, visible};
 use super::super::{BallotOption, place};
 use super::{Writer, answers, stem, text};
 use crate::beginning::table;
+use crate::settle::{UNCHECKED, count_something_else};
 use crate::{Draft, DraftChoices, Inspected, Tally};
 
 /// What stands for the station in the row of a total.
@@ -29,7 +30,7 @@ pub(crate) fn copy(counted: &Tally, groups: &[Inspected], choices: &DraftChoices
     let mut writer = Writer::default();
     let id = choices.id.clone().or_else(|| Some(stem(&files.first()?.1)));
     writer.head(groups, &DraftChoices { id, ..choices.clone() });
-    let (mut contests, mut rows) = (Vec::new(), Vec::new());
+    let (mut contests, mut rows, mut unchecked) = (Vec::new(), Vec::new(), false);
     for (contest, count) in loaded.election.contests.iter().zip(&loaded.counts) {
         let paper = contest.constituencies.iter().flat_map(|only| &only.options);
         let mut options = of_names(paper.map(|option| option.name.get(Language::English)));
@@ -37,8 +38,13 @@ pub(crate) fn copy(counted: &Tally, groups: &[Inspected], choices: &DraftChoices
             answers(choices) && headers::read(&option.name) == Some(Says::Account(Account::Blank))
         };
         let blank = options.iter().position(abstains);
-        rows.extend(figures(count, &options, blank, contest.votes_each));
-        rows.extend(misfits.iter().filter_map(|misfit| total(count, &options, misfit)));
+        let contradicts = |station: &&StationCount| {
+            !contradictions(&station.count, contest.votes_each).is_ok_and(|found| found.is_empty())
+        };
+        let other = count_something_else(count.stations.iter().filter(contradicts).count(), count.stations.len());
+        unchecked |= other;
+        rows.extend(figures(count, &options, blank, !other));
+        rows.extend(misfits.iter().filter_map(|misfit| total(count, &options, blank, misfit)));
         if let Some(name) = blank.map(|at| options.remove(at).name) {
             writer.check("", say!("“{name}” counts as a blank ballot; with --base ballots, shares include these"));
         }
@@ -51,7 +57,7 @@ pub(crate) fn copy(counted: &Tally, groups: &[Inspected], choices: &DraftChoices
     }
     // Nobody knows which contest such a row is of, so each gets one.
     for (at, contest) in contests.iter().enumerate() {
-        rows.extend(uncounted(loaded, contest).take(if at == 0 { usize::MAX } else { 1 }));
+        rows.extend(uncounted(loaded, contest, answers(choices)).take(if at == 0 { usize::MAX } else { 1 }));
     }
     let apart = choices.kind.in_constituencies();
     if apart {
@@ -64,6 +70,12 @@ pub(crate) fn copy(counted: &Tally, groups: &[Inspected], choices: &DraftChoices
     writer.line("\n[[source]]");
     for assumed in &counted.draft.assumed {
         writer.check("", assumed.why.clone());
+    }
+    if unchecked {
+        writer.check("", UNCHECKED);
+    }
+    if loaded.findings.iter().any(|finding| finding.code == Code::CellEmpty) && !answers(choices) {
+        writer.check("", say!("empty cells count as no votes"));
     }
     for source in &loaded.sources {
         let file = source.path.rsplit(['/', '\\']).next().unwrap_or_default();
@@ -86,10 +98,12 @@ pub(crate) fn copy(counted: &Tally, groups: &[Inspected], choices: &DraftChoices
 }
 
 /// A row for each figure of a contest. The votes of one option may be `blank` ballots.
-fn figures(count: &ContestCount, options: &[BallotOption], blank: Option<usize>, votes_each: u64) -> Vec<[String; 4]> {
-    // Accounts that contradict the votes in most stations count something else.
-    let fits = |station: &&StationCount| contradictions(&station.count, votes_each).is_ok_and(|found| found.is_empty());
-    let with_accounts = 2 * count.stations.iter().filter(fits).count() >= count.stations.len();
+fn figures(
+    count: &ContestCount,
+    options: &[BallotOption],
+    blank: Option<usize>,
+    with_accounts: bool,
+) -> Vec<[String; 4]> {
     let mut rows = Vec::new();
     for StationCount { station, count: figures, .. } in &count.stations {
         let account = |account: Account| {
@@ -112,20 +126,29 @@ fn figures(count: &ContestCount, options: &[BallotOption], blank: Option<usize>,
 }
 
 /// The row of a total that does not fit, if it is of this contest.
-fn total(count: &ContestCount, options: &[BallotOption], misfit: &Misfit) -> Option<[String; 4]> {
+fn total(count: &ContestCount, options: &[BallotOption], blank: Option<usize>, misfit: &Misfit) -> Option<[String; 4]> {
     let at = options.iter().position(|option| option.name == visible(&misfit.choice))?;
     let made: u128 = count.stations.iter().map(|station| u128::from(station.count.votes[at])).sum();
+    let choice = if Some(at) == blank { Account::Blank.name() } else { &options[at].id };
     (made == u128::from(misfit.made))
-        .then(|| [count.contest.to_string(), TOTAL.to_owned(), options[at].id.clone(), misfit.said.to_string()])
+        .then(|| [count.contest.to_string(), TOTAL.to_owned(), choice.to_owned(), misfit.said.to_string()])
 }
 
 /// Rows that were not counted stand in the copy with their text in the place of a figure, so that they stop a certification there as well.
-fn uncounted(loaded: &Loaded, contest: &Contest) -> impl Iterator<Item = [String; 4]> {
+fn uncounted(loaded: &Loaded, contest: &Contest, is_question: bool) -> impl Iterator<Item = [String; 4]> {
     let aside = loaded.set_aside.iter().map(|row| (&row.place, row.row.as_str()));
-    let empty = loaded.findings.iter().filter(|finding| finding.code == Code::ProtocolWithoutFigures);
+    // A candidate may not stand everywhere, as an answer does.
+    let empty = loaded.findings.iter().filter(move |finding| {
+        finding.code == Code::ProtocolWithoutFigures || (is_question && finding.code == Code::CellEmpty)
+    });
     let rows = aside.chain(empty.filter_map(|finding| Some((finding.place.as_ref()?, ""))));
     rows.map(|(place, row)| {
         let place = visible(&format!("{}:{}", place.file, place.line));
-        [contest.id.clone(), place.clone(), "?".to_owned(), format!("{place}: {}", visible(row))]
+        [
+            contest.id.clone(),
+            place.clone(),
+            "?".to_owned(),
+            format!("“{}” ({place}; correct it there and run `saylau init` again)", visible(row)),
+        ]
     })
 }

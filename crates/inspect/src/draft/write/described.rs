@@ -16,6 +16,7 @@ use super::super::options::{can_be_id, role, visible};
 use super::super::seats;
 use super::{Writer, answers, splits, text};
 use crate::proven::{no_votes, plain};
+use crate::settle::UNCHECKED;
 use crate::whole::line_of;
 use crate::{Draft, DraftChoices, DraftKind, Inspected, Role};
 
@@ -145,6 +146,7 @@ impl Described {
     /// The same without what is said of ballots that are no votes.
     pub(crate) fn without_accounts(mut self) -> Self {
         self.accounts.clear();
+        self.says.push(UNCHECKED);
         for (spelling, _) in std::mem::take(&mut self.spellings) {
             if let [choice] = self.choice[..] {
                 self.drop.entry(choice).or_default().insert(spelling);

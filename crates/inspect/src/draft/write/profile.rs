@@ -20,6 +20,8 @@ struct Sources {
 #[derive(Deserialize)]
 struct Source {
     files: Option<Spanned<toml::Value>>,
+    contest: Option<String>,
+    columns: toml::Table,
 }
 
 /// An `election.toml` with these contests; nothing where the answers of a question would have to be told apart.
@@ -60,7 +62,7 @@ fn with_files(profile: &str, files: &str) -> Option<String> {
     let mut sources = toml::from_str::<Sources>(profile).ok()?.source;
     let mut profile = profile.to_owned();
     // An only source reads every file, whatever it says.
-    if let [Source { files: Some(written) }] = sources.as_slice() {
+    if let [Source { files: Some(written), .. }] = sources.as_slice() {
         profile.replace_range(written.span(), files);
     }
     let begins = |line: &str| line.trim_start().starts_with("[[source]]");
@@ -69,7 +71,14 @@ fn with_files(profile: &str, files: &str) -> Option<String> {
     for line in profile.lines().skip_while(|line| !begins(line)) {
         written.push_str(line);
         written.push('\n');
-        if begins(line) && sources.remove(0).files.is_none() {
+        if !begins(line) {
+            continue;
+        }
+        let source = sources.remove(0);
+        if source.contest.is_none() && !source.columns.contains_key("contest") {
+            written.push_str("contest = \"contest\"\n");
+        }
+        if source.files.is_none() {
             written.extend(["files = ", files, "\n"]);
         }
     }
