@@ -145,6 +145,8 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
     if let (Some(profile), MessageFormat::Text, false) = (profile, format, quiet()) {
         writeln!(io::stderr(), "{}", words.say("init-profile", &Values::default().text("profile", profile.name())))?;
     }
+    // The program ends here, and giving back the memory station by station takes long.
+    std::mem::forget(counted);
     Ok(Exit::Done)
 }
 

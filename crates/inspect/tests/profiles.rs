@@ -91,3 +91,17 @@ fn a_table_that_lacks_a_column_or_has_a_row_of_sums_is_none_of_the_publishers() 
     let shifted = georgia.lines().map(|row| format!("{}\n", row.split_once(',').unwrap().1));
     assert_eq!(known(&shifted.collect::<String>()), None);
 }
+
+#[test]
+fn a_profile_of_several_sources_without_a_contest_begins_an_election() {
+    let scratch = tempfile::tempdir().unwrap();
+    let files = ["north.csv", "south.csv"].map(|name| scratch.path().join(name));
+    fs::write(&files[0], "Name,Votes\nAnn,5\nBen,11\n").unwrap();
+    fs::write(&files[1], "Name,Votes\nAnn,7\nBen,2\n").unwrap();
+    let source = |name| format!("[[source]]\nfiles = \"in/{name}.csv\"\ncolumns = {{ choice = 1, votes = 2 }}\n");
+    let (profile, options) = (Profile::new("p.toml", ["north", "south"].map(source).concat()), Options::default());
+    let choices = DraftChoices { date: Some(jiff::civil::date(2024, 6, 9)), ..DraftChoices::default() };
+    let draft = profile.draft(&files, &profile.count(&files, &options).unwrap(), &choices).unwrap();
+    let loaded = load_files(&draft.toml, &draft.files, &options).unwrap();
+    assert_eq!(sums(&loaded).into_values().collect::<Vec<_>>(), [12, 13]);
+}

@@ -48,29 +48,28 @@ fn of_contest(scope: &Scope, inputs: &Inputs, contest: usize, entries: &[Entry])
     findings
 }
 
-/// The votes of some rows added up. Their accounts are looked at only where the votes fit, which is hardly ever.
+/// A row with the sum of its votes.
+type Weighed<'e> = (&'e Entry, u128);
+
+/// Some rows with the sum of all their votes. Their single figures are looked at only where that fits, which is hardly ever.
 #[derive(Default)]
 struct Sum<'e> {
     of: Vec<&'e Entry>,
     /// How many of them have votes: a station where nobody voted changes no sum, and two stations make one.
     rows: u64,
-    votes: Vec<u128>,
+    size: u128,
 }
 
 impl<'e> Sum<'e> {
-    fn add(&mut self, entry: &'e Entry) {
-        let votes = &entry.count.count.votes;
-        self.votes.resize(self.votes.len().max(votes.len()), 0);
-        for (sum, votes) in self.votes.iter_mut().zip(votes) {
-            *sum += u128::from(*votes);
-        }
-        self.rows += u64::from(votes.iter().any(|votes| *votes > 0));
+    fn add(&mut self, (entry, size): Weighed<'e>) {
+        self.size += size;
+        self.rows += u64::from(size > 0);
         self.of.push(entry);
     }
 
     /// Whether a row is the sum of these, of the others where it is `among` them: all votes, and every account that it and all of them report; the
     /// votes alone where they can hardly be so by chance, for a total may come from elsewhere.
-    fn is(&self, entry: &Entry, among: bool, stations: usize) -> bool {
+    fn is(&self, (entry, size): Weighed, among: bool, stations: usize) -> bool {
         let count = &entry.count.count;
         let times = if among { 2 } else { 1 };
         let rows = self.rows.saturating_sub(u64::from(among));
@@ -81,9 +80,14 @@ impl<'e> Sum<'e> {
                 .fold((0, 0), |(rows, sum), figure| (rows + 1, sum + u128::from(figure.sum)));
             reported < rows || sum == u128::from(figure)
         };
+        let papers = || self.of.iter().map(|other| &other.count.count.votes);
+        let sum = |option: usize| {
+            papers().filter_map(|votes| votes.get(option)).map(|votes| u128::from(*votes)).sum::<u128>()
+        };
         rows >= 2
-            && self.votes.len() == count.votes.len()
-            && self.votes.iter().zip(&count.votes).all(|(sum, votes)| *sum == u128::from(*votes) * times)
+            && self.size == size * times
+            && papers().map(Vec::len).max() == Some(count.votes.len())
+            && count.votes.iter().enumerate().all(|(option, votes)| sum(option) == u128::from(*votes) * times)
             && (is_telling(count, stations)
                 || count.accounts.iter().all(|(account, figure)| same_account(account, figure.sum)))
     }
@@ -93,6 +97,10 @@ impl<'e> Sum<'e> {
 /// last such row, as totals stand below their rows or above them; or of all.
 fn sums_of_others(rows: &[&Entry]) -> BTreeMap<usize, u64> {
     let mut found = BTreeMap::new();
+    let weighed: Vec<Weighed> = rows
+        .iter()
+        .map(|entry| (*entry, entry.count.count.votes.iter().map(|votes| u128::from(*votes)).sum()))
+        .collect();
     let places: [fn(&Entry) -> Option<&Id>; 2] =
         [|entry| entry.count.region.as_ref(), |entry| Some(&entry.count.constituency)];
     for place in places.into_iter().filter(|place| rows.iter().any(|entry| place(entry) != place(rows[0]))) {
@@ -106,9 +114,9 @@ fn sums_of_others(rows: &[&Entry]) -> BTreeMap<usize, u64> {
         for group in groups.values().filter(|_| groups.len() > 1) {
             let mut whole = Sum::default();
             for row in group {
-                whole.add(rows[*row]);
+                whole.add(weighed[*row]);
             }
-            let sum = group.iter().find(|row| whole.is(rows[**row], true, rows.len()));
+            let sum = group.iter().find(|row| whole.is(weighed[**row], true, rows.len()));
             found.extend(sum.map(|row| (*row, whole.rows.saturating_sub(1))));
         }
     }
@@ -118,7 +126,7 @@ fn sums_of_others(rows: &[&Entry]) -> BTreeMap<usize, u64> {
         // Up to the first sum, all rows are one block.
         let (mut block, mut all) = (None::<Sum>, Sum::default());
         for row in order {
-            let entry = rows[row];
+            let entry = weighed[row];
             let summed = block.iter().chain([&all]).find(|sum| sum.is(entry, false, rows.len())).map(|sum| sum.rows);
             if let Some(others) = summed {
                 found.entry(row).or_insert(others);

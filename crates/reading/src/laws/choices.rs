@@ -189,6 +189,22 @@ fn total<'c>(facts: &Facts, rest: &[&'c Choice]) -> Option<&'c Choice> {
     people.iter().find(is_sum).map(|choice| **choice)
 }
 
+/// `Senate_Total` may be a name, but whoever is called so and has the most votes is asked about. So is `State Votes`, with half of them.
+fn called_a_total<'c>(facts: &Facts, options: &[&'c Choice]) -> Option<&'c Choice> {
+    let first = *options
+        .iter()
+        .max_by_key(|choice| choice.votes)
+        .filter(|_| options.len() > 2 && !facts.stated && !facts.ballots)?;
+    let name = |choice: &Choice| &facts.choices[choice.number as usize].text;
+    let is_total = words::norm(name(first)).split(' ').any(|word| matches!(word, "total" | "totals" | "subtotal"));
+    let all: u128 = options.iter().map(|choice| u128::from(choice.votes)).sum();
+    let speaks = |choice: &Choice| words::ends_in_votes(name(choice)) && words::speaks_of_votes(name(choice));
+    let is_all = 100 * u128::from(first.votes) > 49 * all
+        && speaks(first)
+        && 2 * options.iter().filter(|choice| speaks(choice)).count() < options.len();
+    (is_total || is_all).then_some(first)
+}
+
 /// Asks whether a choice is the sum of others, for which something speaks.
 fn is_sum(choice: &Choice, reason: &Message) -> Doubt {
     Doubt {
@@ -256,12 +272,7 @@ fn contest(facts: &Facts, group: &[Choice], (all, usual): (u128, bool)) -> (Sums
         .copied()
         .filter(|choice| is_account(choice).is_none() && total.is_none_or(|total| !std::ptr::eq(total, *choice)))
         .collect();
-    // `Senate_Total` may be a name, but whoever is called so and has most of all votes is asked about.
-    let called = |choice: &&&Choice| {
-        options.iter().all(|other| other.votes <= choice.votes)
-            && words::norm(&name(choice).text).split(' ').any(|word| matches!(word, "total" | "totals" | "subtotal"))
-    };
-    if let Some(choice) = options.iter().find(called).filter(|_| options.len() > 2 && !facts.stated && !facts.ballots) {
+    if let Some(choice) = called_a_total(facts, &options) {
         doubts.push(is_sum(choice, &say!("“{}” is called a total and has the most votes.", name(choice).text)));
     }
     // Counted twice, the others have twice as many votes as their sum.

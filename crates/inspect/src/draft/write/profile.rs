@@ -61,9 +61,12 @@ pub(crate) fn by_profile(
 fn with_files(profile: &str, files: &str) -> Option<String> {
     let mut sources = toml::from_str::<Sources>(profile).ok()?.source;
     let mut profile = profile.to_owned();
-    // An only source reads every file, whatever it says.
-    if let [Source { files: Some(written), .. }] = sources.as_slice() {
-        profile.replace_range(written.span(), files);
+    // An only source reads every file, whatever it says. Those of several lie in no folders any more.
+    for written in sources.iter().rev().filter_map(|source| source.files.as_ref()) {
+        let listed = written.get_ref().as_array().map_or(std::slice::from_ref(written.get_ref()), Vec::as_slice);
+        let names: Vec<String> = listed.iter().filter_map(|file| file.as_str()?.rsplit('/').next()).map(text).collect();
+        let own = format!("[{}]", names.join(", "));
+        profile.replace_range(written.span(), if sources.len() == 1 { files } else { &own });
     }
     let begins = |line: &str| line.trim_start().starts_with("[[source]]");
     let comment = profile.lines().take_while(|line| line.starts_with('#')).map(|line| format!("{line}\n"));
