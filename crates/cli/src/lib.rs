@@ -52,6 +52,7 @@ use std::process::ExitCode;
 use clap::error::{ContextKind, ContextValue};
 use clap::parser::ValueSource;
 use clap::{ArgMatches, FromArgMatches, ValueEnum};
+use saylau_inspect::DraftRule;
 use saylau_report::shell_word;
 use saylau_tally::message::Message;
 use saylau_tally::text::Language;
@@ -73,6 +74,7 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
         Ok(read) => read,
         Err(mut error) => {
             suggest_a_count(&mut error);
+            explain_the_rules(&mut error);
             let exit = if error.use_stderr() { Exit::BadInput } else { Exit::Done };
             if asked_for_json && error.use_stderr() {
                 // What clap says is in English, as its help is.
@@ -104,6 +106,14 @@ fn suggest_a_count(error: &mut clap::Error) {
     {
         let tip = format!("to count what is in it, use `saylau tally {}`", shell_word(Path::new(file)));
         error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
+    }
+}
+
+/// Few know the rules by these names.
+fn explain_the_rules(error: &mut clap::Error) {
+    if matches!(error.get(ContextKind::InvalidArg), Some(ContextValue::String(option)) if option == "--rule <RULE>") {
+        let tip = |rule: &DraftRule| Some(format!("{}: {}", rule.name(), init::meaning(*rule)?.to_lowercase()).into());
+        error.insert(ContextKind::Suggested, ContextValue::StyledStrs(DraftRule::ALL.iter().filter_map(tip).collect()));
     }
 }
 

@@ -259,7 +259,9 @@ fn table(mut out: impl Write, loaded: &Loaded, words: &Words) -> Result<(), Fail
         .find_map(|expected| expected.reported.filter(|_| expected.reported == expected.stations));
     for (at, (contest, constituency, count)) in sums.iter().enumerate() {
         if sums.len() > 1 {
-            writeln!(out, "{}{}", if at > 0 { "\n" } else { "" }, shown(&title(contest, constituency, language)))?;
+            let only = loaded.election.contests.len() == 1;
+            let title = if only { constituency.name.get(language) } else { &title(contest, constituency, language) };
+            writeln!(out, "{}{}", if at > 0 { "\n" } else { "" }, shown(title))?;
         }
         let all = count.votes_cast()?;
         let mut options: Vec<_> = constituency.options.iter().zip(&count.votes).collect();

@@ -192,6 +192,7 @@ headline-leading = { $option } is leading.
 headline-equal = Equal votes so far.
 headline-no-votes = No votes yet.
 headline-counting = The count is under way.
+headline-tie = It is a tie.
 headline-open = Not decided yet.
 headline-seats = { $option } wins { $seats } of the { $all } seats.
 headline-no-first = Tied for first: { $seats } of the { $all } seats each.
@@ -258,6 +259,7 @@ verify-trust = You do not have to take our word for it.
 verify-fingerprint = The result’s fingerprint
 
 stations-note = Every protocol, as it stands.
+stations-need-script = Turn on scripts in your browser to see the list of stations ({ $stations }).
 stations-without-script = The browser opens the list of stations: { $stations }. Without scripts they are in results.csv.
 stations-not-open = This browser cannot open the list of stations. All of them are in results.csv.
 stations-contest = Vote

@@ -192,6 +192,7 @@ headline-leading = { $option } алда.
 headline-equal = Әзірге дауыс тең.
 headline-no-votes = Әзірге дауыс жоқ.
 headline-counting = Санау жүріп жатыр.
+headline-tie = Дауыстар тең түсті.
 headline-open = Әзірге шешілмеді.
 headline-seats = { $option } { $all } мандаттан { $seats } мандат алды.
 headline-no-first = Алдыңғылардың мандаты тең: әрқайсысында { $seats }, барлығы { $all }.
@@ -240,6 +241,7 @@ verify-trust = Сөзімізге сенбей-ақ, өзіңіз тексере
 verify-fingerprint = Нәтиженің цифрлық ізі
 
 stations-note = Әр хаттама сол күйінде.
+stations-need-script = Учаскелер тізімін ({ $stations }) көру үшін браузерде скрипттерді қосыңыз.
 stations-without-script = Браузер учаскелер тізімін ашады: { $stations }. Скриптсіз олар results.csv файлында.
 stations-not-open = Бұл браузер учаскелер тізімін аша алмайды. Барлығы results.csv файлында.
 stations-contest = Дауыс беру

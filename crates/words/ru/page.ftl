@@ -192,6 +192,7 @@ headline-leading = Впереди: { $option }.
 headline-equal = Пока голосов поровну.
 headline-no-votes = Голосов пока нет.
 headline-counting = Идёт подсчёт.
+headline-tie = Голоса разделились поровну.
 headline-open = Пока не решено.
 headline-seats = { $option } получает { $seats } { $seats-plural ->
     [one] мандат
@@ -265,6 +266,7 @@ verify-trust = Верить нам на слово не нужно.
 verify-fingerprint = Цифровой отпечаток результата
 
 stations-note = Каждый протокол как есть.
+stations-need-script = Чтобы увидеть список участков ({ $stations }), включите в браузере скрипты.
 stations-without-script = Браузер открывает список участков: { $stations }. Без скриптов они есть в results.csv.
 stations-not-open = Этот браузер не может открыть список участков. Все они есть в results.csv.
 stations-contest = Голосование

@@ -299,7 +299,8 @@ fn part(
         })
         .map(|stations| (words.plain("column-stations"), stations));
     let turnout = first.and_then(|first| first.turnout.clone()).map(|share| (words.plain("column-turnout"), share));
-    let note = || words.say("stations-without-script", &Values::default().number("stations", stations, words));
+    let note = if alone { "stations-need-script" } else { "stations-without-script" };
+    let note = || words.say(note, &Values::default().number("stations", stations, words));
     let part = Part {
         code: language.code(),
         title: record.election.title.get(language),

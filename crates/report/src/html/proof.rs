@@ -68,7 +68,7 @@ fn part(proof: &Proof, record: &Record, language: Language) -> Result<String, Er
         date: numbers::date(record.election.date, language),
         heading: heading(subject, &words),
         places: contest
-            .map(|contest| contest::place(contest, subject.constituency(), &words))
+            .map(|contest| contest::place(&record.election, contest, subject.constituency(), &words))
             .into_iter()
             .chain(subject.region().map(|region| contest::region_name(&record.election, region, &words)))
             .collect(),

@@ -82,7 +82,7 @@ impl Found<'_> {
                 (figure, words.say("close-after", &values.text("change", change(&margin.change, &names, words))))
             }
         };
-        let place = if outcomes > 1 { contest::place(contest, id, words) } else { String::new() };
+        let place = if outcomes > 1 { contest::place(&record.election, contest, id, words) } else { String::new() };
         Some(Near { place, figure, said })
     }
 }

@@ -207,7 +207,7 @@ impl Decided {
             anchor,
             id: constituency.id.to_string(),
             name: constituency.name.get(language).to_owned(),
-            place: place(contest, &constituency.id, words),
+            place: place(election, contest, &constituency.id, words),
             region,
             outcome: said,
             kind,
@@ -249,11 +249,12 @@ pub(crate) fn is_open(determination: &Determination) -> bool {
 }
 
 /// The name of a contest, with its constituency where it has several.
-pub(crate) fn place(contest: &Contest, constituency: &Id, words: &Words) -> String {
-    let title = contest.title.get(words.language());
+pub(crate) fn place(election: &Election, contest: &Contest, constituency: &Id, words: &Words) -> String {
+    let title = contest_title(election, contest).get(words.language());
     match contest.constituency(constituency) {
         Some(constituency) if contest.constituencies.len() > 1 => {
-            format!("{title}, {}", constituency.name.get(words.language()))
+            let name = constituency.name.get(words.language());
+            if election.contests.len() > 1 { format!("{title}, {name}") } else { name.to_owned() }
         }
         _ => title.to_owned(),
     }

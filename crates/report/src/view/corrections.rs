@@ -105,7 +105,7 @@ fn row(correction: &Correction, changed: &[ChangedOutcome], record: &Record, wor
 
 /// A contest and its constituency, by their names.
 pub(crate) fn place_in(election: &Election, contest: &Id, constituency: &Id, words: &Words) -> String {
-    election.contest(contest).map(|contest| place(contest, constituency, words)).unwrap_or_default()
+    election.contest(contest).map(|contest| place(election, contest, constituency, words)).unwrap_or_default()
 }
 
 /// An outcome in words; that there is none, where the law gave none or stations are missing.

@@ -5,7 +5,7 @@
 
 use saylau_tally::election::{Contest, ContestKind, Round};
 use saylau_tally::law::ContestResult;
-use saylau_tally::outcome::{Determination, ListSeats, Outcome};
+use saylau_tally::outcome::{Determination, ListSeats, Outcome, QuestionKind};
 
 use crate::view::chamber::Chamber;
 use crate::view::contest::{colour_of, is_open};
@@ -40,13 +40,14 @@ impl Headline {
         let contests =
             record.results.iter().filter_map(|result| Some((record.election.contest(&result.contest)?, result)));
         // What a second round decides stands for its first.
-        let contests: Vec<_> = contests.filter(|(contest, _)| contest.round == Round::First).collect();
+        let (contests, seconds): (Vec<_>, Vec<_>) = contests.partition(|(contest, _)| contest.round == Round::First);
         let Some(&(contest, _)) = contests.first() else {
             return Self::default();
         };
         let one_body = chamber.is_some_and(|chamber| chamber.mixed || contest.constituencies.len() > 1);
         let shown = if one_body { &contests[..1] } else { &contests[..] };
-        let last: Vec<_> = shown.iter().flat_map(|(contest, result)| last_rounds(record, contest, result)).collect();
+        let last: Vec<_> =
+            shown.iter().flat_map(|(contest, result)| last_rounds(record, contest, result, &seconds)).collect();
         let said = if shown.len() > 1 {
             of_contests(record, &last, shown.len(), words)
         } else {
@@ -88,12 +89,12 @@ fn last_rounds<'r>(
     record: &'r Record,
     first: &'r Contest,
     result: &'r ContestResult,
+    seconds: &[(&'r Contest, &'r ContestResult)],
 ) -> Vec<(&'r Contest, &'r Determination)> {
     let second_of = |constituency| {
-        record.results.iter().find_map(|result| {
-            let contest = record.election.contest(&result.contest)?;
+        seconds.iter().find_map(|&(contest, result)| {
             let follows = matches!(&contest.round, Round::Second { follows, .. } if *follows == first.id);
-            record.count_of(&contest.id, constituency).filter(|_| follows)?;
+            follows.then(|| record.count_of(&contest.id, constituency))??;
             Some((contest, result.determinations.iter().find(|one| one.constituency == *constituency)?))
         })
     };
@@ -195,6 +196,9 @@ fn of_one(record: &Record, contest: &Contest, determination: &Determination, wor
     }
     let said = || wording::outcome(determination, &names, words);
     match &determination.outcome {
+        Outcome::Unresolved { question } if question.kind == QuestionKind::Winner => {
+            Headline { first: words.plain("headline-tie"), then: None, stand: vec![said()] }
+        }
         _ if is_open(determination) => {
             Headline { first: words.plain("headline-open"), then: None, stand: vec![said()] }
         }

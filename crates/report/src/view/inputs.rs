@@ -209,7 +209,7 @@ fn decided(election: &Election, decision: &RecordedDecision, words: &Words) -> D
     };
     let contest = election.contest(&decision.contest);
     DecisionRow {
-        place: contest.map(|contest| place(contest, &decision.constituency, words)).unwrap_or_default(),
+        place: contest.map(|contest| place(election, contest, &decision.constituency, words)).unwrap_or_default(),
         kind: words.plain(kind),
         among: names.choices(&decision.among),
         chosen: names.choices(&decision.chosen),

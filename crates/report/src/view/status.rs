@@ -82,7 +82,7 @@ pub(crate) fn reasons(record: &Record, words: &Words) -> Vec<String> {
         };
         for determination in result.determinations.iter().filter(counted) {
             let names = Names::of(&record.election, &contest.id, &determination.constituency, words);
-            let place = contest::place(contest, &determination.constituency, words);
+            let place = contest::place(&record.election, contest, &determination.constituency, words);
             reasons.push(format!("{place}: {}", wording::outcome(determination, &names, words)));
         }
     }
