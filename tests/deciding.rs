@@ -132,3 +132,78 @@ fn a_copy_keeps_empty_answers_and_ballots_that_do_not_add_up() {
         assert!(run.stderr.contains("warning") && !run.stdout.contains("\nAdopted"), "{}{}", run.stderr, run.stdout);
     }
 }
+
+const AGAINST_ALL: &str = "precinct,party,candidate,votes\n1,A,Ann,120\n1,B,Ann,30\n1,C,Ben,170\n1,,Against all,400\n\
+    2,A,Ann,210\n2,B,Ann,15\n2,C,Ben,205\n2,,Against all,9\n";
+
+/// Certifies the folder that `init` writes for a table, after a change to its `election.toml`.
+fn certified(table: &str, by: &[&str], change: impl Fn(String) -> String) -> Run {
+    let scratch = tempfile::tempdir().unwrap();
+    let [file, folder, toml, out] =
+        ["t.csv", "e", "e/election.toml", "r"].map(|name| scratch.path().join(name).display().to_string());
+    fs::write(&file, table).unwrap();
+    let begun = saylau([&["init", &file, "--out", &folder], by].concat());
+    assert!(begun.code == Some(0) && !begun.stdout.contains("figures.csv"), "{}{}", begun.stderr, begun.stdout);
+    fs::write(&toml, change(fs::read_to_string(&toml).unwrap())).unwrap();
+    saylau(["certify", &folder, "--out", &out])
+}
+
+#[test]
+fn a_lot_settles_a_tie_among_options_as_found_and_votes_against_all_elect_nobody() {
+    says(&tally(AGAINST_ALL, PLURALITY), &["It is a tie.", "1 of Ann, Ben"]);
+    let lot = "[[decision]]\ncontest = 'contest'\nquestion = 'winner'\namong = ['Ann', 'Ben']\nchosen = ['Ben']\n\
+        by = 'lot'\nauthor = 'The commission'\ndate = 2024-06-10\n";
+    let with_lot = |toml: String| {
+        assert!(toml.contains("options = \"as-found\""), "{toml}");
+        toml + lot
+    };
+    says(&certified(AGAINST_ALL, PLURALITY, with_lot), &["Ben is elected"]);
+    assert_eq!(certified(AGAINST_ALL, PLURALITY, |toml| toml + &lot.replace("Ben", "Bem")).code, Some(2));
+    let misspelt = certified(AGAINST_ALL, PLURALITY, |toml| toml.replace("Against all", "Against al"));
+    says(&misspelt, &["no file names the option `Against al`", "did you mean `Against all`?"]);
+}
+
+#[test]
+fn totals_below_rows_of_single_figures_are_checked() {
+    let table =
+        "precinct,candidate,votes\n1,Ann,1200\n1,Ben,900\n2,Ann,700\n2,Ben,850\nTotal,Ann,1900\nTotal,Ben,1750\n";
+    says(&certified(table, PLURALITY, |toml| toml), &["Ann is elected"]);
+    says(&certified(&table.replace("1750", "1751"), PLURALITY, |toml| toml), &["total-not-of-rows", "1,751", "1,750"]);
+}
+
+#[test]
+fn constituencies_with_people_of_their_own_are_decided_from_the_file_itself() {
+    let table = "constituency,station,candidate,votes\nNorth,1,Ann,120\nNorth,1,Ben,90\nNorth,2,Ann,70\nNorth,2,Ben,85\n\
+        South,1,Cy,60\nSouth,1,Di,190\nSouth,2,Cy,75\nSouth,2,Di,41\n";
+    let run = certified(table, &["--date=2024-06-09", "--kind=maslikhat"], |toml| toml);
+    says(&run, &["North: Ann is elected", "South: Di is elected"]);
+}
+
+#[test]
+fn what_is_assumed_is_said_in_words() {
+    let table = "Ward;Ann;Ben;Write-in\nNorth;1.100;20;3\nSouth;30;40;1\n";
+    let run = tally(table, &["--date=2024-06-09", "--rule=majority"]);
+    says(&run, &["1.234 is read as 1234", "The places are in “Ward”", "more than half of the votes"]);
+    assert!(!run.stderr.contains(" = "), "{}", run.stderr);
+    says(&tally(table, &["--rule=first-past-the-post"]), &["plurality: the most votes win"]);
+    let by_law = tally(table, &["--date=2022-11-20", "--kind=president"]);
+    says(&by_law, &["the votes of Write-in are not counted", "Ann: 1,130"]);
+}
+
+#[test]
+fn an_empty_cell_is_zero_once_the_source_says_so() {
+    let table = "station,candidate,votes\n1,Ann,120\n1,Ben,90\n1,Cy,4\n2,Ann,70\n2,Ben,185\n2,Cy,\n";
+    says(&certified(table, PLURALITY, |toml| toml), &["Ben is elected", "275"]);
+    let by = &["--date=2022-11-20", "--kind=president"];
+    says(&certified(table, by, |toml| toml), &["cell-empty", "empty_votes = \"zero\""]);
+    let advised = |toml: String| toml.replace("[[source]]", "[[source]]\nempty_votes = \"zero\"");
+    says(&certified(table, by, advised), &["Ben is elected", "275"]);
+}
+
+#[test]
+fn votes_against_all_are_nobodys_in_a_file_with_a_profile() {
+    let table = "station,region,on_list,received,issued,in_boxes,invalid,Ann,Ben,Against all\n\
+        1,North,900,900,515,515,5,120,90,300\n2,North,800,800,357,357,2,70,85,200\n";
+    let run = tally(table, PLURALITY);
+    says(&run, &["kazakhstan-protocols", "Ann is elected"]);
+}

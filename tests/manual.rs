@@ -138,7 +138,10 @@ fn election_toml_is_explained_to_the_last_key() {
     let scratch = tempfile::tempdir().unwrap();
     let mut known = 0;
     // The program lists the keys of a table that has a strange one.
-    for table in [
+    let layouts =
+        ["wide", "columns", "long", "choice", "marks", "cvr"].map(|name| format!("[[source]]\nlayout = '{name}'"));
+    let columns = layouts.clone().map(|source| source + "\n[source.columns]");
+    let others = [
         "",
         "[[region]]",
         "[[party]]",
@@ -150,10 +153,8 @@ fn election_toml_is_explained_to_the_last_key() {
         "[register]\n[register.columns]",
         "[[source]]",
         "[[source]]\nfiles = \"a\"\n[source.columns]",
-        "[[source]]\nkind = \"protocols\"\nlayout = \"wide\"",
-        "[[source]]\nkind = \"protocols\"\nlayout = \"wide\"\nfiles = \"a\"\n[source.columns]",
-        "[[source]]\nkind = \"ballots\"\nlayout = \"choice\"\nfiles = \"a\"\n[source.marks]",
-        "[[source]]\nkind = \"ballots\"\nlayout = \"choice\"\nfiles = \"a\"\n[source.versions]",
+        "[[source]]\nlayout = \"marks\"\n[source.marks]",
+        "[[source]]\nlayout = \"wide\"\n[source.versions]",
         "[[below]]",
         "[calendar]",
         "[corrections]",
@@ -162,7 +163,8 @@ fn election_toml_is_explained_to_the_last_key() {
         "[secrecy]",
         "[[decision]]",
         "[[acceptance]]",
-    ] {
+    ];
+    for table in layouts.iter().chain(&columns).map(String::as_str).chain(others) {
         fs::write(scratch.path().join("election.toml"), format!("{table}\nstrange = 1\n")).unwrap();
         let run = saylau([Path::new("certify"), scratch.path(), Path::new("--out"), &scratch.path().join("out")]);
         let keys = run.stderr.split("the keys are: ").nth(1).unwrap_or_else(|| panic!("{table}: {}", run.stderr));

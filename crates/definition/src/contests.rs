@@ -57,6 +57,9 @@ fn read_contest(
     let constituencies = where_from(file, format)?;
     let options_as_found = options_as_found(file, format, &kind)?;
     let shared = read_options(file, &format.option, &kind, parties)?;
+    if !options_as_found {
+        check_roles(file, &format.option, &kind, &shared)?;
+    }
     let listed = match constituencies {
         Constituencies::Nation => vec![nation(file, format, shared.clone())?],
         Constituencies::AsFound if shared.is_empty() && !options_as_found => return Err(no_options(file, format)),
@@ -82,7 +85,7 @@ fn read_contest(
     Ok((Contest { id, title, kind, round, votes_each, ranked: false, constituencies: listed }, settings))
 }
 
-/// Whether the files name the options. The answers to a question have roles, which no file names.
+/// Whether the files name the options; those that the contest lists then only say more about some of them. The answers to a question are all listed.
 fn options_as_found(file: &ElectionFile, format: &ContestFormat, kind: &ContestKind) -> Result<bool, Error> {
     let Some(as_found) = &format.options else { return Ok(false) };
     if is_question(kind) {
@@ -90,8 +93,7 @@ fn options_as_found(file: &ElectionFile, format: &ContestFormat, kind: &ContestK
             .complain(as_found.span(), say!("no file says which answer of a question means yes"))
             .help(say!("list the answers as `[[contest.option]]`, with the roles `yes` and `no`")));
     }
-    let listed = format.constituency.iter().flat_map(|constituency| &constituency.option);
-    match format.option.iter().chain(listed).next() {
+    match format.constituency.iter().find_map(|constituency| constituency.option.first()) {
         Some(option) => Err(file
             .complain(option.id.span(), say!("options are either listed or as found in the files, not both"))
             .help(say!("remove `options = \"as-found\"`, or the tables of the options"))),
@@ -101,8 +103,7 @@ fn options_as_found(file: &ElectionFile, format: &ContestFormat, kind: &ContestK
 
 /// Whether a source says what ranks mean, as sources of one contest may.
 fn ranks_in_a_source(election: &ElectionFormat, contest: &str) -> bool {
-    let mut sources = election.source.iter().map(Spanned::get_ref).filter(|source| source.ranks.is_some());
-    sources.any(|source| source.contest.as_ref().is_some_and(|named| named.get_ref() == contest))
+    election.source.iter().any(|source| source.ranks_in(contest))
 }
 
 fn read_kind(file: &ElectionFile, format: &ContestFormat, election: &ElectionFormat) -> Result<ContestKind, Error> {
@@ -263,6 +264,7 @@ fn read_constituency(
     let region = format.region.as_ref().map(|region| read_region(file, region, election)).transpose()?;
     let options =
         if format.option.is_empty() { shared.to_vec() } else { read_options(file, &format.option, kind, parties)? };
+    check_roles(file, &format.option, kind, &options)?;
     let name = file.name_or(format.name.as_ref(), &id)?;
     Ok(Constituency { id, name, region, seats: format.seats, entitled: format.entitled, options })
 }
@@ -299,9 +301,7 @@ fn read_options(
         let party = parties::of_option(file, format, &id, parties)?;
         options.push(BallotOption { id, name, role, registered, candidates, party });
     }
-    if let Some(last) = formats.last() {
-        check_roles(file, last, kind, &options)?;
-    }
+
     Ok(options)
 }
 
@@ -333,10 +333,11 @@ fn check_option(
 
 fn check_roles(
     file: &ElectionFile,
-    last: &OptionFormat,
+    formats: &[OptionFormat],
     kind: &ContestKind,
     options: &[BallotOption],
 ) -> Result<(), Error> {
+    let Some(last) = formats.last() else { return Ok(()) };
     let wanted: &[(&[Role], Message)] = if is_question(kind) {
         &[
             (&[Role::Yes], say!("the question has no option with the role `yes`")),

@@ -70,7 +70,8 @@ fn read(
             say!("the decision chose `{}`, who is not among those it is about", stranger.get_ref()),
         ));
     }
-    if question != QuestionKind::Reading {
+    // Who the files name is not known yet. A decision that answers no question is refused when they are counted.
+    if question != QuestionKind::Reading && !settings.options_as_found {
         let options = options_in_question(election, contests, contest, &constituency);
         if let Some(stranger) = format.among.iter().find(|one| options.iter().all(|id| id.as_str() != one.get_ref())) {
             return Err(file.unknown(&say!("option"), stranger, options));

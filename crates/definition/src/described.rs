@@ -16,13 +16,13 @@ use serde::{Deserialize, Deserializer};
 use toml::Spanned;
 use toml::de::DeTable;
 
-use super::format::{DelimiterFormat, NumbersFormat, OtherContests, Purpose};
-use super::sources::{ContestOf, Layout, Reading, SourceSettings, numbers, wanted};
-use super::values::OneOrMany;
+use super::format::{DelimiterFormat, EmptyVotes, NumbersFormat, OtherContests, Purpose};
+use super::row_rules::numbers;
+use super::sources::{Layout, Reading, SourceSettings, wanted};
+use super::values::{OneOrMany, many};
 
 /// Keys that only sources with a layout have: one with them and none of its own has a layout that is misspelt or forgotten.
-const OF_LAYOUTS: [&str; 8] =
-    ["accounts", "options", "where", "versions", "empty_votes", "skip", "skip_rows", "header_rows"];
+const OF_LAYOUTS: [&str; 7] = ["accounts", "options", "where", "versions", "skip", "skip_rows", "header_rows"];
 
 /// Whether a source says where its figures stand, and has no layout.
 pub(super) fn is_described(source: &DeTable) -> bool {
@@ -63,6 +63,7 @@ pub(crate) struct DescribedFormat {
     #[serde(default)]
     cells: Cells,
     empty: Option<OneOrMany<String>>,
+    empty_votes: Option<EmptyVotes>,
     pub contest: Option<Spanned<String>>,
     other_contests: Option<Spanned<OtherContests>>,
     #[serde(default, rename = "use")]
@@ -175,6 +176,8 @@ pub struct Description {
     pub figures: Vec<(Spanned<String>, Vec<Spanned<ColumnName>>)>,
     /// What stands in a cell that has no figure.
     pub empty: Vec<String>,
+    /// Whether an option without a figure has no votes.
+    pub empty_is_zero: bool,
     /// Spellings of choices and accounts.
     pub choices: BTreeMap<String, String>,
 }
@@ -192,11 +195,7 @@ pub(super) fn read(reading: &Reading, format: Spanned<DescribedFormat>) -> Resul
             .help(say!("add `files = \"results.csv\"`, relative to the folder")));
     };
     let contest = reading.contest_named(span, format.contest.as_ref(), columns.contest.as_ref())?;
-    if let (Some(others), ContestOf::Source(_)) = (&format.other_contests, &contest) {
-        return Err(
-            file.complain(others.span(), say!("`other_contests` has a meaning where a column names the contest"))
-        );
-    }
+    let leaves_out_others = reading.leaves_out(format.other_contests.as_ref(), &contest)?;
     reading.check_constituency(columns_at.clone(), columns.constituency.as_ref(), &contest)?;
     match (&columns.choice, &columns.votes) {
         (Some(choice), None) => {
@@ -223,7 +222,6 @@ pub(super) fn read(reading: &Reading, format: Spanned<DescribedFormat>) -> Resul
     }
     let choices = reading.choices(&format.choices, &contest, true)?;
     let rules = |rules: RulesFormat| rules.into_iter().map(|(column, texts)| rule(&column, texts)).collect();
-    let many = |columns: Option<OneOrMany<ColumnName>>| columns.map(|columns| columns.0).unwrap_or_default();
     let description = Description {
         header: format.header.unwrap_or(Lines { first: 1, last: 1 }),
         lines: format.lines,
@@ -238,6 +236,7 @@ pub(super) fn read(reading: &Reading, format: Spanned<DescribedFormat>) -> Resul
         parts: many(columns.parts),
         merged: many(columns.merged),
         empty: format.empty.map(|texts| texts.0.into_iter().map(Spanned::into_inner).collect()).unwrap_or_default(),
+        empty_is_zero: format.empty_votes == Some(EmptyVotes::Zero),
         figures: format.figures.into_iter().map(|(name, columns)| (name, columns.0)).collect(),
         choices,
     };
@@ -253,7 +252,7 @@ pub(super) fn read(reading: &Reading, format: Spanned<DescribedFormat>) -> Resul
         },
         purpose: format.purpose,
         contest,
-        leaves_out_others: format.other_contests.is_some(),
+        leaves_out_others,
         station: columns
             .station
             .map_or_else(|| vec![Spanned::new(columns_at.clone(), ColumnName::File(FileCell::NAME))], |named| named.0),

@@ -6,14 +6,16 @@ use std::collections::BTreeMap;
 
 use saylau_parliament::calendar::Occasion;
 use saylau_tally::commission;
-use saylau_tally::count::Account;
+
 use saylau_tally::election::{Level, Role};
 use saylau_tally::outcome::{DecisionKind, QuestionKind};
 use saylau_tally::rules::{Base, Method};
-use serde::Deserialize;
+use serde::de::IgnoredAny;
+use serde::{Deserialize, Deserializer};
 use toml::Spanned;
 use toml::value::Datetime;
 
+use super::layouts::SourceFormat;
 use super::values::{Name, OneOrMany};
 use saylau_sheets::column_name::ColumnName;
 use saylau_sheets::opening::Encoding;
@@ -35,8 +37,8 @@ pub(crate) struct ElectionFormat {
     #[serde(default)]
     pub contest: Vec<Spanned<ContestFormat>>,
     pub register: Option<RegisterFormat>,
-    #[serde(default)]
-    pub source: Vec<Spanned<SourceFormat>>,
+    #[serde(default, deserialize_with = "read_apart")]
+    pub source: Vec<SourceFormat>,
     #[serde(default)]
     pub below: Vec<BelowFormat>,
     #[serde(default)]
@@ -49,6 +51,11 @@ pub(crate) struct ElectionFormat {
     pub secrecy: Option<SecrecyFormat>,
     pub replaces: Option<Spanned<String>>,
     pub previous: Option<Spanned<String>>,
+}
+
+/// Makes sure that the sources are a list. Its tables are read one by one, each by its layout.
+fn read_apart<'de, D: Deserializer<'de>>(list: D) -> Result<Vec<SourceFormat>, D::Error> {
+    Vec::<IgnoredAny>::deserialize(list).map(|_| Vec::new())
 }
 
 #[derive(Deserialize)]
@@ -305,65 +312,6 @@ impl DelimiterFormat {
     }
 }
 
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct SourceFormat {
-    pub kind: Spanned<SourceKind>,
-    pub layout: Spanned<LayoutFormat>,
-    pub files: Spanned<OneOrMany<String>>,
-    pub encoding: Option<Encoding>,
-    pub member: Option<String>,
-    pub sheet: Option<String>,
-    #[serde(default)]
-    pub delimiter: DelimiterFormat,
-    pub skip_rows: Option<u64>,
-    pub header_rows: Option<u64>,
-    #[serde(default)]
-    pub skip: Vec<Spanned<SkipFormat>>,
-    pub numbers: Option<Spanned<NumbersFormat>>,
-    #[serde(default)]
-    pub cells: Cells,
-    pub contest: Option<Spanned<String>>,
-    /// An earlier spelling of one line of `[source.contests]`.
-    pub contest_in_file: Option<Spanned<String>>,
-    /// An earlier spelling of the contest's `ranks`.
-    pub ranks: Option<Spanned<Ranks>>,
-    pub other_contests: Option<Spanned<OtherContests>>,
-    pub without_contest: Option<Spanned<WithoutContest>>,
-    #[serde(default, rename = "use")]
-    pub purpose: Purpose,
-    pub empty_votes: Option<Spanned<EmptyVotes>>,
-    pub columns: Spanned<SourceColumnsFormat>,
-    #[serde(rename = "where")]
-    pub only: Option<BTreeMap<Spanned<String>, OneOrMany<String>>>,
-    pub not_votes: Option<OneOrMany<ColumnName>>,
-    pub accounts: Option<BTreeMap<Account, OneOrMany<ColumnName>>>,
-    pub options: Option<BTreeMap<Spanned<String>, Spanned<ColumnName>>>,
-    pub contests: Option<BTreeMap<Spanned<String>, Spanned<String>>>,
-    pub choices: Option<BTreeMap<Spanned<String>, Spanned<String>>>,
-    pub marks: Option<Spanned<MarksFormat>>,
-    pub versions: Option<Spanned<VersionsFormat>>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub(crate) enum SourceKind {
-    Protocols,
-    Ballots,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub(crate) enum LayoutFormat {
-    Wide,
-    Columns,
-    Long,
-    Choice,
-    Marks,
-    #[serde(alias = "dominion", alias = "nist")]
-    Cvr,
-}
-
 /// What a source is for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -400,43 +348,6 @@ pub enum WithoutContest {
     OtherPaper,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub(crate) enum EmptyVotes {
-    Error,
-    Zero,
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct SourceColumnsFormat {
-    pub station: Option<OneOrMany<ColumnName>>,
-    pub station_else: Option<OneOrMany<ColumnName>>,
-    pub region: Option<Spanned<ColumnName>>,
-    pub constituency: Option<Spanned<ColumnName>>,
-    pub contest: Option<OneOrMany<ColumnName>>,
-    pub parts: Option<OneOrMany<ColumnName>>,
-    pub option: Option<OneOrMany<ColumnName>>,
-    pub votes: Option<OneOrMany<ColumnName>>,
-    pub ballot: Option<Spanned<ColumnName>>,
-    pub choice: Option<Spanned<ColumnName>>,
-    pub line: Option<Spanned<usize>>,
-    pub first_station: Option<Spanned<usize>>,
-    pub last_station: Option<Spanned<usize>>,
-    pub merged: Option<OneOrMany<ColumnName>>,
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct MarksFormat {
-    pub blank: Option<Vec<String>>,
-    pub invalid: Option<Vec<String>>,
-    pub overvoted: Option<Vec<String>>,
-    pub separator: Option<Spanned<String>>,
-    pub marked: Option<Vec<String>>,
-    pub unmarked: Option<Vec<String>>,
-}
-
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct VersionsFormat {
@@ -468,4 +379,12 @@ pub(crate) struct AcceptanceFormat {
     pub author: Spanned<Name>,
     pub date: Spanned<Datetime>,
     pub reason: Spanned<Name>,
+}
+
+/// What an empty cell of votes is.
+#[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum EmptyVotes {
+    Error,
+    Zero,
 }

@@ -22,8 +22,10 @@ mod contests;
 mod decisions;
 mod described;
 mod format;
+mod layouts;
 mod parties;
 mod profile;
+mod row_rules;
 mod rule;
 mod sources;
 mod texts;
@@ -173,7 +175,8 @@ impl ElectionFile {
 
     /// Reads what the file says.
     pub fn settings(&self) -> Result<Settings, Error> {
-        let (format, described): (format::ElectionFormat, _) = self.parse_apart("source", described::is_described)?;
+        let (format, source) = self.parse_apart("source", layouts::SourceFormat::of)?;
+        let format = format::ElectionFormat { source, ..format };
         let parties = parties::read(self, &format)?;
         let (contests, contest_settings) = contests::read(self, &format, &parties)?;
         let election = Election {
@@ -187,8 +190,8 @@ impl ElectionFile {
         };
         let stations = self.stations(&format)?;
         let reported = self.reported(&format, stations)?;
-        let sources = (format.source, described);
-        let (register, sources) = sources::read(self, format.register, sources, &election, &contest_settings)?;
+
+        let (register, sources) = sources::read(self, format.register, format.source, &election, &contest_settings)?;
         let decisions = decisions::decisions(self, &format.decision, &election, &contest_settings)?;
         let acceptances = decisions::acceptances(self, &format.acceptance, &election)?;
         let date = format.date.span();

@@ -9,6 +9,7 @@ use serde::Deserialize;
 use toml::Spanned;
 
 use super::described::DescribedFormat;
+use super::layouts::SourceFormat;
 use super::values::{Name, OneOrMany};
 use super::{Constituencies, ContestSettings, ElectionFile, Settings, sources};
 
@@ -70,8 +71,8 @@ impl ElectionFile {
             }
         }
         let contests: Vec<ContestSettings> = election.contests.iter().map(|_| as_found(constituencies)).collect();
-        let described = format.source.into_iter().enumerate().collect();
-        let (_, mut sources) = sources::read(self, None, (Vec::new(), described), &election, &contests)?;
+        let described = format.source.into_iter().map(|source| SourceFormat::Described(source.into())).collect();
+        let (_, mut sources) = sources::read(self, None, described, &election, &contests)?;
         // All contests are counted, so there are no others.
         for source in &mut sources {
             source.leaves_out_others = false;

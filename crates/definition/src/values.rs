@@ -55,6 +55,11 @@ impl<'de> Deserialize<'de> for Name {
 /// One value or a list of at least one, each with its place.
 pub struct OneOrMany<T>(pub Vec<Spanned<T>>);
 
+/// The values of a key that may be left out.
+pub(super) fn many<T>(values: Option<OneOrMany<T>>) -> Vec<Spanned<T>> {
+    values.map(|values| values.0).unwrap_or_default()
+}
+
 impl<'de, T: Deserialize<'de>> Deserialize<'de> for OneOrMany<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         // The place of a single value is known only from outside of it, so the value is asked for with its place first.

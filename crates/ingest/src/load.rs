@@ -183,7 +183,7 @@ fn read_by(
         Some(read) => read,
         None => described::read(folder, file, &settings, &inputs, options)?,
     };
-    described::fill_in(&mut settings, &inputs, &described)?;
+    described::fill_in(&mut settings, file, &inputs, &described)?;
     let scope = Scope::new(&settings, file, registered.as_ref());
     let (mut files, readings) = inputs.read(&scope, folder, options, described)?;
     votes_are_said(&scope, &inputs, &readings)?;

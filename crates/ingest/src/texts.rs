@@ -223,4 +223,10 @@ saylau_tally::message::texts! {
     "the file has no header in line {}"
         "файлдың {}-жолында тақырып жоқ"
         "в строке {} файла нет шапки"
+    "no file names the option `{}`"
+        "`{}` нұсқасы ешбір файлда жоқ"
+        "варианта `{}` нет ни в одном файле"
+    "{meant}spell it as the files do, or remove it"
+        "{meant}оны файлдардағыдай жазыңыз немесе алып тастаңыз"
+        "{meant}напишите его так же, как в файлах, или удалите"
 }

@@ -263,8 +263,6 @@ fn what_contradicts_itself_is_told_with_its_place() {
             19,
             "the contest is either named or taken from a column, not both",
         ),
-        ("columns.station", "columns.votes = 1\ncolumns.station", 13, 17, "`votes` has no meaning in this layout"),
-        ("columns.station", "choices.x = \"a\"\ncolumns.station", 13, 9, "`choices` has no meaning in this layout"),
         ("columns.station", "options.z = 1\ncolumns.station", 13, 9, "there is no option `z`"),
         (
             "columns.station",
@@ -285,6 +283,18 @@ fn what_contradicts_itself_is_told_with_its_place() {
         let error = replaced(from, to);
         assert_eq!((error.kind(), error.message()), (ErrorKind::Setting, message), "{to}");
         assert_eq!((error.line(), error.column()), (Some(line), Some(column)), "{to}: {}", error.render(false));
+    }
+}
+
+#[test]
+fn a_key_of_another_layout_is_refused_with_the_keys_of_this_one() {
+    for (line, key, column, own) in
+        [("columns.votes = 1", "votes", 9, "merged"), ("choices.x = \"a\"", "choices", 1, "accounts")]
+    {
+        let error = replaced("columns.station", &format!("{line}\ncolumns.station"));
+        assert_eq!(error.message(), format!("there is no key `{key}` here"));
+        assert_eq!((error.line(), error.column()), (Some(13), Some(column)));
+        assert!(error.help_text().is_some_and(|keys| keys.contains(own) && !keys.contains("marks")));
     }
 }
 

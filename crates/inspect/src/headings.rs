@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::roles::{Layout, Role, Roles, Why, is_number};
+use super::Inspected;
+use super::roles::{Layout, Role, Why};
 use super::shape::{self, Shape};
-use super::{Inspected, totals};
 use saylau_columns::column::Column;
 use saylau_columns::headers::{self, Says};
 
@@ -35,34 +35,6 @@ pub(super) fn of(shape: &Shape) -> Vec<String> {
     }
     let several: Vec<bool> = headings.iter().map(|heading| over[heading.as_str()] > 1).collect();
     headings.into_iter().zip(several).map(|(heading, several)| if several { heading } else { String::new() }).collect()
-}
-
-/// Where the same names stand under several headings, as the ways of voting do under each candidate, the headings are voted for: each has the votes of
-/// its column of totals, and without one nobody's are known.
-pub(super) fn settle(roles: &mut Roles, columns: &[Column]) {
-    let mut under: BTreeMap<&str, Vec<&Column>> = BTreeMap::new();
-    for column in columns.iter().filter(|column| !column.heading.is_empty() && is_number(column)) {
-        under.entry(&column.heading).or_default().push(column);
-    }
-    let everywhere = |name: &str| under.values().all(|columns| columns.iter().any(|column| column.name == name));
-    let is_total = |column: &&Column| headers::counts_votes(&column.name) || totals::is_word(column.name.as_bytes());
-    // Behind the last candidate may stand the total of all.
-    let ways = under.len() > 1
-        && under.values().all(|columns| {
-            columns.iter().filter(|column| everywhere(&column.name)).count() > 1
-                && columns.iter().all(|column| everywhere(&column.name) || is_total(column))
-        });
-    if roles.layout != Layout::Wide || !ways {
-        return;
-    }
-    for columns in under.values() {
-        for column in columns {
-            roles.columns[column.position - 1] = (Role::Beside, Why::Header);
-        }
-        if let Some(total) = columns.iter().find(|column| everywhere(&column.name) && is_total(column)) {
-            roles.columns[total.position - 1] = (Role::Option, Why::Header);
-        }
-    }
 }
 
 /// The columns of several contests, each as files of its own: they stand under the names of two or more, and no sum takes them together.

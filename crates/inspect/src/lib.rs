@@ -4,7 +4,7 @@
 //! hold and mean, each with the reason, and [`draft`](fn@draft) makes an `election.toml` of that, with a comment wherever something was only recognised. So a file has one
 //! meaning, whoever asks.
 //!
-//! Begin reading with `tally` and `proven`, which hold a file against its figures, and `settle`, which drafts what they found; `look`, `roles` and `survey` say what headers seem to mean.
+//! Begin reading with `tally` and `proven`, which hold a file against its figures, and `settle`, which drafts what they found; `look` and `roles` say what each column holds, and `survey` who is chosen on ballots.
 //! Memory and time are bounded: of a very long file only the beginning is looked at, and the answer says so.
 //!
 //! ```
@@ -48,6 +48,7 @@ use saylau_tally::finding::ReadAs;
 pub use self::beginning::{Beginning, NewContest, NewMember, NewOption, NewStation};
 pub use self::draft::{Assumed, Draft, DraftChoices, DraftError, DraftKind, DraftRule, Open, draft};
 pub use self::forms::{Form, Turned};
+use self::look::By;
 pub use self::profiles::Profile;
 pub use self::roles::{Layout, Role, Roles, Why};
 
@@ -64,14 +65,11 @@ pub use saylau_cvr::describe::FileContest;
 /// for, those have that role, whatever their headers seem to say.
 pub fn inspect(paths: &[PathBuf], options: &InspectOptions) -> Result<Vec<Inspected>, Error> {
     let beginning = InspectOptions { bytes: HEAD, ..*options };
-    let too_long = || look::inspect(paths, &beginning).and_then(|groups| refuse_long_tables(&groups, options));
+    let too_long =
+        || look::inspect(paths, &beginning, By::Headers).and_then(|groups| refuse_long_tables(&groups, options));
     let is_file = matches!(paths, [path] if path.is_file());
     let bytes = if options.bytes == BYTES && is_file && too_long().is_err() { OF_LONG } else { options.bytes };
-    let mut groups = look::inspect(paths, &InspectOptions { bytes, ..*options })?;
-    for group in &mut groups {
-        proven::settle(group, options);
-    }
-    Ok(groups)
+    look::inspect(paths, &InspectOptions { bytes, ..*options }, By::Figures)
 }
 
 /// Refuses tables that are too long to be held in memory, of which the beginning was looked at. Ballots may be longer, for they are read as a stream.

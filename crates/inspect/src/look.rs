@@ -3,17 +3,31 @@
 use std::path::{Path, PathBuf};
 
 use super::forms::{self, Form};
+use super::roles::ByFigures;
 use super::table::{Looked, Reader, Table, look};
-use super::{InspectOptions, Inspected, Layout, OddRow, Role, headings, roles, shape, stations};
-use saylau_columns::column::{Column, ColumnType, among_figures, comparable};
+use super::{
+    FileRead, InspectOptions, Inspected, Layout, OddRow, OddRows, Role, headings, proven, roles, shape, stations,
+};
+use saylau_columns::column::{Column, ColumnType, among_figures};
 use saylau_columns::matrix::{At, MISSING, Matrix};
 use saylau_columns::relations::{self, Compared, Relation};
 use saylau_cvr::sets;
 use saylau_cvr::words::list_ballots_alone;
 use saylau_sheets::error::Error;
 
+/// Who says which columns of a table hold the votes.
+#[derive(Clone, Copy)]
+pub(crate) enum By<'a> {
+    /// Their headers, which is enough to tell ballots from results.
+    Headers,
+    /// Its figures.
+    Figures,
+    /// Its figures, which were read already.
+    Reading(&'a ByFigures),
+}
+
 /// Looks at files, folders of files, and standard input (`-`). Files with the same columns come together.
-pub fn inspect(paths: &[PathBuf], options: &InspectOptions) -> Result<Vec<Inspected>, Error> {
+pub(crate) fn inspect(paths: &[PathBuf], options: &InspectOptions, by: By) -> Result<Vec<Inspected>, Error> {
     let mut groups: Vec<Group> = Vec::new();
     let files = super::files::of(paths)?;
     for set in sets(&files.iter().map(AsRef::as_ref).collect::<Vec<&Path>>()) {
@@ -36,7 +50,9 @@ pub fn inspect(paths: &[PathBuf], options: &InspectOptions) -> Result<Vec<Inspec
             groups.push(group);
         }
     }
-    Ok(groups.into_iter().map(Group::finish).collect())
+    // A reading of several kinds of files has the columns of all of them.
+    let by = if groups.len() > 1 && matches!(by, By::Reading(_)) { By::Figures } else { by };
+    Ok(groups.into_iter().map(|group| group.finish(options, by)).collect())
 }
 
 /// Files with the same columns.
@@ -47,6 +63,7 @@ struct Group<'o> {
     notes: Vec<OddRow>,
     reader: Reader<'o>,
     unread: Vec<String>,
+    piped: Option<String>,
 }
 
 impl<'o> Group<'o> {
@@ -66,6 +83,7 @@ impl<'o> Group<'o> {
             notes: notes.collect(),
             reader: Reader::new(looked.shape.width, options),
             unread: Vec::new(),
+            piped: looked.piped.clone(),
         }
     }
 
@@ -77,14 +95,14 @@ impl<'o> Group<'o> {
         self.reader.read(looked)
     }
 
-    fn finish(self) -> Inspected {
+    fn finish(self, options: &InspectOptions, by: By) -> Inspected {
         let Table {
             files,
             mut columns,
             rows,
             mut totals,
             mut total_cells,
-            total_rows,
+
             last,
             last_line,
             below,
@@ -98,35 +116,27 @@ impl<'o> Group<'o> {
             column.heading = heading;
         }
         among_figures(&mut columns);
-        roles::choices::by_number(&mut columns);
+
         let merged = merged(&columns, &mut matrix);
-        let found = relations::find(&matrix, &compared(&columns, rows));
         let name = |at: &At| (files.get(at.file).map_or("", |file| &file.path).to_owned(), at.line);
-        let mut relations: Vec<Relation> = found
-            .into_iter()
-            .map(|found| Relation {
-                left: found.left.iter().map(|column| column + 1).collect(),
-                comparison: found.comparison,
-                right: found.right.iter().map(|column| column + 1).collect(),
-                rows: found.rows,
-                exceptions: found.exceptions,
-                first: found.first.iter().map(name).collect(),
-            })
-            .collect();
-        let mut roles = roles::of(&columns, &matrix, &relations);
+        let mut relations = relations(&matrix, &compared(&columns, rows), name);
+        let mut roles = roles::of(&columns, &matrix, &relations, None);
         self.form.settle(&mut roles, &columns);
-        headings::settle(&mut roles, &columns);
+        let proven = match by {
+            By::Reading(proven) => Some(proven.clone()),
+            By::Figures if !roles.layout.is_ballots() => proven::by_figures(&files, self.piped.as_deref(), options),
+            By::Figures | By::Headers => None,
+        };
+        let proven = proven.filter(|proven| proven.fits(&columns, matches!(self.form, Form::Columns(_))));
+        if let Some(proven) = &proven {
+            roles = roles::of(&columns, &matrix, &relations, Some(proven));
+            self.form.settle(&mut roles, &columns);
+            sums(proven, &files, (&mut totals, &mut total_cells));
+            total_cells.retain(|(column, _)| *column <= columns.len());
+        }
         if self.form == Form::Rows && lists_ballots(&columns) {
             roles.layout = Layout::Unknown;
         }
-        if let Some(row) = beside_the_totals(&total_rows, &columns, &roles.of(Role::Option)) {
-            total_cells.retain(|cell| cell != row);
-            totals.first.retain(|total| (total.column, &total.cell) != (row.0, &row.1));
-            totals.count -= 1;
-        }
-        let sums = rows_of_sums(&columns, &matrix, &roles);
-        totals.count += u64::try_from(sums.len()).unwrap_or(0);
-        total_cells.extend(sums);
         // That a line is not smaller than the votes of one option says nothing of either.
         let is_option = |position: &usize| roles.columns[position - 1].0 == Role::Option;
         relations.retain(|relation| {
@@ -143,9 +153,9 @@ impl<'o> Group<'o> {
             notes_above: self.notes,
             rows,
             totals,
+            unnamed: stations::unnamed(&matrix, &roles, &total_cells),
             total_cells,
-            unnamed: stations::unnamed(&matrix, &roles),
-            sum_row: last_row_is_a_sum(&columns, &matrix).then_some(last),
+            sum_row: proven.is_some_and(|proven| proven.total_lines.contains(&(0, last_line))).then_some(last),
             below,
             ragged,
             broken,
@@ -213,59 +223,38 @@ fn compared(columns: &[Column], rows: u64) -> Vec<usize> {
     columns.iter().filter(counts).map(|column| column.position - 1).collect()
 }
 
-/// The rows called totals that are none: together with the rows of data they make another one of them. So the votes by post stand below the stations.
-fn beside_the_totals<'t>(
-    rows: &'t [((usize, String), Vec<u64>)],
-    columns: &[Column],
-    options: &[usize],
-) -> Option<&'t (usize, String)> {
-    let votes = |numbers: &[u64], option: usize| u128::from(numbers.get(option - 1).copied().unwrap_or(0));
-    let completes = |part: &[u64], whole: &[u64]| {
-        options.iter().all(|&option| columns[option - 1].sum + votes(part, option) == votes(whole, option))
-    };
-    let has_votes = |numbers: &[u64]| options.iter().any(|&option| votes(numbers, option) > 0);
-    let row = rows.iter().find(|(_, part)| {
-        has_votes(part) && rows.iter().any(|(_, whole)| !std::ptr::eq(part, whole) && completes(part, whole))
-    });
-    // The sum of all stations completes nothing but twice itself.
-    row.map(|(cell, _)| cell)
+/// The relations between these columns.
+fn relations(matrix: &Matrix, compared: &[usize], name: impl Fn(&At) -> (String, u64)) -> Vec<Relation> {
+    let found = relations::find(matrix, compared).into_iter();
+    found
+        .map(|found| Relation {
+            left: found.left.iter().map(|column| column + 1).collect(),
+            comparison: found.comparison,
+            right: found.right.iter().map(|column| column + 1).collect(),
+            rows: found.rows,
+            exceptions: found.exceptions,
+            first: found.first.iter().map(&name).collect(),
+        })
+        .collect()
 }
 
-/// The cells of the station in rows that hold the sums of all others without saying so.
-fn rows_of_sums(columns: &[Column], matrix: &Matrix, roles: &roles::Roles) -> Vec<(usize, String)> {
-    let mut figures = roles.of(Role::Option);
-    figures.extend(roles.accounts().into_values().flatten());
-    let Some((station, around)) = roles.station.split_last().filter(|_| matrix.step == 1 && figures.len() > 1) else {
-        return Vec::new();
-    };
-    let around: Vec<usize> = around.iter().map(|place| place - 1).collect();
-    let cell = |position: usize, row: usize| matrix.columns[position - 1][row];
-    let figure = |row: usize, column: usize| {
-        let number = Some(cell(column, row)).filter(|number| *number != MISSING).unwrap_or(0);
-        (cell(*station, row), matrix.name(&around, row), column, number)
-    };
-    let rows = (0..matrix.rows()).filter(|row| cell(*station, *row) != MISSING);
-    let sums =
-        super::totals::by_sum(rows.flat_map(|row| figures.iter().map(move |column| figure(row, *column))), |_| false);
-    let values = columns[station - 1].values.iter().filter(|(text, _)| sums.contains(&comparable(text)));
-    values.map(|(text, _)| (*station, text.clone())).collect()
-}
-
-/// Whether the last row holds in nearly every column of numbers the sum of the rows above: totals that do not say so.
-fn last_row_is_a_sum(columns: &[Column], matrix: &Matrix) -> bool {
-    if matrix.step > 1 || matrix.rows() < 3 {
-        return false;
-    }
-    let numbers = columns.iter().filter(|column| column.kind == ColumnType::Numbers && column.sum > 0);
-    let (mut looked, mut sums) = (0, 0);
-    for column in numbers {
-        let Some((last, above)) = matrix.columns[column.position - 1].split_last() else { return false };
-        if *last == MISSING || *last == 0 {
-            continue;
+/// Totals are the rows whose figures are sums, whatever they are called.
+fn sums(proven: &ByFigures, files: &[FileRead], (rows, cells): (&mut OddRows, &mut Vec<(usize, String)>)) {
+    if proven.layout == Layout::Wide {
+        let is_sum = |row: &OddRow| {
+            files
+                .iter()
+                .position(|file| file.path == row.file)
+                .is_some_and(|file| proven.total_lines.contains(&(file, row.line)))
+        };
+        for other in rows.first.extract_if(.., |row| !is_sum(row)) {
+            cells.retain(|(column, cell)| (*column, cell) != (other.column, &other.cell));
+            rows.count -= 1;
         }
-        let above = above.iter().filter(|number| **number != MISSING);
-        looked += 1;
-        sums += usize::from(above.map(|number| u128::from(*number)).sum::<u128>() == u128::from(*last));
     }
-    sums >= 2 && sums * 10 >= looked * 8
+    rows.count = rows.count.max(proven.total_lines.len() as u64);
+    cells
+        .extend(proven.total_cells.iter().flat_map(|(column, cells)| cells.iter().map(|cell| (*column, cell.clone()))));
+    cells.sort();
+    cells.dedup();
 }

@@ -3,7 +3,7 @@
 //! Rows that seem to be ballots are counted by their headers, too. Where the two don't agree, the one with a proof counts; without a proof a person is asked.
 
 use std::collections::BTreeSet;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use saylau_ingest::{Loaded, Options};
 use saylau_reading::column::{Column, Kind};
@@ -12,29 +12,45 @@ use saylau_reading::grid::Class;
 use saylau_reading::told::Told;
 use saylau_reading::words::Header;
 use saylau_reading::{Question, Reading, Table, Verdict, read, words};
+use saylau_sheets::opening::Wanted;
 use saylau_tally::finding::{Code, SetAside};
 use saylau_tally::mapping::Layout;
 use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::text::{Language, is_control};
 
 use crate::draft::{Described, DraftChoices, DraftError};
+use crate::roles::ByFigures;
 use crate::settle::Proven;
 use crate::sheets::Parts;
+use crate::table::wanted;
 use crate::tally::{Tally, TallyError};
-use crate::whole::{Whole, tables_of};
-use crate::{Form, InspectOptions, Inspected, Role, Why};
+use crate::whole::{Whole, grid, table_of, tables_of};
+use crate::{FileRead, InspectOptions, Inspected};
 
 /// Counts a long table whose rows name their choice and its votes in columns headed so: then its headers say nothing more, and it isn't read by them.
-pub(crate) fn headed(paths: &[PathBuf], look: &InspectOptions, options: &Options) -> Option<Tally> {
+pub(crate) fn headed(paths: &[PathBuf], look: &InspectOptions, options: &Options, drafted: bool) -> Option<Tally> {
     let (whole, tables) = tables_of(paths, look, &Told::default(), options)?;
     let [table] = &tables[..] else { return None };
     match read(table) {
         Verdict::Read(reading) if reading.votes == Votes::Header && !reading.roles.votes.is_empty() => {
             whole.no_file_twice(table, &reading).ok()?;
-            Some(whole.tally(table, &reading))
+            Some(counted(&whole, table, &reading, drafted))
         }
         _ => None,
     }
+}
+
+/// What a table comes to, and how it is drafted if it is to be.
+fn counted(whole: &Whole, table: &Table, reading: &Reading, drafted: bool) -> Tally {
+    let proven = || Proven {
+        by_figures: Some(ByFigures::of(table, reading)),
+        described: Described::of(table, reading),
+        misfits: reading.misfit.iter().cloned().collect(),
+        signatures: signatures(table),
+        no_votes: no_votes(table, reading),
+        notes: reading.notes.iter().map(plain).collect(),
+    };
+    Tally { proven: drafted.then(proven), ..whole.tally(table, reading) }
 }
 
 /// Holds what the headers of files say against what their figures prove. They may say that rows are `ballots`, and an election may be `drafted` by it.
@@ -79,7 +95,7 @@ fn weigh_tables(whole: &Whole, tables: &[Table], by_headers: Result<Tally, Tally
     }
     let counted = parts.tally();
     match (asked, counted) {
-        (Some(question), _) => Err(question),
+        (Some(question), _) => Err(question.into()),
         (None, Some(counted)) => Ok(counted),
         (None, None) => by_headers,
     }
@@ -94,17 +110,7 @@ fn weigh_table(
     by_headers: Result<Tally, TallyError>,
 ) -> Result<Tally, TallyError> {
     let name = whole.called(table);
-    let counted = |reading: &Reading| {
-        let proven = || Proven {
-            columns: columns(reading),
-            described: Described::of(table, reading),
-            misfits: reading.misfit.iter().cloned().collect(),
-            signatures: signatures(table),
-            no_votes: no_votes(table, reading),
-            notes: reading.notes.iter().map(plain).collect(),
-        };
-        Ok(Tally { proven: drafted.then(proven), ..whole.tally(table, reading) })
-    };
+    let counted = |reading: &Reading| Ok(counted(whole, table, reading, drafted));
     let verdict = match &choices.contest {
         None => read(table),
         Some(wanted) => match of_contest(read(table), wanted) {
@@ -179,7 +185,7 @@ fn weigh_table(
         // A list of ballots without their votes is known by its columns.
         (Err(error @ TallyError::Draft(DraftError::NoVotes(_))), _) => Err(error),
         (Err(_), Verdict::Read(reading)) => counted(&reading),
-        (Ok(_), Verdict::Ask(question)) => Err(unclear(&name, &question)),
+        (Ok(_), Verdict::Ask(question)) => Err(unclear(&name, &question).into()),
         (Err(error), Verdict::Ask(question)) => {
             let headed = table.columns.iter().any(|column| column.header == Some(Header::Votes));
             // Protocols whose votes are yet to come can be drafted.
@@ -197,7 +203,7 @@ fn weigh_table(
             if question.readings.is_empty() && !headed && !says_less {
                 Err(error)
             } else {
-                Err(unclear(&name, &question))
+                Err(unclear(&name, &question).into())
             }
         }
     }
@@ -262,7 +268,7 @@ fn lists_people(table: &Table) -> bool {
 }
 
 /// The question with its readings, and how each of them is chosen.
-fn unclear(file: &str, question: &Question) -> TallyError {
+fn unclear(file: &str, question: &Question) -> DraftError {
     let mut readings = Message::default();
     for (number, reading) in (1_u32..).zip(&question.readings) {
         let values = [readings, number.to_message(), plain(&reading.says), plain(&reading.leaders())];
@@ -271,7 +277,7 @@ fn unclear(file: &str, question: &Question) -> TallyError {
     if question.readings.is_empty() {
         readings = say!("\n  --column choice=… --column votes=…    the columns, by header or position");
     }
-    DraftError::Unclear { file: file.to_owned(), question: plain(&question.text), readings }.into()
+    DraftError::Unclear { file: file.to_owned(), question: plain(&question.text), readings }
 }
 
 /// A message whose names, which come from a file, cannot steer a terminal.
@@ -280,44 +286,45 @@ pub(crate) fn plain(message: &Message) -> Message {
     Message::new(&texts.each_ref().map(String::as_str), &[])
 }
 
-/// Gives the columns of a group the roles that its figures prove, if its headers seem to say something else.
-pub(crate) fn settle(group: &mut Inspected, look: &InspectOptions) {
-    let paths: Vec<PathBuf> = group.files.iter().map(|file| PathBuf::from(&file.path)).collect();
-    let is_table = group.form == Form::Rows && group.whole() && !group.roles.layout.is_ballots();
-    if !is_table || paths.iter().any(|path| !path.is_file()) {
-        return;
-    }
-    let Some((_, tables)) = tables_of(&paths, look, &Told::default(), &Options::default()) else { return };
-    let [table] = &tables[..] else { return };
-    let Verdict::Read(reading) = read(table) else { return };
-    let roles = &reading.roles;
-    let of = |role: Role| group.roles.of(role).into_iter().map(|position| position - 1).collect::<Vec<_>>();
-    let known = if roles.votes.is_empty() { of(Role::Option) } else { of(Role::Choice) };
-    // People side by side have rows of their own in the table, and none in the file.
-    let same = |at: &usize| {
-        table.columns.get(*at).map(|column| &column.name) == group.columns.get(*at).map(|column| &column.name)
+/// What the figures of files prove of their columns, or most likely mean. Of a pipe only the `beginning` is there.
+pub(crate) fn by_figures(files: &[FileRead], beginning: Option<&str>, look: &InspectOptions) -> Option<ByFigures> {
+    let table = match beginning {
+        Some(text) => Table::of(&grid(text.as_bytes(), look.delimiter)?, ""),
+        None if files.iter().all(|file| Path::new(&file.path).is_file()) => {
+            table_of(files, &wanted("", look).ok()?, &Told::default())?
+        }
+        None => return None,
     };
-    if reading.facts.ballots || known == roles.choices || !roles.choices.iter().chain(&roles.votes).all(same) {
-        return;
-    }
-    let choices = DraftChoices { columns: columns(&reading), ..DraftChoices::default() };
-    if choices.apply(group).is_ok() {
-        let said = group.roles.columns.iter_mut().filter(|(_, why)| *why == Why::Person);
-        said.for_each(|(_, why)| *why = Why::Relation);
-        group.contradictions.clear();
+    match read(&table) {
+        Verdict::Read(reading) => Some(ByFigures::of(&table, &reading)),
+        Verdict::Ask(question) => {
+            question.readings.iter().find(|reading| counts(reading)).map(|reading| ByFigures::of(&table, reading))
+        }
     }
 }
 
-/// What a person would say of the columns for a file to be read so.
-fn columns(reading: &Reading) -> Vec<String> {
-    // As a range, for a number alone may be the header of another column.
-    let at = |columns: &[usize]| columns.iter().map(|at| format!("{0}-{0}", at + 1)).collect::<Vec<_>>().join(",");
-    let choices = at(&reading.roles.choices);
-    match &reading.roles.votes[..] {
-        [] if reading.facts.ballots => vec![format!("choice={choices}")],
-        [] => vec![format!("option={choices}")],
-        votes => vec![format!("choice={choices}"), format!("votes={}", at(votes))],
-    }
+/// The description of files whose rows name a choice and hold its votes.
+pub(crate) fn described(
+    group: &Inspected,
+    wanted: &Wanted,
+    told: &Told,
+    choices: &DraftChoices,
+) -> Result<Described, DraftError> {
+    let table = table_of(&group.files, wanted, told).ok_or(DraftError::NothingToCount)?;
+    let verdict = match &choices.contest {
+        Some(name) => of_contest(read(&table), name)?,
+        None => read(&table),
+    };
+    let reading = match &verdict {
+        Verdict::Read(reading) => reading,
+        Verdict::Ask(question) => {
+            let meant = choices.reading.or(choices.describe_votes().then_some(1));
+            meant
+                .and_then(|meant| question.readings.get(meant.checked_sub(1)?))
+                .ok_or_else(|| unclear(&table.files[0].name, question))?
+        }
+    };
+    Described::of(&table, reading).and_then(|described| described.fitted(choices)).ok_or(DraftError::NothingToCount)
 }
 
 /// The lines of a single file that are signatures below its figures.

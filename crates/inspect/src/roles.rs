@@ -1,18 +1,19 @@
 //! What the columns of a file seem to mean, and why.
 //!
-//! The header decides where it says something. Where it does not, the sums that hold decide: the column that is the sum of many is
-//! the valid ballots, and those many are the options.
+//! Who is voted for in a table of results follows from its figures. Headers tell ballots from results, and one line of a protocol from another.
 
-pub(super) mod choices;
+mod by_figures;
 mod contests;
 mod places;
 mod wide;
 
 use std::collections::BTreeMap;
 
+use saylau_reading::words::{self, Header};
 use saylau_tally::count::{Account, Count};
 use saylau_tally::relations::contradictions as contradictions_of;
 
+pub(crate) use self::by_figures::ByFigures;
 use super::Contradiction;
 use saylau_columns::cell::Written;
 use saylau_columns::column::{Column, ColumnType};
@@ -239,7 +240,7 @@ pub(super) fn is_number(column: &Column) -> bool {
 }
 
 /// What the columns of a file seem to mean.
-pub(super) fn of(columns: &[Column], matrix: &Matrix, relations: &[Relation]) -> Roles {
+pub(super) fn of(columns: &[Column], matrix: &Matrix, relations: &[Relation], proven: Option<&ByFigures>) -> Roles {
     let mut says: Vec<Option<Says>> = columns.iter().map(says).collect();
     // Beside an answer "yes", "no" is the other answer and numbers no rows.
     if says.contains(&Some(Says::Yes)) {
@@ -257,17 +258,30 @@ pub(super) fn of(columns: &[Column], matrix: &Matrix, relations: &[Relation]) ->
             }
         }
     }
-    choices::settle(columns, &mut says, matrix, relations);
-    let layout = layout(columns, &says);
+    let layout = proven.map_or_else(|| layout(columns, &says, matrix), |proven| proven.layout);
     let mut roles = Roles {
         layout,
         columns: columns.iter().zip(&says).map(|(column, says)| by_header(column, *says)).collect(),
         station: Vec::new(),
     };
+    if let Some(proven) = proven {
+        proven.assign(&mut roles, columns);
+    }
     match layout {
         Layout::Wide => wide::assign(&mut roles, columns, &says, matrix, relations),
         Layout::Marks => marks(&mut roles, columns),
-        Layout::Choice => choice(&mut roles, columns),
+        Layout::Choice => {
+            choice(&mut roles, columns);
+            one_choice(&mut roles, columns);
+            contests::assign(&mut roles, columns, matrix);
+        }
+        Layout::Long if proven.is_none() => {
+            one_choice(&mut roles, columns);
+            columns
+                .iter()
+                .filter(|column| holds_votes(column))
+                .for_each(|column| roles.columns[column.position - 1].0 = Role::Votes);
+        }
         // Whoever then names the votes means those figures, and no contests.
         Layout::Unknown => {
             if roles.of(Role::Choice).is_empty() {
@@ -280,11 +294,6 @@ pub(super) fn of(columns: &[Column], matrix: &Matrix, relations: &[Relation]) ->
             }
         }
         _ => {}
-    }
-    if matches!(layout, Layout::Long | Layout::Choice) {
-        one_choice(&mut roles, columns);
-        votes(&mut roles, &says);
-        contests::assign(&mut roles, columns, matrix);
     }
     places::assign(&mut roles, columns, matrix);
     versions(&mut roles, columns, matrix);
@@ -325,16 +334,15 @@ fn by_header(column: &Column, says: Option<Says>) -> (Role, Why) {
 }
 
 /// What a row seems to be.
-fn layout(columns: &[Column], says: &[Option<Says>]) -> Layout {
+fn layout(columns: &[Column], says: &[Option<Says>], matrix: &Matrix) -> Layout {
     let any = |wanted: Says| says.contains(&Some(wanted));
-    let named = |wanted: &[Says], number: bool| {
-        columns
-            .iter()
-            .zip(says)
-            .any(|(column, says)| says.is_some_and(|says| wanted.contains(&says)) && is_number(column) == number)
-    };
-    let chosen = named(&[Says::Choice, Says::Party], false);
-    let votes = named(&[Says::Votes, Says::VotesInOneWay], true);
+    let chosen = columns
+        .iter()
+        .zip(says)
+        .any(|(column, says)| matches!(says, Some(Says::Choice | Says::Party)) && !is_number(column));
+    let names =
+        |column: &Column| matches!(words::header(&column.name), Some(Header::Choice | Header::Party | Header::List));
+    let votes = columns.iter().any(holds_votes);
     let free = |column: &&Column| !matches!(self::says(column), Some(Says::Beside | Says::Day | Says::RowNumber));
     let marks = columns.iter().filter(free).filter(|column| column.kind == ColumnType::Marks).count();
     let figures = columns.iter().filter(|column| is_number(column) && !names_or_numbers(&column.header));
@@ -349,15 +357,19 @@ fn layout(columns: &[Column], says: &[Option<Says>]) -> Layout {
     // Beside them a share is one of votes, and a number under the name of a round or an office is a figure.
     let shares = columns.iter().any(|column| column.kind == ColumnType::OtherNumbers);
     let of_rounds = columns.iter().any(|column| column.kind == ColumnType::Numbers && names_a_contest(&column.header));
-    let results = once && (!figures.is_empty() || shares || of_rounds);
+    // Ballots repeat each other. Rows that all differ by their places and choices are results.
+    let tells = |at: &usize| says[*at].is_some_and(|says| says.labels() || matches!(says, Says::Choice | Says::Party));
+    let all_differ =
+        || !any(Says::Ballot) && matrix.different(&(0..says.len()).filter(tells).collect::<Vec<_>>()) == matrix.rows();
+    let results = || (once && (shares || of_rounds)) || (!figures.is_empty() && (once || all_differ()));
     let questions = any(Says::Yes) && any(Says::No) && !any(Says::Station) && texts(Says::Contest).next().is_some();
     // Votes with a share behind them, or with a percentage among them, are no figures.
     let unread = columns.iter().zip(says).any(|(column, says)| {
         !is_number(column) && *says != Some(Says::Choice) && headers::counts_votes(&column.header)
     });
-    if (chosen && !votes && (results || unread)) || questions || choices::in_groups(columns) {
+    if (chosen && !votes && (unread || results())) || questions {
         Layout::Unknown
-    } else if chosen && votes {
+    } else if votes && (chosen || columns.iter().any(names)) {
         Layout::Long
     } else if chosen && figures.len() <= 2 {
         Layout::Choice
@@ -388,14 +400,9 @@ fn choice(roles: &mut Roles, columns: &[Column]) {
     }
 }
 
-/// Who is voted for is said by one column: that of the candidates, where there is one, and not that of their parties. Only the names of a person may
-/// stand in several.
+/// Who is voted for is said by one column: that of the candidates, where there is one, and not that of their parties.
 fn one_choice(roles: &mut Roles, columns: &[Column]) {
     let mut named = roles.of(Role::Choice);
-    let is_part = |position: &usize| headers::read(&columns[position - 1].header) != Some(Says::Choice);
-    if roles.layout == Layout::Long && !named.is_empty() && named.iter().all(is_part) {
-        return;
-    }
     if named.is_empty() {
         named = roles.of(Role::Party);
     }
@@ -405,17 +412,22 @@ fn one_choice(roles: &mut Roles, columns: &[Column]) {
     }
 }
 
-/// The votes stand in one column, or in one for each way of voting, which are added up.
-fn votes(roles: &mut Roles, says: &[Option<Says>]) {
-    let whole = roles.of(Role::Votes);
-    for position in whole.iter().skip(1) {
-        roles.columns[position - 1] = (Role::Unknown, Why::Header);
-    }
-    if whole.is_empty() && roles.layout == Layout::Long {
-        for at in (0..says.len()).filter(|&at| says[at] == Some(Says::VotesInOneWay)) {
-            roles.columns[at] = (Role::Votes, Why::Header);
-        }
-    }
+/// Whether a column of numbers is headed as votes.
+fn holds_votes(column: &Column) -> bool {
+    let said = says(column);
+    let speaks =
+        || headers::speaks_of_votes(&column.header) && !said.is_some_and(|says| says.labels() || says == Says::Beside);
+    is_number(column)
+        && (matches!(said, Some(Says::Votes | Says::VotesInOneWay))
+            || words::header(&column.name) == Some(Header::Votes)
+            || speaks())
+}
+
+/// Whether a header is an answer, or begins with the number of a list.
+fn names_an_option(column: &Column) -> bool {
+    matches!(says(column), Some(Says::Yes | Says::No | Says::AgainstAll))
+        || headers::is_refusal(&column.name)
+        || headers::ballot_number(&column.name).is_some()
 }
 
 /// The columns of marks are options; of ranked ballots only the first preference counts.

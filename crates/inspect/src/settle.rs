@@ -10,21 +10,19 @@ use saylau_sheets::opening::is_workbook;
 use saylau_tally::finding::{Code, Severity};
 use saylau_tally::message::{Message, say};
 
-use crate::draft::{self, Assumed, Described, Draft, DraftChoices, DraftError, Open, copy, reported};
-use crate::look::inspect;
+use crate::draft::{self, Assumed, Described, Draft, DraftChoices, DraftError, Open, Prepared, Rows, copy, reported};
+use crate::look::{By, inspect};
 use crate::proven::figures_of;
+use crate::roles::ByFigures;
 use crate::sheets::sheets_with_votes;
 use crate::tally::{Tally, TallyError, by_headers, read, stamp, with_votes};
 use crate::{BYTES, InspectOptions, Inspected, Layout, Role};
 
-/// A longer table with a row for each figure is described rather than given a layout: so it is counted sooner, and in far less memory.
-const LONG: u64 = 16 << 20;
-
 /// A reading by figures, as an election's file can say it.
 #[derive(Debug, Default)]
 pub struct Proven {
-    /// What would have to be said of the columns, as [`DraftChoices::columns`] has it. Nothing where several tables were read.
-    pub(crate) columns: Vec<String>,
+    /// What it proves of the columns. Nothing where several tables were read.
+    pub(crate) by_figures: Option<ByFigures>,
     /// The positions of the columns of figures that are known to hold no votes.
     pub(crate) no_votes: Vec<usize>,
     /// The lines that hold signatures.
@@ -40,7 +38,7 @@ pub struct Proven {
 /// A draft, and what was counted by it where that is known.
 pub type Settled = (Draft, Option<Loaded>);
 
-/// The election of some files: by a fixed layout, else by a description, else by a copy of their figures. An open question is the error.
+/// The election of some files: by the layout of their protocols or ballots, else by a description, else by a copy of their figures. An open question is the error.
 pub fn settled(
     paths: &[PathBuf],
     look: &InspectOptions,
@@ -69,7 +67,7 @@ pub fn settled(
         Err(_) => return as_headed(None),
     };
     let Some(proven) = &counted.proven else { return as_headed(Some(counted.loaded)) };
-    if proven.columns.is_empty() {
+    let Some(by_figures) = &proven.by_figures else {
         // Any of the tables may say that its count is not complete.
         let sheets: BTreeSet<_> = counted
             .loaded
@@ -77,16 +75,19 @@ pub fn settled(
             .iter()
             .map(|source| source.read_as.as_ref().filter(|read_as| is_workbook(Some(read_as)))?.part.as_deref())
             .collect();
-        let groups =
-            sheets.into_iter().filter_map(|sheet| inspect(paths, &InspectOptions { sheet, ..*look }).ok()).flatten();
+        let groups = sheets
+            .into_iter()
+            .filter_map(|sheet| inspect(paths, &InspectOptions { sheet, ..*look }, By::Headers).ok())
+            .flatten();
         let in_part = |group: &Inspected| {
             reported::stations(group).is_some_and(|stated| stated.in_part) || reported::in_part(group).is_some()
         };
         return Ok((copy(&counted, &groups.filter(in_part).collect::<Vec<_>>(), choices), None));
-    }
-    let groups = inspect(paths, look)?;
+    };
+    let groups = inspect(paths, look, By::Reading(by_figures))?;
     let counting: Vec<Inspected> = with_votes(&groups).cloned().collect();
-    let with_columns = |columns: Vec<String>| {
+    let by_layout = || {
+        let columns = [no_votes(proven, &counting), choices.columns.clone()].concat();
         let to_count = DraftChoices { columns: columns.clone(), reading: None, ..to_count.clone() };
         let said = by_headers(paths, &stamps, &counting, &to_count, options).ok()?.loaded;
         let mut draft = draft::draft(&groups, &DraftChoices { columns, ..choices.clone() }).ok()?;
@@ -94,12 +95,9 @@ pub fn settled(
         let stumbles = said.set_aside.iter().any(|row| proven.signatures.contains(&row.place.line));
         (!stumbles && figures_of(&said) == figures_of(&counted.loaded)).then_some((draft, Some(said)))
     };
-    let told = [no_votes(proven, &counting), choices.columns.clone()].concat();
-    let by_layout = || with_columns(told.clone()).or_else(|| with_columns([&told[..], &proven.columns].concat()));
-    let described =
-        || Some((by_description(proven.described.as_ref()?, &counted, &groups, [&to_count, choices], options)?, None));
-    let is_long = length > LONG && groups.iter().all(|group| group.roles.layout == Layout::Long);
-    let direct = if is_long { described().or_else(by_layout) } else { by_layout().or_else(described) };
+    let described = || Some((by_description(proven, &counted, &groups, [&to_count, choices], options)?, None));
+    let is_long = matches!(&counting[..], [group] if group.roles.layout == Layout::Long);
+    let direct = if is_long { described() } else { by_layout().or_else(described) };
     // Only a copy can make blank ballots of abstentions.
     let asks = |draft: &Draft| draft.open.contains(&Open::Answers);
     let mut settled = match direct {
@@ -122,37 +120,53 @@ fn no_votes(proven: &Proven, groups: &[Inspected]) -> Vec<String> {
     unused.map(|position| format!("none={position}-{position}")).collect()
 }
 
-/// The draft of a description that gives the same figures, with its accounts unless they count something else.
+/// The draft of a description that gives the same figures, and checks as much of the table as it can.
 fn by_description(
-    described: &Described,
+    proven: &Proven,
     counted: &Tally,
     groups: &[Inspected],
     [to_count, choices]: [&DraftChoices; 2],
     options: &Options,
 ) -> Option<Draft> {
-    let [group] = groups else { return None };
-    let files = draft::place::of_paths(counted.draft.files.iter().map(|(path, _)| path));
-    let holds = |described: &&Described| {
-        let draft = described.draft(&files, group, to_count);
-        let Ok(loaded) = load_files(&draft.toml, &draft.files, options) else { return false };
-        let blocking = loaded.findings.iter().filter(|finding| {
-            finding.severity == Severity::Blocking
-                && finding.code != Code::StationsNotAsStated
-                && finding.code != Code::TotalNotOfRows
-        });
-        let stations: Option<BTreeSet<_>> =
-            blocking.map(|finding| Some((&finding.contest, finding.station.as_ref()?))).collect();
-        let all: usize = loaded.counts.iter().map(|count| count.stations.len()).sum();
-        figures_of(&loaded) == figures_of(&counted.loaded)
-            && loaded.set_aside.len() == counted.loaded.set_aside.len()
-            && stations.is_some_and(|stations| !count_something_else(stations.len(), all))
+    let [group] = with_votes(groups).collect::<Vec<_>>()[..] else { return None };
+    let draft = |described: &Described, groups: &[Inspected], choices| {
+        let mut prepared = Prepared { groups: groups.to_vec(), rows: groups.iter().map(|_| Rows::Plain).collect() };
+        let at = groups.iter().position(|other| other.files == group.files)?;
+        (prepared.groups[at].roles.layout, prepared.rows[at]) =
+            (Layout::Long, Rows::Described(described.clone().into()));
+        draft::draft_of(&prepared, choices).ok()
     };
-    let bare = described.clone().without_accounts();
-    [described, &bare]
-        .into_iter()
-        .find(holds)
-        .filter(|described| described.fits(choices))
-        .map(|described| described.draft(&files, group, choices))
+    let holds = |described: &Described| {
+        let draft = draft(described, std::slice::from_ref(group), to_count);
+        let loaded = draft.and_then(|draft| load_files(&draft.toml, &draft.files, options).ok());
+        loaded.is_some_and(|loaded| is_as_counted(&loaded, &counted.loaded, proven))
+    };
+    let mut ways = vec![proven.described.clone()?.fitted(choices)?];
+    // Sums of several levels cannot be checked. One that does not fit has to be.
+    ways.extend(ways[0].without_totals().filter(|_| proven.misfits.is_empty()));
+    ways.extend(ways.clone().iter().filter_map(Described::without_accounts));
+    ways.extend(ways.clone().iter().map(Described::with_zeros));
+    let described = ways.into_iter().find(holds)?;
+    // The law fixes the ballot paper before anybody votes, so a name that is new or missing later is a mistake.
+    let listed = (choices.kind != draft::DraftKind::Custom).then(|| described.listed()).filter(holds);
+    draft(&listed.unwrap_or(described), groups, choices)
+}
+
+/// Whether an election has the figures that were counted, and nothing but the faults of single stations stands in its way.
+fn is_as_counted(loaded: &Loaded, counted: &Loaded, proven: &Proven) -> bool {
+    let (totals, others): (Vec<_>, Vec<_>) = loaded
+        .findings
+        .iter()
+        .filter(|finding| finding.severity == Severity::Blocking && finding.code != Code::StationsNotAsStated)
+        .partition(|finding| finding.code == Code::TotalNotOfRows);
+    let stations: Option<BTreeSet<_>> =
+        others.iter().map(|finding| Some((&finding.contest, finding.station.as_ref()?))).collect();
+    let all: usize = loaded.counts.iter().map(|count| count.stations.len()).sum();
+    let one_total = proven.by_figures.as_ref().is_some_and(|proven| proven.total_lines.len() == 1);
+    figures_of(loaded) == figures_of(counted)
+        && loaded.set_aside.len() == counted.set_aside.len()
+        && (totals.is_empty() || one_total || !proven.misfits.is_empty())
+        && stations.is_some_and(|stations| !count_something_else(stations.len(), all))
 }
 
 /// What is said where accounts are left out.

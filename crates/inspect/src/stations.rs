@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::collections::HashSet;
 
 use super::{Layout, Role, Roles, Unnamed};
+use saylau_columns::column::comparable;
 use saylau_columns::matrix::{MISSING, Matrix};
 
 /// The columns that name a station together with `station`: of `places`, in their order, those without which two stations would have
@@ -29,11 +30,8 @@ pub(super) fn named_by(matrix: &Matrix, station: usize, places: &[usize]) -> Vec
     named
 }
 
-/// How many rows without a station are compared with the others.
-const UNNAMED: usize = 100;
-
 /// What the rows are in which the cell of the station is empty: sums of all rows of their place, or stations named by it.
-pub(super) fn unnamed(matrix: &Matrix, roles: &Roles) -> Unnamed {
+pub(super) fn unnamed(matrix: &Matrix, roles: &Roles, totals: &[(usize, String)]) -> Unnamed {
     let Some(station) = roles.station.last().map(|position| position - 1) else { return Unnamed::None };
     if roles.layout != Layout::Wide || matrix.step > 1 {
         return Unnamed::None;
@@ -46,17 +44,11 @@ pub(super) fn unnamed(matrix: &Matrix, roles: &Roles) -> Unnamed {
     if without.is_empty() || with.is_empty() || options.is_empty() {
         return Unnamed::None;
     }
-    let is_sum = |&row: &usize| {
-        let of_place = |other: &&usize| {
-            places.iter().all(|&place| [MISSING, matrix.columns[place][**other]].contains(&matrix.columns[place][row]))
-        };
-        let number = |option: usize, row: usize| Some(matrix.columns[option][row]).filter(|number| *number != MISSING);
-        options.iter().all(|&option| {
-            let others = with.iter().filter(of_place).filter_map(|&other| number(option, other)).map(u128::from);
-            number(option, row).map(u128::from) == Some(others.sum())
+    if totals.iter().any(|(column, cell)| {
+        without.iter().all(|&row| {
+            if cell.is_empty() { *column == station + 1 } else { matrix.columns[column - 1][row] == comparable(cell) }
         })
-    };
-    if without.iter().take(UNNAMED).all(is_sum) {
+    }) {
         return Unnamed::Sums;
     }
     let named: Vec<usize> =

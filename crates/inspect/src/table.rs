@@ -50,6 +50,8 @@ pub(super) struct Looked {
     /// What it was taken out of.
     pub read_as: Option<ReadAs>,
     stamp: Stamp,
+    /// The beginning of a text that cannot be read twice.
+    pub piped: Option<String>,
     /// Files that belong to it.
     beside: Vec<FileRead>,
     /// Its bytes from the beginning, without a byte order mark.
@@ -90,13 +92,14 @@ pub(super) fn look<'s>(
     if beginning.trim().is_empty() {
         return Err(Error::new(ErrorKind::Empty, name, say!("the file holds nothing")));
     }
+    let piped = (!path.is_file()).then(|| beginning.to_string());
     let notation = matches!(beginning.trim_start().bytes().next(), Some(b'{' | b'<')) && path.as_os_str() != "-";
     if !notation {
         refuse_wide(&name, &head)?;
     }
     if let Some(shape) = known(&beginning).cloned() {
         let text = Box::new(Cursor::new(head).chain(text));
-        return Ok(Looked { name, shape, form: Form::Rows, read_as, stamp, beside: Vec::new(), text });
+        return Ok(Looked { name, shape, form: Form::Rows, read_as, stamp, piped, beside: Vec::new(), text });
     }
     let is_line =
         |header: &str| matches!(headers::read(header), Some(Says::Account(_) | Says::Part(_) | Says::Ballots));
@@ -125,12 +128,13 @@ pub(super) fn look<'s>(
             form: Form::Columns(form),
             read_as,
             stamp,
+            piped,
             beside: Vec::new(),
             text: Box::new(Cursor::new(turned)),
         });
     }
     let text = Box::new(Cursor::new(head).chain(text));
-    Ok(Looked { name, shape, form: Form::Rows, read_as, stamp, beside: Vec::new(), text })
+    Ok(Looked { name, shape, form: Form::Rows, read_as, stamp, piped, beside: Vec::new(), text })
 }
 
 /// An export of cast vote records: what says where its ballots come from becomes a table. Nothing where the files are something else.
@@ -166,6 +170,7 @@ fn records(
         form: Form::Records { system, contests },
         read_as: first.read_as,
         stamp: Stamp::of(Digest { sha256: first.sha256, length: first.length }),
+        piped: None,
         beside: beside.collect(),
         text: Box::new(Cursor::new(members)),
     }))
@@ -207,8 +212,6 @@ pub(super) struct Table {
     pub totals: OddRows,
     /// The cells by which they and the rows that name a place are told, with the positions of their columns.
     pub total_cells: Vec<(usize, String)>,
-    /// The first rows that say they are totals: that cell, and their numbers.
-    pub total_rows: Vec<((usize, String), Vec<u64>)>,
     /// The cells of the last row of data.
     pub last: Vec<String>,
     /// Its line.
@@ -242,7 +245,7 @@ pub(super) struct Reader<'o> {
     sections: OddRows,
     data: Rows,
     total_cells: BTreeSet<(usize, String)>,
-    total_rows: Vec<((usize, String), Vec<u64>)>,
+
     all_totals: bool,
     last: ByteRecord,
     last_line: u64,
@@ -264,7 +267,7 @@ impl<'o> Reader<'o> {
             sections: OddRows::default(),
             data: Rows::new(width, CELLS_HELD),
             total_cells: BTreeSet::new(),
-            total_rows: Vec::new(),
+
             all_totals: false,
             last: ByteRecord::new(),
             last_line: 0,
@@ -278,7 +281,7 @@ impl<'o> Reader<'o> {
 
     /// Reads a file, or as much of it as the bound leaves.
     pub(super) fn read(&mut self, looked: Looked) -> Result<(), Error> {
-        let Looked { name, shape, text, read_as, stamp, beside, form } = looked;
+        let Looked { name, shape, text, read_as, stamp, beside, form, .. } = looked;
         self.all_totals = shape.all_totals;
         // The files of ballots have been read to their end already.
         let bound = if matches!(form, Form::Records { .. }) { self.left.max(BYTES) } else { self.left };
@@ -380,8 +383,6 @@ impl<'o> Reader<'o> {
         if let Some(at) = totals::says_so(record).filter(|_| !self.all_totals) {
             let cell = String::from_utf8_lossy(&record[at]).trim().to_owned();
             if self.total_cells.len() < TOTAL_CELLS {
-                let number = |cell: &[u8]| cell::read(&String::from_utf8_lossy(cell)).1.unwrap_or(0);
-                self.total_rows.push(((at + 1, cell.clone()), record.iter().map(number).collect()));
                 self.total_cells.insert((at + 1, cell));
             }
             self.totals.add(name, line, record, b',');
@@ -402,7 +403,7 @@ impl<'o> Reader<'o> {
             rows: self.rows,
             totals: self.totals,
             total_cells: self.total_cells.into_iter().collect(),
-            total_rows: self.total_rows,
+
             last: self.last.iter().map(|cell| String::from_utf8_lossy(cell).trim().to_owned()).collect(),
             last_line: self.last_line,
             below: self.below,

@@ -26,10 +26,10 @@ use saylau_tally::text::Id;
 use tempfile::TempDir;
 
 use crate::another_table;
-use crate::draft::{self, Draft, DraftChoices, DraftError, Open};
+use crate::draft::{self, Draft, DraftChoices, DraftError, Open, Rows};
 use crate::files;
 use crate::forms::Form;
-use crate::look::inspect;
+use crate::look::{By, inspect};
 use crate::proven::{self, weigh};
 use crate::settle::Proven;
 use crate::sheets::{all_sheets, each_sheet};
@@ -98,14 +98,15 @@ pub(crate) fn read(
     let before: Vec<_> = paths.iter().map(|path| stamp(path)).collect();
     let look = InspectOptions { described: choices.describe_votes(), max_bytes: options.max_bytes, ..*look };
     let length = before.iter().flatten().map(|(length, ..)| length).sum::<u64>();
-    let untold = !drafted
-        && choices.columns.is_empty()
+    let untold = choices.columns.is_empty()
         && choices.votes_each.is_none()
         && choices.contest.is_none()
         && choices.reading.is_none();
-    let first = inspect(&paths, &InspectOptions { bytes: if length > SHORT { HEAD } else { SHORT }, ..look });
+    let first =
+        inspect(&paths, &InspectOptions { bytes: if length > SHORT { HEAD } else { SHORT }, ..look }, By::Headers);
     if let (Err(error), [path]) = (&first, &paths[..])
         && untold
+        && !drafted
         && let Some(counted) = each_sheet(path, &look, options, (error.sheets_meant(), 1))
     {
         return Ok(counted);
@@ -121,6 +122,7 @@ pub(crate) fn read(
         && look.sheet.is_none()
         && plain(&groups)
         && untold
+        && !drafted
         && let Some(counted) = all_sheets(path, &look, options, least)
     {
         return Ok(counted);
@@ -129,7 +131,7 @@ pub(crate) fn read(
         && length > SHORT
         && plain(&groups)
         && untold
-        && let Some(counted) = proven::headed(&paths, &look, options)
+        && let Some(counted) = proven::headed(&paths, &look, options, drafted)
     {
         return Ok(counted);
     }
@@ -138,7 +140,7 @@ pub(crate) fn read(
     }
     if groups.iter().any(|group| !group.whole() && group.roles.layout != Layout::Choice) {
         let bytes = options.max_bytes.map_or(BYTES, |most| most.min(BYTES));
-        groups = inspect(&paths, &InspectOptions { bytes, ..look })?;
+        groups = inspect(&paths, &InspectOptions { bytes, ..look }, By::Headers)?;
     }
     let ballots = groups.iter().any(|group| system(group).is_some());
     // What a person says of columns holds for the first files.
@@ -147,7 +149,12 @@ pub(crate) fn read(
     let of_ballots = !plain(&groups)
         || told.as_ref().is_none_or(Told::lists_ballots)
         || groups.iter().any(|group| group.roles.layout.is_ballots());
-    let headed = || by_headers(&paths, &before, &groups, choices, options);
+    let headed = || {
+        let has_tables =
+            groups.iter().any(|group| !group.roles.layout.is_ballots() && group.roles.layout != Layout::Register);
+        let proven = has_tables.then(|| inspect(&paths, &look, By::Figures)).transpose()?;
+        by_headers(&paths, &before, proven.as_ref().unwrap_or(&groups), choices, options)
+    };
     let by_headers = if of_ballots { headed() } else { Err(draft::why_nothing(&groups).into()) };
     let mut counted = if let Some(told) = told.filter(|_| plain(&groups)) {
         let files = with_votes(&groups).flat_map(|group| &group.files).map(|file| PathBuf::from(&file.path));
@@ -163,6 +170,12 @@ pub(crate) fn read(
     {
         counted = together;
     }
+    say_how_far(&mut counted, &groups);
+    another_table::question(&groups, &counted.loaded.set_aside).map_or(Ok(counted), |question| Err(question.into()))
+}
+
+/// Adds what the files say of how far their count is.
+fn say_how_far(counted: &mut Tally, groups: &[Inspected]) {
     if let Some(stated) = groups.iter().find_map(draft::reported::stations)
         && counted.loaded.expected.is_empty()
     {
@@ -179,7 +192,6 @@ pub(crate) fn read(
     counted.draft.assumed.extend(
         groups.iter().find_map(draft::reported::in_part).map(|said| say!("the count is not complete: “{said}”").into()),
     );
-    another_table::question(&groups, &counted.loaded.set_aside).map_or(Ok(counted), |question| Err(question.into()))
 }
 
 /// The files without a register, which has no votes.
@@ -218,8 +230,8 @@ pub(crate) fn by_headers(
         return Ok(Tally { draft, loaded: loaded?, proven: None });
     }
     let mut prepared = prepared;
-    for (group, survey) in prepared.groups.iter().zip(&mut prepared.surveys) {
-        if let Some(survey) = survey.as_mut().filter(|_| !group.whole()) {
+    for (group, rows) in prepared.groups.iter().zip(&mut prepared.rows) {
+        if let (Rows::Ballots(survey), false) = (rows, group.whole()) {
             survey.contests = all_choices(group, survey, options)?;
         }
     }

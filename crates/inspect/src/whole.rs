@@ -1,6 +1,7 @@
 //! Files in memory, and what a reading of their tables comes to.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::io::Read as _;
 use std::path::{Path, PathBuf};
 
 use jiff::civil::date;
@@ -22,10 +23,10 @@ use saylau_tally::outcome::Value;
 use saylau_tally::rules::Rule;
 use saylau_tally::text::{Id, Text, is_control};
 
-use crate::draft::{Assumed, Draft, account, says};
+use crate::draft::{Assumed, Draft, says};
 use crate::profiles::named;
 use crate::tally::Tally;
-use crate::{BYTES, InspectOptions, Proven};
+use crate::{BYTES, FileRead, InspectOptions, Proven};
 
 /// A wider table is no table of results.
 const COLUMNS: usize = 20_000;
@@ -58,16 +59,31 @@ pub(crate) fn tables_of(
     for (path, name) in named(paths) {
         let file = OneFile::open(path, name, look, left).ok()?;
         left = left.checked_sub(u64::try_from(file.text.len()).ok()?)?;
-        let cells = |line: &[u8]| line.iter().filter(|byte| b",;\t|".contains(byte)).count();
-        if file.text.split(|byte| *byte == b'\n').take(LINES).any(|line| cells(line) > COLUMNS) {
-            return None;
-        }
-        let grid = look.delimiter.map_or_else(|| Grid::of_text(&file.text), |one| Grid::with(&file.text, one));
-        grids.push((grid, file.name.clone()));
+        grids.push((grid(&file.text, look.delimiter)?, file.name.clone()));
         files.push(file);
     }
     let tables = Table::of_files(&grids, told);
     Some((Whole(files), tables))
+}
+
+/// The table of files with the same columns, as far as they were looked at.
+pub(crate) fn table_of(files: &[FileRead], wanted: &opening::Wanted, told: &Told) -> Option<Table> {
+    let read = |file: &FileRead| {
+        let mut text = Vec::new();
+        let opened = opening::stream(&file.path, Path::new(&file.path), wanted).ok()?;
+        opened.text.take(if file.whole { u64::MAX } else { file.text_bytes }).read_to_end(&mut text).ok()?;
+        let end = if file.whole { text.len() } else { memchr::memrchr(b'\n', &text)? };
+        Some((grid(&text[..end], None)?, file.path.clone()))
+    };
+    let mut tables = Table::of_files(&files.iter().map(read).collect::<Option<Vec<_>>>()?, told);
+    tables.pop().filter(|_| tables.is_empty())
+}
+
+/// The rows of a text that is not too wide.
+pub(crate) fn grid(text: &[u8], delimiter: Option<u8>) -> Option<Grid> {
+    let cells = |line: &[u8]| line.iter().filter(|byte| b",;\t|".contains(byte)).count();
+    let fits = text.split(|byte| *byte == b'\n').take(LINES).all(|line| cells(line) <= COLUMNS);
+    fits.then(|| delimiter.map_or_else(|| Grid::of_text(text), |one| Grid::with(text, one)))
 }
 
 impl OneFile {
@@ -460,9 +476,12 @@ fn accounts<'t>(table: &'t Table, reading: &Reading) -> Vec<(Account, &'t Column
 
 /// The line of a protocol that a text means, which is known to stand for nobody.
 pub(crate) fn line_of(text: &str, known: Option<words::Account>) -> Option<Account> {
-    let known = known?;
-    match headers::read(text) {
-        Some(Says::Account(account) | Says::Part(account)) => Some(account),
-        _ => account(known),
+    match (known?, headers::read(text)) {
+        (_, Some(Says::Account(account) | Says::Part(account))) => Some(account),
+        (words::Account::Electors, _) => Some(Account::OnList),
+        (words::Account::Ballots, _) => Some(Account::InBoxes),
+        (words::Account::Invalid, _) => Some(Account::Invalid),
+        (words::Account::Valid, _) => Some(Account::Valid),
+        _ => None,
     }
 }

@@ -399,7 +399,7 @@ fn results_without_a_column_of_votes_are_no_ballots() {
     assert!(second.loaded.findings.iter().any(|finding| finding.code == "cell-empty"));
     let groups = inspect(&[dir.path().join("results.csv")], &InspectOptions::default()).unwrap();
     let drafted = draft(&groups, &choices).unwrap().toml;
-    assert!(drafted.contains("\n# empty_votes = \"zero\""), "{drafted}");
+    assert!(drafted.contains("\nvotes = \"Round 2\""), "{drafted}");
 }
 
 #[test]

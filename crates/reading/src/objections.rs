@@ -169,9 +169,8 @@ fn two_tables(table: &Table, proposal: &Proposal) -> Option<Message> {
 
 /// Where people stand side by side, somebody else may have a column of votes that is headed in another way.
 fn other_votes(table: &Table, proposal: &Proposal) -> Option<Message> {
-    let side_by_side = table.lines.windows(2).any(|pair| pair[0] == pair[1]);
     let votes = &table.columns[proposal.roles.votes[0]];
-    if !side_by_side {
+    if !table.has_people_side_by_side() {
         return None;
     }
     let rows: Vec<usize> = (0..table.rows()).collect();

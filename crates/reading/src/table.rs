@@ -208,6 +208,11 @@ impl Table {
         Self { lines: rows.iter().map(|&row| self.lines[row]).collect(), columns, ..self }
     }
 
+    /// Whether a line of its file has several people, who have a row each here.
+    pub fn has_people_side_by_side(&self) -> bool {
+        self.lines.windows(2).any(|pair| pair[0] == pair[1])
+    }
+
     /// How many rows of data there are.
     pub fn rows(&self) -> usize {
         self.lines.len()

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use saylau_tally::message::{Message, say};
-use serde::Deserialize;
+
 use serde::de::{DeserializeOwned, IntoDeserializer};
 use toml::Spanned;
 use toml::de::{DeArray, DeTable, DeValue};
@@ -11,9 +11,6 @@ use toml::de::{DeArray, DeTable, DeValue};
 use crate::error::{Error, ErrorKind, Spot};
 use crate::nearest::did_you_mean;
 use crate::toml_error;
-
-/// Tables of a list, each with its place in it.
-pub type Apart<T> = Vec<(usize, Spanned<T>)>;
 
 /// A TOML file.
 pub struct TomlText {
@@ -47,28 +44,20 @@ impl TomlText {
         toml::from_str(&self.text).map_err(|error| toml_error::explain(&self.name, &self.text, &error))
     }
 
-    /// What the file says, with those tables of the list `key` apart that `apart` picks, each with its place in the list: tables of one list may be of
-    /// different kinds, and each kind has its own keys.
-    pub fn parse_apart<T: DeserializeOwned, A: DeserializeOwned>(
+    /// What the file says without its list `key`, and what `each` makes of the tables in that: they may be of different kinds, each with its own keys.
+    pub fn parse_apart<T: DeserializeOwned, A>(
         &self,
         key: &str,
-        apart: impl Fn(&DeTable) -> bool,
-    ) -> Result<(T, Apart<A>), Error> {
+        each: impl Fn(Spanned<DeValue>) -> Result<A, toml::de::Error>,
+    ) -> Result<(T, Vec<A>), Error> {
         let explain = |error: toml::de::Error| toml_error::explain(&self.name, &self.text, &error);
         let mut whole = DeTable::parse(&self.text).map_err(explain)?;
-        let mut others = Vec::new();
-        if let Some(list) = whole.get_mut().get_mut(key)
-            && let DeValue::Array(tables) = list.get_mut()
-        {
-            let picked = |table: &Spanned<DeValue>| table.get_ref().as_table().is_some_and(&apart);
-            let (theirs, rest): (Vec<_>, Vec<_>) =
-                std::mem::replace(tables, DeArray::new()).into_iter().enumerate().partition(|(_, table)| picked(table));
-            *tables = rest.into_iter().map(|(_, table)| table).collect();
-            for (at, table) in theirs {
-                others.push((at, Spanned::<A>::deserialize(table.into_deserializer()).map_err(explain)?));
-            }
-        }
-        Ok((T::deserialize(whole.into_deserializer()).map_err(explain)?, others))
+        let tables = match whole.get_mut().get_mut(key).map(Spanned::get_mut) {
+            Some(DeValue::Array(tables)) => std::mem::replace(tables, DeArray::new()),
+            _ => DeArray::new(),
+        };
+        let tables = tables.into_iter().map(each).collect::<Result<_, _>>().map_err(explain)?;
+        Ok((T::deserialize(whole.into_deserializer()).map_err(explain)?, tables))
     }
 
     /// A complaint about the value at `span`.

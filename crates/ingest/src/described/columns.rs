@@ -54,6 +54,7 @@ pub(super) struct Columns {
     pub groups: Vec<Group>,
     pub sums: Vec<Sum>,
     pub empty: Vec<String>,
+    pub empty_is_zero: bool,
     pub keep: Vec<(usize, Vec<String>)>,
     pub drop: Vec<(usize, Vec<String>)>,
     pub total: Vec<(usize, Vec<String>)>,
@@ -128,6 +129,7 @@ pub(super) fn columns(given: &Context, sheet: &Sheet, texts: &mut Texts) -> Resu
         groups,
         sums: Vec::new(),
         empty: description.empty.clone(),
+        empty_is_zero: description.empty_is_zero,
     };
     columns.sums = sums(given, sheet, texts, &columns, &mut mapping)?;
     Ok((columns, mapping))

@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use saylau_definition::{Constituencies, ContestOf, FILE, Layout, Settings};
+use saylau_definition::{Constituencies, ContestOf, ElectionFile, FILE, Layout, Settings};
 use saylau_sheets::error::{Error, ErrorKind};
+use saylau_sheets::nearest::did_you_mean;
 use saylau_tally::count::Account;
 use saylau_tally::election::{BallotOption, Constituency, Role};
 use saylau_tally::message::say;
@@ -12,8 +13,13 @@ use saylau_tally::text::{Id, Text};
 use super::Described;
 use crate::inputs::Inputs;
 
-/// Gives each constituency of such a contest the options that its rows name, in their order.
-pub(crate) fn fill_in(settings: &mut Settings, inputs: &Inputs, described: &Described) -> Result<(), Error> {
+/// Gives each constituency of such a contest the options that its rows name, in their order, with what the contest says of some of them.
+pub(crate) fn fill_in(
+    settings: &mut Settings,
+    file: &ElectionFile,
+    inputs: &Inputs,
+    described: &Described,
+) -> Result<(), Error> {
     if settings.contests.iter().all(|contest| !contest.options_as_found) {
         return Ok(());
     }
@@ -21,7 +27,7 @@ pub(crate) fn fill_in(settings: &mut Settings, inputs: &Inputs, described: &Desc
         if !settings.contests[contest].options_as_found {
             continue;
         }
-        let papers = papers(settings, inputs, described, contest);
+        let mut papers = papers(settings, inputs, described, contest);
         let id = &settings.election.contests[contest].id;
         // Rows that cannot be taken say themselves why.
         if papers.values().all(Vec::is_empty) && described.uses.iter().all(|figures| figures.refused.is_empty()) {
@@ -30,6 +36,18 @@ pub(crate) fn fill_in(settings: &mut Settings, inputs: &Inputs, described: &Desc
             )));
         }
         let more = &mut settings.contests[contest];
+        for listed in std::mem::take(&mut more.shared) {
+            let mut found = papers.values_mut().flatten().filter(|option| option.id == listed.id).peekable();
+            // Misspelt, it would leave votes against all to be elected.
+            if found.peek().is_none() {
+                let meant =
+                    did_you_mean(listed.id.as_str(), papers.values().flatten().map(|option| option.id.as_str()));
+                let at = more.options_at.get(listed.id.as_str()).cloned().unwrap_or_default();
+                let error = file.complain(at, say!("no file names the option `{}`", listed.id));
+                return Err(error.help(say!("{meant}spell it as the files do, or remove it")));
+            }
+            found.for_each(|option| option.clone_from(&listed));
+        }
         let constituencies = &mut settings.election.contests[contest].constituencies;
         match more.constituencies {
             Constituencies::AsFound => {

@@ -38,6 +38,8 @@ pub(super) struct Station<'a> {
     pub rows: Vec<Origin>,
     /// Why a row of it could not be taken, which has a finding of its own.
     pub unread: Option<Code>,
+    /// Whether one of its sources says that an option without a figure has no votes.
+    empty_is_zero: bool,
 }
 
 impl<'a> Station<'a> {
@@ -50,6 +52,7 @@ impl<'a> Station<'a> {
             added: Vec::new(),
             rows: Vec::new(),
             unread: None,
+            empty_is_zero: false,
         }
     }
 
@@ -61,6 +64,7 @@ impl<'a> Station<'a> {
         self.added.clear();
         self.rows.clear();
         self.unread = None;
+        self.empty_is_zero = false;
     }
 
     /// The votes in the order of the ballot paper.
@@ -81,7 +85,7 @@ impl<'a> Station<'a> {
             return Some(Reason::new(Code::ProtocolWithoutFigures).text("station", located.station.as_str()));
         }
         let as_found = scope.settings.contests[located.contest].options_as_found;
-        let missing = self.votes.iter().position(Option::is_none).filter(|_| !as_found)?;
+        let missing = self.votes.iter().position(Option::is_none).filter(|_| !as_found && !self.empty_is_zero)?;
         Some(
             Reason::new(Code::CellEmpty)
                 .text("column", scope.ballot(located.contest, located.ballot)[missing].id.as_str()),
@@ -104,6 +108,7 @@ impl<'a> Station<'a> {
 
     /// Enters the figures of a row.
     pub fn take(&mut self, using: usize, located: &Located, figures: &[Figure], origin: Origin) -> Result<(), Reason> {
+        self.empty_is_zero |= self.all[using].description.empty_is_zero;
         // Most rows have one figure, and need no list.
         if let [figure] = figures {
             let line = self.line(using, located, figure.choice)?;

@@ -191,8 +191,9 @@ impl<'a> Table<'a> {
                 continue;
             }
             let any = |rules: &[(usize, Vec<String>)]| rules.iter().any(|rule| fits(rule, &row));
-            let is_total = any(&columns.total);
-            if any(&columns.drop) || is_total {
+            let is_dropped = any(&columns.drop);
+            let is_total = !is_dropped && any(&columns.total);
+            if is_dropped || is_total {
                 self.skipped.rows += 1;
                 if self.skipped.first.len() < LISTED {
                     self.skipped.first.push(in_file(row.place).line);
@@ -333,7 +334,7 @@ impl Columns {
         for Group { choice, votes } in &self.groups {
             let called = named(row, choice, last.1, texts, name);
             let Some(number) = self.sum(row, votes, false)? else {
-                if self.groups.len() == 1 {
+                if self.groups.len() == 1 && !self.empty_is_zero {
                     return Err(Reason::at(Code::CellEmpty, votes[0].0));
                 }
                 continue;

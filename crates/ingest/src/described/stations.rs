@@ -86,7 +86,7 @@ pub(super) struct Using<'a> {
     pub scope: &'a Scope<'a>,
     inputs: &'a Inputs,
     pub texts: &'a Texts,
-    description: &'a Description,
+    pub description: &'a Description,
     figures: &'a Extract,
     /// The contest of all rows, where the source names it.
     only: Option<usize>,

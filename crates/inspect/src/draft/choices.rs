@@ -153,6 +153,17 @@ impl DraftChoices {
         self.columns.iter().any(|given| matches!(role(given).as_str(), "choice" | "option" | "votes"))
     }
 
+    /// Whether a contest of this kind may be held in several constituencies.
+    pub(crate) fn splits(&self) -> bool {
+        let lists = matches!(self.rule, Some(DraftRule::PartyList | DraftRule::Question));
+        self.kind.in_constituencies() || (self.kind == DraftKind::Custom && !lists)
+    }
+
+    /// Whether yes and no are voted for.
+    pub(crate) fn answers(&self) -> bool {
+        self.kind == DraftKind::Referendum || self.rule == Some(DraftRule::Question)
+    }
+
     /// The roles that a person gives to columns, with their positions.
     fn given(&self, group: &Inspected) -> Result<Vec<(Role, Vec<usize>)>, DraftError> {
         let mut roles = Vec::new();

@@ -7,8 +7,8 @@ use saylau_sheets::opening::{Encoding, Wanted};
 use saylau_tally::message::Message;
 
 use super::options::{self, visible};
-use super::{Ballot, BallotOption, DraftChoices, DraftError, Prepared};
-use crate::survey::Survey;
+use super::{Ballot, BallotOption, DraftChoices, DraftError, Prepared, Rows};
+
 use crate::{FileContest, Inspected, Layout, Role};
 
 /// The identifier of the only contest.
@@ -16,6 +16,7 @@ pub(super) const CONTEST: &str = "contest";
 
 /// A contest as it is drafted.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[allow(clippy::struct_excessive_bools, reason = "each is a line of its own")]
 pub(super) struct Contest {
     /// Its identifier: where rows name it, the text by which they do.
     pub id: String,
@@ -27,7 +28,11 @@ pub(super) struct Contest {
     pub votes_found: bool,
     /// Whether its ballots are ranked.
     pub ranked: bool,
-    /// Who stands in it.
+    /// Whether a column names its constituencies.
+    pub apart: bool,
+    /// Whether the files name who stands in it.
+    pub as_found: bool,
+    /// Who stands in it; if the files name them, only those that have a role.
     pub options: Vec<BallotOption>,
     /// The constituencies with ballot papers of their own, where files of different ones name different options.
     pub papers: Vec<(String, Vec<BallotOption>)>,
@@ -36,8 +41,8 @@ pub(super) struct Contest {
 /// How a group of files tells the contests.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct InFiles {
-    /// What its rows say, where they name their choices.
-    pub survey: Survey,
+    /// The columns that name the contest of a row.
+    pub columns: Vec<usize>,
     /// Whether rows name their contest; otherwise all are of one.
     pub named: bool,
     /// That one.
@@ -60,13 +65,19 @@ pub(super) struct Contests {
 pub(super) fn of(prepared: &Prepared, choices: &DraftChoices) -> Result<Contests, DraftError> {
     let mut all = Contests { contests: Vec::new(), groups: Vec::new() };
     let mut seen = Vec::new();
-    for (group, survey) in prepared.groups.iter().zip(&prepared.surveys) {
+    for (group, rows) in prepared.groups.iter().zip(&prepared.rows) {
         let is_wanted = |name: &str| choices.contest.as_ref().is_none_or(|wanted| wanted == name);
         let mut told = InFiles { contest: CONTEST.to_owned(), ..InFiles::default() };
         let mut found: Vec<(String, Option<String>, Ballot)> = Vec::new();
-        match group.roles.layout {
-            Layout::Register | Layout::Unknown => {}
-            Layout::Cvr => {
+        match (rows, group.roles.layout) {
+            (Rows::Described(described), _) => {
+                let by_law = described.held_in(choices) != described.constituency;
+                for contest in &described.contests {
+                    all.add(&contest.id, contest.title.clone(), &contest.options).apart |= contest.apart || by_law;
+                }
+            }
+            (_, Layout::Register | Layout::Unknown) => {}
+            (_, Layout::Cvr) => {
                 let contests = group.form.contests();
                 seen.extend(contests.iter().map(|contest| contest.name.clone()));
                 let contests: Vec<&FileContest> =
@@ -75,29 +86,29 @@ pub(super) fn of(prepared: &Prepared, choices: &DraftChoices) -> Result<Contests
                     told.records.push((contest.name.clone(), all.of_records(contest, contests.len() == 1)));
                 }
             }
-            layout if survey.is_some() => {
+            (Rows::Ballots(survey), _) => {
                 if group.contest.is_some() {
                     told.contest = all.id_of(group);
                 }
-                told.survey = survey.clone().unwrap_or_default();
-                let several = told.survey.contests.len() > 1;
-                told.named = several && !told.survey.contest.is_empty();
-                for contest in &told.survey.contests {
+                told.columns.clone_from(&survey.contest);
+                let several = survey.contests.len() > 1;
+                told.named = several && !survey.contest.is_empty();
+                for contest in &survey.contests {
                     let id = if told.named { contest.name.clone() } else { told.contest.clone() };
                     // Several cells have `/` between them; one may have its own.
-                    let title = match told.survey.contest.as_slice() {
+                    let title = match survey.contest.as_slice() {
                         [_] => contest.name.clone(),
                         _ => contest.name.split('/').map(str::trim).collect::<Vec<_>>().join(" "),
                     };
                     let title = Some(title).filter(|title| !title.is_empty()).or_else(|| group.contest.clone());
-                    let in_parts = group.roles.of(Role::Choice).len() > 1;
-                    found.push((id, title, options::of_contest(contest, layout, in_parts)));
+
+                    found.push((id, title, options::of_ballots(contest)));
                 }
             }
             _ if group.contest.is_none() && !group.roles.of(Role::Contest).is_empty() => {
-                told.survey.contest = group.roles.of(Role::Contest);
+                told.columns = group.roles.of(Role::Contest);
                 told.named = true;
-                let contests = group.columns[told.survey.contest[0] - 1].values.iter();
+                let contests = group.columns[told.columns[0] - 1].values.iter();
                 let mut names: Vec<&String> = contests.map(|(name, _)| name).collect();
                 names.sort_unstable();
                 found.extend(
@@ -125,6 +136,7 @@ pub(super) fn of(prepared: &Prepared, choices: &DraftChoices) -> Result<Contests
         }
         all.groups.push(told);
     }
+    all.settle(prepared, choices);
     if let [only] = all.contests.as_mut_slice() {
         only.papers = papers(&prepared.groups, &all.groups);
     }
@@ -161,6 +173,31 @@ fn papers(groups: &[Inspected], told: &[InFiles]) -> Vec<(String, Vec<BallotOpti
 }
 
 impl Contests {
+    /// Says of each contest whether its constituencies and its options are as found in the files.
+    fn settle(&mut self, Prepared { groups, rows }: &Prepared, choices: &DraftChoices) {
+        let (mut apart, mut as_found) = (false, true);
+        for (group, rows) in groups.iter().zip(rows) {
+            if let Rows::Described(described) = rows {
+                as_found &= !described.listed;
+            } else {
+                apart |= choices.splits() && !group.roles.of(Role::Constituency).is_empty();
+                as_found &= matches!(group.roles.layout, Layout::Register | Layout::Unknown);
+            }
+        }
+        for contest in &mut self.contests {
+            contest.apart |= apart;
+            contest.as_found = as_found && contest.options.iter().all(|option| option.may_stand(choices));
+            // A ballot paper has each role once.
+            let mut roles = BTreeSet::new();
+            for option in &mut contest.options {
+                option.role = option.role.filter(|role| roles.insert(*role));
+            }
+            if contest.as_found {
+                contest.options.retain(|option| matches!(option.role, Some("against-all" | "write-in")));
+            }
+        }
+    }
+
     /// The identifier of the contest that all rows of a group are of.
     fn id_of(&self, group: &Inspected) -> String {
         let named = group.contest.as_ref().filter(|name| options::can_be_id(name));
@@ -197,8 +234,8 @@ impl Contests {
         let said = said.filter(|votes| usize::try_from(*votes).is_ok_and(|votes| votes <= options.len()));
         contest.votes_each = contest.votes_each.max(said.unwrap_or(1));
         contest.title = contest.title.take().or(title.filter(|title| title != id).map(|title| visible(&title)));
-        let known: BTreeSet<String> = contest.options.iter().map(|option| option.id.clone()).collect();
-        contest.options.extend(options.iter().filter(|option| !known.contains(&option.id)).cloned());
+        let mut known: BTreeSet<String> = contest.options.iter().map(|option| option.id.clone()).collect();
+        contest.options.extend(options.iter().filter(|option| known.insert(option.id.clone())).cloned());
         contest
     }
 }
@@ -229,6 +266,7 @@ pub(super) fn wanted(choices: &DraftChoices) -> Result<Wanted, DraftError> {
     let encoding = choices.encoding.as_deref().map(|encoding| toml::Value::from(encoding).try_into::<Encoding>());
     Ok(Wanted {
         encoding: encoding.transpose().map_err(|error| DraftError::File(Message::opened(error.message())))?,
+        guesses: true,
         member: choices.member.clone(),
         sheet: choices.sheet.clone(),
         ..Wanted::default()

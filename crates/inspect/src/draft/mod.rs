@@ -5,6 +5,7 @@
 
 mod choices;
 mod contests;
+mod described;
 mod options;
 pub(crate) mod place;
 pub(crate) mod reported;
@@ -19,10 +20,11 @@ use saylau_tally::count::Account;
 use saylau_tally::message::{Message, ToMessage, say};
 
 pub use self::choices::{DraftChoices, DraftKind, DraftRule};
+pub(crate) use self::described::{Cells, Described, says, totals};
 use self::place::Placed;
-pub(crate) use self::write::{Described, account, by_profile, copy, says};
+pub(crate) use self::write::{by_profile, copy};
 use super::survey::{self, Survey};
-use super::{ColumnType, Inspected, Layout, Role, Why, headings, look};
+use super::{ColumnType, Inspected, Layout, Role, Why, headings, look, proven};
 
 /// The beginning of an `election.toml`, and where its files belong.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -44,7 +46,7 @@ pub struct Draft {
 pub struct Assumed {
     /// What a person should look at.
     pub why: Message,
-    /// The line or the cells that it is about; may be empty.
+    /// The cells that it is about; may be empty.
     pub about: String,
 }
 
@@ -214,17 +216,27 @@ pub fn draft(inspected: &[Inspected], choices: &DraftChoices) -> Result<Draft, D
 /// Files with what a person said of them and what their rows say.
 pub(crate) struct Prepared {
     pub groups: Vec<Inspected>,
-    /// For each group, where its rows name their choices.
-    pub surveys: Vec<Option<Survey>>,
+    /// One for each group.
+    pub rows: Vec<Rows>,
+}
+
+/// What the rows of files say beyond their columns.
+pub(crate) enum Rows {
+    /// Nothing.
+    Plain,
+    /// They are ballots that name these choices.
+    Ballots(Survey),
+    /// Where their figures stand.
+    Described(Box<Described>),
 }
 
 /// Takes what a person says of the columns, and reads the rows by it.
 pub(crate) fn prepare(inspected: &[Inspected], choices: &DraftChoices) -> Result<Prepared, DraftError> {
     let mut groups: Vec<Inspected> = inspected.to_vec();
     // What a person says of columns holds for the first files that are no register.
-    let named = groups.iter_mut().find(|group| group.roles.layout != Layout::Register || inspected.len() == 1);
-    if let Some(group) = named {
-        choices.apply(group)?;
+    let named = inspected.iter().position(|group| group.roles.layout != Layout::Register || inspected.len() == 1);
+    if let Some(named) = named {
+        choices.apply(&mut groups[named])?;
     }
     let mut groups: Vec<Inspected> = groups.iter().flat_map(headings::contests).flat_map(choices::contests).collect();
     let is_wanted = |group: &Inspected| choices.contest.is_some() && group.contest == choices.contest;
@@ -232,9 +244,19 @@ pub(crate) fn prepare(inspected: &[Inspected], choices: &DraftChoices) -> Result
         groups.retain(|group| group.contest.is_none() || is_wanted(group));
     }
     let wanted = contests::wanted(choices)?;
-    let survey = |group: &Inspected| survey::is_needed(group).then(|| survey::of(group, &wanted)).transpose();
-    let surveys = groups.iter().map(survey).collect::<Result<_, _>>();
-    Ok(Prepared { surveys: surveys.map_err(|error| DraftError::File(error.to_message()))?, groups })
+    let rows = |group: &Inspected| match group.roles.layout {
+        _ if group.files.iter().any(|file| file.path == "-") => Err(DraftError::StandardInput),
+        Layout::Choice => {
+            survey::of(group, &wanted).map(Rows::Ballots).map_err(|error| DraftError::File(error.to_message()))
+        }
+        Layout::Long => {
+            let is_named = named.is_some_and(|named| inspected[named].files == group.files);
+            let told = if is_named { choices.told(group)? } else { None };
+            Ok(Rows::Described(proven::described(group, &wanted, &told.unwrap_or_default(), choices)?.into()))
+        }
+        _ => Ok(Rows::Plain),
+    };
+    Ok(Prepared { rows: groups.iter().map(rows).collect::<Result<_, _>>()?, groups })
 }
 
 /// Writes the draft.
@@ -247,7 +269,7 @@ pub(crate) fn draft_of(prepared: &Prepared, choices: &DraftChoices) -> Result<Dr
     if contests.contests.is_empty() {
         return Err(DraftError::NothingToCount);
     }
-    Ok(write::draft(groups, choices, &place::of(groups)?, &contests))
+    Ok(write::draft(prepared, choices, &place::of(groups)?, &contests))
 }
 
 /// Why files hold nothing to count.
@@ -300,6 +322,13 @@ pub(super) struct BallotOption {
     pub column: Option<usize>,
 }
 
+impl BallotOption {
+    /// Whether it can be on the ballot paper: only a rule of one's own knows names written in.
+    fn may_stand(&self, choices: &DraftChoices) -> bool {
+        self.role != Some("write-in") || (choices.kind == DraftKind::Custom && !choices.answers())
+    }
+}
+
 /// A day as the file writes it.
 pub(super) fn day(date: Date) -> String {
     date.to_string()
@@ -311,19 +340,17 @@ pub(super) fn role_names() -> Vec<&'static str> {
     choices::ROLES.iter().map(|(name, _)| *name).chain(accounts).collect()
 }
 
-/// Why a role was taken, for a comment.
-pub(super) fn because(why: Why) -> Message {
-    match why {
-        Why::Header => say!("by the header"),
-        Why::Relation => say!("by the sums"),
-        Why::Values => say!("by the values"),
-        Why::Place => say!("by position"),
-        Why::Person => say!("as named"),
-    }
+/// Columns as a person knows them: by their headers, or else by their positions.
+fn called<'h>(columns: impl Iterator<Item = (usize, &'h str)>) -> Message {
+    let names = columns.map(|(position, header)| match options::visible(header) {
+        header if header.is_empty() => say!("column {}", position),
+        header => Message::same(format!("“{header}”")),
+    });
+    names.reduce(|before, name| say!("{before}, {name}")).unwrap_or_default()
 }
 
 /// Whether a role is taken by a guess that should be looked at.
-pub(super) fn is_guess(role: Role, why: Why) -> bool {
+pub(super) fn is_guess((role, why): (Role, Why)) -> bool {
     !matches!(role, Role::Unknown | Role::Empty | Role::Beside)
         && matches!(why, Why::Relation | Why::Values | Why::Place)
 }

@@ -7,7 +7,7 @@ use saylau_tally::text::Id;
 
 use super::{Ballot, BallotOption};
 use crate::survey::Contest;
-use crate::{Inspected, Layout, Role};
+use crate::{Inspected, Role};
 use saylau_columns::headers::{self, Says};
 use saylau_cvr::ballot::is_write_in;
 use saylau_cvr::words;
@@ -63,8 +63,8 @@ pub(super) fn of_names<'n>(names: impl Iterator<Item = &'n str>) -> Vec<BallotOp
     names.enumerate().map(option).collect()
 }
 
-/// The ballot paper of a contest whose choices come in the rows: as votes of protocols, or as ballots. Names may stand there in several parts.
-pub(super) fn of_contest(contest: &Contest, layout: Layout, in_parts: bool) -> Ballot {
+/// The ballot paper of a contest whose ballots name their choice.
+pub(super) fn of_ballots(contest: &Contest) -> Ballot {
     let mut ballot = Ballot::default();
     let mut taken = BTreeSet::new();
     let mut ids: BTreeMap<&str, String> = BTreeMap::new();
@@ -76,27 +76,20 @@ pub(super) fn of_contest(contest: &Contest, layout: Layout, in_parts: bool) -> B
             }
             _ => None,
         };
-        if let (Layout::Long, Some(account)) = (layout, account) {
-            if Account::from_name(value) != Some(account) {
-                ballot.spellings.push((value.clone(), account.name().to_owned()));
-            }
-            continue;
-        }
-        if let (Layout::Choice, Some(mark)) = (layout, mark(account).or_else(|| words::mark(value))) {
+        if let Some(mark) = mark(account).or_else(|| words::mark(value)) {
             ballot.marks.entry(mark).or_default().push(value.clone());
             continue;
         }
         // Several choices on one ballot are none.
-        if layout == Layout::Choice && value.contains('|') {
+        if value.contains('|') {
             continue;
         }
-        let name = if in_parts { visible(&value.replace('/', " ")) } else { visible(value) };
-        let id = free_id(&mut taken, if in_parts { &name } else { value }, ballot.options.len() + 1);
+        let id = free_id(&mut taken, value, ballot.options.len() + 1);
         if id != *value {
             ballot.spellings.push((value.clone(), id.clone()));
         }
         ids.insert(value, id.clone());
-        ballot.options.push(BallotOption { id, name, role: role(value), column: None });
+        ballot.options.push(BallotOption { id, name: visible(value), role: role(value), column: None });
     }
     let alike =
         contest.alike.iter().filter_map(|(value, usual)| Some((value.clone(), ids.get(usual.as_str())?.clone())));

@@ -16,10 +16,14 @@ pub(super) fn of<'t>(titles: impl IntoIterator<Item = &'t str>, told: Option<u64
     let title = title.unwrap_or_default();
     let (number, check) = match (said, told) {
         (Some(said), Some(told)) if said != told && !several => {
-            (Some(told), Some(say!("the title says otherwise: “{title}”")))
+            (Some(told), Some(say!("the title gives another number of seats: “{title}”")))
         }
-        (Some(said), told) => (Some(said), (told != Some(said)).then(|| say!("as the title says: “{title}”"))),
-        (None, told) => (told, told.filter(|_| several).map(|_| say!("the same number in every contest"))),
+        (Some(said), told) => {
+            (Some(said), (told != Some(said)).then(|| say!("the number of seats is taken from the title “{title}”")))
+        }
+        (None, told) => {
+            (told, told.filter(|_| several).map(|seats| say!("every contest has the same number of seats: {seats}")))
+        }
     };
     Seats { number, check }
 }
@@ -51,8 +55,11 @@ mod tests {
             let seats = of([title], Some(told), several);
             (seats.number, seats.check.map(|check| check.to_string()).unwrap_or_default())
         };
-        assert_eq!(of("Ward 3 (1 seat)", 2, true), (Some(1), "as the title says: “Ward 3 (1 seat)”".to_owned()));
-        assert_eq!(of("Ward 3", 2, true), (Some(2), "the same number in every contest".to_owned()));
+        assert_eq!(
+            of("Ward 3 (1 seat)", 2, true),
+            (Some(1), "the number of seats is taken from the title “Ward 3 (1 seat)”".to_owned())
+        );
+        assert_eq!(of("Ward 3", 2, true), (Some(2), "every contest has the same number of seats: 2".to_owned()));
         assert_eq!(of("Ward 3", 2, false), (Some(2), String::new()));
         assert_eq!(of("Council (2 seats)", 3, false).0, Some(3), "of one contest a person knows it");
     }

@@ -18,15 +18,13 @@ use super::contests::{Contest, Contests, InFiles};
 use super::options::visible;
 use super::reported;
 use super::{
-    Assumed, Ballot, BallotOption, Draft, DraftChoices, DraftKind, DraftRule, Files, Open, because, day, is_guess,
+    Assumed, Ballot, BallotOption, Draft, DraftChoices, DraftKind, Files, Open, Prepared, Rows, day, is_guess,
 };
 use crate::look;
-use crate::survey::Survey;
+
 use crate::{FileRead, Form, Inspected, Layout, Role, Unnamed, Why};
 use saylau_columns::headers;
 use saylau_cvr::votes_in;
-
-pub(crate) use self::described::{Described, account, says};
 
 /// A column's header longer than this is named by its position, and its header stands in a comment.
 const LONGEST_NAME: usize = 40;
@@ -38,16 +36,22 @@ const LONGEST_OF_SEVERAL: usize = 80;
 const ONE_CONSTITUENCY: &str = "# constituency = [{ id = \"1\" }]  # OPEN: if all stations are of one constituency, take away the first #; if not, write constituencies = \"as-found\" here, and under [source.columns] which column names them: constituency = \"COLUMN\"";
 
 /// The text of the file, what is open in it and what should be looked at.
-pub(super) fn draft(groups: &[Inspected], choices: &DraftChoices, files: &Files, contests: &Contests) -> Draft {
+pub(super) fn draft(
+    Prepared { groups, rows }: &Prepared,
+    choices: &DraftChoices,
+    files: &Files,
+    contests: &Contests,
+) -> Draft {
     let mut writer = Writer::default();
     writer.head(groups, choices);
     for contest in &contests.contests {
-        writer.contest(contest, (contests.contests.len() > 1, in_constituencies(groups, choices)), groups, choices);
+        writer.contest(contest, contests.contests.len() > 1, groups, choices);
     }
-    for ((group, names), told) in groups.iter().zip(&files.named).zip(&contests.groups) {
-        match group.roles.layout {
-            Layout::Register => writer.register(group, names, choices),
-            Layout::Unknown => writer.unknown(group, names),
+    for (((group, rows), names), told) in groups.iter().zip(rows).zip(&files.named).zip(&contests.groups) {
+        match (rows, group.roles.layout) {
+            (Rows::Described(described), _) => writer.described((group, described), groups, names, choices),
+            (_, Layout::Register) => writer.register(group, names, choices),
+            (_, Layout::Unknown) => writer.unknown(group, names),
             _ => writer.source((group, told), groups, names, choices),
         }
     }
@@ -77,7 +81,8 @@ impl Writer {
         }
         match (&choices.title, groups.first().and_then(title_above)) {
             (None, Some(title)) => {
-                self.check(&format!("title = {}", text(&visible(title))), say!("the first line of the file"));
+                let why = say!("the title is the first line of the file");
+                self.check_about(&format!("title = {}", text(&visible(title))), why, visible(title));
             }
             (title, _) => self.key("title", &text(&visible(title.as_deref().unwrap_or(&id)))),
         }
@@ -103,18 +108,12 @@ impl Writer {
         self.key("kind", &text(choices.kind.name()));
     }
 
-    fn contest(
-        &mut self,
-        contest: &Contest,
-        (several, apart): (bool, bool),
-        groups: &[Inspected],
-        choices: &DraftChoices,
-    ) {
+    fn contest(&mut self, contest: &Contest, several: bool, groups: &[Inspected], choices: &DraftChoices) {
         self.begin_contest(&contest.id, choices);
         if let Some(title) = &contest.title {
             self.key("title", &text(title));
         }
-        if choices.kind == DraftKind::Custom && !answers(choices) {
+        if choices.kind == DraftKind::Custom && !choices.answers() {
             // `City Council (Vote for 3)` may stand above the table of an only contest.
             let above = groups.iter().flat_map(|group| &group.notes_above).filter(|_| !several);
             let most = u64::try_from(contest.options.len()).unwrap_or(u64::MAX);
@@ -130,7 +129,7 @@ impl Writer {
                 (each, _) if contest.votes_found && choices.votes_each.is_none() => {
                     self.check(
                         &format!("votes_each = {each}"),
-                        say!("no ballot has more marks, but more may be allowed"),
+                        say!("no ballot has more than {each} marks; if more are allowed, say --votes-each"),
                     );
                 }
                 (each, _) => self.key("votes_each", &each.to_string()),
@@ -142,8 +141,12 @@ impl Writer {
                 say!("the ballots are ranked; first preferences are counted, and elect only where this line says so"),
             );
         }
+        if contest.as_found {
+            self.line("options = \"as-found\"  # whoever the files name");
+        }
+        let apart = contest.apart || choices.kind.in_constituencies();
         if apart && contest.papers.is_empty() {
-            if groups.iter().any(|group| !group.roles.of(Role::Constituency).is_empty()) {
+            if contest.apart {
                 self.line("constituencies = \"as-found\"  # in the files");
             } else {
                 // The name of a file is no constituency, and neither is a column taken at random.
@@ -156,7 +159,7 @@ impl Writer {
             let titles = std::iter::once(title).chain(above.map(|note| &note.cell));
             self.rule(choices, titles.map(String::as_str), several || apart);
         }
-        if splits(choices) && !contest.papers.is_empty() {
+        if choices.splits() && !contest.papers.is_empty() {
             for (constituency, options) in &contest.papers {
                 self.line("\n[[contest.constituency]]");
                 self.key("id", &text(constituency));
@@ -164,7 +167,7 @@ impl Writer {
             }
             return;
         }
-        if contest.options.is_empty() {
+        if contest.options.is_empty() && !contest.as_found {
             self.open(
                 Open::Options,
                 "# OPEN: the options on the ballot paper, each as\n# [[contest.option]]\n# id = \"a\"",
@@ -174,16 +177,13 @@ impl Writer {
     }
 
     fn options(&mut self, table: &str, options: &[BallotOption], choices: &DraftChoices) {
-        let answers = answers(choices);
-        // Only a rule of one's own knows names written in.
-        let written_in = choices.kind == DraftKind::Custom && !answers;
+        let answers = choices.answers();
         let mut unsaid = false;
-        if let Some(strange) = options.iter().find(|option| !written_in && !answers && option.role == Some("write-in"))
-        {
+        if let Some(strange) = options.iter().find(|option| !answers && !option.may_stand(choices)) {
             let name = visible(&strange.name);
             self.check("", say!("the law has no names written in: the votes of {name} are not counted, and you have to say what they are"));
         }
-        for option in options.iter().filter(|option| written_in || option.role != Some("write-in")) {
+        for option in options.iter().filter(|option| option.may_stand(choices)) {
             self.line(&format!("\n[[{table}]]"));
             self.key("id", &text(&option.id));
             if option.name != option.id {
@@ -209,7 +209,7 @@ impl Writer {
     fn register(&mut self, group: &Inspected, names: &[String], choices: &DraftChoices) {
         self.line("\n[register]");
         self.key("file", &text(names.first().map_or("", String::as_str)));
-        self.lie_of_the_rows(group, &Survey::default(), choices);
+        self.lie_of_the_rows(group, choices);
         self.line("[register.columns]");
         self.places(group, choices);
         if let Some(columns) = group.roles.accounts().get(&Account::OnList) {
@@ -239,16 +239,12 @@ impl Writer {
         self.line("\n[[source]]");
         self.key("kind", &text(if ballots { "ballots" } else { "protocols" }));
         self.key("layout", &text(group.roles.layout.name()));
-        self.key("files", &format!("[{}]", names.iter().map(|name| text(name)).collect::<Vec<_>>().join(", ")));
+        self.files(group, groups, names);
         if !told.named && group.roles.layout != Layout::Cvr {
             self.key("contest", &text(&told.contest));
         }
-        let counted_from_ballots = groups.iter().any(|other| other.roles.layout.is_ballots());
-        if !ballots && counted_from_ballots {
-            self.line("use = \"check\"  # the ballots are counted");
-        }
-        self.lie_of_the_rows(group, &told.survey, choices);
-        self.blank_votes(group, &told.survey);
+        self.lie_of_the_rows(group, choices);
+        self.blank_votes(group, &group.roles.of(Role::Option));
         let is_told = |at: &usize| group.roles.columns[at - 1].1 == Why::Person && group.roles.layout == Layout::Wide;
         let no_votes: Vec<usize> = group.roles.of(Role::Beside).into_iter().filter(is_told).collect();
         if !no_votes.is_empty() {
@@ -261,38 +257,12 @@ impl Writer {
         self.stations_columns(group);
         self.places(group, choices);
         if told.named {
-            self.columns("contest", group, &told.survey.contest);
+            self.columns("contest", group, &told.columns);
         }
-        for (key, role) in [("ballot", Role::Ballot), ("choice", Role::Choice), ("votes", Role::Votes)] {
-            let used = match group.roles.layout {
-                Layout::Choice => key != "votes",
-                Layout::Long => key != "ballot",
-                Layout::Marks | Layout::Cvr => key == "ballot",
-                _ => false,
-            };
-            let positions = group.roles.of(role);
-            if used && !positions.is_empty() {
-                let long = group.roles.layout == Layout::Long;
-                let key = if key == "choice" && long { "option" } else { key };
-                self.columns(key, group, if long { &positions } else { &positions[..1] });
+        for (role, is_read) in [(Role::Ballot, ballots), (Role::Choice, group.roles.layout == Layout::Choice)] {
+            if let Some(&first) = group.roles.of(role).first().filter(|_| is_read) {
+                self.columns(role.name(), group, &[first]);
             }
-        }
-        match told.survey.by_party {
-            Some(true) => self.check(
-                "",
-                say!("each party has a contest of its own, as in a primary; if all stood against each other, leave the party out"),
-            ),
-            Some(false) => self.check(
-                "",
-                say!("all parties compete in one contest; if this was a primary, name the party's column as the contest's too"),
-            ),
-            None => {}
-        }
-        if !told.survey.parts.is_empty() {
-            if told.survey.parts == group.roles.of(Role::Votes) {
-                self.check("", say!("each candidate has several rows in a station; they are added up"));
-            }
-            self.columns("parts", group, &told.survey.parts);
         }
         if matches!(group.roles.layout, Layout::Wide | Layout::Columns) {
             self.accounts(group);
@@ -303,19 +273,27 @@ impl Writer {
         for (name, id) in &told.records {
             self.key(&text(name), &text(id));
         }
-        self.ballot(group, &told.ballot);
+        self.ballot(group, &told.ballot, choices);
         self.versions(group);
     }
 
+    /// The files of a source. Beside ballots, protocols only check them.
+    fn files(&mut self, group: &Inspected, groups: &[Inspected], names: &[String]) {
+        self.key("files", &format!("[{}]", names.iter().map(|name| text(name)).collect::<Vec<_>>().join(", ")));
+        if !group.roles.layout.is_ballots() && groups.iter().any(|other| other.roles.layout.is_ballots()) {
+            self.line("use = \"check\"  # the ballots are counted");
+        }
+    }
+
     /// The separator, the header, and what else a reader of rows must know.
-    fn lie_of_the_rows(&mut self, group: &Inspected, survey: &Survey, choices: &DraftChoices) {
+    fn lie_of_the_rows(&mut self, group: &Inspected, choices: &DraftChoices) {
         self.how_it_is_written(group, choices);
         match group.form {
             Form::Rows => {
                 if group.header_rows != 1 {
                     self.key("header_rows", &group.header_rows.to_string());
                 }
-                self.rows_passed_over(group, survey);
+                self.rows_passed_over(group);
                 self.numbers(group);
             }
             Form::Columns(_) => self.numbers(group),
@@ -332,7 +310,7 @@ impl Writer {
             if choices.encoding.is_some() || encoding.starts_with("utf-") {
                 self.line(&encoded);
             } else {
-                self.check(&encoded, say!("look at the letters in the names"));
+                self.check(&encoded, say!("its letters are read as {encoding}: look at the names"));
             }
         }
         for (key, value) in [("member", &choices.member), ("sheet", &choices.sheet)] {
@@ -347,21 +325,14 @@ impl Writer {
         }
     }
 
-    fn blank_votes(&mut self, group: &Inspected, survey: &Survey) {
-        let votes = match group.roles.layout {
-            Layout::Wide | Layout::Columns => group.roles.of(Role::Option),
-            Layout::Long if !survey.gaps => group.roles.of(Role::Votes),
-            _ => Vec::new(),
-        };
-        let blank: u64 = votes.iter().map(|position| group.columns[position - 1].blank).sum();
-        if blank > 0 {
+    fn blank_votes(&mut self, group: &Inspected, votes: &[usize]) {
+        let blank: u64 =
+            votes.iter().filter_map(|position| group.columns.get(position - 1)).map(|column| column.blank).sum();
+        if blank > 0 && !group.roles.layout.is_ballots() {
             self.check(
                 "# empty_votes = \"zero\"",
                 say!("blank cells of votes: {blank}; if they mean 0, write empty_votes = \"zero\", else their rows are not counted"),
             );
-        }
-        if survey.gaps {
-            self.check("empty_votes = \"zero\"", say!("no row in a station means no votes there"));
         }
     }
 
@@ -370,10 +341,13 @@ impl Writer {
         let Form::Columns(turned) = &group.form else { return };
         self.key("line", &turned.line.to_string());
         if let Some(first) = turned.first_station {
-            self.check(&format!("first_station = {first}"), say!("what comes before it is read as totals"));
+            self.check(
+                &format!("first_station = {first}"),
+                say!("the columns before column {first} are read as totals"),
+            );
         }
         if let Some(last) = turned.last_station {
-            self.check(&format!("last_station = {last}"), say!("what comes after it is read as totals"));
+            self.check(&format!("last_station = {last}"), say!("the columns after column {last} are read as totals"));
         }
         let merged: Vec<String> = turned.merged.iter().map(|&line| column_name(group, line)).collect();
         if !merged.is_empty() {
@@ -386,12 +360,6 @@ impl Writer {
         let ballots = group.roles.layout.is_ballots();
         match group.roles.station.as_slice() {
             [] if ballots => {}
-            [] if group.roles.layout == Layout::Long => {
-                self.check(
-                    "station = { file = \"name\" }",
-                    say!("no column names polling stations, so the file counts as one"),
-                );
-            }
             [] => self.open(Open::Station, "# station = 1  # OPEN: the column that names the station"),
             columns => self.columns("station", group, columns),
         }
@@ -402,11 +370,11 @@ impl Writer {
             self.columns("region", group, &[region]);
         }
         let merged: Vec<String> = group.merged.iter().map(|&position| column_name(group, position)).collect();
-        if !merged.is_empty() && matches!(group.roles.layout, Layout::Wide | Layout::Long) {
+        if !merged.is_empty() && group.roles.layout == Layout::Wide {
             let merged = merged.join(", ");
-            self.check(&format!("merged = [{merged}]"), say!("empty cells repeat the cell above them"));
+            self.check_about(&format!("merged = [{merged}]"), say!("empty cells repeat the cell above them"), merged);
         }
-        if let Some(&constituency) = group.roles.of(Role::Constituency).first().filter(|_| splits(choices)) {
+        if let Some(&constituency) = group.roles.of(Role::Constituency).first().filter(|_| choices.splits()) {
             self.columns("constituency", group, &[constituency]);
         }
     }
@@ -424,15 +392,19 @@ impl Writer {
     }
 
     /// The columns of the options, or the spellings of the choices.
-    fn ballot(&mut self, group: &Inspected, ballot: &Ballot) {
-        let with_column: Vec<(&BallotOption, usize)> =
-            ballot.options.iter().filter_map(|option| Some((option, option.column?))).collect();
-        if !with_column.is_empty() {
-            // Said once for all of them.
-            let roles = with_column.iter().map(|(_, column)| group.roles.columns[column - 1]);
-            match roles.into_iter().find(|&(role, why)| is_guess(role, why)).map(|(_, why)| because(why)) {
-                Some(why) => self.check("[source.options]", say!("options recognised {why}")),
-                None => self.line("[source.options]"),
+    fn ballot(&mut self, group: &Inspected, ballot: &Ballot, choices: &DraftChoices) {
+        let with_column: Vec<(&BallotOption, usize)> = ballot
+            .options
+            .iter()
+            .filter(|option| option.may_stand(choices))
+            .filter_map(|option| Some((option, option.column?)))
+            .collect();
+        if let Some(((_, first), (_, last))) = with_column.first().zip(with_column.last()) {
+            if with_column.iter().any(|(_, column)| is_guess(group.roles.columns[column - 1])) {
+                let (first, last, columns) = (called(group, &[*first]), called(group, &[*last]), with_column.len());
+                self.check("[source.options]", say!("the choices are {first} to {last}, {columns} in all"));
+            } else {
+                self.line("[source.options]");
             }
         }
         for (option, column) in with_column {
@@ -447,7 +419,10 @@ impl Writer {
             self.key(&text(spelling), &text(meaning));
         }
         for (spelling, meaning) in &ballot.alike {
-            self.check(&format!("{} = {}", text(spelling), text(meaning)), say!("taken for another spelling of it"));
+            self.check(
+                &format!("{} = {}", text(spelling), text(meaning)),
+                say!("“{}” is taken to be “{}”", visible(spelling), visible(meaning)),
+            );
         }
         if !ballot.marks.is_empty() {
             self.line("[source.marks]");
@@ -466,12 +441,12 @@ impl Writer {
         let value = if let [only] = named.as_slice() { only.clone() } else { format!("[{}]", named.join(", ")) };
         let line = format!("{key} = {value}");
         let header = header_in_comment(group, positions);
-        let mut guessed = positions.iter().map(|position| group.roles.columns[position - 1]);
-        match guessed.rfind(|&(role, why)| is_guess(role, why)).map(|(_, why)| because(why)) {
-            Some(why) if header.is_empty() => self.check(&line, say!("recognised {why}")),
-            Some(why) => self.check(&line, say!("“{header}”, recognised {why}")),
-            None if header.is_empty() => self.line(&line),
-            None => self.line(&format!("{line}  # {header}")),
+        if positions.iter().any(|position| is_guess(group.roles.columns[position - 1])) {
+            self.check(&line, say!("{what} are in {names}", what = held(key), names = called(group, positions)));
+        } else if header.is_empty() {
+            self.line(&line);
+        } else {
+            self.line(&format!("{line}  # {header}"));
         }
     }
 
@@ -481,16 +456,14 @@ impl Writer {
 
     /// A line that rests on what was only recognised, or none, and what a person should look at.
     fn check(&mut self, line: &str, why: Message) {
+        self.check_about(line, why, String::new());
+    }
+
+    /// The same, with the cells that it is about.
+    fn check_about(&mut self, line: &str, why: Message, about: String) {
         let between = if line.is_empty() { "" } else { "  " };
         self.line(&format!("{line}{between}# CHECK: {why}"));
-        // The name of a table and a line that is none yet say nothing more.
-        let about = if line.starts_with(['#', '[']) || line.ends_with('[') { "" } else { line };
-        // A person reads the value, and not its key.
-        let about = about
-            .strip_prefix("merged = ")
-            .or(about.strip_prefix("title = "))
-            .map_or(about, |value| value.trim_matches(['[', ']']));
-        let assumed = Assumed { why, about: about.to_owned() };
+        let assumed = Assumed { why, about };
         if !self.assumed.contains(&assumed) {
             self.assumed.push(assumed);
         }
@@ -507,6 +480,24 @@ impl Writer {
         // Writing to a text cannot fail.
         let _ = writeln!(self.out, "{line}");
     }
+}
+
+/// What the columns of a key hold.
+fn held(key: &str) -> Message {
+    match key {
+        "station" | "station_else" | "region" | "constituency" => say!("the places"),
+        "contest" => say!("the contests"),
+        "choice" => say!("the voters' choices"),
+        "valid" => say!("the valid ballots"),
+        "invalid" => say!("the invalid ballots"),
+        "in_boxes" => say!("the ballots cast"),
+        _ => say!("other numbers of ballots"),
+    }
+}
+
+/// Columns as a person knows them.
+fn called(group: &Inspected, positions: &[usize]) -> Message {
+    super::called(positions.iter().map(|position| (*position, group.columns[position - 1].header.as_str())))
 }
 
 /// The title that stands above a table.
@@ -552,22 +543,6 @@ fn votes_a_ballot(group: &Inspected) -> Option<u128> {
         _ => return None,
     };
     (ballots > 0 && votes > ballots).then(|| votes.div_ceil(ballots))
-}
-
-/// Whether a contest of this kind may be held in several constituencies.
-fn splits(choices: &DraftChoices) -> bool {
-    let lists = matches!(choices.rule, Some(DraftRule::PartyList | DraftRule::Question));
-    choices.kind.in_constituencies() || (choices.kind == DraftKind::Custom && !lists)
-}
-
-/// Whether yes and no are voted for.
-fn answers(choices: &DraftChoices) -> bool {
-    choices.kind == DraftKind::Referendum || choices.rule == Some(DraftRule::Question)
-}
-
-fn in_constituencies(groups: &[Inspected], choices: &DraftChoices) -> bool {
-    let found = groups.iter().any(|group| !group.roles.of(Role::Constituency).is_empty());
-    splits(choices) && (found || choices.kind.in_constituencies())
 }
 
 /// How the file names a column: by its header where that is short and stands once, else by its position.

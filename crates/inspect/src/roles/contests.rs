@@ -1,32 +1,30 @@
-//! Which columns tell the contests of rows that name who is voted for, and which only places.
+//! Which columns tell the contests of ballots, and which only places.
 
+use std::collections::hash_map::Entry;
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use saylau_cvr::ballot::is_write_in;
 
-use super::choices::follows;
-use super::{Layout, Role, Roles, Why, is_number, says};
+use super::{Role, Roles, Why, is_number, says};
 use saylau_columns::column::{self, Column, ColumnType};
 use saylau_columns::headers::{self, Says};
 use saylau_columns::matrix::{MISSING, Matrix};
 
-/// Settles which columns tell contests: offices, the days of several elections, and districts in which others stand than elsewhere or of which a
+/// Settles which columns tell contests: offices, and districts in which others stand than elsewhere or of which a
 /// station has one for each office. Other districts name places.
 pub(super) fn assign(roles: &mut Roles, columns: &[Column], matrix: &Matrix) {
     let of = |role| roles.of(role).into_iter().map(|position| position - 1).collect::<Vec<_>>();
     let rows = Rows { columns, matrix, chosen: of(Role::Choice) };
     let (offices, mut districts) = (of(Role::Contest), [of(Role::Constituency), of(Role::Place)].concat());
     let station = Some(of(Role::Station)).filter(|station| !station.is_empty()).unwrap_or_else(|| of(Role::Region));
-    let days = if roles.layout == Layout::Long { rows.days() } else { Vec::new() };
-    if rows.chosen.is_empty() || (offices.is_empty() && station.len() + districts.len() + days.len() < 2) {
+    if rows.chosen.is_empty() || (offices.is_empty() && station.len() + districts.len() < 2) {
         return;
     }
-    let places = [station.as_slice(), &districts, &days].concat();
-    let mut told = days;
+    let mut told = Vec::new();
     for office in offices {
         let name = rows.name_of(office, roles);
         roles.columns[office] = (Role::Beside, Why::Values);
-        told.extend(name.filter(|_| !rows.is_rank(office, &places)));
+        told.extend(name);
     }
     rows.with_districts(&mut told, &mut districts, station);
     for at in told {
@@ -35,7 +33,7 @@ pub(super) fn assign(roles: &mut Roles, columns: &[Column], matrix: &Matrix) {
     }
 }
 
-/// Rows that name who is voted for.
+/// Ballots that name their choice.
 struct Rows<'a> {
     columns: &'a [Column],
     matrix: &'a Matrix,
@@ -44,17 +42,6 @@ struct Rows<'a> {
 }
 
 impl Rows<'_> {
-    /// The columns of days and years, where there are several: each had an election.
-    fn days(&self) -> Vec<usize> {
-        let day = |at: &usize| self.columns[*at].distinct > 1 && says(&self.columns[*at]) == Some(Says::Day);
-        (0..self.columns.len()).filter(day).collect()
-    }
-
-    /// Whether a position is a rank: no two share it in a place.
-    fn is_rank(&self, office: usize, places: &[usize]) -> bool {
-        is_number(&self.columns[office]) && self.matrix.different(&[places, &[office]].concat()) == self.matrix.rows()
-    }
-
     /// The column with the names of an office that is a code, or else its own.
     fn name_of(&self, office: usize, roles: &Roles) -> Option<usize> {
         let names = |at: &usize| {
@@ -120,4 +107,20 @@ impl Rows<'_> {
         }
         (own * 100).checked_div(all)
     }
+}
+
+/// Whether a column has one value wherever some others are the same, and these are the same in several rows.
+fn follows(matrix: &Matrix, others: &[usize], column: usize) -> bool {
+    let mut values: HashMap<Vec<u64>, u64> = HashMap::new();
+    let mut again = 0;
+    for row in 0..matrix.rows() {
+        let value = matrix.columns[column][row];
+        let key = others.iter().map(|&other| matrix.columns[other][row]).collect();
+        match values.entry(key) {
+            Entry::Occupied(known) if *known.get() != value => return false,
+            Entry::Occupied(_) => again += 1,
+            Entry::Vacant(free) => drop(free.insert(value)),
+        }
+    }
+    again > 0
 }

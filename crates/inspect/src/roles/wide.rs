@@ -1,10 +1,8 @@
 //! What the columns of figures mean where a row is the protocol of a station.
 
-use std::collections::BTreeMap;
-
 use saylau_tally::count::Account;
 
-use super::{Role, Roles, Why, is_number};
+use super::{Role, Roles, Why, is_number, names_an_option};
 use crate::totals;
 use saylau_columns::column::Column;
 use saylau_columns::headers::{self, Says};
@@ -19,13 +17,28 @@ pub(super) fn assign(
     matrix: &Matrix,
     relations: &[Relation],
 ) {
-    let made = that_make_the_valid(roles, columns, says, matrix);
-    one_column_an_account(roles, made.as_ref().map(|(valid, _)| *valid));
-    options(roles, columns, says, relations, made.map(|(_, options)| options));
+    // Figures that prove nothing are only proposed.
+    if roles.of(Role::Option).is_empty() {
+        propose(roles, columns, says, relations);
+    }
+    let valid = valid(roles, matrix, relations);
+    one_column_an_account(roles, valid);
     boxes(roles, relations);
     issued_outside(roles, relations);
     ballots(roles, says, matrix);
     blank_ones(roles, matrix);
+}
+
+/// Takes the parts of the longest sum for the options; without one, all figures that nothing explains.
+fn propose(roles: &mut Roles, columns: &[Column], says: &[Option<Says>], relations: &[Relation]) {
+    let free: Vec<usize> = (1..=columns.len()).filter(|position| is_free(roles, columns, says, position - 1)).collect();
+    let sums =
+        relations.iter().filter(|sum| sum.comparison == Compared::Equal && sum.left.len() == 1).map(|sum| &sum.right);
+    let sums = sums.filter(|parts| parts.len() > 2 && parts.iter().all(|part| free.contains(part)));
+    for position in sums.max_by_key(|parts| parts.len()).unwrap_or(&free) {
+        roles.columns[position - 1] =
+            (Role::Option, if names_an_option(&columns[position - 1]) { Why::Header } else { Why::Place });
+    }
 }
 
 /// Where blank ballots stand beside the invalid ones and not among them, both are invalid: some station has more of them, or only with both do the ballots
@@ -33,10 +46,7 @@ pub(super) fn assign(
 fn blank_ones(roles: &mut Roles, matrix: &Matrix) {
     let of = |account| roles.of(Role::Account(account)).first().copied();
     let (Some(blank), Some(invalid)) = (of(Account::Blank), of(Account::Invalid)) else { return };
-    let number = |position: usize, row: usize| match matrix.columns[position - 1][row] {
-        MISSING => 0,
-        number => u128::from(number),
-    };
+    let number = |position: usize, row: usize| sum(matrix, &[position], row);
     let votes = roles.of(Role::Option);
     let adds_up = |boxes: usize, row: usize| {
         let ballots = votes.iter().chain([&blank, &invalid]).map(|position| number(*position, row)).sum::<u128>();
@@ -63,79 +73,6 @@ fn one_column_an_account(roles: &mut Roles, valid: Option<usize>) {
     }
 }
 
-fn options(
-    roles: &mut Roles,
-    columns: &[Column],
-    says: &[Option<Says>],
-    relations: &[Relation],
-    made: Option<Vec<usize>>,
-) {
-    let answers: Vec<usize> = (0..columns.len())
-        .filter(|&at| is_number(&columns[at]) && matches!(says[at], Some(Says::Yes | Says::No | Says::AgainstAll)))
-        .collect();
-    // Under the names of several contests stand those who stand in each, whatever adds up.
-    let mut under: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
-    for at in (0..columns.len()).filter(|&at| is_free(roles, columns, says, at) || answers.contains(&at)) {
-        under.entry(&columns[at].heading).or_default().push(at);
-    }
-    if under.len() > 1 && under.iter().all(|(heading, people)| !heading.is_empty() && people.len() > 1) {
-        for at in under.into_values().flatten() {
-            roles.columns[at] = (Role::Option, Why::Header);
-        }
-        return;
-    }
-    let of_ways = |parts: &[usize]| parts.iter().all(|part| says[part - 1] == Some(Says::VotesInOneWay));
-    let by_sum = sum_of_options(roles, relations).filter(|(_, parts)| !of_ways(parts));
-    let by_sum = by_sum.map(|(valid, parts)| (Some(valid), parts));
-    let by_sum = made.map(|parts| (None, parts)).or(by_sum);
-    if let Some((valid, parts)) = by_sum.or_else(|| Some((None, rest_of_the_boxes(roles, relations)?))) {
-        if let Some(valid) = valid.filter(|valid| roles.columns[valid - 1].0 == Role::Unknown) {
-            roles.columns[valid - 1] = (Role::Account(Account::Valid), Why::Relation);
-        }
-        let (first, last) = (parts.iter().min().copied(), parts.iter().max().copied());
-        for position in parts {
-            roles.columns[position - 1] = (Role::Option, Why::Relation);
-        }
-        // A list without a single vote is in no sum, and stands among the others.
-        let between = first.zip(last).map_or(0..0, |(first, last)| first..last);
-        for position in between {
-            if is_free(roles, columns, says, position - 1) {
-                roles.columns[position - 1] = (Role::Option, Why::Place);
-            }
-        }
-        for at in 0..columns.len() {
-            if is_numbered(roles, columns, says, at) {
-                roles.columns[at] = (Role::Option, Why::Header);
-            }
-        }
-        return;
-    }
-    let numbered: Vec<usize> = (0..columns.len()).filter(|&at| is_numbered(roles, columns, says, at)).collect();
-    if numbered.len() >= 2 || answers.len() >= 2 {
-        for at in numbered.into_iter().chain(answers) {
-            roles.columns[at] = (Role::Option, Why::Header);
-        }
-        return;
-    }
-    // The options stand behind the accounts in every protocol, but beside those of their own contest; without accounts all figures are votes.
-    let own = |at: usize| {
-        let heading = &columns[at].heading;
-        !heading.is_empty()
-            && (0..columns.len()).any(|at| columns[at].heading == *heading && is_free(roles, columns, says, at))
-    };
-    let last = (0..columns.len()).rev().find(|&at| roles.columns[at].0.account().is_some() && !own(at));
-    let behind: Vec<usize> =
-        (last.map_or(0, |at| at + 1)..columns.len()).filter(|&at| is_free(roles, columns, says, at)).collect();
-    let anywhere = || (0..columns.len()).filter(|&at| is_free(roles, columns, says, at)).collect::<Vec<_>>();
-    let taken = if behind.is_empty() { anywhere() } else { behind };
-    for at in taken {
-        roles.columns[at] = (Role::Option, Why::Place);
-    }
-    for at in answers {
-        roles.columns[at] = (Role::Option, Why::Header);
-    }
-}
-
 /// A column of figures that nothing has explained.
 fn is_free(roles: &Roles, columns: &[Column], says: &[Option<Says>], at: usize) -> bool {
     let unexplained = !matches!(
@@ -148,72 +85,27 @@ fn is_free(roles: &Roles, columns: &[Column], says: &[Option<Says>], at: usize) 
     roles.columns[at].0 == Role::Unknown && is_number(&columns[at]) && unexplained && named
 }
 
-fn is_numbered(roles: &Roles, columns: &[Column], says: &[Option<Says>], at: usize) -> bool {
-    let header = columns[at].header.rsplit(" / ").next().unwrap_or_default();
-    is_free(roles, columns, says, at) && headers::ballot_number(header).is_some()
+/// The column of the valid ballots that the votes make. If no header names them, it is the one that nothing else explains.
+fn valid(roles: &mut Roles, matrix: &Matrix, relations: &[Relation]) -> Option<usize> {
+    let (options, called) = (roles.of(Role::Option), roles.of(Role::Account(Account::Valid)));
+    let adds_up = |whole: &usize| {
+        let holds = |row: &usize| sum(matrix, &options, *row) == sum(matrix, &[*whole], *row);
+        10 * (0..matrix.rows()).filter(holds).count() >= 9 * matrix.rows()
+    };
+    if !called.is_empty() {
+        return called.into_iter().find(adds_up);
+    }
+    let sums =
+        relations.iter().filter(|relation| relation.comparison == Compared::Equal).map(|relation| relation.left[0]);
+    let valid = sums.filter(|whole| roles.columns[whole - 1].0 == Role::Unknown).find(adds_up)?;
+    roles.columns[valid - 1] = (Role::Account(Account::Valid), Why::Relation);
+    Some(valid)
 }
 
-/// The column that is the sum of three or more that nothing has explained, and those: the valid ballots and the options. Where a
-/// header names the valid ballots, two will do.
-fn sum_of_options(roles: &Roles, relations: &[Relation]) -> Option<(usize, Vec<usize>)> {
-    let role = |position: usize| roles.columns[position - 1].0;
-    let valid = roles.of(Role::Account(Account::Valid)).first().copied();
-    let sums = relations.iter().filter(|relation| relation.comparison == Compared::Equal);
-    let sums = sums.filter_map(|relation| match relation.left.as_slice() {
-        [whole] => Some((*whole, relation.right.clone())),
-        _ => None,
-    });
-    let fits = |(whole, parts): &(usize, Vec<usize>)| {
-        let unexplained = parts.iter().all(|&part| role(part) == Role::Unknown);
-        match valid {
-            Some(valid) => unexplained && *whole == valid && parts.len() >= 2,
-            None => unexplained && role(*whole) == Role::Unknown && parts.len() >= 3,
-        }
-    };
-    sums.filter(fits).max_by_key(|(_, parts)| parts.len())
-}
-
-/// A column of valid ballots, and the columns side by side that make it in every row, by their positions.
-fn that_make_the_valid(
-    roles: &Roles,
-    columns: &[Column],
-    says: &[Option<Says>],
-    matrix: &Matrix,
-) -> Option<(usize, Vec<usize>)> {
-    let free: Vec<usize> = (0..columns.len()).filter(|&at| is_free(roles, columns, says, at)).collect();
-    let number = |at: usize, row: usize| match matrix.columns[at][row] {
-        MISSING => 0,
-        number => u128::from(number),
-    };
-    let adds_up = |valid: usize, run: &[usize]| {
-        (0..matrix.rows()).all(|row| run.iter().map(|&at| number(at, row)).sum::<u128>() == number(valid, row))
-    };
-    let made = |valid: usize| {
-        let row = (0..matrix.rows()).find(|&row| number(valid, row) > 0)?;
-        (0..free.len()).find_map(|from| {
-            let sums = free[from..].iter().scan(0, |sum, &at| {
-                *sum += number(at, row);
-                (*sum <= number(valid, row)).then_some(*sum)
-            });
-            let runs = sums.enumerate().filter(|(more, sum)| *more > 0 && *sum == number(valid, row));
-            runs.map(|(more, _)| &free[from..=from + more]).find(|run| adds_up(valid, run))
-        })
-    };
-    roles.of(Role::Account(Account::Valid)).into_iter().find_map(|valid| {
-        let run = made(valid - 1)?;
-        Some((valid, run.iter().map(|at| at + 1).collect()))
-    })
-}
-
-/// The columns that make the ballots in the boxes together with the invalid ones, where no column holds the valid ones: the options.
-fn rest_of_the_boxes(roles: &Roles, relations: &[Relation]) -> Option<Vec<usize>> {
-    let invalid = roles.of(Role::Account(Account::Invalid)).first().copied()?;
-    let boxes = roles.of(Role::Account(Account::InBoxes));
-    let sums = relations.iter().filter(|relation| relation.comparison == Compared::Equal);
-    let mut sums = sums.filter(|relation| relation.left == boxes && relation.right.contains(&invalid));
-    let parts: Vec<usize> = sums.next()?.right.iter().copied().filter(|part| *part != invalid).collect();
-    let unexplained = parts.iter().all(|part| roles.columns[part - 1].0 == Role::Unknown);
-    (parts.len() >= 2 && unexplained).then_some(parts)
+/// What some columns make together in a row.
+fn sum(matrix: &Matrix, positions: &[usize], row: usize) -> u128 {
+    let numbers = positions.iter().map(|position| matrix.columns[position - 1][row]);
+    numbers.filter(|number| *number != MISSING).map(u128::from).sum()
 }
 
 /// Where the ballots in mobile boxes are those issued outside and others, such as those of voters who voted early, all of these
@@ -274,10 +166,7 @@ fn ballots(roles: &mut Roles, says: &[Option<Says>], matrix: &Matrix) {
             continue;
         }
         let accounts = roles.accounts();
-        let sum = |columns: &[usize], row: usize| -> u128 {
-            let numbers = columns.iter().map(|position| matrix.columns[position - 1][row]);
-            numbers.filter(|number| *number != MISSING).map(u128::from).sum()
-        };
+        let sum = |columns: &[usize], row: usize| sum(matrix, columns, row);
         let share = |fits: &dyn Fn(usize) -> bool| (0..matrix.rows()).filter(|&row| fits(row)).count() * 100;
         let mut votes = roles.of(Role::Option);
         votes.extend(accounts.get(&Account::Invalid).into_iter().flatten());

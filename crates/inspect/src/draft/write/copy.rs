@@ -12,7 +12,7 @@ use saylau_tally::text::Language;
 use super::super::contests::Contest;
 use super::super::options::{of_names, visible};
 use super::super::{BallotOption, place};
-use super::{Writer, answers, stem, text};
+use super::{Writer, stem, text};
 use crate::beginning::table;
 use crate::settle::{UNCHECKED, count_something_else};
 use crate::{Draft, DraftChoices, Inspected, Tally};
@@ -35,7 +35,7 @@ pub(crate) fn copy(counted: &Tally, groups: &[Inspected], choices: &DraftChoices
         let paper = contest.constituencies.iter().flat_map(|only| &only.options);
         let mut options = of_names(paper.map(|option| option.name.get(Language::English)));
         let abstains = |option: &BallotOption| {
-            answers(choices) && headers::read(&option.name) == Some(Says::Account(Account::Blank))
+            choices.answers() && headers::read(&option.name) == Some(Says::Account(Account::Blank))
         };
         let blank = options.iter().position(abstains);
         let contradicts = |station: &&StationCount| {
@@ -57,7 +57,7 @@ pub(crate) fn copy(counted: &Tally, groups: &[Inspected], choices: &DraftChoices
     }
     // Nobody knows which contest such a row is of, so each gets one.
     for (at, contest) in contests.iter().enumerate() {
-        rows.extend(uncounted(loaded, contest, answers(choices)).take(if at == 0 { usize::MAX } else { 1 }));
+        rows.extend(uncounted(loaded, contest, choices.answers()).take(if at == 0 { usize::MAX } else { 1 }));
     }
     let apart = choices.kind.in_constituencies();
     if apart {
@@ -65,7 +65,7 @@ pub(crate) fn copy(counted: &Tally, groups: &[Inspected], choices: &DraftChoices
         contests = vec![Contest { id: "contest".to_owned(), votes_each: 1, papers, ..Contest::default() }];
     }
     for contest in &contests {
-        writer.contest(contest, (contests.len() > 1, apart), groups, choices);
+        writer.contest(contest, contests.len() > 1, groups, choices);
     }
     writer.line("\n[[source]]");
     for assumed in &counted.draft.assumed {
@@ -74,7 +74,7 @@ pub(crate) fn copy(counted: &Tally, groups: &[Inspected], choices: &DraftChoices
     if unchecked {
         writer.check("", UNCHECKED);
     }
-    if loaded.findings.iter().any(|finding| finding.code == Code::CellEmpty) && !answers(choices) {
+    if loaded.findings.iter().any(|finding| finding.code == Code::CellEmpty) && !choices.answers() {
         writer.check("", say!("empty cells count as no votes"));
     }
     for source in &loaded.sources {

@@ -7,8 +7,8 @@ use saylau_tally::text::Language;
 use serde::Deserialize;
 use toml::Spanned;
 
-use super::{Writer, answers, stem, text};
-use crate::draft::place;
+use super::{Writer, stem, text};
+use crate::draft::{BallotOption, options, place};
 use crate::{Draft, DraftChoices, DraftKind};
 
 /// What of a profile is looked at.
@@ -31,7 +31,7 @@ pub(crate) fn by_profile(
     contests: &[Contest],
     choices: &DraftChoices,
 ) -> Option<Draft> {
-    if answers(choices) {
+    if choices.answers() {
         return None;
     }
     let files = place::of_paths(paths);
@@ -50,11 +50,20 @@ pub(crate) fn by_profile(
         if choices.kind == DraftKind::Custom {
             writer.rule(choices, [contest.title.get(Language::English)], contests.len() > 1);
         }
+        writer.options("contest.option", &with_roles(contest), choices);
     }
     writer.line("");
     let names: Vec<String> = files.iter().map(|(_, name)| text(name)).collect();
     writer.out.push_str(&with_files(profile, &format!("[{}]", names.join(", ")))?);
     Some(writer.finish(files))
+}
+
+/// The options of a contest that are nobody.
+fn with_roles(contest: &Contest) -> Vec<BallotOption> {
+    let options = contest.constituencies.iter().flat_map(|constituency| &constituency.options);
+    let mut options = options::of_names(options.map(|option| option.id.as_str()));
+    options.retain(|option| option.id == option.name && matches!(option.role, Some("against-all" | "write-in")));
+    options
 }
 
 /// The comment and the sources of a profile, each with its files.

@@ -1,30 +1,23 @@
 //! Writes what a source must know of the rows of its files: which are no data, which of several protocols counts, how numbers are
 //! written.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use super::{Writer, column_name, reported, text};
-use crate::survey::Survey;
-use crate::{ColumnType, Inspected, Role, Unnamed, Written};
+use crate::draft::Cells;
+use crate::{ColumnType, Inspected, Role, Written};
 use saylau_columns::headers;
 use saylau_tally::message::say;
 
 impl Writer {
-    /// Rows of totals and notes, which would be stations that there are not, and those that hold no votes for anybody.
-    pub(super) fn rows_passed_over(&mut self, group: &Inspected, survey: &Survey) {
-        let mut cells: BTreeMap<usize, BTreeSet<String>> = survey.no_votes.clone();
+    /// Rows of totals and notes, which would be stations that there are not.
+    pub(super) fn rows_passed_over(&mut self, group: &Inspected) {
+        let mut cells = Cells::new();
         let mut take = |column: usize, cell: &str| {
             cells.entry(column).or_default().insert(cell.to_owned());
         };
         for (column, cell) in &group.total_cells {
             take(*column, cell);
-        }
-        let station = group.roles.station.last().copied().unwrap_or(1);
-        if group.unnamed == Unnamed::Sums {
-            take(station, "");
-        }
-        if let Some(cells) = &group.sum_row {
-            take(station, cells.get(station - 1).map_or("", String::as_str));
         }
         for row in group.below.first.iter().filter(|row| (1..=group.columns.len()).contains(&row.column)) {
             take(row.column, &row.cell);
@@ -41,17 +34,13 @@ impl Writer {
         if cells.is_empty() {
             return;
         }
-        self.check("skip = [", say!("not counted, as they are totals, notes or headers"));
+        self.passed_over("skip = [", &cells);
         for (column, cells) in cells {
             let column = column_name(group, column);
             if cells.contains("") {
                 self.line(&format!("    {{ column = {column}, empty = true }},"));
             }
             let cells: Vec<String> = cells.iter().filter(|cell| !cell.is_empty()).map(|cell| text(cell)).collect();
-            if let Some(assumed) = self.assumed.last_mut() {
-                let between = if assumed.about.is_empty() || cells.is_empty() { "" } else { ", " };
-                assumed.about = [&assumed.about, between, &cells.join(", ")].concat();
-            }
             match cells.as_slice() {
                 [] => {}
                 [only] => self.line(&format!("    {{ column = {column}, equals = {only} }},")),
@@ -59,6 +48,13 @@ impl Writer {
             }
         }
         self.line("]");
+    }
+
+    /// A line by which the rows with these cells are not counted.
+    pub(super) fn passed_over(&mut self, line: &str, cells: &Cells) {
+        let cells: Vec<String> =
+            cells.values().flatten().filter(|cell| !cell.is_empty()).map(|cell| text(cell)).collect();
+        self.check_about(line, say!("not counted, as they are totals, notes or headers"), cells.join(", "));
     }
 
     /// Which of several protocols of a station is counted.
@@ -105,7 +101,9 @@ impl Writer {
             marks.iter().filter_map(|(key, mark)| Some(format!("{key} = {}", text(&mark.as_ref()?.to_string()))));
         let marks: Vec<String> = marks.collect();
         if !marks.is_empty() {
-            self.check(&format!("numbers = {{ {} }}", marks.join(", ")), say!("how numbers are written"));
+            let fraction = decimal.map(|mark| format!("{mark}0")).unwrap_or_default();
+            let example = format!("1{}234{fraction}", String::from_iter(thousands));
+            self.check(&format!("numbers = {{ {} }}", marks.join(", ")), say!("{example} is read as 1234"));
         }
         if written.contains(&Written::FormulaText) {
             self.check("cells = \"formula-text\"", say!("cells hold texts as formulas, such as =\"017\""));

@@ -38,20 +38,23 @@ impl Writer {
             match &choices.bar {
                 Some(bar) if rule == DraftRule::Majority && !bar.trim().starts_with('>') => {
                     let bar = bar.trim();
-                    let why = say!("{bar} exactly is enough; if more is needed, write more_than");
+                    let why = say!("exactly {bar} is enough; if more is needed, say --bar '>{bar}'");
                     self.check(&format!("bar = {}", bar_of(bar)), why);
                 }
                 Some(bar) => self.key("bar", &bar_of(bar)),
                 None if rule == DraftRule::PartyList => {
                     self.line("# bar = { not_less_than = \"7\" }  # none, unless you write one");
                 }
-                None => self.check("bar = { more_than = \"50\" }", say!("more than half")),
+                None => self.check(
+                    "bar = { more_than = \"50\" }",
+                    say!("it takes more than half of the votes; --bar sets another share"),
+                ),
             }
             match &choices.base {
                 Some(base) => self.key("base", &text(base)),
                 None => self.check(
                     "base = \"valid\"",
-                    say!("shares are taken of the valid ballots; write ballots to take them of all"),
+                    say!("shares are taken of the valid ballots; with --base ballots, of all ballots"),
                 ),
             }
         }
@@ -59,11 +62,14 @@ impl Writer {
             DraftRule::PartyList => match &choices.method {
                 Some(method) => self.key("method", &text(method)),
                 None => {
-                    self.check("method = \"largest-remainders\"", say!("other methods are d-hondt and sainte-lague"));
+                    self.check(
+                        "method = \"largest-remainders\"",
+                        say!("seats go by largest remainders; --method also knows d-hondt and sainte-lague"),
+                    );
                 }
             },
             DraftRule::Majority => {
-                self.check("runoff = true", say!("the two with the most votes go to a second round"));
+                self.check("runoff = true", say!("if nobody has enough, the first two go to a second round"));
             }
             _ => {}
         }

@@ -1,0 +1,149 @@
+//! The layouts of ballots.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::mem::take;
+
+use saylau_sheets::column_name::ColumnName;
+use saylau_sheets::error::Error;
+use saylau_tally::message::say;
+use serde::Deserialize;
+use toml::Spanned;
+
+use super::{Spellings, Within, lacks};
+use crate::format::{Ranks, WithoutContest};
+use crate::sources::{ColumnOfOption, ContestOf, ContestsInFile, Layout, MarkSpellings, Reading, SourceSettings};
+use crate::values::{OneOrMany, many};
+
+layout! {
+    /// Ballots that name their choice.
+    struct Choice {
+        #[serde(default)]
+        choices: Spellings,
+        marks: Option<Spanned<NoChoice>>,
+    }
+    struct ChoiceColumns {
+        ballot: Option<Spanned<ColumnName>>,
+        choice: Option<Spanned<ColumnName>>,
+    }
+}
+
+/// What stands for a ballot without a valid choice.
+#[derive(Default, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct NoChoice {
+    blank: Option<Vec<String>>,
+    invalid: Option<Vec<String>>,
+    overvoted: Option<Vec<String>>,
+    separator: Option<String>,
+}
+
+pub(super) fn choice((reading, span): Within, mut format: Choice) -> Result<SourceSettings, Error> {
+    let (at, written) = format.marks.take().map(|marks| (marks.span(), marks.into_inner())).unwrap_or_default();
+    let usual = MarkSpellings::default();
+    let marks = MarkSpellings {
+        blank: written.blank.unwrap_or(usual.blank),
+        invalid: written.invalid.unwrap_or(usual.invalid),
+        overvoted: written.overvoted.unwrap_or(usual.overvoted),
+        separator: written.separator.or(usual.separator).filter(|separator| !separator.is_empty()),
+    };
+    refuse_two_meanings((reading, at), &[&marks.blank, &marks.invalid, &marks.overvoted])?;
+    format.settings((reading, span), |format, contest| {
+        let (columns_at, columns) = (format.columns.span(), format.columns.get_mut());
+        let choice = columns.choice.take().ok_or_else(|| lacks((reading, columns_at), "choice"))?;
+        let choices = reading.choices(&format.choices, contest, false)?;
+        Ok(Layout::Choice { ballot: columns.ballot.take(), choice, choices, marks })
+    })
+}
+
+layout! {
+    /// Ballots with a mark in the column of an option.
+    struct Marked {
+        options: Option<ColumnOfOption>,
+        marks: Option<Spanned<MarkCells>>,
+    }
+    struct MarkedColumns {
+        ballot: Option<Spanned<ColumnName>>,
+    }
+}
+
+#[derive(Default, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct MarkCells {
+    marked: Option<Vec<String>>,
+    unmarked: Option<Vec<String>>,
+}
+
+pub(super) fn marks((reading, span): Within, mut format: Marked) -> Result<SourceSettings, Error> {
+    let (at, written) = format.marks.take().map(|marks| (marks.span(), marks.into_inner())).unwrap_or_default();
+    let marked = written.marked.unwrap_or_else(|| ["1", "x", "X"].map(str::to_owned).into());
+    let unmarked = written.unmarked.unwrap_or_else(|| ["0", ""].map(str::to_owned).into());
+    refuse_two_meanings((reading, at), &[&marked, &unmarked])?;
+    format.settings((reading, span), |format, contest| {
+        let options = reading.options(format.options.take(), contest)?;
+        Ok(Layout::Marks { ballot: format.columns.get_mut().ballot.take(), options, marked, unmarked })
+    })
+}
+
+fn refuse_two_meanings((reading, marks): Within, lists: &[&Vec<String>]) -> Result<(), Error> {
+    let mut seen = BTreeSet::new();
+    match lists.iter().copied().flatten().find(|text| !seen.insert(text.as_str())) {
+        Some(text) => Err(reading.file.complain(marks, say!("`{text}` would have two meanings"))),
+        None => Ok(()),
+    }
+}
+
+layout! {
+    /// Ballots with all contests on each, as a voting system exports them.
+    struct Cvr {
+        #[serde(default)]
+        contests: Spellings,
+        #[serde(default)]
+        choices: Spellings,
+        without_contest: Option<WithoutContest>,
+        /// An earlier spelling of one line of `[source.contests]`.
+        contest_in_file: Option<Spanned<String>>,
+        /// An earlier spelling of the contest's `ranks`.
+        ranks: Option<Ranks>,
+    }
+    struct CvrColumns {
+        ballot: Option<Spanned<ColumnName>>,
+    }
+}
+
+pub(super) fn cvr((reading, span): Within, mut format: Cvr) -> Result<SourceSettings, Error> {
+    let source = format.settings((reading, span), |format, contest| {
+        Ok(Layout::Cvr {
+            ballot: format.columns.get_mut().ballot.take(),
+            contests: format.contests_in_file(reading)?,
+            choices: reading.choices(&format.choices, contest, false)?,
+            without_contest: format.without_contest,
+        })
+    })?;
+    if !source.rules.are_default() || format.header_rows.is_some() {
+        let message = say!("`header_rows`, `skip_rows`, `skip`, `numbers` and `cells` have no meaning in this layout");
+        return Err(reading.file.complain(format.layout.span(), message));
+    }
+    Ok(source)
+}
+
+impl Cvr {
+    pub(super) fn ranks_in(&self, contest: &str) -> bool {
+        self.ranks.is_some() && self.contest.as_ref().is_some_and(|named| named.get_ref() == contest)
+    }
+
+    fn contests_in_file(&self, Reading { file, election, .. }: &Reading) -> Result<ContestsInFile, Error> {
+        let only = self.contest.as_ref().map(|contest| file.contest(contest, election)).transpose()?;
+        if let (Some(name), None) = (&self.contest_in_file, only) {
+            let message = say!("`contest_in_file` names a contest of the file, and `contest` does not say which it is");
+            let help = say!("write it as a line of `[source.contests]`: \"name in the file\" = \"contest\"");
+            return Err(file.complain(name.span(), message).help(help));
+        }
+        let mut contests = ContestsInFile { named: Vec::new(), positions: BTreeMap::new(), only };
+        for (name, contest) in self.contests.iter().chain(self.contest_in_file.as_ref().zip(self.contest.as_ref())) {
+            let folded = name.get_ref().split_whitespace().collect::<Vec<_>>().join(" ");
+            contests.positions.insert(folded, file.contest(contest, election)?);
+            contests.named.push(name.clone());
+        }
+        Ok(contests)
+    }
+}
