@@ -147,7 +147,7 @@ impl Facts<'_> {
         for fact in list {
             fact.contest = *known.entry((fact.contest, fact.part)).or_insert_with(|| {
                 let names = [contests[fact.contest as usize].text.as_str(), parts[fact.part as usize].as_str()];
-                contests.push(Name::new(names.join(" ").trim()));
+                contests.push(Name { text: names.join(" ").trim().to_owned(), ..contests[fact.contest as usize] });
                 u32::try_from(contests.len() - 1).unwrap_or(u32::MAX)
             });
         }

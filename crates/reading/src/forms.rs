@@ -21,7 +21,7 @@ pub use self::rows::{Choice, figure_a_row};
 use saylau_tally::message::{Message, say};
 
 use crate::column::{Column, Figure, Kind};
-use crate::facts::Facts;
+use crate::facts::{Facts, Name};
 use crate::grid::{Aside, Class};
 use crate::laws::{Judged, judge};
 use crate::table::Table;
@@ -188,12 +188,20 @@ fn have_tenths(standing: &[(usize, u128)], districts: usize, tenths: u128) -> bo
     10 * votes(districts) > tenths * votes(0)
 }
 
-/// What a contest is called by these columns in a row.
-fn title(columns: &[&Column], row: usize) -> String {
+/// What a contest is called by these columns in a row. Numbers of voters may stand among offices, but a constituency may have any name.
+fn title(columns: &[&Column], row: usize) -> Name {
     use words::Account::{Ballots, Electors, Invalid};
-    let cells = || columns.iter().map(|column| column.name_of(row)).filter(|cell| !cell.is_empty());
-    let nobody = cells().find(|cell| matches!(words::account(cell), Some(Electors | Ballots | Invalid)));
-    nobody.map_or_else(|| cells().collect::<Vec<_>>().join(" "), str::to_owned)
+    let nobody = |column: &&Column| {
+        let name = Name::new(column.name_of(row));
+        let counts = matches!(
+            (name.account, column.header),
+            (Some(Electors | Ballots), None)
+                | (Some(Electors | Ballots | Invalid), Some(Header::Contest | Header::Party))
+        );
+        (counts && !words::is_constituency(&column.name)).then_some(name)
+    };
+    let cells = columns.iter().map(|column| column.name_of(row)).filter(|cell| !cell.is_empty());
+    columns.iter().find_map(nobody).unwrap_or_else(|| Name { text: cells.collect::<Vec<_>>().join(" "), account: None })
 }
 
 /// Why rows that tell the hours apart have to be asked about.

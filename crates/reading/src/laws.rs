@@ -65,8 +65,8 @@ pub enum Change {
     OtherPlaces(Vec<Fact>),
     /// Each row belongs to a contest of its part.
     Apart,
-    /// Each place decides for itself.
-    PlacesApart,
+    /// Each place decides for itself, or together with the place that is listed for it.
+    PlacesApart(Vec<u32>),
 }
 
 impl Change {
@@ -101,11 +101,14 @@ impl Change {
                 facts.list.sort_by_key(|fact| fact.row);
             }
             Self::Apart => facts.apart(),
-            Self::PlacesApart => {
+            Self::PlacesApart(with) => {
                 facts.parts = (0..facts.places.count())
                     .map(|place| facts.places.name(u32::try_from(place).unwrap_or(0)))
                     .collect();
-                facts.list.iter_mut().for_each(|fact| fact.part = fact.place);
+                facts
+                    .list
+                    .iter_mut()
+                    .for_each(|fact| fact.part = with.get(fact.place as usize).copied().unwrap_or(fact.place));
                 facts.apart();
             }
         }

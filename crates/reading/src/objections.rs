@@ -14,7 +14,7 @@ pub(crate) fn objection(table: &Table, proposal: &Proposal) -> Option<Message> {
     let objections: &[Objection] = if table.told.says_votes() || proposal.judged.facts.ballots {
         &[]
     } else if proposal.roles.votes.is_empty() {
-        &[counts_voters, rows_of_people, by_rank, numbered, no_whole_numbers]
+        &[counts_voters, no_total, rows_of_people, by_rank, numbered, no_whole_numbers]
     } else {
         &[other_votes, unopposed, two_tables, interleaved]
     };
@@ -72,6 +72,28 @@ fn counts_voters(table: &Table, proposal: &Proposal) -> Option<Message> {
         above_all(table, proposal).map(|column| &column.name).filter(|name| words::hints_at_account(name))
     })?;
     Some(say!("“{name}” may count voters or ballots. If so, leave it out with --column \"none={name}\"."))
+}
+
+/// A total is never less than its parts. What only seems to be one by its name, and would lead, may be a choice.
+fn no_total(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let (choices, at) = (choices(table, proposal), &proposal.roles.choices);
+    let most = choices.iter().map(|column| column.whole()).max()?;
+    let is_rival = |column: &&Column| {
+        let behind = |row: &usize| {
+            column.number(*row) > 0 && choices.iter().any(|choice| choice.number(*row) > column.number(*row))
+        };
+        matches!(column.account, Some(Account::Total | Account::Valid | Account::Ballots))
+            && !at.contains(&column.at)
+            && at.iter().any(|at| at.abs_diff(column.at) == 1)
+            && column.whole() >= most
+            && 10 * (0..table.rows()).filter(behind).count() > table.rows()
+    };
+    let rival = table
+        .columns
+        .iter()
+        .find(is_rival)
+        .filter(|_| proposal.judged.contests.len() == 1 && proposal.judged.facts.stated)?;
+    Some(say!("“{}” seems to hold votes too, and is not counted.", rival.name))
 }
 
 /// Rows that each name a person, beside several others of the same place, are no places.

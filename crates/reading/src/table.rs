@@ -286,11 +286,12 @@ impl<'g> Sorting<'g> {
     /// Takes notes and header off the rows. The header is what stands above the figures, in the columns that hold figures in most rows.
     fn head(&mut self, body: &mut Vec<usize>, numeric: &[usize]) -> Vec<usize> {
         let mut next = 0;
+        let preamble = self.preamble(body);
         let few = u32::try_from((self.width.min(10) / 5).max(1)).unwrap_or(1);
         while self.width > 1
             && next + 1 < body.len()
-            && self.filled[body[next]] <= few
-            && !self.stands_above(body[next], body[next + 1], numeric)
+            && (next < preamble
+                || (self.filled[body[next]] <= few && !self.stands_above(body[next], body[next + 1], numeric)))
         {
             self.others.push((self.grid.line(body[next]), Class::Note));
             next += 1;

@@ -1,6 +1,9 @@
 //! What this crate asks and notes: in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
+    "“{leader}” and “{other}” never stand in the same place. Are there several contests?"
+        "«{leader}» және «{other}» ешбір жерде бірге кездеспейді. Мұнда бірнеше сайлау бар ма?"
+        "«{leader}» и «{other}» нигде не баллотируются вместе. Здесь несколько разных голосований?"
     "There are no rows of data."
         "Деректері бар жол жоқ."
         "Строк с данными нет."

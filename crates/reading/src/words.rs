@@ -294,7 +294,10 @@ fn account_of(said: &str) -> Option<Account> {
 fn halves(header: &str) -> impl Iterator<Item = String> {
     // Programs that put two tables side by side write `Total.x` and `Total.y`.
     let header = header.strip_suffix(".x").or_else(|| header.strip_suffix(".y")).unwrap_or(header);
-    let parts = std::iter::once(header).chain(header.split(['/', '|', '\\'])).chain(header.split(" - "));
+    // A translation is not much shorter than the rest.
+    let is_half = move |part: &&str| 6 * part.split_whitespace().count() > header.split_whitespace().count();
+    let parts =
+        std::iter::once(header).chain(header.split(['/', '|', '\\']).chain(header.split(" - ")).filter(is_half));
     let undated = |said: &str| said.split(' ').filter(|word| !is_one_year(word)).collect::<Vec<_>>().join(" ");
     parts.flat_map(move |part| [norm(part), bare(part), undated(&norm(part))])
 }

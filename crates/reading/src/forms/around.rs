@@ -2,7 +2,7 @@
 
 use super::rows::Reader;
 use super::several::counts_all;
-use super::{has_whole, is, is_alike, is_alike_for_people};
+use super::{has_whole, have_tenths, is, is_alike, is_alike_for_people, standing};
 use crate::column::{Column, Groups, Kind};
 use crate::words::{self, Account, Header};
 
@@ -18,7 +18,6 @@ impl<'t> Reader<'t, '_> {
     /// Which of the other columns name places, contests and parties.
     pub(super) fn around(&self, votes: &Column, called: &[&Column], names: &Groups) -> Around<'t> {
         let rows = self.table.rows();
-        let among = |others: &[&Column], column: &Column| others.iter().any(|other| other.at == column.at);
         // What most rows leave empty is a remark, unless its header says more.
         let keys = self.table.columns.iter().filter(|column| {
             !among(&self.choice.named, column)
@@ -56,20 +55,7 @@ impl<'t> Reader<'t, '_> {
         let Around { places, contests, parties } = &mut around;
         let is_part = |column: &&Column| places.iter().any(|place| decides_for(place, column, names, rows));
         contests.retain(|column| !is_part(column));
-        // Another day is another election, where the same choices come again with other votes.
-        // An hour in nearly every row says when the row was written.
-        let stamps = |column: &Column| column.hours() && 3 * column.distinct > 2 * rows;
-        let times = self.table.columns.iter().filter(|column| column.time && column.distinct > 1 && !stamps(column));
-        for column in times {
-            if among(&self.choice.named, column) || among(contests, column) {
-                continue;
-            }
-            let again = !Groups::by(places, rows).with(&Groups::by(contests, rows)).with(names).tell(column, 101);
-            // An hour at which somebody's votes came in is no election.
-            if again || words::is_year(&column.name) || (!column.hours() && own_choices(names, column, rows)) {
-                contests.push(column);
-            }
-        }
+        self.add_days(contests, places, names);
         let stages: Vec<Groups> = self
             .table
             .columns
@@ -117,7 +103,12 @@ impl<'t> Reader<'t, '_> {
             }
             // Other choices for each of its values make a column without a known header a contest, but not where each town has its own already.
             let within = |place: &&Column| decides_for(place, column, names, rows);
-            if 2 * column.distinct < rows && own_choices(names, column, rows) && !places.iter().any(within) {
+            let of_all = || have_tenths(&standing(column, &mut votes()), column.distinct / 2 + 1, 8);
+            if 2 * column.distinct < rows
+                && own_choices(names, column, rows)
+                && (column.distinct < 4 || !of_all())
+                && !places.iter().any(within)
+            {
                 contests.push(column);
             } else if !region && places.is_empty() {
                 places.push(column);
@@ -125,6 +116,24 @@ impl<'t> Reader<'t, '_> {
         }
         self.name_codes(contests);
         around
+    }
+
+    /// Another day is another election, where the same choices come again with other votes.
+    fn add_days(&self, contests: &mut Vec<&'t Column>, places: &[&Column], names: &Groups) {
+        let rows = self.table.rows();
+        // An hour in nearly every row says when the row was written.
+        let stamps = |column: &Column| column.hours() && 3 * column.distinct > 2 * rows;
+        let times = self.table.columns.iter().filter(|column| column.time && column.distinct > 1 && !stamps(column));
+        for column in times {
+            if among(&self.choice.named, column) || among(contests, column) {
+                continue;
+            }
+            let again = !Groups::by(places, rows).with(&Groups::by(contests, rows)).with(names).tell(column, 101);
+            // An hour at which somebody's votes came in is no election.
+            if again || words::is_year(&column.name) || (!column.hours() && own_choices(names, column, rows)) {
+                contests.push(column);
+            }
+        }
     }
 
     /// A code of a contest gives way to the name beside it.
@@ -148,6 +157,10 @@ impl<'t> Reader<'t, '_> {
         let named = self.choice.named.iter().chain(&around.places).chain(&around.contests).chain(&around.parties);
         named.into_iter().any(|other| other.at == column.at)
     }
+}
+
+fn among(others: &[&Column], column: &Column) -> bool {
+    others.iter().any(|other| other.at == column.at)
 }
 
 /// Whether a column tells several offices apart.
@@ -180,7 +193,11 @@ fn holds_totals(column: &Column) -> bool {
         && (2..=12).contains(&column.distinct)
         && column.header.is_none()
         && column.texts[1..].iter().any(|text| total(text))
-        && column.texts[1..].iter().all(|text| total(text) || words::is_way(text) || words::is_stage(text))
+        && 4 * column.texts[1..]
+            .iter()
+            .filter(|text| !(total(text) || words::is_way(text) || words::is_stage(text)))
+            .count()
+            < column.distinct
 }
 
 /// Whether a column tells stages of a count apart.

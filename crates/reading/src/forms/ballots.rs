@@ -133,7 +133,7 @@ fn ballots<'t>(
     let facts = Facts {
         list,
         places: Places::default(),
-        contests: contests.first.iter().map(|&row| Name::new(title(headed, row as usize))).collect(),
+        contests: contests.first.iter().map(|&row| title(headed, row as usize)).collect(),
         choices: if ranked { without_several(names) } else { names },
         parts: vec![String::new()],
         ballots: true,

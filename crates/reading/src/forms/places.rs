@@ -150,7 +150,8 @@ fn one_row_each(table: &Table, first: &Column) -> bool {
             // `ED 71` is no choice.
             && !(one.is_numbered() && other.is_numbered())
             && {
-                let pairs = by(&[one, other]);
+                let has_both = |row: &&u32| [one, other].iter().all(|column| column.name_code(**row as usize) > 0);
+let pairs = Groups::by(&[one, other], all_rows).first.iter().filter(has_both).count();
                 4 * pairs > one.distinct * other.distinct && 3 * pairs > 4 * one.distinct.max(other.distinct)
             }
     };
@@ -237,7 +238,7 @@ fn questions(table: &Table, proposal: &Proposal) -> Option<Doubt> {
         && !judged.classes.iter().any(|(_, class)| *class == Class::Total);
     (open && several && names.iter().filter(is_answer).count() > 1).then(|| Doubt {
         question: say!("Is every row a question of its own?"),
-        answers: vec![(say!("yes"), Change::PlacesApart), (say!("no, a place"), Change::None)],
+        answers: vec![(say!("yes"), Change::PlacesApart(Vec::new())), (say!("no, a place"), Change::None)],
     })
 }
 
@@ -331,7 +332,7 @@ fn gather<'t>(table: &'t Table, groups: &[Group<'t>], places: &[&'t Column], con
         // What a heading says is known already.
         let named = |&row: &u32| {
             let said = title(contests, row as usize);
-            Name { account: words::account(&said), text: format!("{said} {}", group.title).trim().to_owned() }
+            Name { text: format!("{} {}", said.text, group.title).trim().to_owned(), ..said }
         };
         by_contest.first.iter().map(named).collect()
     };
@@ -427,7 +428,7 @@ pub(super) fn read<'t>(table: &'t Table, figures: &[&'t Column], kinds: &[Is], s
     let days = table.columns.iter().find(|column| column.time).map_or(0, |column| column.distinct);
     match questions(table, &proposal) {
         Some(_) if days > 9 && 3 * days > table.rows() => {
-            let judged = judge(Change::PlacesApart.of(&proposal.judged.facts));
+            let judged = judge(Change::PlacesApart(Vec::new()).of(&proposal.judged.facts));
             proposal.judged = Judged { classes: proposal.judged.classes, notes: proposal.judged.notes, ..judged };
         }
         doubt => proposal.judged.doubts.extend(doubt),

@@ -46,7 +46,7 @@ pub(super) fn primary(
         |names: &BTreeSet<u32>| names.iter().any(|name| !person(&name)) && names.iter().any(|name| person(&name));
     let own = |one: &BTreeSet<u32>, other: &BTreeSet<u32>| one.difference(other).take(2).count() > 1;
     let of_several = |contest: u32| {
-        seats_in(&title(titles, contests.first[contest as usize] as usize)).is_some_and(|seats| seats > 1)
+        seats_in(&title(titles, contests.first[contest as usize] as usize).text).is_some_and(|seats| seats > 1)
     };
     let (mut all, mut several) = (0, 0);
     let (mut holding, mut holding_several) = (0, 0);
@@ -74,7 +74,7 @@ pub(super) fn primary(
     }
     match 20 * several > 3 * all {
         true if said == Some(true) => Primary::Yes,
-        true if 20 * holding_several > 3 * holding => Primary::Perhaps,
+        true if 20 * holding_several > 3 * holding && 10 * holding > all => Primary::Perhaps,
         _ => Primary::No,
     }
 }

@@ -66,7 +66,12 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
             said.iter().take(PROPOSED).filter_map(|votes| Some((*votes, read(votes)?))).collect();
         // A first and a second vote, or those of two elections, are contests of their own.
         let apart = said.len() <= PROPOSED && found.iter().all(|(_, proposal)| side_by_side(proposal, &found[0].1));
-        return if apart { join(found).into_iter().collect() } else { found.into_iter().map(|(_, one)| one).collect() };
+        if apart {
+            return join(found).into_iter().collect();
+        }
+        // So many may be places.
+        let all = (said.len() > PROPOSED).then(|| reader.read(&said, proof, Votes::Header)).flatten();
+        return all.into_iter().chain(found.into_iter().map(|(_, one)| one)).collect();
     }
     // Seats add up as well, and where choices stand side by side their votes do.
     let said_sum = |sum: &&sums::Sum| match figures[sum.total].account {
@@ -411,7 +416,7 @@ impl<'t> Reader<'t, '_> {
         let facts = Facts {
             list,
             places: Places::new(around.places.clone(), &places),
-            contests: contests.first.iter().map(|&row| Name::new(called_in(row as usize))).collect(),
+            contests: contests.first.iter().map(|&row| called_in(row as usize)).collect(),
             choices,
             parts: parts.first.iter().map(|&row| said(&around.parties, row)).collect(),
             ..Facts::default()
@@ -433,6 +438,7 @@ impl<'t> Reader<'t, '_> {
         }
         let told = || self.stages(&contests.with(&places).with(&names).with(&parts), &around);
         proposal.why = versions(&around.contests).or_else(told);
+        proposal.judged.doubts.extend(proposal.judged.never_meet());
         if apart {
             proposal.judged.doubts.push(Doubt {
                 question: say!("Does each party vote for itself here, as in a primary?"),

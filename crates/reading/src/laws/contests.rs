@@ -1,12 +1,14 @@
-//! Where each row is a constituency, a row of totals would be one more, and somebody would win it.
+//! Contests that are none, and contests that no column names.
 
 use std::collections::BTreeSet;
 
-use super::Judged;
+use saylau_tally::message::say;
+
+use super::{Change, Doubt, Judged};
 use crate::sums::{BIT, Marks, bits, of_runs};
 
 impl Judged<'_> {
-    /// Leaves out the contests of a single row that are the sums of others.
+    /// Leaves out the contests of a single row that are the sums of others: somebody would win them.
     pub(super) fn without_sums_of_contests(&mut self) {
         let marks = Marks::default();
         // The first figure, the print and the weight of each.
@@ -25,4 +27,37 @@ impl Judged<'_> {
         let places: BTreeSet<u32> = sums.filter_map(|(first, ..)| Some(first?.place)).collect();
         self.leave_places(&places);
     }
+
+    /// Rivals meet in some place. Where the places fall into groups that have no choice in common, each group may be a contest.
+    pub(crate) fn never_meet(&self) -> Option<Doubt> {
+        let ([contest], facts) = (&self.contests[..], &self.facts) else { return None };
+        // Each place leads to the first one of its group.
+        let mut first: Vec<u32> = (0..).take(facts.places.count()).collect();
+        let mut homes = vec![None; facts.choices.len()];
+        for fact in facts.list.iter().filter(|fact| fact.figure > 0 && facts.is_choice(fact)) {
+            let [one, other] = [*homes[fact.choice as usize].get_or_insert(fact.place), fact.place]
+                .map(|place| group(&mut first, place));
+            first[one.max(other) as usize] = one.min(other);
+        }
+        let groups: Vec<u32> = (0..).take(first.len()).map(|place| group(&mut first, place)).collect();
+        let home = |choice: u32| homes[choice as usize].map(|place| groups[place as usize]);
+        let (leader, most) = *contest.options.iter().max_by_key(|(_, votes)| *votes)?;
+        let others = contest.options.iter().filter(|(choice, _)| home(*choice) != home(leader));
+        let (other, _) = *others.max_by_key(|(_, votes)| *votes).filter(|(_, votes)| *votes > most / 10)?;
+        contest.options.iter().filter(|(choice, _)| home(*choice) == home(leader)).nth(1)?;
+        let [leader, other] = [leader, other].map(|choice| &facts.choices[choice as usize].text);
+        Some(Doubt {
+            question: say!("“{leader}” and “{other}” never stand in the same place. Are there several contests?"),
+            answers: vec![(say!("no"), Change::None), (say!("yes"), Change::PlacesApart(groups))],
+        })
+    }
+}
+
+/// The first place of a place's group. The way there is shortened for the next time.
+fn group(first: &mut [u32], mut place: u32) -> u32 {
+    while first[place as usize] != place {
+        first[place as usize] = first[first[place as usize] as usize];
+        place = first[place as usize];
+    }
+    place
 }

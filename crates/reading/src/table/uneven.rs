@@ -49,6 +49,18 @@ impl Sorting<'_> {
         );
     }
 
+    /// How many short rows stand before an empty line and a header that names every column.
+    pub(super) fn preamble(&self, body: &[usize]) -> usize {
+        let is_header = |at: &usize| {
+            let cells = self.grid.row(body[*at], self.width);
+            *at > 0
+                && self.grid.line(body[*at]) > self.grid.line(body[at - 1]) + 1
+                && cells.iter().all(|cell| !cell.is_empty() && !looks_like_number(cell))
+                && body[..*at].iter().all(|row| self.grid.stores[0].code(*row) > 0)
+        };
+        body.iter().take(30).position(|row| self.filled[*row] > 3).filter(is_header).unwrap_or(0)
+    }
+
     /// The row right above the data, if its cells are headers: it may name a column more than there is, or leave the last ones without a name.
     pub(super) fn uneven_head(&mut self, first: usize, numeric: &[usize]) -> Option<usize> {
         let row = (0..first).rev().find(|&row| self.filled[row] > 0)?;

@@ -127,3 +127,58 @@ fn a_total_under_another_name_is_not_elected_where_it_is_a_few_votes_off() {
     let text = "Precinct,Candidate,Votes\nA,Ann Hill,500\nA,Bo Lake,310\nA,State Votes,812\nB,Ann Hill,220\nB,Bo Lake,290\nB,State Votes,510\n";
     asks(text, "“State Votes” is called a total");
 }
+
+#[test]
+fn a_total_among_ways_of_voting_is_not_added_though_one_way_is_unknown() {
+    let ways = [("Total", 15), ("Absentee", 1), ("Provisional", 2), ("Election day", 8), ("At the clerk's", 4)];
+    let rows = |at| {
+        ways.map(|(way, times)| format!("{at},{way},Ann,{}\n{at},{way},Bo,{}", times * (41 + at), times * (30 - at)))
+            .join("\n")
+    };
+    is(&leaders(&table("precinct,sort,candidate,votes", 3, rows)), &[("", "Ann", 15 * (41 + 42 + 43))]);
+}
+
+#[test]
+fn a_few_local_names_make_no_contest_of_a_region() {
+    let rows = |at| {
+        format!(
+            "{0},Ann,{1}\n{0},Bo,{2}\n{0},{3},7\n{0},{4},3",
+            name(at),
+            900 + at * at,
+            700 - 13 * at,
+            name(at + 10),
+            name(at + 20)
+        )
+    };
+    is(&leaders(&table("tract of land,candidate,votes", 5, rows)), &[("", "Ann", 4530)]);
+}
+
+#[test]
+fn a_constituency_may_be_called_like_blank_ballots() {
+    let expected = [("Aurich", "SPD", 5200), ("Leer", "CDU", 4679)];
+    is(&leaders("Wahlkreis,Gültige,CDU,SPD\nAurich,9300,4100,5200\nLeer,7810,4679,3131\n"), &expected);
+    is(
+        &leaders("Wahlkreis,Partei,Stimmen\nAurich,CDU,4100\nAurich,SPD,5200\nLeer,CDU,4679\nLeer,SPD,3131\n"),
+        &expected,
+    );
+}
+
+#[test]
+fn a_name_that_ends_like_a_total_does_not_vanish() {
+    let rows = "\n1,320,280,114,714\n2,210,260,109,579\n3,455,301,122,878\n4,180,199,107,486\n";
+    let long = "Ann Hill of the Local List /Town/ tot";
+    is(&leaders(&format!("Station,{long},Bo Lake,Cy Moor,Valid votes{rows}")), &[("", long, 1165)]);
+    asks(&format!("Station,Hill/Total,Bo Lake,Cy Moor,Valid votes{rows}"), "“Hill/Total” seems to hold votes");
+}
+
+#[test]
+fn people_who_never_meet_are_not_compared_without_a_question() {
+    let rows = |at| format!("{at},{},{}\n{at},{},{}", name(at / 3), 300 + at * at, name(at / 3 + 9), 280 - 7 * at);
+    asks(&table("precinct,candidate,votes", 6, rows), "never stand in the same place");
+}
+
+#[test]
+fn short_lines_above_an_empty_one_are_no_header() {
+    let text = "Results,,,\nAs of,14 October,15:11,\n,,,\nWard,Candidate,Party,Votes\nA,Ann,Red,500\nA,Bo,Blue,310\nB,Ann,Red,220\nB,Bo,Blue,290\n";
+    is(&leaders(text), &[("", "Ann", 720)]);
+}
