@@ -207,3 +207,17 @@ fn votes_against_all_are_nobodys_in_a_file_with_a_profile() {
     let run = tally(table, PLURALITY);
     says(&run, &["kazakhstan-protocols", "Ann is elected"]);
 }
+
+#[test]
+fn the_file_itself_is_counted_whatever_its_line_ends_and_blanks() {
+    let table = "precinct,candidate,Number of votes\n1,Ann,120\n1,Ben,90\n2,Ann,70\n2,Ben,85\n";
+    for table in [table.replace('\n', "\r"), table.replace(' ', "   ")] {
+        says(&certified(&table, PLURALITY, |toml| toml), &["Ann is elected", "190"]);
+    }
+}
+
+#[test]
+fn a_place_whose_rows_are_all_empty_has_not_reported() {
+    let table = "precinct,candidate,votes\n1,Ann,120\n1,Ben,90\n2,Ann,70\n2,Ben,85\n3,Ann,\n3,Ben,\n";
+    says(&tally(table, PLURALITY), &["Nobody is elected yet"]);
+}

@@ -17,6 +17,7 @@
 //! # Ok::<(), saylau_inspect::TallyError>(())
 //! ```
 
+mod accounts;
 mod another_table;
 mod beginning;
 mod draft;

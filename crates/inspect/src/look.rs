@@ -123,6 +123,8 @@ impl<'o> Group<'o> {
         let mut roles = roles::of(&columns, &matrix, &relations, None);
         self.form.settle(&mut roles, &columns);
         let proven = match by {
+            // Marks add up as votes do.
+            By::Reading(proven) if (roles.layout, proven.layout) == (Layout::Marks, Layout::Wide) => None,
             By::Reading(proven) => Some(proven.clone()),
             By::Figures if !roles.layout.is_ballots() => proven::by_figures(&files, self.piped.as_deref(), options),
             By::Figures | By::Headers => None,

@@ -18,9 +18,11 @@ const SHIPPED: &[(&str, &str)] = shipped! {
     "brazil-tse"
     "canada-polls"
     "czechia-deputies"
+    "czechia-deputies-turnout"
     "denmark-folketing"
     "france-deputies"
     "france-president"
+    "france-president-summary"
     "georgia-president"
     "germany-bundestag"
     "india-form-20"
@@ -31,6 +33,7 @@ const SHIPPED: &[(&str, &str)] = shipped! {
     "mexico-president-2024"
     "mexico-state-governor"
     "netherlands-eml"
+    "openelections"
     "poland-president"
     "saarland-landtag"
     "schleswig-landtag"
@@ -39,6 +42,9 @@ const SHIPPED: &[(&str, &str)] = shipped! {
     "taiwan-lists"
     "uk-commons"
 };
+
+/// Its columns don't show whether an election is a primary, or what a county calls its totals, so a person has to choose it.
+const BY_NAME: &str = "openelections";
 
 /// How the files of a publisher are described: tables `[[source]]` as in `election.toml`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -69,8 +75,11 @@ impl Profile {
         let mut fit: Option<Vec<&str>> = None;
         for path in paths {
             let known = fit.as_ref();
-            let left: Vec<_> =
-                SHIPPED.iter().copied().filter(|(name, _)| known.is_none_or(|known| known.contains(name))).collect();
+            let left: Vec<_> = SHIPPED
+                .iter()
+                .copied()
+                .filter(|(name, _)| *name != BY_NAME && known.is_none_or(|known| known.contains(name)))
+                .collect();
             if left.is_empty() || !path.is_file() {
                 return Ok(None);
             }

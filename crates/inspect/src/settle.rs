@@ -164,7 +164,8 @@ fn is_as_counted(loaded: &Loaded, counted: &Loaded, proven: &Proven) -> bool {
     let all: usize = loaded.counts.iter().map(|count| count.stations.len()).sum();
     let one_total = proven.by_figures.as_ref().is_some_and(|proven| proven.total_lines.len() == 1);
     figures_of(loaded) == figures_of(counted)
-        && loaded.set_aside.len() == counted.set_aside.len()
+        && loaded.set_aside.iter().filter(|row| row.code != Code::ProtocolWithoutFigures).count()
+            == counted.set_aside.len()
         && (totals.is_empty() || one_total || !proven.misfits.is_empty())
         && stations.is_some_and(|stations| !count_something_else(stations.len(), all))
 }

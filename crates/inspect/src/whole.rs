@@ -5,16 +5,16 @@ use std::io::Read as _;
 use std::path::{Path, PathBuf};
 
 use jiff::civil::date;
-use saylau_columns::headers::{self, Says};
 use saylau_cvr::votes_in;
 use saylau_ingest::{Loaded, Options};
-use saylau_reading::column::{Column, Figure, Kind};
+use saylau_reading::column::{Column, Figure};
 use saylau_reading::facts::{Fact, Places};
 use saylau_reading::grid::{Aside, Class};
 use saylau_reading::told::Told;
-use saylau_reading::{Contest as Read, Grid, Reading, Table, words};
+use saylau_reading::{Contest as Read, Grid, Reading, Table};
 use saylau_sheets::error::Error;
 use saylau_sheets::opening::{self, Digest, Opened};
+use saylau_sheets::records::mend_line_ends;
 use saylau_tally::count::{Account, ContestCount, Count, StationCount};
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Election, Role, Round};
 use saylau_tally::finding::{Code, Finding, Place, ReadAs, SetAside, Severity, Source};
@@ -23,6 +23,7 @@ use saylau_tally::outcome::Value;
 use saylau_tally::rules::Rule;
 use saylau_tally::text::{Id, Text, is_control};
 
+use crate::accounts::{self, line_of, parts_of_invalid, parts_stand_apart};
 use crate::draft::{Assumed, Draft, says};
 use crate::profiles::named;
 use crate::tally::Tally;
@@ -72,6 +73,7 @@ pub(crate) fn table_of(files: &[FileRead], wanted: &opening::Wanted, told: &Told
         let mut text = Vec::new();
         let opened = opening::stream(&file.path, Path::new(&file.path), wanted).ok()?;
         opened.text.take(if file.whole { u64::MAX } else { file.text_bytes }).read_to_end(&mut text).ok()?;
+        mend_line_ends(&mut text);
         let end = if file.whole { text.len() } else { memchr::memrchr(b'\n', &text)? };
         Some((grid(&text[..end], None)?, file.path.clone()))
     };
@@ -92,10 +94,7 @@ impl OneFile {
         let wanted = opening::Wanted { max_bytes: Some(most), ..crate::table::wanted(&name, look)? };
         let Opened { text, read_as, stamp } = opening::stream(&name, &path, &wanted)?;
         let mut text = opening::read_whole(&name, text, &wanted)?;
-        // Some programs end lines as old Macs did.
-        if memchr::memchr(b'\n', &text).is_none() {
-            text.iter_mut().filter(|byte| **byte == b'\r').for_each(|byte| *byte = b'\n');
-        }
+        mend_line_ends(&mut text);
         let digest = stamp.take().unwrap_or(Digest { sha256: String::new(), length: 0 });
         Ok(Self { path, name, text, read_as, digest })
     }
@@ -160,13 +159,14 @@ impl Whole {
             of_contests[fact.contest as usize].push(*fact);
         }
         let names = Names::of(table, reading);
+        let accounts = accounts::columns(table, reading);
         for (number, contest) in (1_u32..).zip(reading.contests.iter().filter(|contest| !contest.options.is_empty())) {
             let Some(title) = id(&contest.title).or_else(|| id("contest")) else { continue };
             // Two contests may have one title; none has a number behind its title by chance.
             let taken = contests.iter().any(|other: &Contest| other.id == title);
             let Some(id) = (if taken { id(&format!("{title} ({number})")) } else { Some(title) }) else { continue };
             let facts = &of_contests[contest.number as usize];
-            let stations = stations(table, reading, contest, (facts, &names));
+            let stations = stations(&accounts, reading, contest, (facts, &names));
             counts.push(ContestCount { contest: id.clone(), stations });
             contests.push(described(id, contest, table.told.votes_each));
         }
@@ -385,12 +385,17 @@ impl Names {
 }
 
 /// The figures of each place of a contest. Places of one name are one.
-fn stations(table: &Table, reading: &Reading, contest: &Read, (facts, names): (&[Fact], &Names)) -> Vec<StationCount> {
+fn stations(
+    of_rows: &[(Account, &Column)],
+    reading: &Reading,
+    contest: &Read,
+    (facts, names): (&[Fact], &Names),
+) -> Vec<StationCount> {
     let at: BTreeMap<u32, usize> = contest.options.iter().zip(0..).map(|((choice, ..), at)| (*choice, at)).collect();
     let choices = &reading.facts.choices;
     let accounts_of: Vec<Option<Account>> =
         choices.iter().map(|choice| line_of(&choice.text, choice.account)).collect();
-    let of_rows = accounts(table, reading);
+
     let mut stations: BTreeMap<usize, (Vec<u64>, BTreeMap<Account, u64>)> = BTreeMap::new();
     for group in facts.chunk_by(|one, next| one.place == next.place) {
         let (votes, accounts) = stations
@@ -398,7 +403,7 @@ fn stations(table: &Table, reading: &Reading, contest: &Read, (facts, names): (&
             .or_insert_with(|| (vec![0; contest.options.len()], BTreeMap::new()));
         let mut rows: Vec<u32> = group.iter().map(|fact| fact.row).collect();
         rows.dedup();
-        for (account, column) in &of_rows {
+        for (account, column) in of_rows {
             let sum = accounts.entry(*account).or_default();
             *sum = rows.iter().fold(*sum, |sum, row| sum.saturating_add(column.number(*row as usize)));
         }
@@ -426,32 +431,6 @@ fn stations(table: &Table, reading: &Reading, contest: &Read, (facts, names): (&
     stations.into_iter().map(station).collect()
 }
 
-/// Whether ballots without a mark are counted beside the other invalid ones, as in France, and not among them.
-fn parts_stand_apart<'s>(stations: impl Iterator<Item = &'s (Vec<u64>, BTreeMap<Account, u64>)>) -> bool {
-    let (mut votes, mut accounts) = (0_u128, BTreeMap::new());
-    let (mut all, mut more) = (0, 0);
-    for (of_options, of_accounts) in stations {
-        all += 1;
-        more += usize::from(
-            of_accounts.get(&Account::Invalid).is_some_and(|invalid| parts_of_invalid(of_accounts) > *invalid),
-        );
-        votes += of_options.iter().map(|votes| u128::from(*votes)).sum::<u128>();
-        for (account, figure) in of_accounts {
-            *accounts.entry(*account).or_default() += u128::from(*figure);
-        }
-    }
-    let of = |account: Account| accounts.get(&account).copied();
-    let Some(invalid) = of(Account::Invalid) else { return false };
-    let parts = of(Account::Blank).unwrap_or(0) + of(Account::Overvoted).unwrap_or(0);
-    let together = of(Account::Valid).unwrap_or(votes) + invalid + parts;
-    parts > 0 && (parts > invalid || (more > 1 && 100 * more > all) || of(Account::InBoxes) == Some(together))
-}
-
-fn parts_of_invalid(accounts: &BTreeMap<Account, u64>) -> u64 {
-    let parts = [Account::Blank, Account::Overvoted].iter().filter_map(|part| accounts.get(part));
-    parts.fold(0, |sum, part| sum.saturating_add(*part))
-}
-
 /// The places, without the names of their files where others tell them apart.
 fn places<'t>(table: &Table, reading: &Reading<'t>) -> Places<'t> {
     let mut places = reading.facts.places.clone();
@@ -462,26 +441,4 @@ fn places<'t>(table: &Table, reading: &Reading<'t>) -> Places<'t> {
         .iter()
         .map(|row| places.columns.iter().map(|column| column.name_code(*row as usize)).collect::<Vec<_>>());
     if all.collect::<BTreeSet<_>>().len() == places.rows.len() { places } else { reading.facts.places.clone() }
-}
-
-/// The columns that count ballots, where each row is the protocol of one contest.
-fn accounts<'t>(table: &'t Table, reading: &Reading) -> Vec<(Account, &'t Column)> {
-    let contests = reading.contests.iter().filter(|contest| !contest.options.is_empty()).count();
-    if !reading.roles.votes.is_empty() || reading.facts.ballots || (contests > 1 && reading.roles.contests.is_empty()) {
-        return Vec::new();
-    }
-    let counts = |column: &&Column| column.kind == Kind::Figure && !reading.roles.choices.contains(&column.at);
-    table.columns.iter().filter(counts).filter_map(|one| Some((line_of(&one.name, one.account)?, one))).collect()
-}
-
-/// The line of a protocol that a text means, which is known to stand for nobody.
-pub(crate) fn line_of(text: &str, known: Option<words::Account>) -> Option<Account> {
-    match (known?, headers::read(text)) {
-        (_, Some(Says::Account(account) | Says::Part(account))) => Some(account),
-        (words::Account::Electors, _) => Some(Account::OnList),
-        (words::Account::Ballots, _) => Some(Account::InBoxes),
-        (words::Account::Invalid, _) => Some(Account::Invalid),
-        (words::Account::Valid, _) => Some(Account::Valid),
-        _ => None,
-    }
 }

@@ -51,13 +51,12 @@ fn each_is_known_by_its_columns_and_gives_the_sums_of_its_sample() {
     let options = Options::default();
     let mut names: Vec<String> = Profile::shipped().map(|profile| profile.name().to_owned()).collect();
     for name in &names {
-        let files = [sample(name)];
-        let (profile, loaded) = Profile::recognise(&files, &options).unwrap().unwrap_or_else(|| {
-            let profile = Profile::shipped().find(|profile| profile.name() == name).unwrap();
-            let counted = profile.count(&files, &options).map(|loaded| loaded.findings);
-            panic!("{name} does not fit its sample: {counted:#?}")
-        });
-        assert_eq!(profile.name(), name);
+        let several = fs::read_dir(folder("tests/profiles").join(name));
+        let files = several.map_or_else(|_| vec![sample(name)], |all| all.map(|file| file.unwrap().path()).collect());
+        let profile = Profile::shipped().find(|profile| profile.name() == name).unwrap();
+        let loaded = profile.count(&files, &options).unwrap();
+        let known = Profile::recognise(&files, &options).unwrap().map(|(profile, _)| profile);
+        assert_eq!(known.as_ref(), (name != "openelections").then_some(&profile), "{:#?}", loaded.findings);
         assert_eq!(sums(&loaded), stated(&folder("tests/profiles").join(format!("{name}.sums.csv"))), "{name}");
         // An election that is begun with it has the same figures.
         let choices = DraftChoices { date: Some(jiff::civil::date(2024, 6, 9)), ..DraftChoices::default() };

@@ -533,3 +533,11 @@ fn what_stands_beside_the_lines_of_a_protocol_are_their_figures() {
     let counted = count(&[("results.csv", &format!("Участок;Строка;Число\n{rows}"))]).unwrap();
     assert_eq!(told(&counted), ["contest: Ахметов А. 545, Берік Б. 550"]);
 }
+
+#[test]
+fn columns_that_speak_of_one_account_are_added_only_if_none_is_the_whole() {
+    let table = "Station,Number of registered voters,Number of voters on the list who came,Valid ballots,Valid votes,Ash,Beech\n\
+        1,900,612,612,600,310,290\n2,750,500,500,495,245,250\n3,810,431,431,424,201,223\n";
+    let counted = count(&[("results.csv", table)]).unwrap();
+    assert_eq!([Account::OnList, Account::Valid].map(|line| account(&counted, line)), [Some(2460), Some(1519)]);
+}

@@ -204,6 +204,13 @@ fn each_place(text: &[u8], byte: u8, mut found: impl FnMut(usize)) {
     rest.iter().enumerate().filter(|(_, other)| **other == byte).for_each(|(at, _)| found(start + at));
 }
 
+/// Gives a text the usual ends of lines if it has those of old Macs, so that its lines can be counted.
+pub fn mend_line_ends(text: &mut [u8]) {
+    if memchr::memchr(b'\n', text).is_none() {
+        text.iter_mut().filter(|byte| **byte == b'\r').for_each(|byte| *byte = b'\n');
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use csv::ReaderBuilder;

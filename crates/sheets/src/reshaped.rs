@@ -69,7 +69,7 @@ pub fn stacked(bytes: &Bytes, delimiter: u8, begins: &str) -> Result<Reshaped, E
             columns = numbered(&written).into_iter().map(column).collect();
             if !single.is_empty() {
                 let lines = single.drain(..).map(|(_, cells): (_, Vec<String>)| cells.concat());
-                title = lines.fold(String::new(), |above, line| titled(&above, &line));
+                title = lines.filter(|line| !line.is_empty()).fold(String::new(), |above, line| titled(&above, &line));
             }
             continue;
         }

@@ -8,6 +8,7 @@ use saylau_definition::{ContestOf, Description, ElectionFile, Layout, Settings, 
 use saylau_sheets::column_name::ColumnName;
 use saylau_sheets::folder::Bytes;
 use saylau_sheets::opening::{self, Wanted};
+use saylau_sheets::records::mend_line_ends;
 use toml::Spanned;
 
 use super::columns;
@@ -36,7 +37,8 @@ fn fits(name: &str, profile: &str, path: &Path, opened: &mut BTreeMap<(Wanted, u
     let called = path.file_name()?.to_string_lossy().into_owned();
     let file = ElectionFile::profile(name, profile.as_bytes()).ok()?;
     let settings = file.profile_settings(std::slice::from_ref(&called), &[]).ok()?;
-    for source in &settings.sources {
+    let own = || settings.sources.iter().filter(|source| source.files.iter().any(|file| *file.get_ref() == called));
+    for source in own() {
         let Layout::Described(description) = &source.layout else { return None };
         let mut read = |wanted: &Wanted, most: u64| {
             let bytes = opened.entry((wanted.clone(), most)).or_insert_with(|| beginning(&called, path, wanted, most));
@@ -53,7 +55,7 @@ fn fits(name: &str, profile: &str, path: &Path, opened: &mut BTreeMap<(Wanted, u
         read(&source.opening, most)?;
         has_columns(&file, &settings, source, description, opened.get(&(source.opening.clone(), most))?.as_ref()?)?;
     }
-    Some(settings.sources.iter().flat_map(names).collect::<BTreeSet<_>>().len() >= NAMES)
+    Some(own().flat_map(names).collect::<BTreeSet<_>>().len() >= NAMES)
 }
 
 fn has_columns(
@@ -74,6 +76,7 @@ fn beginning(name: &str, path: &Path, wanted: &Wanted, most: u64) -> Option<Byte
     let opened = opening::stream(name, path, wanted).ok()?;
     let mut content = Vec::new();
     opened.text.take(most).read_to_end(&mut content).ok()?;
+    mend_line_ends(&mut content);
     // The row that was cut off is none.
     if u64::try_from(content.len()).is_ok_and(|length| length == most) {
         content.truncate(content.iter().rposition(|byte| *byte == b'\n')? + 1);

@@ -6,6 +6,7 @@ use saylau_sheets::error::Error;
 use saylau_sheets::folder::{Bytes, Folder, ReadFile};
 use saylau_sheets::opening::{Digest, Opened, explain};
 use saylau_sheets::reason::Reason;
+use saylau_sheets::records::mend_line_ends;
 use saylau_sheets::reshaped::Reshaped;
 use saylau_sheets::sheet::{BYTE_ORDER_MARK, Row, RowPlace, Shape, Sheet, Skipped, one_line, text};
 use saylau_tally::count::Account;
@@ -80,7 +81,8 @@ pub(super) fn read(
     {
         return Ok(extract);
     }
-    let bytes = folder.read_text(&input.path, &input.opening)?;
+    let mut bytes = folder.read_text(&input.path, &input.opening)?;
+    mend_line_ends(&mut bytes.content);
     let reshaped = shape::reshaped(&bytes, given.source, given.description)?;
     let (mut table, mut sheet) = Table::open(given, &bytes, reshaped.as_ref(), texts)?;
     table.read(&mut sheet, 0)?;

@@ -18,10 +18,10 @@ pub(crate) use self::rows::{Cells, totals};
 use super::BallotOption;
 use super::contests::{CONTEST, Contest};
 use super::options::{can_be_id, role, visible};
-use crate::DraftChoices;
+use crate::accounts::{self, line_of};
 use crate::proven::{no_votes, plain};
 use crate::settle::UNCHECKED;
-use crate::whole::line_of;
+use crate::{DraftChoices, Inspected};
 
 /// Where the figures of a table stand. Columns are positions, 1 for the first.
 #[derive(Clone, Debug, Default)]
@@ -56,7 +56,7 @@ pub(crate) struct Described {
     pub(super) options: Vec<usize>,
     pub(super) no_votes: Vec<usize>,
     /// Columns that count ballots, and cells that do.
-    pub(super) accounts: BTreeMap<Account, usize>,
+    pub(super) accounts: BTreeMap<Account, Vec<usize>>,
     pub(super) account_cells: BTreeMap<String, Account>,
     /// Whether an empty cell of votes is a zero.
     pub(super) empty_is_zero: bool,
@@ -102,16 +102,21 @@ impl Described {
         };
         if roles.votes.is_empty() {
             (described.options, described.no_votes) = (positions(&roles.choices), no_votes(table, reading));
-            let others = table.columns.iter().rev().filter(|column| !roles.choices.contains(&column.at));
-            described.accounts =
-                others.filter_map(|column| Some((line_of(&column.name, column.account)?, column.at + 1))).collect();
+            for (account, column) in accounts::columns(table, reading) {
+                described.accounts.entry(account).or_default().push(column.at + 1);
+            }
         } else {
             (described.choice, described.votes) = (positions(&roles.choices), positions(&roles.votes));
             described.account_cells = account_cells(reading);
             described.spellings = spellings(table, &roles.choices);
         }
-        let counted = rows::counted(table, reading, &described.account_cells);
-        described.drop = rows::dropped(table, reading, &counted, described.tables.is_none())?;
+        let (cells, one_table) = (&described.account_cells, described.tables.is_none());
+        // A contest without a vote is dropped by its cells, or else left out by its name.
+        let (counted, drop, left_out) = [false, true].into_iter().find_map(|left_out| {
+            let counted = rows::counted(table, reading, cells, left_out);
+            rows::dropped(table, reading, &counted, one_table).map(|drop| (counted, drop, left_out))
+        })?;
+        (described.drop, described.left_out) = (drop, described.left_out || left_out);
         described.parts = positions(&rows::parts(table, reading, &counted));
         if described.parts.iter().any(|part| described.votes.contains(part)) {
             described.says.push(say!("each candidate has several rows in a station; they are added up"));
@@ -170,6 +175,15 @@ impl Described {
     /// The column of the constituencies that decide for themselves.
     pub(super) fn held_in(&self, choices: &DraftChoices) -> Option<usize> {
         self.constituency.or(self.district.filter(|_| choices.kind.in_constituencies()))
+    }
+
+    /// The same with positions for the headers that these files write with other blanks or marks.
+    pub(super) fn as_written(&self, group: &Inspected) -> Self {
+        let mut own = self.clone();
+        own.headers.retain(|at, name| {
+            self.tables.is_some() || group.columns.get(at - 1).is_none_or(|column| column.name == *name)
+        });
+        own
     }
 
     /// The same with its ballot papers written out.

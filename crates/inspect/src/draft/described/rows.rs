@@ -29,13 +29,19 @@ pub(crate) fn totals(table: &Table, reading: &Reading) -> Option<Cells> {
     cells(table, reading, |row| totals[row], |row| !totals[row] && !copies[row])
 }
 
-/// For each row, whether it holds votes or one of these `accounts`, or is of a contest that was not asked for.
-pub(super) fn counted(table: &Table, reading: &Reading, accounts: &BTreeMap<String, Account>) -> Vec<bool> {
+/// For each row, whether it holds votes or one of these `accounts`, or is of a contest that was not asked for. Those without a vote may be `left_out`, too.
+pub(super) fn counted(
+    table: &Table,
+    reading: &Reading,
+    accounts: &BTreeMap<String, Account>,
+    left_out: bool,
+) -> Vec<bool> {
     let standing = super::standing(reading);
     let is_account: Vec<bool> = reading.facts.choices.iter().map(|name| accounts.contains_key(&name.text)).collect();
     let mut has_votes = vec![None; reading.facts.contests.len()];
     for contest in &reading.contests {
-        has_votes[contest.number as usize] = Some(!contest.options.is_empty());
+        has_votes[contest.number as usize] =
+            Some(!contest.options.is_empty()).filter(|has_votes| *has_votes || !left_out);
     }
     let mut rows = vec![false; table.rows()];
     for fact in &reading.facts.list {

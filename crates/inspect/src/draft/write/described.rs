@@ -16,6 +16,7 @@ impl Writer {
         names: &[String],
         choices: &DraftChoices,
     ) {
+        let described = &described.as_written(group);
         self.line("\n[[source]]");
         for says in &described.says {
             self.check("", says.clone());
@@ -70,8 +71,8 @@ impl Writer {
         }
         if !described.options.is_empty() {
             self.line("[source.figures]");
-            for (account, column) in &described.accounts {
-                self.key(account.name(), &described.named(&[*column]));
+            for (account, columns) in &described.accounts {
+                self.key(account.name(), &described.named(columns));
             }
             self.key("\"*\"", &described.named(&described.options));
         }
