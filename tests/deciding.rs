@@ -221,3 +221,9 @@ fn a_place_whose_rows_are_all_empty_has_not_reported() {
     let table = "precinct,candidate,votes\n1,Ann,120\n1,Ben,90\n2,Ann,70\n2,Ben,85\n3,Ann,\n3,Ben,\n";
     says(&tally(table, PLURALITY), &["Nobody is elected yet"]);
 }
+
+#[test]
+fn a_ballot_with_two_marks_is_a_vote_for_neither() {
+    let ballots = "number,station,Ann,Ben,Cy\n1,1,1,0,0\n2,1,1,0,0\n3,1,0,1,0\n4,1,0,1,1\n5,1,0,0,0\n6,1,0,1,1\n7,1,0,0,0\n8,1,x,,\n";
+    says(&tally(ballots, &[]), &["Ann is 2 votes ahead of Ben"]);
+}

@@ -162,6 +162,7 @@ fn weigh_table(
             Ok(tally)
         }
         (Ok(_), Verdict::Read(reading)) if !reading.roles.votes.is_empty() => counted(&reading),
+        (Ok(tally), Verdict::Read(reading)) if of_ballots(&tally.loaded) && are_marks(&reading) => Ok(tally),
         (Ok(tally), Verdict::Read(reading)) => {
             // A ballot that lists several names has as many votes; one that is lost has none.
             let votes = |contests: &mut dyn Iterator<Item = u64>| contests.map(u128::from).sum::<u128>();
@@ -242,6 +243,14 @@ fn counts(reading: &Reading) -> bool {
         Votes::Ranks => true,
         Votes::Ballots | Votes::Unknown => false,
     }
+}
+
+/// Whether the figures side by side are marks, and few rows have several: these are ballots with too many.
+fn are_marks(reading: &Reading) -> bool {
+    let facts = &reading.facts;
+    let rows = || facts.list.chunk_by(|one, next| one.row == next.row);
+    let several = || rows().filter(|row| row.iter().filter(|fact| fact.figure > 0).count() > 1).count();
+    !facts.ballots && facts.list.iter().all(|fact| fact.figure < 2) && 3 * several() < rows().count()
 }
 
 /// Whether most rows have a share of something, as no ballot has.

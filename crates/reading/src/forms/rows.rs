@@ -66,12 +66,7 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
             said.iter().take(PROPOSED).filter_map(|votes| Some((*votes, read(votes)?))).collect();
         // A first and a second vote, or those of two elections, are contests of their own.
         let apart = said.len() <= PROPOSED && found.iter().all(|(_, proposal)| side_by_side(proposal, &found[0].1));
-        if apart {
-            return join(found).into_iter().collect();
-        }
-        // So many may be places.
-        let all = (said.len() > PROPOSED).then(|| reader.read(&said, proof, Votes::Header)).flatten();
-        return all.into_iter().chain(found.into_iter().map(|(_, one)| one)).collect();
+        return if apart { join(found).into_iter().collect() } else { found.into_iter().map(|(_, one)| one).collect() };
     }
     // Seats add up as well, and where choices stand side by side their votes do.
     let said_sum = |sum: &&sums::Sum| match figures[sum.total].account {
@@ -139,7 +134,7 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
         Some(proposal)
     };
     let mut found: Vec<Proposal> = Vec::new();
-    if votes.len() > 1 && people {
+    if (votes.len() > 1 && people) || votes.len() >= PLACES {
         // Places may stand side by side, and nothing states their sum.
         found.extend(reader.read(&votes, Proof::Shape, Votes::Unknown).map(|mut proposal| {
             proposal.why = Some(say!("No header says that these figures are votes, and none that they are added up."));
