@@ -6,6 +6,9 @@ use crate::program::{Run, saylau};
 
 const PLURALITY: &[&str] = &["--date=2024-06-09", "--rule=plurality", "--seats=1"];
 
+const PRESIDENT: &[&str] = &["--date=2022-11-20", "--kind=president"];
+const MASLIKHAT: &[&str] = &["--date=2023-03-19", "--kind=maslikhat"];
+
 fn tally(text: impl AsRef<[u8]>, more: &[&str]) -> Run {
     let scratch = tempfile::tempdir().unwrap();
     let file = scratch.path().join("results.csv");
@@ -194,10 +197,10 @@ fn what_is_assumed_is_said_in_words() {
 fn an_empty_cell_is_zero_once_the_source_says_so() {
     let table = "station,candidate,votes\n1,Ann,120\n1,Ben,90\n1,Cy,4\n2,Ann,70\n2,Ben,185\n2,Cy,\n";
     says(&certified(table, PLURALITY, |toml| toml), &["Ben is elected", "275"]);
-    let by = &["--date=2022-11-20", "--kind=president"];
-    says(&certified(table, by, |toml| toml), &["cell-empty", "empty_votes = \"zero\""]);
+
+    says(&certified(table, PRESIDENT, |toml| toml), &["cell-empty", "empty_votes = \"zero\""]);
     let advised = |toml: String| toml.replace("[[source]]", "[[source]]\nempty_votes = \"zero\"");
-    says(&certified(table, by, advised), &["Ben is elected", "275"]);
+    says(&certified(table, PRESIDENT, advised), &["Ben is elected", "275"]);
 }
 
 #[test]
@@ -219,11 +222,69 @@ fn the_file_itself_is_counted_whatever_its_line_ends_and_blanks() {
 #[test]
 fn a_place_whose_rows_are_all_empty_has_not_reported() {
     let table = "precinct,candidate,votes\n1,Ann,120\n1,Ben,90\n2,Ann,70\n2,Ben,85\n3,Ann,\n3,Ben,\n";
-    says(&tally(table, PLURALITY), &["Nobody is elected yet"]);
+    for table in [table, &table.replace(",\n", ",-\n"), "station,Ann,Ben,Cy\n1,120,90,4\n2,70,85,9\n3,,,\n"] {
+        says(&tally(table, PLURALITY), &["Nobody is elected yet"]);
+    }
 }
 
 #[test]
 fn a_ballot_with_two_marks_is_a_vote_for_neither() {
-    let ballots = "number,station,Ann,Ben,Cy\n1,1,1,0,0\n2,1,1,0,0\n3,1,0,1,0\n4,1,0,1,1\n5,1,0,0,0\n6,1,0,1,1\n7,1,0,0,0\n8,1,x,,\n";
-    says(&tally(ballots, &[]), &["Ann is 2 votes ahead of Ben"]);
+    let ballots = "number,station,Ann,Ben,Cy\n1,1,1,0,0\n2,1,1,0,0\n3,1,0,1,0\n4,1,0,1,1\n5,1,0,0,0\n6,1,0,1,1\n7,1,0,0,0\n8,1,x,,\n9,1,?,0,0\n";
+    says(&tally(ballots, &[]), &["Ann is 2 votes ahead of Ben", "1 not counted"]);
+}
+
+#[test]
+fn a_row_that_stands_twice_elects_nobody() {
+    let table = "station,candidate,votes\n1,Ann,400\n1,Ben,350\n2,Ann,300\n2,Ben,280\n2,Ben,280\n";
+    says(&tally(table, &[]), &["Ann is 70 votes ahead", "results.csv:6"]);
+    assert_eq!(certified(table, PRESIDENT, |toml| toml).code, Some(3));
+    says(&tally(table.replace("station", "town"), &[]), &["Does it count only once?"]);
+}
+
+#[test]
+fn namesakes_are_not_elected_together() {
+    let table = "Округ;Фамилия;Имя;Голоса\n1;Ахметов;Али;300\n1;Ахметов;Берик;200\n1;Беков;Нурлан;400\n2;Ким;Анна;100\n2;Ли;Олег;350\n";
+    says(&tally(table, MASLIKHAT), &["Беков Нурлан is elected"]);
+    let table = "Candidate,Party,Votes\nA. Hill,Red,300\nA. Hill,Blue,200\nB. Lake,Grey,400\n";
+    says(&tally(table, PLURALITY), &["Is it the same person?"]);
+    says(&tally(table, &[PLURALITY, &["--reading=2"]].concat()), &["B. Lake (Grey) is elected"]);
+}
+
+#[test]
+fn lists_share_their_seats_once_and_votes_against_all_get_none() {
+    let lists = &["--date=2023-03-19", "--kind=majilis-list"];
+    let table = "Округ;Партия;Голоса\n1;A;400\n1;B;300\n2;A;100\n2;B;250\n2;C;90\n2;Барлығына қарсы;150\n";
+    // 69 × 550, 500 and 90 of 1,140 are 33.3, 30.3 and 5.4.
+    says(&tally(table, lists), &["B wins 33 of the 69 seats", "(38.76%), 30 seats", "(6.98%), 6 seats"]);
+}
+
+#[test]
+fn what_does_not_add_up_or_is_left_empty_stops_a_certification() {
+    for table in [
+        "Кандидат;Голоса\nАхметов;400\nБеков;300\nКим;50\nИтого;1750\n",
+        "Кандидат;Голоса\nАхметов;400\nБеков;300\nДействительные;701\n",
+        "Участок;Ахметов;Беков;Ким\n1;400;350;20\n2;300;310;33\n3;210;;11\n",
+        "Участок;Проголосовало;Недействительных;Кандидат;Голоса\n1;710;10;Ахметов;400\n1;710;10;Беков;300\n2;815;15;Ахметов;500\n2;815;15;Беков;30\n",
+    ] {
+        assert_eq!(certified(table, PRESIDENT, |toml| toml).code, Some(3), "{table}");
+    }
+}
+
+#[test]
+fn the_electors_of_a_senator_may_stand_in_every_row() {
+    let table = "Область;Всего выборщиков;Присутствовало;Кандидат;Голоса\n\
+        Абай;130;110;Ахметов;80\nАбай;130;110;Беков;30\nЖетысу;150;135;Ким;40\nЖетысу;150;135;Ли;95\n";
+    let senate = ["--date=2023-01-14", "--kind=senate", "--column=on_list=2", "--column=in_boxes=3"];
+    says(&tally(table, &senate), &["Ахметов is elected", "Ли is elected"]);
+}
+
+#[test]
+fn a_region_stays_one_as_a_station_and_a_constituency_can_be_picked() {
+    let table = "Область;Кандидат;Голоса\nАбай;Ким;500\nАбай;Ли;200\nЖетысу;Ким;310\nЖетысу;Ли;290\n";
+    certified(table, PRESIDENT, |toml| {
+        assert!(toml.contains("region = \"Область\""), "{toml}");
+        toml
+    });
+    let table = "Округ;Кандидат;Голоса\n1;Ахметов;400\n1;Беков;300\n2;Ким;100\n2;Ли;350\n";
+    says(&tally(table, &[MASLIKHAT, &["--contest=1"]].concat()), &["Ахметов is elected"]);
 }

@@ -219,10 +219,9 @@ impl Profile {
         let hidden = values.iter().filter(|(value, _)| cell::stands_for_a_number(value));
         let hidden: u64 = hidden.map(|(_, value)| value.times).sum();
         let whole = if whole > 0 && whole >= hidden { whole + hidden } else { whole };
-        let mark = |value: &str| matches!(value, "0" | "1" | "x" | "X" | "х" | "Х" | "✓");
         if filled == 0 {
             ColumnType::Empty
-        } else if self.hashes.is_empty() && values.len() <= MARKS && values.iter().all(|(value, _)| mark(value)) {
+        } else if self.hashes.is_empty() && values.len() <= MARKS && values.iter().all(|(value, _)| is_mark(value)) {
             ColumnType::Marks
         } else if whole * 20 >= filled * 19 || (votes && whole * 4 >= filled * 3) {
             // A letter `O` for a zero does not make a text of the votes.
@@ -280,6 +279,11 @@ pub fn shortened(text: &str) -> String {
         Some((at, _)) => format!("{}…", &text[..at]),
         None => text.to_owned(),
     }
+}
+
+/// Whether a cell is a mark on a ballot, or says that there is none.
+pub fn is_mark(cell: &str) -> bool {
+    matches!(cell, "0" | "1" | "x" | "X" | "х" | "Х" | "✓")
 }
 
 #[cfg(test)]

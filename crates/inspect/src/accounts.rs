@@ -1,9 +1,10 @@
 //! Which figures beside the votes are the lines of a protocol.
 
+use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
 use saylau_columns::headers::{self, Says};
-use saylau_reading::column::{Column, Kind};
+use saylau_reading::column::{Column, Groups, Kind};
 use saylau_reading::{Reading, Table, words};
 use saylau_tally::count::Account;
 
@@ -48,6 +49,20 @@ pub(crate) fn columns<'t>(table: &'t Table, reading: &Reading) -> Vec<(Account, 
         }
     }
     called.into_iter().flat_map(|(account, columns)| columns.into_iter().map(move |column| (account, column))).collect()
+}
+
+/// The positions of the accounts that are the same beside all choices of a place.
+pub(crate) fn in_every_row(table: &Table, reading: &Reading) -> BTreeMap<Account, Vec<usize>> {
+    let roles = &reading.roles;
+    let named: Vec<&Column> = roles.places.iter().chain(&roles.contests).map(|at| &table.columns[*at]).collect();
+    let places = LazyCell::new(|| Groups::by(&named, table.rows()));
+    let figures =
+        table.columns.iter().rev().filter(|column| column.kind == Kind::Figure && !roles.votes.contains(&column.at));
+    let accounts = figures.filter_map(|column| Some((line_of(&column.name, column.account)?, column)));
+    accounts
+        .filter(|(_, column)| places.tell(column, 101))
+        .map(|(account, column)| (account, vec![column.at + 1]))
+        .collect()
 }
 
 fn sum(columns: &[&Column]) -> u128 {

@@ -25,6 +25,7 @@ const SHIPPED: &[(&str, &str)] = shipped! {
     "france-president-summary"
     "georgia-president"
     "germany-bundestag"
+    "germany-bundestag-flat"
     "india-form-20"
     "israel-knesset"
     "kazakhstan-protocols"

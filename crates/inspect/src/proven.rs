@@ -46,6 +46,15 @@ fn counted(whole: &Whole, table: &Table, reading: &Reading, drafted: bool) -> Ta
         by_figures: Some(ByFigures::of(table, reading)),
         described: Described::of(table, reading),
         misfits: reading.misfit.iter().cloned().collect(),
+        constituencies: reading
+            .roles
+            .contests
+            .iter()
+            .filter(|at| {
+                reading.contests.len() > 1 && !table.turned && words::is_constituency(&table.columns[**at].name)
+            })
+            .map(|at| at + 1)
+            .collect(),
         signatures: signatures(table),
         no_votes: no_votes(table, reading),
         notes: reading.notes.iter().map(plain).collect(),
@@ -162,7 +171,7 @@ fn weigh_table(
             Ok(tally)
         }
         (Ok(_), Verdict::Read(reading)) if !reading.roles.votes.is_empty() => counted(&reading),
-        (Ok(tally), Verdict::Read(reading)) if of_ballots(&tally.loaded) && are_marks(&reading) => Ok(tally),
+        (Ok(tally), Verdict::Read(reading)) if are_marks(&tally.loaded, &reading) => Ok(tally),
         (Ok(tally), Verdict::Read(reading)) => {
             // A ballot that lists several names has as many votes; one that is lost has none.
             let votes = |contests: &mut dyn Iterator<Item = u64>| contests.map(u128::from).sum::<u128>();
@@ -246,11 +255,15 @@ fn counts(reading: &Reading) -> bool {
 }
 
 /// Whether the figures side by side are marks, and few rows have several: these are ballots with too many.
-fn are_marks(reading: &Reading) -> bool {
+fn are_marks(loaded: &Loaded, reading: &Reading) -> bool {
     let facts = &reading.facts;
     let rows = || facts.list.chunk_by(|one, next| one.row == next.row);
     let several = || rows().filter(|row| row.iter().filter(|fact| fact.figure > 0).count() > 1).count();
-    !facts.ballots && facts.list.iter().all(|fact| fact.figure < 2) && 3 * several() < rows().count()
+    of_ballots(loaded)
+        && !facts.ballots
+        && sums(loaded).concat().len() >= facts.choices.len()
+        && facts.list.iter().all(|fact| fact.figure < 2)
+        && 3 * several() < rows().count()
 }
 
 /// Whether most rows have a share of something, as no ballot has.

@@ -16,7 +16,7 @@ use saylau_tally::relations::contradictions as contradictions_of;
 pub(crate) use self::by_figures::ByFigures;
 use super::Contradiction;
 use saylau_columns::cell::Written;
-use saylau_columns::column::{Column, ColumnType};
+use saylau_columns::column::{Column, ColumnType, is_mark};
 use saylau_columns::headers::{self, Says};
 use saylau_columns::matrix::{At, MISSING, Matrix};
 use saylau_columns::relations::Relation;
@@ -432,7 +432,15 @@ fn names_an_option(column: &Column) -> bool {
 
 /// The columns of marks are options; of ranked ballots only the first preference counts.
 fn marks(roles: &mut Roles, columns: &[Column]) {
-    let free = |at: &usize| columns[*at].kind == ColumnType::Marks && roles.columns[*at].0 == Role::Unknown;
+    // A mark that nobody knows spoils its own row and no more.
+    let nearly = |column: &Column| {
+        let (marks, odd): (Vec<_>, Vec<_>) = column.values.iter().partition(|(cell, _)| is_mark(cell));
+        odd.iter().all(|(cell, _)| cell.parse::<u64>().is_err())
+            && 4 * marks.iter().map(|(_, times)| times).sum::<u64>() > 3 * column.filled
+    };
+    let free = |at: &usize| {
+        (columns[*at].kind == ColumnType::Marks || nearly(&columns[*at])) && roles.columns[*at].0 == Role::Unknown
+    };
     let marks: Vec<usize> = (0..columns.len()).filter(free).collect();
     let ranked = marks.iter().any(|&at| preference(&columns[at].header).is_some_and(|preference| preference > 1));
     for at in marks {

@@ -25,6 +25,8 @@ pub struct Proven {
     pub(crate) by_figures: Option<ByFigures>,
     /// The positions of the columns of figures that are known to hold no votes.
     pub(crate) no_votes: Vec<usize>,
+    /// The positions of the columns of constituencies that were read as contests.
+    pub(crate) constituencies: Vec<usize>,
     /// The lines that hold signatures.
     pub(crate) signatures: BTreeSet<u64>,
     /// Totals that are not the sums of their places.
@@ -67,6 +69,16 @@ pub fn settled(
         Err(_) => return as_headed(None),
     };
     let Some(proven) = &counted.proven else { return as_headed(Some(counted.loaded)) };
+    // The nation decides as one, whoever stands in its constituencies.
+    let places = proven
+        .constituencies
+        .iter()
+        .map(|at| format!("place={at}-{at}"))
+        .filter(|told| !choices.columns.contains(told));
+    if choices.is_national() && places.clone().next().is_some() {
+        let columns = choices.columns.iter().cloned().chain(places).collect();
+        return settled(paths, look, &DraftChoices { columns, ..choices.clone() }, options);
+    }
     let Some(by_figures) = &proven.by_figures else {
         // Any of the tables may say that its count is not complete.
         let sheets: BTreeSet<_> = counted
@@ -93,7 +105,11 @@ pub fn settled(
         let mut draft = draft::draft(&groups, &DraftChoices { columns, ..choices.clone() }).ok()?;
         draft.assumed.extend(proven.notes.iter().cloned().map(Assumed::from));
         let stumbles = said.set_aside.iter().any(|row| proven.signatures.contains(&row.place.line));
-        (!stumbles && figures_of(&said) == figures_of(&counted.loaded)).then_some((draft, Some(said)))
+        // A station without figures is missing, and no note.
+        let forgets = has(&counted.loaded, Code::ProtocolWithoutFigures)
+            && said.set_aside.is_empty()
+            && said.expected.iter().all(|expected| expected.stations.is_none());
+        (!stumbles && !forgets && figures_of(&said) == figures_of(&counted.loaded)).then_some((draft, Some(said)))
     };
     let described = || Some((by_description(proven, &counted, &groups, [&to_count, choices], options)?, None));
     let is_long = matches!(&counting[..], [group] if group.roles.layout == Layout::Long);
@@ -102,6 +118,8 @@ pub fn settled(
     let asks = |draft: &Draft| draft.open.contains(&Open::Answers);
     let mut settled = match direct {
         Some(direct) if !asks(&direct.0) || asks(&copy(&counted, &groups, choices)) => direct,
+        // A copy would not be held against the register.
+        _ if counting.len() < groups.len() => as_headed(None)?,
         _ => (copy(&counted, &groups, choices), None),
     };
     let sheets = sheets_with_votes(paths, look, options).join("”, “");
@@ -110,6 +128,10 @@ pub fn settled(
         settled.0.assumed.insert(0, Assumed { why, about: format!("“{sheets}”") });
     }
     Ok(settled)
+}
+
+fn has(loaded: &Loaded, code: Code) -> bool {
+    loaded.findings.iter().any(|finding| finding.code == code)
 }
 
 /// What is said of the columns that hold no votes and have no other use.
@@ -141,14 +163,17 @@ fn by_description(
         let loaded = draft.and_then(|draft| load_files(&draft.toml, &draft.files, options).ok());
         loaded.is_some_and(|loaded| is_as_counted(&loaded, &counted.loaded, proven))
     };
-    let mut ways = vec![proven.described.clone()?.fitted(choices)?];
+    let told = choices.accounts(group);
+    let mut ways = vec![proven.described.clone()?.fitted(choices)?.with_accounts(told.clone())];
     // Sums of several levels cannot be checked. One that does not fit has to be.
     ways.extend(ways[0].without_totals().filter(|_| proven.misfits.is_empty()));
-    ways.extend(ways.clone().iter().filter_map(Described::without_accounts));
+    ways.extend(ways.clone().iter().filter(|_| told.is_empty()).filter_map(Described::without_accounts));
     ways.extend(ways.clone().iter().map(Described::with_zeros));
     let described = ways.into_iter().find(holds)?;
     // The law fixes the ballot paper before anybody votes, so a name that is new or missing later is a mistake.
-    let listed = (choices.kind != draft::DraftKind::Custom).then(|| described.listed()).filter(holds);
+    let listed = (choices.kind != draft::DraftKind::Custom).then(|| described.listed()).filter(|listed| {
+        holds(listed) || (choices.is_national() && has(&counted.loaded, Code::CellEmpty) && holds(&listed.with_zeros()))
+    });
     draft(&listed.unwrap_or(described), groups, choices)
 }
 

@@ -140,6 +140,19 @@ impl Facts<'_> {
         self.choices[fact.choice as usize].account.is_none()
     }
 
+    /// Makes a choice of each part of a choice, and names it by both.
+    pub(crate) fn namesakes_apart(&mut self) {
+        let mut known: FxHashMap<(u32, u32), u32> = FxHashMap::default();
+        let Self { list, choices, parts, .. } = self;
+        for fact in list.iter_mut().filter(|fact| !parts[fact.part as usize].is_empty()) {
+            fact.choice = *known.entry((fact.choice, fact.part)).or_insert_with(|| {
+                let Name { text, account } = &choices[fact.choice as usize];
+                choices.push(Name { text: format!("{text} ({})", parts[fact.part as usize]), account: *account });
+                u32::try_from(choices.len() - 1).unwrap_or(u32::MAX)
+            });
+        }
+    }
+
     /// Makes a contest of each part of a contest: a primary is one a party.
     pub fn apart(&mut self) {
         let mut known: FxHashMap<(u32, u32), u32> = FxHashMap::default();

@@ -65,6 +65,8 @@ pub enum Change {
     OtherPlaces(Vec<Fact>),
     /// Each row belongs to a contest of its part.
     Apart,
+    /// Whoever has the same name in another part is somebody else.
+    Namesakes,
     /// Each place decides for itself, or together with the place that is listed for it.
     PlacesApart(Vec<u32>),
 }
@@ -101,6 +103,7 @@ impl Change {
                 facts.list.sort_by_key(|fact| fact.row);
             }
             Self::Apart => facts.apart(),
+            Self::Namesakes => facts.namesakes_apart(),
             Self::PlacesApart(with) => {
                 facts.parts = (0..facts.places.count())
                     .map(|place| facts.places.name(u32::try_from(place).unwrap_or(0)))
@@ -240,21 +243,30 @@ impl Judged<'_> {
             }
             return;
         }
-        // All figures twice, or so many that it's no chance.
-        let Some((first, again)) = first.filter(|_| weight > 24 * BIT || once == 0) else { return };
+        // Small figures may be equal by chance.
+        let Some((first, again)) = first.filter(|_| weight > 4 * BIT || once == 0) else { return };
+        // All figures twice, or so many that it is no slip.
+        let are_copies = weight > 24 * BIT || once == 0;
         let mut repeated = vec![false; list.len()];
         for group in order.chunk_by(|one, other| one.0 == other.0) {
             for (_, at) in &group[1..] {
                 repeated[*at as usize] = true;
             }
         }
+        let class = if poll && !are_copies { Class::SetAside(Aside::Again) } else { Class::Copy };
+        let mut repeated = repeated.into_iter();
+        let gone = self.leave(class, |_| repeated.next() == Some(true));
         let (first, again) = (first + 1, again + 1);
-        self.notes.push(say!("{copies} figures stand there twice, first in rows {first} and {again}; they count once"));
-        let mut at = 0;
-        self.leave(Class::Copy, |_| {
-            at += 1;
-            repeated[at - 1]
-        });
+        if are_copies {
+            self.notes
+                .push(say!("{copies} figures stand there twice, first in rows {first} and {again}; they count once"));
+        } else if !poll {
+            let question = say!("Rows {first} and {again} have the same figure. Does it count only once?");
+            self.doubts.push(Doubt {
+                question,
+                answers: vec![(say!("yes"), Change::None), (say!("no"), Change::OtherPlaces(gone))],
+            });
+        }
     }
 
     /// Leaves figures out, and gives their rows a class where nothing of them is left. They are given back.

@@ -1,6 +1,18 @@
 //! What this crate asks and notes: in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
+    "“{name}” stands for several parties, and leads only if that is one person"
+        "«{name}» бірнеше партиядан түскен; бұл бір адам болса ғана ол алда"
+        "«{name}» баллотируется от нескольких партий и лидирует, только если это один человек"
+    "a total says {said}, and the choices make {made}"
+        "қорытындыда {said} деп жазылған, ал нұсқалардың қосындысы {made}"
+        "в итоге указано {said}, а сумма по вариантам равна {made}"
+    "“{}” stands for several parties. Is it the same person?"
+        "«{}» бірнеше партиядан түскен. Бұл бір адам ба?"
+        "«{}» баллотируется от нескольких партий. Это один и тот же человек?"
+    "Rows {first} and {again} have the same figure. Does it count only once?"
+        "{first} және {again} жолдардағы сан бірдей. Ол бір рет қана санала ма?"
+        "В строках {first} и {again} одно и то же число. Считать его один раз?"
     "“{leader}” and “{other}” never stand in the same place. Are there several contests?"
         "«{leader}» және «{other}» ешбір жерде бірге кездеспейді. Мұнда бірнеше сайлау бар ма?"
         "«{leader}» и «{other}» нигде не баллотируются вместе. Здесь несколько разных голосований?"

@@ -60,6 +60,17 @@ pub struct Contest {
     pub accounts: Vec<(Account, u64)>,
 }
 
+impl Contest {
+    /// A total among its choices and their sum, where these differ and no other ballots explain it.
+    pub fn misfit(&self) -> Option<(u64, u64)> {
+        let made = self.options.iter().fold(0_u64, |sum, (.., votes)| sum.saturating_add(*votes));
+        match self.accounts.iter().filter(|(account, _)| *account != Account::Electors).collect::<Vec<_>>()[..] {
+            [&(Account::Total, said)] if said != made && said > 0 && made > 0 => Some((said, made)),
+            _ => None,
+        }
+    }
+}
+
 /// What only a person can say.
 #[derive(Debug)]
 pub struct Question<'t> {
@@ -318,6 +329,21 @@ fn proposals(table: &Table) -> Vec<Proposal<'_>> {
             named = finer.iter().filter(beside).copied().collect();
         }
     }
+    if let [surname] = named[..] {
+        // A first name tells few people apart, as the name of a place would tell all.
+        let beside = |column: &&Column| {
+            column.at.abs_diff(surname.at) == 1
+                && words::is_called(&column.name)
+                && 2 * column.distinct > surname.distinct
+                && Groups::by(&[surname], rows).tell(column, 150)
+        };
+        if let Some(name) = unknown().find(beside) {
+            // It may be the full name.
+            named.retain(|_| 2 * (0..rows).filter(|row| name.text(*row).contains(surname.text(*row))).count() < rows);
+            named.push(name);
+        }
+        named.sort_by_key(|column| column.at);
+    }
     let choice = if !named.is_empty() {
         Choice { named, lists }
     } else if !lists.is_empty() {
@@ -471,21 +497,26 @@ impl<'t> Reading<'t> {
         let mut classes: Vec<(u64, Class)> =
             judged.classes.into_iter().map(|(row, class)| (line(row), class)).collect();
         classes.sort_by_key(|(line, _)| *line);
+        let contests: Vec<Contest> = judged.contests.into_iter().map(contest).collect();
+        let misfit = contests
+            .iter()
+            .find_map(Contest::misfit)
+            .map(|(said, made)| say!("a total says {said}, and the choices make {made}"));
         Self {
             says,
             votes,
             proof,
             roles,
-            contests: judged.contests.into_iter().map(contest).collect(),
+            contests,
             misfit: judged.misfit,
-            notes: table.notes.iter().cloned().chain(judged.notes).collect(),
+            notes: table.notes.iter().cloned().chain(judged.notes).chain(misfit).collect(),
             classes,
             missing: (missing.0, missing.1.map(|(row, column)| (line(row), column))),
             facts,
         }
     }
 
-    /// The rows of places in which no choice has a figure, where choices stand side by side.
+    /// The rows of places in which no choice has a figure: the first of each.
     pub fn unreported(&self, table: &Table) -> Vec<usize> {
         let Roles { choices, votes, .. } = &self.roles;
         // Of several contests some may be held without a poll.
@@ -494,13 +525,20 @@ impl<'t> Reading<'t> {
             .places
             .columns
             .iter()
-            .filter(|column| votes.is_empty() && (self.contests.len() == 1 || words::is_poll(&column.name)));
+            .filter(|column| self.missing.0 > 0 && (self.contests.len() == 1 || words::is_poll(&column.name)));
         let station = places.max_by_key(|column| column.distinct);
         let Some(station) = station else { return Vec::new() };
-        let is_empty = |row: &usize| {
-            station.name_code(*row) > 0 && choices.iter().all(|at| table.columns[*at].figure(*row) == Figure::Nothing)
-        };
-        (0..table.rows()).filter(is_empty).collect()
+        let is_empty =
+            |columns: &[usize], row| columns.iter().all(|at| table.columns[*at].figure(row) == Figure::Nothing);
+        let rows = (0..table.rows()).filter(|row| station.name_code(*row) > 0);
+        if votes.is_empty() {
+            return rows.filter(|row| is_empty(choices, *row)).collect();
+        }
+        let places = Groups::by(&self.facts.places.columns, table.rows());
+        let mut seen = vec![false; places.count()];
+        rows.clone().filter(|row| !is_empty(votes, *row)).for_each(|row| seen[places.of[row] as usize] = true);
+        rows.filter(|row| !is_empty(choices, *row) && !std::mem::replace(&mut seen[places.of[*row] as usize], true))
+            .collect()
     }
 
     /// Who leads in the first contests, in one line.

@@ -1,5 +1,7 @@
 //! What a person says about files beyond what they say themselves.
 
+use std::collections::BTreeMap;
+
 use jiff::civil::Date;
 use saylau_tally::count::Account;
 
@@ -133,9 +135,10 @@ pub struct DraftChoices {
 }
 
 /// The roles that a person can give to columns, beside the accounts.
-pub(super) const ROLES: [(&str, Role); 10] = [
+pub(super) const ROLES: [(&str, Role); 11] = [
     ("station", Role::Station),
     ("region", Role::Region),
+    ("place", Role::Place),
     ("constituency", Role::Constituency),
     ("contest", Role::Contest),
     ("version", Role::Version),
@@ -157,6 +160,11 @@ impl DraftChoices {
     pub(crate) fn splits(&self) -> bool {
         let lists = matches!(self.rule, Some(DraftRule::PartyList | DraftRule::Question));
         self.kind.in_constituencies() || (self.kind == DraftKind::Custom && !lists)
+    }
+
+    /// Whether the law has one ballot paper for the whole country.
+    pub(crate) fn is_national(&self) -> bool {
+        self.kind != DraftKind::Custom && !self.kind.in_constituencies()
     }
 
     /// Whether yes and no are voted for.
@@ -195,7 +203,16 @@ impl DraftChoices {
         Ok(roles)
     }
 
-    /// The same for the reader of figures; nothing where it doesn't know one of the roles.
+    /// Those of them that are accounts.
+    pub(crate) fn accounts(&self, group: &Inspected) -> BTreeMap<Account, Vec<usize>> {
+        self.given(group)
+            .into_iter()
+            .flatten()
+            .filter_map(|(role, positions)| Some((role.account()?, positions)))
+            .collect()
+    }
+
+    /// The roles for the reader of figures; nothing where it doesn't know one of the roles.
     pub(crate) fn told(&self, group: &Inspected) -> Result<Option<Told>, DraftError> {
         let mut told = Told { columns: Vec::new(), votes_each: self.votes_each };
         for (role, positions) in self.given(group)? {

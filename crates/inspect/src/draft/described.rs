@@ -21,7 +21,9 @@ use super::options::{can_be_id, role, visible};
 use crate::accounts::{self, line_of};
 use crate::proven::{no_votes, plain};
 use crate::settle::UNCHECKED;
-use crate::{DraftChoices, Inspected};
+use crate::{DraftChoices, DraftKind, Inspected};
+
+pub(super) const EMPTY: Message = say!("empty cells count as no votes");
 
 /// Where the figures of a table stand. Columns are positions, 1 for the first.
 #[derive(Clone, Debug, Default)]
@@ -58,8 +60,12 @@ pub(crate) struct Described {
     /// Columns that count ballots, and cells that do.
     pub(super) accounts: BTreeMap<Account, Vec<usize>>,
     pub(super) account_cells: BTreeMap<String, Account>,
+    /// What else stands in cells without a figure.
+    pub(super) empty: BTreeSet<String>,
     /// Whether an empty cell of votes is a zero.
     pub(super) empty_is_zero: bool,
+    /// Accounts that stand in every row of their station. They are taken where the law needs them.
+    beside: BTreeMap<Account, Vec<usize>>,
     /// Other spellings of choices, each with the usual one.
     pub(super) spellings: BTreeMap<String, String>,
     /// Rows that are sums of others, and others that hold no votes.
@@ -98,16 +104,19 @@ impl Described {
                 .map(|at| at + 1),
             contest: positions(&roles.contests),
             total: totals(table, reading)?,
+            empty: empty(table, if roles.votes.is_empty() { &roles.choices } else { &roles.votes }),
             ..Self::of_lines(table)
         };
         if roles.votes.is_empty() {
             (described.options, described.no_votes) = (positions(&roles.choices), no_votes(table, reading));
+            described.says.extend((reading.missing.0 > 0).then_some(EMPTY));
             for (account, column) in accounts::columns(table, reading) {
                 described.accounts.entry(account).or_default().push(column.at + 1);
             }
         } else {
             (described.choice, described.votes) = (positions(&roles.choices), positions(&roles.votes));
             described.account_cells = account_cells(reading);
+            described.beside = accounts::in_every_row(table, reading);
             described.spellings = spellings(table, &roles.choices);
         }
         let (cells, one_table) = (&described.account_cells, described.tables.is_none());
@@ -154,6 +163,7 @@ impl Described {
             && self.contests.iter().all(|contest| seats_in(&contest.id).is_none());
         let by_law = choices.kind.in_constituencies();
         match (&self.contest[..], &mut self.contests[..]) {
+            (&[column], _) if self.left_out => self.district = self.district.or(Some(column)),
             _ if self.left_out => {}
             (&[column], all) if self.constituency.is_none() && (by_law || (of_places && all.len() > 1)) => {
                 let options = all.iter().flat_map(|contest| contest.options.clone()).collect();
@@ -167,6 +177,9 @@ impl Described {
             (_, [only]) => (only.id, self.contest) = (CONTEST.to_owned(), Vec::new()),
             _ if by_law => return None,
             _ => {}
+        }
+        if choices.kind != DraftKind::Custom {
+            self.accounts.append(&mut self.beside);
         }
         self.listed = choices.answers();
         Some(self)
@@ -188,7 +201,14 @@ impl Described {
 
     /// The same with its ballot papers written out.
     pub(crate) fn listed(&self) -> Self {
-        Self { listed: true, ..self.clone() }
+        Self { listed: true, says: self.says.iter().filter(|says| **says != EMPTY).cloned().collect(), ..self.clone() }
+    }
+
+    /// The same with the accounts that a person names.
+    pub(crate) fn with_accounts(mut self, told: BTreeMap<Account, Vec<usize>>) -> Self {
+        self.accounts.retain(|_, columns| !told.values().flatten().any(|column| columns.contains(column)));
+        self.accounts.extend(told);
+        self
     }
 
     /// The same with no votes in its empty cells.
@@ -280,6 +300,12 @@ fn contests(table: &Table, reading: &Reading) -> Vec<Contest> {
     found
 }
 
+/// The texts by which these columns say that a cell has no figure.
+fn empty(table: &Table, columns: &[usize]) -> BTreeSet<String> {
+    let texts = columns.iter().flat_map(|at| &table.columns[*at].texts[1..]);
+    texts.filter(|text| words::is_nothing(text)).map(ToString::to_string).collect()
+}
+
 /// Who stands in which contest, both by their numbers.
 fn standing(reading: &Reading) -> FxHashSet<(u32, u32)> {
     let contests = reading.contests.iter();
@@ -294,6 +320,13 @@ fn account_cells(reading: &Reading) -> BTreeMap<String, Account> {
         .filter(|(choice, name)| !voted_for.contains(choice) && name.account < Some(words::Account::Total));
     let mut lines: BTreeMap<_, _> =
         others.filter_map(|(_, name)| Some((name.text.clone(), line_of(&name.text, name.account)?))).collect();
+    // A total that does not fit has to stop a certification.
+    if lines.values().all(|line| *line == Account::OnList)
+        && reading.contests.iter().any(|contest| contest.misfit().is_some())
+    {
+        let totals = reading.facts.choices.iter().filter(|name| name.account == Some(words::Account::Total));
+        lines.extend(totals.map(|name| (name.text.clone(), Account::Valid)));
+    }
     // Publishers count blank ballots beside the invalid ones, and a protocol among them.
     if lines.iter().any(|(name, line)| *line == Account::Invalid && name != line.name()) {
         lines

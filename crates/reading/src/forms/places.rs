@@ -136,7 +136,7 @@ fn one_row_each(table: &Table, first: &Column) -> bool {
     let by = |columns: &[&Column]| Groups::by(columns, all_rows).count();
     if rows < 4
         || names.into_iter().any(|column| differs(column.distinct))
-        || (!headed.is_empty() && differs(by(&headed)))
+        || (!headed.is_empty() && differs(by(&headed) + 1))
         || (table.versions.is_some() && headed.iter().any(|column| words::is_poll(&column.name)))
     {
         return true;

@@ -14,7 +14,7 @@ use super::{Gathered, Proof, Proposal, Roles, Votes, each_row, is, positions, ti
 use crate::column::{Column, Figure, Groups, Kind};
 use crate::facts::{Fact, Facts, Name, Places};
 use crate::grid::{Aside, Class};
-use crate::laws::{Change, Doubt};
+use crate::laws::{Change, Doubt, Judged};
 use crate::sums;
 use crate::table::{Counts, Table, holds_lines};
 use crate::words::{self, Account, Header};
@@ -78,7 +78,11 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
     if let Some(sum) = found.iter().find(said_sum) {
         return one(figures[sum.total], Votes::Sum);
     }
-    let votes: Vec<&Column> = figures.iter().copied().filter(|column| column.account.is_none()).collect();
+    // Men are counted beside women. Where only one of them is named, it's a name.
+    let one_sex =
+        figures.len() >= PLACES && figures.iter().filter(|column| words::is_of_sex(&column.name)).count() == 1;
+    let is_open = |column: &&Column| column.account.is_none() || (one_sex && words::is_of_sex(&column.name));
+    let votes: Vec<&Column> = figures.iter().copied().filter(is_open).collect();
     let counts = votes.iter().filter_map(|column| words::count_number(&column.name));
     if votes.len() > 2 && counts.eq(1..=votes.len()) {
         // In later counts the same votes go on to others.
@@ -433,15 +437,19 @@ impl<'t> Reader<'t, '_> {
         }
         let told = || self.stages(&contests.with(&places).with(&names).with(&parts), &around);
         proposal.why = versions(&around.contests).or_else(told);
-        proposal.judged.doubts.extend(proposal.judged.never_meet());
-        if apart {
-            proposal.judged.doubts.push(Doubt {
-                question: say!("Does each party vote for itself here, as in a primary?"),
-                answers: vec![(say!("no"), Change::None), (say!("yes"), Change::Apart)],
-            });
-        }
+        doubt(&mut proposal.judged, apart);
         Some(proposal)
     }
+}
+
+/// Adds what only a person knows of those who stand. Their parties may vote `apart`.
+fn doubt(judged: &mut Judged, apart: bool) {
+    let primary = apart.then(|| Doubt {
+        question: say!("Does each party vote for itself here, as in a primary?"),
+        answers: vec![(say!("no"), Change::None), (say!("yes"), Change::Apart)],
+    });
+    let doubts = [primary, judged.never_meet(), judged.namesakes()];
+    judged.doubts.extend(doubts.into_iter().flatten());
 }
 
 /// What these columns say in a row.

@@ -308,6 +308,11 @@ impl<'t> Figures<'t, '_> {
         let summed = |at: usize| self.sums.iter().any(|sum| sum.total == at || sum.parts().contains(&at));
         let is_spare = |at: &usize| self.kinds[*at] == Is::Open && !summed(*at) && 100 * self.sizes[*at] > first.size;
         let spare: Vec<usize> = (0..self.columns.len()).filter(|at| !first.said && is_spare(at)).collect();
+        // In a few rows one candidate may have as many votes as two others.
+        let total = self.columns[first.total];
+        if !spare.is_empty() && total.cells.len() < 4 && self.kinds[first.total] == Is::Open && first.above.is_empty() {
+            return Some(total.name.clone());
+        }
         let makes = |run: &&[usize]| {
             let made: u128 = run.iter().map(|&at| self.sizes[at]).sum();
             let is_made = |part: &usize| made <= self.sizes[*part] && 2 * made > self.sizes[*part];

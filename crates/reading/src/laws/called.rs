@@ -139,7 +139,9 @@ impl Judged<'_> {
             });
         }
         let left: BTreeSet<u32> = odd.called.union(&sums).copied().collect();
-        let whole = left.iter().find(|place| !off.contains(place) && odd.regions[place].iter().all(|code| *code == 0));
+        let whole = left.iter().find(|place| {
+            (left.len() == 1 || !off.contains(place)) && odd.regions[place].iter().all(|code| *code == 0)
+        });
         self.misfit = whole.and_then(|place| self.slip(*place, &left));
         if let Some((total, Misfit { choice, said, made })) = whole.zip(self.misfit.as_ref()) {
             self.notes.push(say!("{} says {said} for “{choice}”, and the places make {made}", self.quoted(*total)));

@@ -92,6 +92,39 @@ impl Judged<'_> {
         });
     }
 
+    /// In the United States several parties may name one candidate. Elsewhere, a name that leads only by the votes of several may be that of two people.
+    pub(crate) fn namesakes(&mut self) -> Option<Doubt> {
+        let Facts { list, parts, choices, .. } = &self.facts;
+        if parts.len() < 2 || parts.iter().filter(|party| words::holds_primaries(party)).count() > 1 {
+            return None;
+        }
+        let mut of_parties: BTreeMap<(u32, u32, u32), u64> = BTreeMap::new();
+        for fact in list {
+            super::places::add(of_parties.entry((fact.contest, fact.choice, fact.part)).or_default(), fact.figure);
+        }
+        let (contest, leader) = self.contests.iter().find_map(|Sums { contest, options, .. }| {
+            let (leader, all) = *options.iter().max_by_key(|(_, votes)| *votes)?;
+            let own = of_parties
+                .range((*contest, leader, 0)..=(*contest, leader, u32::MAX))
+                .map(|(_, votes)| *votes)
+                .max()?;
+            (own < all && options.iter().any(|(other, votes)| *other != leader && *votes >= own))
+                .then_some((*contest, leader))
+        })?;
+        let name = &choices[leader as usize].text;
+        // A list of candidates has a row for each, and the report of a station one for each line of the ballot paper.
+        let places: FxHashSet<u32> =
+            list.iter().filter(|fact| fact.contest == contest).map(|fact| fact.place).collect();
+        if places.len() > 1 {
+            self.notes.push(say!("“{name}” stands for several parties, and leads only if that is one person"));
+            return None;
+        }
+        Some(Doubt {
+            question: say!("“{}” stands for several parties. Is it the same person?", name),
+            answers: vec![(say!("yes"), Change::None), (say!("no"), Change::Namesakes)],
+        })
+    }
+
     /// What a whole cell calls an account, or what is the sum of the other choices, is no choice.
     pub(super) fn without_accounts(&mut self) {
         let found = summed(&self.facts);
@@ -198,7 +231,11 @@ fn called_a_total<'c>(facts: &Facts, options: &[&'c Choice]) -> Option<&'c Choic
     let name = |choice: &Choice| &facts.choices[choice.number as usize].text;
     let is_total = words::norm(name(first)).split(' ').any(|word| matches!(word, "total" | "totals" | "subtotal"));
     let all: u128 = options.iter().map(|choice| u128::from(choice.votes)).sum();
-    let speaks = |choice: &Choice| words::ends_in_votes(name(choice)) && words::speaks_of_votes(name(choice));
+    let half = 100 * u128::from(first.votes) < 51 * all;
+    let speaks = |choice: &Choice| {
+        (words::ends_in_votes(name(choice)) && words::speaks_of_votes(name(choice)))
+            || (half && words::hints_at_account(name(choice)))
+    };
     let is_all = 100 * u128::from(first.votes) > 49 * all
         && speaks(first)
         && 2 * options.iter().filter(|choice| speaks(choice)).count() < options.len();

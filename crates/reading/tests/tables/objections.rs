@@ -182,3 +182,8 @@ fn short_lines_above_an_empty_one_are_no_header() {
     let text = "Results,,,\nAs of,14 October,15:11,\n,,,\nWard,Candidate,Party,Votes\nA,Ann,Red,500\nA,Bo,Blue,310\nB,Ann,Red,220\nB,Bo,Blue,290\n";
     is(&leaders(text), &[("", "Ann", 720)]);
 }
+
+#[test]
+fn a_sum_in_two_rows_takes_nobody_off_the_ballot() {
+    asks("Ward;Hart;Cole;Moss;Dale;Rejected\nN;100;200;300;90;3\nS;120;210;330;77;4\n", "“Moss” is left out");
+}

@@ -10,6 +10,7 @@ use saylau_tally::relations::contradictions;
 use saylau_tally::text::Language;
 
 use super::super::contests::Contest;
+use super::super::described::EMPTY;
 use super::super::options::{of_names, visible};
 use super::super::{BallotOption, place};
 use super::{Writer, stem, text};
@@ -75,7 +76,7 @@ pub(crate) fn copy(counted: &Tally, groups: &[Inspected], choices: &DraftChoices
         writer.check("", UNCHECKED);
     }
     if loaded.findings.iter().any(|finding| finding.code == Code::CellEmpty) && !choices.answers() {
-        writer.check("", say!("empty cells count as no votes"));
+        writer.check("", EMPTY);
     }
     for source in &loaded.sources {
         let file = source.path.rsplit(['/', '\\']).next().unwrap_or_default();

@@ -1,9 +1,10 @@
 //! Writes a source without a layout.
 
+use saylau_columns::headers::{self, Says};
 use saylau_tally::message::say;
 
 use super::super::contests::CONTEST;
-use super::super::described::{Cells, Described};
+use super::super::described::{Cells, Described, EMPTY};
 use super::{Writer, text};
 use crate::{DraftChoices, DraftKind, Inspected, Role};
 
@@ -32,7 +33,7 @@ impl Writer {
         self.numbers(group);
         self.described_rows(described);
         if described.empty_is_zero && choices.kind == DraftKind::Custom {
-            self.check("empty_votes = \"zero\"", say!("empty cells count as no votes"));
+            self.check("empty_votes = \"zero\"", EMPTY);
         } else if described.empty_is_zero {
             // A protocol has every figure.
             self.blank_votes(group, &described.votes);
@@ -56,9 +57,14 @@ impl Writer {
                     || described.contest.contains(at)
                     || described.constituency == Some(*at))
         };
+        // Regions may be the stations, too.
+        let is_region = |at: &usize| {
+            group.roles.columns[at - 1].0 == Role::Region
+                || headers::read(&group.columns[at - 1].header) == Some(Says::Region)
+        };
         let columns = [
             ("station", station),
-            ("region", &group.roles.of(Role::Region).into_iter().filter(is_named).take(1).collect()),
+            ("region", &(1..=group.columns.len()).filter(is_region).filter(is_named).take(1).collect()),
             ("constituency", &described.held_in(choices).into_iter().collect()),
             ("contest", &described.contest),
             ("choice", &described.choice),
@@ -69,11 +75,13 @@ impl Writer {
         for (key, columns) in columns.into_iter().filter(|(_, columns)| !columns.is_empty()) {
             self.key(key, &described.named(columns));
         }
-        if !described.options.is_empty() {
+        if !described.options.is_empty() || !described.accounts.is_empty() {
             self.line("[source.figures]");
-            for (account, columns) in &described.accounts {
-                self.key(account.name(), &described.named(columns));
-            }
+        }
+        for (account, columns) in &described.accounts {
+            self.key(account.name(), &described.named(columns));
+        }
+        if !described.options.is_empty() {
             self.key("\"*\"", &described.named(&described.options));
         }
         let account = |name: &String| described.account_cells.get(name).map(|account| account.name());
@@ -97,6 +105,12 @@ impl Writer {
         }
         if let Some(data) = described.lines {
             self.key("lines", &lines(data));
+        }
+        if !described.empty.is_empty() {
+            self.key(
+                "empty",
+                &format!("[{}]", described.empty.iter().map(|cell| text(cell)).collect::<Vec<_>>().join(", ")),
+            );
         }
         if !described.total.is_empty() {
             self.key("total", &described.rules(&described.total));
