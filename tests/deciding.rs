@@ -153,16 +153,17 @@ fn certified(table: &str, by: &[&str], change: impl Fn(String) -> String) -> Run
 
 #[test]
 fn a_lot_settles_a_tie_among_options_as_found_and_votes_against_all_elect_nobody() {
-    says(&tally(AGAINST_ALL, PLURALITY), &["It is a tie.", "1 of Ann, Ben"]);
+    let by = &[PLURALITY, &["--reading=1"]].concat();
+    says(&tally(AGAINST_ALL, by), &["It is a tie.", "1 of Ann, Ben"]);
     let lot = "[[decision]]\ncontest = 'contest'\nquestion = 'winner'\namong = ['Ann', 'Ben']\nchosen = ['Ben']\n\
         by = 'lot'\nauthor = 'The commission'\ndate = 2024-06-10\n";
     let with_lot = |toml: String| {
         assert!(toml.contains("options = \"as-found\""), "{toml}");
         toml + lot
     };
-    says(&certified(AGAINST_ALL, PLURALITY, with_lot), &["Ben is elected"]);
-    assert_eq!(certified(AGAINST_ALL, PLURALITY, |toml| toml + &lot.replace("Ben", "Bem")).code, Some(2));
-    let misspelt = certified(AGAINST_ALL, PLURALITY, |toml| toml.replace("Against all", "Against al"));
+    says(&certified(AGAINST_ALL, by, with_lot), &["Ben is elected"]);
+    assert_eq!(certified(AGAINST_ALL, by, |toml| toml + &lot.replace("Ben", "Bem")).code, Some(2));
+    let misspelt = certified(AGAINST_ALL, by, |toml| toml.replace("Against all", "Against al"));
     says(&misspelt, &["no file names the option `Against al`", "did you mean `Against all`?"]);
 }
 
@@ -287,4 +288,35 @@ fn a_region_stays_one_as_a_station_and_a_constituency_can_be_picked() {
     });
     let table = "Округ;Кандидат;Голоса\n1;Ахметов;400\n1;Беков;300\n2;Ким;100\n2;Ли;350\n";
     says(&tally(table, &[MASLIKHAT, &["--contest=1"]].concat()), &["Ахметов is elected"]);
+}
+
+#[test]
+fn a_contest_or_a_named_station_without_figures_is_awaited() {
+    let table = "Округ;Кандидат;Голоса\n1;Ахметов;479\n1;Ким;77\n2;Оспанов;\n2;Петров;\n3;Ли;494\n3;Жуков;283\n";
+    for by in [PLURALITY, MASLIKHAT] {
+        assert_eq!(certified(table, by, |toml| toml).code, Some(3));
+    }
+    says(&tally(table.replace(";\n", ";unopposed\n"), PLURALITY), &["without a poll", "Ахметов is elected"]);
+    let table = "Polling place;Hart;Cole;Dunn\nHall;;;\nSchool;445;488;90\nLibrary;494;283;89\n";
+    says(&tally(table, PRESIDENT), &["2 of 3 stations", "Nobody is elected yet"]);
+}
+
+#[test]
+fn the_voters_of_a_region_are_not_those_of_each_station() {
+    let rows = [("N", 3000, 1), ("N", 3000, 2), ("S", 3100, 3), ("S", 3100, 4)].map(|(region, voters, at)| {
+        format!("{region},{voters},{at},Ann,{}\n{region},{voters},{at},Ben,{}\n", 700 + 13 * at, 300 - at * at)
+    });
+    let table = format!("region,registered voters,station,candidate,votes\n{}", rows.concat());
+    certified(&table, PRESIDENT, |toml| {
+        assert!(!toml.contains("on_list"), "{toml}");
+        toml
+    });
+}
+
+#[test]
+fn one_letter_shows_an_old_encoding() {
+    says(
+        &tally(b"Wahlbezirk;CSU;SPD;Freie W\xe4hler\nRathaus;201;150;310\nSchule;240;130;320\n", &[]),
+        &["Freie Wähler is 189 votes ahead"],
+    );
 }

@@ -59,8 +59,18 @@ pub(crate) fn in_every_row(table: &Table, reading: &Reading) -> BTreeMap<Account
     let figures =
         table.columns.iter().rev().filter(|column| column.kind == Kind::Figure && !roles.votes.contains(&column.at));
     let accounts = figures.filter_map(|column| Some((line_of(&column.name, column.account)?, column)));
+    // The voters of a region may stand beside each of its stations.
+    let of_more = |column: &Column| {
+        named
+            .iter()
+            .map(|one| Groups::by(&[one], table.rows()))
+            .chain([Groups::one(table.rows())])
+            .any(|areas| areas.count() < places.count() && areas.tell(column, 100))
+    };
     accounts
-        .filter(|(_, column)| places.tell(column, 101))
+        .filter(|(_, column)| {
+            places.tell(column, 101) && (column.account == Some(words::Account::Invalid) || !of_more(column))
+        })
         .map(|(account, column)| (account, vec![column.at + 1]))
         .collect()
 }

@@ -7,6 +7,7 @@ use jiff::civil::date;
 use saylau_ingest::{Loaded, Options, load_files};
 use saylau_reading::laws::Misfit;
 use saylau_sheets::opening::is_workbook;
+use saylau_tally::count::Account;
 use saylau_tally::finding::{Code, Severity};
 use saylau_tally::message::{Message, say};
 
@@ -69,13 +70,13 @@ pub fn settled(
         Err(_) => return as_headed(None),
     };
     let Some(proven) = &counted.proven else { return as_headed(Some(counted.loaded)) };
-    // The nation decides as one, whoever stands in its constituencies.
+    // A president, lists and a question are decided by all constituencies together.
     let places = proven
         .constituencies
         .iter()
         .map(|at| format!("place={at}-{at}"))
         .filter(|told| !choices.columns.contains(told));
-    if choices.is_national() && places.clone().next().is_some() {
+    if !choices.splits() && !choices.name_contests() && places.clone().next().is_some() {
         let columns = choices.columns.iter().cloned().chain(places).collect();
         return settled(paths, look, &DraftChoices { columns, ..choices.clone() }, options);
     }
@@ -171,25 +172,38 @@ fn by_description(
     ways.extend(ways.clone().iter().map(Described::with_zeros));
     let described = ways.into_iter().find(holds)?;
     // The law fixes the ballot paper before anybody votes, so a name that is new or missing later is a mistake.
-    let listed = (choices.kind != draft::DraftKind::Custom).then(|| described.listed()).filter(|listed| {
-        holds(listed) || (choices.is_national() && has(&counted.loaded, Code::CellEmpty) && holds(&listed.with_zeros()))
-    });
+    let is_fixed = |listed: &Described| {
+        // Valid ballots show whether an empty cell is a zero.
+        let lacks = has(&counted.loaded, Code::CellEmpty) && !listed.accounts.contains_key(&Account::Valid);
+        if choices.kind.in_constituencies() {
+            !listed.empty_is_zero && holds(listed)
+        } else {
+            holds(listed) || (lacks && holds(&listed.with_zeros()))
+        }
+    };
+    let listed = (choices.kind != draft::DraftKind::Custom).then(|| described.listed()).filter(is_fixed);
     draft(&listed.unwrap_or(described), groups, choices)
 }
 
 /// Whether an election has the figures that were counted, and nothing but the faults of single stations stands in its way.
 fn is_as_counted(loaded: &Loaded, counted: &Loaded, proven: &Proven) -> bool {
+    let awaits = has(counted, Code::ProtocolWithoutFigures);
     let (totals, others): (Vec<_>, Vec<_>) = loaded
         .findings
         .iter()
         .filter(|finding| finding.severity == Severity::Blocking && finding.code != Code::StationsNotAsStated)
+        .filter(|finding| !(awaits && (finding.code == Code::CellEmpty || finding.code == Code::ContestWithoutRows)))
         .partition(|finding| finding.code == Code::TotalNotOfRows);
     let stations: Option<BTreeSet<_>> =
         others.iter().map(|finding| Some((&finding.contest, finding.station.as_ref()?))).collect();
     let all: usize = loaded.counts.iter().map(|count| count.stations.len()).sum();
     let one_total = proven.by_figures.as_ref().is_some_and(|proven| proven.total_lines.len() == 1);
     figures_of(loaded) == figures_of(counted)
-        && loaded.set_aside.iter().filter(|row| row.code != Code::ProtocolWithoutFigures).count()
+        && loaded
+            .set_aside
+            .iter()
+            .filter(|row| row.code != Code::ProtocolWithoutFigures && !(awaits && row.code == Code::CellEmpty))
+            .count()
             == counted.set_aside.len()
         && (totals.is_empty() || one_total || !proven.misfits.is_empty())
         && stations.is_some_and(|stations| !count_something_else(stations.len(), all))

@@ -317,7 +317,8 @@ fn set_aside(
         set_aside.push(SetAside { place: place(*line), code: code.to_string(), row });
     }
     for row in reading.unreported(table) {
-        let station = places.columns.iter().map(|column| column.text(row)).collect::<Vec<_>>().join(" ");
+        let named = if places.columns.is_empty() { &reading.roles.contests } else { &reading.roles.places };
+        let station = named.iter().map(|at| table.columns[*at].text(row)).collect::<Vec<_>>().join(" ");
         let finding = Finding::new(Code::ProtocolWithoutFigures, Severity::Warning).at(place(table.lines[row]));
         findings.push(finding.with("station", Value::Text(station)));
     }

@@ -24,7 +24,7 @@ pub(crate) fn objection(table: &Table, proposal: &Proposal) -> Option<Message> {
 /// What a person should know, although the reading holds.
 pub(crate) fn cautions(table: &Table, proposal: &Proposal) -> Vec<Message> {
     if !proposal.roles.votes.is_empty() || proposal.judged.facts.ballots {
-        return Vec::new();
+        return without_poll(table, proposal).into_iter().collect();
     }
     let first =
         above_all(table, proposal).filter(|column| column.at == proposal.roles.choices[0] && !table.told.says_votes());
@@ -35,6 +35,14 @@ pub(crate) fn cautions(table: &Table, proposal: &Proposal) -> Vec<Message> {
         )
     });
     first.into_iter().chain(without_votes(table, proposal)).collect()
+}
+
+/// Whoever stands unopposed has no votes to count.
+fn without_poll(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let votes = &table.columns[*proposal.roles.votes.first().filter(|_| proposal.missing.0 > 0)?];
+    let says: Vec<bool> = votes.texts.iter().map(|text| words::is_unopposed(text)).collect();
+    let line = table.said(table.lines[votes.cells.iter().position(|cell| says[*cell as usize])?]);
+    Some(say!("seats filled without a poll are not in the result; the first is in line {line}"))
 }
 
 fn choices<'t>(table: &'t Table, proposal: &Proposal) -> Vec<&'t Column> {

@@ -426,6 +426,7 @@ impl<'g> Sorting<'g> {
         // A remark in the middle makes no places of what stands above and below it.
         if !sections && (titles.len() < 3 || titles[0].1.is_empty()) {
             titles.clear();
+            self.with_empty_stations(&mut data, body, head);
         }
         (data, titles)
     }

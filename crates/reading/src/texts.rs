@@ -1,9 +1,12 @@
 //! What this crate asks and notes: in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
-    "“{name}” stands for several parties, and leads only if that is one person"
-        "«{name}» бірнеше партиядан түскен; бұл бір адам болса ғана ол алда"
-        "«{name}» баллотируется от нескольких партий и лидирует, только если это один человек"
+    "seats filled without a poll are not in the result; the first is in line {line}"
+        "дауыс берусіз алынған мандаттар нәтижеге кірмейді; біріншісі {line}-жолда"
+        "мандаты, замещённые без голосования, в результат не входят; первый — в строке {line}"
+    "“{name}” stands for several parties, and is taken to be one person"
+        "«{name}» бірнеше партиядан түскен, ол бір адам деп саналады"
+        "«{name}» баллотируется от нескольких партий и считается одним человеком"
     "a total says {said}, and the choices make {made}"
         "қорытындыда {said} деп жазылған, ал нұсқалардың қосындысы {made}"
         "в итоге указано {said}, а сумма по вариантам равна {made}"

@@ -1,5 +1,7 @@
 //! What a table says: a reading that holds, or one question. There is no third case.
 
+use std::collections::BTreeSet;
+
 use saylau_tally::message::{Message, say};
 
 use crate::column::{Column, Figure, Groups, Kind};
@@ -516,29 +518,36 @@ impl<'t> Reading<'t> {
         }
     }
 
-    /// The rows of places in which no choice has a figure: the first of each.
+    /// The first row of each place or contest in which no choice has a figure.
     pub fn unreported(&self, table: &Table) -> Vec<usize> {
-        let Roles { choices, votes, .. } = &self.roles;
+        let Roles { choices, votes, contests, .. } = &self.roles;
+        if self.missing.0 == 0 {
+            return Vec::new();
+        }
         // Of several contests some may be held without a poll.
-        let places = self
-            .facts
-            .places
-            .columns
-            .iter()
-            .filter(|column| self.missing.0 > 0 && (self.contests.len() == 1 || words::is_poll(&column.name)));
-        let station = places.max_by_key(|column| column.distinct);
-        let Some(station) = station else { return Vec::new() };
+        let places = &self.facts.places.columns;
+        let stations = places.iter().filter(|column| self.contests.len() == 1 || words::is_poll(&column.name));
+        let station = stations.max_by_key(|column| column.distinct);
+        let is_station = |row: &usize| station.is_some_and(|station| station.name_code(*row) > 0);
         let is_empty =
             |columns: &[usize], row| columns.iter().all(|at| table.columns[*at].figure(row) == Figure::Nothing);
-        let rows = (0..table.rows()).filter(|row| station.name_code(*row) > 0);
+        let rows = || 0..table.rows();
         if votes.is_empty() {
-            return rows.filter(|row| is_empty(choices, *row)).collect();
+            return rows().filter(is_station).filter(|row| is_empty(choices, *row)).collect();
         }
-        let places = Groups::by(&self.facts.places.columns, table.rows());
-        let mut seen = vec![false; places.count()];
-        rows.clone().filter(|row| !is_empty(votes, *row)).for_each(|row| seen[places.of[row] as usize] = true);
-        rows.filter(|row| !is_empty(choices, *row) && !std::mem::replace(&mut seen[places.of[*row] as usize], true))
-            .collect()
+        let without_votes = |columns: &[&Column]| {
+            let groups = Groups::by(columns, table.rows());
+            let mut seen = vec![false; groups.count()];
+            rows().filter(|row| !is_empty(votes, *row)).for_each(|row| seen[groups.of[row] as usize] = true);
+            rows().filter(move |row| {
+                !is_empty(choices, *row) && !std::mem::replace(&mut seen[groups.of[*row] as usize], true)
+            })
+        };
+        let contests: Vec<&Column> = contests.iter().map(|at| &table.columns[*at]).collect();
+        let of_contests =
+            without_votes(&contests).filter(|row| contests.iter().any(|column| column.name_code(*row) > 0));
+        let found: BTreeSet<usize> = without_votes(places).filter(is_station).chain(of_contests).collect();
+        found.into_iter().filter(|row| !words::is_unopposed(table.columns[votes[0]].text(*row))).collect()
     }
 
     /// Who leads in the first contests, in one line.

@@ -86,6 +86,7 @@ struct Words {
     hints: FxHashSet<String>,
     signers: FxHashSet<String>,
     unnamed: FxHashSet<String>,
+    unopposed: FxHashSet<String>,
     nothing: FxHashSet<String>,
 }
 
@@ -170,6 +171,7 @@ static WORDS: LazyLock<Words> = LazyLock::new(|| {
                         "hint" => &mut words.hints,
                         "signer" => &mut words.signers,
                         "unnamed" => &mut words.unnamed,
+                        "unopposed" => &mut words.unopposed,
                         "hour" => &mut words.hours,
                         "number" => &mut words.numbers,
                         _ => &mut words.unclear,
@@ -623,6 +625,11 @@ pub fn is_signature(cell: &str) -> bool {
 /// Whether a header stands for votes for nobody on the ballot paper, as nothing but an election has them.
 pub fn is_unnamed(header: &str) -> bool {
     says(&WORDS.unnamed, header)
+}
+
+/// Whether a cell says that there was no poll.
+pub fn is_unopposed(cell: &str) -> bool {
+    WORDS.unopposed.contains(&norm(cell))
 }
 
 /// Whether a header speaks of men or of women.

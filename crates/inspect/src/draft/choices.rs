@@ -63,7 +63,7 @@ impl DraftKind {
     }
 
     /// Whether it is decided in several constituencies.
-    pub(super) fn in_constituencies(self) -> bool {
+    pub(crate) fn in_constituencies(self) -> bool {
         matches!(self, Self::MajilisConstituency | Self::Senate | Self::Maslikhat)
     }
 }
@@ -162,9 +162,9 @@ impl DraftChoices {
         self.kind.in_constituencies() || (self.kind == DraftKind::Custom && !lists)
     }
 
-    /// Whether the law has one ballot paper for the whole country.
-    pub(crate) fn is_national(&self) -> bool {
-        self.kind != DraftKind::Custom && !self.kind.in_constituencies()
+    /// Whether they say which column names the contests.
+    pub(crate) fn name_contests(&self) -> bool {
+        self.columns.iter().any(|given| given.trim_start().starts_with("contest"))
     }
 
     /// Whether yes and no are voted for.

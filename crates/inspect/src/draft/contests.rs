@@ -32,6 +32,8 @@ pub(super) struct Contest {
     pub apart: bool,
     /// Whether the files name who stands in it.
     pub as_found: bool,
+    /// Whether it has no figure yet, so that nobody would be found.
+    pub awaited: bool,
     /// Who stands in it; if the files name them, only those that have a role.
     pub options: Vec<BallotOption>,
     /// The constituencies with ballot papers of their own, where files of different ones name different options.
@@ -73,7 +75,9 @@ pub(super) fn of(prepared: &Prepared, choices: &DraftChoices) -> Result<Contests
             (Rows::Described(described), _) => {
                 let by_law = described.held_in(choices) != described.constituency;
                 for contest in &described.contests {
-                    all.add(&contest.id, contest.title.clone(), &contest.options).apart |= contest.apart || by_law;
+                    let added = all.add(&contest.id, contest.title.clone(), &contest.options);
+                    added.apart |= contest.apart || by_law;
+                    added.awaited |= contest.awaited;
                 }
             }
             (_, Layout::Register | Layout::Unknown) => {}
@@ -186,7 +190,8 @@ impl Contests {
         }
         for contest in &mut self.contests {
             contest.apart |= apart;
-            contest.as_found = as_found && contest.options.iter().all(|option| option.may_stand(choices));
+            contest.as_found =
+                as_found && !contest.awaited && contest.options.iter().all(|option| option.may_stand(choices));
             // A ballot paper has each role once.
             let mut roles = BTreeSet::new();
             for option in &mut contest.options {

@@ -6,7 +6,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashSet;
 use saylau_reading::column::Groups;
-use saylau_reading::facts::Fact;
 use saylau_reading::grid::Class;
 use saylau_reading::words::{self, Header};
 use saylau_reading::{Reading, Table};
@@ -17,7 +16,7 @@ use saylau_tally::titles::seats_in;
 pub(crate) use self::rows::{Cells, totals};
 use super::BallotOption;
 use super::contests::{CONTEST, Contest};
-use super::options::{can_be_id, role, visible};
+use super::options::{can_be_id, of_names, role, visible};
 use crate::accounts::{self, line_of};
 use crate::proven::{no_votes, plain};
 use crate::settle::UNCHECKED;
@@ -58,13 +57,13 @@ pub(crate) struct Described {
     pub(super) options: Vec<usize>,
     pub(super) no_votes: Vec<usize>,
     /// Columns that count ballots, and cells that do.
-    pub(super) accounts: BTreeMap<Account, Vec<usize>>,
+    pub(crate) accounts: BTreeMap<Account, Vec<usize>>,
     pub(super) account_cells: BTreeMap<String, Account>,
     /// What else stands in cells without a figure.
     pub(super) empty: BTreeSet<String>,
     /// Whether an empty cell of votes is a zero.
-    pub(super) empty_is_zero: bool,
-    /// Accounts that stand in every row of their station. They are taken where the law needs them.
+    pub(crate) empty_is_zero: bool,
+    /// Accounts that stand in every row of their station. The law needs them all; elsewhere only the valid ballots are surely of one contest.
     beside: BTreeMap<Account, Vec<usize>>,
     /// Other spellings of choices, each with the usual one.
     pub(super) spellings: BTreeMap<String, String>,
@@ -85,14 +84,15 @@ impl Described {
         }
         let positions = |columns: &[usize]| columns.iter().map(|at| at + 1).collect::<Vec<_>>();
         let wanted: BTreeSet<u32> = reading.contests.iter().map(|contest| contest.number).collect();
+        let left_out = reading
+            .facts
+            .list
+            .chunk_by(|one, next| one.contest == next.contest)
+            .any(|run| !wanted.contains(&run[0].contest));
         let mut described = Self {
             says: says(table, reading),
-            contests: contests(table, reading),
-            left_out: reading
-                .facts
-                .list
-                .chunk_by(|one, next| one.contest == next.contest)
-                .any(|run| !wanted.contains(&run[0].contest)),
+            contests: contests(table, reading, !left_out),
+            left_out,
             file: table.file_column().map(|column| column.at + 1),
             places: positions(&roles.places),
             station: positions(&telling(table, &roles.places)),
@@ -178,9 +178,8 @@ impl Described {
             _ if by_law => return None,
             _ => {}
         }
-        if choices.kind != DraftKind::Custom {
-            self.accounts.append(&mut self.beside);
-        }
+        self.beside.retain(|account, _| *account == Account::Valid || choices.kind != DraftKind::Custom);
+        self.accounts.append(&mut self.beside);
         self.listed = choices.answers();
         Some(self)
     }
@@ -276,26 +275,39 @@ fn telling(table: &Table, columns: &[usize]) -> Vec<usize> {
     told
 }
 
-/// The contests that have votes, and who stands in each, by their cells as the election joins them.
-fn contests(table: &Table, reading: &Reading) -> Vec<Contest> {
-    let joined = |columns: &[usize], fact: &Fact, between: &str| {
-        let cells = columns.iter().map(|at| table.columns[*at].name_of(fact.row as usize));
+/// The contests, which may be `all` of the table, and who stands in each, by their cells as the election joins them.
+fn contests(table: &Table, reading: &Reading, all: bool) -> Vec<Contest> {
+    let joined = |columns: &[usize], row: usize, between: &str| {
+        let cells = columns.iter().map(|at| table.columns[*at].name_of(row));
         cells.filter(|cell| !cell.is_empty()).collect::<Vec<_>>().join(between)
     };
     let (roles, mut standing) = (&reading.roles, standing(reading));
     let mut found: Vec<Contest> = Vec::new();
     let mut first = BTreeMap::new();
     for fact in reading.facts.list.iter().filter(|fact| standing.remove(&(fact.contest, fact.choice))) {
-        let (at, number) = *first.entry(joined(&roles.contests, fact, "/")).or_insert_with_key(|id| {
-            let title = Some(joined(&roles.contests, fact, " ")).filter(|title| !title.is_empty());
+        let (at, number) = *first.entry(joined(&roles.contests, fact.row as usize, "/")).or_insert_with_key(|id| {
+            let title = Some(joined(&roles.contests, fact.row as usize, " ")).filter(|title| !title.is_empty());
             found.push(Contest { id: id.clone(), title, ..Contest::default() });
             (found.len() - 1, fact.contest)
         });
         let name = &reading.facts.choices[fact.choice as usize].text;
-        let id = if roles.votes.is_empty() { name.clone() } else { joined(&roles.choices, fact, "/") };
+        let id = if roles.votes.is_empty() { name.clone() } else { joined(&roles.choices, fact.row as usize, "/") };
         found[at].options.push(BallotOption { id, name: visible(name), role: role(name), column: None });
         // Regions may each hold a contest of one name.
         found[at].apart |= number != fact.contest;
+    }
+    // A contest without a figure is still to be counted.
+    let mut awaited: BTreeMap<String, BTreeSet<String>> =
+        reading.unreported(table).into_iter().map(|row| (joined(&roles.contests, row, "/"), BTreeSet::new())).collect();
+    awaited.retain(|id, _| all && !id.is_empty() && !roles.votes.is_empty() && !first.contains_key(id));
+    for row in 0..if awaited.is_empty() { 0 } else { table.rows() } {
+        if let Some(names) = awaited.get_mut(&joined(&roles.contests, row, "/")) {
+            names.insert(joined(&roles.choices, row, "/"));
+        }
+    }
+    for (id, names) in awaited {
+        let people = names.iter().map(String::as_str).filter(|name| !name.is_empty() && words::account(name).is_none());
+        found.push(Contest { id, options: of_names(people), awaited: true, ..Contest::default() });
     }
     found
 }

@@ -225,16 +225,17 @@ pub(super) fn lacks_losers(choices: &[&Column], valid: &Column) -> bool {
     lack < most && 2 * lack < valid.whole()
 }
 
+/// Whether two columns have one name. Two that never have votes in one place hide nothing of each other.
+pub(super) fn are_namesakes(one: &Column, other: &Column) -> bool {
+    one.name == other.name && (0..one.cells.len()).any(|row| one.number(row) > 0 && other.number(row) > 0)
+}
+
 /// Columns of one contest with the same name: something above them may tell them apart.
 pub(super) fn same_names(groups: &[Group]) -> Option<Message> {
-    // Two that never have votes in one place hide nothing of each other.
-    let together = |one: &Column, other: &Column| {
-        one.name == other.name && (0..one.cells.len()).any(|row| one.number(row) > 0 && other.number(row) > 0)
-    };
     let again = |group: &Group| {
         let mut columns = group.columns.clone();
         columns.sort_by(|one, other| one.name.cmp(&other.name));
-        columns.windows(2).find(|pair| together(pair[0], pair[1])).map(|pair| pair[0].name.clone())
+        columns.windows(2).find(|pair| are_namesakes(pair[0], pair[1])).map(|pair| pair[0].name.clone())
     };
     groups.iter().find_map(again).map(|name| say!("Several of them are called “{name}”."))
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use saylau_tally::message::say;
 
-use super::doubts::{Doubts, own_words, same_names, shared_words};
+use super::doubts::{Doubts, are_namesakes, own_words, same_names, shared_words};
 use super::evidence::is_election;
 use super::headings::{below_headings, in_turn, totals, years};
 use super::sides::{Group, Is, Side, sides};
@@ -342,12 +342,14 @@ fn gather<'t>(table: &'t Table, groups: &[Group<'t>], places: &[&'t Column], con
     // The first contest of each column, and its choice.
     let mut meant: Vec<(u32, u32)> = Vec::new();
     for (group, number) in groups.iter().zip(0_u32..) {
-        for column in &group.columns {
-            // Names side by side in a header are two where they differ in anything.
-            let known = choices.iter().position(|known| known.text == column.name);
+        for (at, column) in group.columns.iter().enumerate() {
+            // Names side by side in a header are two where they differ in anything, or have votes in one place.
+            let again = group.columns[..at].iter().any(|other| are_namesakes(column, other));
+            let text = if again { format!("{} ({})", column.name, column.at + 1) } else { column.name.clone() };
+            let known = choices.iter().position(|known| known.text == text);
             let choice = known.unwrap_or_else(|| {
                 // What the words of a header mean has been weighed already.
-                choices.push(Name { text: column.name.clone(), account: None });
+                choices.push(Name { text, account: None });
                 choices.len() - 1
             });
             columns.push(column);

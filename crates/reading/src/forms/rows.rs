@@ -17,6 +17,7 @@ use crate::grid::{Aside, Class};
 use crate::laws::{Change, Doubt, Judged};
 use crate::sums;
 use crate::table::{Counts, Table, holds_lines};
+use crate::told::Is;
 use crate::words::{self, Account, Header};
 
 /// The most columns that are looked at for sums beside names.
@@ -266,7 +267,8 @@ impl<'t> Reader<'t, '_> {
     pub(super) fn called(&self) -> Vec<&'t Column> {
         let text = |column: &&Column| column.kind == Kind::Text && !column.coded();
         let called: Vec<&Column> = self.choice.named.iter().copied().filter(text).collect();
-        if called.is_empty() { self.choice.named.clone() } else { called }
+        let told = self.table.told.of(Is::Header(Header::Choice)).next().is_some();
+        if called.is_empty() || told { self.choice.named.clone() } else { called }
     }
 
     /// The columns whose headers say that they hold the votes of each choice.
@@ -437,18 +439,19 @@ impl<'t> Reader<'t, '_> {
         }
         let told = || self.stages(&contests.with(&places).with(&names).with(&parts), &around);
         proposal.why = versions(&around.contests).or_else(told);
-        doubt(&mut proposal.judged, apart);
+        doubt(&mut proposal.judged, &around.contests, apart);
         Some(proposal)
     }
 }
 
 /// Adds what only a person knows of those who stand. Their parties may vote `apart`.
-fn doubt(judged: &mut Judged, apart: bool) {
+fn doubt(judged: &mut Judged, contests: &[&Column], apart: bool) {
+    let offices = contests.iter().any(|column| is(column, &[Header::Contest]) && !words::is_constituency(&column.name));
     let primary = apart.then(|| Doubt {
         question: say!("Does each party vote for itself here, as in a primary?"),
         answers: vec![(say!("no"), Change::None), (say!("yes"), Change::Apart)],
     });
-    let doubts = [primary, judged.never_meet(), judged.namesakes()];
+    let doubts = [primary, judged.never_meet(), judged.namesakes(offices)];
     judged.doubts.extend(doubts.into_iter().flatten());
 }
 

@@ -92,8 +92,9 @@ impl Judged<'_> {
         });
     }
 
-    /// In the United States several parties may name one candidate. Elsewhere, a name that leads only by the votes of several may be that of two people.
-    pub(crate) fn namesakes(&mut self) -> Option<Doubt> {
+    /// In the United States several parties may name one candidate. Elsewhere, a name that passes another only by the votes of several may be that of two
+    /// people. A table of `offices` is most likely from there.
+    pub(crate) fn namesakes(&mut self, offices: bool) -> Option<Doubt> {
         let Facts { list, parts, choices, .. } = &self.facts;
         if parts.len() < 2 || parts.iter().filter(|party| words::holds_primaries(party)).count() > 1 {
             return None;
@@ -102,21 +103,18 @@ impl Judged<'_> {
         for fact in list {
             super::places::add(of_parties.entry((fact.contest, fact.choice, fact.part)).or_default(), fact.figure);
         }
-        let (contest, leader) = self.contests.iter().find_map(|Sums { contest, options, .. }| {
-            let (leader, all) = *options.iter().max_by_key(|(_, votes)| *votes)?;
-            let own = of_parties
-                .range((*contest, leader, 0)..=(*contest, leader, u32::MAX))
-                .map(|(_, votes)| *votes)
-                .max()?;
-            (own < all && options.iter().any(|(other, votes)| *other != leader && *votes >= own))
-                .then_some((*contest, leader))
+        let (choice, _) = self.contests.iter().find_map(|Sums { contest, options, .. }| {
+            options.iter().find(|(choice, all)| {
+                let parties = of_parties.range((*contest, *choice, 0)..=(*contest, *choice, u32::MAX));
+                let own = parties.map(|(_, votes)| *votes).max().unwrap_or(0);
+                own < *all
+                    && options.iter().any(|(other, votes)| other != choice && (own..=*all).contains(votes))
+                    && options.iter().all(|(_, votes)| votes / 5 < *all)
+            })
         })?;
-        let name = &choices[leader as usize].text;
-        // A list of candidates has a row for each, and the report of a station one for each line of the ballot paper.
-        let places: FxHashSet<u32> =
-            list.iter().filter(|fact| fact.contest == contest).map(|fact| fact.place).collect();
-        if places.len() > 1 {
-            self.notes.push(say!("“{name}” stands for several parties, and leads only if that is one person"));
+        let name = &choices[*choice as usize].text;
+        if offices {
+            self.notes.push(say!("“{name}” stands for several parties, and is taken to be one person"));
             return None;
         }
         Some(Doubt {

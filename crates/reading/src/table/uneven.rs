@@ -1,5 +1,7 @@
 //! Rows that are longer or shorter than the others, and headers that look like data.
 
+use std::collections::BTreeMap;
+
 use super::{Sorting, looks_like_number};
 use crate::grid::{Aside, Class};
 use crate::words;
@@ -47,6 +49,40 @@ impl Sorting<'_> {
         self.others.extend(
             (first..grid.rows.len()).filter(|row| self.filled[*row] > 0).map(|row| (grid.line(row), Class::Signature)),
         );
+    }
+
+    /// A name alone in its row is a polling station without figures, if it stands among such and is written like them.
+    pub(super) fn with_empty_stations(&mut self, data: &mut Vec<usize>, body: &[usize], head: &[usize]) {
+        let grid = self.grid;
+        let name = |row: usize| grid.stores[0].text(row);
+        if data.len() == body.len() || !head.iter().any(|row| words::is_poll(name(*row))) {
+            return;
+        }
+        let shape = |row: usize| {
+            let has = |letter: fn(char) -> bool| name(row).contains(letter);
+            (
+                name(row).split(' ').count(),
+                has(char::is_numeric),
+                has(char::is_lowercase),
+                has(|letter| matches!(letter, ':' | '*' | '%')),
+            )
+        };
+        let mut shapes = BTreeMap::new();
+        for row in &*data {
+            *shapes.entry(shape(*row)).or_insert(0) += 1;
+        }
+        let is_station = |row: &usize| {
+            self.filled[*row] == 1
+                && self.filled[row - 1] > 0
+                && grid.line(row - 1) + 1 == grid.line(*row)
+                && data.binary_search(row).is_err()
+                && words::account(name(*row)).is_none()
+                && shapes.get(&shape(*row)).is_some_and(|alike| *alike > 1 && 4 * alike > data.len())
+        };
+        let found: Vec<usize> = body.iter().copied().filter(is_station).collect();
+        self.others.retain(|(line, _)| found.binary_search_by_key(line, |row| grid.line(*row)).is_err());
+        data.extend(found);
+        data.sort_unstable();
     }
 
     /// How many short rows stand before an empty line and a header that names every column.

@@ -199,8 +199,8 @@ const NOT_SERBIAN: [u8; 6] = [0x8d, 0xb3, 0xe9, 0xfb, 0xfc, 0xff];
 const WRITTEN: usize = 3;
 
 /// The encoding that a text which is none of the above seems to have. It is a guess by how often letters follow each other, so a person is
-/// asked.
-pub(super) fn guess(head: &[u8]) -> Option<Encoding> {
+/// asked. Where it is `wanted`, a single letter is enough.
+pub(super) fn guess(head: &[u8], wanted: bool) -> Option<Encoding> {
     if is_utf8(head) {
         return None;
     }
@@ -215,10 +215,11 @@ pub(super) fn guess(head: &[u8]) -> Option<Encoding> {
     {
         return Some(Encoding::Kz1048);
     }
-    let in_words = head
+    let mut in_words = head
         .windows(3)
         .filter(|three| three[1] >= 0x80 && (three[0].is_ascii_alphabetic() || three[2].is_ascii_alphabetic()));
-    if multibyte(head) > 0 || in_words.count() < WRITTEN {
+    let is_letter = |three: &[u8]| three[0].is_ascii_alphabetic() && (0xe0..0xfe).contains(&three[1]);
+    if multibyte(head) > 0 || !(in_words.clone().count() >= WRITTEN || (wanted && in_words.any(is_letter))) {
         return None;
     }
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
@@ -321,7 +322,7 @@ mod tests {
                 .repeat(3);
         let (windows, _, _) = encoding_rs::WINDOWS_1255.encode(&names);
         assert_eq!(detect(&windows), Encoding::Utf8);
-        assert_eq!(guess(&windows).map(Encoding::name), Some("windows-1255"));
+        assert_eq!(guess(&windows, false).map(Encoding::name), Some("windows-1255"));
     }
 
     #[test]

@@ -242,7 +242,7 @@ fn encoding_of(name: &str, head: &[u8], wanted: &Wanted) -> Result<Encoding, Err
         return asked.check(name, head);
     }
     let found = detect(head);
-    match guess(head).filter(|_| found == Encoding::Utf8) {
+    match guess(head, wanted.guesses).filter(|_| found == Encoding::Utf8) {
         None => Ok(found),
         Some(guess) if wanted.guesses => Ok(guess),
         Some(guess) => {
