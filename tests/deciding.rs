@@ -296,6 +296,7 @@ fn a_contest_or_a_named_station_without_figures_is_awaited() {
     for by in [PLURALITY, MASLIKHAT] {
         assert_eq!(certified(table, by, |toml| toml).code, Some(3));
     }
+    says(&tally(table, PLURALITY), &["The count is under way.\nDecided: 2 of 3 contests."]);
     says(&tally(table.replace(";\n", ";unopposed\n"), PLURALITY), &["without a poll", "Ахметов is elected"]);
     let table = "Polling place;Hart;Cole;Dunn\nHall;;;\nSchool;445;488;90\nLibrary;494;283;89\n";
     says(&tally(table, PRESIDENT), &["2 of 3 stations", "Nobody is elected yet"]);

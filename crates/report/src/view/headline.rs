@@ -119,9 +119,6 @@ fn of_chamber(chamber: &Chamber, words: &Words) -> Headline {
 /// Several contests, each for itself: how many seats and questions are decided.
 fn of_contests(record: &Record, last: &[(&Contest, &Determination)], contests: usize, words: &Words) -> Headline {
     let number = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
-    if last.iter().any(|(contest, _)| record.progress(&contest.id).is_some()) {
-        return counting(words);
-    }
     let seats = |(_, one): &(&Contest, &Determination)| match &one.outcome {
         Outcome::Elected { elected } => Some(number(elected.len())),
         Outcome::Seats { seats, .. } => Some(seats.iter().map(ListSeats::taken).sum()),
@@ -131,8 +128,13 @@ fn of_contests(record: &Record, last: &[(&Contest, &Determination)], contests: u
         matches!(one.outcome, Outcome::Adopted | Outcome::NotAdopted | Outcome::NotValid)
     };
     let adopted = last.iter().filter(|(_, one)| one.outcome == Outcome::Adopted).count();
-    let decided = last.iter().filter(|one| seats(one).is_some() || is_question(one)).count();
+    let counted = last.iter().filter(|(contest, _)| record.progress(&contest.id).is_none());
+    let decided = counted.filter(|one| seats(one).is_some() || is_question(one)).count();
     let values = Values::default().number("contests", number(contests), words).number("all", number(last.len()), words);
+    if last.iter().any(|(contest, _)| record.progress(&contest.id).is_some()) {
+        let so_far = vec![words.say("headline-contests", &values.number("decided", number(decided), words))];
+        return if decided == 0 { counting(words) } else { Headline { stand: so_far, ..counting(words) } };
+    }
     let first = if let Some(seats) = last.iter().map(seats).sum::<Option<u64>>() {
         words.say("headline-seats-decided", &values.number("seats", seats, words))
     } else if last.iter().filter(is_question).count() == last.len() {
