@@ -131,7 +131,8 @@ pub fn settled(
     Ok(settled)
 }
 
-fn has(loaded: &Loaded, code: Code) -> bool {
+/// Whether there is a finding of this code.
+pub(crate) fn has(loaded: &Loaded, code: Code) -> bool {
     loaded.findings.iter().any(|finding| finding.code == code)
 }
 

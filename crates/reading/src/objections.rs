@@ -84,6 +84,9 @@ fn counts_voters(table: &Table, proposal: &Proposal) -> Option<Message> {
 
 /// A total is never less than its parts. What only seems to be one by its name, and would lead, may be a choice.
 fn no_total(table: &Table, proposal: &Proposal) -> Option<Message> {
+    if proposal.judged.contests.len() != 1 || !proposal.judged.facts.stated {
+        return None;
+    }
     let (choices, at) = (choices(table, proposal), &proposal.roles.choices);
     let most = choices.iter().map(|column| column.whole()).max()?;
     let is_rival = |column: &&Column| {
@@ -96,11 +99,7 @@ fn no_total(table: &Table, proposal: &Proposal) -> Option<Message> {
             && column.whole() >= most
             && 10 * (0..table.rows()).filter(behind).count() > table.rows()
     };
-    let rival = table
-        .columns
-        .iter()
-        .find(is_rival)
-        .filter(|_| proposal.judged.contests.len() == 1 && proposal.judged.facts.stated)?;
+    let rival = table.columns.iter().find(is_rival)?;
     Some(say!("“{}” seems to hold votes too, and is not counted.", rival.name))
 }
 

@@ -10,7 +10,7 @@ use saylau_tally::message::Message;
 use saylau_tally::titles::titled;
 
 use crate::beside::side_by_side;
-use crate::column::{Column, Groups, Kind};
+use crate::column::{Column, Figure, Groups, Kind};
 use crate::counts::one_count;
 use crate::files::File;
 use crate::grid::{Aside, Class, Grid, Store};
@@ -211,6 +211,11 @@ impl Table {
     /// Whether a line of its file has several people, who have a row each here.
     pub fn has_people_side_by_side(&self) -> bool {
         self.lines.windows(2).any(|pair| pair[0] == pair[1])
+    }
+
+    /// Whether a row holds nothing in these columns.
+    pub fn is_blank(&self, columns: &[usize], row: usize) -> bool {
+        columns.iter().all(|at| self.columns[*at].figure(row) == Figure::Nothing)
     }
 
     /// How many rows of data there are.

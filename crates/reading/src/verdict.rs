@@ -529,18 +529,16 @@ impl<'t> Reading<'t> {
         let stations = places.iter().filter(|column| self.contests.len() == 1 || words::is_poll(&column.name));
         let station = stations.max_by_key(|column| column.distinct);
         let is_station = |row: &usize| station.is_some_and(|station| station.name_code(*row) > 0);
-        let is_empty =
-            |columns: &[usize], row| columns.iter().all(|at| table.columns[*at].figure(row) == Figure::Nothing);
         let rows = || 0..table.rows();
         if votes.is_empty() {
-            return rows().filter(is_station).filter(|row| is_empty(choices, *row)).collect();
+            return rows().filter(is_station).filter(|row| table.is_blank(choices, *row)).collect();
         }
         let without_votes = |columns: &[&Column]| {
             let groups = Groups::by(columns, table.rows());
             let mut seen = vec![false; groups.count()];
-            rows().filter(|row| !is_empty(votes, *row)).for_each(|row| seen[groups.of[row] as usize] = true);
+            rows().filter(|row| !table.is_blank(votes, *row)).for_each(|row| seen[groups.of[row] as usize] = true);
             rows().filter(move |row| {
-                !is_empty(choices, *row) && !std::mem::replace(&mut seen[groups.of[*row] as usize], true)
+                !table.is_blank(choices, *row) && !std::mem::replace(&mut seen[groups.of[*row] as usize], true)
             })
         };
         let contests: Vec<&Column> = contests.iter().map(|at| &table.columns[*at]).collect();

@@ -198,7 +198,7 @@ impl Contests {
                 option.role = option.role.filter(|role| roles.insert(*role));
             }
             if contest.as_found {
-                contest.options.retain(|option| matches!(option.role, Some("against-all" | "write-in")));
+                contest.options.retain(BallotOption::is_nobody);
             }
         }
     }

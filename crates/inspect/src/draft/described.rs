@@ -296,11 +296,17 @@ fn contests(table: &Table, reading: &Reading, all: bool) -> Vec<Contest> {
         // Regions may each hold a contest of one name.
         found[at].apart |= number != fact.contest;
     }
+    if !all || roles.votes.is_empty() {
+        return found;
+    }
     // A contest without a figure is still to be counted.
     let mut awaited: BTreeMap<String, BTreeSet<String>> =
         reading.unreported(table).into_iter().map(|row| (joined(&roles.contests, row, "/"), BTreeSet::new())).collect();
-    awaited.retain(|id, _| all && !id.is_empty() && !roles.votes.is_empty() && !first.contains_key(id));
-    for row in 0..if awaited.is_empty() { 0 } else { table.rows() } {
+    awaited.retain(|id, _| !id.is_empty() && !first.contains_key(id));
+    if awaited.is_empty() {
+        return found;
+    }
+    for row in 0..table.rows() {
         if let Some(names) = awaited.get_mut(&joined(&roles.contests, row, "/")) {
             names.insert(joined(&roles.choices, row, "/"));
         }

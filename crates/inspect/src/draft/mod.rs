@@ -323,6 +323,11 @@ pub(super) struct BallotOption {
 }
 
 impl BallotOption {
+    /// Whether it stands for votes against all, or for names written in.
+    fn is_nobody(&self) -> bool {
+        matches!(self.role, Some("against-all" | "write-in"))
+    }
+
     /// Whether it can be on the ballot paper: only a rule of one's own knows names written in.
     fn may_stand(&self, choices: &DraftChoices) -> bool {
         self.role != Some("write-in") || (choices.kind == DraftKind::Custom && !choices.answers())

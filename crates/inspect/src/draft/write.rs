@@ -279,7 +279,7 @@ impl Writer {
 
     /// The files of a source. Beside ballots, protocols only check them.
     fn files(&mut self, group: &Inspected, groups: &[Inspected], names: &[String]) {
-        self.key("files", &format!("[{}]", names.iter().map(|name| text(name)).collect::<Vec<_>>().join(", ")));
+        self.key("files", &list(names));
         if !group.roles.layout.is_ballots() && groups.iter().any(|other| other.roles.layout.is_ballots()) {
             self.line("use = \"check\"  # the ballots are counted");
         }
@@ -568,4 +568,9 @@ fn stem(path: &str) -> String {
 /// A text with the quotes and escapes of the format.
 fn text(text: &str) -> String {
     toml::Value::String(text.to_owned()).to_string()
+}
+
+/// A list of such texts.
+fn list<'t>(texts: impl IntoIterator<Item = &'t String>) -> String {
+    format!("[{}]", texts.into_iter().map(|one| text(one)).collect::<Vec<_>>().join(", "))
 }

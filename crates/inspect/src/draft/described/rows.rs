@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_reading::column::{Column, Figure, Groups, Kind};
+use saylau_reading::column::{Column, Groups, Kind};
 use saylau_reading::grid::Class;
 use saylau_reading::{Reading, Table};
 use saylau_tally::count::Account;
@@ -57,12 +57,11 @@ pub(super) fn dropped(table: &Table, reading: &Reading, counted: &[bool], one_ta
     let roles = &reading.roles;
     let totals = of_class(table, reading, |class| class == Class::Total);
     let aside = of_class(table, reading, |class| matches!(class, Class::SetAside(_)));
-    let is_empty = |columns: &[usize], row| columns.iter().all(|at| table.columns[*at].figure(row) == Figure::Nothing);
     let lacks = |row| {
         if roles.votes.is_empty() {
-            is_empty(&roles.choices, row)
+            table.is_blank(&roles.choices, row)
         } else {
-            is_empty(&roles.votes, row) && !is_empty(&roles.choices, row)
+            table.is_blank(&roles.votes, row) && !table.is_blank(&roles.choices, row)
         }
     };
     let stays = |row: usize| counted[row] || aside[row] || lacks(row);

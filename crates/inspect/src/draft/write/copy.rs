@@ -15,7 +15,7 @@ use super::super::options::{of_names, visible};
 use super::super::{BallotOption, place};
 use super::{Writer, stem, text};
 use crate::beginning::table;
-use crate::settle::{UNCHECKED, count_something_else};
+use crate::settle::{UNCHECKED, count_something_else, has};
 use crate::{Draft, DraftChoices, Inspected, Tally};
 
 /// What stands for the station in the row of a total.
@@ -75,7 +75,7 @@ pub(crate) fn copy(counted: &Tally, groups: &[Inspected], choices: &DraftChoices
     if unchecked {
         writer.check("", UNCHECKED);
     }
-    if loaded.findings.iter().any(|finding| finding.code == Code::CellEmpty) && !choices.answers() {
+    if has(loaded, Code::CellEmpty) && !choices.answers() {
         writer.check("", EMPTY);
     }
     for source in &loaded.sources {

@@ -5,7 +5,7 @@ use saylau_tally::message::say;
 
 use super::super::contests::CONTEST;
 use super::super::described::{Cells, Described, EMPTY};
-use super::{Writer, text};
+use super::{Writer, list, text};
 use crate::{DraftChoices, DraftKind, Inspected, Role};
 
 impl Writer {
@@ -107,10 +107,7 @@ impl Writer {
             self.key("lines", &lines(data));
         }
         if !described.empty.is_empty() {
-            self.key(
-                "empty",
-                &format!("[{}]", described.empty.iter().map(|cell| text(cell)).collect::<Vec<_>>().join(", ")),
-            );
+            self.key("empty", &list(&described.empty));
         }
         if !described.total.is_empty() {
             self.key("total", &described.rules(&described.total));
@@ -125,7 +122,7 @@ impl Described {
     fn rules(&self, cells: &Cells) -> String {
         let rules = cells.iter().map(|(column, cells)| {
             let header = self.headers.get(column).cloned().unwrap_or_else(|| self.position(*column).to_string());
-            format!("{} = [{}]", text(&header), cells.iter().map(|cell| text(cell)).collect::<Vec<_>>().join(", "))
+            format!("{} = {}", text(&header), list(cells))
         });
         format!("{{ {} }}", rules.collect::<Vec<_>>().join(", "))
     }

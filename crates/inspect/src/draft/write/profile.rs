@@ -62,7 +62,7 @@ pub(crate) fn by_profile(
 fn with_roles(contest: &Contest) -> Vec<BallotOption> {
     let options = contest.constituencies.iter().flat_map(|constituency| &constituency.options);
     let mut options = options::of_names(options.map(|option| option.id.as_str()));
-    options.retain(|option| option.id == option.name && matches!(option.role, Some("against-all" | "write-in")));
+    options.retain(|option| option.id == option.name && option.is_nobody());
     options
 }
 
