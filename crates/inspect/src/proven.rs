@@ -11,7 +11,7 @@ use saylau_reading::forms::{Proof, Votes};
 use saylau_reading::grid::Class;
 use saylau_reading::told::Told;
 use saylau_reading::words::Header;
-use saylau_reading::{Question, Reading, Table, Verdict, read, words};
+use saylau_reading::{Grid, Question, Reading, Table, Verdict, read, words};
 use saylau_sheets::opening::Wanted;
 use saylau_tally::finding::{Code, SetAside};
 use saylau_tally::mapping::Layout;
@@ -24,7 +24,7 @@ use crate::settle::Proven;
 use crate::sheets::Parts;
 use crate::table::wanted;
 use crate::tally::{Tally, TallyError};
-use crate::whole::{Whole, grid, table_of, tables_of};
+use crate::whole::{Whole, table_of, tables_of};
 use crate::{FileRead, InspectOptions, Inspected};
 
 /// Counts a long table whose rows name their choice and its votes in columns headed so: then its headers say nothing more, and it isn't read by them.
@@ -311,7 +311,7 @@ pub(crate) fn plain(message: &Message) -> Message {
 /// What the figures of files prove of their columns, or most likely mean. Of a pipe only the `beginning` is there.
 pub(crate) fn by_figures(files: &[FileRead], beginning: Option<&str>, look: &InspectOptions) -> Option<ByFigures> {
     let table = match beginning {
-        Some(text) => Table::of(&grid(text.as_bytes(), look.delimiter)?, ""),
+        Some(text) => Table::of(&Grid::read(text.as_bytes(), look.delimiter).ok()?, ""),
         None if files.iter().all(|file| Path::new(&file.path).is_file()) => {
             table_of(files, &wanted("", look).ok()?, &Told::default())?
         }

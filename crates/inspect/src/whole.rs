@@ -1,10 +1,11 @@
-//! Files in memory, and what a reading of their tables comes to.
+//! Files as tables, and what a reading of these comes to.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read as _;
 use std::path::{Path, PathBuf};
 
 use jiff::civil::date;
+use rayon::prelude::*;
 use saylau_cvr::votes_in;
 use saylau_ingest::{Loaded, Options};
 use saylau_reading::column::{Column, Figure};
@@ -29,20 +30,14 @@ use crate::profiles::named;
 use crate::tally::Tally;
 use crate::{BYTES, FileRead, InspectOptions, Proven};
 
-/// A wider table is no table of results.
-const COLUMNS: usize = 20_000;
-
-/// So many lines show how wide it is.
-const LINES: usize = 100;
-
-/// Files in memory.
+/// Files that were read to their ends.
 pub(crate) struct Whole(Vec<OneFile>);
 
 struct OneFile {
     path: PathBuf,
     /// Its name in messages.
     name: String,
-    text: Vec<u8>,
+    wanted: opening::Wanted,
     read_as: Option<ReadAs>,
     digest: Digest,
 }
@@ -58,10 +53,12 @@ pub(crate) fn tables_of(
     let mut files = Vec::new();
     let mut grids = Vec::new();
     for (path, name) in named(paths) {
-        let file = OneFile::open(path, name, look, left).ok()?;
-        left = left.checked_sub(u64::try_from(file.text.len()).ok()?)?;
-        grids.push((grid(&file.text, look.delimiter)?, file.name.clone()));
-        files.push(file);
+        let wanted = opening::Wanted { max_bytes: Some(left), ..crate::table::wanted(&name, look).ok()? };
+        let Opened { text, read_as, stamp } = opening::stream(&name, &path, &wanted).ok()?;
+        let mut text = text.take(left + 1);
+        grids.push((Grid::read(&mut text, look.delimiter).ok()?, name.clone()));
+        left = text.limit().checked_sub(1)?;
+        files.push(OneFile { path, name, wanted, read_as, digest: stamp.take()? });
     }
     let tables = Table::of_files(&grids, told);
     Some((Whole(files), tables))
@@ -75,34 +72,21 @@ pub(crate) fn table_of(files: &[FileRead], wanted: &opening::Wanted, told: &Told
         opened.text.take(if file.whole { u64::MAX } else { file.text_bytes }).read_to_end(&mut text).ok()?;
         mend_line_ends(&mut text);
         let end = if file.whole { text.len() } else { memchr::memrchr(b'\n', &text)? };
-        Some((grid(&text[..end], None)?, file.path.clone()))
+        Some((Grid::read(&text[..end], None).ok()?, file.path.clone()))
     };
     let mut tables = Table::of_files(&files.iter().map(read).collect::<Option<Vec<_>>>()?, told);
     tables.pop().filter(|_| tables.is_empty())
 }
 
-/// The rows of a text that is not too wide.
-pub(crate) fn grid(text: &[u8], delimiter: Option<u8>) -> Option<Grid> {
-    let cells = |line: &[u8]| line.iter().filter(|byte| b",;\t|".contains(byte)).count();
-    let fits = text.split(|byte| *byte == b'\n').take(LINES).all(|line| cells(line) <= COLUMNS);
-    fits.then(|| delimiter.map_or_else(|| Grid::of_text(text), |one| Grid::with(text, one)))
-}
-
 impl OneFile {
-    /// The text of a file that is not too long.
-    fn open(path: PathBuf, name: String, look: &InspectOptions, most: u64) -> Result<Self, Error> {
-        let wanted = opening::Wanted { max_bytes: Some(most), ..crate::table::wanted(&name, look)? };
-        let Opened { text, read_as, stamp } = opening::stream(&name, &path, &wanted)?;
-        let mut text = opening::read_whole(&name, text, &wanted)?;
-        mend_line_ends(&mut text);
-        let digest = stamp.take().unwrap_or(Digest { sha256: String::new(), length: 0 });
-        Ok(Self { path, name, text, read_as, digest })
-    }
-
     /// These of its lines, as they stand there.
     fn rows(&self, lines: &BTreeSet<u64>) -> BTreeMap<u64, String> {
         let last = lines.last().copied().unwrap_or(0);
-        let text = self.text.split(|byte| *byte == b'\n').zip(1_u64..).take_while(|(_, line)| *line <= last);
+        let opened = opening::stream(&self.name, &self.path, &self.wanted);
+        let mut text =
+            opened.and_then(|opened| opening::read_whole(&self.name, opened.text, &self.wanted)).unwrap_or_default();
+        mend_line_ends(&mut text);
+        let text = text.split(|byte| *byte == b'\n').zip(1_u64..).take_while(|(_, line)| *line <= last);
         text.filter(|(_, line)| lines.contains(line))
             .map(|(row, line)| (line, String::from_utf8_lossy(row).trim_end_matches('\r').to_owned()))
             .collect()
@@ -155,18 +139,21 @@ impl Whole {
         let mut contests = Vec::new();
         let mut counts = Vec::new();
         let mut of_contests = vec![Vec::new(); reading.facts.contests.len()];
-        for fact in &reading.facts.list {
-            of_contests[fact.contest as usize].push(*fact);
+        for run in reading.facts.list.chunk_by(|one, next| (one.contest, one.place) == (next.contest, next.place)) {
+            of_contests[run[0].contest as usize].push(run);
         }
         let names = Names::of(table, reading);
         let accounts = accounts::columns(table, reading);
-        for (number, contest) in (1_u32..).zip(reading.contests.iter().filter(|contest| !contest.options.is_empty())) {
+        let lines: Vec<_> = reading.facts.choices.iter().map(|choice| line_of(&choice.text, choice.account)).collect();
+        let filled = reading.contests.par_iter().filter(|contest| !contest.options.is_empty());
+        let of = |contest: &Read| stations((&accounts, &lines), contest, &of_contests[contest.number as usize], &names);
+        for (number, (contest, stations)) in
+            (1_u32..).zip(filled.map(|contest| (contest, of(contest))).collect::<Vec<_>>())
+        {
             let Some(title) = id(&contest.title).or_else(|| id("contest")) else { continue };
             // Two contests may have one title; none has a number behind its title by chance.
             let taken = contests.iter().any(|other: &Contest| other.id == title);
             let Some(id) = (if taken { id(&format!("{title} ({number})")) } else { Some(title) }) else { continue };
-            let facts = &of_contests[contest.number as usize];
-            let stations = stations(&accounts, reading, contest, (facts, &names));
             counts.push(ContestCount { contest: id.clone(), stations });
             contests.push(described(id, contest, table.told.votes_each));
         }
@@ -387,26 +374,21 @@ impl Names {
 
 /// The figures of each place of a contest. Places of one name are one.
 fn stations(
-    of_rows: &[(Account, &Column)],
-    reading: &Reading,
+    (of_rows, accounts_of): (&[(Account, &Column)], &[Option<Account>]),
     contest: &Read,
-    (facts, names): (&[Fact], &Names),
+    runs: &[&[Fact]],
+    names: &Names,
 ) -> Vec<StationCount> {
     let at: BTreeMap<u32, usize> = contest.options.iter().zip(0..).map(|((choice, ..), at)| (*choice, at)).collect();
-    let choices = &reading.facts.choices;
-    let accounts_of: Vec<Option<Account>> =
-        choices.iter().map(|choice| line_of(&choice.text, choice.account)).collect();
-
     let mut stations: BTreeMap<usize, (Vec<u64>, BTreeMap<Account, u64>)> = BTreeMap::new();
-    for group in facts.chunk_by(|one, next| one.place == next.place) {
+    for &group in runs {
         let (votes, accounts) = stations
             .entry(names.of_places.get(group[0].place as usize).copied().unwrap_or(0))
             .or_insert_with(|| (vec![0; contest.options.len()], BTreeMap::new()));
-        let mut rows: Vec<u32> = group.iter().map(|fact| fact.row).collect();
-        rows.dedup();
+        let rows = || group.chunk_by(|one, next| one.row == next.row).map(|run| run[0].row as usize);
         for (account, column) in of_rows {
             let sum = accounts.entry(*account).or_default();
-            *sum = rows.iter().fold(*sum, |sum, row| sum.saturating_add(column.number(*row as usize)));
+            *sum = rows().fold(*sum, |sum, row| sum.saturating_add(column.number(row)));
         }
         for fact in group {
             let sum = match (at.get(&fact.choice), accounts_of[fact.choice as usize]) {

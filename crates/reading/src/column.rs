@@ -544,7 +544,7 @@ impl Groups {
     /// Rows of one group that are in one group of the others, too.
     #[must_use]
     pub fn with(&self, other: &Self) -> Self {
-        if other.count() == 1 {
+        if other.count() == 1 || self.count() == self.of.len() {
             return self.clone();
         }
         self.numbered(other.count(), |row| other.of[row])
@@ -650,7 +650,8 @@ impl Pairs {
     }
 
     /// The number of a pair, which is the `next` one where it has not come yet.
-    #[inline]
+    #[inline(always)]
+    #[allow(clippy::inline_always, reason = "it is called for each row, many times over")]
     fn number(&mut self, group: u32, value: u32, next: u32) -> u32 {
         match self {
             Self::Table(numbers, values) => {

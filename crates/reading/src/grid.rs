@@ -1,14 +1,20 @@
 //! The rows of a file as columns of texts, each text once.
 
 use std::borrow::Cow;
+use std::io::{self, Read};
 
 use rustc_hash::FxHashMap;
-use saylau_sheets::records::{Record, Records};
+use saylau_sheets::blocks::Blocks;
+use saylau_sheets::records::{Record, Records, mend_line_ends};
 use unicode_normalization::UnicodeNormalization;
 
 /// What may stand between the cells of a text.
 const DELIMITERS: [u8; 4] = *b",;\t|";
 
+/// So many bytes are read at a time.
+const BLOCK: usize = 1 << 20;
+/// A wider table is no table of results.
+const COLUMNS: usize = 20_000;
 /// So many rows are looked at to find out what stands between the cells.
 const ROWS_TRIED: u128 = 1000;
 
@@ -146,31 +152,59 @@ pub struct Grid {
     pub(crate) stores: Vec<Store>,
     /// Line and number of cells of each row.
     pub(crate) rows: Vec<(u64, u32)>,
-    /// How many lines hold nothing.
-    pub(crate) blank: u64,
 }
 
 impl Grid {
-    /// The rows of a text with the delimiter that makes most of them equally wide.
+    /// The rows of a text with the delimiter that makes most of them equally wide; none if it is too wide for a table.
     pub fn of_text(text: &[u8]) -> Self {
-        let text = text.strip_prefix("\u{feff}".as_bytes()).unwrap_or(text);
-        let unquoted = without_quotes(text);
-        let text = unquoted.as_deref().unwrap_or(text);
-        // Of equals the first wins.
-        let best = DELIMITERS.into_iter().rev().max_by_key(|&delimiter| regularity(text, delimiter));
-        Self::with(text, best.unwrap_or(b','))
+        Self::read(text, None).unwrap_or_default()
     }
 
-    /// The rows of a text with this delimiter.
-    pub fn with(text: &[u8], delimiter: u8) -> Self {
-        let mut grid = Self::default();
-        let (mut records, mut record) = (Records::new(text, delimiter, 1), Record::default());
-        while let Some(place) = records.next(&mut record) {
-            grid.push(place.line, &record);
+    /// The same of a stream, whose `delimiter` may be known. The next block is read while one is taken apart.
+    pub fn read(mut text: impl Read + Send, delimiter: Option<u8>) -> io::Result<Self> {
+        let mut head = Vec::new();
+        let cut = (&mut text).take(BLOCK as u64).read_to_end(&mut head)? == BLOCK;
+        let head = head.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&head);
+        let mut block = head[..head.iter().rposition(|byte| cut && *byte == b'\n').unwrap_or(head.len())].to_vec();
+        mend_line_ends(&mut block);
+        let quoted = delimiter.is_none() && is_quoted(&block);
+        if quoted {
+            block = without_quotes(&block);
         }
-        let last = grid.rows.last().map_or(1, |(line, _)| *line);
-        grid.blank += last.saturating_sub(u64::try_from(grid.rows.len()).unwrap_or(0));
-        grid
+        // Of equals the first wins.
+        let best = || DELIMITERS.into_iter().rev().max_by_key(|&delimiter| regularity(&block, delimiter));
+        let delimiter = delimiter.or_else(best).unwrap_or(b',');
+        let mut blocks = Blocks::new(head.chain(text), delimiter);
+        blocks.read(&mut block, BLOCK)?;
+        mend_line_ends(&mut block);
+        let (mut grid, mut line, mut next) = (Self::default(), 1, Vec::new());
+        while !block.is_empty() {
+            if quoted {
+                block = without_quotes(&block);
+            }
+            let (added, read) =
+                rayon::join(|| grid.extend(Records::new(&block, delimiter, line)), || blocks.read(&mut next, BLOCK));
+            line = read.and(added)?;
+            std::mem::swap(&mut block, &mut next);
+        }
+        Ok(grid)
+    }
+
+    /// Adds rows, and gives the line behind them.
+    fn extend(&mut self, mut records: Records) -> io::Result<u64> {
+        let mut record = Record::default();
+        while let Some(place) = records.next(&mut record) {
+            if record.len() > COLUMNS {
+                return Err(io::ErrorKind::FileTooLarge.into());
+            }
+            self.push(place.line, &record);
+        }
+        Ok(records.line())
+    }
+
+    /// How many lines hold nothing.
+    pub(crate) fn blank(&self) -> u64 {
+        self.rows.last().map_or(1, |(line, _)| *line).saturating_sub(self.rows.len() as u64)
     }
 
     /// Adds a row, which stands in this line.
@@ -195,31 +229,31 @@ impl Grid {
     }
 }
 
-/// The lines of a text in which each is a single cell in quotation marks, and a row with figures within them: spreadsheets that expect another separator
-/// save tables so.
-fn without_quotes(text: &[u8]) -> Option<Vec<u8>> {
-    let within = |line: &[u8]| -> Option<Vec<u8>> {
-        let line = line.trim_ascii_end().strip_prefix(b"\"")?.strip_suffix(b"\"")?;
-        let mut cell = Vec::with_capacity(line.len());
-        let mut bytes = line.iter().copied().peekable();
-        while let Some(byte) = bytes.next() {
-            if byte == b'"' {
-                // A single mark ends the cell, and others follow.
-                bytes.next_if_eq(&b'"')?;
-            }
-            cell.push(byte);
+/// The row within a line that is a single cell in quotation marks: spreadsheets that expect another separator save tables so.
+fn within_quotes(line: &[u8]) -> Option<Vec<u8>> {
+    let mut bytes = line.trim_ascii_end().strip_prefix(b"\"")?.strip_suffix(b"\"")?.iter().copied().peekable();
+    let mut cell = Vec::new();
+    while let Some(byte) = bytes.next() {
+        if byte == b'"' {
+            // A single mark ends the cell, and others follow.
+            bytes.next_if_eq(&b'"')?;
         }
-        (cell.iter().filter(|byte| DELIMITERS.contains(byte)).count() > 1).then_some(cell)
-    };
-    let lines = text.split(|byte| *byte == b'\n').filter(|line| !line.trim_ascii().is_empty()).take(1000);
-    let cells: Vec<Vec<u8>> = lines.map(within).collect::<Option<_>>()?;
-    let is_figure = |cell: &[u8]| !cell.is_empty() && cell.iter().all(u8::is_ascii_digit);
-    let holds_figure = |line: &Vec<u8>| line.split(|byte| DELIMITERS.contains(byte)).any(is_figure);
-    if !cells.iter().skip(1).any(holds_figure) {
-        return None;
+        cell.push(byte);
     }
-    let unquoted = text.split(|byte| *byte == b'\n').map(|line| within(line).unwrap_or_else(|| line.to_vec()));
-    Some(unquoted.collect::<Vec<_>>().join(&b'\n'))
+    (cell.iter().filter(|byte| DELIMITERS.contains(byte)).count() > 1).then_some(cell)
+}
+
+/// Whether all lines are such, and hold figures.
+fn is_quoted(text: &[u8]) -> bool {
+    let lines = text.split(|byte| *byte == b'\n').filter(|line| !line.trim_ascii().is_empty());
+    let rows: Vec<_> = lines.take(1000).map(within_quotes).collect::<Option<_>>().unwrap_or_default();
+    let mut cells = rows.iter().skip(1).flat_map(|row| row.split(|byte| DELIMITERS.contains(byte)));
+    cells.any(|cell| !cell.is_empty() && cell.iter().all(u8::is_ascii_digit))
+}
+
+fn without_quotes(text: &[u8]) -> Vec<u8> {
+    let rows = text.split(|byte| *byte == b'\n').map(|line| within_quotes(line).unwrap_or_else(|| line.to_vec()));
+    rows.collect::<Vec<_>>().join(&b'\n')
 }
 
 /// How much a delimiter makes a table of a text: how many rows are equally wide, of how many, and how wide.
@@ -233,15 +267,10 @@ fn regularity(text: &[u8], delimiter: u8) -> u128 {
             rows += 1;
         }
     }
-    let widths = sorted(&widths);
-    let Some((width, count)) = widths.iter().max_by_key(|(width, count)| (count * (*width as u128 - 1), *width)) else {
+
+    let Some((width, count)) = widths.iter().max_by_key(|(width, count)| (*count * (**width as u128 - 1), **width))
+    else {
         return 0;
     };
     count * count * u128::from(crate::sums::bits(*width as u64 - 1)) / rows.max(1)
-}
-
-fn sorted<K: Copy + Ord, V: Copy>(map: &FxHashMap<K, V>) -> Vec<(K, V)> {
-    let mut all: Vec<(K, V)> = map.iter().map(|(key, value)| (*key, *value)).collect();
-    all.sort_unstable_by_key(|(key, _)| *key);
-    all
 }

@@ -2,9 +2,10 @@
 
 mod uneven;
 
-use std::cell::LazyCell;
 use std::collections::BTreeSet;
+use std::sync::LazyLock;
 
+use rayon::prelude::*;
 use rustc_hash::FxHashMap;
 use saylau_tally::message::Message;
 use saylau_tally::titles::titled;
@@ -104,7 +105,7 @@ impl Table {
         let head_texts: Vec<Vec<String>> = head.iter().map(texts).collect();
         let (names, grouped) = headings(&head_texts, width);
         // A row that says it is a total lies in no region that stands above it.
-        let totals = LazyCell::new(|| grid.stores.iter().take(width).map(totals).collect::<Vec<_>>());
+        let totals = LazyLock::new(|| grid.stores.iter().take(width).map(totals).collect::<Vec<_>>());
         let is_total = |row: usize| {
             grid.stores
                 .iter()
@@ -112,7 +113,7 @@ impl Table {
                 .any(|(store, totals)| totals.get(store.code(data[row]) as usize) == Some(&true))
         };
         let column = |(at, (above, name))| filled_down(at, name, above, chosen(&grid.stores[at], &data), is_total);
-        let mut columns: Vec<Column> = names.into_iter().enumerate().map(column).collect();
+        let mut columns: Vec<Column> = names.into_par_iter().enumerate().map(column).collect();
         name_the_fuller(&mut columns);
         columns.extend(section(width, data.len(), &titles));
         mark_answers(&mut columns);
@@ -137,7 +138,7 @@ impl Table {
         };
         Self {
             files: vec![File { name: file.to_owned(), before: 0 }],
-            lines: data.iter().map(|&row| grid.line(row)).collect(),
+            lines: data.into_iter().map(|row| grid.line(row)).collect(),
             columns,
             others,
             blank,
@@ -239,7 +240,7 @@ impl<'g> Sorting<'g> {
         }
         let most = widths.into_iter().max_by_key(|(width, count)| (count * (*width as usize - 1), *width));
         let width = most.map_or(0, |(width, _)| width as usize);
-        let mut sorting = Self { grid, width, filled, others: Vec::new(), blank: grid.blank };
+        let mut sorting = Self { grid, width, filled, others: Vec::new(), blank: grid.blank() };
         let mut body: Vec<usize> = Vec::with_capacity(grid.rows.len());
         for (row, (line, cells)) in grid.rows.iter().enumerate() {
             let cells = *cells as usize;
@@ -421,10 +422,10 @@ impl<'g> Sorting<'g> {
                 title = titled(&above, &first_cell(grid, row, self.width));
                 above.clone_from(&title);
             } else {
-                above.clear();
-                if titles.last().is_none_or(|(_, last)| *last != title) {
+                if titles.last().is_none_or(|(_, last)| !above.is_empty() && *last != title) {
                     titles.push((data.len(), title.clone()));
                 }
+                above.clear();
                 data.push(row);
             }
         }
@@ -570,12 +571,11 @@ fn numeric(grid: &Grid, full: &[usize], width: usize) -> Vec<usize> {
             row != first && (0..width).all(|at| grid.stores[at].code(row) == grid.stores[at].code(first))
         })
     };
-    let full: Vec<usize> = full.iter().copied().filter(|row| !again(*row)).collect();
-    // In a short table the upper half would be headers.
-    let above = if full.len() < 40 { full.len() / 2 } else { 0 };
-    let full = &full[above..];
     let step = (full.len() / 500).max(1);
-    let sample: Vec<usize> = full.iter().take(20).chain(full.iter().skip(20).step_by(step)).copied().collect();
+    let sample = full.iter().take(20).chain(full.iter().skip(20).step_by(step));
+    let sample: Vec<usize> = sample.copied().filter(|row| !again(*row)).collect();
+    // In a short table the upper half would be headers.
+    let sample = &sample[if sample.len() < 40 { sample.len() / 2 } else { 0 }..];
     let holds = |at: &usize| {
         let cells = || sample.iter().map(|&row| grid.stores[*at].text(row));
         let filled = cells().filter(|cell| !cell.is_empty()).count();

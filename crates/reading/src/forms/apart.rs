@@ -26,10 +26,13 @@ impl<'t> Reader<'t, '_> {
         regions.sort_by_key(|place| place.distinct);
         let mut found = Vec::new();
         let people = self.people(names);
+        let mut standing = contests.with(names);
         for region in regions {
-            let standing = contests.with(names);
             let everywhere = standing.several(|row| region.name_code(row));
             let mut held = vec![Held::default(); contests.count()];
+            if !everywhere.contains(&false) {
+                continue;
+            }
             for row in (0..rows).filter(|&row| people[names.of[row] as usize]) {
                 let contest = &mut held[contests.of[row] as usize];
                 contest.votes += u128::from(votes.number(row));
@@ -59,6 +62,7 @@ impl<'t> Reader<'t, '_> {
                 *contests = contests.split(|row| if of_rows[row] { region.name_code(row) } else { 0 });
                 found.push((region, of_rows));
             }
+            standing = contests.with(names);
         }
         found
     }
@@ -72,14 +76,6 @@ impl<'t> Reader<'t, '_> {
     /// What tells the rows of a choice in a place apart where as many people vote in each: for a person and for a list. Ways of voting have other numbers.
     pub(super) fn votes_again(&self, votes: &Column, around: &Around<'t>, names: &Groups) -> Option<&'t Column> {
         let rows = self.table.rows();
-        // Who has one party is told apart by it no more.
-        let parties = around.parties.iter().filter(|party| !names.tell(party, 101));
-        let used: Vec<&Column> = around.places.iter().chain(&around.contests).chain(parties).copied().collect();
-        let groups = Groups::by(&used, rows);
-        let choices = groups.with(names);
-        if choices.count() + 4 > rows {
-            return None;
-        }
         // Each question has the same answers.
         let answers = self.called().iter().all(|column| {
             let is_answer = |row: &u32| words::is_answer(column.text(*row as usize));
@@ -96,6 +92,15 @@ impl<'t> Reader<'t, '_> {
                 && !column.texts[1..].iter().all(|text| words::is_way(text))
                 && !column.by_sex()
         };
+        self.table.columns.iter().find(free)?;
+        // Who has one party is told apart by it no more.
+        let parties = around.parties.iter().filter(|party| !names.tell(party, 101));
+        let used: Vec<&Column> = around.places.iter().chain(&around.contests).chain(parties).copied().collect();
+        let groups = Groups::by(&used, rows);
+        let choices = groups.with(names);
+        if choices.count() + 4 > rows {
+            return None;
+        }
         let tells = |column: &&Column| {
             let (parts, told) = (groups.and(column), choices.and(column));
             // A row that stands there twice says nothing new.
@@ -177,7 +182,9 @@ impl<'t> Reader<'t, '_> {
     }
 
     /// Why rows that tell stages of a count apart have to be asked about: they are no parts of one figure.
-    pub(super) fn stages(&self, groups: &Groups, around: &Around) -> Option<Message> {
+    pub(super) fn stages(&self, groups: impl Fn() -> Groups, around: &Around) -> Option<Message> {
+        let may_tell = |column: &&Column| !self.is_read(around, column) && (is_stage(column) || column.is_round());
+        let groups = self.table.columns.iter().find(may_tell).map(|_| groups())?;
         let again = self.table.rows() - groups.count();
         if again == 0 {
             return None;

@@ -364,8 +364,7 @@ impl<'t> Reader<'t, '_> {
             contests = contests.and(column);
             around.contests.push(column);
         }
-        let places = Groups::by(&around.places, rows);
-        let parties = Groups::by(&around.parties, rows);
+        let (places, parties) = rayon::join(|| Groups::by(&around.places, rows), || Groups::by(&around.parties, rows));
         let mut choices: Vec<Name> = names.first.iter().map(|&row| Name::new(said(&called, row))).collect();
         lines_among(&mut choices);
         let numbers = numbers_among(&called, &names, &mut choices);
@@ -390,7 +389,7 @@ impl<'t> Reader<'t, '_> {
                 Primary::No => {}
             }
         }
-        let parts = Groups::by(&around.parties, rows);
+        let parts = if around.parties.is_empty() { Groups::one(rows) } else { parties };
         let mut list = Vec::with_capacity(rows);
         let has_choice = |row: usize| !choices[names.of[row] as usize].text.is_empty();
         let lines = self.lines(&called, |row| !has_choice(row));
@@ -437,7 +436,7 @@ impl<'t> Reader<'t, '_> {
         if all == 0 || (10 * several < all && !headed) || (several == 0 && all > 3 && self.names_votes()) {
             return None;
         }
-        let told = || self.stages(&contests.with(&places).with(&names).with(&parts), &around);
+        let told = || self.stages(|| contests.with(&places).with(&names).with(&parts), &around);
         proposal.why = versions(&around.contests).or_else(told);
         doubt(&mut proposal.judged, &around.contests, apart);
         Some(proposal)
