@@ -2,12 +2,13 @@
 //!
 //! Headers of protocols are whole sentences, so they are looked at for the words that tell one line of a protocol from the others.
 
-use std::cmp::Reverse;
 use std::collections::HashMap;
 use std::sync::LazyLock;
 
 use memchr::memmem::Finder;
 use saylau_tally::count::Account;
+
+use crate::words::{self, Header, Word};
 
 /// What a header says.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,10 +27,6 @@ pub enum Says {
     Contest,
     /// The choice on a ballot, or the option that a number is of.
     Choice,
-    /// The surname of a candidate.
-    Surname,
-    /// Another of his names.
-    GivenName,
     /// The party of a candidate; the option itself where no column names candidates.
     Party,
     /// A number of votes.
@@ -108,8 +105,6 @@ impl Headers {
                 }));
             }
         }
-        // Of two words that begin alike the longer one is looked for first.
-        headers.lists.values_mut().for_each(|words| words.sort_by_key(|word| Reverse(word.len())));
         headers
     }
 
@@ -137,9 +132,7 @@ impl Says {
             "ballot" => Self::Ballot,
             "contest" => Self::Contest,
             "choice" => Self::Choice,
-            "surname" => Self::Surname,
-            "given-name" => Self::GivenName,
-            "party" => Self::Party,
+
             "votes" => Self::Votes,
             "way-of-voting" => Self::VotesInOneWay,
             "ballots" => Self::Ballots,
@@ -160,57 +153,7 @@ impl Says {
 
 /// Whether a header says nothing but that its column counts votes, in whatever words: beside the name of a choice, these are its votes.
 pub fn counts_votes(header: &str) -> bool {
-    let joined = plain(header).replace(' ', "");
-    let mut rest = joined.as_str();
-    let mut said = joined == "total";
-    while !rest.is_empty() {
-        let begins = |list| HEADERS.list(list).iter().find_map(|word| rest.strip_prefix(word));
-        rest = match (begins("of-votes"), begins("around-votes")) {
-            (Some(behind), _) => {
-                said = true;
-                behind
-            }
-            (None, Some(behind)) => behind,
-            (None, None) => return false,
-        };
-    }
-    // `Vote for` is how many a voter has, and `Votes no` an answer.
-    said && joined != "votefor" && !(joined.len() > 2 && joined.ends_with("no"))
-}
-
-/// Whether a cell says that a station has not reported yet.
-pub fn is_not_reported(cell: &str) -> bool {
-    HEADERS.list("not-reported").contains(&plain(cell).trim())
-}
-
-/// Whether a header says that its column counts the stations that have reported.
-pub fn counts_reports(header: &str) -> bool {
-    HEADERS.list("reports").contains(&plain(header).trim())
-}
-
-/// Whether a header says that its column counts all stations of a place.
-pub fn counts_stations(header: &str) -> bool {
-    HEADERS.list("all-stations").contains(&plain(header).trim())
-}
-
-/// Whether a note speaks of stations or of their reports.
-pub fn speaks_of_stations(note: &str) -> bool {
-    plain(note).split_whitespace().any(|word| HEADERS.list("of-stations").contains(&word))
-}
-
-/// Whether a note says how far a count is.
-pub fn speaks_of_progress(note: &str) -> bool {
-    plain(note).split_whitespace().any(|word| HEADERS.list("of-progress").contains(&word))
-}
-
-/// Whether a header speaks of votes, among other things.
-pub fn speaks_of_votes(header: &str) -> bool {
-    plain(header).split_whitespace().any(|word| HEADERS.list("of-votes").contains(&word))
-}
-
-/// Whether a text is the other answer where one is a yes; elsewhere it numbers rows or is about invalid ballots.
-pub fn is_refusal(text: &str) -> bool {
-    HEADERS.list("refusals").contains(&plain(text).trim())
+    words::header(header) == Some(Header::Votes) || read(header) == Some(Says::Votes)
 }
 
 /// Whether a column under this header may hold figures: its header does not say that it names or numbers something.
@@ -228,17 +171,6 @@ pub fn may_be_figures(header: &str) -> bool {
                 | Says::No
         )
     )
-}
-
-/// Whether a header says nothing but that its column holds names, of whatever.
-pub fn is_name(header: &str) -> bool {
-    HEADERS.list("names").contains(&plain(header).trim())
-}
-
-/// Whether a header says that its column names people and not their parties.
-pub fn names_people(header: &str) -> bool {
-    let plain = plain(header);
-    ["candidate", "кандидат", "үміткер"].iter().any(|word| begins_a_word(&plain, word))
 }
 
 /// Whether a text is the name of a person whose surname is a word of results: `Joan Ward`, `BLANK, JOAN`.
@@ -266,11 +198,17 @@ pub fn read(header: &str) -> Option<Says> {
         return Some(Says::Account(account));
     }
     let named = |header: &str| HEADERS.whole.get(header).copied();
-    // `Candidate name` is the candidate.
-    let bare = || {
-        let around = ["name", "names", "nm", "full", "of", "the", "your", "my", "ваш", "ваша", "ваше"];
-        let words = plain.split_whitespace().filter(|word| !around.contains(word)).collect::<Vec<_>>().join(" ");
-        named(&words).filter(|says| matches!(says, Says::Choice | Says::Party | Says::Surname | Says::GivenName))
+    let chosen = || match words::header(header) {
+        _ if Word::Yes.is(header) => Some(Says::Yes),
+        _ if Word::No.is(header) && !Word::Refusal.is(header) => Some(Says::No),
+        _ if Word::Mark.is_in(header) || Word::Person.heads(header) => None,
+        Some(Header::Choice | Header::List) => Some(Says::Choice),
+        Some(Header::Party) => Some(Says::Party),
+        _ => None,
+    };
+    let other = || match words::header(header)? {
+        Header::Votes => Some(Says::Votes),
+        _ => Word::Poll.is(header).then_some(Says::Station),
     };
     // A header in two languages says the same twice, of which one may be known.
     let halves = || match header.split_once('/').map(|(one, other)| (read(one), read(other)))? {
@@ -284,7 +222,11 @@ pub fn read(header: &str) -> Option<Says> {
         };
         rule.all.iter().all(any) && !any(&rule.none)
     };
-    named(plain.trim()).or_else(bare).or_else(halves).or_else(|| HEADERS.rules.iter().find(fits).map(|rule| rule.says))
+    named(plain.trim())
+        .or_else(chosen)
+        .or_else(halves)
+        .or_else(|| HEADERS.rules.iter().find(fits).map(|rule| rule.says))
+        .or_else(other)
 }
 
 /// Whether a header begins with a number, as lists and candidates on a ballot paper do: `3. Party`, `12 - Party`.
@@ -296,32 +238,6 @@ pub fn ballot_number(header: &str) -> Option<&str> {
     let named =
         behind.trim_start_matches(['.', ')', '-', '–', '—', ':', ' ']).chars().next().is_some_and(char::is_alphabetic);
     (1..=3).contains(&digits).then(|| &header[..digits]).filter(|_| marked && named)
-}
-
-/// How far a version of a protocol has come, from the earliest to the latest.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Stage {
-    /// It says that another one will come.
-    Provisional,
-    /// It does not say.
-    Unknown,
-    /// It says that it is the last one.
-    Final,
-}
-
-/// How far a version has come, by its name.
-pub fn stage(version: &str) -> Stage {
-    let plain = plain(version);
-    let any = |words: &[&str]| words.iter().any(|word| begins_a_word(&plain, word));
-    if any(&["предвар", "первичн", "prelim", "provis", "interim", "алдын ала", "бастапқы"])
-    {
-        Stage::Provisional
-    } else if any(&["окончат", "итогов", "уточн", "final", "corrected", "түпкілікті", "қорытынды"])
-    {
-        Stage::Final
-    } else {
-        Stage::Unknown
-    }
 }
 
 /// In lower case, with one blank between words, before the first and behind the last. `TotalVotes` is two words.
@@ -346,10 +262,6 @@ fn plain(header: &str) -> String {
     });
     let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
     format!(" {} ", words.join(" "))
-}
-
-fn begins_a_word(plain: &str, word: &str) -> bool {
-    plain.match_indices(word).any(|(at, _)| plain[..at].ends_with(' '))
 }
 
 #[cfg(test)]
@@ -387,16 +299,6 @@ mod tests {
         for (header, account) in parts {
             assert_eq!(read(header), Some(Says::Part(account)), "{header}");
         }
-    }
-
-    #[test]
-    fn a_provisional_protocol_comes_before_the_final_one() {
-        for (early, late) in
-            [("предварительный", "Окончательный"), ("provisional", "final"), ("алдын ала", "түпкілікті")]
-        {
-            assert_eq!((stage(early), stage(late)), (Stage::Provisional, Stage::Final));
-        }
-        assert_eq!(stage("серия 2"), Stage::Unknown);
     }
 
     #[test]
@@ -458,12 +360,11 @@ mod tests {
 
     #[test]
     fn every_rule_is_about_something() {
-        let of_reports = ["not-reported", "reports", "all-stations", "of-stations", "of-progress"];
-        let lists = ["refusals", "names", "of-votes", "around-votes", "surnames", "no-first-names"];
+        let lists = ["surnames", "no-first-names"];
         for line in include_str!("headers.txt").lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
             let name = line.split([' ', '=', ':', '~']).next().unwrap();
             let name = if name == "part" { line.split([':']).next().unwrap().trim() } else { name };
-            assert!(lists.contains(&name) || of_reports.contains(&name) || Says::named(name).is_some(), "{line}");
+            assert!(lists.contains(&name) || Says::named(name).is_some(), "{line}");
         }
     }
 

@@ -1,7 +1,7 @@
 //! What the columns of a table hold, by their cells and by their headers, and which of them add up.
 //!
 //! In go the cells of a table, row by row. Out comes a [`Column`](column::Column) for each: numbers, marks, days or texts, how many are different, how they are written; and the
-//! [relations](mod@relations) between columns of numbers that hold in all rows, or in all but a few. [`headers::read`] says what a header says, in some twenty languages. What it means for an election is not decided here.
+//! [relations](mod@relations) between columns of numbers that hold in all rows, or in all but a few. [`words`] knows whole headers and cells in fifty languages, and [`headers::read`] tells the lines of a protocol apart. What it means for an election is not decided here.
 //!
 //! Begin with [`Rows`](rows::Rows), which has a [`Profile`](column::Profile) of each column, and a [`Matrix`](matrix::Matrix) of many rows for comparisons.
 //!
@@ -23,8 +23,9 @@
 
 pub mod cell;
 pub mod column;
-pub mod header_words;
+
 pub mod headers;
 pub mod matrix;
 pub mod relations;
 pub mod rows;
+pub mod words;

@@ -10,11 +10,10 @@ use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, folded};
 use super::ess::Cells;
 use super::table::{Columns, answer};
 use super::words::{
-    comes_of_a_form, is_about_a_voter, is_abstention, is_answer, is_beside, is_marked, is_total, names_the_choice,
-    no_choice, speaks_of_sums, speaks_of_votes,
+    comes_of_a_form, is_about_a_voter, is_abstention, is_answer, is_beside, is_marked, is_one_of, is_total,
+    names_the_choice, no_choice, speaks_of_sums, speaks_of_votes,
 };
 use super::{dominion_csv, ess};
-use saylau_columns::header_words::{BALLOT, CONTEST, PLACE, STATION};
 use saylau_sheets::error::Error;
 use saylau_sheets::sheet::{Row, Sheet, text};
 use saylau_tally::titles::votes_in;
@@ -98,13 +97,9 @@ fn is_number(cell: &str) -> bool {
     !cell.is_empty() && cell.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-fn is_one_of(header: &str, words: &[&str]) -> bool {
-    words.contains(&header.to_lowercase().replace([' ', '-'], "_").as_str())
-}
-
 /// Whether a header is that of the number of a ballot or of a place.
 fn tells_the_place(header: &str) -> bool {
-    [BALLOT, STATION, PLACE].iter().any(|words| is_one_of(header, words))
+    ["ballot", "station", "place"].iter().any(|words| is_one_of(header, words))
 }
 
 /// The contest and the candidate in the header of a column with marks: `MAYOR||JANE DOE||DEM`, `Whom do you choose? [Jane Doe]`, `Mayor - Jane Doe`.
@@ -133,7 +128,7 @@ impl<'r> Beginning<'r> {
     /// The columns of candidates, and those of contests.
     fn contests(&self) -> Option<(Columns, Vec<(Contest, Cells)>)> {
         // Rows that name their contest are marks, and no ballots.
-        if self.header.iter().any(|name| is_one_of(name, CONTEST)) {
+        if self.header.iter().any(|name| is_one_of(name, "contest")) {
             return None;
         }
         let of_ballots = |column: &usize| !is_beside(&self.header[*column]) || self.candidate(*column).is_some();
@@ -190,11 +185,11 @@ impl<'r> Beginning<'r> {
         // Stations and those who stand have answers beside them too.
         let of_others = |column: usize| {
             let name = &self.header[column];
-            is_one_of(name, STATION) || (names_the_choice(name) && !named.contains(&column))
+            is_one_of(name, "station") || (names_the_choice(name) && !named.contains(&column))
         };
         let answered = || named.iter().any(|&column| self.cells(column).all(is_answer));
         any(&is_about_a_voter)
-            || any(&|name| is_one_of(name, BALLOT))
+            || any(&|name| is_one_of(name, "ballot"))
             || named.iter().any(|&column| self.header[column].ends_with('?'))
             || alone
             || (answered() && !(0..self.header.len()).any(of_others))
@@ -240,8 +235,7 @@ impl<'r> Beginning<'r> {
             cells.iter().filter(|cell| is_text(cell)).map(|cell| cell.to_lowercase()).collect();
         let written = cells.iter().filter(|cell| is_text(cell)).count();
         // Of the contest of a small place few ballots may tell; the number of a record shows that they are ballots all the same.
-        let of_system =
-            || self.header.iter().any(|name| is_one_of(name, &["cvrnumber", "cvr_number", "cast_vote_record"]));
+        let of_system = || self.header.iter().any(|name| is_one_of(name, "cvr"));
         let few = if written < 20 { texts.len() < written } else { texts.len() * 2 <= written };
         written * 2 > cells.len()
             && (few || self.separator(column).is_some() || (written * 2 <= self.ballots.len() && of_system()))

@@ -5,23 +5,9 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Vote, folded};
 use super::lists::ONLY;
-use super::words::{is_about_a_voter, is_marked, names_the_choice, no_choice};
-use saylau_columns::header_words::{BALLOT, CONTEST, STATION};
+use super::words::{is_about_a_voter, is_marked, is_one_of, names_the_choice, no_choice};
 use saylau_sheets::error::Error;
 use saylau_sheets::sheet::{Row, Sheet, text};
-
-/// Headers of the number of a ballot that stands in several rows.
-const NUMBER: &[&str] = &["ballotpaperid", "ballot_paper_id", "cvrguid", "cid", "vote_number"];
-
-/// Headers of what a parliament votes on.
-const BILL: &[&str] =
-    &["bill", "bill_number", "bill_no", "vote_id", "motion", "resolution", "законопроект", "заң_жобасы"];
-
-/// Headers of a column that says whether the choice of the row was marked.
-const MARKED: &[&str] = &["isvote", "is_vote", "ismarked", "is_marked", "marked", "selected"];
-
-/// Headers of the rank that a voter gave.
-const RANK: &[&str] = &["rank", "preference", "preferencenumber", "preference_number", "preference_no"];
 
 /// What the columns are for.
 pub(crate) struct Columns {
@@ -37,27 +23,24 @@ pub(crate) struct Columns {
 /// What the columns are for; nothing where no ballot has several rows.
 pub(crate) fn of(rows: &[Vec<String>]) -> Option<Columns> {
     let (header, rows) = rows.split_first()?;
-    let called = |words: &[&str]| {
-        let is = |name: &String| words.contains(&name.to_lowercase().replace([' ', '-'], "_").as_str());
-        header.iter().position(is)
-    };
+    let called = |sort| header.iter().position(|name| is_one_of(name, sort));
     let cells = |column: usize| rows.iter().filter_map(move |row| row.get(column)).filter(|cell| !cell.is_empty());
     let is_text = |column: &usize| cells(*column).any(|cell| cell.chars().any(char::is_alphabetic));
     let names = |column: &usize| {
         names_the_choice(&header[*column]) || header[*column].replace(' ', "").eq_ignore_ascii_case("candidatename")
     };
     let columns = Columns {
-        number: called(BALLOT).or_else(|| called(NUMBER)),
-        station: called(STATION),
-        contest: called(CONTEST),
+        number: called("ballot").or_else(|| called("paper")),
+        station: called("station"),
+        contest: called("contest"),
         choice: (0..header.len()).filter(names).find(is_text)?,
-        marked: called(MARKED).filter(|&column| cells(column).all(|cell| is_marked(cell).is_some())),
-        rank: called(RANK).filter(|&column| cells(column).all(|cell| cell.parse::<u64>().is_ok())),
+        marked: called("marked").filter(|&column| cells(column).all(|cell| is_marked(cell).is_some())),
+        rank: called("rank").filter(|&column| cells(column).all(|cell| cell.parse::<u64>().is_ok())),
     };
     if columns.number.is_some() {
         return columns.has_several(rows).then_some(columns);
     }
-    let contest = called(BILL).filter(|_| header.iter().any(|name| is_about_a_voter(name)))?;
+    let contest = called("bill").filter(|_| header.iter().any(|name| is_about_a_voter(name)))?;
     Some(Columns { contest: Some(contest), marked: None, rank: None, ..columns })
 }
 

@@ -6,8 +6,7 @@
 use super::ballot::{Contest, folded};
 use super::lists::candidate;
 use super::table::Columns;
-use super::words::{is_about_a_voter, is_of_ballots};
-use saylau_columns::header_words::BALLOT;
+use super::words::{is_about_a_voter, is_of_ballots, is_one_of};
 
 /// So many ranks behind the first are enough to be no chance, where no column numbers the ballots.
 const ENOUGH: usize = 5;
@@ -26,7 +25,7 @@ pub(crate) fn columns(rows: &[Vec<String>]) -> Option<Columns> {
         None => (told, wrong + 1),
     });
     // Some voters give a rank twice or leave one out.
-    let is_number = |name: &String| BALLOT.contains(&name.to_lowercase().replace([' ', '-'], "_").as_str());
+    let is_number = |name: &String| is_one_of(name, "ballot");
     let enough = if header.iter().any(|name| is_number(name) || is_about_a_voter(name)) { 1 } else { ENOUGH };
     if told < enough || wrong * 10 > ballots.len() {
         return None;

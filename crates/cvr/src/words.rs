@@ -14,42 +14,6 @@ pub(crate) enum NoChoice {
     Overvote,
 }
 
-/// Words without spaces, hyphens and capitals, and what they say.
-const NO_CHOICE: [(NoChoice, &[&str]); 3] = [
-    (NoChoice::NotThere, &["n/a", "notapplicable", "notonballot"]),
-    (
-        NoChoice::Undervote,
-        &[
-            "undervote",
-            "undervoted",
-            "undervotes",
-            "blank",
-            "blankvote",
-            "blankvoted",
-            "blankballot",
-            "blankcontest",
-            "skipped",
-            "skippedrank",
-            "skippedranking",
-            "none",
-            "noselection",
-            "noselections",
-            "noselectionmade",
-            "nochoice",
-            "nomark",
-            "nomarks",
-            "novote",
-            "novotes",
-            "notvoted",
-            "notvoting",
-            "notmarked",
-            "unmarked",
-            "unvoted",
-        ],
-    ),
-    (NoChoice::Overvote, &["overvote", "overvoted", "overvotes"]),
-];
-
 /// What stands, as signs alone do, for what would tell how somebody voted.
 const HIDDEN: [&str; 3] = ["redacted", "suppressed", "withheld"];
 
@@ -62,8 +26,11 @@ pub(crate) fn no_choice(cell: &str) -> Option<NoChoice> {
     if is_hidden(cell) {
         return Some(NoChoice::Undervote);
     }
-    let letters = letters(cell);
-    NO_CHOICE.iter().find(|(_, words)| words.contains(&letters.as_str())).map(|(said, _)| *said)
+    match letters(cell).as_str() {
+        "n/a" | "notapplicable" | "notonballot" => Some(NoChoice::NotThere),
+        "overvote" | "overvoted" | "overvotes" => Some(NoChoice::Overvote),
+        letters => list_words("undervote").any(|word| word == letters).then_some(NoChoice::Undervote),
+    }
 }
 
 /// The mark, as `[source.marks]` has it, that a cell is where it names no choice.
@@ -108,129 +75,29 @@ pub(crate) fn ballots_together(cell: &str) -> Option<u64> {
     (number > 1).then_some(number)
 }
 
-/// What headers are made of that say where a ballot comes from or what became of it.
-const OF_BALLOTS: [&str; 112] = [
-    "absentee",
-    "adjudicated",
-    "adjudication",
-    "audit",
-    "ballot",
-    "batch",
-    "box",
-    "by",
-    "card",
-    "castvote",
-    "center",
-    "centre",
-    "city",
-    "computer",
-    "contestid",
-    "counted",
-    "counting",
-    "county",
-    "cvr",
-    "damaged",
-    "data",
-    "date",
-    "day",
-    "device",
-    "district",
-    "drive",
-    "drop",
-    "duplicate",
-    "duplicated",
-    "early",
-    "election",
-    "envelope",
-    "exception",
-    "file",
-    "group",
-    "hand",
-    "id",
-    "identifier",
-    "image",
-    "imprinted",
-    "index",
-    "intent",
-    "issues",
-    "language",
-    "location",
-    "machine",
-    "mail",
-    "marked",
-    "method",
-    "name",
-    "num",
-    "number",
-    "operator",
-    "order",
-    "original",
-    "page",
-    "party",
-    "path",
-    "place",
-    "poll",
-    "polling",
-    "portion",
-    "position",
-    "precinct",
-    "printed",
-    "provider",
-    "provisional",
-    "reason",
-    "record",
-    "reject",
-    "rejected",
-    "remade",
-    "remaining",
-    "report",
-    "reporting",
-    "results",
-    "row",
-    "scan",
-    "scanned",
-    "scanner",
-    "sequence",
-    "serial",
-    "session",
-    "sheet",
-    "side",
-    "site",
-    "source",
-    "split",
-    "spoiled",
-    "station",
-    "status",
-    "style",
-    "system",
-    "tabulator",
-    "time",
-    "timestamp",
-    "town",
-    "tray",
-    "type",
-    "unique",
-    "unit",
-    "variation",
-    "vdrive",
-    "version",
-    "votecenter",
-    "votemethod",
-    "voter",
-    "votetype",
-    "voting",
-    "ward",
-    "workstation",
-    "writeintype",
-];
-
-/// Whether a header is made of such words alone, written together or apart: `Ballot Style`, `PrecinctID`. Contests have a word more: `County Clerk`.
+/// Whether a header is made of words about ballots alone, written together or apart: `Ballot Style`, `PrecinctID`. Contests have a word more: `County Clerk`.
 pub(crate) fn is_of_ballots(header: &str) -> bool {
-    fn made_of_words(letters: &str) -> bool {
-        letters.is_empty() || OF_BALLOTS.iter().any(|word| letters.strip_prefix(word).is_some_and(made_of_words))
-    }
     let letters = letters(&header.replace('/', " "));
-    !letters.is_empty() && made_of_words(&letters)
+    !letters.is_empty() && made_of(&letters, &["record"])
+}
+
+fn made_of(letters: &str, sorts: &[&str]) -> bool {
+    let mut words = sorts.iter().flat_map(|sort| list_words(sort));
+    letters.is_empty() || words.any(|word| letters.strip_prefix(word).is_some_and(|rest| made_of(rest, sorts)))
+}
+
+/// Whether a whole header is one of a sort.
+pub(crate) fn is_one_of(header: &str, sort: &str) -> bool {
+    let header = header.trim().to_lowercase().replace([' ', '-'], "_");
+    list_words(sort).any(|word| word == header)
+}
+
+/// Whether a header says that its column names or numbers something, so that nobody wants it added up.
+pub fn names_a_thing(header: &str) -> bool {
+    let plain = header.trim().to_lowercase().replace([' ', '-'], "_");
+    plain.is_empty()
+        || plain.ends_with("_id")
+        || ["number", "station", "place", "ballot", "contest"].iter().any(|sort| is_one_of(header, sort))
 }
 
 /// Words of lists of ballots, by their sort; the file says what each is.
@@ -248,11 +115,7 @@ fn list_words(sort: &str) -> impl Iterator<Item = &'static str> {
 
 /// Whether a header is made of words about ballots, voters and what stands beside a vote: `Voter Name`, `Email Address`. A column without a name has none.
 pub(crate) fn is_beside(header: &str) -> bool {
-    fn made_of<'w, I: Iterator<Item = &'w str>>(letters: &str, words: &dyn Fn() -> I) -> bool {
-        letters.is_empty() || words().any(|word| letters.strip_prefix(word).is_some_and(|rest| made_of(rest, words)))
-    }
-    let all = || OF_BALLOTS.into_iter().chain(list_words("voter")).chain(list_words("beside"));
-    !header.is_empty() && made_of(&letters(&header.replace('/', " ")), &all)
+    !header.is_empty() && made_of(&letters(&header.replace('/', " ")), &["record", "voter", "beside"])
 }
 
 /// Whether a header is that of a voter, of what he is known by, or of the moment in which he voted.

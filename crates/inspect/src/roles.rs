@@ -9,7 +9,7 @@ mod wide;
 
 use std::collections::BTreeMap;
 
-use saylau_reading::words::{self, Header};
+use saylau_reading::words::{self, Header, Word};
 use saylau_tally::count::{Account, Count};
 use saylau_tally::relations::contradictions as contradictions_of;
 
@@ -245,15 +245,15 @@ pub(super) fn of(columns: &[Column], matrix: &Matrix, relations: &[Relation], pr
     // Beside an answer "yes", "no" is the other answer and numbers no rows.
     if says.contains(&Some(Says::Yes)) {
         for (column, says) in columns.iter().zip(&mut says) {
-            if headers::is_refusal(&column.name) {
+            if Word::Refusal.is(&column.name) {
                 *says = Some(Says::No);
             }
         }
     }
     // How many stations have reported, of how many, is told of places, and names none.
-    if columns.iter().any(|column| is_number(column) && headers::counts_reports(&column.header)) {
+    if columns.iter().any(|column| is_number(column) && Word::Reported.is(&column.header)) {
         for (column, says) in columns.iter().zip(&mut says).filter(|(column, _)| is_number(column)) {
-            if headers::counts_reports(&column.header) || headers::counts_stations(&column.header) {
+            if Word::Reported.is(&column.header) || Word::Stations.is(&column.header) {
                 *says = Some(Says::Beside);
             }
         }
@@ -406,7 +406,10 @@ fn one_choice(roles: &mut Roles, columns: &[Column]) {
     if named.is_empty() {
         named = roles.of(Role::Party);
     }
-    let of_people = named.iter().position(|position| headers::names_people(&columns[position - 1].header)).unwrap_or(0);
+    let of_people = named
+        .iter()
+        .position(|position| words::header(&columns[position - 1].header) == Some(Header::Choice))
+        .unwrap_or(0);
     for (at, position) in named.iter().enumerate() {
         roles.columns[position - 1].0 = if at == of_people { Role::Choice } else { Role::Unknown };
     }
@@ -416,7 +419,7 @@ fn one_choice(roles: &mut Roles, columns: &[Column]) {
 fn holds_votes(column: &Column) -> bool {
     let said = says(column);
     let speaks =
-        || headers::speaks_of_votes(&column.header) && !said.is_some_and(|says| says.labels() || says == Says::Beside);
+        || words::speaks_of_votes(&column.header) && !said.is_some_and(|says| says.labels() || says == Says::Beside);
     is_number(column)
         && (matches!(said, Some(Says::Votes | Says::VotesInOneWay))
             || words::header(&column.name) == Some(Header::Votes)
@@ -426,7 +429,7 @@ fn holds_votes(column: &Column) -> bool {
 /// Whether a header is an answer, or begins with the number of a list.
 fn names_an_option(column: &Column) -> bool {
     matches!(says(column), Some(Says::Yes | Says::No | Says::AgainstAll))
-        || headers::is_refusal(&column.name)
+        || Word::Refusal.is(&column.name)
         || headers::ballot_number(&column.name).is_some()
 }
 

@@ -1,16 +1,16 @@
 //! How a table lies in a text: what separates its cells, which rows come before the data, which rows are no data.
 
+use std::ops::Range;
+
 use csv::{ReaderBuilder, StringRecord};
 
 use super::totals;
 use saylau_columns::cell::{self, Written};
+use saylau_reading::grid::{self, Grid};
 use saylau_sheets::sheet::one_line;
 
 /// How many rows at the beginning of a text are looked at for its shape.
 pub(super) const ROWS_LOOKED_AT: usize = 400;
-
-/// The separators that a source may have.
-const SEPARATORS: [u8; 4] = *b",;\t|";
 
 /// How a table lies in a text.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,17 +33,13 @@ pub(super) struct Shape {
 
 /// The shape of a text by its beginning.
 pub(super) fn of(head: &str, delimiter: Option<u8>) -> Shape {
-    let separators: &[u8] = match &delimiter {
-        Some(one) => std::slice::from_ref(one),
-        None => &SEPARATORS,
-    };
-    let read: Vec<(u8, Vec<(u64, StringRecord)>)> = separators.iter().map(|&one| (one, rows(head, one))).collect();
-    // Of equals the first wins, so a text of one column is read with commas.
-    let best = read.into_iter().rev().max_by_key(|(_, rows)| regularity(rows));
-    let (delimiter, rows) = best.unwrap_or((b',', Vec::new()));
-    let width = usual_width(&rows);
-    let rows_before = without_sections(&rows, rows_before(&rows, width));
-    let notes = notes(&rows[..rows_before], width);
+    let delimiter = delimiter.unwrap_or_else(|| grid::delimiter(head.as_bytes()));
+    let rows = rows(head, delimiter);
+    let mut grid = Grid::default();
+    for (line, (_, row)) in (1..).zip(&rows) {
+        grid.push(line, &row.iter().collect());
+    }
+    let (width, Range { start: notes, end: rows_before }) = grid.outline();
     let before = rows.iter().take(rows_before);
     let before = before
         .map(|(line, row)| (*line, row.iter().map(|cell| one_line(cell.trim()).into_owned()).collect()))
@@ -51,7 +47,7 @@ pub(super) fn of(head: &str, delimiter: Option<u8>) -> Shape {
     let data = rows.get(rows_before).and_then(|(_, row)| row.position()).map_or(0, csv::Position::byte);
     let beginning = usize::try_from(data).ok().and_then(|data| head.get(..data)).unwrap_or_default().to_owned();
     let all_totals = rows.len() > rows_before + 1
-        && rows[rows_before..].iter().all(|(_, row)| totals::says_so(row.as_byte_record()).is_some());
+        && rows[rows_before..].iter().all(|(_, row)| totals::Totals::default().says_so(row.as_byte_record()).is_some());
     Shape { delimiter, rows_before, notes, width, all_totals, before, beginning }
 }
 
@@ -70,64 +66,6 @@ fn rows(head: &str, delimiter: u8) -> Vec<(u64, StringRecord)> {
     records.map(|row| (row.position().map_or(0, csv::Position::line), row)).collect()
 }
 
-/// How much a separator makes a table of a text: the share of rows, in hundredths, that have the same number of cells, and that
-/// number; a text of one column is no table.
-fn regularity(rows: &[(u64, StringRecord)]) -> (bool, usize, usize) {
-    let width = usual_width(rows);
-    let same = rows.iter().filter(|(_, row)| row.len() == width).count();
-    (width > 1, same * 100 / rows.len().max(1), width)
-}
-
-/// The number of cells that most rows have; of equals the larger, for notes are short.
-fn usual_width(rows: &[(u64, StringRecord)]) -> usize {
-    let mut widths: Vec<usize> = rows.iter().map(|(_, row)| row.len()).collect();
-    widths.sort_unstable();
-    widths.chunk_by(|a, b| a == b).max_by_key(|same| same.len()).map_or(0, |same| same[0])
-}
-
-/// How many rows come before the first row of data.
-///
-/// The rows in the second half of what is looked at are taken for data. A column of them is telling where nearly all of its
-/// filled cells are numbers or days; a row whose filled cells in the telling columns are such too is data. Where no column is telling,
-/// the first full row is the header.
-fn rows_before(rows: &[(u64, StringRecord)], width: usize) -> usize {
-    let first_full = rows.iter().position(|(_, row)| is_full(row, width)).unwrap_or(0);
-    // Of a short table with notes above, half would begin with the header.
-    let data = &rows[(rows.len() / 2).max(first_full + 1).min(rows.len().saturating_sub(1))..];
-    let telling: Vec<usize> = (0..width).filter(|&column| is_telling(data, column)).collect();
-    if telling.is_empty() || rows.len() < 2 {
-        return (first_full + 1).min(rows.len());
-    }
-    // Below a header, which names most of these columns, a row with any figure is data: that of the voters on the list may have one.
-    let filled = |row: &StringRecord| {
-        let cells = telling.iter().filter_map(|&column| row.get(column)).filter(|cell| !cell.trim().is_empty());
-        cells.fold((0, 0), |(filled, figures), cell| (filled + 1, figures + usize::from(is_figure(cell))))
-    };
-    let is_header = |row: &StringRecord| {
-        let (filled, figures) = filled(row);
-        figures == 0 && filled * 2 > telling.len()
-    };
-    let header = rows.iter().position(|(_, row)| is_header(row)).unwrap_or(rows.len());
-    let is_data = |(at, (_, row)): &(usize, &(u64, StringRecord))| {
-        let (filled, figures) = filled(row);
-        let enough = figures * 2 >= telling.len() || (*at > header && figures == filled);
-        figures * 2 > filled && enough && !is_row_of_positions(row.iter())
-    };
-    let before = rows.iter().enumerate().find(is_data).map_or(first_full + 1, |(at, _)| at).min(rows.len());
-    let odd = (1..before).rev().take_while(|&at| is_like_those_below(rows, at, before)).count();
-    before - odd
-}
-
-/// Whether a row above the data says in some column what the data say there: one cell that holds no number makes no header of it.
-fn is_like_those_below(rows: &[(u64, StringRecord)], at: usize, data: usize) -> bool {
-    let row = &rows[at].1;
-    let others = || rows[data..].iter().map(|(_, other)| other).filter(|other| *other != row);
-    let comes_again = |(column, cell): (usize, &str)| {
-        !cell.trim().is_empty() && !is_figure(cell) && others().any(|other| other.get(column) == Some(cell))
-    };
-    row.iter().enumerate().any(comes_again)
-}
-
 /// Whether a row holds the numbers of the columns, as official forms have them below the header: `1, 2, 3, …`.
 fn is_row_of_positions<'a>(row: impl Iterator<Item = &'a str> + Clone) -> bool {
     let number = |cell: &str| cell::read(cell).1;
@@ -144,44 +82,12 @@ pub(super) fn names_a_place_alone<'a>(row: impl Iterator<Item = &'a str> + Clone
     enough && filled.next().is_some_and(|cell| !is_figure(cell)) && filled.next().is_none()
 }
 
-/// The rows before the data without those that name the place of the rows below them, which come again among the data: they have
-/// one filled cell and stand behind the header.
-fn without_sections(rows: &[(u64, StringRecord)], before: usize) -> usize {
-    let is_section = |(_, row): &(u64, StringRecord)| names_a_place_alone(row.iter());
-    let sections = rows[..before].iter().rev().take_while(|row| is_section(row)).count();
-    let again = rows[before..].iter().any(is_section);
-    if again && sections < before { before - sections } else { before }
-}
-
-fn is_telling(data: &[(u64, StringRecord)], column: usize) -> bool {
-    let cells = data.iter().filter_map(|(_, row)| row.get(column)).filter(|cell| !cell.trim().is_empty());
-    let (filled, figures) =
-        cells.fold((0, 0), |(filled, figures), cell| (filled + 1, figures + usize::from(is_figure(cell))));
-    filled > 0 && figures * 10 >= filled * 9
-}
-
 fn is_figure(cell: &str) -> bool {
     !matches!(cell::read(cell).0, Written::Blank | Written::Text) || cell::stands_for_a_number(cell)
 }
 
-/// Whether at least half of a row's cells are filled. One cell alone is a note where there are several columns.
-fn is_full(row: &StringRecord, width: usize) -> bool {
-    let filled = filled(row.iter());
-    filled * 2 >= width && (filled > 1 || width < 2)
-}
-
 fn filled<'a>(cells: impl Iterator<Item = &'a str>) -> usize {
     cells.filter(|cell| !cell.trim().is_empty()).count()
-}
-
-/// How many of the rows before the data are notes: those above the first that names at least half as many columns as the fullest.
-fn notes(before: &[(u64, StringRecord)], width: usize) -> usize {
-    let fullest = before.iter().map(|(_, row)| filled(row.iter())).max().unwrap_or(0);
-    let enough = |row: &StringRecord| {
-        let filled = filled(row.iter());
-        filled * 2 >= fullest && (fullest < 2 || (row.len() == width && filled > 1))
-    };
-    before.iter().position(|(_, row)| enough(row)).unwrap_or(0)
 }
 
 /// These rows without the one that numbers the columns, which names nothing.

@@ -6,6 +6,7 @@ use std::path::Path;
 
 use csv::{ByteRecord, ReaderBuilder};
 
+use saylau_columns::words::Word;
 use saylau_tally::finding::ReadAs;
 use saylau_tally::message::{Message, say};
 
@@ -247,6 +248,7 @@ pub(super) struct Reader<'o> {
     total_cells: BTreeSet<(usize, String)>,
 
     all_totals: bool,
+    called: totals::Totals,
     last: ByteRecord,
     last_line: u64,
 }
@@ -269,6 +271,7 @@ impl<'o> Reader<'o> {
             total_cells: BTreeSet::new(),
 
             all_totals: false,
+            called: totals::Totals::default(),
             last: ByteRecord::new(),
             last_line: 0,
         }
@@ -380,7 +383,7 @@ impl<'o> Reader<'o> {
         if record.iter().any(|cell| std::str::from_utf8(cell).is_err()) {
             self.broken.add(name, line, record, b',');
         }
-        if let Some(at) = totals::says_so(record).filter(|_| !self.all_totals) {
+        if let Some(at) = self.called.says_so(record).filter(|_| !self.all_totals) {
             let cell = String::from_utf8_lossy(&record[at]).trim().to_owned();
             if self.total_cells.len() < TOTAL_CELLS {
                 self.total_cells.insert((at + 1, cell));
@@ -420,7 +423,7 @@ impl<'o> Reader<'o> {
 fn is_remark(record: &ByteRecord, filled: usize) -> bool {
     let cells = || record.iter().map(String::from_utf8_lossy);
     if record.as_slice().iter().any(u8::is_ascii_digit) {
-        return filled == 1 && (2..4).contains(&record.len()) && cells().any(|cell| headers::speaks_of_progress(&cell));
+        return filled == 1 && (2..4).contains(&record.len()) && cells().any(|cell| Word::Progress.is_in(&cell));
     }
     cells().any(|cell| cell.contains("___")) && cells().any(|cell| is_signature(&cell))
 }

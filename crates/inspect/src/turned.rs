@@ -126,7 +126,7 @@ fn stations_of_candidates(rows: &[StringRecord], column: usize, width: usize) ->
     }
     let over = |at: usize| {
         let cell = header.get(at).unwrap_or_default().trim();
-        if headers::counts_votes(cell) || totals::is_word(cell.as_bytes()) {
+        if headers::counts_votes(cell) || totals::is_word(cell) {
             return Some(Over::Total);
         }
         match headers::read(cell) {

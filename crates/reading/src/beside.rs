@@ -3,7 +3,7 @@
 use crate::column::{Column, Kind};
 use crate::grid::Store;
 use crate::table::{Table, chosen};
-use crate::words::{self, Header};
+use crate::words::{self, Header, Word};
 
 /// The table in which every one of them has a row of its own.
 pub(crate) fn side_by_side(mut table: Table) -> Table {
@@ -72,7 +72,7 @@ struct People {
 /// People whose headers differ: each column of votes, with the names that stand between it and the one before.
 fn paired(columns: &[Column]) -> Option<People> {
     let is_name = |column: &&Column| {
-        column.kind == Kind::Text && (words::names_choice(&column.name) || words::is_winner(&column.name))
+        column.kind == Kind::Text && (words::names_choice(&column.name) || Word::Winner.heads(&column.name))
     };
     let (mut each, mut from) = (Vec::new(), 0);
     for votes in columns.iter().filter(|column| column.may_hold_votes()) {

@@ -3,7 +3,7 @@
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::parties;
-use crate::words::{self, Account, Header};
+use crate::words::{self, Account, Header, Word};
 
 /// What a cell says where a figure is expected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -126,7 +126,7 @@ impl Column {
         let same = same_names(&texts, &written, &nothing);
         let distinct = (0..texts.len()).filter(|code| same[*code] as usize == *code && there(code)).count();
         let used = || (0..texts.len()).filter(there).map(|code| &*texts[code]);
-        let told = words::is_year(&name) || matches!(words::norm(&name).as_str(), "date" | "election date");
+        let told = Word::Year.heads(&name) || matches!(words::norm(&name).as_str(), "date" | "election date");
         // Where the header says it, an odd cell changes nothing.
         let time = if told {
             filled > 1 && 10 * count(&|code| is_time(&texts[code]) || holds_year(&texts[code])) > 9 * filled
@@ -184,7 +184,7 @@ impl Column {
 
     /// Whether the header says that its numbers name something, such as `Precinct_name` or `Ward no.`.
     fn has_mark(&self) -> bool {
-        words::norm(&self.name).split(' ').any(|word| words::is_mark(word) || word == "name")
+        words::norm(&self.name).split(' ').any(|word| Word::Mark.has(word) || word == "name")
     }
 
     /// Whether nothing but their equal length makes codes of its numbers: they go up and down and hardly come again, as votes do.
@@ -273,7 +273,7 @@ impl Column {
 
     /// Whether its header speaks of votes, and of no account of ballots.
     pub(crate) fn may_hold_votes(&self) -> bool {
-        (self.account.is_none() || words::norm(&self.name).split(' ').any(words::is_winner))
+        (self.account.is_none() || words::norm(&self.name).split(' ').any(|word| Word::Winner.heads(word)))
             && words::speaks_of_votes(&self.name)
             && (self.kind == Kind::Figure || (self.kind == Kind::Text && self.whole() > 0))
             && !words::hints_at_account(&self.name)
@@ -282,7 +282,7 @@ impl Column {
 
     /// Whether it tells the votes of men and women apart: they are added up.
     pub fn by_sex(&self) -> bool {
-        let others = self.texts[1..].iter().filter(|text| !words::is_sex(&words::norm(text))).count();
+        let others = self.texts[1..].iter().filter(|text| !Word::Sex.has(&words::norm(text))).count();
         self.distinct > 1 && others < 2 && others < self.distinct - 1
     }
 
@@ -314,7 +314,7 @@ impl Column {
             [] | [""] => false,
             [one] => words::is_code(one) || matches!(one, "nr" | "number" | "nummer" | "numero"),
             [first, .., last] => {
-                words::is_mark(last) || (words::is_mark(first) && !matches!(first, "no" | "number" | "numero"))
+                Word::Mark.has(last) || (Word::Mark.has(first) && !matches!(first, "no" | "number" | "numero"))
             }
         }
     }

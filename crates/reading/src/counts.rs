@@ -5,7 +5,7 @@ use saylau_tally::message::{Message, say};
 use crate::column::{Column, Groups, Kind};
 use crate::grid::Class;
 use crate::table::Table;
-use crate::words::{self, Header};
+use crate::words::{self, Header, Word};
 
 /// Which rows count, and what is said of the others.
 struct Counted {
@@ -107,7 +107,7 @@ fn corrected(table: &Table) -> Option<Counted> {
         column.kind == Kind::Text
             && column.texts[1..].iter().all(|text| words::is_nothing(text) || words::finality(text).is_some())
     };
-    let is_version = |column: &&Column| column.distinct > 1 && (words::is_version(&column.name) || known(column));
+    let is_version = |column: &&Column| column.distinct > 1 && (Word::Version.heads(&column.name) || known(column));
     let versions = table.columns.iter().find(is_version)?;
     let ranks: Vec<Option<u64>> = versions
         .texts
@@ -128,7 +128,7 @@ fn corrected(table: &Table) -> Option<Counted> {
 /// The rows of the first count, where those who stand have a row in several.
 fn first_preferences(table: &Table) -> Option<Counted> {
     let is_count =
-        |column: &&Column| column.kind == Kind::Figure && words::is_count(&column.name) && column.distinct > 1;
+        |column: &&Column| column.kind == Kind::Figure && Word::Count.heads(&column.name) && column.distinct > 1;
     let counts = table.columns.iter().find(is_count)?;
     let first = (0..table.rows()).map(|row| counts.number(row)).min()?;
     let names = |column: &&Column| {

@@ -3,7 +3,7 @@
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::column::{Column, Groups, Kind};
-use crate::words::{self, Account};
+use crate::words::{self, Account, Word};
 
 /// A figure of a place, contest and choice.
 #[derive(Clone, Copy, Debug)]
@@ -48,13 +48,13 @@ impl<'t> Places<'t> {
             let again = self.count().saturating_sub(column.distinct);
             self.columns.len() == 1 || (column.kind == Kind::Figure && again > 0 && 50 * again <= self.count())
         };
-        self.columns.iter().position(|column| words::is_poll(&column.name) && tells(column))
+        self.columns.iter().position(|column| Word::Poll.heads(&column.name) && tells(column))
     }
 
     /// For each place the first one of the same name, numbers of rows left aside.
     pub fn without_numbers(&self) -> Vec<u32> {
         let numbers =
-            |column: &Column| column.numbering && column.distinct == column.filled && !words::is_poll(&column.name);
+            |column: &Column| column.numbering && column.distinct == column.filled && !Word::Poll.heads(&column.name);
         let named: Vec<&Column> = self.columns.iter().copied().filter(|column| !numbers(column)).collect();
         let mut first: FxHashMap<Vec<u32>, u32> = FxHashMap::default();
         let places = self.rows.iter().map(|row| named.iter().map(|column| column.name_code(*row as usize)).collect());

@@ -25,7 +25,7 @@ use crate::facts::{Facts, Name};
 use crate::grid::{Aside, Class};
 use crate::laws::{Judged, judge};
 use crate::table::Table;
-use crate::words::{self, Header};
+use crate::words::{self, Header, Word};
 
 /// How well a reading is proven.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -148,7 +148,7 @@ fn each_row(
 
 /// Whether a district is a place: the same choices stand in all of them. Where it has choices of its own it's a contest.
 fn is_alike(column: &Column, votes: &mut dyn Iterator<Item = (usize, u32, u64)>) -> bool {
-    words::is_district(&column.name)
+    Word::District.heads(&column.name)
         && column.distinct > 2
         && have_tenths(&standing(column, votes), column.distinct / 2 + 1, 9)
 }

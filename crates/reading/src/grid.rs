@@ -171,9 +171,7 @@ impl Grid {
         if quoted {
             block = without_quotes(&block);
         }
-        // Of equals the first wins.
-        let best = || DELIMITERS.into_iter().rev().max_by_key(|&delimiter| regularity(&block, delimiter));
-        let delimiter = delimiter.or_else(best).unwrap_or(b',');
+        let delimiter = delimiter.unwrap_or_else(|| self::delimiter(&block));
         let mut blocks = Blocks::new(head.chain(text), delimiter);
         blocks.read(&mut block, BLOCK)?;
         mend_line_ends(&mut block);
@@ -254,6 +252,11 @@ fn is_quoted(text: &[u8]) -> bool {
 fn without_quotes(text: &[u8]) -> Vec<u8> {
     let rows = text.split(|byte| *byte == b'\n').map(|line| within_quotes(line).unwrap_or_else(|| line.to_vec()));
     rows.collect::<Vec<_>>().join(&b'\n')
+}
+
+/// What stands between the cells of a text. Of equals the first wins.
+pub fn delimiter(text: &[u8]) -> u8 {
+    DELIMITERS.into_iter().rev().max_by_key(|&delimiter| regularity(text, delimiter)).unwrap_or(b',')
 }
 
 /// How much a delimiter makes a table of a text: how many rows are equally wide, of how many, and how wide.

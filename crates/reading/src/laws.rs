@@ -14,7 +14,7 @@ use saylau_tally::message::{Message, say};
 use crate::facts::{Fact, Facts, Name};
 use crate::grid::{Aside, Class};
 use crate::sums::{BIT, bits};
-use crate::words::{self, Account};
+use crate::words::{Account, Word};
 
 /// So many rows are a list that a person has written.
 const LISTED: u32 = 100;
@@ -181,7 +181,7 @@ impl Judged<'_> {
         // Where nobody has more than one vote, rows are ballots with marks.
         let marks = list.iter().all(|fact| fact.figure < 2);
         let poll =
-            station.is_some() || (wide && !marks && places.columns.iter().any(|column| words::is_poll(&column.name)));
+            station.is_some() || (wide && !marks && places.columns.iter().any(|column| Word::Poll.heads(&column.name)));
         let named = if poll && station.is_none() { places.without_numbers() } else { Vec::new() };
         let place = |fact: &Fact| named.get(fact.place as usize).copied().unwrap_or(fact.place);
         let key = |fact: &Fact| {

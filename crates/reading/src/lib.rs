@@ -35,8 +35,8 @@ mod texts;
 pub mod told;
 mod turned;
 pub mod verdict;
-pub mod words;
 
 pub use grid::Grid;
+pub use saylau_columns::words;
 pub use table::Table;
 pub use verdict::{Contest, Question, Reading, Verdict, read};

@@ -5,7 +5,7 @@ use saylau_tally::message::{Message, say};
 use crate::column::{Column, Groups, Kind};
 use crate::forms::{Proposal, Votes};
 use crate::table::Table;
-use crate::words::{self, Account, Header};
+use crate::words::{self, Account, Header, Word};
 
 type Objection = fn(&Table, &Proposal) -> Option<Message>;
 
@@ -40,7 +40,7 @@ pub(crate) fn cautions(table: &Table, proposal: &Proposal) -> Vec<Message> {
 /// Whoever stands unopposed has no votes to count.
 fn without_poll(table: &Table, proposal: &Proposal) -> Option<Message> {
     let votes = &table.columns[*proposal.roles.votes.first().filter(|_| proposal.missing.0 > 0)?];
-    let says: Vec<bool> = votes.texts.iter().map(|text| words::is_unopposed(text)).collect();
+    let says: Vec<bool> = votes.texts.iter().map(|text| Word::Unopposed.is(text)).collect();
     let line = table.said(table.lines[votes.cells.iter().position(|cell| says[*cell as usize])?]);
     Some(say!("seats filled without a poll are not in the result; the first is in line {line}"))
 }
@@ -235,7 +235,7 @@ fn unopposed(table: &Table, proposal: &Proposal) -> Option<Message> {
         .choices
         .iter()
         .map(column)
-        .any(|column| column.header.is_some() || column.kind != Kind::Text || words::is_winner(&column.name));
+        .any(|column| column.header.is_some() || column.kind != Kind::Text || Word::Winner.heads(&column.name));
     let doubtful = !headed || (of_party && table.primary != Some(true));
     (doubtful && alone.len() > 10 && 4 * alone.iter().sum::<u128>() > 3 * all)
         .then(|| say!("In {} contests there would be only one choice.", alone.len()))

@@ -3,6 +3,7 @@
 mod uneven;
 
 use std::collections::BTreeSet;
+use std::ops::Range;
 use std::sync::LazyLock;
 
 use rayon::prelude::*;
@@ -18,7 +19,7 @@ use crate::grid::{Aside, Class, Grid, Store};
 use crate::parties;
 use crate::told::Told;
 use crate::turned;
-use crate::words::{self, Account, Header};
+use crate::words::{self, Account, Header, Word};
 
 /// What is counted at elections.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -90,13 +91,7 @@ impl Table {
         let turned = upright.is_some();
         let grid = upright.as_ref().unwrap_or(grid);
         let (mut rows, mut body) = Sorting::new(grid);
-        rows.without_shares(&mut body);
-        let numeric = numeric(grid, &body, rows.width);
-        rows.with_long_remarks(&mut body, &numeric);
-        let mut head = rows.head(&mut body, &numeric);
-        if head.is_empty() {
-            head.extend(body.first().and_then(|first| rows.uneven_head(*first, &numeric)));
-        }
+        let (head, numeric) = rows.top(&mut body);
         rows.without_figures_beyond(&mut body, &head);
         rows.without_signatures(&mut body, &numeric);
         let (data, titles) = rows.data(&body, &head, &numeric);
@@ -133,7 +128,7 @@ impl Table {
             } else if text.split(' ').any(words::is_beside_votes) {
                 Some(Counts::Others)
             } else {
-                text.split(' ').any(words::is_election).then_some(Counts::Votes)
+                text.split(' ').any(|word| Word::Election.has(word)).then_some(Counts::Votes)
             }
         };
         Self {
@@ -225,6 +220,21 @@ impl Table {
     }
 }
 
+impl Grid {
+    /// How wide its table is, and which rows are the header. Of a table without figures it is the first.
+    pub fn outline(&self) -> (usize, Range<usize>) {
+        let (mut rows, mut body) = Sorting::new(self);
+        let (head, numeric) = rows.top(&mut body);
+        let data = body.first().copied().unwrap_or(self.rows.len());
+        let last = rows.others.iter().filter(|(_, class)| *class == Class::Header).map(|(line, _)| *line).max();
+        let header = match head.first().zip(last) {
+            Some((first, last)) => *first..self.rows.partition_point(|(line, _)| *line <= last),
+            None => data..self.rows.len().min(data + usize::from(numeric.is_empty())),
+        };
+        (rows.width, header)
+    }
+}
+
 impl<'g> Sorting<'g> {
     /// The rows that are about as wide as most.
     fn new(grid: &'g Grid) -> (Self, Vec<usize>) {
@@ -263,6 +273,18 @@ impl<'g> Sorting<'g> {
             }
         }
         (sorting, body)
+    }
+
+    /// Takes what stands above the data off the rows. Gives the rows of the header, and the columns of figures.
+    fn top(&mut self, body: &mut Vec<usize>) -> (Vec<usize>, Vec<usize>) {
+        self.without_shares(body);
+        let numeric = numeric(self.grid, body, self.width);
+        self.with_long_remarks(body, &numeric);
+        let mut head = self.head(body, &numeric);
+        if head.is_empty() {
+            head.extend(body.first().and_then(|first| self.uneven_head(*first, &numeric)));
+        }
+        (head, numeric)
     }
 
     /// Leaves out the rows that only hold the shares of the figures above them.

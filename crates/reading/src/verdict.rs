@@ -13,7 +13,7 @@ use crate::laws::{Change, Judged, Misfit, judge};
 use crate::objections::{cautions, objection};
 use crate::table::{Counts, Table};
 use crate::told::Is;
-use crate::words::{self, Account, Header};
+use crate::words::{self, Account, Header, Word};
 
 /// What a table says.
 #[derive(Debug)]
@@ -335,7 +335,7 @@ fn proposals(table: &Table) -> Vec<Proposal<'_>> {
         // A first name tells few people apart, as the name of a place would tell all.
         let beside = |column: &&Column| {
             column.at.abs_diff(surname.at) == 1
-                && words::is_called(&column.name)
+                && Word::Called.is(&column.name)
                 && 2 * column.distinct > surname.distinct
                 && Groups::by(&[surname], rows).tell(column, 150)
         };
@@ -364,7 +364,7 @@ fn proposals(table: &Table) -> Vec<Proposal<'_>> {
     if votes && !found.iter().any(|proposal| proposal.proof == Proof::Sums) {
         // The votes have a column, so what they are for stands in another.
         let again = |column: &&Column| column.distinct > 1 && 20 * column.distinct < 19 * rows;
-        let called = |column: &&Column| words::is_called(&column.name);
+        let called = |column: &&Column| Word::Called.is(&column.name);
         let mut texts: Vec<&Column> = unknown().filter(again).collect();
         if texts.is_empty() || unknown().any(|column| called(&column) && !again(&column)) {
             texts = unknown().filter(called).collect();
@@ -412,7 +412,7 @@ fn nameless<'t>(table: &'t Table, texts: &[&'t Column]) -> Vec<Proposal<'t>> {
     for column in finest {
         // Names beside those of places are people or parties.
         let clear = alone
-            && (((places || only) && words::is_called(&column.name))
+            && (((places || only) && Word::Called.is(&column.name))
                 || answers(&column)
                 || words::names_choice(&column.name));
         for mut proposal in figure_a_row(table, &Choice { named: vec![column], lists: Vec::new() }, Proof::Shape) {
@@ -526,7 +526,7 @@ impl<'t> Reading<'t> {
         }
         // Of several contests some may be held without a poll.
         let places = &self.facts.places.columns;
-        let stations = places.iter().filter(|column| self.contests.len() == 1 || words::is_poll(&column.name));
+        let stations = places.iter().filter(|column| self.contests.len() == 1 || Word::Poll.heads(&column.name));
         let station = stations.max_by_key(|column| column.distinct);
         let is_station = |row: &usize| station.is_some_and(|station| station.name_code(*row) > 0);
         let rows = || 0..table.rows();
@@ -545,7 +545,7 @@ impl<'t> Reading<'t> {
         let of_contests =
             without_votes(&contests).filter(|row| contests.iter().any(|column| column.name_code(*row) > 0));
         let found: BTreeSet<usize> = without_votes(places).filter(is_station).chain(of_contests).collect();
-        found.into_iter().filter(|row| !words::is_unopposed(table.columns[votes[0]].text(*row))).collect()
+        found.into_iter().filter(|row| !Word::Unopposed.is(table.columns[votes[0]].text(*row))).collect()
     }
 
     /// Who leads in the first contests, in one line.

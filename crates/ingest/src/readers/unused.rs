@@ -11,8 +11,8 @@ use saylau_tally::text::Id;
 use crate::inputs::Inputs;
 use crate::readers::reading::{Protocol, Reading};
 use crate::scope::{Located, Scope};
-use saylau_columns::header_words::names_a_thing;
-use saylau_columns::headers;
+use saylau_columns::{headers, words};
+use saylau_cvr::words::names_a_thing;
 use saylau_definition::Layout;
 use saylau_sheets::sheet::{Row, Sheet};
 
@@ -137,7 +137,7 @@ impl Unused {
 
 /// Whether each word of a header is one of results, as in `Turnout %` or `Registered voters`; a party is called otherwise, at least in part.
 fn speaks_of_results(header: &str) -> bool {
-    let known = |word: &str| headers::read(word).is_some() || headers::speaks_of_votes(word) || word == "%";
+    let known = |word: &str| headers::read(word).is_some() || words::speaks_of_votes(word) || word == "%";
     let mut words = header.split(|c: char| !(c.is_alphabetic() || c == '%')).filter(|word| !word.is_empty()).peekable();
     words.peek().is_some() && words.all(known)
 }

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use saylau_columns::words::Word;
 use saylau_tally::count::Account;
 use saylau_tally::text::Id;
 
@@ -71,7 +72,7 @@ pub(super) fn of_ballots(contest: &Contest) -> Ballot {
     let answers = contest.choices.iter().any(|value| headers::read(value) == Some(Says::Yes));
     for value in &contest.choices {
         let account = match headers::read(value) {
-            Some(Says::Account(account) | Says::Part(account)) if !(answers && headers::is_refusal(value)) => {
+            Some(Says::Account(account) | Says::Part(account)) if !(answers && Word::Refusal.is(value)) => {
                 Some(account)
             }
             _ => None,

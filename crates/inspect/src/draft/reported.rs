@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use crate::{Inspected, Layout};
 use saylau_columns::column::ColumnType;
-use saylau_columns::headers;
+
+use saylau_columns::words::Word;
 
 /// What a file says of its stations.
 pub(crate) struct Stated {
@@ -42,7 +43,7 @@ pub(crate) fn in_part(group: &Inspected) -> Option<String> {
         let Some((before, _)) = note.split_once('%') else { return false };
         let share = before.trim_end().rsplit(|letter: char| !letter.is_ascii_digit() && !".,".contains(letter)).next();
         let whole = share.and_then(|share| share.split(['.', ',']).next()?.parse::<u8>().ok());
-        whole.is_some_and(|whole| whole < 100) && of_all(note).is_none() && headers::speaks_of_progress(note)
+        whole.is_some_and(|whole| whole < 100) && of_all(note).is_none() && Word::Progress.is_in(note)
     };
     // Another part of the same note may give the turnout.
     let rows = group.notes_above.iter().chain(&group.below.first).chain(&group.sections.first);
@@ -55,8 +56,7 @@ pub(crate) fn in_part(group: &Inspected) -> Option<String> {
 pub(super) fn not_reported(group: &Inspected) -> Option<(usize, BTreeSet<String>)> {
     let texts = group.columns.iter().filter(|column| column.kind == ColumnType::Text);
     texts.filter(|_| group.roles.layout == Layout::Wide).find_map(|column| {
-        let (without, with): (Vec<_>, Vec<_>) =
-            column.values.iter().partition(|(value, _)| headers::is_not_reported(value));
+        let (without, with): (Vec<_>, Vec<_>) = column.values.iter().partition(|(value, _)| Word::Pending.is(value));
         let cells: BTreeSet<String> = without.into_iter().map(|(value, _)| value.clone()).collect();
         (!cells.is_empty() && !with.is_empty()).then_some((column.position, cells))
     })
@@ -69,8 +69,8 @@ fn in_columns(group: &Inspected) -> Option<Stated> {
         return Some(Stated { stations: group.rows, reported: None, in_part: true, said });
     }
     let numbers = || group.columns.iter().filter(|column| column.kind == ColumnType::Numbers);
-    let reported = numbers().find(|column| headers::counts_reports(&column.header))?;
-    let all = numbers().find(|column| headers::counts_stations(&column.header))?;
+    let reported = numbers().find(|column| Word::Reported.is(&column.header))?;
+    let all = numbers().find(|column| Word::Stations.is(&column.header))?;
     let (stations, counted) = (u64::try_from(all.sum).ok()?, u64::try_from(reported.sum).ok()?);
     let said = format!("{} {counted}, {} {stations}", reported.name, all.name);
     (counted <= stations).then_some(Stated { stations, reported: Some(counted), in_part: counted < stations, said })
@@ -78,7 +78,7 @@ fn in_columns(group: &Inspected) -> Option<Stated> {
 
 /// The stations that reported, and all of them, where a note says both: `45 of 60 precincts reporting`.
 fn of_all(note: &str) -> Option<(u64, u64)> {
-    if !headers::speaks_of_stations(note) {
+    if !Word::Reporting.is_in(note) {
         return None;
     }
     let words: Vec<&str> = note.split(|c: char| c.is_whitespace() || "():;/".contains(c)).collect();

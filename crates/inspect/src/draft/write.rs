@@ -9,6 +9,7 @@ mod rule;
 use std::fmt::Write;
 use std::path::PathBuf;
 
+use saylau_columns::words::Word;
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
@@ -23,7 +24,7 @@ use super::{
 use crate::look;
 
 use crate::{FileRead, Form, Inspected, Layout, Role, Unnamed, Why};
-use saylau_columns::headers;
+
 use saylau_cvr::votes_in;
 
 /// A column's header longer than this is named by its position, and its header stands in a comment.
@@ -192,7 +193,7 @@ impl Writer {
             match option.role {
                 Some(role @ ("yes" | "no")) if answers => self.key("role", &text(role)),
                 // Elsewhere it numbers rows.
-                _ if answers && headers::is_refusal(&option.name) => self.key("role", &text("no")),
+                _ if answers && Word::Refusal.is(&option.name) => self.key("role", &text("no")),
                 Some(role @ ("against-all" | "write-in")) if !answers => self.key("role", &text(role)),
                 _ if answers => {
                     unsaid = true;
@@ -505,7 +506,7 @@ fn title_above(group: &Inspected) -> Option<&str> {
     let note = group.notes_above.first()?;
     let is_title = note.cell.split_whitespace().count() > 1
         && note.text.trim() == note.cell.trim()
-        && !headers::speaks_of_stations(&note.text);
+        && !Word::Reporting.is_in(&note.text);
     is_title.then_some(note.cell.as_str())
 }
 

@@ -81,7 +81,7 @@ fn is_free(roles: &Roles, columns: &[Column], says: &[Option<Says>], at: usize) 
     );
     // Nobody is called "total votes".
     let header = &columns[at].header;
-    let named = !headers::counts_votes(header) && !totals::is_word(header.as_bytes()) && !header.is_empty();
+    let named = !headers::counts_votes(header) && !totals::is_word(header) && !header.is_empty();
     roles.columns[at].0 == Role::Unknown && is_number(&columns[at]) && unexplained && named
 }
 

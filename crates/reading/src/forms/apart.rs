@@ -7,7 +7,7 @@ use super::around::{Around, is_stage, tells_who_won};
 use super::as_many_vote_again;
 use super::rows::Reader;
 use crate::column::{Column, Groups, Kind};
-use crate::words::{self, Account, Header};
+use crate::words::{self, Account, Header, Word};
 
 impl<'t> Reader<'t, '_> {
     /// The first district of Ohio is not that of Iowa, and each county has a sheriff: where a contest has other people in each region, each region has a
@@ -48,7 +48,7 @@ impl<'t> Reader<'t, '_> {
                 held[contests.of[row as usize] as usize].regions += 1;
             }
             let in_several: Vec<bool> = held.iter().map(|contest| contest.regions > 1).collect();
-            let poll = !only && words::is_poll(&region.name);
+            let poll = !only && Word::Poll.heads(&region.name);
             let splits: Vec<bool> = held.iter().map(|contest| contest.by_region(poll)).collect();
             if !splits.contains(&true) {
                 continue;
@@ -122,7 +122,7 @@ impl<'t> Reader<'t, '_> {
     /// Only one is first in a contest. Where a column of ranks says it of several, gives the column by which each of them has a contest.
     pub(super) fn ranked_apart(&self, contests: &Groups, names: &Groups) -> Option<&'t Column> {
         let rows = self.table.rows();
-        let is_rank = |column: &&Column| column.kind == Kind::Figure && words::is_rank(&column.name);
+        let is_rank = |column: &&Column| column.kind == Kind::Figure && Word::Rank.heads(&column.name);
         let says = |column: &&Column| column.kind == Kind::Text && tells_who_won(column);
         let columns = || self.table.columns.iter();
         let ranks = columns().find(is_rank).or_else(|| columns().find(says))?;

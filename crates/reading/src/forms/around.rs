@@ -4,7 +4,7 @@ use super::rows::Reader;
 use super::several::counts_all;
 use super::{has_whole, have_tenths, is, is_alike, is_alike_for_people, standing};
 use crate::column::{Column, Groups, Kind};
-use crate::words::{self, Account, Header};
+use crate::words::{self, Account, Header, Word};
 
 /// What the columns beside a choice and its votes name.
 #[derive(Default)]
@@ -41,7 +41,7 @@ impl<'t> Reader<'t, '_> {
         for column in &keys {
             match column.header {
                 // A number of a `position` tells who came first.
-                Some(Header::Contest) if column.kind == Kind::Figure && words::is_rank(&column.name) => {}
+                Some(Header::Contest) if column.kind == Kind::Figure && Word::Rank.heads(&column.name) => {}
                 Some(Header::Contest) if !(has_whole(column) || stands(column)) => {
                     around.contests.push(column);
                 }
@@ -130,7 +130,7 @@ impl<'t> Reader<'t, '_> {
             }
             let again = !Groups::by(places, rows).with(&Groups::by(contests, rows)).with(names).tell(column, 101);
             // An hour at which somebody's votes came in is no election.
-            if again || words::is_year(&column.name) || (!column.hours() && own_choices(names, column, rows)) {
+            if again || Word::Year.heads(&column.name) || (!column.hours() && own_choices(names, column, rows)) {
                 contests.push(column);
             }
         }
@@ -195,7 +195,7 @@ fn holds_totals(column: &Column) -> bool {
         && column.texts[1..].iter().any(|text| total(text))
         && 4 * column.texts[1..]
             .iter()
-            .filter(|text| !(total(text) || words::is_way(text) || words::is_stage(text)))
+            .filter(|text| !(total(text) || words::is_way(text) || Word::Stage.heads(text)))
             .count()
             < column.distinct
 }
@@ -205,8 +205,8 @@ pub(super) fn is_stage(column: &Column) -> bool {
     if holds_totals(column) {
         return false;
     }
-    let told = || column.texts.iter().any(|text| words::is_stage(text));
-    column.distinct > 1 && column.distinct < 50 && (words::is_stage(&column.name) || told())
+    let told = || column.texts.iter().any(|text| Word::Stage.heads(text));
+    column.distinct > 1 && column.distinct < 50 && (Word::Stage.heads(&column.name) || told())
 }
 
 /// Whether a place has people of its own, and many of them stand in several of its parts: then it decides, and no part of it.

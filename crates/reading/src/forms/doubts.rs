@@ -6,7 +6,7 @@ use super::Proof;
 use super::sides::{Group, Is, contested};
 use crate::column::{Code, Column, Kind};
 use crate::table::Table;
-use crate::words::{self, Account, Header};
+use crate::words::{self, Account, Header, Word};
 
 /// Columns that may be choices, with all that stands beside them.
 pub(super) struct Doubts<'t, 'c> {
@@ -27,7 +27,7 @@ impl Doubts<'_, '_> {
     /// Why these columns may not be choices, or their figures no votes.
     pub(super) fn why(&self, proof: Proof) -> Option<Message> {
         let above = shared_words(self.columns);
-        let says = |word: &&str| !words::is_joint(word) && !words::is_kind(word);
+        let says = |word: &&str| !Word::Joint.has(word) && !Word::Kind.has(word);
         let above = above.split(' ').filter(says).collect::<Vec<_>>().join(" ");
         let votes = matches!(above.split(' ').next(), Some("" | "vote" | "votes"))
             || matches!(words::header(&above), Some(Header::Votes | Header::Party | Header::List | Header::Choice));
@@ -57,7 +57,7 @@ impl Doubts<'_, '_> {
         let account = |group: &Group| {
             // Nobody is written into an account.
             group.columns.len() > 2
-                && !group.columns.iter().any(|column| words::is_unnamed(&column.name))
+                && !group.columns.iter().any(|column| Word::Unnamed.heads(&column.name))
                 && ((!headed && nested(&group.columns)) || !contested(&group.columns))
         };
         let lines = texts || self.columns.iter().any(constant) || self.groups.iter().any(account);

@@ -6,13 +6,13 @@ use super::doubts::{own_words, shared_words};
 use crate::column::{Column, Kind};
 use crate::parties;
 use crate::table::{Counts, Table};
-use crate::words::{self, Header};
+use crate::words::{self, Header, Word};
 
 /// Whether parties or write-ins stand in the header, or the file says that votes are counted, or another column shows who wins by them.
 pub(super) fn is_election(table: &Table, columns: &[&Column]) -> bool {
     let headed = || counts_many(table, columns) && (by_file(table, columns) || are_parties(columns));
     !matches!(table.counts, Some(Counts::Seats | Counts::Others))
-        && (headed() || columns.iter().any(|column| words::is_unnamed(&column.name)) || shows_winners(table, columns))
+        && (headed() || columns.iter().any(|column| Word::Unnamed.heads(&column.name)) || shows_winners(table, columns))
 }
 
 /// Whether the figures are too large for seats.
@@ -53,7 +53,7 @@ pub(super) fn are_parties(columns: &[&Column]) -> bool {
         let own = own_words(&column.name, &shared);
         own.trim_end_matches(|last: char| last.is_ascii_digit() || last == ' ').to_owned()
     };
-    let names: Vec<String> = columns.iter().map(own).filter(|name| !words::is_unclear(name)).collect();
+    let names: Vec<String> = columns.iter().map(own).filter(|name| !Word::Unclear.is(name)).collect();
     // `Ann Ash (Labour)`, `Ash: Labour`, `ASH Ann - Labour`.
     let behind = |column: &&Column| {
         let marks = [column.name.rsplit_once('('), column.name.rsplit_once(':'), column.name.rsplit_once(" - ")];
@@ -93,6 +93,6 @@ fn shows_winners(table: &Table, columns: &[&Column]) -> bool {
         let held: usize = usual.values().map(|(times, _)| times).sum();
         all > 9 && 20 * held >= 19 * all && firsts.len() > 1 && firsts.len() == usual.len()
     };
-    let named = |column: &&Column| column.kind == Kind::Text && words::is_winner(&column.name);
+    let named = |column: &&Column| column.kind == Kind::Text && Word::Winner.heads(&column.name);
     table.columns.iter().filter(named).any(shows)
 }

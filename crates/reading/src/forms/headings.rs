@@ -10,7 +10,7 @@ use super::sides::{Group, Is, Side, sides};
 use super::{Proof, Proposal};
 use crate::column::{Column, Kind};
 use crate::table::Table;
-use crate::words::{self, Account, Header};
+use crate::words::{self, Account, Header, Word};
 
 /// The year of each column, where every open one names one and each year has several: then each is an election with accounts of its own.
 pub(super) fn years(figures: &[&Column], kinds: &[Is]) -> Option<Vec<String>> {
@@ -125,8 +125,8 @@ pub(super) fn below_headings<'t>(
         titles = vec![sum];
     }
     // Seats stand below them as well.
-    if !titles.iter().all(|title| words::counts_elected(title)) {
-        titles.retain(|title| !words::counts_elected(title));
+    if !titles.iter().all(|title| Word::Elect.heads(title)) {
+        titles.retain(|title| !Word::Elect.heads(title));
     }
     // What has no heading beside several that have one is said of all of them.
     if titles.len() > 2 {

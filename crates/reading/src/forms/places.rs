@@ -19,7 +19,7 @@ use crate::grid::Class;
 use crate::laws::{Change, Doubt, Judged, judge};
 use crate::table::{Counts, Table};
 use crate::told;
-use crate::words::{self, Account, Header};
+use crate::words::{self, Account, Header, Word};
 
 /// No table lists so many questions.
 const QUESTIONS: usize = 2000;
@@ -110,7 +110,7 @@ fn alone<'t>(table: &Table, figures: &[&'t Column], kinds: &[Is]) -> Option<Side
     let same = |column: &Column| (0..table.rows()).all(|row| column.number(row) == one.number(row));
     let all_valid =
         figures.iter().zip(kinds).any(|(column, kind)| kind.account() == Some(Account::Valid) && same(column));
-    let stations = table.columns.iter().any(|column| words::is_poll(&column.name));
+    let stations = table.columns.iter().any(|column| Word::Poll.heads(&column.name));
     let counted = figures.iter().filter(|column| column.kind == Kind::Figure).count();
     let only = counted == 1 && stations && table.counts == Some(Counts::Votes) && words::is_name(&one.name);
     let groups = vec![Group { title: String::new(), columns: vec![one] }];
@@ -137,7 +137,7 @@ fn one_row_each(table: &Table, first: &Column) -> bool {
     if rows < 4
         || names.into_iter().any(|column| differs(column.distinct))
         || (!headed.is_empty() && differs(by(&headed) + 1))
-        || (table.versions.is_some() && headed.iter().any(|column| words::is_poll(&column.name)))
+        || (table.versions.is_some() && headed.iter().any(|column| Word::Poll.heads(&column.name)))
     {
         return true;
     }
@@ -226,7 +226,7 @@ fn questions(table: &Table, proposal: &Proposal) -> Option<Doubt> {
         words::is_answer(&own_words(name, &shared)) || words::is_answer(name.split_at(beginning(name)).1)
     };
     let said = roles.places.iter().map(|at| &table.columns[*at]);
-    let headed = |column: &&Column| column.header.is_some() || words::is_poll(&column.name);
+    let headed = |column: &&Column| column.header.is_some() || Word::Poll.heads(&column.name);
     let (places, others): (Vec<&Column>, Vec<&Column>) = said.partition(headed);
     // Where places come again with somebody else each time, the answers are about them.
     let asked_about = |column: &&Column| column.kind == Kind::Text && 2 * column.distinct > table.rows();
@@ -277,7 +277,7 @@ fn names<'t>(table: &'t Table, groups: &[Group<'t>]) -> (Vec<&'t Column>, Vec<&'
     // All districts answer a question together.
     let answers = options.iter().all(|column| column.answers || words::is_answer(&column.name));
     let is_place = |column: &Column| answers && words::is_constituency(&column.name);
-    let by_constituency = table.constituencies && places.iter().any(|column| words::is_poll(&column.name));
+    let by_constituency = table.constituencies && places.iter().any(|column| Word::Poll.heads(&column.name));
     let decides = |column: &&Column| {
         column.header == Some(Header::Contest)
             && !is_place(column)
@@ -290,7 +290,7 @@ fn names<'t>(table: &'t Table, groups: &[Group<'t>]) -> (Vec<&'t Column>, Vec<&'
     if let [district] = contests[..] {
         let apart = |column: &&Column| {
             column.at != district.at
-                && !words::is_poll(&column.name)
+                && !Word::Poll.heads(&column.name)
                 && !single(column)
                 && 10 * Groups::by(&[*column, district], rows).count() > 9 * rows
         };
@@ -308,7 +308,7 @@ fn names<'t>(table: &'t Table, groups: &[Group<'t>]) -> (Vec<&'t Column>, Vec<&'
     // Another day is another election, where the same places come again.
     let by_place = Groups::by(&places, rows);
     // Votes of several years are never added, whatever names the rows.
-    let again = |column: &&Column| places.is_empty() || words::is_year(&column.name) || !by_place.tell(column, 101);
+    let again = |column: &&Column| places.is_empty() || Word::Year.heads(&column.name) || !by_place.tell(column, 101);
     contests.extend(table.columns.iter().filter(|column| column.time && column.distinct > 1).filter(again));
     (places, contests)
 }
@@ -318,7 +318,7 @@ fn names_choices(column: &Column, groups: &[Group]) -> bool {
     let known: BTreeSet<String> =
         groups.iter().flat_map(|group| &group.columns).map(|choice| words::norm(&choice.name)).collect();
     let there = || column.texts.iter().filter(|text| !words::is_nothing(text));
-    words::is_winner(&column.name)
+    Word::Winner.heads(&column.name)
         || (column.distinct > 1
             && column.distinct <= known.len() + 2
             && 5 * there().filter(|text| known.contains(&words::norm(text))).count() > 4 * there().count())
@@ -409,7 +409,7 @@ pub(super) fn read<'t>(table: &'t Table, figures: &[&'t Column], kinds: &[Is], s
         contests: positions(&contests),
         regions: Vec::new(),
     };
-    let stations = table.columns.iter().any(|column| words::is_poll(&column.name));
+    let stations = table.columns.iter().any(|column| Word::Poll.heads(&column.name));
     let shared = shared_words(&columns);
     let headed = words::header(&shared) == Some(Header::Votes)
         || words::header_account(&shared) == Some(Account::Valid)
@@ -442,7 +442,8 @@ pub(super) fn read<'t>(table: &'t Table, figures: &[&'t Column], kinds: &[Is], s
         .count()
         > 1;
     // Only for votes do the same parties stand for several offices.
-    let party = |column: &&Column| words::norm(&column.name).rsplit(' ').next().is_some_and(words::holds_primaries);
+    let party =
+        |column: &&Column| words::norm(&column.name).rsplit(' ').next().is_some_and(|word| Word::Primary.is(word));
     let answers = answers || (groups.len() > 1 && columns.iter().all(party));
     let clear = known || stations || headed || election || answers;
     let doubts = Doubts { table, figures, kinds, columns: &columns, groups: &groups, clear };

@@ -7,7 +7,7 @@ use saylau_tally::titles::seats_in;
 use super::title;
 use crate::column::{Column, Groups};
 use crate::facts::Name;
-use crate::words;
+use crate::words::{self, Word};
 
 /// Whether each party votes for itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,7 +56,7 @@ pub(super) fn primary(
             all += parties.len();
             several += with_several;
         }
-        let holds = |party: &u32| words::holds_primaries(&labels[*party as usize]) && !of_several(*contest);
+        let holds = |party: &u32| Word::Primary.is(&labels[*party as usize]) && !of_several(*contest);
         for (_, names) in parties.iter().filter(|(party, _)| holds(party)) {
             holding += 1;
             holding_several += usize::from(has_several(names));

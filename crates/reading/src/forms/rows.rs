@@ -18,7 +18,7 @@ use crate::laws::{Change, Doubt, Judged};
 use crate::sums;
 use crate::table::{Counts, Table, holds_lines};
 use crate::told::Is;
-use crate::words::{self, Account, Header};
+use crate::words::{self, Account, Header, Word};
 
 /// The most columns that are looked at for sums beside names.
 const SUMMED: usize = 400;
@@ -224,7 +224,7 @@ fn elections_side_by_side<'t>(reader: &Reader<'t, '_>, votes: &[&'t Column], pro
 /// Whether a header of votes names what the choice is called: `MPVotes` are those of `MPName`.
 fn is_of(votes: &Column, choice: &[&Column]) -> bool {
     let said = words::norm(&votes.name);
-    let own = |word: &&str| !words::speaks_of_votes(word) && !words::is_kind(word);
+    let own = |word: &&str| !words::speaks_of_votes(word) && !Word::Kind.has(word);
     said.split(' ')
         .filter(own)
         .any(|word| choice.iter().any(|column| words::norm(&column.name).split(' ').any(|other| other == word)))

@@ -7,7 +7,7 @@ use super::evidence::are_parties;
 use super::{Proof, as_many_vote_again};
 use crate::column::{Code, Column, Kind};
 use crate::sums::{self, Sum};
-use crate::words::{self, Account, Header};
+use crate::words::{self, Account, Header, Word};
 
 /// What a column of figures is, as far as its header or its numbers say it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -454,7 +454,7 @@ fn by_sex(columns: &[&Column]) -> bool {
     let shared = shared_words(columns);
     let own = |column: &&Column| {
         let own = own_words(&column.name, &shared);
-        !own.is_empty() && own.split(' ').all(words::is_sex)
+        !own.is_empty() && own.split(' ').all(|word| Word::Sex.has(word))
     };
     !shared.is_empty() && columns.iter().all(own)
 }

@@ -8,7 +8,7 @@ use saylau_tally::message::{Message, say};
 use super::{Change, Doubt, Judged, Sums};
 use crate::facts::Facts;
 use crate::sums::{BIT, Marks, bits, of_runs};
-use crate::words::{self, Account};
+use crate::words::{self, Account, Word};
 
 /// More choices of a contest are not compared with each other.
 const COMPARED: usize = 60;
@@ -96,7 +96,7 @@ impl Judged<'_> {
     /// people. A table of `offices` is most likely from there.
     pub(crate) fn namesakes(&mut self, offices: bool) -> Option<Doubt> {
         let Facts { list, parts, choices, .. } = &self.facts;
-        if parts.len() < 2 || parts.iter().filter(|party| words::holds_primaries(party)).count() > 1 {
+        if parts.len() < 2 || parts.iter().filter(|party| Word::Primary.is(party)).count() > 1 {
             return None;
         }
         let mut of_parties: BTreeMap<(u32, u32, u32), u64> = BTreeMap::new();
@@ -288,10 +288,10 @@ fn contest(facts: &Facts, group: &[Choice], (all, usual): (u128, bool)) -> (Sums
     let most = others.clone().map(|choice| choice.votes).max().unwrap_or(0);
     let together: u128 = others.map(|choice| u128::from(choice.votes)).sum();
     let is_account = |choice: &Choice| {
-        let account = name(choice).account.filter(|_| !(clear_only && words::is_unclear(&name(choice).text)))?;
+        let account = name(choice).account.filter(|_| !(clear_only && Word::Unclear.is(&name(choice).text)))?;
         // Voters are at least as many as the votes of anybody. Where they aren't, it's a name.
         let fits = !matches!(account, Account::Electors | Account::Ballots) || choice.votes >= most;
-        (fits || words::is_away(&name(choice).text)).then_some(account)
+        (fits || Word::Away.is(&name(choice).text)).then_some(account)
     };
     let mut total = total(facts, &rest);
     // In a single place one may have as many votes as all others by chance.
@@ -331,7 +331,7 @@ fn contest(facts: &Facts, group: &[Choice], (all, usual): (u128, bool)) -> (Sums
     let short = |choice: &&&Choice| {
         is_account(choice) == Some(Account::Electors)
             && u128::from(choice.votes) < together
-            && !words::is_away(&name(choice).text)
+            && !Word::Away.is(&name(choice).text)
     };
     if let Some(choice) = rest.iter().find(short) {
         doubts.push(Doubt {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::{Sorting, looks_like_number};
 use crate::grid::{Aside, Class};
-use crate::words;
+use crate::words::{self, Word};
 
 impl Sorting<'_> {
     /// Rows that are longer than the others only because separators stand within the text at their end.
@@ -55,7 +55,7 @@ impl Sorting<'_> {
     pub(super) fn with_empty_stations(&mut self, data: &mut Vec<usize>, body: &[usize], head: &[usize]) {
         let grid = self.grid;
         let name = |row: usize| grid.stores[0].text(row);
-        if data.len() == body.len() || !head.iter().any(|row| words::is_poll(name(*row))) {
+        if data.len() == body.len() || !head.iter().any(|row| Word::Poll.heads(name(*row))) {
             return;
         }
         let shape = |row: usize| {

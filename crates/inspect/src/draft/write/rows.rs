@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use super::{Writer, column_name, reported, text};
 use crate::draft::Cells;
 use crate::{ColumnType, Inspected, Role, Written};
-use saylau_columns::headers;
+use saylau_columns::words;
 use saylau_tally::message::say;
 
 impl Writer {
@@ -65,10 +65,13 @@ impl Writer {
             (text("date"), true)
         } else {
             let mut versions: Vec<&str> = column.values.iter().map(|(value, _)| value.as_str()).collect();
+            // What says nothing comes between the provisional and the final one.
+            let stage =
+                |version: &str| words::finality(version).or_else(|| version.split(' ').find_map(words::finality));
             versions.sort_by_key(|version| {
-                (headers::stage(version), column.examples.iter().position(|one| one == version))
+                (stage(version).map_or(3, |stage| 2 * stage), column.examples.iter().position(|one| one == version))
             });
-            let known = versions.iter().any(|version| headers::stage(version) != headers::Stage::Unknown);
+            let known = versions.iter().any(|version| stage(version).is_some());
             (format!("[{}]", versions.iter().map(|version| text(version)).collect::<Vec<_>>().join(", ")), known)
         };
         // Which of two protocols came later is guessed by nobody: where no word says it, the table waits for a person.

@@ -1,10 +1,11 @@
 //! What whole headers and whole cells say, in the languages of `words.txt`. A part of a name says nothing.
 
-use std::sync::LazyLock;
+mod folding;
+mod vocabulary;
 
-use rustc_hash::{FxHashMap, FxHashSet};
-use unicode_normalization::UnicodeNormalization;
-use unicode_normalization::char::is_combining_mark;
+pub use self::folding::{key, norm};
+use self::vocabulary::WORDS;
+pub use self::vocabulary::Word;
 
 /// What a header says its column names or counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,229 +45,9 @@ pub enum Account {
     Other,
 }
 
-/// The vocabulary.
-#[derive(Default)]
-struct Words {
-    headers: FxHashMap<String, Header>,
-    /// Those of the headers that are none above figures.
-    names: FxHashSet<String>,
-    accounts: FxHashMap<String, Account>,
-    kinds: FxHashSet<String>,
-    marks: FxHashSet<String>,
-    ways: FxHashSet<String>,
-    polls: FxHashSet<String>,
-    seats: FxHashSet<String>,
-    elected: FxHashSet<String>,
-    stages: FxHashSet<String>,
-    rounds: FxHashSet<String>,
-    primaries: FxHashSet<String>,
-    constituencies: FxHashSet<String>,
-    districts: FxHashSet<String>,
-    things: FxHashSet<String>,
-    joints: FxHashSet<String>,
-    shares: FxHashSet<String>,
-    away: FxHashSet<String>,
-    sexes: FxHashSet<String>,
-    winners: FxHashSet<String>,
-    elections: FxHashSet<String>,
-    beside: FxHashSet<String>,
-    before: FxHashSet<String>,
-    ranks: FxHashSet<String>,
-    years: FxHashSet<String>,
-    answers: FxHashSet<String>,
-    flags: FxHashSet<String>,
-    counts: FxHashSet<String>,
-    called: FxHashSet<String>,
-    versions: FxHashSet<String>,
-    early: FxHashSet<String>,
-    late: FxHashSet<String>,
-    hours: FxHashSet<String>,
-    numbers: FxHashSet<String>,
-    unclear: FxHashSet<String>,
-    hints: FxHashSet<String>,
-    signers: FxHashSet<String>,
-    unnamed: FxHashSet<String>,
-    unopposed: FxHashSet<String>,
-    nothing: FxHashSet<String>,
-}
-
-static WORDS: LazyLock<Words> = LazyLock::new(|| {
-    let mut words = Words::default();
-    let lines = include_str!("words.txt").lines().filter(|line| !line.starts_with('#'));
-    for (said, texts) in lines.filter_map(|line| line.split_once(": ")) {
-        let meaning = said.split(' ').next().unwrap_or_default();
-        let (meaning, of_names) = meaning.strip_suffix("-name").map_or((meaning, false), |meaning| (meaning, true));
-        for text in texts.split(", ") {
-            let header = match meaning {
-                "place" => Some(Header::Place),
-                "contest" | "constituency" | "district" => Some(Header::Contest),
-                "choice" => Some(Header::Choice),
-                "party" => Some(Header::Party),
-                "list" => Some(Header::List),
-                "votes" => Some(Header::Votes),
-                "ballot" => Some(Header::Ballot),
-                _ => None,
-            };
-            let account = match meaning {
-                "electors" => Some(Account::Electors),
-                "ballots" => Some(Account::Ballots),
-                "part" => Some(Account::Part),
-                "invalid" => Some(Account::Invalid),
-                "valid" => Some(Account::Valid),
-                "total" => Some(Account::Total),
-                "other" => Some(Account::Other),
-                _ => None,
-            };
-            // Words of `kind` stand first in the file.
-            let said = norm(text);
-            let bare = bare_by(&said, &words.kinds);
-            // What is left of a text without these words may mean something else by itself.
-            let known = bare != said && (words.headers.contains_key(&bare) || words.accounts.contains_key(&bare));
-            for key in if known { vec![said] } else { vec![said, bare] } {
-                if let Some(header) = header {
-                    match meaning {
-                        "constituency" => drop(words.constituencies.insert(key.clone())),
-                        "district" => drop(words.districts.insert(key.clone())),
-                        _ => {}
-                    }
-                    if !of_names {
-                        words.names.remove(&key);
-                    } else if !words.headers.contains_key(&key) {
-                        words.names.insert(key.clone());
-                    }
-                    words.headers.insert(key, header);
-                } else if let Some(account) = account {
-                    words.accounts.insert(key, account);
-                } else if meaning == "nothing" {
-                    words.nothing.insert(text.to_owned());
-                } else {
-                    let set = match meaning {
-                        "kind" => &mut words.kinds,
-                        "mark" => &mut words.marks,
-                        "way" => &mut words.ways,
-                        "poll" => &mut words.polls,
-                        "seats" => &mut words.seats,
-                        "elect" => &mut words.elected,
-                        "stage" => &mut words.stages,
-                        "round" => &mut words.rounds,
-                        "primary" => &mut words.primaries,
-                        "thing" => &mut words.things,
-                        "joint" => &mut words.joints,
-                        "share" => &mut words.shares,
-                        "away" => &mut words.away,
-                        "sex" => &mut words.sexes,
-                        "winner" => &mut words.winners,
-                        "election" => &mut words.elections,
-                        "year" => &mut words.years,
-                        "rank" => &mut words.ranks,
-                        "before" => &mut words.before,
-                        "beside" => &mut words.beside,
-                        "answer" => &mut words.answers,
-                        "flag" => &mut words.flags,
-                        "count" => &mut words.counts,
-                        "called" => &mut words.called,
-                        "version" => &mut words.versions,
-                        "early" => &mut words.early,
-                        "late" => &mut words.late,
-                        "hint" => &mut words.hints,
-                        "signer" => &mut words.signers,
-                        "unnamed" => &mut words.unnamed,
-                        "unopposed" => &mut words.unopposed,
-                        "hour" => &mut words.hours,
-                        "number" => &mut words.numbers,
-                        _ => &mut words.unclear,
-                    };
-                    set.insert(key);
-                }
-            }
-        }
-    }
-    // `Other names` are a person's, and `Other` are other people.
-    words.headers.retain(|word, _| !words.unclear.contains(word));
-    words
-});
-
-/// The words of a text: letters and digits alone, without case and accents. `DivisionNm`, `MPVotes` and `QT_VOTOS` are two words each.
-pub fn norm(text: &str) -> String {
-    let mut words = String::with_capacity(text.len());
-    let mut before = ' ';
-    let mut letters = text.chars().peekable();
-    while let Some(letter) = letters.next() {
-        let owner = matches!(letter, '\'' | '’') && before.is_ascii_lowercase() && letters.peek() == Some(&'s');
-        if owner {
-            // `Candidate's name` speaks of a candidate.
-            let mut after = letters.clone();
-            after.next();
-            if after.peek().is_none_or(|next| !next.is_alphanumeric()) {
-                letters.next();
-            }
-        }
-        let word = || letters.clone().take(2).filter(char::is_ascii_lowercase).count() == 2;
-        let apart =
-            letter.is_ascii_uppercase() && (before.is_ascii_lowercase() || (before.is_ascii_uppercase() && word()));
-        before = letter;
-        if letter.is_ascii_alphanumeric() {
-            if apart {
-                space(&mut words);
-            }
-            words.push(letter.to_ascii_lowercase());
-            continue;
-        }
-        if letter.is_ascii() {
-            space(&mut words);
-            continue;
-        }
-        for part in letter.nfkd().flat_map(char::to_lowercase).nfkd() {
-            match part {
-                'ß' => words.push_str("ss"),
-                'ł' => words.push('l'),
-                'ø' => words.push('o'),
-                'đ' => words.push('d'),
-                'ı' => words.push('i'),
-                'æ' => words.push_str("ae"),
-                'œ' => words.push_str("oe"),
-                part if part.is_alphanumeric() => words.push(part),
-                part if is_combining_mark(part) => {}
-                _ => space(&mut words),
-            }
-        }
-    }
-    words.truncate(words.trim_end().len());
-    words
-}
-
-fn space(words: &mut String) {
-    if !words.is_empty() && !words.ends_with(' ') {
-        words.push(' ');
-    }
-}
-
-fn bare_by(words: &str, kinds: &FxHashSet<String>) -> String {
-    let bare = words.split(' ').filter(|word| !kinds.contains(*word)).collect::<Vec<_>>().join(" ");
-    if bare.is_empty() { words.to_owned() } else { bare }
-}
-
 /// The words of a text without those that only say what kind of value it is, such as `name` or `number`.
 pub fn bare(text: &str) -> String {
-    bare_by(&norm(text), &WORDS.kinds)
-}
-
-/// What tells one name from another: `CLERK`, `Clerk.` and `Ｃｌｅｒｋ` are one.
-pub fn key(text: &str) -> String {
-    if text.bytes().all(|byte| byte.is_ascii_digit()) {
-        return text.to_owned();
-    }
-    let folded: String = text.nfkc().flat_map(char::to_lowercase).nfc().collect();
-    let mut words = String::with_capacity(folded.len());
-    for letter in folded.chars() {
-        if letter.is_alphanumeric() || is_combining_mark(letter) {
-            words.push(letter);
-        } else if !matches!(letter, '\'' | '’' | '.') {
-            space(&mut words);
-        }
-    }
-    words.truncate(words.trim_end().len());
-    if words.is_empty() { folded } else { words }
+    WORDS.bare(&norm(text))
 }
 
 /// What a whole cell says of ballots that stand for nobody: `spoilt`, `spoilt votes` and `bulletins nuls` are made of the same few words.
@@ -288,7 +69,7 @@ fn account_of(said: &str) -> Option<Account> {
     if let Some(found) = words.accounts.get(said) {
         return Some(*found);
     }
-    let rest = said.split(' ').filter(|word| !words.things.contains(*word)).collect::<Vec<_>>().join(" ");
+    let rest = said.split(' ').filter(|word| !Word::Thing.has(word)).collect::<Vec<_>>().join(" ");
     words.accounts.get(&rest).copied().filter(|account| matches!(account, Account::Invalid | Account::Valid))
 }
 
@@ -323,16 +104,16 @@ enum Part {
 
 fn part(word: &str) -> Option<Part> {
     let words = &*WORDS;
-    if words.kinds.contains(word) || words.joints.contains(word) || is_one_year(word) {
+    if Word::Kind.has(word) || Word::Joint.has(word) || is_one_year(word) {
         return Some(Part::Nothing);
     }
-    if words.shares.contains(word) {
+    if Word::Share.has(word) {
         return Some(Part::Account(Account::Other));
     }
-    if words.sexes.contains(word) && word.len() > 1 {
+    if Word::Sex.has(word) && word.len() > 1 {
         return Some(Part::Account(Account::Part));
     }
-    if words.things.contains(word) || words.headers.get(word) == Some(&Header::Votes) {
+    if Word::Thing.has(word) || words.headers.get(word) == Some(&Header::Votes) {
         return Some(Part::Votes);
     }
     if let Some(account) = words.accounts.get(word) {
@@ -393,10 +174,9 @@ pub fn header(header: &str) -> Option<Header> {
         return Some(Header::Votes);
     }
     // `constituencyname` is one word of two.
-    let kinds = || WORDS.kinds.iter().filter(|kind| kind.len() > 3);
+    let kinds = || Word::Kind.all().filter(|kind| kind.len() > 3);
     let known = |word: &str| words.get(word).copied().filter(|_| word.len() > 3);
-    let whole =
-        || kinds().flat_map(|kind| [said.strip_suffix(kind.as_str()), said.strip_prefix(kind.as_str())]).flatten();
+    let whole = || kinds().flat_map(|kind| [said.strip_suffix(kind), said.strip_prefix(kind)]).flatten();
     if said.contains(' ') { None } else { whole().find_map(known) }
 }
 
@@ -430,39 +210,19 @@ pub fn is_way(text: &str) -> bool {
         !matches!(*word, "vote" | "votes" | "voting" | "total") && !word.bytes().all(|byte| byte.is_ascii_digit())
     };
     let said = said.split(' ').filter(around).collect::<Vec<_>>().join(" ");
-    let is_known = |way: &str| WORDS.ways.contains(way);
+    let is_known = |way: &str| Word::Way.has(way);
     // `Advance in person`, too.
     is_known(&said) || said.match_indices(' ').any(|(at, _)| is_known(&said[..at]) && is_known(&said[at + 1..]))
 }
 
-/// Whether all of a text is one of these, words that only say what kind of value it is aside.
-fn says(known: &FxHashSet<String>, text: &str) -> bool {
-    known.contains(&norm(text)) || known.contains(&bare(text))
-}
-
-/// Whether a header names places where little but votes is counted.
-pub fn is_poll(header: &str) -> bool {
-    says(&WORDS.polls, header)
-}
-
-/// Whether a header names districts, which are contests or places.
-pub fn is_district(header: &str) -> bool {
-    says(&WORDS.districts, header)
-}
-
 /// Whether a header names constituencies, which are contests or, where the same people stand in all of them, places.
 pub fn is_constituency(header: &str) -> bool {
-    is_district(header) || says(&WORDS.constituencies, header)
+    Word::District.heads(header) || Word::Constituency.heads(header)
 }
 
 /// Whether a word speaks of seats, alone or at its end: `totalseats`.
 pub fn is_seats(word: &str) -> bool {
-    WORDS.seats.iter().any(|seats| word.ends_with(seats.as_str()))
-}
-
-/// Whether a heading stands above the number of those who are elected.
-pub fn counts_elected(heading: &str) -> bool {
-    says(&WORDS.elected, heading)
+    Word::Seats.all().any(|seats| word.ends_with(seats))
 }
 
 /// The number of a count in which votes went on to others, such as `Count 2` and `2nd count`.
@@ -474,15 +234,10 @@ pub fn count_number(header: &str) -> Option<usize> {
     if is_count(one) { number(other) } else { number(one).filter(|_| is_count(other)) }
 }
 
-/// Whether a header numbers the counts in which votes go on to others.
-pub fn is_count(header: &str) -> bool {
-    says(&WORDS.counts, header)
-}
-
 /// Whether a header ends in a word for votes, even if it is written as one: `obamavote`.
 pub fn ends_in_votes(header: &str) -> bool {
     let said = norm(header);
-    WORDS.things.iter().any(|thing| thing.len() > 3 && said.len() > thing.len() && said.ends_with(thing.as_str()))
+    Word::Thing.all().any(|thing| thing.len() > 3 && said.len() > thing.len() && said.ends_with(thing))
 }
 
 /// Whether two headers hold the same word for somebody who is voted for, as `candidate_id` and `candidate_label` do.
@@ -502,7 +257,7 @@ pub fn year_of(header: &str) -> Option<String> {
 pub fn election_of(header: &str) -> Option<String> {
     let said = norm(header);
     let words: Vec<&str> = said.split(' ').collect();
-    let round = || words.windows(2).find(|pair| pair.iter().any(|word| WORDS.rounds.contains(*word)));
+    let round = || words.windows(2).find(|pair| pair.iter().any(|word| Word::Round.has(word)));
     year_of(header).or_else(|| round().map(|pair| pair.join(" ")))
 }
 
@@ -513,25 +268,10 @@ fn is_one_year(word: &str) -> bool {
         && ["18", "19", "20"].contains(&&word[..2])
 }
 
-/// Whether a header tells versions of the same rows apart.
-pub fn is_version(header: &str) -> bool {
-    says(&WORDS.versions, header)
-}
-
 /// Which of two versions is the later one, where their words say it.
 pub fn finality(version: &str) -> Option<u64> {
     let said = norm(version);
-    if WORDS.late.contains(&said) { Some(2) } else { WORDS.early.contains(&said).then_some(1) }
-}
-
-/// Whether a header only says that names stand below it.
-pub fn is_called(header: &str) -> bool {
-    WORDS.called.contains(&norm(header))
-}
-
-/// Whether a text is a stage of a count, such as `final`, or the header of one.
-pub fn is_stage(text: &str) -> bool {
-    says(&WORDS.stages, text)
+    if Word::Late.has(&said) { Some(2) } else { Word::Early.has(&said).then_some(1) }
 }
 
 /// Whether a cell begins with a word for a total and says of what it is one, such as `Total for the district`.
@@ -546,7 +286,7 @@ fn numbered(said: &str) -> Option<Account> {
     let words: Vec<&str> = said.split(' ').collect();
     let [first, .., last] = words[..] else { return None };
     let is_votes = |word: &&str| WORDS.headers.get(*word) == Some(&Header::Votes);
-    let is_number = WORDS.numbers.contains(first) || WORDS.numbers.contains(last);
+    let is_number = Word::Number.has(first) || Word::Number.has(last);
     let accounts: Vec<Account> = words.iter().filter_map(|word| WORDS.accounts.get(*word).copied()).collect();
     let nobody = accounts.iter().copied().filter(|account| matches!(account, Account::Invalid | Account::Valid)).min();
     if !is_number || words.len() < 3 || (words.iter().any(is_votes) && nobody.is_none()) {
@@ -563,29 +303,13 @@ fn is_hourly(said: &str) -> bool {
     };
     let hour = words[end + 1..].first().and_then(|hour| hour.parse::<u8>().ok());
     let about = |word: &&str| matches!(part(word), Some(Part::Votes | Part::Account(_) | Part::Nothing));
-    hour.is_some_and(|hour| hour <= 24) && WORDS.hours.contains(words[end]) && end > 0 && words[..end].iter().all(about)
-}
-
-/// Whether a party is one of those that hold primaries.
-pub fn holds_primaries(party: &str) -> bool {
-    WORDS.primaries.contains(&norm(party))
-}
-
-/// Whether a word adds nothing to others, such as `and`.
-pub fn is_joint(word: &str) -> bool {
-    WORDS.joints.contains(word)
-}
-
-/// Whether a word only says what kind of value a column holds.
-pub fn is_kind(word: &str) -> bool {
-    WORDS.kinds.contains(word)
+    hour.is_some_and(|hour| hour <= 24) && Word::Hour.has(words[end]) && end > 0 && words[..end].iter().all(about)
 }
 
 /// Whether one of the words of a header speaks of votes, and none of shares.
 pub fn speaks_of_votes(header: &str) -> bool {
     let said = norm(header);
-    said.split(' ').any(|word| part(word) == Some(Part::Votes))
-        && !said.split(' ').any(|word| WORDS.shares.contains(word))
+    said.split(' ').any(|word| part(word) == Some(Part::Votes)) && !said.split(' ').any(|word| Word::Share.has(word))
 }
 
 /// Whether no word of a header speaks of votes, ballots, people or places. `Party` and `list` are parts of many names.
@@ -601,14 +325,14 @@ pub fn is_name(header: &str) -> bool {
 pub fn hints_at_account(header: &str) -> bool {
     let counts =
         |word: &str| word.len() > 4 && WORDS.accounts.get(word).is_some_and(|account| *account <= Account::Part);
-    norm(header).split(' ').any(|word| counts(word) || WORDS.hints.iter().any(|hint| word.starts_with(hint.as_str())))
+    norm(header).split(' ').any(|word| counts(word) || Word::Hint.all().any(|hint| word.starts_with(hint)))
 }
 
 /// Whether one of the words of a header is one for a sum.
 pub fn has_total(header: &str) -> bool {
-    norm(header).split(' ').any(|word| {
-        WORDS.accounts.get(word) == Some(&Account::Total) && !WORDS.unclear.contains(word) || word == "total"
-    })
+    norm(header)
+        .split(' ')
+        .any(|word| WORDS.accounts.get(word) == Some(&Account::Total) && !Word::Unclear.has(word) || word == "total")
 }
 
 /// Whether one of the words of a header is one for who is voted for, and none for something else about them, such as their age.
@@ -619,99 +343,50 @@ pub fn names_choice(header: &str) -> bool {
 
 /// Whether a cell begins the signatures below a protocol.
 pub fn is_signature(cell: &str) -> bool {
-    norm(cell).split(' ').take(3).any(|word| WORDS.signers.contains(word))
-}
-
-/// Whether a header stands for votes for nobody on the ballot paper, as nothing but an election has them.
-pub fn is_unnamed(header: &str) -> bool {
-    says(&WORDS.unnamed, header)
-}
-
-/// Whether a cell says that there was no poll.
-pub fn is_unopposed(cell: &str) -> bool {
-    WORDS.unopposed.contains(&norm(cell))
+    norm(cell).split(' ').take(3).any(|word| Word::Signer.has(word))
 }
 
 /// Whether a header speaks of men or of women.
 pub fn is_of_sex(header: &str) -> bool {
-    norm(header).split(' ').any(|word| word.len() > 1 && is_sex(word))
-}
-
-/// Whether a text counts those who didn't vote, who may be few.
-pub fn is_away(text: &str) -> bool {
-    WORDS.away.contains(&norm(text))
-}
-
-/// Whether a word tells men and women apart.
-pub fn is_sex(word: &str) -> bool {
-    WORDS.sexes.contains(word)
-}
-
-/// Whether a header names who has won.
-pub fn is_winner(header: &str) -> bool {
-    says(&WORDS.winners, header)
-}
-
-/// Whether a word is about elections.
-pub fn is_election(word: &str) -> bool {
-    WORDS.elections.contains(word)
-}
-
-/// Whether a header names the year of an election.
-pub fn is_year(header: &str) -> bool {
-    says(&WORDS.years, header)
-}
-
-/// Whether a header numbers those who stand by their votes.
-pub fn is_rank(header: &str) -> bool {
-    says(&WORDS.ranks, header)
+    norm(header).split(' ').any(|word| word.len() > 1 && Word::Sex.has(word))
 }
 
 /// What a header is called without the word by which it speaks of the election before: `cdu_last` is `cdu`.
 pub fn now(header: &str) -> Option<String> {
     let said = norm(header);
-    let now = said.split(' ').filter(|word| !WORDS.before.contains(*word)).collect::<Vec<_>>().join(" ");
+    let now = said.split(' ').filter(|word| !Word::Before.has(word)).collect::<Vec<_>>().join(" ");
     (now != said && !now.is_empty()).then_some(now)
 }
 
 /// Whether a heading speaks of the election before.
 pub fn is_before(heading: &str) -> bool {
-    norm(heading).split(' ').any(|word| WORDS.before.contains(word))
+    norm(heading).split(' ').any(|word| Word::Before.has(word))
 }
 
 /// Whether a word speaks of what is counted at elections beside votes, such as voters and seats.
 pub fn is_beside_votes(word: &str) -> bool {
-    WORDS.beside.contains(word) || is_seats(word)
-}
-
-/// Whether a word says that a number beside it names something.
-pub fn is_mark(word: &str) -> bool {
-    WORDS.marks.contains(word)
+    Word::Beside.has(word) || is_seats(word)
 }
 
 /// Whether a word speaks of codes, as no name does.
 pub fn is_code(word: &str) -> bool {
-    is_mark(word) && !matches!(word, "no" | "nr" | "num" | "number" | "nummer" | "numero")
+    Word::Mark.has(word) && !matches!(word, "no" | "nr" | "num" | "number" | "nummer" | "numero")
 }
 
 /// Whether a text is an answer to a question.
 pub fn is_answer(text: &str) -> bool {
-    WORDS.answers.contains(&norm(text))
+    let said = norm(text);
+    [Word::Yes, Word::No, Word::Abstain].iter().any(|answer| answer.has(&said))
 }
 
 /// Whether a text only says that something is so, or isn't.
 pub fn is_flag(text: &str) -> bool {
-    is_answer(text) || WORDS.flags.contains(&norm(text))
-}
-
-/// Whether a text that means an account is as often an answer or a name.
-pub fn is_unclear(text: &str) -> bool {
-    WORDS.unclear.contains(&norm(text))
+    is_answer(text) || Word::Flag.is(text)
 }
 
 /// Whether a cell holds nothing, however it says so.
 pub fn is_nothing(cell: &str) -> bool {
-    cell.is_empty() || (cell.len() < 24 && WORDS.nothing.contains(&cell.to_lowercase()))
+    cell.is_empty() || (cell.len() < 24 && Word::Nothing.has(&cell.to_lowercase()))
 }
 
 #[cfg(test)]

@@ -1,0 +1,77 @@
+//! How texts are written before they are compared.
+
+use unicode_normalization::UnicodeNormalization;
+use unicode_normalization::char::is_combining_mark;
+
+/// The words of a text: letters and digits alone, without case and accents. `DivisionNm`, `MPVotes` and `QT_VOTOS` are two words each.
+pub fn norm(text: &str) -> String {
+    let mut words = String::with_capacity(text.len());
+    let mut before = ' ';
+    let mut letters = text.chars().peekable();
+    while let Some(letter) = letters.next() {
+        let owner = matches!(letter, '\'' | '’') && before.is_ascii_lowercase() && letters.peek() == Some(&'s');
+        if owner {
+            // `Candidate's name` speaks of a candidate.
+            let mut after = letters.clone();
+            after.next();
+            if after.peek().is_none_or(|next| !next.is_alphanumeric()) {
+                letters.next();
+            }
+        }
+        let word = || letters.clone().take(2).filter(char::is_ascii_lowercase).count() == 2;
+        let apart =
+            letter.is_ascii_uppercase() && (before.is_ascii_lowercase() || (before.is_ascii_uppercase() && word()));
+        before = letter;
+        if letter.is_ascii_alphanumeric() {
+            if apart {
+                space(&mut words);
+            }
+            words.push(letter.to_ascii_lowercase());
+            continue;
+        }
+        if letter.is_ascii() {
+            space(&mut words);
+            continue;
+        }
+        for part in letter.nfkd().flat_map(char::to_lowercase).nfkd() {
+            match part {
+                'ß' => words.push_str("ss"),
+                'ł' => words.push('l'),
+                'ø' => words.push('o'),
+                'đ' => words.push('d'),
+                'ı' => words.push('i'),
+                'æ' => words.push_str("ae"),
+                'œ' => words.push_str("oe"),
+                part if part.is_alphanumeric() => words.push(part),
+                part if is_combining_mark(part) => {}
+                _ => space(&mut words),
+            }
+        }
+    }
+    words.truncate(words.trim_end().len());
+    words
+}
+
+fn space(words: &mut String) {
+    if !words.is_empty() && !words.ends_with(' ') {
+        words.push(' ');
+    }
+}
+
+/// What tells one name from another: `CLERK`, `Clerk.` and `Ｃｌｅｒｋ` are one.
+pub fn key(text: &str) -> String {
+    if text.bytes().all(|byte| byte.is_ascii_digit()) {
+        return text.to_owned();
+    }
+    let folded: String = text.nfkc().flat_map(char::to_lowercase).nfc().collect();
+    let mut words = String::with_capacity(folded.len());
+    for letter in folded.chars() {
+        if letter.is_alphanumeric() || is_combining_mark(letter) {
+            words.push(letter);
+        } else if !matches!(letter, '\'' | '’' | '.') {
+            space(&mut words);
+        }
+    }
+    words.truncate(words.trim_end().len());
+    if words.is_empty() { folded } else { words }
+}
