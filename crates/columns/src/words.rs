@@ -146,12 +146,16 @@ fn made(said: &str) -> Option<Made> {
     let accounts: Vec<Account> = accounts.collect();
     let votes = parts.contains(&Part::Votes);
     // `The Valid Party`, `Valid Change` and `New Majority` are names.
-    let counts = |account: &Account| matches!(account, Account::Electors | Account::Ballots);
+    let counts = |account: &Account| {
+        matches!(account, Account::Electors | Account::Ballots) || (*account < Account::Part && has_total(said))
+    };
     if !votes && (parts.contains(&Part::Choice) || !accounts.iter().any(counts)) {
         return None;
     }
     if let Some(account) = order.into_iter().find(|account| accounts.contains(account)) {
-        return (parts.iter().filter(|part| **part != Part::Nothing).count() > 1).then_some(Made::Account(account));
+        return (parts.iter().filter(|part| **part != Part::Nothing).count()
+            > usize::from(account > Account::Valid || !has_total(said)))
+        .then_some(Made::Account(account));
     }
     (votes && parts.len() > 1).then_some(Made::Votes)
 }
@@ -279,6 +283,13 @@ pub fn begins_total(text: &str) -> bool {
     let said = norm(text);
     let first = said.split_once(' ').map(|(first, _)| first).filter(|first| !matches!(*first, "all" | "sum" | "tot"));
     first.is_some_and(|first| WORDS.accounts.get(first) == Some(&Account::Total))
+}
+
+/// The same at its end: `Ward 5 total`.
+pub fn ends_in_total(text: &str) -> bool {
+    text.trim()
+        .rsplit_once(' ')
+        .is_some_and(|(_, last)| last.starts_with(char::is_alphabetic) && begins_total(&format!("{last} of")))
 }
 
 /// What a sentence counts that says it gives a number: `Number of voters on the lists`. Nobody is called so, but votes for somebody may be.

@@ -82,6 +82,8 @@ fn sum(columns: &[&Column]) -> u128 {
 /// The line of a protocol that a text means, which is known to stand for nobody.
 pub(crate) fn line_of(text: &str, known: Option<words::Account>) -> Option<Account> {
     match (known?, headers::read(text)) {
+        // `Total votes rejected` only begins as the ballots cast do.
+        (words::Account::Invalid, Some(Says::Account(Account::InBoxes))) => Some(Account::Invalid),
         (_, Some(Says::Account(account) | Says::Part(account))) => Some(account),
         (words::Account::Electors, _) => Some(Account::OnList),
         (words::Account::Ballots, _) => Some(Account::InBoxes),

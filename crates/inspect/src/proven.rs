@@ -18,7 +18,7 @@ use saylau_tally::mapping::Layout;
 use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::text::{Language, is_control};
 
-use crate::draft::{Described, DraftChoices, DraftError};
+use crate::draft::{Assumed, Described, DraftChoices, DraftError};
 use crate::roles::ByFigures;
 use crate::settle::Proven;
 use crate::sheets::Parts;
@@ -56,10 +56,26 @@ fn counted(whole: &Whole, table: &Table, reading: &Reading, drafted: bool) -> Ta
             .map(|at| at + 1)
             .collect(),
         signatures: signatures(table),
+        districts: districts(table, reading),
         no_votes: no_votes(table, reading),
         notes: reading.notes.iter().map(plain).collect(),
     };
-    Tally { proven: drafted.then(proven), ..whole.tally(table, reading) }
+    let mut tally = Tally { proven: drafted.then(proven), ..whole.tally(table, reading) };
+    tally.draft.assumed.extend(districts(table, reading).filter(|_| !drafted));
+    tally
+}
+
+/// Whether each district elects its own is a matter of law, so a person is told where they are added up.
+fn districts(table: &Table, Reading { roles, classes, .. }: &Reading) -> Option<Assumed> {
+    let mut places = roles.places.iter().map(|at| &table.columns[*at]);
+    let name = &places.find(|column| column.header == Some(Header::Contest) && column.distinct > 1)?.name;
+    let open = roles.contests.is_empty()
+        && table.told.columns.is_empty()
+        && !table.turned
+        && classes.iter().all(|(_, class)| *class != Class::Total);
+    open.then(|| {
+        plain(&say!("all districts are added up; for a result in each, add --column \"constituency={name}\"")).into()
+    })
 }
 
 /// Holds what the headers of files say against what their figures prove. They may say that rows are `ballots`, and an election may be `drafted` by it.
@@ -99,7 +115,7 @@ fn weigh_tables(whole: &Whole, tables: &[Table], by_headers: Result<Tally, Tally
                 let why = question.text;
                 parts.left.push(say!("“{label}” is not counted: {why}"));
             }
-            Verdict::Ask(question) => drop(asked.get_or_insert_with(|| unclear(&label, &question))),
+            Verdict::Ask(question) => drop(asked.get_or_insert_with(|| unclear(&label, table, &question))),
         }
     }
     let counted = parts.tally();
@@ -195,7 +211,7 @@ fn weigh_table(
         // A list of ballots without their votes is known by its columns.
         (Err(error @ TallyError::Draft(DraftError::NoVotes(_))), _) => Err(error),
         (Err(_), Verdict::Read(reading)) => counted(&reading),
-        (Ok(_), Verdict::Ask(question)) => Err(unclear(&name, &question).into()),
+        (Ok(_), Verdict::Ask(question)) => Err(unclear(&name, table, &question).into()),
         (Err(error), Verdict::Ask(question)) => {
             let headed = table.columns.iter().any(|column| column.header == Some(Header::Votes));
             // Protocols whose votes are yet to come can be drafted.
@@ -213,7 +229,7 @@ fn weigh_table(
             if question.readings.is_empty() && !headed && !says_less {
                 Err(error)
             } else {
-                Err(unclear(&name, &question).into())
+                Err(unclear(&name, table, &question).into())
             }
         }
     }
@@ -230,9 +246,9 @@ fn of_contest<'t>(verdict: Verdict<'t>, name: &str) -> Result<Verdict<'t>, Draft
     };
     let picked = match verdict {
         Verdict::Read(reading) => picked(*reading).map(|reading| Verdict::Read(Box::new(reading))),
-        Verdict::Ask(Question { text, readings }) => {
+        Verdict::Ask(Question { text, line, readings }) => {
             let readings: Vec<Reading> = readings.into_iter().filter_map(picked).collect();
-            (!readings.is_empty()).then_some(Verdict::Ask(Question { text, readings }))
+            (!readings.is_empty()).then_some(Verdict::Ask(Question { text, line, readings }))
         }
     };
     picked.ok_or_else(|| {
@@ -290,7 +306,12 @@ fn lists_people(table: &Table) -> bool {
 }
 
 /// The question with its readings, and how each of them is chosen.
-fn unclear(file: &str, question: &Question) -> DraftError {
+fn unclear(file: &str, table: &Table, question: &Question) -> DraftError {
+    let file = match question.line.filter(|_| !table.turned).map(|line| table.place(line)) {
+        Some((at, line)) if table.files.len() > 1 => format!("{}:{line}", table.files[at].name),
+        Some((_, line)) => format!("{file}:{line}"),
+        None => file.to_owned(),
+    };
     let mut readings = Message::default();
     for (number, reading) in (1_u32..).zip(&question.readings) {
         let values = [readings, number.to_message(), plain(&reading.says), plain(&reading.leaders())];
@@ -299,7 +320,7 @@ fn unclear(file: &str, question: &Question) -> DraftError {
     if question.readings.is_empty() {
         readings = say!("\n  --column choice=… --column votes=…    the columns, by header or position");
     }
-    DraftError::Unclear { file: file.to_owned(), question: plain(&question.text), readings }
+    DraftError::Unclear { file, question: plain(&question.text), readings }
 }
 
 /// A message whose names, which come from a file, cannot steer a terminal.
@@ -343,7 +364,7 @@ pub(crate) fn described(
             let meant = choices.reading.or(choices.describe_votes().then_some(1));
             meant
                 .and_then(|meant| question.readings.get(meant.checked_sub(1)?))
-                .ok_or_else(|| unclear(&table.files[0].name, question))?
+                .ok_or_else(|| unclear(&table.files[0].name, &table, question))?
         }
     };
     Described::of(&table, reading).and_then(|described| described.fitted(choices)).ok_or(DraftError::NothingToCount)

@@ -28,6 +28,8 @@ pub struct Proven {
     pub(crate) no_votes: Vec<usize>,
     /// The positions of the columns of constituencies that were read as contests.
     pub(crate) constituencies: Vec<usize>,
+    /// What is said of districts that were added up.
+    pub(crate) districts: Option<Assumed>,
     /// The lines that hold signatures.
     pub(crate) signatures: BTreeSet<u64>,
     /// Totals that are not the sums of their places.
@@ -123,6 +125,10 @@ pub fn settled(
         _ if counting.len() < groups.len() => as_headed(None)?,
         _ => (copy(&counted, &groups, choices), None),
     };
+    settled
+        .0
+        .assumed
+        .extend(proven.districts.clone().filter(|_| choices.splits() && !choices.kind.in_constituencies()));
     let sheets = sheets_with_votes(paths, look, options).join("”, “");
     if !sheets.is_empty() {
         let why = say!("several sheets have votes, and this election uses only one; name it with --sheet");

@@ -1,6 +1,9 @@
 //! What this crate says of mistakes: in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
+    "all districts are added up; for a result in each, add --column \"constituency={name}\""
+        "барлық округтердің дауыстары қосылды; әр округтің нәтижесін алу үшін --column \"constituency={name}\" қосыңыз"
+        "голоса всех округов сложены; для итогов по каждому добавьте --column \"constituency={name}\""
     "did you mean `{meant}`?"
         "мүмкін, `{meant}`?"
         "возможно, имелось в виду `{meant}`?"

@@ -37,10 +37,7 @@ pub(super) fn is_word(cell: &str) -> bool {
     // Those written in are counted together.
     is_total(cell)
         || words::begins_total(cell)
-        || cell
-            .trim()
-            .rsplit_once(' ')
-            .is_some_and(|(rest, last)| words::norm(last).starts_with("total") && is_total(last) && !is_write_in(rest))
+        || (words::ends_in_total(cell) && cell.trim().rsplit_once(' ').is_some_and(|(rest, _)| !is_write_in(rest)))
 }
 
 #[cfg(test)]

@@ -214,6 +214,14 @@ impl Column {
             && names().all(|text| text.ends_with(|last: char| last.is_ascii_digit()) && words(text) == first)
     }
 
+    /// Whether it holds addresses of pages or pictures.
+    pub(crate) fn holds_links(&self) -> bool {
+        let is_link = |text: &str| {
+            text.contains("://") || [".png", ".jpg", ".svg", ".gif"].iter().any(|ending| text.ends_with(ending))
+        };
+        self.texts[1..].iter().all(|text| is_link(text))
+    }
+
     /// Whether it holds hours, so that rows of one place are versions.
     pub fn hours(&self) -> bool {
         self.time && self.filled > 1 && self.texts.iter().all(|text| text.is_empty() || text.contains(':'))

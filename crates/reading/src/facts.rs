@@ -154,12 +154,12 @@ impl Facts<'_> {
     }
 
     /// Makes a contest of each part of a contest: a primary is one a party.
-    pub fn apart(&mut self) {
+    pub fn apart(&mut self, parts: &[String], part: impl Fn(&Fact) -> u32) {
         let mut known: FxHashMap<(u32, u32), u32> = FxHashMap::default();
-        let Self { list, contests, parts, .. } = self;
+        let Self { list, contests, .. } = self;
         for fact in list {
-            fact.contest = *known.entry((fact.contest, fact.part)).or_insert_with(|| {
-                let names = [contests[fact.contest as usize].text.as_str(), parts[fact.part as usize].as_str()];
+            fact.contest = *known.entry((fact.contest, part(fact))).or_insert_with(|| {
+                let names = [contests[fact.contest as usize].text.as_str(), parts[part(fact) as usize].as_str()];
                 contests.push(Name { text: names.join(" ").trim().to_owned(), ..contests[fact.contest as usize] });
                 u32::try_from(contests.len() - 1).unwrap_or(u32::MAX)
             });

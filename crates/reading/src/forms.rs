@@ -13,6 +13,7 @@ mod rows;
 mod several;
 mod sides;
 mod together;
+mod unheaded;
 
 pub use self::ballots::ballot_a_row;
 pub use self::places::place_a_row;

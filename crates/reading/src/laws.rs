@@ -5,6 +5,7 @@
 mod called;
 mod choices;
 mod contests;
+mod divisions;
 mod places;
 mod regions;
 
@@ -65,6 +66,8 @@ pub enum Change {
     OtherPlaces(Vec<Fact>),
     /// Each row belongs to a contest of its part.
     Apart,
+    /// Each row belongs to the contest of this number and name.
+    RowsApart(Vec<u32>, Vec<String>),
     /// Whoever has the same name in another part is somebody else.
     Namesakes,
     /// Each place decides for itself, or together with the place that is listed for it.
@@ -72,6 +75,27 @@ pub enum Change {
 }
 
 impl Change {
+    /// The first row that it changes, where it is about few.
+    pub(crate) fn row(&self, facts: &Facts) -> Option<u32> {
+        let changes = |fact: &&Fact| match self {
+            Self::Join(same) => same.get(&(fact.contest, fact.choice)).is_some_and(|other| *other != fact.choice),
+            Self::WithoutChoice(contest, choice) => (fact.contest, fact.choice) == (*contest, *choice),
+            Self::WithoutNameless => {
+                facts.choices[fact.choice as usize].text.is_empty()
+                    && facts.contests[fact.contest as usize].account.is_none()
+            }
+            Self::Named(choice) => fact.choice == *choice,
+            Self::WithoutPlaces(places) => places.contains(&fact.place),
+            Self::OnlyPlace(place) => fact.place == *place,
+            _ => false,
+        };
+        match self {
+            Self::With(more) | Self::OtherPlaces(more) => more.first(),
+            _ => facts.list.iter().find(changes),
+        }
+        .map(|fact| fact.row)
+    }
+
     /// The figures that follow.
     pub fn of<'t>(&self, facts: &Facts<'t>) -> Facts<'t> {
         let mut facts = facts.clone();
@@ -102,17 +126,13 @@ impl Change {
                 facts.list.extend(more);
                 facts.list.sort_by_key(|fact| fact.row);
             }
-            Self::Apart => facts.apart(),
+            Self::Apart => facts.apart(&facts.parts.clone(), |fact| fact.part),
+            Self::RowsApart(rows, names) => facts.apart(names, |fact| rows[fact.row as usize]),
             Self::Namesakes => facts.namesakes_apart(),
             Self::PlacesApart(with) => {
-                facts.parts = (0..facts.places.count())
-                    .map(|place| facts.places.name(u32::try_from(place).unwrap_or(0)))
-                    .collect();
-                facts
-                    .list
-                    .iter_mut()
-                    .for_each(|fact| fact.part = with.get(fact.place as usize).copied().unwrap_or(fact.place));
-                facts.apart();
+                let names: Vec<String> =
+                    (0..).take(facts.places.count()).map(|place| facts.places.name(place)).collect();
+                facts.apart(&names, |fact| with.get(fact.place as usize).copied().unwrap_or(fact.place));
             }
         }
         facts

@@ -4,6 +4,7 @@ use saylau_tally::message::{Message, say};
 
 use crate::column::{Column, Groups, Kind};
 use crate::forms::{Proposal, Votes};
+use crate::shares;
 use crate::table::Table;
 use crate::words::{self, Account, Header, Word};
 
@@ -14,9 +15,9 @@ pub(crate) fn objection(table: &Table, proposal: &Proposal) -> Option<Message> {
     let objections: &[Objection] = if table.told.says_votes() || proposal.judged.facts.ballots {
         &[]
     } else if proposal.roles.votes.is_empty() {
-        &[counts_voters, no_total, rows_of_people, by_rank, numbered, no_whole_numbers]
+        &[counts_voters, no_total, rows_of_people, by_rank, numbered, no_whole_numbers, registered]
     } else {
-        &[other_votes, unopposed, two_tables, interleaved]
+        &[other_votes, unopposed, two_tables, interleaved, other_totals, registered]
     };
     objections.iter().find_map(|objection| objection(table, proposal))
 }
@@ -24,7 +25,7 @@ pub(crate) fn objection(table: &Table, proposal: &Proposal) -> Option<Message> {
 /// What a person should know, although the reading holds.
 pub(crate) fn cautions(table: &Table, proposal: &Proposal) -> Vec<Message> {
     if !proposal.roles.votes.is_empty() || proposal.judged.facts.ballots {
-        return without_poll(table, proposal).into_iter().collect();
+        return [without_poll, second_vote, by_list].iter().filter_map(|caution| caution(table, proposal)).collect();
     }
     let first =
         above_all(table, proposal).filter(|column| column.at == proposal.roles.choices[0] && !table.told.says_votes());
@@ -35,6 +36,41 @@ pub(crate) fn cautions(table: &Table, proposal: &Proposal) -> Vec<Message> {
         )
     });
     first.into_iter().chain(without_votes(table, proposal)).collect()
+}
+
+/// Figures of about the same size that are called votes too, and are now more, now fewer, are no part of these and not their sum.
+fn second_vote(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let ([at], false) = (&proposal.roles.votes[..], table.told.says_votes()) else { return None };
+    let votes = &table.columns[*at];
+    let leads = |one: &Column, other: &Column| {
+        2 * one.whole() > other.whole()
+            && 10 * (0..table.rows()).filter(|&row| one.number(row) > other.number(row)).count() > table.rows()
+    };
+    let other = table.columns.iter().find(|other| {
+        other.at != *at
+            && other.may_hold_votes()
+            && !words::is_before(&other.name)
+            && leads(other, votes)
+            && leads(votes, other)
+    })?;
+    Some(say!(
+        "“{name}” seems to hold votes too; to count them instead, add --column \"votes={name}\"",
+        name = other.name
+    ))
+}
+
+/// Whether people or their lists win is a matter of law.
+fn by_list(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let people =
+        table.columns.iter().filter(|column| column.header == Some(Header::Choice) && column.kind == Kind::Text);
+    let people = people.map(|column| (column.at + 1).to_string()).collect::<Vec<_>>().join(",");
+    let votes = proposal.roles.votes.iter().map(|at| (at + 1).to_string()).collect::<Vec<_>>().join(",");
+    (!people.is_empty()
+        && !table.has_people_side_by_side()
+        && choices(table, proposal).first()?.header == Some(Header::List))
+    .then(|| {
+        say!("votes are added up by list; to count each candidate, add --column choice={people} --column votes={votes}")
+    })
 }
 
 /// Whoever stands unopposed has no votes to count.
@@ -172,7 +208,7 @@ fn interleaved(table: &Table, proposal: &Proposal) -> Option<Message> {
     let rows = table.rows();
     let people: usize = proposal.judged.contests.iter().map(|contest| contest.options.len()).sum();
     let columns: Vec<&Column> = proposal.roles.contests.iter().map(|at| &table.columns[*at]).collect();
-    if rows < 30 || 10 * people < 7 * rows || Groups::by(&columns, rows).are_sorted() {
+    if rows < 30 || (10 * people < 7 * rows && !table.head.is_empty()) || Groups::by(&columns, rows).are_sorted() {
         return None;
     }
     let describes = |column: &&&Column| {
@@ -186,6 +222,33 @@ fn interleaved(table: &Table, proposal: &Proposal) -> Option<Message> {
     Some(say!(
         "“{name}” may describe the candidates and not name their contest. If so, leave it out with --column \"none={name}\"."
     ))
+}
+
+/// Where everybody has one row, the shares of rivals are of one total. Those in a list of winners are not.
+fn other_totals(table: &Table, Proposal { judged, .. }: &Proposal) -> Option<Message> {
+    let people: usize = judged.contests.iter().map(|contest| contest.options.len()).sum();
+    let of_votes = |column: &&Column| {
+        column.kind == Kind::Share
+            && (column.name.contains('%') || Word::Share.is_in(&column.name))
+            && !words::hints_at_account(&column.name)
+    };
+    let mut all = table.columns.iter().filter(of_votes).peekable();
+    let name = &all.peek().filter(|_| 10 * people > 9 * judged.facts.list.len())?.name;
+    all.all(|shares| shares::of_other_totals(&judged.facts.list, shares)).then(|| {
+        say!("The shares in “{}” are of different totals, so the rows may belong to different contests.", name)
+    })
+}
+
+/// Voters register by party, and many without one.
+fn registered(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let said = match proposal.roles.votes[..] {
+        [at] => table.columns[at].header == Some(Header::Votes),
+        _ => proposal.votes == Votes::Header,
+    };
+    let mut choices = proposal.judged.facts.choices.iter().filter(|_| !said);
+    choices
+        .find(|choice| Word::Unenrolled.is(&choice.text))
+        .map(|choice| say!("“{}” suggests that these are registered voters.", choice.text))
 }
 
 /// Two columns of names under one header belong to two tables that are printed side by side.

@@ -194,6 +194,12 @@ impl Table {
             [column] => column.header = Some(Header::Party),
             // The parties of a coalition are no choices, and no contests either.
             all if named => all.iter_mut().for_each(|column| column.header = Some(Header::Party)),
+            // A name and its initials.
+            [name, other]
+                if Groups::by(&[name], rows).tell(other, 110) && Groups::by(&[other], rows).tell(name, 110) =>
+            {
+                name.header = Some(Header::Party)
+            }
             _ => {}
         }
         self
@@ -393,7 +399,10 @@ impl<'g> Sorting<'g> {
                     && cells.iter().any(|cell| words::header(cell).is_some())
                     && !(0..self.width).any(again)
             };
-            return gaps && ((numeric.len() > 2 && 10 * there > 4 * numeric.len()) || all() || merged());
+            // The names of the columns that have none yet.
+            let fills =
+                || digits == 0 && there > 0 && (0..self.width).all(|at| names[at].is_empty() != cells[at].is_empty());
+            return gaps && ((numeric.len() > 2 && 10 * there > 4 * numeric.len()) || all() || merged() || fills());
         }
         !numeric.is_empty() || !(0..self.width).any(again)
     }
@@ -646,8 +655,13 @@ fn headings(head: &[Vec<String>], width: usize) -> (Vec<(String, String)>, bool)
         cells.len()
     };
     let twice = grouped && 2 * different(|path| path.len() - 2) > different(|_| 0);
+    // One title may stand above all names.
+    let titled = twice && different(|path| path.len() - 2) > 3 * different(|_| 0);
     let named = paths.into_iter().map(|mut path| {
-        if grouped && twice && path.len() > 2 {
+        if titled && path.len() > 2 {
+            let name = path.remove(path.len() - 2);
+            path.insert(0, name);
+        } else if twice && path.len() > 2 {
             path.drain(1..path.len() - 1);
         }
         let name = if grouped { path.remove(0) } else { path.pop().unwrap_or_default() };

@@ -32,6 +32,11 @@ impl Told {
         self.columns.iter().filter(move |(_, is)| *is == what).map(|(at, _)| *at)
     }
 
+    /// Whether a column is told to be this.
+    pub(crate) fn is(&self, column: &Column, header: Header) -> bool {
+        self.columns.contains(&(column.at, Is::Header(header)))
+    }
+
     /// Whether it says that rows name a choice, and nothing of votes for it: each is a ballot.
     pub fn lists_ballots(&self) -> bool {
         !self.says_votes() && self.of(Is::Header(Header::Choice)).next().is_some()

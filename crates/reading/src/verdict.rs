@@ -14,6 +14,7 @@ use crate::objections::{cautions, objection};
 use crate::table::{Counts, Table};
 use crate::told::Is;
 use crate::words::{self, Account, Header, Word};
+use crate::{shares, unread};
 
 /// What a table says.
 #[derive(Debug)]
@@ -78,6 +79,8 @@ impl Contest {
 pub struct Question<'t> {
     /// The question, with the reason for it.
     pub text: Message,
+    /// The first line that it is about.
+    pub line: Option<u64>,
     /// The readings that may be meant, the likeliest first; none where not even that is known.
     pub readings: Vec<Reading<'t>>,
 }
@@ -113,34 +116,56 @@ pub fn read(table: &Table) -> Verdict<'_> {
     if rivals.len() > 1 {
         return ask(table, say!("How is this table to be read?"), rivals);
     }
-    let Some(mut proposal) = rivals.pop() else { return ask(table, open(table), Vec::new()) };
-    if let Some(why) = why(table, &proposal).or_else(|| objection(table, &proposal)) {
-        let question = if table.head.is_empty() || matches!(proposal.votes, Votes::Ballots | Votes::Ranks) {
+    rivals.pop().map_or_else(|| ask(table, open(table), Vec::new()), |only| examine(table, only))
+}
+
+/// The only reading, unless something speaks against it or depends on what a person knows.
+fn examine<'t>(table: &'t Table, mut proposal: Proposal<'t>) -> Verdict<'t> {
+    proposal.judged.notes.extend(cautions(table, &proposal));
+    let more = [files::again(table, &proposal.judged.facts), unread::contests(table, &proposal)];
+    let mut open = Vec::new();
+    for doubt in std::mem::take(&mut proposal.judged.doubts).into_iter().chain(more.into_iter().flatten()) {
+        let given = |(answer, change): &(Message, Change)| (answer.clone(), judge(change.of(&proposal.judged.facts)));
+        let given: Vec<(Message, Judged)> = doubt.answers.iter().map(given).collect();
+        if given[1..].iter().any(|(_, other)| differ(&given[0].1, other)) {
+            open.push((doubt, given));
+        } else {
+            proposal.judged.notes.push(say!("{} The result hardly depends on it.", doubt.question));
+        }
+        if open.len() == SHOWN {
+            break;
+        }
+    }
+    // One question is asked. Whoever answers it is told of the others.
+    let why = why(table, &proposal).or_else(|| objection(table, &proposal));
+    let others = open.iter().skip(usize::from(why.is_none()));
+    let others: Vec<Message> = others.map(|(doubt, _)| say!("still open: {}", doubt.question)).collect();
+    if let Some(why) = why {
+        let text = if why.to_string().ends_with('?') {
+            why
+        } else if table.head.is_empty() || matches!(proposal.votes, Votes::Ballots | Votes::Ranks) {
             say!("Is it so that {}? {why}", proposal.says)
         } else {
             say!("Are these votes? {why}")
         };
         let whole = whole_alone(table, &proposal);
-        return Verdict::Ask(Question {
-            text: question,
-            readings: [Reading::new(table, proposal)].into_iter().chain(whole).collect(),
-        });
+        proposal.judged.notes.extend(others);
+        let readings = [Reading::new(table, proposal)].into_iter().chain(whole).collect();
+        return Verdict::Ask(Question { text, line: None, readings });
     }
-    proposal.judged.notes.extend(cautions(table, &proposal));
-    proposal.judged.doubts.extend(files::again(table, &proposal.judged.facts));
-    for doubt in std::mem::take(&mut proposal.judged.doubts) {
-        let given: Vec<(Message, Judged)> = doubt
-            .answers
-            .iter()
-            .map(|(answer, change)| (answer.clone(), judge(change.of(&proposal.judged.facts))))
-            .collect();
-        if given[1..].iter().any(|(_, other)| differ(&given[0].1, other)) {
-            let readings = given.into_iter().map(|(answer, judged)| Reading::of(table, &proposal, judged, answer));
-            return Verdict::Ask(Question { text: doubt.question, readings: readings.collect() });
-        }
-        proposal.judged.notes.push(say!("{} The result hardly depends on it.", doubt.question));
-    }
-    Verdict::Read(Box::new(Reading::new(table, proposal)))
+    let Some((doubt, given)) = open.into_iter().next() else {
+        return Verdict::Read(Box::new(Reading::new(table, proposal)));
+    };
+    let row = doubt.answers.iter().find_map(|(_, change)| change.row(&proposal.judged.facts));
+    let readings = given.into_iter().map(|(answer, mut judged)| {
+        judged.notes.extend(others.iter().cloned());
+        Reading::of(table, &proposal, judged, answer)
+    });
+    Verdict::Ask(Question {
+        text: doubt.question,
+        line: row.map(|row| table.lines[row as usize]),
+        readings: readings.collect(),
+    })
 }
 
 /// Where places may be sums of others, the reading in which the largest is the whole of all.
@@ -218,7 +243,9 @@ fn why(table: &Table, proposal: &Proposal) -> Option<Message> {
         let all: u128 = contest.options.iter().map(|(_, votes)| u128::from(*votes)).sum();
         let most = contest.options.iter().map(|(_, votes)| *votes).max().unwrap_or(0);
         let untitled = judged.facts.contests[contest.contest as usize].text.is_empty();
-        untitled && contest.options.len() > 60 && 25 * u128::from(most) < all
+        let one_base =
+            || proposal.roles.votes.first().is_some_and(|at| shares::agreement(table, &table.columns[*at]) == 100);
+        untitled && contest.options.len() > 60 && 25 * u128::from(most) < all && !one_base()
     });
     crowd.map(|contest| {
         say!(
@@ -243,6 +270,7 @@ fn because(table: &Table, class: Class) -> Message {
 fn ask<'t>(table: &Table, text: Message, proposals: Vec<Proposal<'t>>) -> Verdict<'t> {
     Verdict::Ask(Question {
         text,
+        line: None,
         readings: proposals.into_iter().take(SHOWN).map(|one| Reading::new(table, one)).collect(),
     })
 }
@@ -299,8 +327,13 @@ fn proposals(table: &Table) -> Vec<Proposal<'_>> {
     };
     let (mut named, parties, lists) = (headed(Header::Choice), headed(Header::Party), headed(Header::List));
     let unknown = || {
-        let named =
-            |column: &&Column| column.header.is_none() && column.account.is_none() && !column.coded() && !column.time;
+        let named = |column: &&Column| {
+            column.header.is_none()
+                && column.account.is_none()
+                && !column.coded()
+                && !column.time
+                && !column.holds_links()
+        };
         table.columns.iter().filter(|column| column.kind == Kind::Text).filter(named)
     };
     if !named.is_empty() && named.iter().all(|column| column.coded()) {
@@ -408,7 +441,7 @@ fn nameless<'t>(table: &'t Table, texts: &[&'t Column]) -> Vec<Proposal<'t>> {
         .iter()
         .any(|column| column.kind == Kind::Text && matches!(column.header, Some(Header::Place | Header::Contest)));
     // A name and its votes, and nothing else: that's who stands.
-    let only = table.columns.len() == 2 && rows <= LISTED;
+    let only = table.columns.iter().filter(|column| column.kind != Kind::Share).count() == 2 && rows <= LISTED;
     for column in finest {
         // Names beside those of places are people or parties.
         let clear = alone

@@ -21,7 +21,7 @@ macro_rules! meanings {
 meanings! {
     Abstain Amount Away Before Beside Called Constituency Count District Early Elect Election Flag Hint Hour Joint
     Kind Late Mark Money No Nothing Number Pending Person Poll Primary Progress Rank Refusal Reported Reporting Round Seats Sex
-    Share Signer Stage Stations Thing Unclear Unnamed Unopposed Version Way Winner Year Yes
+    Share Signer Stage Stations Thing Unclear Unenrolled Unnamed Unopposed Version Way Winner Year Yes
 }
 
 impl Word {

@@ -228,8 +228,8 @@ impl Described {
     pub(crate) fn without_accounts(&self) -> Option<Self> {
         let mut bare = Self { accounts: BTreeMap::new(), account_cells: BTreeMap::new(), ..self.clone() };
         bare.says.push(UNCHECKED);
-        if let [choice] = self.choice[..] {
-            bare.drop.entry(choice).or_default().extend(self.account_cells.keys().cloned());
+        if let ([choice], false) = (&self.choice[..], self.account_cells.is_empty()) {
+            bare.drop.entry(*choice).or_default().extend(self.account_cells.keys().cloned());
         }
         (!self.accounts.is_empty() || !self.account_cells.is_empty()).then_some(bare)
     }

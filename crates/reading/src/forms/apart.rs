@@ -161,7 +161,7 @@ impl<'t> Reader<'t, '_> {
         let parties = |groups: &Groups| {
             standing.iter().map(|&row| (groups.of[row], party.name_code(row))).collect::<FxHashSet<_>>().len()
         };
-        if standing.len() < 20 || 2 * parties(contests) > standing.len() {
+        if standing.len() < 20 || 3 * parties(contests) > 2 * standing.len() {
             return None;
         }
         let may_name = |column: &&Column| {

@@ -42,7 +42,9 @@ impl<'t> Reader<'t, '_> {
             match column.header {
                 // A number of a `position` tells who came first.
                 Some(Header::Contest) if column.kind == Kind::Figure && Word::Rank.heads(&column.name) => {}
-                Some(Header::Contest) if !(has_whole(column) || stands(column)) => {
+                Some(Header::Contest)
+                    if self.table.told.is(column, Header::Contest) || !(has_whole(column) || stands(column)) =>
+                {
                     around.contests.push(column);
                 }
                 Some(Header::Contest | Header::Place) => around.places.push(column),
@@ -103,19 +105,42 @@ impl<'t> Reader<'t, '_> {
             }
             // Other choices for each of its values make a column without a known header a contest, but not where each town has its own already.
             let within = |place: &&Column| decides_for(place, column, names, rows);
-            let of_all = || have_tenths(&standing(column, &mut votes()), column.distinct / 2 + 1, 8);
+            let of_all = |tenths| have_tenths(&standing(column, &mut votes()), column.distinct / 2 + 1, tenths);
             if 2 * column.distinct < rows
                 && own_choices(names, column, rows)
-                && (column.distinct < 4 || !of_all())
+                && (column.distinct < 4 || !of_all(8))
                 && !places.iter().any(within)
             {
-                contests.push(column);
+                // A president stands in the districts of all deputies.
+                if offices && column.distinct > 3 && of_all(3) { places.push(column) } else { contests.push(column) }
             } else if !region && places.is_empty() {
                 places.push(column);
             }
         }
+        self.without_traits(contests, parties, names);
         self.name_codes(contests);
         around
+    }
+
+    /// What changes from row to row within contests describes people, such as their caste or symbol, if each party has one of them without it.
+    fn without_traits(&self, contests: &mut Vec<&'t Column>, parties: &[&Column], names: &Groups) {
+        let rows = self.table.rows();
+        let Some(party) = parties.first().filter(|_| contests.len() > 1 && rows > 30 && 2 * names.count() > rows)
+        else {
+            return;
+        };
+        let stays = |column: &&Column| {
+            self.table.told.is(column, Header::Contest)
+                || column.time
+                || 5 * (1..rows).filter(|&row| column.name_code(row) != column.name_code(row - 1)).count() < rows
+                || Groups::by(&[column], rows).are_sorted()
+        };
+        let kept: Vec<&Column> = contests.iter().copied().filter(stays).collect();
+        let several = Groups::by(&kept, rows).and(party).several(|row| names.of[row]);
+        // Independents are several.
+        if !kept.is_empty() && 6 * several.iter().filter(|several| **several).count() < several.len() {
+            *contests = kept;
+        }
     }
 
     /// Another day is another election, where the same choices come again with other votes.

@@ -233,7 +233,10 @@ pub(super) fn are_namesakes(one: &Column, other: &Column) -> bool {
 /// Columns of one contest with the same name: something above them may tell them apart.
 pub(super) fn same_names(groups: &[Group]) -> Option<Message> {
     let again = |group: &Group| {
-        let mut columns = group.columns.clone();
+        // Small lists of independents may all be called so.
+        let all: u128 = group.columns.iter().map(|column| column.whole()).sum();
+        let mut columns: Vec<_> =
+            group.columns.iter().filter(|column| group.columns.len() < 20 || 200 * column.whole() > all).collect();
         columns.sort_by(|one, other| one.name.cmp(&other.name));
         columns.windows(2).find(|pair| are_namesakes(pair[0], pair[1])).map(|pair| pair[0].name.clone())
     };

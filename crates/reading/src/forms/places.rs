@@ -236,7 +236,15 @@ fn questions(table: &Table, proposal: &Proposal) -> Option<Doubt> {
     let several = (2..QUESTIONS).contains(&judged.facts.places.count())
         && roles.contests.is_empty()
         && !judged.classes.iter().any(|(_, class)| *class == Class::Total);
-    (open && several && names.iter().filter(is_answer).count() > 1).then(|| Doubt {
+    // The same voters answer one question after another, and the next town has others.
+    let sum = |row: usize| columns.iter().map(|column| u128::from(column.number(row))).sum::<u128>();
+    let jumps =
+        (1..table.rows()).filter(|&row| 4 * sum(row).min(sum(row - 1)) < 3 * sum(row).max(sum(row - 1))).count();
+    let towns = jumps > 30
+        && 2 * jumps > table.rows()
+        && table.columns.iter().all(|column| !column.time || column.hours())
+        && table.columns.iter().any(|column| column.account == Some(Account::Invalid));
+    (open && several && !towns && names.iter().filter(is_answer).count() > 1).then(|| Doubt {
         question: say!("Is every row a question of its own?"),
         answers: vec![(say!("yes"), Change::PlacesApart(Vec::new())), (say!("no, a place"), Change::None)],
     })
@@ -254,7 +262,7 @@ fn names<'t>(table: &'t Table, groups: &[Group<'t>]) -> (Vec<&'t Column>, Vec<&'
     let is_choice =
         |column: &Column| groups.iter().flat_map(|group| &group.columns).any(|choice| choice.at == column.at);
     let names = |column: &&Column| {
-        let headed = is(column, &[Header::Place, Header::Contest]) || column.coded();
+        let headed = is(column, &[Header::Place, Header::Contest]) || (column.coded() && column.account.is_none());
         !column.time
             && (column.kind == Kind::Text || (column.kind != Kind::Empty && headed))
             && !is_choice(column)
@@ -279,10 +287,11 @@ fn names<'t>(table: &'t Table, groups: &[Group<'t>]) -> (Vec<&'t Column>, Vec<&'
     let is_place = |column: &Column| answers && words::is_constituency(&column.name);
     let by_constituency = table.constituencies && places.iter().any(|column| Word::Poll.heads(&column.name));
     let decides = |column: &&Column| {
-        column.header == Some(Header::Contest)
-            && !is_place(column)
-            && !has_whole(column)
-            && (by_constituency || !is_alike(column, &mut votes()))
+        table.told.is(column, Header::Contest)
+            || (column.header == Some(Header::Contest)
+                && !is_place(column)
+                && !has_whole(column)
+                && (by_constituency || !is_alike(column, &mut votes())))
     };
     let mut contests: Vec<&Column> = places.iter().copied().filter(decides).collect();
     let single = |column: &Column| 10 * column.distinct > 9 * rows;
@@ -303,7 +312,7 @@ fn names<'t>(table: &'t Table, groups: &[Group<'t>]) -> (Vec<&'t Column>, Vec<&'
     }
     // Where each row is a division of a district, it's the district that decides.
     if places.iter().any(|column| column.header == Some(Header::Contest) && column.distinct > 1 && !single(column)) {
-        contests.retain(|column| !single(column));
+        contests.retain(|column| !single(column) || table.told.is(column, Header::Contest));
     }
     // Another day is another election, where the same places come again.
     let by_place = Groups::by(&places, rows);
@@ -319,6 +328,7 @@ fn names_choices(column: &Column, groups: &[Group]) -> bool {
         groups.iter().flat_map(|group| &group.columns).map(|choice| words::norm(&choice.name)).collect();
     let there = || column.texts.iter().filter(|text| !words::is_nothing(text));
     Word::Winner.heads(&column.name)
+        || (column.account == Some(Account::Other) && column.header.is_none())
         || (column.distinct > 1
             && column.distinct <= known.len() + 2
             && 5 * there().filter(|text| known.contains(&words::norm(text))).count() > 4 * there().count())

@@ -10,6 +10,7 @@ use super::evidence::counts_many;
 use super::names::{lines_among, numbers_among, party_alone};
 use super::primaries::{Primary, primary};
 use super::several::{counts_all, join, side_by_side};
+use super::unheaded::unheaded;
 use super::{Gathered, Proof, Proposal, Roles, Votes, each_row, is, positions, title, versions};
 use crate::column::{Column, Figure, Groups, Kind};
 use crate::facts::{Fact, Facts, Name, Places};
@@ -24,10 +25,10 @@ use crate::words::{self, Account, Header, Word};
 const SUMMED: usize = 400;
 
 /// So many columns with names of their own are places and no measures.
-const PLACES: usize = 10;
+pub(super) const PLACES: usize = 10;
 
 /// So many columns are proposed as votes where nothing says which they are.
-const PROPOSED: usize = 5;
+pub(super) const PROPOSED: usize = 5;
 
 /// More people don't stand against each other in one contest without lists.
 const CROWD: usize = 60;
@@ -49,7 +50,7 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
     let one =
         |votes: &'t Column, by: Votes| -> Vec<Proposal> { reader.read(&[votes], proof, by).into_iter().collect() };
     if let [votes] = said[..] {
-        return one(votes, Votes::Header);
+        return if is_protocol(votes, figures) { Vec::new() } else { one(votes, Votes::Header) };
     }
     if table.told.says_votes() {
         return reader.read(&said, proof, Votes::Header).into_iter().collect();
@@ -96,6 +97,7 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
     }
     if let ([], [voters]) = (&votes[..], &figures[..])
         && matches!(voters.account, Some(Account::Ballots | Account::Electors | Account::Valid | Account::Total))
+        && (voters.account >= Some(Account::Valid) || table.counts != Some(Counts::Others))
     {
         // Voters that differ from choice to choice are those who chose it.
         return one(voters, Votes::Header);
@@ -118,36 +120,23 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
     if let Some(proposal) = elections_side_by_side(&reader, &votes, proof).or_else(places) {
         return vec![proposal];
     }
-    // Without a header parties are known by their names.
-    let parties = choice.named.iter().all(|column| column.header == Some(Header::Party));
-    let election = match table.counts {
-        Some(Counts::Votes) => parties || !table.head.is_empty(),
-        None => parties && table.head.is_empty(),
-        Some(_) => false,
+    unheaded(&reader, &votes, proof)
+}
+
+/// Whether each row is a protocol of its own, whose valid votes are the sum of choices side by side and stand beside invalid ones.
+fn is_protocol(votes: &Column, figures: &[&Column]) -> bool {
+    let is_made = |sum: &sums::Sum| {
+        figures[sum.total].at == votes.at
+            && sum.parts().all(|part| {
+                figures[part].account.is_none()
+                    && !words::is_way(&figures[part].name)
+                    && !words::speaks_of_votes(&figures[part].name)
+            })
     };
-    if let [votes] = votes[..]
-        && election
-        && counts_many(table, &[votes])
-    {
-        // Parties and people have one figure each, and the name of the file says what it is.
-        return one(votes, Votes::Election);
-    }
-    // No sum without a proof, and nothing is votes that nobody calls so.
-    let propose = |column: &&'t Column| {
-        let mut proposal = reader.read(&[column], Proof::Shape, Votes::Unknown)?;
-        proposal.why = Some(say!("No header says that the figures in “{}” are votes.", column.name));
-        Some(proposal)
-    };
-    let mut found: Vec<Proposal> = Vec::new();
-    if (votes.len() > 1 && people) || votes.len() >= PLACES {
-        // Places may stand side by side, and nothing states their sum.
-        found.extend(reader.read(&votes, Proof::Shape, Votes::Unknown).map(|mut proposal| {
-            proposal.why = Some(say!("No header says that these figures are votes, and none that they are added up."));
-            proposal
-        }));
-    }
-    found.extend(votes.iter().take(PROPOSED).filter_map(propose));
-    found
+    votes.account == Some(Account::Valid)
+        && figures.len() < SUMMED
+        && figures.iter().any(|column| column.account == Some(Account::Invalid))
+        && sums::of_columns(figures).iter().any(is_made)
 }
 
 /// Whether the headers share a word for a place. Above whole numbers that are no percentages, `Pct` is one.
@@ -308,7 +297,9 @@ impl<'t> Reader<'t, '_> {
     /// Whether the votes are those of the lists on which people stand: then nobody has others than whoever else stands on his list in a place. Where all
     /// stand in one contest, their lists say who leads.
     fn votes_of_lists(&self, votes: &Column, around: &Around, people: &Groups) -> bool {
-        if self.choice.lists.is_empty() {
+        if self.choice.lists.is_empty()
+            || self.choice.named.iter().any(|column| self.table.told.is(column, Header::Choice))
+        {
             return false;
         }
         let rows = self.table.rows();
@@ -344,7 +335,7 @@ impl<'t> Reader<'t, '_> {
         rows.into_iter().filter(|(_, row)| says(*row)).map(|(at, _)| at).collect()
     }
 
-    fn read(&self, votes: &[&'t Column], proof: Proof, by: Votes) -> Option<Proposal<'t>> {
+    pub(super) fn read(&self, votes: &[&'t Column], proof: Proof, by: Votes) -> Option<Proposal<'t>> {
         let rows = self.table.rows();
         let mut called = self.called();
         let mut names = Groups::by(&called, rows);

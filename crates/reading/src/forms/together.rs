@@ -16,8 +16,13 @@ pub(super) fn joint(columns: &[&Column], facts: &Facts) -> Option<Doubt> {
         let all: Option<Vec<usize>> = name.split(' ').map(at).collect();
         all.filter(|all| all.len() > 1)
     };
+    // `Soc Lab` is another party if it stands where `Soc` does not.
+    let beside = |(at, members): &(usize, Vec<usize>)| {
+        let rows = || (0..columns[*at].cells.len()).filter(|row| columns[*at].number(*row) > 0);
+        4 * rows().filter(|row| members.iter().all(|member| columns[*member].number(*row) > 0)).count() > rows().count()
+    };
     let joint: Vec<(usize, Vec<usize>)> =
-        names.iter().enumerate().filter_map(|(at, name)| Some((at, members(name)?))).collect();
+        names.iter().enumerate().filter_map(|(at, name)| Some((at, members(name)?))).filter(beside).collect();
     let first = joint.first()?.0;
     let mut team: Vec<usize> = (0..columns.len()).collect();
     for (name, members) in &joint {

@@ -11,7 +11,7 @@ use super::{Change, Doubt, Judged};
 use crate::facts::{Fact, Facts, Places};
 use crate::grid::Class;
 use crate::sums::{BIT, Marks, bits, of_runs};
-use crate::words::{self, Account};
+use crate::words::{self, Account, Word};
 
 /// How often totals are looked for: of towns, of counties, of regions, of all.
 const LEVELS: usize = 4;
@@ -105,10 +105,35 @@ impl Judged<'_> {
         totals.extend(self.written_as_sums(&totals));
         totals.extend(self.again(known.of(&self.facts)));
         totals.extend(self.levels(known.of(&self.facts)));
+        self.twins(known.of(&self.facts));
         self.open = self.like_sums(&totals);
         self.larger(&totals);
         self.reached(&totals, &proven);
+        if self.open.is_some() && self.divisions(&totals) {
+            return;
+        }
         self.whole();
+    }
+
+    /// The sum of a single place has its figures, and no name of a polling station.
+    fn twins(&mut self, standings: &[Standing]) {
+        let ([one, other], places) = (standings, &self.facts.places) else { return };
+        let is_station = |place| {
+            (0..places.columns.len()).any(|at| Word::Poll.heads(&places.columns[at].name) && places.code(place, at) > 0)
+        };
+        if (one.contest, one.print) == (other.contest, other.print)
+            && one.weight > 17 * BIT
+            && !(is_station(one.place) && is_station(other.place))
+        {
+            self.may_be_whole(one.place);
+        }
+    }
+
+    fn may_be_whole(&mut self, place: u32) {
+        self.doubts.push(Doubt {
+            question: say!("Is {} the whole, and are the other places parts of it?", self.quoted(place)),
+            answers: vec![(say!("no"), Change::None), (say!("yes"), Change::OnlyPlace(place))],
+        });
     }
 
     /// Rows that say what they are the total of, and are the sum of those above them since the last one.
@@ -116,7 +141,8 @@ impl Judged<'_> {
         let Places { columns, rows } = &self.facts.places;
         let mut named = vec![false; rows.len()];
         for column in columns {
-            let totals: Vec<bool> = column.texts.iter().map(|text| words::begins_total(text)).collect();
+            let totals: Vec<bool> =
+                column.texts.iter().map(|text| words::begins_total(text) || words::ends_in_total(text)).collect();
             for (named, row) in named.iter_mut().zip(rows) {
                 *named |= totals[column.cells[*row as usize] as usize];
             }
@@ -174,7 +200,11 @@ impl Judged<'_> {
             });
         }
         // Nothing is left to ask where the places make the largest sum to the vote.
-        if sums.len() > 20 && larger.len() > 2 && sizes.last().is_none_or(|whole| u128::from(*whole) != all) {
+        if sums.len() > 20
+            && larger.len() > 2
+            && sizes.last().is_none_or(|whole| u128::from(*whole) != all)
+            && sizes.iter().map(|size| u128::from(*size)).sum::<u128>() != all
+        {
             self.open = Some(say!(
                 "{} places are sums of others, and {} has more votes than any of these. Is it a sum as well?",
                 sums.len(),
@@ -420,6 +450,7 @@ impl Judged<'_> {
         }
         let mut made: FxHashMap<(u32, u32, u32), u64> = FxHashMap::default();
         let mut contests: FxHashSet<(u32, u32)> = FxHashSet::default();
+        let mut everywhere: FxHashMap<(u32, u32), u64> = FxHashMap::default();
         let mut of_region: FxHashMap<u32, u64> = FxHashMap::default();
         let mut of_place = (u32::MAX, Vec::new());
         let mut all = 0_u128;
@@ -433,6 +464,7 @@ impl Judged<'_> {
                 add(of_region.entry(region).or_default(), fact.figure);
             }
             all += u128::from(fact.figure);
+            add(everywhere.entry((fact.contest, fact.choice)).or_default(), fact.figure);
         }
         let mut off = 0_u128;
         let mut worst: Option<Apart> = None;
@@ -448,7 +480,8 @@ impl Judged<'_> {
                 self.facts.contests[key.1 as usize].text.is_empty()
                     && self.facts.choices[key.2 as usize].text.is_empty()
             };
-            if of_region.get(&key.0) == Some(said) && nameless() {
+            // A total of all places may stand in the last region.
+            if everywhere.get(&(key.1, key.2)) == Some(said) || (of_region.get(&key.0) == Some(said) && nameless()) {
                 continue;
             }
             let apart = said.abs_diff(makes.unwrap_or(0));
@@ -547,10 +580,7 @@ impl Judged<'_> {
         let exact = sums.values().filter(|(own, rest)| own == rest).map(|(own, _)| bits(*own)).sum::<u64>() > 12 * BIT
             && of_place.len() > 10;
         if sums.len() > 1 && (exact || above_many || like_all || sums.values().all(over)) {
-            self.doubts.push(Doubt {
-                question: say!("Is {} the whole, and are the other places parts of it?", self.quoted(top)),
-                answers: vec![(say!("no"), Change::None), (say!("yes"), Change::OnlyPlace(top))],
-            });
+            self.may_be_whole(top);
         }
     }
 }

@@ -1,0 +1,73 @@
+//! Percentages beside figures. They show which figures the publisher took shares of, whatever the headers say.
+
+use std::collections::BTreeMap;
+
+use crate::column::{Column, Kind};
+use crate::facts::Fact;
+use crate::table::Table;
+
+/// So many rows are looked at.
+const ROWS: usize = 5000;
+
+/// A figure with its share.
+#[derive(Clone, Copy)]
+struct Share {
+    figure: u128,
+    /// In millionths.
+    size: u128,
+    /// How far that may be off by rounding.
+    off: u128,
+}
+
+impl Share {
+    /// Nothing of a share of one digit, which fits nearly anything.
+    fn of(figure: u64, text: &str) -> Option<Self> {
+        let number = text.trim_end_matches(['%', ' ']);
+        let (whole, behind) = number.split_once(['.', ',']).unwrap_or((number, ""));
+        let behind = behind.get(..6).unwrap_or(behind);
+        let size = format!("{whole}{behind:0<6}").parse::<u32>().ok()?.into();
+        let off = 10_u128.pow(6 - u32::try_from(behind.len()).ok()?);
+        (figure > 0 && size >= 20 * off).then_some(Self { figure: figure.into(), size, off })
+    }
+
+    /// Whether both are shares of the same total.
+    fn fits(self, other: Self) -> bool {
+        (self.figure * other.size).abs_diff(other.figure * self.size)
+            <= self.figure * other.off + other.figure * self.off
+    }
+}
+
+/// In how many of a hundred neighbouring rows the figures are to each other as some shares are. Others lie where one place ends and the next begins.
+pub(crate) fn agreement(table: &Table, figures: &Column) -> usize {
+    let agreement = |shares: &Column| {
+        let rows: Vec<_> =
+            (0..table.rows().min(ROWS)).filter_map(|row| Share::of(figures.number(row), shares.text(row))).collect();
+        let held = || rows.windows(2).filter(|pair| pair[0].fits(pair[1]));
+        let digits = held()
+            .filter(|pair| pair[0].figure != pair[1].figure)
+            .filter_map(|pair| pair.iter().map(|share| share.size / share.off / 4).min()?.checked_ilog2());
+        if digits.sum::<u32>() > 11 { 100 * held().count() / (rows.len() - 1) } else { 0 }
+    };
+    table.columns.iter().filter(|column| column.kind == Kind::Share).map(agreement).max().unwrap_or(0)
+}
+
+/// Whether most of these figures, each the only one of its choice, have rivals whose shares are of other totals and make far more than 100 % with theirs.
+pub(crate) fn of_other_totals(facts: &[Fact], shares: &Column) -> bool {
+    let mut rivals: BTreeMap<u32, Vec<Share>> = BTreeMap::new();
+    for fact in facts {
+        rivals.entry(fact.contest).or_default().extend(Share::of(fact.figure, shares.text(fact.row as usize)));
+    }
+    let mixed = |all: &&Vec<Share>| {
+        all.iter().map(|share| share.size).sum::<u128>() > 190_000_000
+            && all.iter().any(|share| share.size != all[0].size && !share.fits(all[0]))
+    };
+    2 * rivals.values().filter(mixed).map(Vec::len).sum::<usize>() > facts.len()
+}
+
+/// The one of these columns that shares are taken of.
+pub(crate) fn taken_of<'t>(table: &Table, columns: &[&'t Column]) -> Option<&'t Column> {
+    let mut all: Vec<_> = columns.iter().map(|column| (agreement(table, column), *column)).collect();
+    all.sort_by_key(|(agreement, _)| *agreement);
+    let (best, column) = all.pop()?;
+    (best > 45 && all.last().is_none_or(|(next, _)| next + 5 < best)).then_some(column)
+}
