@@ -10,7 +10,7 @@ use saylau_reading::column::{Column, Kind};
 use saylau_reading::forms::{Proof, Votes};
 use saylau_reading::grid::Class;
 use saylau_reading::told::Told;
-use saylau_reading::words::Header;
+use saylau_reading::words::{Header, Word};
 use saylau_reading::{Grid, Question, Reading, Table, Verdict, read, words};
 use saylau_sheets::opening::Wanted;
 use saylau_tally::finding::{Code, SetAside};
@@ -59,6 +59,7 @@ fn counted(whole: &Whole, table: &Table, reading: &Reading, drafted: bool) -> Ta
         districts: districts(table, reading),
         no_votes: no_votes(table, reading),
         notes: reading.notes.iter().map(plain).collect(),
+        lumped: lumped(reading).as_ref().map(plain),
     };
     let mut tally = Tally { proven: drafted.then(proven), ..whole.tally(table, reading) };
     tally.draft.assumed.extend(districts(table, reading).filter(|_| !drafted));
@@ -150,6 +151,11 @@ fn weigh_table(
     if let Some(reading) = first {
         whole.no_file_twice(table, reading)?;
     }
+    if let Some(question) =
+        first.filter(|_| choices.columns.is_empty()).and_then(|reading| weights(&name, table, reading))
+    {
+        return Err(question.into());
+    }
     if let Some(wanted) = choices.reading {
         let mut readings = match verdict {
             Verdict::Read(reading) => vec![*reading],
@@ -163,7 +169,9 @@ fn weigh_table(
         reading.says = Message::default();
         return counted(&reading);
     }
-    let numbered = table.columns.iter().any(|column| column.header == Some(Header::Ballot));
+    let crosses = table.columns.iter().filter(|column| column.kind == Kind::Empty && column.texts.len() > 1).count();
+    let numbered = (crosses > 1 && crosses + 4 > table.columns.len())
+        || table.columns.iter().any(|column| column.header == Some(Header::Ballot));
     // So is the column called that holds what each ballot says; candidates stand in it only in other lists.
     let chosen = table.columns.iter().any(|column| words::key(&column.name) == "choice");
     // Whoever says where the votes are isn't asked.
@@ -233,6 +241,30 @@ fn weigh_table(
             }
         }
     }
+}
+
+/// Shareholders and owners may have as many votes as stand beside their ballots.
+fn weights(file: &str, table: &Table, reading: &Reading) -> Option<DraftError> {
+    let is_weight =
+        |column: &&Column| column.kind != Kind::Text && column.distinct > 1 && Word::Weight.heads(&column.name);
+    let column = table.columns.iter().find(is_weight).filter(|_| reading.facts.ballots)?;
+    let (choice, at) = (reading.roles.choices[0] + 1, column.at + 1);
+    Some(DraftError::Unclear {
+        file: file.to_owned(),
+        question: plain(&say!("Are the ballots weighted by “{}”?", column.name)),
+        readings: say!(
+            "\n  --column choice={choice} --column votes={at}    yes; weights must be whole numbers\n  --column choice={choice} --column none={at}     no, each is one vote"
+        ),
+    })
+}
+
+/// Several who are counted together would be taken for one by a rule.
+fn lumped(reading: &Reading) -> Option<Message> {
+    let (_, name, _) = reading.contests.iter().find_map(|contest| {
+        let most = contest.options.iter().map(|(.., votes)| *votes).max()?;
+        contest.options.iter().find(|(_, name, votes)| *votes > most / 20 && Word::Rest.is(name))
+    })?;
+    Some(say!("“{name}” is treated as one candidate or list, and can win seats"))
 }
 
 /// What is said of one contest. Where there is none of this name, the error names those there are.

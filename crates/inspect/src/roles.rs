@@ -304,6 +304,17 @@ fn says(column: &Column) -> Option<Says> {
     if column.kind == ColumnType::Empty || headers::ballot_number(&column.header).is_some() {
         return None;
     }
+    // Above marks stands a name, whatever words it holds.
+    let whole_word = words::account(&column.name).is_some() && !Word::Together.is(&column.name)
+        || (is_number(column) && words::is_header(&column.name))
+        || words::is_answer(&column.name);
+    if column.kind == ColumnType::Marks
+        && (column.blank > 0 || column.distinct > 1)
+        && !whole_word
+        && (!is_number(column) || words::header_account(&column.name).is_none())
+    {
+        return None;
+    }
     // The name of a contest above it says nothing of a column.
     let whole = if column.heading.is_empty() { headers::read(&column.header) } else { None };
     let own = column.header.rsplit(" / ").next().unwrap_or_default();
@@ -326,6 +337,7 @@ fn by_header(column: &Column, says: Option<Says>) -> (Role, Why) {
         Some(Says::Votes) if number => Role::Votes,
         Some(Says::Account(account)) if number => Role::Account(account),
         Some(Says::Part(account)) if number => Role::Part(account),
+        Some(Says::Account(_)) if column.kind == ColumnType::Marks => Role::Beside,
         Some(Says::RowNumber) => Role::RowNumber,
         Some(Says::Beside | Says::Code | Says::Day) => Role::Beside,
         _ => return (Role::Unknown, Why::Header),
@@ -373,7 +385,7 @@ fn layout(columns: &[Column], says: &[Option<Says>], matrix: &Matrix) -> Layout 
         Layout::Long
     } else if chosen && figures.len() <= 2 {
         Layout::Choice
-    } else if marks >= 2 && marks * 2 > figures.len() && accounts == 0 {
+    } else if marks >= 2 && marks * 2 > figures.len() && (accounts == 0 || figures.is_empty()) {
         Layout::Marks
     } else if any(Says::Station) && only_lists {
         Layout::Register

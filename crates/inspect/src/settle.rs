@@ -30,6 +30,8 @@ pub struct Proven {
     pub(crate) constituencies: Vec<usize>,
     /// What is said of districts that were added up.
     pub(crate) districts: Option<Assumed>,
+    /// What is said of a choice such as `Others`.
+    pub(crate) lumped: Option<Message>,
     /// The lines that hold signatures.
     pub(crate) signatures: BTreeSet<u64>,
     /// Totals that are not the sums of their places.
@@ -129,6 +131,7 @@ pub fn settled(
         .0
         .assumed
         .extend(proven.districts.clone().filter(|_| choices.splits() && !choices.kind.in_constituencies()));
+    settled.0.assumed.extend(proven.lumped.clone().map(Assumed::from));
     let sheets = sheets_with_votes(paths, look, options).join("”, “");
     if !sheets.is_empty() {
         let why = say!("several sheets have votes, and this election uses only one; name it with --sheet");

@@ -1,6 +1,15 @@
 //! What this crate says of mistakes: in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
+    "“{name}” is treated as one candidate or list, and can win seats"
+        "«{name}» бір кандидат не тізім ретінде саналады және мандат ала алады"
+        "«{name}» считается одним кандидатом или списком и может получить мандаты"
+    "\n  --column choice={choice} --column votes={at}    yes; weights must be whole numbers\n  --column choice={choice} --column none={at}     no, each is one vote"
+        "\n  --column choice={choice} --column votes={at}    иә; салмақ бүтін сан болуға тиіс\n  --column choice={choice} --column none={at}     жоқ, әрқайсысы – бір дауыс"
+        "\n  --column choice={choice} --column votes={at}    да; веса должны быть целыми числами\n  --column choice={choice} --column none={at}     нет, каждый – один голос"
+    "Are the ballots weighted by “{}”?"
+        "Әр бюллетеньнің салмағы «{}» бағанында көрсетілген бе?"
+        "Вес каждого бюллетеня указан в столбце «{}»?"
     "all districts are added up; for a result in each, add --column \"constituency={name}\""
         "барлық округтердің дауыстары қосылды; әр округтің нәтижесін алу үшін --column \"constituency={name}\" қосыңыз"
         "голоса всех округов сложены; для итогов по каждому добавьте --column \"constituency={name}\""

@@ -35,9 +35,10 @@ pub(super) fn is_word(cell: &str) -> bool {
         words::account(text) == Some(Account::Total) && (!Word::Unclear.is(text) || words::has_total(text))
     };
     // Those written in are counted together.
-    is_total(cell)
-        || words::begins_total(cell)
-        || (words::ends_in_total(cell) && cell.trim().rsplit_once(' ').is_some_and(|(rest, _)| !is_write_in(rest)))
+    !Word::Together.is_in(cell)
+        && (is_total(cell)
+            || words::begins_total(cell)
+            || (words::ends_in_total(cell) && cell.trim().rsplit_once(' ').is_some_and(|(rest, _)| !is_write_in(rest))))
 }
 
 #[cfg(test)]

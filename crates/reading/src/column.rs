@@ -107,7 +107,8 @@ impl Column {
             written.iter().filter_map(|one| if let Written::Whole(number) = one { Some(*number) } else { None }).max();
         let kind = if filled == 0 {
             Kind::Empty
-        } else if (whole > 0 && (name.trim() == "%" || (name.contains('%') && most <= Some(100))))
+        } else if (whole > 0
+            && (name.trim() == "%" || (above == "%" && most <= Some(100)) || (name.contains('%') && most <= Some(100))))
             || (broken > (filled / 10).max(usize::from(filled > 2)) && 5 * (whole + broken) >= 3 * filled)
         {
             Kind::Share
@@ -164,6 +165,15 @@ impl Column {
             cells,
             texts,
         };
+        let offices = || 2 * column.texts.iter().filter(|text| Word::Office.is(text)).count() > distinct;
+        if kind == Kind::Text
+            && column.header.is_none()
+            && (2..20).contains(&distinct)
+            && 2 * distinct <= filled
+            && offices()
+        {
+            column.header = Some(Header::Contest);
+        }
         if kind == Kind::Figure {
             if column.header != Some(Header::Votes) && !words::is_header(&column.name) && !column.has_mark() {
                 column.header = None; // `La Liste` is no list where it has figures.

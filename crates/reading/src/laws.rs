@@ -8,6 +8,7 @@ mod contests;
 mod divisions;
 mod places;
 mod regions;
+mod suspects;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_tally::message::{Message, say};

@@ -438,14 +438,15 @@ impl<'g> Sorting<'g> {
             let row = grid.rows.partition_point(|(other, _)| other < line);
             titled(&above, &first_cell(grid, row, self.width))
         });
+        let headed = self.has_headings(body, head);
         let mut above = title.clone();
         let mut data: Vec<usize> = Vec::with_capacity(body.len());
-        let (mut titles, mut sections): (Vec<(usize, String)>, bool) = (Vec::new(), false);
+        let (mut titles, mut sections): (Vec<(usize, String)>, bool) = (Vec::new(), headed);
         for &row in body {
             if is_head(row) {
                 self.others.push((grid.line(row), Class::Header));
                 sections = true;
-            } else if self.filled[row] == 1 && self.width > 2 && (grid.stores[0].code(row) > 0 || numeric.is_empty())
+            } else if self.filled[row] == 1 && (self.width > 2 || headed) && (grid.stores[0].code(row) > 0 || numeric.is_empty())
 // A number alone is a station without figures.
 && !(numeric.first() == Some(&0) && looks_like_number(grid.stores[0].text(row)))
             {
@@ -541,7 +542,8 @@ fn filled_down(
     is_total: impl Fn(usize) -> bool,
 ) -> Column {
     let column = Column::new(at, name, above, cells, texts);
-    let names = column.kind == Kind::Text && matches!(column.header, Some(Header::Contest | Header::Place));
+    let names = column.kind == Kind::Text
+        && matches!((at, column.header), (0, None) | (_, Some(Header::Contest | Header::Place)));
     let once = column.distinct == column.filled && column.filled > 1 && 2 * column.filled <= column.cells.len() + 1;
     if !(names && once && column.cells[0] > 0) {
         return column;
@@ -680,7 +682,8 @@ fn unnumbered(name: &str) -> &str {
 fn by_way(names: &[&str]) -> bool {
     let is_sum =
         |name: &str| words::account(name) == Some(words::Account::Total) || words::header(name) == Some(Header::Votes);
-    names.len() > 1 && names.iter().all(|name| words::is_way(name) || is_sum(name))
+    names.len() > 1
+        && names.iter().all(|name| words::is_way(name) || is_sum(name) || *name == "%" || Word::Share.is(name))
 }
 
 #[cfg(test)]

@@ -1,6 +1,18 @@
 //! What this crate asks and notes: in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
+    "{place} seems to have been counted again. Is the first count left out?"
+        "{place} қайта саналған сияқты. Алғашқы санақ есептен шығарыла ма?"
+        "{place}: похоже, голоса пересчитывали. Исключить первый подсчёт?"
+    "{place} may be a remark and no place. Is it left out?"
+        "{place} учаске емес, ескертпе болуы мүмкін. Ол есептен шығарыла ма?"
+        "{place} может быть примечанием, а не участком. Исключить эту строку?"
+    "{place} has as many votes as other places together. Is it left out?"
+        "{place} дауыстары басқа жолдардың қосындысына тең. Ол есептен шығарыла ма?"
+        "{place}: голосов столько же, сколько в других строках вместе. Исключить эту строку?"
+    "“{}” stands last and has the largest figure. Is it a candidate?"
+        "«{}» ең соңында тұр, саны да ең үлкен. Бұл кандидат па?"
+        "«{}» стоит в конце, и число у него наибольшее. Это кандидат?"
     "“{}” suggests that these are registered voters."
         "«{}» бұлардың тіркелген сайлаушылар екенін аңғартады."
         "Судя по «{}», это зарегистрированные избиратели."

@@ -1,5 +1,7 @@
 //! Tables on their side: a column for each place, and a line for each figure of its protocol.
 
+use std::collections::BTreeSet;
+
 use crate::grid::Grid;
 use crate::words::{self, Account, Header};
 
@@ -19,48 +21,69 @@ pub(crate) fn upright(grid: &Grid) -> Option<Grid> {
     if rows.len() > MOST_LINES || width < 3 {
         return None;
     }
-    let names = (0..width.min(NAMES_AMONG)).find(|&at| names_lines(grid, &rows, at))?;
+    let (names, places) =
+        (0..width.min(NAMES_AMONG)).chain([width - 1]).find_map(|at| Some((at, places(grid, &rows, at)?)))?;
     // What names places may stand in a cell that was merged over several of them, but for their totals.
     let names_places =
         |row: &usize| matches!(words::header(grid.stores[names].text(*row)), Some(Header::Place | Header::Contest));
     let merged: Vec<bool> = rows.iter().map(names_places).collect();
     let mut above = vec![""; rows.len()];
     let mut upright = Grid::default();
-    for (at, line) in (names..width).zip(u64::try_from(names).ok()? + 1..) {
+    for (at, line) in [(names, places[0].min(names + 1))].into_iter().chain(places.iter().map(|at| (*at, at + 1))) {
         let cells = || rows.iter().map(|&row| grid.stores[at].text(row));
         let total = cells().any(|cell| words::account(cell) == Some(Account::Total));
         for ((above, cell), merged) in above.iter_mut().zip(cells()).zip(&merged) {
             if !cell.is_empty() || !merged || total {
-                *above = cell;
+                // What heads the names says nothing of the places.
+                *above = if at == names
+                    && matches!(words::header(cell), Some(Header::Choice | Header::Party | Header::List))
+                    && words::is_header(cell)
+                {
+                    ""
+                } else {
+                    cell
+                };
             }
         }
-        upright.push(line, &above.iter().collect());
+        upright.push(line as u64, &above.iter().collect());
     }
     Some(upright)
 }
 
-/// Whether a column names the lines of a protocol: two accounts of ballots or more, each once, with the numbers of several places behind them.
-fn names_lines(grid: &Grid, rows: &[usize], at: usize) -> bool {
+/// The columns of the places, if this one names the lines of a protocol: two accounts of ballots or more, each once, with numbers beside them.
+fn places(grid: &Grid, rows: &[usize], at: usize) -> Option<Vec<usize>> {
     let text = |row: usize, at: usize| grid.stores[at].text(row);
     let account = |row: &usize| {
         let said = words::header_account(text(*row, at)).filter(|account| *account < Account::Part);
         said.map(|account| (account, *row))
     };
-    let mut named: Vec<(Account, usize)> = rows.iter().filter_map(account).collect();
-    let all = named.len();
-    named.sort_unstable();
-    named.dedup_by_key(|(account, _)| *account);
-    let is_number = |cell: &str| cell.starts_with(|first: char| first.is_ascii_digit());
-    let has_numbers = |(_, row): &(Account, usize)| {
-        let behind = || (at + 1..grid.stores.len()).map(|at| text(*row, at)).filter(|cell| !cell.is_empty());
-        behind().count() > 1 && behind().all(is_number)
+    let named: Vec<(Account, usize)> = rows.iter().filter_map(account).collect();
+    let once = named.iter().map(|(_, row)| text(*row, at)).collect::<BTreeSet<_>>().len() == named.len();
+    named.iter().find(|(account, _)| once && *account != named[0].0)?;
+    let is_number = |cell: &str| cell.starts_with(char::is_numeric);
+    // A column of remarks is no place; one without any figure is.
+    let is_place = |other: &usize| {
+        let cells = || named.iter().map(|(_, row)| text(*row, *other));
+        cells().any(is_number) || cells().all(words::is_nothing)
     };
-    // Whoever stands in a column headed so has rows of his own.
+    let places: Vec<usize> =
+        if at + 1 == grid.stores.len() { 0..at } else { at + 1..grid.stores.len() }.filter(is_place).collect();
+    let has_numbers = |(_, row): &(Account, usize)| places.iter().filter(|at| is_number(text(*row, **at))).count() > 1;
+    // Candidates keep their rows where their votes or shares have a column.
     let headed = |row: &usize| {
         let header = |at: usize| words::header(text(*row, at));
         let people = |header| matches!(header, Some(Header::Choice | Header::Party | Header::List));
-        (0..grid.stores.len()).any(|at| people(header(at)) || (header(at) == Some(Header::Votes) && rows[0] == *row))
+        let are_places = places.len() > 2
+            && !places.iter().any(|at| {
+                text(*row, *at).contains('%')
+                    || words::speaks_of_votes(text(*row, *at))
+                    || words::election_of(text(*row, *at)).is_some()
+            });
+        (0..grid.stores.len()).any(|other| {
+            (people(header(other)) && !(other == at && are_places))
+                || (header(other) == Some(Header::Votes) && rows[0] == *row)
+        })
     };
-    let mut above = rows.iter().take_while(|row| !(at..grid.stores.len()).any(|at| is_number(text(**row, at))));
-    all > 1 && named.len() == all && named.iter().all(has_numbers) && !above.any(headed)
+    let mut above = rows.iter().take_while(|row| !places.iter().any(|at| is_number(text(**row, *at))));
+    (named.iter().all(has_numbers) && !above.any(headed)).then_some(places)
 }

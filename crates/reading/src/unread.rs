@@ -77,7 +77,7 @@ fn groups_rivals(table: &Table, Proposal { judged, .. }: &Proposal, column: &Col
         matches!(party.header, Some(Header::Party | Header::List))
             && Groups::by(&[party], table.rows()).tell(column, 120)
     };
-    2 * groups.iter().filter(is_split).count() > groups.len()
+    10 * groups.iter().filter(is_split).count() > groups.len()
         && 10 * all <= 11 * runs.len()
         && !table.columns.iter().any(is_alliance)
 }

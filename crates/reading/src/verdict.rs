@@ -136,35 +136,40 @@ fn examine<'t>(table: &'t Table, mut proposal: Proposal<'t>) -> Verdict<'t> {
             break;
         }
     }
-    // One question is asked. Whoever answers it is told of the others.
     let why = why(table, &proposal).or_else(|| objection(table, &proposal));
-    let others = open.iter().skip(usize::from(why.is_none()));
-    let others: Vec<Message> = others.map(|(doubt, _)| say!("still open: {}", doubt.question)).collect();
-    if let Some(why) = why {
-        let text = if why.to_string().ends_with('?') {
-            why
-        } else if table.head.is_empty() || matches!(proposal.votes, Votes::Ballots | Votes::Ranks) {
-            say!("Is it so that {}? {why}", proposal.says)
-        } else {
-            say!("Are these votes? {why}")
+    let asks = |why: &Message| why.to_string().ends_with('?');
+    let whole = whole_alone(table, &proposal);
+    let mut open = open.into_iter();
+    let Some((doubt, given)) = open.next() else {
+        let reading = Reading::new(table, proposal);
+        let text = match why {
+            None => return Verdict::Read(Box::new(reading)),
+            Some(why) if asks(&why) => why,
+            Some(why) if table.head.is_empty() || reading.facts.ballots => {
+                say!("Is it so that {}? {why}", reading.says)
+            }
+            Some(why) => say!("Are these votes? {why}"),
         };
-        let whole = whole_alone(table, &proposal);
-        proposal.judged.notes.extend(others);
-        let readings = [Reading::new(table, proposal)].into_iter().chain(whole).collect();
-        return Verdict::Ask(Question { text, line: None, readings });
-    }
-    let Some((doubt, given)) = open.into_iter().next() else {
-        return Verdict::Read(Box::new(Reading::new(table, proposal)));
+        return Verdict::Ask(Question { text, line: None, readings: [reading].into_iter().chain(whole).collect() });
     };
+    // Whoever answers one question is told of the others.
+    let (asked, said): (Vec<_>, Vec<_>) = why.into_iter().partition(asks);
+    let others: Vec<Message> = asked
+        .into_iter()
+        .chain(open.map(|(doubt, _)| doubt.question))
+        .map(|question| say!("still open: {}", question))
+        .collect();
     let row = doubt.answers.iter().find_map(|(_, change)| change.row(&proposal.judged.facts));
     let readings = given.into_iter().map(|(answer, mut judged)| {
         judged.notes.extend(others.iter().cloned());
         Reading::of(table, &proposal, judged, answer)
     });
+    let text =
+        said.into_iter().fold(doubt.question, |question, why| Message::new(&["\u{0} \u{1}"; 3], &[why, question]));
     Verdict::Ask(Question {
-        text: doubt.question,
+        text,
         line: row.map(|row| table.lines[row as usize]),
-        readings: readings.collect(),
+        readings: readings.chain(whole).collect(),
     })
 }
 

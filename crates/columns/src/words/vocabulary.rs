@@ -20,8 +20,9 @@ macro_rules! meanings {
 
 meanings! {
     Abstain Amount Away Before Beside Called Constituency Count District Early Elect Election Flag Hint Hour Joint
-    Kind Late Mark Money No Nothing Number Pending Person Poll Primary Progress Rank Refusal Reported Reporting Round Seats Sex
-    Share Signer Stage Stations Thing Unclear Unenrolled Unnamed Unopposed Version Way Winner Year Yes
+    Kind Late Mark Money No Nothing Number Office Pending Person Poll Primary Progress Rank Refusal Remark Reported
+    Reporting Rest Round Seats Sex Share Signer Stage Stations Thing Together Unclear Unenrolled Unnamed Unopposed
+    Version Way Weight Winner Year Yes
 }
 
 impl Word {
@@ -44,6 +45,12 @@ impl Word {
     /// Whether any word of a text has it.
     pub fn is_in(self, text: &str) -> bool {
         norm(text).split(' ').any(|word| self.has(word))
+    }
+
+    /// Whether the first words of a text have it.
+    pub fn begins(self, text: &str) -> bool {
+        let said = norm(text);
+        self.has(&said) || said.match_indices(' ').any(|(at, _)| self.has(&said[..at]))
     }
 
     /// All texts that have it.

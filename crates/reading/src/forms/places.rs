@@ -61,11 +61,13 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
     }
     // Voters are at least as many as the votes of anybody. Where they aren't, it's a name.
     let open = figures.iter().zip(&kinds).filter(|(_, kind)| **kind == Is::Open);
-    let most = open.map(|(column, _)| column.whole()).max().unwrap_or(0);
+    let (most, all) =
+        open.map(|(column, _)| column.whole()).fold((0, 0), |(most, all), one| (one.max(most), all + one));
     for (column, kind) in figures.iter().zip(&mut kinds) {
         let voters = matches!(kind, Is::Account(Account::Electors | Account::Ballots));
         let told = table.told.columns.iter().any(|(at, _)| *at == column.at);
-        if voters && !told && !table.grouped && column.kind == Kind::Figure && column.whole() < most {
+        let is_party = || Word::Together.is(&column.name) && column.whole().abs_diff(all) > all / 10;
+        if !told && column.kind == Kind::Figure && ((voters && !table.grouped && column.whole() < most) || is_party()) {
             *kind = Is::Open;
         }
     }
@@ -193,8 +195,11 @@ fn votes_again<'t>(table: &'t Table, choices: &[&Column]) -> Option<&'t Column> 
             && column.account.is_none()
             && !choices.iter().any(|choice| choice.at == column.at)
     };
-    let names: Vec<&Column> =
-        table.columns.iter().filter(|column| column.kind == Kind::Text || column.coded() || numbers(column)).collect();
+    let names: Vec<&Column> = table
+        .columns
+        .iter()
+        .filter(|column| column.kind == Kind::Text || column.coded() || is(column, &[Header::Place]) || numbers(column))
+        .collect();
     let few = |column: &&&Column| {
         (column.kind == Kind::Text || numbers(column))
             && column.header != Some(Header::Place)

@@ -70,12 +70,16 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
         let apart = said.len() <= PROPOSED && found.iter().all(|(_, proposal)| side_by_side(proposal, &found[0].1));
         return if apart { join(found).into_iter().collect() } else { found.into_iter().map(|(_, one)| one).collect() };
     }
+    // Whoever stands beside a yes and a no gave them or got them.
+    if figures.iter().filter(|column| column.answers).count() > 1 {
+        return Vec::new();
+    }
     // Seats add up as well, and where choices stand side by side their votes do.
     let said_sum = |sum: &&sums::Sum| match figures[sum.total].account {
-        Some(Account::Other) | None => false,
+        Some(Account::Other) => false,
         // Parties are counted by their shares, and people by their ages.
         Some(Account::Total) => sum.parts().all(|part| figures[part].name.chars().any(char::is_alphabetic)),
-        Some(_) => sum.parts().all(|part| words::is_way(&figures[part].name)),
+        _ => sum.parts().all(|part| words::is_way(&figures[part].name)),
     };
     if let Some(sum) = found.iter().find(said_sum) {
         return one(figures[sum.total], Votes::Sum);
@@ -201,7 +205,8 @@ fn elections_side_by_side<'t>(reader: &Reader<'t, '_>, votes: &[&'t Column], pro
     elections.dedup();
     let of_votes =
         reader.table.counts == Some(Counts::Votes) || votes.iter().all(|column| words::speaks_of_votes(&column.name));
-    if votes.len() < 2 || elections.len() < votes.len() || !of_votes || !counts_many(reader.table, votes) {
+    let rounds = votes.iter().all(|column| Word::Round.is_in(&column.name));
+    if votes.len() < 2 || elections.len() < votes.len() || !(rounds || (of_votes && counts_many(reader.table, votes))) {
         return None;
     }
     let read = |votes: &&'t Column| Some((*votes, reader.read(&[votes], proof, Votes::Header)?));

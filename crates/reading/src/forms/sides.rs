@@ -6,6 +6,7 @@ use super::doubts::{own_words, shared_words};
 use super::evidence::are_parties;
 use super::{Proof, as_many_vote_again};
 use crate::column::{Code, Column, Kind};
+use crate::parties;
 use crate::sums::{self, Sum};
 use crate::words::{self, Account, Header, Word};
 
@@ -64,7 +65,13 @@ struct Figures<'t, 'c> {
 /// The columns that may be choices. What they add up to finds them; without a stated sum they are the figures that no whole header calls an
 /// account or a code.
 pub(super) fn sides<'t>(columns: &[&'t Column], kinds: &[Is]) -> Vec<Side<'t>> {
-    let sums = sums::of_columns(columns);
+    let mut sums = sums::of_columns(columns);
+    // The first has as many votes as the second and the margin.
+    sums.retain(|sum| {
+        !(sum.last == sum.first + 1
+            && kinds[sum.total] == Is::Open
+            && sum.parts().any(|part| kinds[part] == Is::Account(Account::Other)))
+    });
     // `SPD` beside `SPD list` and `SPD people`: the sum counts, and its parts say no more.
     let begins = |part: usize, sum: &Sum| {
         let (part, total) = (words::norm(&columns[part].name), words::norm(&columns[sum.total].name));
@@ -128,6 +135,10 @@ pub(super) fn sides<'t>(columns: &[&'t Column], kinds: &[Is]) -> Vec<Side<'t>> {
         return vec![Side { proof: Proof::Sums, groups: contests.collect(), known, spare: None }];
     }
     let mut all = vec![Side { proof: Proof::Sums, groups, known, spare: figures.spare(first) }];
+    // A margin may have any name.
+    if first.members == [first.total + 1, first.total + 2] && kinds[first.total] == Is::Open && !known {
+        all.push(Side::of(Proof::Sums, columns[first.total..first.total + 2].to_vec(), known));
+    }
     all.extend(rivals.into_iter().map(|group| Side::of(Proof::Sums, of_group(group), known)));
     all
 }
@@ -165,9 +176,12 @@ impl<'t> Figures<'t, '_> {
     /// The parts of a sum, if they may be choices.
     fn group(&self, sum: &Sum) -> Option<Found> {
         let total = self.account(sum.total);
+        let chosen: u128 = sum.parts().filter(|part| self.account(*part).is_none()).map(|part| self.sizes[part]).sum();
         // Voters are no part of their votes: within a sum the word is a name. So is all that makes the valid votes and is no sort of ballot.
         let voters = |at: usize| match self.account(at) {
-            Some(Account::Electors) => total != Some(Account::Electors),
+            Some(Account::Electors) => {
+                total != Some(Account::Electors) && (total != Some(Account::Total) || self.sizes[at] < chosen)
+            }
             Some(Account::Part | Account::Other) => total == Some(Account::Valid),
             _ => false,
         };
@@ -279,6 +293,7 @@ impl<'t> Figures<'t, '_> {
         let proof = if accounts { Proof::Headers } else { Proof::Shape };
         let groups = by_heading(options.clone());
         let mut found = vec![Side { proof, groups, known: false, spare: None }];
+        found.extend(by_prefix(&options).map(|groups| Side { proof, groups, known: false, spare: None }));
         found.extend(self.with_invalid(&options).map(|columns| Side::of(proof, columns, false)));
         let rest = within_ballots(&options, self.columns, self.kinds);
         found.extend(rest.map(|columns| Side::of(proof, columns, false)));
@@ -358,7 +373,12 @@ fn by_heading(columns: Vec<&Column>) -> Vec<Group<'_>> {
     if contests {
         return groups;
     }
-    let apart = by_number(&columns).or_else(|| by_question(&columns));
+    let apart = by_number(&columns)
+        .or_else(|| {
+            by_prefix(&columns)
+                .filter(|groups| groups.iter().all(|group| Word::Office.is_in(&group.title)) || vote_alike(groups))
+        })
+        .or_else(|| by_question(&columns));
     apart.unwrap_or_else(|| vec![Group { title: String::new(), columns }])
 }
 
@@ -383,6 +403,19 @@ fn by_number<'t>(columns: &[&'t Column]) -> Option<Vec<Group<'t>>> {
     let years = columns.iter().all(|column| words::election_of(&column.name).is_some());
     let several = groups.len() > 1 && groups.iter().all(|group| group.columns.len() > 1);
     (several && (years || vote_alike(&groups))).then_some(groups)
+}
+
+/// The choices behind each title that is no party: `Mayor - Lee`, `Clerk: Day`.
+fn by_prefix<'t>(columns: &[&'t Column]) -> Option<Vec<Group<'t>>> {
+    let mut groups: Vec<Group> = Vec::new();
+    for &column in columns {
+        put(&mut groups, column.name.split_once(" - ").or(column.name.split_once(": "))?.0, column);
+    }
+    (groups.len() > 1
+        && groups
+            .iter()
+            .all(|group| group.columns.len() > 1 && !parties::is_party(&group.title) && !words::is_way(&group.title)))
+    .then_some(groups)
 }
 
 /// Whether about as many vote in each of these contests, in most places.

@@ -240,6 +240,16 @@ fn called_a_total<'c>(facts: &Facts, options: &[&'c Choice]) -> Option<&'c Choic
     (is_total || is_all).then_some(first)
 }
 
+/// The last of a list, if it leads and is the sum of `all` others or the majority of the other `options`.
+fn below_the_rest<'c>(options: &[&'c Choice], all: &[&Choice]) -> Option<&'c Choice> {
+    let (last, above) = options
+        .split_last()
+        .filter(|(last, above)| above.len() > 1 && last.votes > 20 && above.iter().all(|one| one.votes < last.votes))?;
+    let sum = |choices: &[&Choice]| choices.iter().map(|choice| u128::from(choice.votes)).sum::<u128>();
+    let own = u128::from(last.votes);
+    ([sum(above), sum(all) - own, sum(above) / 2 + 1].contains(&own)).then_some(last)
+}
+
 /// Asks whether a choice is the sum of others, for which something speaks.
 fn is_sum(choice: &Choice, reason: &Message) -> Doubt {
     Doubt {
@@ -289,6 +299,12 @@ fn contest(facts: &Facts, group: &[Choice], (all, usual): (u128, bool)) -> (Sums
     let together: u128 = others.map(|choice| u128::from(choice.votes)).sum();
     let is_account = |choice: &Choice| {
         let account = name(choice).account.filter(|_| !(clear_only && Word::Unclear.is(&name(choice).text)))?;
+        if account == Account::Total
+            && Word::Together.is(&name(choice).text)
+            && (facts.ballots || together.abs_diff(choice.votes.into()) > together / 10)
+        {
+            return None;
+        }
         // Voters are at least as many as the votes of anybody. Where they aren't, it's a name.
         let fits = !matches!(account, Account::Electors | Account::Ballots) || choice.votes >= most;
         (fits || Word::Away.is(&name(choice).text)).then_some(account)
@@ -307,6 +323,14 @@ fn contest(facts: &Facts, group: &[Choice], (all, usual): (u128, bool)) -> (Sums
         .copied()
         .filter(|choice| is_account(choice).is_none() && total.is_none_or(|total| !std::ptr::eq(total, *choice)))
         .collect();
+    if let Some(choice) = below_the_rest(&options, &rest)
+        .filter(|_| in_one_place && doubts.is_empty() && facts.contests.len() == 1 && !facts.stated)
+    {
+        doubts.push(Doubt {
+            question: say!("“{}” stands last and has the largest figure. Is it a candidate?", name(choice).text),
+            answers: vec![(say!("yes"), Change::None), (say!("no"), Change::WithoutChoice(number, choice.number))],
+        });
+    }
     if let Some(choice) = called_a_total(facts, &options) {
         doubts.push(is_sum(choice, &say!("“{}” is called a total and has the most votes.", name(choice).text)));
     }

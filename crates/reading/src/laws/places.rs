@@ -6,12 +6,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_tally::message::{Message, say};
 
+use super::Judged;
 use super::regions::Regions;
-use super::{Change, Doubt, Judged};
 use crate::facts::{Fact, Facts, Places};
 use crate::grid::Class;
 use crate::sums::{BIT, Marks, bits, of_runs};
-use crate::words::{self, Account, Word};
+use crate::words::{self, Account};
 
 /// How often totals are looked for: of towns, of counties, of regions, of all.
 const LEVELS: usize = 4;
@@ -42,11 +42,11 @@ fn same_leaders(stated: &BTreeMap<(u32, u32, u32), u64>, made: &FxHashMap<(u32, 
 }
 
 /// The figures of a place in a contest.
-struct Standing {
-    contest: u32,
-    place: u32,
-    print: u128,
-    weight: u64,
+pub(super) struct Standing {
+    pub contest: u32,
+    pub place: u32,
+    pub print: u128,
+    pub weight: u64,
 }
 
 /// The figures of each place in each contest, contest by contest, the places in the order in which they come.
@@ -88,6 +88,7 @@ impl Judged<'_> {
     /// Leaves out places that are sums of others, and holds the rest against them.
     pub(super) fn without_sums(&mut self) {
         let mut totals = self.subtotals();
+        let subtotals = totals.iter().map(|fact| fact.place).collect();
         let mut known = Standings::default();
         for level in 0..LEVELS {
             let found = self.sums(known.of(&self.facts), level > 0);
@@ -106,34 +107,15 @@ impl Judged<'_> {
         totals.extend(self.again(known.of(&self.facts)));
         totals.extend(self.levels(known.of(&self.facts)));
         self.twins(known.of(&self.facts));
+        self.small_sums(known.of(&self.facts));
+        self.remarks();
         self.open = self.like_sums(&totals);
         self.larger(&totals);
-        self.reached(&totals, &proven);
+        self.reached(&totals, [&proven, &subtotals]);
         if self.open.is_some() && self.divisions(&totals) {
             return;
         }
         self.whole();
-    }
-
-    /// The sum of a single place has its figures, and no name of a polling station.
-    fn twins(&mut self, standings: &[Standing]) {
-        let ([one, other], places) = (standings, &self.facts.places) else { return };
-        let is_station = |place| {
-            (0..places.columns.len()).any(|at| Word::Poll.heads(&places.columns[at].name) && places.code(place, at) > 0)
-        };
-        if (one.contest, one.print) == (other.contest, other.print)
-            && one.weight > 17 * BIT
-            && !(is_station(one.place) && is_station(other.place))
-        {
-            self.may_be_whole(one.place);
-        }
-    }
-
-    fn may_be_whole(&mut self, place: u32) {
-        self.doubts.push(Doubt {
-            question: say!("Is {} the whole, and are the other places parts of it?", self.quoted(place)),
-            answers: vec![(say!("no"), Change::None), (say!("yes"), Change::OnlyPlace(place))],
-        });
     }
 
     /// Rows that say what they are the total of, and are the sum of those above them since the last one.
@@ -408,7 +390,7 @@ impl Judged<'_> {
     }
 
     /// What a row called a total says, the rows that are left of its region must still make.
-    fn reached(&mut self, totals: &[Fact], proven: &BTreeSet<u32>) {
+    fn reached(&mut self, totals: &[Fact], [proven, subtotals]: [&BTreeSet<u32>; 2]) {
         if totals.is_empty() {
             return;
         }
@@ -432,7 +414,7 @@ impl Judged<'_> {
                 !named_total(cell) && (all != Some(place) || left[at].contains(&code))
             };
             let region: Vec<u32> = (0..width).map(|at| if of_region(at) { names.code(place, at) } else { 0 }).collect();
-            if (0..width).any(|at| named_total(names.cell(place, at))) {
+            if (0..width).any(|at| named_total(names.cell(place, at))) && !subtotals.contains(&place) {
                 let largest = top.entry(region).or_insert(place);
                 if size[&place] > size[largest] {
                     *largest = place;

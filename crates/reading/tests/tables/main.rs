@@ -1,9 +1,11 @@
 //! Small tables as publishers make them, each for a kind that was misread or asked about.
 
+mod arithmetic;
 mod beside;
 mod evidence;
 mod kinds;
 mod objections;
+mod typed;
 mod written;
 
 use std::collections::BTreeMap;

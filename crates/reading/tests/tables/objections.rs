@@ -3,17 +3,17 @@
 use crate::{is, leaders, results};
 
 /// A header and so many rows.
-fn table(header: &str, rows: u64, row: impl Fn(u64) -> String) -> String {
+pub(crate) fn table(header: &str, rows: u64, row: impl Fn(u64) -> String) -> String {
     [header.to_owned()].into_iter().chain((0..rows).map(row)).collect::<Vec<_>>().join("\n")
 }
 
 /// A name of letters for each number.
-fn name(number: u64) -> String {
+pub(crate) fn name(number: u64) -> String {
     let letter = |digit: u64| char::from(b'a' + u8::try_from(digit % 26).unwrap_or(0));
     format!("Mar{}{}son", letter(number / 26), letter(number))
 }
 
-fn asks(text: &str, about: &str) {
+pub(crate) fn asks(text: &str, about: &str) {
     let question = results("results.csv", text).expect_err("the table leaves a question");
     assert!(question.contains(about), "{question}");
 }

@@ -1,0 +1,63 @@
+//! Small tables as people type them.
+
+use crate::objections::asks;
+use crate::{is, leaders};
+
+#[test]
+fn a_party_may_be_called_as_totals_are() {
+    is(&leaders("Liste;Voix\nEnsemble;1500\nRN;1200\nNFP;900\n"), &[("", "Ensemble", 1500)]);
+    is(&leaders("Liste;Voix\nRN;1200\nNFP;900\nEnsemble;2100\n"), &[("", "RN", 1200)]);
+    is(&leaders("Station;Razem;PSL;Lewica\n1;300;210;190\n2;280;190;260\n"), &[("", "Razem", 580)]);
+}
+
+#[test]
+fn a_margin_does_not_make_a_total_of_the_winner() {
+    let rows = "\nA,100,80,20\nB,150,90,60\nC,70,20,50\n";
+    is(&leaders(&format!("Ward,Lee,Kim,Lead{rows}")), &[("", "Lee", 320)]);
+    asks(&format!("Ward,Lee,Kim,Xq{rows}"), "How is this table to be read?");
+}
+
+#[test]
+fn a_sum_or_a_majority_below_the_candidates_is_not_elected() {
+    for figure in [41, 80, 83] {
+        asks(&format!("Candidate,Votes\nLee,40\nKim,31\nFox,9\nSpoilt,3\nXq,{figure}\n"), "“Xq” stands last");
+    }
+}
+
+#[test]
+fn offices_are_kept_apart_wherever_they_stand() {
+    for text in [
+        "Candidate,Votes\nChair,\nLee,40\nKim,31\nTreasurer,\nFox,22\nDay,47\n",
+        ",Candidate,Votes\nChair,Lee,40\n,Kim,31\nTreasurer,Fox,22\n,Day,47\n",
+    ] {
+        is(&leaders(text), &[("Chair", "Lee", 40), ("Treasurer", "Day", 47)]);
+    }
+    let wide = "Precinct,Mayor - Lee,Mayor - Kim,Clerk - Fox,Clerk - Day\n1,60,40,30,68\n2,50,150,90,101\n";
+    is(&leaders(wide), &[("Clerk", "Clerk - Day", 169), ("Mayor", "Mayor - Kim", 190)]);
+}
+
+#[test]
+fn a_row_that_may_repeat_votes_is_asked_about() {
+    let with = |row| format!("Station,Lee,Kim\nHall,20,18\nMill,15,14\n{row}\n");
+    asks(&with("of which postal,2,9"), "may be a remark");
+    asks(&with("Mill (recount),16,13"), "counted again");
+    asks(&with("Xq,35,32"), "as other places together");
+}
+
+#[test]
+fn candidates_may_stand_among_the_lines_of_a_protocol() {
+    let text = "Кандидат;101;102;103;По району\nВ списке;955;1246;960;3161\nНедействительных;7;6;9;22\nГолосов А.А.;213;110;275;598\nЯвкин В.В.;224;332;92;648\n";
+    is(&leaders(text), &[("", "Явкин В.В.", 648)]);
+}
+
+#[test]
+fn rounds_and_shares_are_not_added_to_the_votes() {
+    is(
+        &leaders("Candidat;1er tour;2nd tour\nMartin;500;610\nDurand;400;650\nPetit;300;\n"),
+        &[("1er tour", "Martin", 500), ("2nd tour", "Durand", 650)],
+    );
+    is(
+        &leaders("Station,Lee,,Kim,\n,Votes,%,Votes,%\nA,60,60,40,40\nB,50,25,150,75\nC,30,60,20,40\n"),
+        &[("", "Kim", 210)],
+    );
+}
