@@ -321,3 +321,34 @@ fn one_letter_shows_an_old_encoding() {
         &["Freie Wähler is 189 votes ahead"],
     );
 }
+
+#[test]
+fn a_name_above_marks_is_only_a_name() {
+    let text = "#;Freie Wähler;Deine Stimme;Carlos Mesa\n1;;x;\n2;x;;\n3;;;x\n4;x;;\n5;;;x\n6;x;;\n";
+    says(&tally(text, PLURALITY), &["Freie Wähler is elected", "1 vote ahead of Carlos Mesa"]);
+}
+
+#[test]
+fn ballots_with_weights_are_asked_about_and_the_answer_counts_them() {
+    let text = "Shareholder,Shares,Vote\nAl,500,Against\nBo,20,For\nCy,30,For\nDi,45,For\n";
+    says(&tally(text, &[]), &["weighted by “Shares”", "--column choice=3 --column votes=2"]);
+    says(&tally(text, &["--column=choice=3", "--column=votes=2"]), &["Against is 405 votes ahead"]);
+}
+
+#[test]
+fn a_column_of_texts_that_is_said_to_hold_votes_is_refused_with_its_line() {
+    let run = tally("Candidate,Result\nAnn,510 votes\nBo,402 votes\n", &["--column=choice=1", "--column=votes=2"]);
+    says(&run, &["“510 votes” in line 2"]);
+}
+
+#[test]
+fn districts_that_are_added_up_can_be_counted_apart() {
+    let text = "District,Red votes,Blue votes\nA,510,402\nB,200,311\nC,330,350\n";
+    says(&tally(text, &[]), &["--column \"constituency=District\"", "23 votes ahead"]);
+    says(&tally(text, &["--column=constituency=District"]), &["Red votes is 108 votes ahead"]);
+}
+
+#[test]
+fn a_question_names_its_line() {
+    says(&tally("Station,Lee,Kim\nHall,20,18\nMill,15,14\nof which postal,2,9\n", &[]), &["results.csv:4: "]);
+}

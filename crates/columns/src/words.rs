@@ -61,7 +61,12 @@ pub fn account(text: &str) -> Option<Account> {
     }
     let said = norm(text);
     // `總　計`: blanks within words of two letters only fill the line.
-    account_of(&said).or_else(|| if said.is_ascii() { None } else { account_of(&said.replace(' ', "")) })
+    let joined = || if said.is_ascii() { None } else { account_of(&said.replace(' ', "")) };
+    let in_two_languages = || {
+        let (one, other) = text.split_once('/')?;
+        account(one).filter(|said| account(other) == Some(*said))
+    };
+    account_of(&said).or_else(joined).or_else(in_two_languages)
 }
 
 fn account_of(said: &str) -> Option<Account> {
@@ -297,7 +302,9 @@ fn numbered(said: &str) -> Option<Account> {
     let words: Vec<&str> = said.split(' ').collect();
     let [first, .., last] = words[..] else { return None };
     let is_votes = |word: &&str| WORDS.headers.get(*word) == Some(&Header::Votes);
-    let is_number = Word::Number.has(first) || Word::Number.has(last);
+    let is_number =
+        (Word::Number.has(first) || Word::Number.has(last) || (Word::Number.has(words[1]) && hints_at_account(said)))
+            && !is_answer(last);
     let accounts: Vec<Account> = words.iter().filter_map(|word| WORDS.accounts.get(*word).copied()).collect();
     let nobody = accounts.iter().copied().filter(|account| matches!(account, Account::Invalid | Account::Valid)).min();
     if !is_number || words.len() < 3 || (words.iter().any(is_votes) && nobody.is_none()) {

@@ -245,8 +245,12 @@ fn weigh_table(
 
 /// Shareholders and owners may have as many votes as stand beside their ballots.
 fn weights(file: &str, table: &Table, reading: &Reading) -> Option<DraftError> {
-    let is_weight =
-        |column: &&Column| column.kind != Kind::Text && column.distinct > 1 && Word::Weight.heads(&column.name);
+    let is_weight = |column: &&Column| {
+        column.kind != Kind::Text
+            && column.distinct > 1
+            && (Word::Weight.heads(&column.name)
+                || (column.header.is_none() && !column.coded() && words::ends_in_votes(&column.name)))
+    };
     let column = table.columns.iter().find(is_weight).filter(|_| reading.facts.ballots)?;
     let (choice, at) = (reading.roles.choices[0] + 1, column.at + 1);
     Some(DraftError::Unclear {

@@ -72,7 +72,10 @@ struct People {
 /// People whose headers differ: each column of votes, with the names that stand between it and the one before.
 fn paired(columns: &[Column]) -> Option<People> {
     let is_name = |column: &&Column| {
-        column.kind == Kind::Text && (words::names_choice(&column.name) || Word::Winner.heads(&column.name))
+        column.kind == Kind::Text
+            && (words::names_choice(&column.name)
+                || column.header == Some(Header::Choice)
+                || Word::Winner.heads(&column.name))
     };
     let (mut each, mut from) = (Vec::new(), 0);
     for votes in columns.iter().filter(|column| column.may_hold_votes()) {
@@ -88,7 +91,9 @@ fn paired(columns: &[Column]) -> Option<People> {
         }
         from = votes.at + 1;
     }
-    let first = each.first().filter(|_| each.len() > 2)?[0];
+    let first = each
+        .first()
+        .filter(|first| each.len() > 2 || (each.len() == 2 && Word::Winner.heads(&columns[first[0]].name)))?[0];
     let of_row = |column: &&Column| {
         matches!(column.header, Some(Header::Place | Header::Contest))
             || (column.at < first && (column.kind == Kind::Figure || (column.header.is_none() && !is_name(column))))

@@ -1,6 +1,12 @@
 //! What most cells of a column are. A single odd cell is odd in its own row and changes nothing else.
 
-use rustc_hash::{FxHashMap, FxHashSet};
+mod groups;
+mod written;
+
+use rustc_hash::FxHashMap;
+
+pub use self::groups::Groups;
+use self::written::{Written, holds_year, is_time, written};
 
 use crate::parties;
 use crate::words::{self, Account, Header, Word};
@@ -26,18 +32,6 @@ pub enum Kind {
     /// Numbers with a fraction, percentages, numbers below zero.
     Share,
     /// Texts.
-    Text,
-}
-
-/// How a cell is written.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Written {
-    /// A whole number that no other reading has.
-    Whole(u64),
-    /// `1.234`: thousands in one country, a fraction in another.
-    Dotted(u64),
-    /// A number that counts nothing.
-    Broken,
     Text,
 }
 
@@ -165,13 +159,7 @@ impl Column {
             cells,
             texts,
         };
-        let offices = || 2 * column.texts.iter().filter(|text| Word::Office.is(text)).count() > distinct;
-        if kind == Kind::Text
-            && column.header.is_none()
-            && (2..20).contains(&distinct)
-            && 2 * distinct <= filled
-            && offices()
-        {
+        if column.names_offices() {
             column.header = Some(Header::Contest);
         }
         if kind == Kind::Figure {
@@ -190,6 +178,15 @@ impl Column {
                 || column.is_constant();
         }
         column
+    }
+
+    /// Whether most of its texts are offices, and come again.
+    fn names_offices(&self) -> bool {
+        self.kind == Kind::Text
+            && self.header.is_none()
+            && (2..20).contains(&self.distinct)
+            && 2 * self.distinct <= self.filled
+            && 2 * self.texts.iter().filter(|text| Word::Office.is(text)).count() > self.distinct
     }
 
     /// Whether the header says that its numbers name something, such as `Precinct_name` or `Ward no.`.
@@ -256,7 +253,8 @@ impl Column {
                 before = Some(number);
             }
         }
-        pairs > 1 && 5 * steps >= 4 * pairs
+        // In a few rows votes may do so by chance.
+        pairs > if self.at < 2 || self.header.is_some() || self.number(0) < 2 { 1 } else { 4 } && 5 * steps >= 4 * pairs
     }
 
     /// The text of a row.
@@ -339,7 +337,19 @@ impl Column {
 
     /// Whether its numbers only name something. Not known where only a word says it: numbers that never come again, without a name beside them.
     pub fn code(&self, others: &[Column]) -> Code {
-        if self.may_count() {
+        // A candidate may be called Ward. Numbers of places are in their order or come again.
+        let is_surname = || {
+            self.header == Some(Header::Place)
+                && !self.coded()
+                && self.distinct == self.filled
+                && !(0..self.cells.len()).map(|row| self.number(row)).is_sorted()
+                && others[..self.at].iter().any(|other| {
+                    Word::Poll.heads(&other.name)
+                        && other.distinct == self.distinct
+                        && words::bare(&other.name) != words::bare(&self.name)
+                })
+        };
+        if self.may_count() || is_surname() {
             return Code::Maybe;
         }
         if self.numbering || self.header.is_some_and(|header| header != Header::Votes) || words::is_header(&self.name) {
@@ -396,376 +406,4 @@ pub enum Code {
 fn counts(header: &str) -> bool {
     let votes = |word| words::header(word) == Some(Header::Votes);
     words::header_account(header).is_some() || words::norm(header).split(' ').any(votes)
-}
-
-/// What a text looks like where a number is expected.
-fn written(text: &str) -> Written {
-    let full_width: String;
-    let text = if text.is_ascii() {
-        text
-    } else {
-        full_width = text.chars().map(plain_digit).collect();
-        &full_width
-    };
-    let Some(first) = text.bytes().next() else { return Written::Text };
-    if !first.is_ascii_digit() && !matches!(first, b'-' | b'.' | b',') {
-        return Written::Text;
-    }
-    if let Some(number) = digits(text).or_else(|| text.strip_suffix('.').and_then(digits)) {
-        return Written::Whole(number);
-    }
-    let (body, percent) = match text.strip_suffix('%') {
-        Some(rest) => (rest.strip_suffix(' ').unwrap_or(rest), true),
-        None => (text, false),
-    };
-    let unsigned = body.strip_prefix('-').unwrap_or(body);
-    if percent || unsigned.len() < body.len() {
-        return if fraction(unsigned).is_some() || digits(unsigned).is_some() {
-            Written::Broken
-        } else {
-            Written::Text
-        };
-    }
-    if let Some(number) = groups(text, &[' ', ',', '\'', '’']) {
-        return Written::Whole(number);
-    }
-    if let Some(number) = groups(text, &['.']) {
-        return Written::Dotted(number);
-    }
-    // Statistics programs write `1e3` and `1e+05`.
-    let short = text.split_once('e').map(|(digits, power)| (digits, power.strip_prefix('+').unwrap_or(power)));
-    if let Some(number) = text.split_once('E').or(short).and_then(|(digits, power)| with_power(digits, power)) {
-        return Written::Whole(number);
-    }
-    // Spreadsheets leave out digits so: `1.34E+05`.
-    let short = text.split_once("E+").or_else(|| text.split_once("E-"));
-    if short
-        .is_some_and(|(digit, power)| digits(power).is_some() && (fraction(digit).is_some() || digits(digit).is_some()))
-    {
-        return Written::Broken;
-    }
-    match fraction(text) {
-        Some((whole, behind)) => near_whole(whole, behind).map_or(Written::Broken, Written::Whole),
-        None => Written::Text,
-    }
-}
-
-/// Digits of any width are digits, and blanks of any width are blanks.
-fn plain_digit(letter: char) -> char {
-    match letter {
-        '０'..='９' => char::from_digit(u32::from(letter) - u32::from('０'), 10).unwrap_or(letter),
-        '\u{a0}' | '\u{202f}' | '\u{2009}' => ' ',
-        '−' => '-',
-        _ => letter,
-    }
-}
-
-/// No figure of votes is larger.
-const LARGEST: u64 = 1 << 54;
-
-fn digits(text: &str) -> Option<u64> {
-    let number = (!text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())).then(|| text.parse().ok());
-    number.flatten().filter(|number| *number <= LARGEST)
-}
-
-/// A number whose thousands stand apart.
-fn groups(text: &str, marks: &[char]) -> Option<u64> {
-    let mut parts = text.split(marks);
-    let first = parts.next().filter(|first| (1..=3).contains(&first.len()))?;
-    let mut number = digits(first)?;
-    let mut more = false;
-    for part in parts {
-        number = number.checked_mul(1000)?.checked_add(digits(part).filter(|_| part.len() == 3)?)?;
-        more = true;
-    }
-    more.then_some(number)
-}
-
-/// The whole number that a program wrote with all its digits: `1.1289335E7`.
-fn with_power(number: &str, power: &str) -> Option<u64> {
-    let (whole, behind) = number.split_once('.').unwrap_or((number, ""));
-    let power: usize = power.parse().ok().filter(|_| power.bytes().all(|byte| byte.is_ascii_digit()))?;
-    let behind = behind.trim_end_matches('0');
-    (behind.len() <= power && power < 16).then(|| digits(&format!("{whole}{behind:0<power$}"))).flatten()
-}
-
-/// What stands before and behind the mark of a fraction.
-fn fraction(text: &str) -> Option<(&str, &str)> {
-    let (whole, behind) = text.split_once(['.', ','])?;
-    let is_digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());
-    (is_digits(whole) && !behind.is_empty() && is_digits(behind)).then_some((whole, behind))
-}
-
-/// The whole number that went through a spreadsheet: `12.0`, `640743.0000000001`, `640742.9999999999`.
-fn near_whole(whole: &str, behind: &str) -> Option<u64> {
-    let number = digits(whole)?;
-    let zeros = behind.bytes().all(|byte| byte == b'0');
-    if (zeros && behind.len() != 3) || (behind.len() > 5 && behind.starts_with("00000")) {
-        return Some(number);
-    }
-    (behind.len() > 5 && behind.starts_with("99999")).then(|| number.checked_add(1)).flatten()
-}
-
-/// Whether a text holds a year, and no other number, such as `Year_2016`.
-fn holds_year(text: &str) -> bool {
-    let mut numbers =
-        text.split(|letter: char| !letter.is_ascii_digit()).filter(|digits| !digits.is_empty()).peekable();
-    numbers.peek().is_some() && numbers.all(|digits| digits.len() == 4 && digits.starts_with(['1', '2']))
-}
-
-/// Whether a text is a year or a day, with or without an hour.
-fn is_time(text: &str) -> bool {
-    let day = text.split(' ').next().unwrap_or_default().split('T').next().unwrap_or_default();
-    let parts: Vec<&str> = day.split(['-', '/', '.']).collect();
-    let year = |part: &str| part.len() == 4 && ["18", "19", "20"].contains(&&part[..2]) && digits(part).is_some();
-    let short = |part: &str| matches!(part.len(), 1 | 2) && digits(part).is_some();
-    if !text.is_ascii() {
-        return false;
-    }
-    match parts[..] {
-        [one] => year(one) && text.len() == 4,
-        [first, second] => year(first) && short(second),
-        [first, second, third] => short(second) && ((year(first) && short(third)) || (short(first) && year(third))),
-        _ => false,
-    }
-}
-
-/// Which rows have the same name: a number for each row, counted from 0 in the order of their first rows.
-#[derive(Clone, Debug, Default)]
-pub struct Groups {
-    /// The group of each row.
-    pub of: Vec<u32>,
-    /// The first row of each group.
-    pub first: Vec<u32>,
-}
-
-impl Groups {
-    /// All rows together.
-    pub fn one(rows: usize) -> Self {
-        Self { of: vec![0; rows], first: if rows > 0 { vec![0] } else { Vec::new() } }
-    }
-
-    /// Rows that have the same names in all these columns.
-    pub fn by(columns: &[&Column], rows: usize) -> Self {
-        columns.iter().fold(Self::one(rows), |groups, column| groups.and(column))
-    }
-
-    /// Rows of one group that have the same name in this column, too.
-    #[must_use]
-    pub fn and(&self, column: &Column) -> Self {
-        if column.filled == 0 {
-            return self.clone();
-        }
-        self.numbered(column.texts.len(), |row| column.name_code(row))
-    }
-
-    /// Rows of one group that are in one group of the others, too.
-    #[must_use]
-    pub fn with(&self, other: &Self) -> Self {
-        if other.count() == 1 || self.count() == self.of.len() {
-            return self.clone();
-        }
-        self.numbered(other.count(), |row| other.of[row])
-    }
-
-    pub(crate) fn split(&self, value: impl Fn(usize) -> u32) -> Self {
-        let values = (0..self.of.len()).map(&value).max().map_or(0, |most| most as usize + 1);
-        self.numbered(values, value)
-    }
-
-    /// Rows of one group that have the same value, too, which is less than `values`.
-    fn numbered(&self, values: usize, value: impl Fn(usize) -> u32) -> Self {
-        let mut known = Pairs::new(self.count(), values, self.of.len());
-        let mut first = Vec::new();
-        let mut last = (u32::MAX, u32::MAX, 0);
-        let of = self.of.iter().enumerate().map(|(row, &group)| {
-            let value = value(row);
-            if (group, value) != (last.0, last.1) {
-                let next = u32::try_from(first.len()).unwrap_or(u32::MAX);
-                let number = known.number(group, value, next);
-                if number == next {
-                    first.push(u32::try_from(row).unwrap_or(u32::MAX));
-                }
-                last = (group, value, number);
-            }
-            last.2
-        });
-        let of = of.collect();
-        Self { of, first }
-    }
-
-    /// For each group, whether it has rows with different values.
-    pub fn several(&self, value: impl Fn(usize) -> u32) -> Vec<bool> {
-        let mut first = vec![u32::MAX; self.count()];
-        let mut several = vec![false; self.count()];
-        for (row, &group) in self.of.iter().enumerate() {
-            let value = value(row);
-            let known = &mut first[group as usize];
-            if *known == u32::MAX {
-                *known = value;
-            }
-            several[group as usize] |= *known != value;
-        }
-        several
-    }
-
-    /// Whether the rows of most groups follow each other.
-    pub fn are_sorted(&self) -> bool {
-        2 * self.of.chunk_by(|one, next| one == next).count() < 3 * self.count()
-    }
-
-    /// How many groups there are.
-    pub fn count(&self) -> usize {
-        self.first.len()
-    }
-
-    /// Whether the name in a column follows from the group in nearly all rows, so that it tells nothing new: at most `percent` pairs for a hundred groups.
-    pub fn tell(&self, column: &Column, percent: usize) -> bool {
-        let most = self.count() * percent / 100;
-        let mut value = vec![u32::MAX; self.count()];
-        let mut more: FxHashSet<u64> = FxHashSet::default();
-        let mut pairs = 0;
-        for (row, &group) in self.of.iter().enumerate() {
-            let name = column.name_code(row);
-            let known = &mut value[group as usize];
-            if *known == u32::MAX {
-                *known = name;
-                pairs += 1;
-            } else if *known != name && more.insert(u64::from(group) << 32 | u64::from(name)) {
-                pairs += 1;
-                if pairs > most {
-                    return false;
-                }
-            }
-        }
-        pairs <= most
-    }
-}
-
-/// Numbers for pairs of a group and a value.
-enum Pairs {
-    /// A place for each pair there may be, where they are few.
-    Table(Vec<u32>, usize),
-    /// The pairs of each group behind each other, for most groups have few; the others are in the map.
-    Lists {
-        /// For each group its last pair.
-        last: Vec<u32>,
-        /// For each pair its value and the pair of the same group before it.
-        pairs: Vec<(u32, u32)>,
-        others: FxHashMap<u64, u32>,
-    },
-}
-
-/// So many pairs of a group are looked through.
-const LISTED: usize = 16;
-
-impl Pairs {
-    fn new(groups: usize, values: usize, rows: usize) -> Self {
-        match groups.checked_mul(values).filter(|pairs| *pairs <= rows.max(1 << 12)) {
-            Some(pairs) => Self::Table(vec![u32::MAX; pairs], values),
-            None => Self::Lists { last: vec![u32::MAX; groups], pairs: Vec::new(), others: FxHashMap::default() },
-        }
-    }
-
-    /// The number of a pair, which is the `next` one where it has not come yet.
-    #[inline(always)]
-    #[allow(clippy::inline_always, reason = "it is called for each row, many times over")]
-    fn number(&mut self, group: u32, value: u32, next: u32) -> u32 {
-        match self {
-            Self::Table(numbers, values) => {
-                let number = &mut numbers[group as usize * *values + value as usize];
-                if *number == u32::MAX {
-                    *number = next;
-                }
-                *number
-            }
-            Self::Lists { last, pairs, others } => {
-                let mut at = last[group as usize];
-                for _ in 0..LISTED {
-                    let Some(&(known, before)) = pairs.get(at as usize) else {
-                        pairs.push((value, std::mem::replace(&mut last[group as usize], next)));
-                        return next;
-                    };
-                    if known == value {
-                        return at;
-                    }
-                    at = before;
-                }
-                let number = *others.entry(u64::from(group) << 32 | u64::from(value)).or_insert(next);
-                if number == next {
-                    // Every number has its place, and this one is never the last of its group.
-                    pairs.push((value, u32::MAX));
-                }
-                number
-            }
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn column(name: &str, rows: &[&str]) -> Column {
-        let mut texts: Vec<Box<str>> = vec!["".into()];
-        let cells = rows.iter().map(|row| {
-            let at = texts.iter().position(|text| **text == **row).unwrap_or_else(|| {
-                texts.push((*row).into());
-                texts.len() - 1
-            });
-            u32::try_from(at).expect("few texts")
-        });
-        let cells = cells.collect();
-        Column::new(0, name.to_owned(), String::new(), cells, texts)
-    }
-
-    #[test]
-    fn an_odd_cell_is_odd_in_its_own_row() {
-        let votes = column("votes", &["12", "n/a", "17*", "1,204", "9.0", "３４"]);
-        assert_eq!(votes.kind, Kind::Figure);
-        assert_eq!(column("votes", &["1.1289335E7", "1.027801E7"]).number(1), 10_278_010);
-        assert_eq!(column("votes", &["1.34E+05", "1.2E+05"]).kind, Kind::Share);
-        assert_eq!(column("votes", &["999", "1e3", "1e+05", "97541."]).whole(), 199_540);
-        let figures: Vec<Figure> = (0..6).map(|row| votes.figure(row)).collect();
-        let whole = Figure::Whole;
-        assert_eq!(figures, [whole(12), Figure::Nothing, Figure::Odd, whole(1204), whole(9), whole(34)]);
-    }
-
-    #[test]
-    fn points_are_between_thousands_where_nothing_speaks_against_it() {
-        assert_eq!(column("", &["1.234", "987"]).number(0), 1234);
-        assert_eq!(column("", &["1.234", "98.7", "1.5"]).kind, Kind::Share);
-    }
-
-    #[test]
-    fn rows_of_one_name_are_together_however_many_names_there_are() {
-        let mut seed = 7_u32;
-        let mut below = |most: u32| {
-            seed = seed.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
-            (seed >> 8) % most
-        };
-        for (groups, values) in [(1, 3), (3, 2000), (2000, 3), (700, 700), (5, 5)] {
-            let pairs: Vec<(u32, u32)> = (0..1500).map(|_| (below(groups), below(values))).collect();
-            let one = Groups::one(pairs.len()).split(|row| pairs[row].0);
-            let found = one.split(|row| pairs[row].1);
-            let mut known: Vec<(u32, u32)> = Vec::new();
-            for (row, pair) in pairs.iter().enumerate() {
-                let at = known.iter().position(|other| other == pair).unwrap_or_else(|| {
-                    known.push(*pair);
-                    assert_eq!(found.first[known.len() - 1] as usize, row);
-                    known.len() - 1
-                });
-                assert_eq!(found.of[row] as usize, at, "{groups} groups, {values} values");
-            }
-            assert_eq!(found.count(), known.len());
-        }
-    }
-
-    #[test]
-    fn numbers_of_one_length_and_years_name_something() {
-        let codes: Vec<String> = (0..30_u32).map(|n| (10_007 + n * n * 97 % 80_000).to_string()).collect();
-        assert!(column("Gemeinde", &codes.iter().map(String::as_str).collect::<Vec<_>>()).numbering);
-        assert!(column("", &["2013", "2009", "2013", "2017", "2021"]).time);
-        assert!(!column("", &["12", "9", "13", "17", "12"]).numbering);
-    }
 }

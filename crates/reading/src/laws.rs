@@ -49,8 +49,10 @@ pub enum Change {
     None,
     /// These choices of a contest are others of it.
     Join(FxHashMap<(u32, u32), u32>),
-    /// This choice of this contest is none.
-    WithoutChoice(u32, u32),
+    /// These choices, each with its contest, are none.
+    WithoutChoices(FxHashSet<(u32, u32)>),
+    /// All contests are one.
+    Together,
     /// Votes without a name are nobody's.
     WithoutNameless,
     /// Votes without a name are those of one more choice.
@@ -80,7 +82,7 @@ impl Change {
     pub(crate) fn row(&self, facts: &Facts) -> Option<u32> {
         let changes = |fact: &&Fact| match self {
             Self::Join(same) => same.get(&(fact.contest, fact.choice)).is_some_and(|other| *other != fact.choice),
-            Self::WithoutChoice(contest, choice) => (fact.contest, fact.choice) == (*contest, *choice),
+            Self::WithoutChoices(choices) => choices.contains(&(fact.contest, fact.choice)),
             Self::WithoutNameless => {
                 facts.choices[fact.choice as usize].text.is_empty()
                     && facts.contests[fact.contest as usize].account.is_none()
@@ -107,8 +109,10 @@ impl Change {
                     fact.choice = same.get(&(fact.contest, fact.choice)).copied().unwrap_or(fact.choice);
                 }
             }
-            Self::WithoutChoice(contest, choice) => {
-                facts.list.retain(|fact| (fact.contest, fact.choice) != (*contest, *choice));
+            Self::WithoutChoices(choices) => facts.list.retain(|fact| !choices.contains(&(fact.contest, fact.choice))),
+            Self::Together => {
+                facts.contests = vec![Name::new("")];
+                facts.list.iter_mut().for_each(|fact| fact.contest = 0);
             }
             Self::WithoutNameless => {
                 let Facts { list, choices, .. } = &mut facts;

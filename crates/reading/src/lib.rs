@@ -29,13 +29,13 @@ pub mod grid;
 pub mod laws;
 mod objections;
 pub mod parties;
+mod rivals;
 mod shares;
 pub mod sums;
 pub mod table;
 mod texts;
 pub mod told;
 mod turned;
-mod unread;
 pub mod verdict;
 
 pub use grid::Grid;

@@ -198,7 +198,7 @@ impl Table {
             [name, other]
                 if Groups::by(&[name], rows).tell(other, 110) && Groups::by(&[other], rows).tell(name, 110) =>
             {
-                name.header = Some(Header::Party)
+                name.header = Some(Header::Party);
             }
             _ => {}
         }
@@ -371,8 +371,13 @@ impl<'g> Sorting<'g> {
         let cells = self.grid.row(rows[0], self.width);
         let digits = numeric.iter().filter(|&&at| looks_like_number(cells[at])).count();
         let there = numeric.iter().filter(|&&at| !cells[at].is_empty()).count();
+        let heads_names = || {
+            words::is_header(cells[0])
+                && words::names_choice(cells[0])
+                && rows[1..].iter().all(|row| words::header(self.grid.stores[0].text(*row)).is_none())
+        };
         // Lists may have numbers for names, but two words above figures are a header, and so are years above what is none.
-        let years = || above.is_empty() && self.are_years(rows, numeric);
+        let years = || above.is_empty() && (self.are_years(rows, numeric) || heads_names());
         if 10 * digits > 3 * numeric.len() && (!above.is_empty() || there < digits + 2) && !years() {
             return false;
         }
@@ -520,6 +525,10 @@ fn mark_answers(columns: &mut [Column]) {
     for (column, own) in columns.iter_mut().zip(&asked) {
         column.answers =
             own.as_ref().is_some_and(|own| asked.iter().flatten().any(|other| other.0 != own.0 && other.1 == own.1));
+        // Beside `Approved` alone, `Rejected` is the other answer.
+        if column.answers && Word::No.is(&column.name) && asked.iter().flatten().count() == 2 {
+            column.account = None;
+        }
     }
 }
 
@@ -543,7 +552,10 @@ fn filled_down(
 ) -> Column {
     let column = Column::new(at, name, above, cells, texts);
     let names = column.kind == Kind::Text
-        && matches!((at, column.header), (0, None) | (_, Some(Header::Contest | Header::Place)));
+        && match column.header {
+            None => at == 0 && column.cells.windows(2).all(|pair| pair.contains(&0)),
+            Some(header) => matches!(header, Header::Contest | Header::Place),
+        };
     let once = column.distinct == column.filled && column.filled > 1 && 2 * column.filled <= column.cells.len() + 1;
     if !(names && once && column.cells[0] > 0) {
         return column;

@@ -1,6 +1,12 @@
 //! What this crate asks and notes: in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
+    "“{}” may be one more of them. If so, add --column option={all}."
+        "«{}» де солардың бірі болуы мүмкін. Олай болса, --column option={all} қосыңыз."
+        "«{}» может быть ещё одним из них. Если так, добавьте --column option={all}."
+    "“{}” has the largest figure. Is it a total or a number of voters?"
+        "Ең үлкен сан – «{}». Бұл қосынды не сайлаушылар саны ма?"
+        "Наибольшее число – у «{}». Это итог или число избирателей?"
     "{place} seems to have been counted again. Is the first count left out?"
         "{place} қайта саналған сияқты. Алғашқы санақ есептен шығарыла ма?"
         "{place}: похоже, голоса пересчитывали. Исключить первый подсчёт?"
@@ -163,9 +169,6 @@ saylau_tally::message::texts! {
     "“{}” has as many votes as all others together."
         "“{}” дауысы қалғандарының бәрін қосқандағыдай."
         "У «{}» столько же голосов, сколько у всех остальных вместе."
-    "“{}” is called a total and has the most votes."
-        "“{}” жиынтық деп аталған, дауысы ең көп."
-        "«{}» называется итогом и имеет больше всего голосов."
     "All others together have a multiple of the votes of “{}”."
         "Қалғандарының бәрінің дауысы “{}” дауысынан бірнеше есе, дәл еселі көп."
         "У всех остальных вместе голосов ровно в несколько раз больше, чем у «{}»."
@@ -250,9 +253,6 @@ saylau_tally::message::texts! {
     "No header says that these are votes; they could be other figures, such as population."
         "Бұлардың дауыс екені тақырыптарда айтылмаған; бұл, мысалы, тұрғындар саны болуы мүмкін."
         "В заголовках не сказано, что это голоса; это может быть, например, число жителей."
-    "“{}” may be one more of them, or number the rows."
-        "“{}” де солардың бірі немесе жол нөмірі болуы мүмкін."
-        "«{}» может быть ещё одним из них или номером строки."
     "They make more or far less than “{}”."
         "Олардың қосындысы “{}” санынан көп не әлдеқайда аз."
         "В сумме их больше или намного меньше, чем «{}»."

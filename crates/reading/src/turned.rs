@@ -64,7 +64,8 @@ fn places(grid: &Grid, rows: &[usize], at: usize) -> Option<Vec<usize>> {
     // A column of remarks is no place; one without any figure is.
     let is_place = |other: &usize| {
         let cells = || named.iter().map(|(_, row)| text(*row, *other));
-        cells().any(is_number) || cells().all(words::is_nothing)
+        cells().any(is_number)
+            || rows.iter().filter(|row| text(**row, *other).contains(char::is_alphabetic)).count() < 3
     };
     let places: Vec<usize> =
         if at + 1 == grid.stores.len() { 0..at } else { at + 1..grid.stores.len() }.filter(is_place).collect();
@@ -74,6 +75,7 @@ fn places(grid: &Grid, rows: &[usize], at: usize) -> Option<Vec<usize>> {
         let header = |at: usize| words::header(text(*row, at));
         let people = |header| matches!(header, Some(Header::Choice | Header::Party | Header::List));
         let are_places = places.len() > 2
+            && places[0] == at + 1
             && !places.iter().any(|at| {
                 text(*row, *at).contains('%')
                     || words::speaks_of_votes(text(*row, *at))

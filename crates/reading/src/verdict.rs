@@ -14,7 +14,7 @@ use crate::objections::{cautions, objection};
 use crate::table::{Counts, Table};
 use crate::told::Is;
 use crate::words::{self, Account, Header, Word};
-use crate::{shares, unread};
+use crate::{rivals, shares};
 
 /// What a table says.
 #[derive(Debug)]
@@ -122,9 +122,9 @@ pub fn read(table: &Table) -> Verdict<'_> {
 /// The only reading, unless something speaks against it or depends on what a person knows.
 fn examine<'t>(table: &'t Table, mut proposal: Proposal<'t>) -> Verdict<'t> {
     proposal.judged.notes.extend(cautions(table, &proposal));
-    let more = [files::again(table, &proposal.judged.facts), unread::contests(table, &proposal)];
+    let more = files::again(table, &proposal.judged.facts).into_iter().chain(rivals::doubts(table, &proposal));
     let mut open = Vec::new();
-    for doubt in std::mem::take(&mut proposal.judged.doubts).into_iter().chain(more.into_iter().flatten()) {
+    for doubt in std::mem::take(&mut proposal.judged.doubts).into_iter().chain(more) {
         let given = |(answer, change): &(Message, Change)| (answer.clone(), judge(change.of(&proposal.judged.facts)));
         let given: Vec<(Message, Judged)> = doubt.answers.iter().map(given).collect();
         if given[1..].iter().any(|(_, other)| differ(&given[0].1, other)) {
@@ -295,7 +295,9 @@ fn open(table: &Table) -> Message {
         );
     }
     let odd = |column: &Column| (0..table.rows()).find(|&row| column.figure(row) == Figure::Odd);
-    let mut votes = table.columns.iter().filter(|one| one.header == Some(Header::Votes) && one.whole() > 0);
+    let mut votes = table.columns.iter().filter(|one| {
+        one.header == Some(Header::Votes) && one.texts.iter().any(|text| text.starts_with(char::is_numeric))
+    });
     if let Some((column, row)) = votes.find_map(|column| Some((column, odd(column)?))) {
         return say!(
             "“{}” holds “{}” in line {}, which is no number of votes. Correct it and count the file again.",
@@ -446,7 +448,9 @@ fn nameless<'t>(table: &'t Table, texts: &[&'t Column]) -> Vec<Proposal<'t>> {
         .iter()
         .any(|column| column.kind == Kind::Text && matches!(column.header, Some(Header::Place | Header::Contest)));
     // A name and its votes, and nothing else: that's who stands.
-    let only = table.columns.iter().filter(|column| column.kind != Kind::Share).count() == 2 && rows <= LISTED;
+    let only = table.columns.iter().filter(|column| column.kind != Kind::Share && 2 * column.filled > rows).count()
+        == 2
+        && rows <= LISTED;
     for column in finest {
         // Names beside those of places are people or parties.
         let clear = alone

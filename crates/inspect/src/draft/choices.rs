@@ -312,7 +312,9 @@ fn give(group: &mut Inspected, role: Role, positions: &[usize]) {
     let layout = match role {
         Role::Choice if group.roles.of(Role::Votes).is_empty() => Layout::Choice,
         Role::Choice | Role::Votes => Layout::Long,
-        Role::Option if matches!(group.roles.layout, Layout::Register | Layout::Unknown) => Layout::Wide,
+        Role::Option if matches!(group.roles.layout, Layout::Register | Layout::Unknown | Layout::Choice) => {
+            Layout::Wide
+        }
         _ => group.roles.layout,
     };
     group.roles.layout = layout;

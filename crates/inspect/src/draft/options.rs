@@ -109,8 +109,11 @@ fn mark(account: Option<Account>) -> Option<&'static str> {
 }
 
 pub(super) fn role(name: &str) -> Option<&'static str> {
-    // `Yes, I agree`.
-    let begins = || headers::read(name.split_once(',')?.0).filter(|says| matches!(says, Says::Yes | Says::No));
+    // `Yes, I agree`, `Against the levy`.
+    let begins = || {
+        headers::read(name.split_once(',').or(name.split_once(" the "))?.0)
+            .filter(|says| matches!(says, Says::Yes | Says::No))
+    };
     match headers::read(name).or_else(begins) {
         _ if is_write_in(name) => Some("write-in"),
         Some(Says::AgainstAll) => Some("against-all"),

@@ -162,19 +162,20 @@ impl<'t> Reader<'t, '_> {
     }
 
     /// A code of a contest gives way to the name beside it.
-    fn name_codes(&self, contests: &mut [&'t Column]) {
+    fn name_codes(&self, contests: &mut Vec<&'t Column>) {
         let rows = self.table.rows();
         for contest in contests.iter_mut().filter(|contest| contest.kind == Kind::Figure) {
             let by_code = Groups::by(&[contest], rows);
             let name = self.table.columns.iter().find(|column| {
                 column.kind == Kind::Text
-                    && column.header.is_none()
+                    && words::header(&column.name).is_none()
                     && column.distinct == contest.distinct
                     && column.distinct > 1
                     && by_code.tell(column, 100)
             });
             *contest = name.unwrap_or(contest);
         }
+        contests.dedup_by_key(|column| column.at);
     }
 
     /// Whether a column names the choice, or what stands around it.

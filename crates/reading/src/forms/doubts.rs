@@ -1,5 +1,7 @@
 //! What speaks against columns as choices, or against their figures as votes.
 
+use std::collections::BTreeSet;
+
 use saylau_tally::message::{Message, say};
 
 use super::Proof;
@@ -87,7 +89,9 @@ impl Doubts<'_, '_> {
     fn contradicts(&self, column: &Column, kind: Is) -> Option<Message> {
         match kind {
             Is::Code(Code::Maybe) if !self.clear || self.is_like_them(column) => {
-                Some(say!("“{}” may be one more of them, or number the rows.", column.name))
+                let all: BTreeSet<usize> = self.columns.iter().chain([&column]).map(|column| column.at + 1).collect();
+                let all = all.iter().map(usize::to_string).collect::<Vec<_>>().join(",");
+                Some(say!("“{}” may be one more of them. If so, add --column option={all}.", column.name))
             }
             Is::Account(Account::Electors) => {
                 let all: u128 = self.columns.iter().map(|column| column.whole()).sum();

@@ -66,7 +66,7 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
     for (column, kind) in figures.iter().zip(&mut kinds) {
         let voters = matches!(kind, Is::Account(Account::Electors | Account::Ballots));
         let told = table.told.columns.iter().any(|(at, _)| *at == column.at);
-        let is_party = || Word::Together.is(&column.name) && column.whole().abs_diff(all) > all / 10;
+        let is_party = || Word::Together.is(&column.name) && column.whole().abs_diff(all) > all / 30;
         if !told && column.kind == Kind::Figure && ((voters && !table.grouped && column.whole() < most) || is_party()) {
             *kind = Is::Open;
         }
@@ -182,6 +182,7 @@ let pairs = Groups::by(&[one, other], all_rows).first.iter().filter(has_both).co
             needed = others;
         }
     }
+    needed.retain(|column| 2 * column.texts.iter().filter(|text| words::is_way(text)).count() <= column.distinct);
     !needed.iter().enumerate().any(|(at, one)| needed[at + 1..].iter().any(|other| cross(one, other)))
 }
 

@@ -25,7 +25,7 @@ use crate::words::{self, Account, Header, Word};
 const SUMMED: usize = 400;
 
 /// So many columns with names of their own are places and no measures.
-pub(super) const PLACES: usize = 10;
+const PLACES: usize = 10;
 
 /// So many columns are proposed as votes where nothing says which they are.
 pub(super) const PROPOSED: usize = 5;
@@ -53,7 +53,7 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
         return if is_protocol(votes, figures) { Vec::new() } else { one(votes, Votes::Header) };
     }
     if table.told.says_votes() {
-        return reader.read(&said, proof, Votes::Header).into_iter().collect();
+        return said.first().and_then(|_| reader.read(&said, proof, Votes::Header)).into_iter().collect();
     }
     let found = if (2..SUMMED).contains(&figures.len()) { sums::of_columns(figures) } else { Vec::new() };
     if !said.is_empty() {
@@ -70,8 +70,10 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
         let apart = said.len() <= PROPOSED && found.iter().all(|(_, proposal)| side_by_side(proposal, &found[0].1));
         return if apart { join(found).into_iter().collect() } else { found.into_iter().map(|(_, one)| one).collect() };
     }
-    // Whoever stands beside a yes and a no gave them or got them.
-    if figures.iter().filter(|column| column.answers).count() > 1 {
+    // A party beside a yes and a no gave them.
+    if figures.iter().filter(|column| column.answers).count() > 1
+        && choice.named.iter().all(|column| column.header != Some(Header::Choice))
+    {
         return Vec::new();
     }
     // Seats add up as well, and where choices stand side by side their votes do.
@@ -79,6 +81,18 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
         Some(Account::Other) => false,
         // Parties are counted by their shares, and people by their ages.
         Some(Account::Total) => sum.parts().all(|part| figures[part].name.chars().any(char::is_alphabetic)),
+        // Nothing else names places, so the columns do.
+        None if proof == Proof::Headers
+            && sum.total == sum.last + 1
+            && sum.last > sum.first + 1
+            && table.counts != Some(Counts::Others)
+            && table.rows() < CROWD
+            && table.columns.iter().all(|column| {
+                (column.kind != Kind::Text && !column.coded()) || is(column, &[Header::Choice, Header::Party])
+            }) =>
+        {
+            true
+        }
         _ => sum.parts().all(|part| words::is_way(&figures[part].name)),
     };
     if let Some(sum) = found.iter().find(said_sum) {

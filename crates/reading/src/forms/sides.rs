@@ -400,7 +400,12 @@ fn by_number<'t>(columns: &[&'t Column]) -> Option<Vec<Group<'t>>> {
             .unwrap_or_else(|| name[name.trim_end_matches(|letter: char| letter.is_ascii_digit()).len()..].to_owned());
         put(&mut groups, &number, column);
     }
-    let years = columns.iter().all(|column| words::election_of(&column.name).is_some());
+    // `Lab 2019` may stand beside `Lab`.
+    let is_dated = |column: &&Column| words::election_of(&column.name).is_some();
+    let has_twin = |column: &&&Column| {
+        !is_dated(column) && columns.iter().any(|other| is_dated(other) && other.name.contains(&column.name))
+    };
+    let years = columns.iter().all(is_dated) || columns.iter().filter(has_twin).count() > 1;
     let several = groups.len() > 1 && groups.iter().all(|group| group.columns.len() > 1);
     (several && (years || vote_alike(&groups))).then_some(groups)
 }

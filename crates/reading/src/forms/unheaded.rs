@@ -3,7 +3,7 @@
 use saylau_tally::message::say;
 
 use super::evidence::counts_many;
-use super::rows::{PLACES, PROPOSED, Reader};
+use super::rows::{PROPOSED, Reader};
 use super::{Proof, Proposal, Votes};
 use crate::column::Column;
 use crate::shares;
@@ -24,7 +24,7 @@ pub(super) fn unheaded<'t>(reader: &Reader<'t, '_>, open: &[&'t Column], proof: 
     };
     let people = reader.choice.named.iter().any(|column| column.header == Some(Header::Choice));
     // Places may stand side by side, and nothing states their sum.
-    let together = ((open.len() > 1 && people) || open.len() >= PLACES)
+    let together = (open.len() > if people { 1 } else { 2 } && !open.iter().any(|column| column.answers))
         .then(|| ask(open, say!("No header says that these figures are votes, and none that they are added up.")));
     together
         .flatten()

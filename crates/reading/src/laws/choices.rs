@@ -24,6 +24,12 @@ struct Choice {
     place: Option<u32>,
 }
 
+impl Choice {
+    fn without(&self) -> Change {
+        Change::WithoutChoices([(self.contest, self.number)].into_iter().collect())
+    }
+}
+
 impl Judged<'_> {
     /// Two choices of a contest that never stand in one place, one name holding the words of the other, may be one.
     pub(super) fn spellings(&mut self) {
@@ -220,26 +226,6 @@ fn total<'c>(facts: &Facts, rest: &[&'c Choice]) -> Option<&'c Choice> {
     people.iter().find(is_sum).map(|choice| **choice)
 }
 
-/// `Senate_Total` may be a name, but whoever is called so and has the most votes is asked about. So is `State Votes`, with half of them.
-fn called_a_total<'c>(facts: &Facts, options: &[&'c Choice]) -> Option<&'c Choice> {
-    let first = *options
-        .iter()
-        .max_by_key(|choice| choice.votes)
-        .filter(|_| options.len() > 2 && !facts.stated && !facts.ballots)?;
-    let name = |choice: &Choice| &facts.choices[choice.number as usize].text;
-    let is_total = words::norm(name(first)).split(' ').any(|word| matches!(word, "total" | "totals" | "subtotal"));
-    let all: u128 = options.iter().map(|choice| u128::from(choice.votes)).sum();
-    let half = 100 * u128::from(first.votes) < 51 * all;
-    let speaks = |choice: &Choice| {
-        (words::ends_in_votes(name(choice)) && words::speaks_of_votes(name(choice)))
-            || (half && words::hints_at_account(name(choice)))
-    };
-    let is_all = 100 * u128::from(first.votes) > 49 * all
-        && speaks(first)
-        && 2 * options.iter().filter(|choice| speaks(choice)).count() < options.len();
-    (is_total || is_all).then_some(first)
-}
-
 /// The last of a list, if it leads and is the sum of `all` others or the majority of the other `options`.
 fn below_the_rest<'c>(options: &[&'c Choice], all: &[&Choice]) -> Option<&'c Choice> {
     let (last, above) = options
@@ -254,10 +240,7 @@ fn below_the_rest<'c>(options: &[&'c Choice], all: &[&Choice]) -> Option<&'c Cho
 fn is_sum(choice: &Choice, reason: &Message) -> Doubt {
     Doubt {
         question: say!("{reason} Is it their sum?"),
-        answers: vec![
-            (say!("no, a choice"), Change::None),
-            (say!("yes"), Change::WithoutChoice(choice.contest, choice.number)),
-        ],
+        answers: vec![(say!("no, a choice"), Change::None), (say!("yes"), choice.without())],
     }
 }
 
@@ -328,11 +311,8 @@ fn contest(facts: &Facts, group: &[Choice], (all, usual): (u128, bool)) -> (Sums
     {
         doubts.push(Doubt {
             question: say!("“{}” stands last and has the largest figure. Is it a candidate?", name(choice).text),
-            answers: vec![(say!("yes"), Change::None), (say!("no"), Change::WithoutChoice(number, choice.number))],
+            answers: vec![(say!("yes"), Change::None), (say!("no"), choice.without())],
         });
-    }
-    if let Some(choice) = called_a_total(facts, &options) {
-        doubts.push(is_sum(choice, &say!("“{}” is called a total and has the most votes.", name(choice).text)));
     }
     // Counted twice, the others have twice as many votes as their sum.
     let all = options.iter().fold(0_u128, |sum, choice| sum.wrapping_add(choice.print));

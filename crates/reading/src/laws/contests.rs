@@ -6,6 +6,7 @@ use saylau_tally::message::say;
 
 use super::{Change, Doubt, Judged};
 use crate::sums::{BIT, Marks, bits, of_runs};
+use crate::words::Word;
 
 impl Judged<'_> {
     /// Leaves out the contests of a single row that are the sums of others: somebody would win them.
@@ -33,8 +34,13 @@ impl Judged<'_> {
         let ([contest], facts) = (&self.contests[..], &self.facts) else { return None };
         // Each place leads to the first one of its group.
         let mut first: Vec<u32> = (0..).take(facts.places.count()).collect();
+        let everywhere: Vec<bool> = facts.choices.iter().map(|choice| Word::Unnamed.is(&choice.text)).collect();
         let mut homes = vec![None; facts.choices.len()];
-        for fact in facts.list.iter().filter(|fact| fact.figure > 0 && facts.is_choice(fact)) {
+        for fact in facts
+            .list
+            .iter()
+            .filter(|fact| fact.figure > 0 && facts.is_choice(fact) && !everywhere[fact.choice as usize])
+        {
             let [one, other] = [*homes[fact.choice as usize].get_or_insert(fact.place), fact.place]
                 .map(|place| group(&mut first, place));
             first[one.max(other) as usize] = one.min(other);
@@ -42,7 +48,8 @@ impl Judged<'_> {
         let groups: Vec<u32> = (0..).take(first.len()).map(|place| group(&mut first, place)).collect();
         let home = |choice: u32| homes[choice as usize].map(|place| groups[place as usize]);
         let (leader, most) = *contest.options.iter().max_by_key(|(_, votes)| *votes)?;
-        let others = contest.options.iter().filter(|(choice, _)| home(*choice) != home(leader));
+        let others =
+            contest.options.iter().filter(|(choice, _)| home(*choice).is_some() && home(*choice) != home(leader));
         let (other, _) = *others.max_by_key(|(_, votes)| *votes).filter(|(_, votes)| *votes > most / 10)?;
         contest.options.iter().filter(|(choice, _)| home(*choice) == home(leader)).nth(1)?;
         let [leader, other] = [leader, other].map(|choice| &facts.choices[choice as usize].text);

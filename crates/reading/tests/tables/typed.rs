@@ -61,3 +61,38 @@ fn rounds_and_shares_are_not_added_to_the_votes() {
         &[("", "Kim", 210)],
     );
 }
+
+#[test]
+fn a_number_of_voters_under_an_unknown_name_does_not_win() {
+    asks("Station,Turnout so far,Lee,Kim\n1,850,510,402\n2,590,400,211\n", "a number of voters");
+    asks("Station,Xq,Yes,No\n1,915,510,402\n2,613,400,211\n", "a number of voters");
+    is(
+        &leaders("Stimmbezirk;Wähler;CSU;Freie Wähler;SPD\nA;995;402;510;77\nB;705;211;400;90\n"),
+        &[("", "Freie Wähler", 910)],
+    );
+}
+
+#[test]
+fn an_earlier_election_is_a_contest_of_its_own() {
+    is(
+        &leaders("Station,Lab,Con,Lab 2019,Con 2019\nA,510,402,380,600\nB,400,211,310,450\n"),
+        &[("", "Lab", 910), ("2019", "Con 2019", 1050)],
+    );
+}
+
+#[test]
+fn candidates_do_not_each_win_the_office_they_hold() {
+    asks("Кандидат;Должность;Голосов\nАхметов;аким района;51\nКим;директор школы;40\nЛи;врач;7\n", "several contests");
+}
+
+#[test]
+fn votes_are_not_taken_for_numbers_of_places() {
+    asks("Polling station,Ward,Day,Fox\nLibrary,510,402,77\nSchool,400,211,90\nChurch,300,350,45\n", "option=2,3,4");
+    is(&leaders("Station,Day,Fox,Lee\nA,4,9,15\nB,8,2,16\nC,3,5,17\n"), &[("", "Lee", 48)]);
+}
+
+#[test]
+fn a_station_may_have_a_row_for_each_way_of_voting() {
+    let text = "Precinct,Type,Cole,Day\n1,Election Day,300,295\n1,Mail,210,107\n1,Total,510,402\n2,Election Day,250,148\n2,Mail,150,63\n2,Total,400,211\n";
+    is(&leaders(text), &[("", "Cole", 910)]);
+}

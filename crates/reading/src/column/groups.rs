@@ -1,0 +1,177 @@
+//! Rows that have the same names in some columns.
+
+use rustc_hash::{FxHashMap, FxHashSet};
+
+use super::Column;
+
+/// Which rows have the same name: a number for each row, counted from 0 in the order of their first rows.
+#[derive(Clone, Debug, Default)]
+pub struct Groups {
+    /// The group of each row.
+    pub of: Vec<u32>,
+    /// The first row of each group.
+    pub first: Vec<u32>,
+}
+
+impl Groups {
+    /// All rows together.
+    pub fn one(rows: usize) -> Self {
+        Self { of: vec![0; rows], first: if rows > 0 { vec![0] } else { Vec::new() } }
+    }
+
+    /// Rows that have the same names in all these columns.
+    pub fn by(columns: &[&Column], rows: usize) -> Self {
+        columns.iter().fold(Self::one(rows), |groups, column| groups.and(column))
+    }
+
+    /// Rows of one group that have the same name in this column, too.
+    #[must_use]
+    pub fn and(&self, column: &Column) -> Self {
+        if column.filled == 0 {
+            return self.clone();
+        }
+        self.numbered(column.texts.len(), |row| column.name_code(row))
+    }
+
+    /// Rows of one group that are in one group of the others, too.
+    #[must_use]
+    pub fn with(&self, other: &Self) -> Self {
+        if other.count() == 1 || self.count() == self.of.len() {
+            return self.clone();
+        }
+        self.numbered(other.count(), |row| other.of[row])
+    }
+
+    pub(crate) fn split(&self, value: impl Fn(usize) -> u32) -> Self {
+        let values = (0..self.of.len()).map(&value).max().map_or(0, |most| most as usize + 1);
+        self.numbered(values, value)
+    }
+
+    /// Rows of one group that have the same value, too, which is less than `values`.
+    fn numbered(&self, values: usize, value: impl Fn(usize) -> u32) -> Self {
+        let mut known = Pairs::new(self.count(), values, self.of.len());
+        let mut first = Vec::new();
+        let mut last = (u32::MAX, u32::MAX, 0);
+        let of = self.of.iter().enumerate().map(|(row, &group)| {
+            let value = value(row);
+            if (group, value) != (last.0, last.1) {
+                let next = u32::try_from(first.len()).unwrap_or(u32::MAX);
+                let number = known.number(group, value, next);
+                if number == next {
+                    first.push(u32::try_from(row).unwrap_or(u32::MAX));
+                }
+                last = (group, value, number);
+            }
+            last.2
+        });
+        let of = of.collect();
+        Self { of, first }
+    }
+
+    /// For each group, whether it has rows with different values.
+    pub fn several(&self, value: impl Fn(usize) -> u32) -> Vec<bool> {
+        let mut first = vec![u32::MAX; self.count()];
+        let mut several = vec![false; self.count()];
+        for (row, &group) in self.of.iter().enumerate() {
+            let value = value(row);
+            let known = &mut first[group as usize];
+            if *known == u32::MAX {
+                *known = value;
+            }
+            several[group as usize] |= *known != value;
+        }
+        several
+    }
+
+    /// Whether the rows of most groups follow each other.
+    pub fn are_sorted(&self) -> bool {
+        2 * self.of.chunk_by(|one, next| one == next).count() < 3 * self.count()
+    }
+
+    /// How many groups there are.
+    pub fn count(&self) -> usize {
+        self.first.len()
+    }
+
+    /// Whether the name in a column follows from the group in nearly all rows, so that it tells nothing new: at most `percent` pairs for a hundred groups.
+    pub fn tell(&self, column: &Column, percent: usize) -> bool {
+        let most = self.count() * percent / 100;
+        let mut value = vec![u32::MAX; self.count()];
+        let mut more: FxHashSet<u64> = FxHashSet::default();
+        let mut pairs = 0;
+        for (row, &group) in self.of.iter().enumerate() {
+            let name = column.name_code(row);
+            let known = &mut value[group as usize];
+            if *known == u32::MAX {
+                *known = name;
+                pairs += 1;
+            } else if *known != name && more.insert(u64::from(group) << 32 | u64::from(name)) {
+                pairs += 1;
+                if pairs > most {
+                    return false;
+                }
+            }
+        }
+        pairs <= most
+    }
+}
+
+/// Numbers for pairs of a group and a value.
+enum Pairs {
+    /// A place for each pair there may be, where they are few.
+    Table(Vec<u32>, usize),
+    /// The pairs of each group behind each other, for most groups have few; the others are in the map.
+    Lists {
+        /// For each group its last pair.
+        last: Vec<u32>,
+        /// For each pair its value and the pair of the same group before it.
+        pairs: Vec<(u32, u32)>,
+        others: FxHashMap<u64, u32>,
+    },
+}
+
+/// So many pairs of a group are looked through.
+const LISTED: usize = 16;
+
+impl Pairs {
+    fn new(groups: usize, values: usize, rows: usize) -> Self {
+        match groups.checked_mul(values).filter(|pairs| *pairs <= rows.max(1 << 12)) {
+            Some(pairs) => Self::Table(vec![u32::MAX; pairs], values),
+            None => Self::Lists { last: vec![u32::MAX; groups], pairs: Vec::new(), others: FxHashMap::default() },
+        }
+    }
+
+    /// The number of a pair, which is the `next` one where it has not come yet.
+    #[inline(always)]
+    #[allow(clippy::inline_always, reason = "it is called for each row, many times over")]
+    fn number(&mut self, group: u32, value: u32, next: u32) -> u32 {
+        match self {
+            Self::Table(numbers, values) => {
+                let number = &mut numbers[group as usize * *values + value as usize];
+                if *number == u32::MAX {
+                    *number = next;
+                }
+                *number
+            }
+            Self::Lists { last, pairs, others } => {
+                let mut at = last[group as usize];
+                for _ in 0..LISTED {
+                    let Some(&(known, before)) = pairs.get(at as usize) else {
+                        pairs.push((value, std::mem::replace(&mut last[group as usize], next)));
+                        return next;
+                    };
+                    if known == value {
+                        return at;
+                    }
+                    at = before;
+                }
+                let number = *others.entry(u64::from(group) << 32 | u64::from(value)).or_insert(next);
+                if number == next {
+                    // Every number has its place, and this one is never the last of its group.
+                    pairs.push((value, u32::MAX));
+                }
+                number
+            }
+        }
+    }
+}

@@ -1,0 +1,213 @@
+//! How numbers and days are written.
+
+/// How a cell is written.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Written {
+    /// A whole number that no other reading has.
+    Whole(u64),
+    /// `1.234`: thousands in one country, a fraction in another.
+    Dotted(u64),
+    /// A number that counts nothing.
+    Broken,
+    Text,
+}
+
+/// What a text looks like where a number is expected.
+pub(super) fn written(text: &str) -> Written {
+    let full_width: String;
+    let text = if text.is_ascii() {
+        text
+    } else {
+        full_width = text.chars().map(plain_digit).collect();
+        &full_width
+    };
+    let Some(first) = text.bytes().next() else { return Written::Text };
+    if !first.is_ascii_digit() && !matches!(first, b'-' | b'.' | b',') {
+        return Written::Text;
+    }
+    if let Some(number) = digits(text).or_else(|| text.strip_suffix('.').and_then(digits)) {
+        return Written::Whole(number);
+    }
+    let (body, percent) = match text.strip_suffix('%') {
+        Some(rest) => (rest.strip_suffix(' ').unwrap_or(rest), true),
+        None => (text, false),
+    };
+    let unsigned = body.strip_prefix('-').unwrap_or(body);
+    if percent || unsigned.len() < body.len() {
+        return if fraction(unsigned).is_some() || digits(unsigned).is_some() {
+            Written::Broken
+        } else {
+            Written::Text
+        };
+    }
+    if let Some(number) = groups(text, &[' ', ',', '\'', '’']) {
+        return Written::Whole(number);
+    }
+    if let Some(number) = groups(text, &['.']) {
+        return Written::Dotted(number);
+    }
+    // Statistics programs write `1e3` and `1e+05`.
+    let short = text.split_once('e').map(|(digits, power)| (digits, power.strip_prefix('+').unwrap_or(power)));
+    if let Some(number) = text.split_once('E').or(short).and_then(|(digits, power)| with_power(digits, power)) {
+        return Written::Whole(number);
+    }
+    // Spreadsheets leave out digits so: `1.34E+05`.
+    let short = text.split_once("E+").or_else(|| text.split_once("E-"));
+    if short
+        .is_some_and(|(digit, power)| digits(power).is_some() && (fraction(digit).is_some() || digits(digit).is_some()))
+    {
+        return Written::Broken;
+    }
+    match fraction(text) {
+        Some((whole, behind)) => near_whole(whole, behind).map_or(Written::Broken, Written::Whole),
+        None => Written::Text,
+    }
+}
+
+/// Digits of any width are digits, and blanks of any width are blanks.
+fn plain_digit(letter: char) -> char {
+    match letter {
+        '０'..='９' => char::from_digit(u32::from(letter) - u32::from('０'), 10).unwrap_or(letter),
+        '\u{a0}' | '\u{202f}' | '\u{2009}' => ' ',
+        '−' => '-',
+        _ => letter,
+    }
+}
+
+/// No figure of votes is larger.
+const LARGEST: u64 = 1 << 54;
+
+fn digits(text: &str) -> Option<u64> {
+    let number = (!text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())).then(|| text.parse().ok());
+    number.flatten().filter(|number| *number <= LARGEST)
+}
+
+/// A number whose thousands stand apart.
+fn groups(text: &str, marks: &[char]) -> Option<u64> {
+    let mut parts = text.split(marks);
+    let first = parts.next().filter(|first| (1..=3).contains(&first.len()))?;
+    let mut number = digits(first)?;
+    let mut more = false;
+    for part in parts {
+        number = number.checked_mul(1000)?.checked_add(digits(part).filter(|_| part.len() == 3)?)?;
+        more = true;
+    }
+    more.then_some(number)
+}
+
+/// The whole number that a program wrote with all its digits: `1.1289335E7`.
+fn with_power(number: &str, power: &str) -> Option<u64> {
+    let (whole, behind) = number.split_once('.').unwrap_or((number, ""));
+    let power: usize = power.parse().ok().filter(|_| power.bytes().all(|byte| byte.is_ascii_digit()))?;
+    let behind = behind.trim_end_matches('0');
+    (behind.len() <= power && power < 16).then(|| digits(&format!("{whole}{behind:0<power$}"))).flatten()
+}
+
+/// What stands before and behind the mark of a fraction.
+fn fraction(text: &str) -> Option<(&str, &str)> {
+    let (whole, behind) = text.split_once(['.', ','])?;
+    let is_digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());
+    (is_digits(whole) && !behind.is_empty() && is_digits(behind)).then_some((whole, behind))
+}
+
+/// The whole number that went through a spreadsheet: `12.0`, `640743.0000000001`, `640742.9999999999`.
+fn near_whole(whole: &str, behind: &str) -> Option<u64> {
+    let number = digits(whole)?;
+    let zeros = behind.bytes().all(|byte| byte == b'0');
+    if (zeros && behind.len() != 3) || (behind.len() > 5 && behind.starts_with("00000")) {
+        return Some(number);
+    }
+    (behind.len() > 5 && behind.starts_with("99999")).then(|| number.checked_add(1)).flatten()
+}
+
+/// Whether a text holds a year, and no other number, such as `Year_2016`.
+pub(super) fn holds_year(text: &str) -> bool {
+    let mut numbers =
+        text.split(|letter: char| !letter.is_ascii_digit()).filter(|digits| !digits.is_empty()).peekable();
+    numbers.peek().is_some() && numbers.all(|digits| digits.len() == 4 && digits.starts_with(['1', '2']))
+}
+
+/// Whether a text is a year or a day, with or without an hour.
+pub(super) fn is_time(text: &str) -> bool {
+    let day = text.split(' ').next().unwrap_or_default().split('T').next().unwrap_or_default();
+    let parts: Vec<&str> = day.split(['-', '/', '.']).collect();
+    let year = |part: &str| part.len() == 4 && ["18", "19", "20"].contains(&&part[..2]) && digits(part).is_some();
+    let short = |part: &str| matches!(part.len(), 1 | 2) && digits(part).is_some();
+    if !text.is_ascii() {
+        return false;
+    }
+    match parts[..] {
+        [one] => year(one) && text.len() == 4,
+        [first, second] => year(first) && short(second),
+        [first, second, third] => short(second) && ((year(first) && short(third)) || (short(first) && year(third))),
+        _ => false,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn column(name: &str, rows: &[&str]) -> Column {
+        let mut texts: Vec<Box<str>> = vec!["".into()];
+        let cells = rows.iter().map(|row| {
+            let at = texts.iter().position(|text| **text == **row).unwrap_or_else(|| {
+                texts.push((*row).into());
+                texts.len() - 1
+            });
+            u32::try_from(at).expect("few texts")
+        });
+        let cells = cells.collect();
+        Column::new(0, name.to_owned(), String::new(), cells, texts)
+    }
+
+    #[test]
+    fn an_odd_cell_is_odd_in_its_own_row() {
+        let votes = column("votes", &["12", "n/a", "17*", "1,204", "9.0", "３４"]);
+        assert_eq!(votes.kind, Kind::Figure);
+        assert_eq!(column("votes", &["1.1289335E7", "1.027801E7"]).number(1), 10_278_010);
+        assert_eq!(column("votes", &["1.34E+05", "1.2E+05"]).kind, Kind::Share);
+        assert_eq!(column("votes", &["999", "1e3", "1e+05", "97541."]).whole(), 199_540);
+        let figures: Vec<Figure> = (0..6).map(|row| votes.figure(row)).collect();
+        let whole = Figure::Whole;
+        assert_eq!(figures, [whole(12), Figure::Nothing, Figure::Odd, whole(1204), whole(9), whole(34)]);
+    }
+
+    #[test]
+    fn points_are_between_thousands_where_nothing_speaks_against_it() {
+        assert_eq!(column("", &["1.234", "987"]).number(0), 1234);
+        assert_eq!(column("", &["1.234", "98.7", "1.5"]).kind, Kind::Share);
+    }
+
+    #[test]
+    fn rows_of_one_name_are_together_however_many_names_there_are() {
+        let mut seed = 7_u32;
+        let mut below = |most: u32| {
+            seed = seed.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
+            (seed >> 8) % most
+        };
+        for (groups, values) in [(1, 3), (3, 2000), (2000, 3), (700, 700), (5, 5)] {
+            let pairs: Vec<(u32, u32)> = (0..1500).map(|_| (below(groups), below(values))).collect();
+            let one = Groups::one(pairs.len()).split(|row| pairs[row].0);
+            let found = one.split(|row| pairs[row].1);
+            let mut known: Vec<(u32, u32)> = Vec::new();
+            for (row, pair) in pairs.iter().enumerate() {
+                let at = known.iter().position(|other| other == pair).unwrap_or_else(|| {
+                    known.push(*pair);
+                    assert_eq!(found.first[known.len() - 1] as usize, row);
+                    known.len() - 1
+                });
+                assert_eq!(found.of[row] as usize, at, "{groups} groups, {values} values");
+            }
+            assert_eq!(found.count(), known.len());
+        }
+    }
+
+    #[test]
+    fn numbers_of_one_length_and_years_name_something() {
+        let codes: Vec<String> = (0..30_u32).map(|n| (10_007 + n * n * 97 % 80_000).to_string()).collect();
+        assert!(column("Gemeinde", &codes.iter().map(String::as_str).collect::<Vec<_>>()).numbering);
+        assert!(column("", &["2013", "2009", "2013", "2017", "2021"]).time);
+        assert!(!column("", &["12", "9", "13", "17", "12"]).numbering);
+    }
+}

@@ -1,0 +1,162 @@
+//! Signs that a reading compares the wrong people. Each raises a question that shows both results.
+
+use std::collections::BTreeMap;
+
+use rustc_hash::FxHashSet;
+use saylau_tally::message::say;
+
+use crate::column::{Column, Groups, Kind};
+use crate::forms::{Proposal, Roles};
+use crate::laws::{Change, Doubt, Sums};
+use crate::parties;
+use crate::table::Table;
+use crate::told::Is;
+use crate::words::{self, Account, Header, Word};
+
+/// All that are found.
+pub(crate) fn doubts(table: &Table, proposal: &Proposal) -> impl Iterator<Item = Doubt> + use<> {
+    [no_rival, unread, all_alone].map(|doubt| doubt(table, proposal)).into_iter().flatten()
+}
+
+/// A word within a name decides nothing. It is worth a question where whoever leads is called a total, or is called like voters and has their figures.
+fn no_rival(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
+    let names = &judged.facts.choices;
+    if judged.facts.stated || judged.facts.ballots || table.told.of(Is::Option).next().is_some() {
+        return None;
+    }
+    let is_total = |choice: u32| {
+        words::norm(&names[choice as usize].text).split(' ').any(|word| matches!(word, "total" | "totals" | "subtotal"))
+    };
+    let hints = |choice: u32| {
+        let name = &names[choice as usize].text;
+        // Many people are called Blanco, and blank ballots do not lead.
+        let is_name =
+            parties::is_party(name) || name.split(' ').any(|word| words::account(word) == Some(Account::Invalid));
+        !is_name && (words::hints_at_account(name) || (words::ends_in_votes(name) && words::speaks_of_votes(name)))
+    };
+    let answers = |choice: u32| [Word::Yes, Word::No].iter().any(|answer| answer.is(&names[choice as usize].text));
+    let ballots = table
+        .columns
+        .iter()
+        .filter(|column| {
+            roles.votes.is_empty() && matches!(column.account, Some(Account::Ballots | Account::Valid | Account::Total))
+        })
+        .map(Column::whole)
+        .max();
+    let (mut first, mut suspects) = (None, FxHashSet::default());
+    for Sums { contest, options, accounts } in judged.contests.iter().filter(|sums| sums.options.len() > 2) {
+        let (leader, most) = *options.iter().max_by_key(|(_, votes)| *votes)?;
+        let of = |is: &dyn Fn(u32) -> bool| {
+            options.iter().filter(|(choice, _)| is(*choice)).map(|(_, votes)| u128::from(*votes)).collect::<Vec<_>>()
+        };
+        let stated = accounts
+            .iter()
+            .filter(|(account, _)| *account != Account::Electors)
+            .map(|(_, figure)| u128::from(*figure))
+            .chain(ballots)
+            .max();
+        let counts_them =
+            |others: Vec<u128>| others.len() > 1 && 10 * u128::from(most) > 9 * others.iter().sum::<u128>();
+        let is_suspect: &dyn Fn(u32) -> bool = match leader {
+            _ if stated >= Some(of(&|_| true).iter().sum()) => continue,
+            _ if is_total(leader) => &is_total,
+            _ if hints(leader) && counts_them(of(&|choice| !hints(choice))) => &hints,
+            _ if options.len() < 6 && !answers(leader) && counts_them(of(&answers)) => &|choice| choice == leader,
+            _ => continue,
+        };
+        first.get_or_insert(leader);
+        suspects
+            .extend(options.iter().filter(|(choice, _)| is_suspect(*choice)).map(|(choice, _)| (*contest, *choice)));
+    }
+    Some(Doubt {
+        question: say!(
+            "“{}” has the largest figure. Is it a total or a number of voters?",
+            names[first? as usize].text
+        ),
+        answers: vec![(say!("no, a choice"), Change::None), (say!("yes"), Change::WithoutChoices(suspects))],
+    })
+}
+
+/// An office behind each name may be the one that a candidate holds.
+fn all_alone(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
+    let [at] = roles.contests[..] else { return None };
+    let alone = judged.contests.len() > 1
+        && judged.contests.iter().all(|contest| contest.options.len() < 2)
+        && at > roles.choices[0]
+        && !table.told.is(&table.columns[at], Header::Contest);
+    alone.then(|| Doubt {
+        question: say!("Does “{}” name several contests?", table.columns[at].name),
+        answers: vec![(say!("no"), Change::Together), (say!("yes"), Change::None)],
+    })
+}
+
+/// A column that the reading does not use may name contests.
+fn unread(table: &Table, proposal: &Proposal) -> Option<Doubt> {
+    let Roles { choices, votes, places, contests, .. } = &proposal.roles;
+    let is_unread = |column: &&Column| {
+        column.kind == Kind::Text
+            && column.distinct > 1
+            && [choices, places, contests].iter().all(|used| !used.contains(&column.at))
+    };
+    let mut unread = table.columns.iter().filter(is_unread).filter(|_| !proposal.judged.facts.ballots);
+    let column = if votes.is_empty() {
+        // Most rows have a winner of their own.
+        unread.find(|column| {
+            Word::Winner.heads(&column.name)
+                && column.distinct > 3 * choices.len().max(proposal.judged.contests.len())
+                && 2 * column.distinct > table.rows()
+        })
+    } else {
+        unread.find(|column| may_name_offices(column) && groups_rivals(table, proposal, column))
+    }?;
+    let groups = Groups::by(&[column], table.rows());
+    let names = groups.first.iter().map(|row| column.name_of(*row as usize).to_owned()).collect();
+    let apart = if votes.is_empty() { Change::PlacesApart(Vec::new()) } else { Change::RowsApart(groups.of, names) };
+    Some(Doubt {
+        question: say!("Does “{}” name several contests?", column.name),
+        answers: vec![(say!("no"), Change::None), (say!("yes"), apart)],
+    })
+}
+
+fn may_name_offices(column: &Column) -> bool {
+    let texts = || column.texts[1..].iter().map(AsRef::as_ref);
+    column.header.is_none()
+        && column.account.is_none()
+        && !column.by_sex()
+        && !texts().all(words::is_flag)
+        && !parties::are_parties(texts())
+}
+
+/// Whether a column puts the choices into groups that stand below each other, and are neither alliances of parties nor the elected and the others.
+fn groups_rivals(table: &Table, Proposal { judged, .. }: &Proposal, column: &Column) -> bool {
+    let facts: Vec<_> = judged.facts.list.iter().filter(|fact| judged.facts.is_choice(fact)).take(100_000).collect();
+    let value = |row: u32| column.name_code(row as usize);
+    let mut groups: BTreeMap<u32, BTreeMap<u32, BTreeMap<u32, u128>>> = BTreeMap::new();
+    for fact in facts.iter().filter(|fact| value(fact.row) > 0) {
+        *groups.entry(fact.contest).or_default().entry(value(fact.row)).or_default().entry(fact.choice).or_default() +=
+            u128::from(fact.figure);
+    }
+    let is_split = |(contest, groups): &(&u32, &BTreeMap<u32, BTreeMap<u32, u128>>)| {
+        let standing =
+            judged.contests.iter().find(|sums| sums.contest == **contest).map_or(0, |sums| sums.options.len());
+        let rivals = groups.values().filter(|votes| votes.len() > 1);
+        let mut ranges: Vec<_> =
+            rivals.filter_map(|votes| Some((*votes.values().max()?, *votes.values().min()?))).collect();
+        ranges.sort_unstable();
+        3 * ranges.len() > 2 * groups.len()
+            && 10 * groups.values().map(BTreeMap::len).sum::<usize>() < 12 * standing
+            && matches!(ranges[..], [.., (second, _), (first, last)] if second > last && 5 * second > first)
+    };
+    let mut runs: Vec<_> = facts.iter().map(|fact| (fact.contest, fact.place, value(fact.row))).collect();
+    runs.dedup();
+    let all = runs.len();
+    runs.sort_unstable();
+    runs.dedup();
+    let is_alliance = |party: &Column| {
+        matches!(party.header, Some(Header::Party | Header::List))
+            && Groups::by(&[party], table.rows()).tell(column, 120)
+    };
+    10 * groups.iter().filter(is_split).count() > groups.len()
+        && 10 * all <= 11 * runs.len()
+        && !table.columns.iter().any(is_alliance)
+}
