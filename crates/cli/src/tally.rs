@@ -157,7 +157,7 @@ fn ask_about_numbers(loaded: &Loaded) -> Result<(), Failure> {
     let mut ballots = loaded.mappings.iter().filter_map(|mapping| mapping.columns.get(&Meaning::Ballot)?.first());
     let column = ballots.find_map(|column| column.header.clone().or_else(|| Some(column.position?.to_string())));
     match column {
-        Some(column) if u64::try_from(repeated).unwrap_or(u64::MAX).saturating_mul(MOST_REPEATED) > rows => Err(say!(
+        Some(column) if repeated > 1 && u64::try_from(repeated).unwrap_or(u64::MAX).saturating_mul(MOST_REPEATED) > rows => Err(say!(
             "{repeated} of {rows} ballots have the number of another one and would not count; if each file numbers its own ballots, add --column \"none={column}\"; if files hold the same ballots, leave one out"
         )
         .into()),

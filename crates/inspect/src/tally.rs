@@ -131,8 +131,9 @@ pub(crate) fn read(
         && length > SHORT
         && plain(&groups)
         && untold
-        && let Some(counted) = proven::headed(&paths, &look, options, drafted)
+        && let Some(mut counted) = proven::headed(&paths, &look, options, drafted)
     {
+        say_how_far(&mut counted, &groups);
         return Ok(counted);
     }
     if !look.described {
@@ -169,9 +170,24 @@ pub(crate) fn read(
         && proven::same_choices(&together.loaded, &counted.loaded)
     {
         counted = together;
+        one_contest_each(&mut counted.loaded);
     }
     say_how_far(&mut counted, &groups);
     another_table::question(&groups, &counted.loaded.set_aside).map_or(Ok(counted), |question| Err(question.into()))
+}
+
+/// Where no station is of two contests, these are constituencies: a station that has figures in one is not missing in the others.
+fn one_contest_each(loaded: &mut Loaded) {
+    let mut there = BTreeSet::new();
+    if loaded.counts.len() > 1
+        && loaded.counts.iter().flat_map(|count| &count.stations).all(|one| there.insert(&one.station))
+    {
+        loaded.findings.retain(|finding| {
+            finding.code != Code::StationMissing
+                || finding.station.as_ref().is_none_or(|station| !there.contains(station))
+        });
+        loaded.expected.clear();
+    }
 }
 
 /// Adds what the files say of how far their count is.

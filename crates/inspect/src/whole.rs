@@ -139,10 +139,13 @@ impl Whole {
         let mut contests = Vec::new();
         let mut counts = Vec::new();
         let mut of_contests = vec![Vec::new(); reading.facts.contests.len()];
-        for run in reading.facts.list.chunk_by(|one, next| (one.contest, one.place) == (next.contest, next.place)) {
-            of_contests[run[0].contest as usize].push(run);
-        }
-        let names = Names::of(table, reading);
+        let runs = || {
+            for run in reading.facts.list.chunk_by(|one, next| (one.contest, one.place) == (next.contest, next.place)) {
+                of_contests[run[0].contest as usize].push(run);
+            }
+        };
+        let (names, ()) = rayon::join(|| Names::of(table, reading), runs);
+
         let accounts = accounts::columns(table, reading);
         let lines: Vec<_> = reading.facts.choices.iter().map(|choice| line_of(&choice.text, choice.account)).collect();
         let filled = reading.contests.par_iter().filter(|contest| !contest.options.is_empty());
@@ -399,7 +402,7 @@ fn stations(
             *sum = sum.saturating_add(fact.figure);
         }
     }
-    if parts_stand_apart(stations.values()) {
+    if stations.values().any(|(_, accounts)| parts_of_invalid(accounts) > 0) && parts_stand_apart(stations.values()) {
         for (_, accounts) in stations.values_mut() {
             let parts = parts_of_invalid(accounts);
             accounts.entry(Account::Invalid).and_modify(|invalid| *invalid = invalid.saturating_add(parts));

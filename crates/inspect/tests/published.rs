@@ -541,3 +541,14 @@ fn columns_that_speak_of_one_account_are_added_only_if_none_is_the_whole() {
     let counted = count(&[("results.csv", table)]).unwrap();
     assert_eq!([Account::OnList, Account::Valid].map(|line| account(&counted, line)), [Some(2460), Some(1519)]);
 }
+
+#[test]
+fn a_station_of_one_constituency_is_not_missing_in_the_others() {
+    let results = "constituency,station,candidate,votes\nA,1,Ann,100\nA,1,Bo,90\nB,2,Cy,10\nB,2,Di,95\n";
+    let loaded =
+        count(&[("results.csv", results), ("stations.csv", "station,on_list\n1,900\n2,800\n3,750\n")]).unwrap().loaded;
+    let mut missing: Vec<_> =
+        loaded.findings.iter().filter_map(|finding| Some(finding.station.as_ref()?.as_str())).collect();
+    missing.dedup();
+    assert_eq!(missing, ["3"]);
+}

@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 use std::io::{self, Read};
 
+use rayon::prelude::*;
 use rustc_hash::FxHashMap;
 use saylau_sheets::blocks::Blocks;
 use saylau_sheets::records::{Record, Records, mend_line_ends};
@@ -12,7 +13,9 @@ use unicode_normalization::UnicodeNormalization;
 const DELIMITERS: [u8; 4] = *b",;\t|";
 
 /// So many bytes are read at a time.
-const BLOCK: usize = 1 << 20;
+const BLOCK: usize = 1 << 21;
+/// So many blocks are taken apart side by side.
+const ROUND: usize = 4;
 /// A wider table is no table of results.
 const COLUMNS: usize = 20_000;
 /// So many rows are looked at to find out what stands between the cells.
@@ -82,12 +85,23 @@ impl Store {
         if is(&next) {
             self.last = next;
         } else if !is(&self.last) {
-            let code = self.codes.get(cell).copied().unwrap_or_else(|| self.add(cell));
+            let code = self.code_of(cell);
             self.next.resize(self.texts.len(), 0);
             self.next[self.last as usize] = code;
             self.last = code;
         }
         self.cells.push(self.last);
+    }
+
+    /// Adds the cells of another one, from this row on.
+    fn append(&mut self, row: usize, other: &Self) {
+        let codes: Vec<u32> = other.texts.iter().map(|text| self.code_of(text.as_bytes())).collect();
+        self.cells.resize(row, 0);
+        self.cells.extend(other.cells.iter().map(|cell| codes.get(*cell as usize).copied().unwrap_or(0)));
+    }
+
+    fn code_of(&mut self, cell: &[u8]) -> u32 {
+        self.codes.get(cell).copied().unwrap_or_else(|| self.add(cell))
     }
 
     /// Gives a row the cell of the row above.
@@ -160,7 +174,7 @@ impl Grid {
         Self::read(text, None).unwrap_or_default()
     }
 
-    /// The same of a stream, whose `delimiter` may be known. The next block is read while one is taken apart.
+    /// The same of a stream, whose `delimiter` may be known. The next blocks are read while others are taken apart.
     pub fn read(mut text: impl Read + Send, delimiter: Option<u8>) -> io::Result<Self> {
         let mut head = Vec::new();
         let cut = (&mut text).take(BLOCK as u64).read_to_end(&mut head)? == BLOCK;
@@ -173,31 +187,55 @@ impl Grid {
         }
         let delimiter = delimiter.unwrap_or_else(|| self::delimiter(&block));
         let mut blocks = Blocks::new(head.chain(text), delimiter);
-        blocks.read(&mut block, BLOCK)?;
-        mend_line_ends(&mut block);
-        let (mut grid, mut line, mut next) = (Self::default(), 1, Vec::new());
-        while !block.is_empty() {
-            if quoted {
-                block = without_quotes(&block);
-            }
-            let (added, read) =
-                rayon::join(|| grid.extend(Records::new(&block, delimiter, line)), || blocks.read(&mut next, BLOCK));
-            line = read.and(added)?;
-            std::mem::swap(&mut block, &mut next);
+        let mut fill = |round: &mut [Vec<u8>]| round.iter_mut().try_for_each(|block| blocks.read(block, BLOCK));
+        let (mut round, mut next) = (vec![Vec::new(); ROUND], vec![Vec::new(); ROUND]);
+        fill(&mut round)?;
+        mend_line_ends(&mut round[0]);
+        let part = |block: &Vec<u8>| {
+            if quoted { Self::of_block(&without_quotes(block), delimiter) } else { Self::of_block(block, delimiter) }
+        };
+        let (mut grid, mut lines) = (Self::default(), 0);
+        while !round[0].is_empty() {
+            let add = || -> io::Result<()> {
+                for (part, more) in round.par_iter().map(part).collect::<io::Result<Vec<_>>>()? {
+                    grid.append(part, lines);
+                    lines += more;
+                }
+                Ok(())
+            };
+            let (added, read) = rayon::join(add, || fill(&mut next));
+            added.and(read)?;
+            std::mem::swap(&mut round, &mut next);
         }
         Ok(grid)
     }
 
-    /// Adds rows, and gives the line behind them.
-    fn extend(&mut self, mut records: Records) -> io::Result<u64> {
-        let mut record = Record::default();
+    /// The rows of a block, and how many lines end in it.
+    fn of_block(block: &[u8], delimiter: u8) -> io::Result<(Self, u64)> {
+        let (mut grid, mut records, mut record) =
+            (Self::default(), Records::new(block, delimiter, 1), Record::default());
         while let Some(place) = records.next(&mut record) {
             if record.len() > COLUMNS {
                 return Err(io::ErrorKind::FileTooLarge.into());
             }
-            self.push(place.line, &record);
+            grid.push(place.line, &record);
         }
-        Ok(records.line())
+        Ok((grid, records.line() - 1))
+    }
+
+    /// Adds the rows of a block that stands below so many lines.
+    fn append(&mut self, other: Self, lines: u64) {
+        if lines == 0 && self.rows.is_empty() {
+            *self = other;
+            return;
+        }
+        let rows = self.rows.len();
+        self.stores.resize_with(self.stores.len().max(other.stores.len()), Store::default);
+        let stores = self.stores.par_iter_mut().zip(other.stores);
+        rayon::join(
+            || stores.for_each(|(store, other)| store.append(rows, &other)),
+            || self.rows.extend(other.rows.iter().map(|(line, cells)| (line + lines, *cells))),
+        );
     }
 
     /// How many lines hold nothing.

@@ -51,6 +51,8 @@ pub enum Change {
     Join(FxHashMap<(u32, u32), u32>),
     /// These choices, each with its contest, are none.
     WithoutChoices(FxHashSet<(u32, u32)>),
+    /// The figures of these rows are those of new choices.
+    Renamed(FxHashMap<u32, String>),
     /// All contests are one.
     Together,
     /// Votes without a name are nobody's.
@@ -87,6 +89,7 @@ impl Change {
                 facts.choices[fact.choice as usize].text.is_empty()
                     && facts.contests[fact.contest as usize].account.is_none()
             }
+            Self::Renamed(rows) => rows.contains_key(&fact.row),
             Self::Named(choice) => fact.choice == *choice,
             Self::WithoutPlaces(places) => places.contains(&fact.place),
             Self::OnlyPlace(place) => fact.place == *place,
@@ -110,6 +113,14 @@ impl Change {
                 }
             }
             Self::WithoutChoices(choices) => facts.list.retain(|fact| !choices.contains(&(fact.contest, fact.choice))),
+            Self::Renamed(rows) => {
+                for fact in &mut facts.list {
+                    if let Some(name) = rows.get(&fact.row) {
+                        fact.choice = u32::try_from(facts.choices.len()).unwrap_or(u32::MAX);
+                        facts.choices.push(Name::new(name.as_str()));
+                    }
+                }
+            }
             Self::Together => {
                 facts.contests = vec![Name::new("")];
                 facts.list.iter_mut().for_each(|fact| fact.contest = 0);

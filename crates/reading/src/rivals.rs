@@ -6,6 +6,7 @@ use rustc_hash::FxHashSet;
 use saylau_tally::message::say;
 
 use crate::column::{Column, Groups, Kind};
+use crate::facts::Fact;
 use crate::forms::{Proposal, Roles};
 use crate::laws::{Change, Doubt, Sums};
 use crate::parties;
@@ -15,7 +16,7 @@ use crate::words::{self, Account, Header, Word};
 
 /// All that are found.
 pub(crate) fn doubts(table: &Table, proposal: &Proposal) -> impl Iterator<Item = Doubt> + use<> {
-    [no_rival, unread, all_alone].map(|doubt| doubt(table, proposal)).into_iter().flatten()
+    [no_rival, unread, all_alone, namesakes].map(|doubt| doubt(table, proposal)).into_iter().flatten()
 }
 
 /// A word within a name decides nothing. It is worth a question where whoever leads is called a total, or is called like voters and has their figures.
@@ -74,6 +75,33 @@ fn no_rival(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<
             names[first? as usize].text
         ),
         answers: vec![(say!("no, a choice"), Change::None), (say!("yes"), Change::WithoutChoices(suspects))],
+    })
+}
+
+/// Somebody leads only by several rows of one name, where the second has one.
+fn namesakes(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
+    let facts = &judged.facts;
+    let people: usize = judged.contests.iter().map(|contest| contest.options.len() + contest.accounts.len()).sum();
+    if roles.votes.is_empty() || !(people + 1..2 * people).contains(&facts.list.len()) {
+        return None;
+    }
+    let mut rows: BTreeMap<(u32, u32), Vec<&Fact>> = BTreeMap::new();
+    facts.list.iter().for_each(|fact| rows.entry((fact.contest, fact.choice)).or_default().push(fact));
+    let own = judged.contests.iter().find_map(|Sums { contest, options, .. }| {
+        let (leader, _) = options.iter().max_by_key(|(_, votes)| *votes)?;
+        let (second, votes) = options.iter().filter(|(choice, _)| choice != leader).max_by_key(|(_, votes)| *votes)?;
+        let own = &rows[&(*contest, *leader)];
+        let is_behind = |fact: &&Fact| fact.figure <= *votes && (fact.place, fact.part) == (own[0].place, own[0].part);
+        (own.len() > 1 && rows[&(*contest, *second)].len() == 1 && own.iter().all(is_behind)).then_some(own)
+    })?;
+    let name = &facts.choices[own[0].choice as usize].text;
+    let apart = own.iter().zip(1..).map(|(fact, number)| (fact.row, format!("{name} ({number})"))).collect();
+    Some(Doubt {
+        question: say!(
+            "“{name}” stands in line {} too. Is it the same candidate?",
+            table.said(table.lines[own[1].row as usize])
+        ),
+        answers: vec![(say!("yes"), Change::None), (say!("no"), Change::Renamed(apart))],
     })
 }
 

@@ -1,6 +1,9 @@
 //! What this crate asks and notes: in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
+    "“{name}” stands in line {} too. Is it the same candidate?"
+        "«{name}» {}-жолда да бар. Бұл сол кандидат па?"
+        "«{name}» есть и в строке {}. Это тот же кандидат?"
     "“{}” may be one more of them. If so, add --column option={all}."
         "«{}» де солардың бірі болуы мүмкін. Олай болса, --column option={all} қосыңыз."
         "«{}» может быть ещё одним из них. Если так, добавьте --column option={all}."

@@ -382,10 +382,13 @@ impl<'t> Reader<'t, '_> {
         let counted = |row: usize| votes.iter().any(|column| column.figure(row) != Figure::Nothing);
         party_alone(&mut names, &mut choices, &contests, &parties, &labels, counted);
         // Choices stand against each other in a place; what has one value there describes it.
-        let rivals = places.with(&contests).several(|row| names.of[row]);
+        let lack_rivals = || {
+            let rivals = places.with(&contests).several(|row| names.of[row]);
+            rivals.len() > 3 && 10 * rivals.iter().filter(|several| **several).count() < 3 * rivals.len()
+        };
         // Somebody may stand alone for an office.
         let headed = by == Votes::Header && around.contests.iter().any(|column| column.header == Some(Header::Contest));
-        if !headed && rivals.len() > 3 && 10 * rivals.iter().filter(|several| **several).count() < 3 * rivals.len() {
+        if !headed && lack_rivals() {
             return None;
         }
         let mut apart = false;

@@ -154,9 +154,11 @@ impl Judged<'_> {
         if totals.is_empty() {
             return;
         }
+        // A sum may be given for some contests or choices only.
+        let summed: FxHashSet<(u32, u32)> = totals.iter().map(|fact| (fact.contest, fact.choice)).collect();
         let size = |facts: &[Fact]| {
             let mut sizes: BTreeMap<u32, u64> = BTreeMap::new();
-            for fact in facts {
+            for fact in facts.iter().filter(|fact| summed.contains(&(fact.contest, fact.choice))) {
                 add(sizes.entry(fact.place).or_default(), fact.figure);
             }
             sizes

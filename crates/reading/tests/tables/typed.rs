@@ -96,3 +96,17 @@ fn a_station_may_have_a_row_for_each_way_of_voting() {
     let text = "Precinct,Type,Cole,Day\n1,Election Day,300,295\n1,Mail,210,107\n1,Total,510,402\n2,Election Day,250,148\n2,Mail,150,63\n2,Total,400,211\n";
     is(&leaders(text), &[("", "Cole", 910)]);
 }
+
+#[test]
+fn namesakes_do_not_win_together() {
+    asks(
+        "Кандидат;Год рождения;Голосов\nАхметов А.;1970;300\nАхметов А.;1985;250\nКим;1966;400\n",
+        "the same candidate",
+    );
+}
+
+#[test]
+fn a_sum_of_one_contest_is_not_held_against_the_others() {
+    let text = "precinct,office,candidate,votes\n1,Mayor,Ann,510\n1,Mayor,Bo,402\n2,Mayor,Ann,400\n2,Mayor,Bo,211\n,Mayor,Ann,910\n,Mayor,Bo,613\n1,Clerk,Cy,300\n1,Clerk,Di,500\n";
+    is(&leaders(text), &[("Clerk", "Di", 500), ("Mayor", "Ann", 910)]);
+}
