@@ -191,6 +191,11 @@ pub fn header(header: &str) -> Option<Header> {
 
 /// What a whole header says of ballots that stand for nobody.
 pub fn header_account(header: &str) -> Option<Account> {
+    // The lines of a protocol are numbered.
+    let header = header
+        .split_once('.')
+        .filter(|(number, rest)| number.parse::<u8>().is_ok() && rest.trim().contains(' '))
+        .map_or(header, |(_, rest)| rest);
     let said = norm(header);
     if is_hourly(&said) {
         return Some(Account::Part);
@@ -281,6 +286,13 @@ fn is_one_year(word: &str) -> bool {
 pub fn finality(version: &str) -> Option<u64> {
     let said = norm(version);
     if Word::Late.has(&said) { Some(2) } else { Word::Early.has(&said).then_some(1) }
+}
+
+/// The same by how any of its words begins, for a column that is known to hold versions.
+pub fn hints_at_finality(version: &str) -> Option<u64> {
+    let said = format!(" {}", norm(version));
+    let hints = |stage: Word| stage.all().any(|word| said.contains(&format!(" {word:.6}")));
+    if hints(Word::Early) { Some(1) } else { hints(Word::Late).then_some(2) }
 }
 
 /// Whether a cell begins with a word for a total and says of what it is one, such as `Total for the district`.

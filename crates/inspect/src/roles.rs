@@ -304,21 +304,25 @@ fn says(column: &Column) -> Option<Says> {
     if column.kind == ColumnType::Empty || headers::ballot_number(&column.header).is_some() {
         return None;
     }
-    // Above marks stands a name, whatever words it holds.
-    let whole_word = words::account(&column.name).is_some() && !Word::Together.is(&column.name)
-        || (is_number(column) && words::is_header(&column.name))
-        || words::is_answer(&column.name);
-    if column.kind == ColumnType::Marks
-        && (column.blank > 0 || column.distinct > 1)
-        && !whole_word
-        && (!is_number(column) || words::header_account(&column.name).is_none())
-    {
+    if column.kind == ColumnType::Marks && (column.blank > 0 || column.distinct > 1) && may_be_name(column) {
         return None;
     }
     // The name of a contest above it says nothing of a column.
     let whole = if column.heading.is_empty() { headers::read(&column.header) } else { None };
     let own = column.header.rsplit(" / ").next().unwrap_or_default();
     whole.or_else(|| headers::read(own)).or_else(|| headers::read(&column.name))
+}
+
+/// Above marks stands a name, whatever words it holds, unless the whole header has a meaning or it says what became of a ballot.
+fn may_be_name(column: &Column) -> bool {
+    let name = &column.name;
+    let is_whole = (words::account(name).is_some() && !Word::Together.is(name))
+        || words::is_answer(name)
+        || (is_number(column) && (words::is_header(name) || words::header_account(name).is_some()));
+    let of_ballot = name.split(' ').any(|word| words::header(word) == Some(Header::Ballot));
+    let is_remark = headers::read(name) == Some(Says::Account(Account::Invalid))
+        && name.rsplit(' ').next().is_some_and(|last| last.starts_with(char::is_lowercase));
+    !(is_whole || of_ballot || is_remark)
 }
 
 fn by_header(column: &Column, says: Option<Says>) -> (Role, Why) {

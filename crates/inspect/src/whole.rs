@@ -61,6 +61,7 @@ pub(crate) fn tables_of(
         files.push(OneFile { path, name, wanted, read_as, digest: stamp.take()? });
     }
     let tables = Table::of_files(&grids, told);
+    rayon::spawn(|| drop(grids));
     Some((Whole(files), tables))
 }
 

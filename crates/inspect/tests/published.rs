@@ -391,7 +391,7 @@ fn results_without_a_column_of_votes_are_no_ballots() {
         assert!(refused(table).contains("no numbers of votes"), "{}", refused(table));
     }
     let rounds = "Candidate,Round 1,Round 2\nRowan Ash,500,560\nLily Beech,480,600\nIris Cole,200,\n";
-    assert_eq!(count(&[("results.csv", rounds)]).unwrap().loaded.counts.len(), 2);
+    assert!(refused(rounds).contains("--reading 3"), "{}", refused(rounds));
     let dir = folder(&[("results.csv", rounds)]);
     let choices = DraftChoices { columns: vec!["votes=3".to_owned()], ..DraftChoices::default() };
     let second = tally(&[dir.path().join("results.csv")], &InspectOptions::default(), &choices, &Options::default());

@@ -159,7 +159,7 @@ impl Column {
             cells,
             texts,
         };
-        if column.names_offices() {
+        if column.header.is_none() && 2 * distinct <= filled && column.holds_offices() {
             column.header = Some(Header::Contest);
         }
         if kind == Kind::Figure {
@@ -180,13 +180,10 @@ impl Column {
         column
     }
 
-    /// Whether most of its texts are offices, and come again.
-    fn names_offices(&self) -> bool {
-        self.kind == Kind::Text
-            && self.header.is_none()
-            && (2..20).contains(&self.distinct)
-            && 2 * self.distinct <= self.filled
-            && 2 * self.texts.iter().filter(|text| Word::Office.is(text)).count() > self.distinct
+    /// Whether half of its texts are offices.
+    pub(crate) fn holds_offices(&self) -> bool {
+        (2..20).contains(&self.distinct)
+            && 2 * self.texts.iter().filter(|text| Word::Office.is(text)).count() >= self.distinct
     }
 
     /// Whether the header says that its numbers name something, such as `Precinct_name` or `Ward no.`.
@@ -406,4 +403,72 @@ pub enum Code {
 fn counts(header: &str) -> bool {
     let votes = |word| words::header(word) == Some(Header::Votes);
     words::header_account(header).is_some() || words::norm(header).split(' ').any(votes)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn column(name: &str, rows: &[&str]) -> Column {
+        let mut texts: Vec<Box<str>> = vec!["".into()];
+        let cells = rows.iter().map(|row| {
+            let at = texts.iter().position(|text| **text == **row).unwrap_or_else(|| {
+                texts.push((*row).into());
+                texts.len() - 1
+            });
+            u32::try_from(at).expect("few texts")
+        });
+        let cells = cells.collect();
+        Column::new(0, name.to_owned(), String::new(), cells, texts)
+    }
+
+    #[test]
+    fn an_odd_cell_is_odd_in_its_own_row() {
+        let votes = column("votes", &["12", "n/a", "17*", "1,204", "9.0", "３４"]);
+        assert_eq!(votes.kind, Kind::Figure);
+        assert_eq!(column("votes", &["1.1289335E7", "1.027801E7"]).number(1), 10_278_010);
+        assert_eq!(column("votes", &["1.34E+05", "1.2E+05"]).kind, Kind::Share);
+        assert_eq!(column("votes", &["999", "1e3", "1e+05", "97541."]).whole(), 199_540);
+        let figures: Vec<Figure> = (0..6).map(|row| votes.figure(row)).collect();
+        let whole = Figure::Whole;
+        assert_eq!(figures, [whole(12), Figure::Nothing, Figure::Odd, whole(1204), whole(9), whole(34)]);
+    }
+
+    #[test]
+    fn points_are_between_thousands_where_nothing_speaks_against_it() {
+        assert_eq!(column("", &["1.234", "987"]).number(0), 1234);
+        assert_eq!(column("", &["1.234", "98.7", "1.5"]).kind, Kind::Share);
+    }
+
+    #[test]
+    fn rows_of_one_name_are_together_however_many_names_there_are() {
+        let mut seed = 7_u32;
+        let mut below = |most: u32| {
+            seed = seed.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
+            (seed >> 8) % most
+        };
+        for (groups, values) in [(1, 3), (3, 2000), (2000, 3), (700, 700), (5, 5)] {
+            let pairs: Vec<(u32, u32)> = (0..1500).map(|_| (below(groups), below(values))).collect();
+            let one = Groups::one(pairs.len()).split(|row| pairs[row].0);
+            let found = one.split(|row| pairs[row].1);
+            let mut known: Vec<(u32, u32)> = Vec::new();
+            for (row, pair) in pairs.iter().enumerate() {
+                let at = known.iter().position(|other| other == pair).unwrap_or_else(|| {
+                    known.push(*pair);
+                    assert_eq!(found.first[known.len() - 1] as usize, row);
+                    known.len() - 1
+                });
+                assert_eq!(found.of[row] as usize, at, "{groups} groups, {values} values");
+            }
+            assert_eq!(found.count(), known.len());
+        }
+    }
+
+    #[test]
+    fn numbers_of_one_length_and_years_name_something() {
+        let codes: Vec<String> = (0..30_u32).map(|n| (10_007 + n * n * 97 % 80_000).to_string()).collect();
+        assert!(column("Gemeinde", &codes.iter().map(String::as_str).collect::<Vec<_>>()).numbering);
+        assert!(column("", &["2013", "2009", "2013", "2017", "2021"]).time);
+        assert!(!column("", &["12", "9", "13", "17", "12"]).numbering);
+    }
 }

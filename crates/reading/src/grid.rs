@@ -13,7 +13,7 @@ use unicode_normalization::UnicodeNormalization;
 const DELIMITERS: [u8; 4] = *b",;\t|";
 
 /// So many bytes are read at a time.
-const BLOCK: usize = 1 << 21;
+const BLOCK: usize = 1 << 20;
 /// So many blocks are taken apart side by side.
 const ROUND: usize = 4;
 /// A wider table is no table of results.

@@ -202,7 +202,7 @@ pub fn judge(facts: Facts<'_>) -> Judged<'_> {
         judged.without_sums_of_contests();
         judged.without_sums();
     }
-    judged.spellings();
+
     judged.without_accounts();
     judged
 }

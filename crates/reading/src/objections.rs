@@ -15,7 +15,7 @@ pub(crate) fn objection(table: &Table, proposal: &Proposal) -> Option<Message> {
     let objections: &[Objection] = if table.told.says_votes() || proposal.judged.facts.ballots {
         &[]
     } else if proposal.roles.votes.is_empty() {
-        &[counts_voters, no_total, rows_of_people, by_rank, numbered, no_whole_numbers, registered]
+        &[counts_voters, no_total, rows_of_people, by_rank, numbered, no_whole_numbers, percentages, registered]
     } else {
         &[other_votes, unopposed, two_tables, interleaved, other_totals, registered]
     };
@@ -182,6 +182,17 @@ fn numbered(table: &Table, proposal: &Proposal) -> Option<Message> {
         table.columns.iter().any(|column| matches!(column.account, Some(Account::Valid | Account::Invalid)));
     (choices.len() > 2 && !is_name && !with_invalid && choices.iter().all(|column| word(column) == above))
         .then(|| say!("“{above}” stands above them all."))
+}
+
+/// Places differ in size. Rounded shares make about a hundred everywhere, or a little less in opinion polls.
+fn percentages(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let (choices, rows) = (choices(table, proposal), table.rows());
+    let sums = || (0..rows).map(|row| choices.iter().map(|column| u128::from(column.number(row))).sum::<u128>());
+    let least = if rows > 20 { 70 } else { 99 };
+    let of_ballots =
+        table.columns.iter().any(|column| matches!(column.account, Some(Account::Valid | Account::Invalid)));
+    (rows > 4 && !of_ballots && 10 * sums().filter(|sum| (least..=101).contains(sum)).count() > 9 * rows)
+        .then_some(say!("They make about 100 in every row, as percentages do."))
 }
 
 /// Beside the choices may stand one more, whose votes a spreadsheet has rounded: `1.2E+03`.

@@ -61,8 +61,14 @@ fn no_rival(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<
         let is_suspect: &dyn Fn(u32) -> bool = match leader {
             _ if stated >= Some(of(&|_| true).iter().sum()) => continue,
             _ if is_total(leader) => &is_total,
+            _ if words::is_answer(&names[leader as usize].text) => continue,
+            _ if Word::Together.is(&names[leader as usize].text)
+                && 2 * u128::from(most) > of(&|_| true).iter().sum() =>
+            {
+                &|choice| choice == leader
+            }
             _ if hints(leader) && counts_them(of(&|choice| !hints(choice))) => &hints,
-            _ if options.len() < 6 && !answers(leader) && counts_them(of(&answers)) => &|choice| choice == leader,
+            _ if options.len() < 6 && counts_them(of(&answers)) => &|choice| choice == leader,
             _ => continue,
         };
         first.get_or_insert(leader);
@@ -111,6 +117,7 @@ fn all_alone(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option
     let alone = judged.contests.len() > 1
         && judged.contests.iter().all(|contest| contest.options.len() < 2)
         && at > roles.choices[0]
+        && !table.columns[at].holds_offices()
         && !table.told.is(&table.columns[at], Header::Contest);
     alone.then(|| Doubt {
         question: say!("Does “{}” name several contests?", table.columns[at].name),

@@ -20,6 +20,11 @@ pub fn bits(figure: u64) -> u64 {
     u64::from(whole) * BIT + if whole < 4 { rest << (4 - whole) } else { rest >> (whole - 4) }
 }
 
+/// Whether a figure may be the total of so many votes, with the invalid ballots or without them, but for a slip.
+pub(crate) fn may_be_total(figure: u128, votes: u128, invalid: u128) -> bool {
+    (votes - votes / 30..=votes + invalid + votes / 30).contains(&figure)
+}
+
 /// A column that is the sum of neighbouring ones, by their positions in the list that was looked at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sum {

@@ -7,7 +7,7 @@ use std::ops::Range;
 use std::sync::LazyLock;
 
 use rayon::prelude::*;
-use rustc_hash::FxHashMap;
+
 use saylau_tally::message::Message;
 use saylau_tally::titles::titled;
 
@@ -246,16 +246,18 @@ impl<'g> Sorting<'g> {
     fn new(grid: &'g Grid) -> (Self, Vec<usize>) {
         let mut filled = vec![0_u32; grid.rows.len()];
         for store in &grid.stores {
-            for (row, cell) in store.cells.iter().enumerate() {
-                filled[row] += u32::from(*cell > 0);
+            for (filled, cell) in filled.iter_mut().zip(&store.cells) {
+                *filled = filled.wrapping_add(u32::from(*cell > 0));
             }
         }
-        let mut widths: FxHashMap<u32, usize> = FxHashMap::default();
+        let mut widths = vec![0_usize; grid.stores.len() + 1];
         for ((_, width), _) in grid.rows.iter().zip(&filled).filter(|(_, filled)| **filled > 0) {
-            *widths.entry(*width).or_default() += 1;
+            widths[*width as usize] += 1;
         }
-        let most = widths.into_iter().max_by_key(|(width, count)| (count * (*width as usize - 1), *width));
-        let width = most.map_or(0, |(width, _)| width as usize);
+        let width = (1..widths.len())
+            .filter(|width| widths[*width] > 0)
+            .max_by_key(|width| widths[*width] * (width - 1))
+            .unwrap_or(0);
         let mut sorting = Self { grid, width, filled, others: Vec::new(), blank: grid.blank() };
         let mut body: Vec<usize> = Vec::with_capacity(grid.rows.len());
         for (row, (line, cells)) in grid.rows.iter().enumerate() {
@@ -522,11 +524,17 @@ fn mark_answers(columns: &mut [Column]) {
         Some((all.remove(at).to_owned(), all.join(" ")))
     };
     let asked: Vec<Option<(String, String)>> = columns.iter().map(asked).collect();
+    let open = columns
+        .iter()
+        .filter(|column| {
+            column.kind == Kind::Figure && column.account.is_none() && column.header.is_none() && !column.numbering
+        })
+        .count();
     for (column, own) in columns.iter_mut().zip(&asked) {
         column.answers =
             own.as_ref().is_some_and(|own| asked.iter().flatten().any(|other| other.0 != own.0 && other.1 == own.1));
         // Beside `Approved` alone, `Rejected` is the other answer.
-        if column.answers && Word::No.is(&column.name) && asked.iter().flatten().count() == 2 {
+        if column.answers && Word::No.is(&column.name) && open == 1 {
             column.account = None;
         }
     }

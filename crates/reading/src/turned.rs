@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::grid::Grid;
-use crate::words::{self, Account, Header};
+use crate::words::{self, Account, Header, Word};
 
 /// So many columns at the beginning may name the lines.
 const NAMES_AMONG: usize = 4;
@@ -74,13 +74,8 @@ fn places(grid: &Grid, rows: &[usize], at: usize) -> Option<Vec<usize>> {
     let headed = |row: &usize| {
         let header = |at: usize| words::header(text(*row, at));
         let people = |header| matches!(header, Some(Header::Choice | Header::Party | Header::List));
-        let are_places = places.len() > 2
-            && places[0] == at + 1
-            && !places.iter().any(|at| {
-                text(*row, *at).contains('%')
-                    || words::speaks_of_votes(text(*row, *at))
-                    || words::election_of(text(*row, *at)).is_some()
-            });
+        let are_places =
+            places.len() > 2 && places[0] == at + 1 && !places.iter().any(|at| heads_measure(text(*row, *at)));
         (0..grid.stores.len()).any(|other| {
             (people(header(other)) && !(other == at && are_places))
                 || (header(other) == Some(Header::Votes) && rows[0] == *row)
@@ -88,4 +83,13 @@ fn places(grid: &Grid, rows: &[usize], at: usize) -> Option<Vec<usize>> {
     };
     let mut above = rows.iter().take_while(|row| !places.iter().any(|at| is_number(text(**row, *at))));
     (named.iter().all(has_numbers) && !above.any(headed)).then_some(places)
+}
+
+/// Whether a header speaks of votes, shares, seats or rounds, and so of no place.
+fn heads_measure(header: &str) -> bool {
+    header.contains('%')
+        || words::speaks_of_votes(header)
+        || words::election_of(header).is_some()
+        || words::account(header) == Some(Account::Other)
+        || [Word::Share, Word::Stage].iter().any(|word| word.is_in(header))
 }

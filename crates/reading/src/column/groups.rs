@@ -21,7 +21,7 @@ impl Groups {
 
     /// Rows that have the same names in all these columns.
     pub fn by(columns: &[&Column], rows: usize) -> Self {
-        columns.iter().fold(Self::one(rows), |groups, column| groups.and(column))
+        columns.iter().filter(|column| column.filled > 0).fold(Self::one(rows), |groups, column| groups.and(column))
     }
 
     /// Rows of one group that have the same name in this column, too.

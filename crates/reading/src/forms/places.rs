@@ -17,6 +17,7 @@ use crate::column::{Code, Column, Groups, Kind};
 use crate::facts::{Fact, Facts, Name, Places};
 use crate::grid::Class;
 use crate::laws::{Change, Doubt, Judged, judge};
+use crate::sums::may_be_total;
 use crate::table::{Counts, Table};
 use crate::told;
 use crate::words::{self, Account, Header, Word};
@@ -61,12 +62,14 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
     }
     // Voters are at least as many as the votes of anybody. Where they aren't, it's a name.
     let open = figures.iter().zip(&kinds).filter(|(_, kind)| **kind == Is::Open);
+    let invalid =
+        figures.iter().filter(|column| column.account == Some(Account::Invalid)).map(|column| column.whole()).sum();
     let (most, all) =
         open.map(|(column, _)| column.whole()).fold((0, 0), |(most, all), one| (one.max(most), all + one));
     for (column, kind) in figures.iter().zip(&mut kinds) {
         let voters = matches!(kind, Is::Account(Account::Electors | Account::Ballots));
         let told = table.told.columns.iter().any(|(at, _)| *at == column.at);
-        let is_party = || Word::Together.is(&column.name) && column.whole().abs_diff(all) > all / 30;
+        let is_party = || Word::Together.is(&column.name) && !may_be_total(column.whole(), all, invalid);
         if !told && column.kind == Kind::Figure && ((voters && !table.grouped && column.whole() < most) || is_party()) {
             *kind = Is::Open;
         }
@@ -208,7 +211,9 @@ fn votes_again<'t>(table: &'t Table, choices: &[&Column]) -> Option<&'t Column> 
             && !column.by_sex()
     };
     let tells = |column: &&Column| {
-        let others: Vec<&Column> = names.iter().copied().filter(|other| other.at != column.at).collect();
+        // A question may have a number and a text.
+        let own = Groups::by(&[column], rows);
+        let others: Vec<&Column> = names.iter().copied().filter(|other| !own.tell(other, 100)).collect();
         let places = Groups::by(&others, rows);
         let everywhere = 4 * rows > places.count() * column.distinct && places.count() > 3;
         if !everywhere || 10 * places.count() > 9 * rows || 10 * places.and(column).count() <= 9 * rows {
@@ -404,7 +409,11 @@ fn gather<'t>(table: &'t Table, groups: &[Group<'t>], places: &[&'t Column], con
 /// The reading in which these columns are choices.
 pub(super) fn read<'t>(table: &'t Table, figures: &[&'t Column], kinds: &[Is], side: Side<'t>) -> Option<Proposal<'t>> {
     let Side { proof, groups, known, spare } = side;
-    let votes_again = if proof == Proof::Sums { votes_again(table, &groups[0].columns) } else { None };
+    let votes_again = if proof == Proof::Sums || groups[0].columns.iter().any(|column| column.answers) {
+        votes_again(table, &groups[0].columns)
+    } else {
+        None
+    };
     if votes_again.is_none() && !one_row_each(table, groups[0].columns[0]) {
         return None;
     }

@@ -30,6 +30,8 @@ const PLACES: usize = 10;
 /// So many columns are proposed as votes where nothing says which they are.
 pub(super) const PROPOSED: usize = 5;
 
+/// So many rows are the beginning of a long table.
+const FIRST: usize = 100_000;
 /// More people don't stand against each other in one contest without lists.
 const CROWD: usize = 60;
 
@@ -78,6 +80,7 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
     }
     // Seats add up as well, and where choices stand side by side their votes do.
     let said_sum = |sum: &&sums::Sum| match figures[sum.total].account {
+        _ if sum.parts().all(|part| Word::Elect.is_in(&figures[part].name)) => false,
         Some(Account::Other) => false,
         // Parties are counted by their shares, and people by their ages.
         Some(Account::Total) => sum.parts().all(|part| figures[part].name.chars().any(char::is_alphabetic)),
@@ -123,7 +126,10 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
     // What stands beside the lines of a protocol are their figures.
     let of_lines = matches!((&votes[..], &choice.named[..]), ([_], [lines]) if holds_lines(lines));
     if of_lines || (!votes.is_empty() && votes.iter().all(|column| words::is_way(&column.name))) {
-        return reader.read(&votes, proof, Votes::Header).into_iter().collect();
+        return reader
+            .read(&with_more_ways(&votes, figures).map_or(votes, |total| vec![total]), proof, Votes::Header)
+            .into_iter()
+            .collect();
     }
     let people = choice.named.iter().any(|column| column.header == Some(Header::Choice));
     if votes.len() > 1 && people && are_numbered_places(&votes) {
@@ -139,6 +145,16 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
         return vec![proposal];
     }
     unheaded(&reader, &votes, proof)
+}
+
+/// The total of each choice, where it holds more than the ways of voting that have a column.
+fn with_more_ways<'t>(ways: &[&Column], figures: &[&'t Column]) -> Option<&'t Column> {
+    let made = |row| ways.iter().map(|way| u128::from(way.number(row))).sum::<u128>();
+    figures.iter().copied().find(|total| {
+        total.account == Some(Account::Total)
+            && !counts_all(total)
+            && (0..total.cells.len()).all(|row| made(row) <= total.number(row).into())
+    })
 }
 
 /// Whether each row is a protocol of its own, whose valid votes are the sum of choices side by side and stand beside invalid ones.
@@ -219,8 +235,8 @@ fn elections_side_by_side<'t>(reader: &Reader<'t, '_>, votes: &[&'t Column], pro
     elections.dedup();
     let of_votes =
         reader.table.counts == Some(Counts::Votes) || votes.iter().all(|column| words::speaks_of_votes(&column.name));
-    let rounds = votes.iter().all(|column| Word::Round.is_in(&column.name));
-    if votes.len() < 2 || elections.len() < votes.len() || !(rounds || (of_votes && counts_many(reader.table, votes))) {
+
+    if votes.len() < 2 || elections.len() < votes.len() || !of_votes || !counts_many(reader.table, votes) {
         return None;
     }
     let read = |votes: &&'t Column| Some((*votes, reader.read(&[votes], proof, Votes::Header)?));
@@ -249,7 +265,13 @@ fn figures<'t>(table: &'t Table, choice: &[&Column]) -> Vec<&'t Column> {
     };
     let figures: Vec<&Column> = table.columns.iter().filter(counts).collect();
     let headed = table.columns.iter().filter(|column| column.time || is(column, &[Header::Place, Header::Contest]));
-    let places = Groups::by(&headed.collect::<Vec<_>>(), rows);
+    let headed: Vec<&Column> = headed.collect();
+    // Where the first rows show that every figure differs within its place, the others need not be looked at.
+    let first = Groups::by(&headed, rows.min(FIRST));
+    if rows > FIRST && !figures.iter().any(|column| first.tell(column, 150)) {
+        return figures;
+    }
+    let places = Groups::by(&headed, rows);
     if 10 * places.count() >= 7 * rows || places.count() < 2 {
         return figures;
     }
@@ -368,13 +390,14 @@ impl<'t> Reader<'t, '_> {
         }
         let mut contests = Groups::by(&around.contests, rows);
         let apart_by = self.apart_by(votes[0], &mut contests, &mut around, &names);
-        if let Some(column) =
-            self.ranked_apart(&contests, &names).or_else(|| self.one_of_each_party(&contests, &around, &names))
-        {
+        let apart =
+            || self.ranked_apart(&contests, &names).or_else(|| self.one_of_each_party(&contests, &around, &names));
+        let ((apart, parties), places) =
+            rayon::join(|| (apart(), Groups::by(&around.parties, rows)), || Groups::by(&around.places, rows));
+        if let Some(column) = apart {
             contests = contests.and(column);
             around.contests.push(column);
         }
-        let (places, parties) = rayon::join(|| Groups::by(&around.places, rows), || Groups::by(&around.parties, rows));
         let mut choices: Vec<Name> = names.first.iter().map(|&row| Name::new(said(&called, row))).collect();
         lines_among(&mut choices);
         let numbers = numbers_among(&called, &names, &mut choices);

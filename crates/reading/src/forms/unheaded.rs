@@ -24,8 +24,9 @@ pub(super) fn unheaded<'t>(reader: &Reader<'t, '_>, open: &[&'t Column], proof: 
     };
     let people = reader.choice.named.iter().any(|column| column.header == Some(Header::Choice));
     // Places may stand side by side, and nothing states their sum.
-    let together = (open.len() > if people { 1 } else { 2 } && !open.iter().any(|column| column.answers))
-        .then(|| ask(open, say!("No header says that these figures are votes, and none that they are added up.")));
+    let together = (open.len() > if people { 1 } else { 2 }
+        && !open.iter().any(|column| column.answers || words::election_of(&column.name).is_some()))
+    .then(|| ask(open, say!("No header says that these figures are votes, and none that they are added up.")));
     together
         .flatten()
         .into_iter()

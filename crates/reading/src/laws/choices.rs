@@ -7,7 +7,7 @@ use saylau_tally::message::{Message, say};
 
 use super::{Change, Doubt, Judged, Sums};
 use crate::facts::Facts;
-use crate::sums::{BIT, Marks, bits, of_runs};
+use crate::sums::{BIT, Marks, bits, may_be_total, of_runs};
 use crate::words::{self, Account, Word};
 
 /// More choices of a contest are not compared with each other.
@@ -32,10 +32,10 @@ impl Choice {
 
 impl Judged<'_> {
     /// Two choices of a contest that never stand in one place, one name holding the words of the other, may be one.
-    pub(super) fn spellings(&mut self) {
+    fn spellings(&self) -> Option<Doubt> {
         let facts = &self.facts;
         if facts.ballots {
-            return;
+            return None;
         }
         // Hardly a contest has such names, and only its places are looked at.
         let compared = with_names_alike(facts);
@@ -85,17 +85,17 @@ impl Judged<'_> {
             }
         }
         if joined.is_empty() {
-            return;
+            return None;
         }
         let mut names: Vec<String> =
             joined.keys().map(|key| format!("“{}”", facts.choices[key.1 as usize].text)).collect();
         names.sort();
         names.dedup();
         names.truncate(4);
-        self.doubts.push(Doubt {
+        Some(Doubt {
             question: say!("Are these the same, written in two ways: {}?", names.join(", ")),
             answers: vec![(say!("no"), Change::None), (say!("yes"), Change::Join(joined))],
-        });
+        })
     }
 
     /// In the United States several parties may name one candidate. Elsewhere, a name that passes another only by the votes of several may be that of two
@@ -131,7 +131,8 @@ impl Judged<'_> {
 
     /// What a whole cell calls an account, or what is the sum of the other choices, is no choice.
     pub(super) fn without_accounts(&mut self) {
-        let found = summed(&self.facts);
+        let (found, spellings) = rayon::join(|| summed(&self.facts), || self.spellings());
+        self.doubts.extend(spellings);
         let all: u128 = found.iter().map(|choice| u128::from(choice.votes)).sum();
         let groups = || found.chunk_by(|one, other| one.contest == other.contest);
         // Tables with sums have them in every contest.
@@ -226,11 +227,13 @@ fn total<'c>(facts: &Facts, rest: &[&'c Choice]) -> Option<&'c Choice> {
     people.iter().find(is_sum).map(|choice| **choice)
 }
 
-/// The last of a list, if it leads and is the sum of `all` others or the majority of the other `options`.
+/// The last of a sorted list, if it leads and is the sum of `all` others or the majority of the other `options`.
 fn below_the_rest<'c>(options: &[&'c Choice], all: &[&Choice]) -> Option<&'c Choice> {
-    let (last, above) = options
-        .split_last()
-        .filter(|(last, above)| above.len() > 1 && last.votes > 20 && above.iter().all(|one| one.votes < last.votes))?;
+    let (last, above) = options.split_last().filter(|(last, above)| {
+        above.len() > if last.votes > 100 { 1 } else { 2 }
+            && above.is_sorted_by(|one, next| one.votes >= next.votes)
+            && above[0].votes < last.votes
+    })?;
     let sum = |choices: &[&Choice]| choices.iter().map(|choice| u128::from(choice.votes)).sum::<u128>();
     let own = u128::from(last.votes);
     ([sum(above), sum(all) - own, sum(above) / 2 + 1].contains(&own)).then_some(last)
@@ -242,6 +245,31 @@ fn is_sum(choice: &Choice, reason: &Message) -> Doubt {
         question: say!("{reason} Is it their sum?"),
         answers: vec![(say!("no, a choice"), Change::None), (say!("yes"), choice.without())],
     }
+}
+
+/// Asks about choices that may be sums of some others, such as alliances.
+fn sums_of_some(facts: &Facts, options: &[&Choice]) -> Vec<Doubt> {
+    let name = |choice: &Choice| &facts.choices[choice.number as usize];
+    let mut doubts = Vec::new();
+    // Counted twice, the others have twice as many votes as their sum.
+    let all = options.iter().fold(0_u128, |sum, choice| sum.wrapping_add(choice.print));
+    let several = |choice: &&&Choice| {
+        choice.weight > 20 * BIT && (3..6_u128).any(|times| choice.print.wrapping_mul(times) == all)
+    };
+    if let Some(choice) = options.iter().find(several).filter(|_| options.len() > 3 && !facts.ballots) {
+        doubts.push(is_sum(
+            choice,
+            &say!("All others together have a multiple of the votes of “{}”.", name(choice).text),
+        ));
+    }
+    if options.len() > 3 && !facts.ballots && !facts.stated {
+        let prints: Vec<u128> = options.iter().map(|choice| choice.print).collect();
+        for total in of_runs(&prints, 2).into_iter().map(|at| options[at]).filter(|total| total.weight > 40 * BIT) {
+            let called = &name(total).text;
+            doubts.push(is_sum(total, &say!("“{called}” has in every place as many votes as other choices together.")));
+        }
+    }
+    doubts
 }
 
 /// What a contest comes to; `all` are the figures of all contests, and `usual` says whether most have a sum among their choices.
@@ -280,11 +308,16 @@ fn contest(facts: &Facts, group: &[Choice], (all, usual): (u128, bool)) -> (Sums
     let others = rest.iter().filter(|choice| name(choice).account.is_none());
     let most = others.clone().map(|choice| choice.votes).max().unwrap_or(0);
     let together: u128 = others.map(|choice| u128::from(choice.votes)).sum();
+    let invalid = rest
+        .iter()
+        .filter(|choice| name(choice).account == Some(Account::Invalid))
+        .map(|choice| u128::from(choice.votes))
+        .sum();
     let is_account = |choice: &Choice| {
         let account = name(choice).account.filter(|_| !(clear_only && Word::Unclear.is(&name(choice).text)))?;
         if account == Account::Total
             && Word::Together.is(&name(choice).text)
-            && (facts.ballots || together.abs_diff(choice.votes.into()) > together / 10)
+            && (facts.ballots || !may_be_total(choice.votes.into(), together, invalid))
         {
             return None;
         }
@@ -314,24 +347,7 @@ fn contest(facts: &Facts, group: &[Choice], (all, usual): (u128, bool)) -> (Sums
             answers: vec![(say!("yes"), Change::None), (say!("no"), choice.without())],
         });
     }
-    // Counted twice, the others have twice as many votes as their sum.
-    let all = options.iter().fold(0_u128, |sum, choice| sum.wrapping_add(choice.print));
-    let several = |choice: &&&Choice| {
-        choice.weight > 20 * BIT && (3..6_u128).any(|times| choice.print.wrapping_mul(times) == all)
-    };
-    if let Some(choice) = options.iter().find(several).filter(|_| options.len() > 3 && !facts.ballots) {
-        doubts.push(is_sum(
-            choice,
-            &say!("All others together have a multiple of the votes of “{}”.", name(choice).text),
-        ));
-    }
-    if options.len() > 3 && !facts.ballots && !facts.stated {
-        let prints: Vec<u128> = options.iter().map(|choice| choice.print).collect();
-        for total in of_runs(&prints, 2).into_iter().map(|at| options[at]).filter(|total| total.weight > 40 * BIT) {
-            let called = &name(total).text;
-            doubts.push(is_sum(total, &say!("“{called}” has in every place as many votes as other choices together.")));
-        }
-    }
+    doubts.extend(sums_of_some(facts, &options));
     let short = |choice: &&&Choice| {
         is_account(choice) == Some(Account::Electors)
             && u128::from(choice.votes) < together

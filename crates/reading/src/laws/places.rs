@@ -52,23 +52,36 @@ pub(super) struct Standing {
 /// The figures of each place in each contest, contest by contest, the places in the order in which they come.
 fn standings(facts: &Facts, marks: &Marks) -> Vec<Standing> {
     let mark: Vec<u128> = (0..facts.choices.len()).map(|choice| marks.of(u32::try_from(choice).unwrap_or(0))).collect();
-    let mut at: FxHashMap<(u32, u32), usize> = FxHashMap::default();
-    let mut found: Vec<Standing> = Vec::new();
-    let mut last = ((u32::MAX, u32::MAX), 0);
-    for fact in facts.list.iter().filter(|fact| facts.is_choice(fact)) {
-        let key = (fact.contest, fact.place);
-        if last.0 != key {
-            last = (key, *at.entry(key).or_insert(found.len()));
+    let mut of_contests: Vec<(FxHashMap<u32, usize>, Vec<Standing>)> =
+        facts.contests.iter().map(|_| Default::default()).collect();
+    for run in facts.list.chunk_by(|one, next| (one.contest, one.place) == (next.contest, next.place)) {
+        let mut votes = run.iter().filter(|fact| facts.is_choice(fact)).peekable();
+        let Some(&&Fact { contest, place, .. }) = votes.peek() else { continue };
+        let (at, found) = &mut of_contests[contest as usize];
+        let at = *at.entry(place).or_insert_with(|| {
+            found.push(Standing { contest, place, print: 0, weight: 0 });
+            found.len() - 1
+        });
+        let one = &mut found[at];
+        for fact in votes {
+            one.print = one.print.wrapping_add(mark[fact.choice as usize].wrapping_mul(u128::from(fact.figure)));
+            one.weight += bits(fact.figure);
         }
-        if last.1 == found.len() {
-            found.push(Standing { contest: fact.contest, place: fact.place, print: 0, weight: 0 });
-        }
-        let one = &mut found[last.1];
-        one.print = one.print.wrapping_add(mark[fact.choice as usize].wrapping_mul(u128::from(fact.figure)));
-        one.weight += bits(fact.figure);
     }
-    found.sort_by_key(|standing| standing.contest);
-    found
+    of_contests.into_iter().flat_map(|(_, found)| found).collect()
+}
+
+/// For each place, whether it says what it is the total of.
+fn called_subtotals(Places { columns, rows }: &Places) -> Vec<bool> {
+    let mut named = vec![false; rows.len()];
+    for column in columns {
+        let totals: Vec<bool> =
+            column.texts.iter().map(|text| words::begins_total(text) || words::ends_in_total(text)).collect();
+        for (named, row) in named.iter_mut().zip(rows) {
+            *named |= totals[column.cells[*row as usize] as usize];
+        }
+    }
+    named
 }
 
 /// The standings of so many figures. They are worked out anew only when some have been left out.
@@ -87,9 +100,10 @@ impl Standings {
 impl Judged<'_> {
     /// Leaves out places that are sums of others, and holds the rest against them.
     pub(super) fn without_sums(&mut self) {
-        let mut totals = self.subtotals();
-        let subtotals = totals.iter().map(|fact| fact.place).collect();
         let mut known = Standings::default();
+        let (named, _) = rayon::join(|| called_subtotals(&self.facts.places), || known.of(&self.facts));
+        let mut totals = self.subtotals(&named, known.of(&self.facts));
+        let subtotals = totals.iter().map(|fact| fact.place).collect();
         for level in 0..LEVELS {
             let found = self.sums(known.of(&self.facts), level > 0);
             if found.is_empty() {
@@ -119,20 +133,7 @@ impl Judged<'_> {
     }
 
     /// Rows that say what they are the total of, and are the sum of those above them since the last one.
-    fn subtotals(&mut self) -> Vec<Fact> {
-        let Places { columns, rows } = &self.facts.places;
-        let mut named = vec![false; rows.len()];
-        for column in columns {
-            let totals: Vec<bool> =
-                column.texts.iter().map(|text| words::begins_total(text) || words::ends_in_total(text)).collect();
-            for (named, row) in named.iter_mut().zip(rows) {
-                *named |= totals[column.cells[*row as usize] as usize];
-            }
-        }
-        if !named.contains(&true) {
-            return Vec::new();
-        }
-        let standings = standings(&self.facts, &Marks::default());
+    fn subtotals(&mut self, named: &[bool], standings: &[Standing]) -> Vec<Fact> {
         let (mut found, mut off) = (BTreeSet::new(), BTreeSet::new());
         for contest in standings.chunk_by(|one, other| one.contest == other.contest) {
             let mut above = 0_u128;

@@ -85,16 +85,23 @@ impl Sorting<'_> {
         data.sort_unstable();
     }
 
-    /// Whether candidates stand in groups, each below a heading in their own column.
+    /// Whether candidates stand in groups, each below an office or a place in their own column.
     pub(super) fn has_headings(&self, body: &[usize], head: &[usize]) -> bool {
         let names_people = |row: &usize| {
             let name = self.grid.stores[0].text(*row);
             words::names_choice(name) || Word::Called.is(name)
         };
+        let names_contest = |row: &usize| {
+            self.filled[*row] == 1
+                && [Word::Office, Word::Constituency, Word::District, Word::Poll]
+                    .iter()
+                    .any(|word| word.begins(self.grid.stores[0].text(*row)))
+        };
         let mut groups = body.split(|row| self.filled[*row] == 1);
         head.iter().any(names_people)
             && groups.next().is_some_and(<[usize]>::is_empty)
             && groups.filter(|rows| rows.len() > 1).count() > 1
+            && body.iter().any(names_contest)
     }
 
     /// How many short rows stand before an empty line and a header that names every column.

@@ -103,3 +103,27 @@ fn rows_keep_their_lines_from_block_to_block() {
     let table = Table::of(&Grid::of_text(text.as_bytes()), "results.csv");
     assert_eq!(table.lines, (1..=5000).map(|row| 2 * row).collect::<Vec<u64>>());
 }
+
+#[test]
+fn rounded_shares_and_seats_are_no_votes() {
+    asks(&table("Ward,Lee,Kim", 6, |at| format!("{},{},{}", name(at), 40 + 4 * at, 60 - 4 * at)), "as percentages do");
+    assert!(
+        results(
+            "camara.csv",
+            "Partido,Diputados MR,Diputados RP,Total\nPAN,137,69,206\nPRD,90,36,126\nPRI,65,41,106\n"
+        )
+        .is_err()
+    );
+}
+
+#[test]
+fn questions_with_a_number_and_a_text_are_not_added_up() {
+    let row = |at: u64| {
+        let (size, [yes, no]) = (1 + at / 2, if at.is_multiple_of(2) { [70, 30] } else { [40, 59] });
+        format!("{},{},{},{},{}", 1 + at % 2, name(at % 2), name(9 + at / 2), yes * size + size % 3, no * size)
+    };
+    is(
+        &leaders(&table("cod,desc,nazione,voti_si,voti_no", 12, row)),
+        &[("1", "voti_si", 1476), ("2", "voti_no", 1239)],
+    );
+}

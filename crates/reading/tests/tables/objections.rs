@@ -125,7 +125,7 @@ fn a_place_that_is_the_sum_of_the_others_for_some_choices_is_asked_about() {
 #[test]
 fn a_total_under_another_name_is_not_elected_where_it_is_a_few_votes_off() {
     let text = "Precinct,Candidate,Votes\nA,Ann Hill,500\nA,Bo Lake,310\nA,State Votes,812\nB,Ann Hill,220\nB,Bo Lake,290\nB,State Votes,510\n";
-    asks(text, "“State Votes” is called a total");
+    asks(text, "“State Votes” has the largest figure");
 }
 
 #[test]

@@ -7,13 +7,14 @@ use crate::{is, leaders};
 fn a_party_may_be_called_as_totals_are() {
     is(&leaders("Liste;Voix\nEnsemble;1500\nRN;1200\nNFP;900\n"), &[("", "Ensemble", 1500)]);
     is(&leaders("Liste;Voix\nRN;1200\nNFP;900\nEnsemble;2100\n"), &[("", "RN", 1200)]);
+    asks("Liste;Voix\nRN;1200\nNFP;900\nEnsemble;2500\n", "Is it a total");
     is(&leaders("Station;Razem;PSL;Lewica\n1;300;210;190\n2;280;190;260\n"), &[("", "Razem", 580)]);
 }
 
 #[test]
 fn a_margin_does_not_make_a_total_of_the_winner() {
     let rows = "\nA,100,80,20\nB,150,90,60\nC,70,20,50\n";
-    is(&leaders(&format!("Ward,Lee,Kim,Lead{rows}")), &[("", "Lee", 320)]);
+    is(&leaders(&format!("Ward,Lee,Kim,Margin{rows}")), &[("", "Lee", 320)]);
     asks(&format!("Ward,Lee,Kim,Xq{rows}"), "How is this table to be read?");
 }
 
@@ -52,10 +53,7 @@ fn candidates_may_stand_among_the_lines_of_a_protocol() {
 
 #[test]
 fn rounds_and_shares_are_not_added_to_the_votes() {
-    is(
-        &leaders("Candidat;1er tour;2nd tour\nMartin;500;610\nDurand;400;650\nPetit;300;\n"),
-        &[("1er tour", "Martin", 500), ("2nd tour", "Durand", 650)],
-    );
+    asks("Candidat;1er tour;2nd tour\nMartin;500;610\nDurand;400;650\nPetit;300;\n", "How is this table to be read?");
     is(
         &leaders("Station,Lee,,Kim,\n,Votes,%,Votes,%\nA,60,60,40,40\nB,50,25,150,75\nC,30,60,20,40\n"),
         &[("", "Kim", 210)],
@@ -109,4 +107,14 @@ fn namesakes_do_not_win_together() {
 fn a_sum_of_one_contest_is_not_held_against_the_others() {
     let text = "precinct,office,candidate,votes\n1,Mayor,Ann,510\n1,Mayor,Bo,402\n2,Mayor,Ann,400\n2,Mayor,Bo,211\n,Mayor,Ann,910\n,Mayor,Bo,613\n1,Clerk,Cy,300\n1,Clerk,Di,500\n";
     is(&leaders(text), &[("Clerk", "Di", 500), ("Mayor", "Ann", 910)]);
+}
+
+#[test]
+fn a_total_counts_where_only_some_ways_of_voting_have_a_column() {
+    is(&leaders("Candidate,Total,Postal,Proxy\nAnn,410,30,3\nBo,390,80,8\n"), &[("", "Ann", 410)]);
+}
+
+#[test]
+fn parties_above_their_candidates_make_no_contests() {
+    is(&leaders("Candidate,Votes\nLabour,\nLee,40\nKim,31\nGreen,\nFox,22\nDay,47\n"), &[("", "Day", 47)]);
 }

@@ -66,8 +66,7 @@ impl Writer {
         } else {
             let mut versions: Vec<&str> = column.values.iter().map(|(value, _)| value.as_str()).collect();
             // What says nothing comes between the provisional and the final one.
-            let stage =
-                |version: &str| words::finality(version).or_else(|| version.split(' ').find_map(words::finality));
+            let stage = words::hints_at_finality;
             versions.sort_by_key(|version| {
                 (stage(version).map_or(3, |stage| 2 * stage), column.examples.iter().position(|one| one == version))
             });
