@@ -13,6 +13,7 @@ mod suspects;
 use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_tally::message::{Message, say};
 
+use crate::column::{Column, Groups};
 use crate::facts::{Fact, Facts, Name};
 use crate::grid::{Aside, Class};
 use crate::sums::{BIT, bits};
@@ -80,6 +81,12 @@ pub enum Change {
 }
 
 impl Change {
+    /// Each name in a column is a contest.
+    pub(crate) fn by(column: &Column) -> Self {
+        let groups = Groups::by(&[column], column.cells.len());
+        Self::RowsApart(groups.of, groups.first.iter().map(|row| column.name_of(*row as usize).to_owned()).collect())
+    }
+
     /// The first row that it changes, where it is about few.
     pub(crate) fn row(&self, facts: &Facts) -> Option<u32> {
         let changes = |fact: &&Fact| match self {

@@ -144,9 +144,7 @@ fn unread(table: &Table, proposal: &Proposal) -> Option<Doubt> {
     } else {
         unread.find(|column| may_name_offices(column) && groups_rivals(table, proposal, column))
     }?;
-    let groups = Groups::by(&[column], table.rows());
-    let names = groups.first.iter().map(|row| column.name_of(*row as usize).to_owned()).collect();
-    let apart = if votes.is_empty() { Change::PlacesApart(Vec::new()) } else { Change::RowsApart(groups.of, names) };
+    let apart = if votes.is_empty() { Change::PlacesApart(Vec::new()) } else { Change::by(column) };
     Some(Doubt {
         question: say!("Does “{}” name several contests?", column.name),
         answers: vec![(say!("no"), Change::None), (say!("yes"), apart)],

@@ -1,6 +1,9 @@
 //! What this crate asks and notes: in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
+    "no, “{}” names the questions"
+        "жоқ, мәселелер «{}» бағанында көрсетілген"
+        "нет, вопросы указаны в столбце «{}»"
     "They make about 100 in every row, as percentages do."
         "Пайыздар сияқты, әр жолдағы қосындысы 100-ге жуық."
         "В каждой строке их сумма близка к 100, как у процентов."

@@ -74,8 +74,9 @@ fn places(grid: &Grid, rows: &[usize], at: usize) -> Option<Vec<usize>> {
     let headed = |row: &usize| {
         let header = |at: usize| words::header(text(*row, at));
         let people = |header| matches!(header, Some(Header::Choice | Header::Party | Header::List));
-        let are_places =
-            places.len() > 2 && places[0] == at + 1 && !places.iter().any(|at| heads_measure(text(*row, *at)));
+        let are_places = places.iter().filter(|at| !words::is_way(text(*row, **at))).count() > 2
+            && places[0] == at + 1
+            && !places.iter().any(|at| heads_measure(text(*row, *at)));
         (0..grid.stores.len()).any(|other| {
             (people(header(other)) && !(other == at && are_places))
                 || (header(other) == Some(Header::Votes) && rows[0] == *row)

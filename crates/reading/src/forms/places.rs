@@ -13,7 +13,7 @@ use super::{
     Gathered, Proof, Proposal, Roles, Votes, as_many_vote_again, each_row, has_whole, is, is_alike, positions, title,
     versions,
 };
-use crate::column::{Code, Column, Groups, Kind};
+use crate::column::{Code, Column, Figure, Groups, Kind};
 use crate::facts::{Fact, Facts, Name, Places};
 use crate::grid::Class;
 use crate::laws::{Change, Doubt, Judged, judge};
@@ -64,13 +64,20 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
     let open = figures.iter().zip(&kinds).filter(|(_, kind)| **kind == Is::Open);
     let invalid =
         figures.iter().filter(|column| column.account == Some(Account::Invalid)).map(|column| column.whole()).sum();
-    let (most, all) =
-        open.map(|(column, _)| column.whole()).fold((0, 0), |(most, all), one| (one.max(most), all + one));
+    let all = open.clone().map(|(column, _)| column.whole()).sum();
+    let first = open.map(|(column, _)| *column).max_by_key(|column| column.whole());
+    let most = |beside: &Column| -> u128 {
+        let rows = (0..table.rows()).filter(|row| matches!(beside.figure(*row), Figure::Whole(_)));
+        rows.filter_map(|row| Some(u128::from(first?.number(row)))).sum()
+    };
     for (column, kind) in figures.iter().zip(&mut kinds) {
         let voters = matches!(kind, Is::Account(Account::Electors | Account::Ballots));
         let told = table.told.columns.iter().any(|(at, _)| *at == column.at);
         let is_party = || Word::Together.is(&column.name) && !may_be_total(column.whole(), all, invalid);
-        if !told && column.kind == Kind::Figure && ((voters && !table.grouped && column.whole() < most) || is_party()) {
+        if !told
+            && column.kind == Kind::Figure
+            && ((voters && !table.grouped && column.whole() < most(column)) || is_party())
+        {
             *kind = Is::Open;
         }
     }
@@ -255,9 +262,13 @@ fn questions(table: &Table, proposal: &Proposal) -> Option<Doubt> {
         && 2 * jumps > table.rows()
         && table.columns.iter().all(|column| !column.time || column.hours())
         && table.columns.iter().any(|column| column.account == Some(Account::Invalid));
+    let repeated = others.iter().find(|column| (2..=table.rows() / 3).contains(&column.distinct));
     (open && several && !towns && names.iter().filter(is_answer).count() > 1).then(|| Doubt {
         question: say!("Is every row a question of its own?"),
-        answers: vec![(say!("yes"), Change::PlacesApart(Vec::new())), (say!("no, a place"), Change::None)],
+        answers: [(say!("yes"), Change::PlacesApart(Vec::new())), (say!("no, a place"), Change::None)]
+            .into_iter()
+            .chain(repeated.map(|column| (say!("no, “{}” names the questions", column.name), Change::by(column))))
+            .collect(),
     })
 }
 

@@ -118,3 +118,8 @@ fn a_total_counts_where_only_some_ways_of_voting_have_a_column() {
 fn parties_above_their_candidates_make_no_contests() {
     is(&leaders("Candidate,Votes\nLabour,\nLee,40\nKim,31\nGreen,\nFox,22\nDay,47\n"), &[("", "Day", 47)]);
 }
+
+#[test]
+fn ballots_stay_an_account_where_some_of_their_cells_are_empty() {
+    is(&leaders("Station,In the boxes,Ann,Bo\n1,620,300,290\n2,,420,50\n3,,520,70\n"), &[("", "Ann", 1240)]);
+}
