@@ -51,7 +51,13 @@ pub(super) fn written(text: &str) -> Written {
     if let Some(number) = text.split_once('E').or(short).and_then(|(digits, power)| with_power(digits, power)) {
         return Written::Whole(number);
     }
-    // Spreadsheets leave out digits so: `1.34E+05`.
+    if let Some((number, power)) = text.split_once("E+")
+        && number.find('.') == Some(1)
+        && power.parse() == Ok(number.len() - 2)
+    {
+        return with_power(number, power).map_or(Written::Text, Written::Whole);
+    }
+    // Spreadsheets leave out digits so: `1.34E+05`. `1.34E+02` has them all.
     let short = text.split_once("E+").or_else(|| text.split_once("E-"));
     if short
         .is_some_and(|(digit, power)| digits(power).is_some() && (fraction(digit).is_some() || digits(digit).is_some()))

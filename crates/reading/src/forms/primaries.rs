@@ -28,7 +28,11 @@ pub(super) fn primary(
     said: Option<bool>,
 ) -> Primary {
     let mut people: BTreeMap<u32, BTreeMap<u32, BTreeSet<u32>>> = BTreeMap::new();
-    for &row in &contests.with(parties).with(names).first {
+    let standing = contests.with(parties).with(names);
+    let again = standing.several(|row| u32::try_from(row).unwrap_or(0));
+    // The only name that stands in a single row is a slip.
+    let has_slip = again.iter().filter(|again| !**again).count() == 1;
+    for (&row, _) in standing.first.iter().zip(again).filter(|(_, again)| *again || !has_slip) {
         let row = row as usize;
         let (name, party) = (names.of[row], parties.of[row]);
         if !choices[name as usize].text.is_empty() && !labels[party as usize].is_empty() {

@@ -123,3 +123,15 @@ fn parties_above_their_candidates_make_no_contests() {
 fn ballots_stay_an_account_where_some_of_their_cells_are_empty() {
     is(&leaders("Station,In the boxes,Ann,Bo\n1,620,300,290\n2,,420,50\n3,,520,70\n"), &[("", "Ann", 1240)]);
 }
+
+#[test]
+fn a_power_of_ten_counts_only_with_all_its_digits() {
+    is(&leaders("Candidate,Votes\nAnn,1.174E+03\nBo,7.34E+02\n"), &[("", "Ann", 1174)]);
+    asks("Candidate,Votes\nAnn,1.17E+03\nBo,1.16E+03\n", "no whole numbers");
+}
+
+#[test]
+fn one_odd_name_makes_no_primary() {
+    let text = "precinct,party,candidate,votes\nA,DEM,17,90\nA,REP,Bo,200\nB,DEM,Ann,310\nB,REP,Bo,150\nC,DEM,Ann,280\nC,REP,Bo,95\n";
+    is(&leaders(text), &[("", "Ann", 590)]);
+}
