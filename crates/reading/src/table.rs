@@ -533,6 +533,10 @@ fn mark_answers(columns: &mut [Column]) {
     for (column, own) in columns.iter_mut().zip(&asked) {
         column.answers =
             own.as_ref().is_some_and(|own| asked.iter().flatten().any(|other| other.0 != own.0 && other.1 == own.1));
+        // Beside `votes_yes`, `votes_no` is no number of all votes.
+        if column.answers && column.header == Some(Header::Votes) && Word::No.is_in(&column.name) {
+            column.header = None;
+        }
         // Beside `Approved` alone, `Rejected` is the other answer.
         if column.answers && Word::No.is(&column.name) && open == 1 {
             column.account = None;

@@ -116,7 +116,7 @@ fn a_total_counts_where_only_some_ways_of_voting_have_a_column() {
 
 #[test]
 fn parties_above_their_candidates_make_no_contests() {
-    is(&leaders("Candidate,Votes\nLabour,\nLee,40\nKim,31\nGreen,\nFox,22\nDay,47\n"), &[("", "Day", 47)]);
+    is(&leaders("Candidate,Votes\nLabour,\nLee,40\nKim,31\nGreen,\nFox,22\nDay,52\n"), &[("", "Day", 52)]);
 }
 
 #[test]
