@@ -4,7 +4,7 @@ use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
 use saylau_columns::headers::{self, Says};
-use saylau_reading::column::{Column, Groups, Kind};
+use saylau_reading::column::{Column, Columns, Groups, Kind};
 use saylau_reading::{Reading, Table, words};
 use saylau_tally::count::Account;
 
@@ -25,9 +25,9 @@ pub(crate) fn columns<'t>(table: &'t Table, reading: &Reading) -> Vec<(Account, 
     }
     // Several headers may speak of one account. The figures show whether one of them is the whole.
     let is_told = |column: &&Column| table.told.columns.iter().any(|(at, _)| *at == column.at);
-    let votes = sum(&choices);
+    let votes = choices.whole();
     for (account, columns) in &mut called {
-        let all = sum(columns);
+        let all = columns.whole();
         let is_whole = |column: &&Column| match account {
             Account::OnList | Account::InBoxes | Account::Valid => 50 * column.whole() >= 49 * votes,
             _ => 2 * column.whole() == all,
@@ -73,10 +73,6 @@ pub(crate) fn in_every_row(table: &Table, reading: &Reading) -> BTreeMap<Account
         })
         .map(|(account, column)| (account, vec![column.at + 1]))
         .collect()
-}
-
-fn sum(columns: &[&Column]) -> u128 {
-    columns.iter().map(|column| column.whole()).sum()
 }
 
 /// The line of a protocol that a text means, which is known to stand for nobody.

@@ -8,6 +8,7 @@ use rustc_hash::FxHashMap;
 pub use self::groups::Groups;
 use self::written::{Written, holds_year, is_time, written};
 
+use crate::index;
 use crate::parties;
 use crate::words::{self, Account, Header, Word};
 
@@ -362,12 +363,31 @@ impl Column {
     }
 }
 
+/// What several columns make together.
+pub trait Columns {
+    /// The sum of their numbers in a row.
+    fn sum_in(&self, row: usize) -> u64;
+
+    /// The sum of all their figures.
+    fn whole(&self) -> u128;
+}
+
+impl Columns for [&Column] {
+    fn sum_in(&self, row: usize) -> u64 {
+        self.iter().fold(0, |sum, column| sum.saturating_add(column.number(row)))
+    }
+
+    fn whole(&self) -> u128 {
+        self.iter().map(|column| column.whole()).sum()
+    }
+}
+
 /// For each text the first one that is the same name; 0 where it says that there is none.
 fn same_names(texts: &[Box<str>], written: &[Written], nothing: &[bool]) -> Vec<u32> {
     let mut keys: FxHashMap<String, u32> = FxHashMap::default();
     let mut same: Vec<u32> = Vec::with_capacity(texts.len());
     for (code, text) in texts.iter().enumerate() {
-        let number = u32::try_from(code).unwrap_or(u32::MAX);
+        let number = index(code);
         // Numbers are written in one way only.
         let plain = matches!(written[code], Written::Whole(_)) && text.bytes().all(|byte| byte.is_ascii_digit());
         let first = if plain || nothing[code] { number } else { *keys.entry(words::key(text)).or_insert(number) };
@@ -382,7 +402,7 @@ fn usual(same: &[u32], times: &[usize]) -> Vec<u32> {
     for (code, first) in same.iter().enumerate() {
         let best = &mut usual[*first as usize];
         if times[code] > times[*best as usize] {
-            *best = u32::try_from(code).unwrap_or(0);
+            *best = index(code);
         }
     }
     usual

@@ -3,6 +3,7 @@
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::column::{Column, Groups, Kind};
+use crate::index;
 use crate::words::{self, Account, Word};
 
 /// A figure of a place, contest and choice.
@@ -148,7 +149,7 @@ impl Facts<'_> {
             fact.choice = *known.entry((fact.choice, fact.part)).or_insert_with(|| {
                 let Name { text, account } = &choices[fact.choice as usize];
                 choices.push(Name { text: format!("{text} ({})", parts[fact.part as usize]), account: *account });
-                u32::try_from(choices.len() - 1).unwrap_or(u32::MAX)
+                index(choices.len() - 1)
             });
         }
     }
@@ -161,7 +162,7 @@ impl Facts<'_> {
             fact.contest = *known.entry((fact.contest, part(fact))).or_insert_with(|| {
                 let names = [contests[fact.contest as usize].text.as_str(), parts[part(fact) as usize].as_str()];
                 contests.push(Name { text: names.join(" ").trim().to_owned(), ..contests[fact.contest as usize] });
-                u32::try_from(contests.len() - 1).unwrap_or(u32::MAX)
+                index(contests.len() - 1)
             });
         }
     }

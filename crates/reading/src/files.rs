@@ -6,6 +6,7 @@ use saylau_tally::message::say;
 use crate::column::{Column, Kind};
 use crate::facts::{Facts, Places};
 use crate::grid::Grid;
+use crate::index;
 use crate::laws::{Change, Doubt};
 use crate::table::Table;
 use crate::told::Told;
@@ -117,7 +118,7 @@ fn join(mut tables: Vec<Table>) -> Table {
     let mut of_files = vec![1; all.rows()];
     for table in tables {
         all.files.extend(table.files);
-        of_files.resize(of_files.len() + table.lines.len(), u32::try_from(all.files.len()).unwrap_or(u32::MAX));
+        of_files.resize(of_files.len() + table.lines.len(), index(all.files.len()));
         all.lines.extend(table.lines);
         all.others.extend(table.others);
         all.blank += table.blank;
@@ -164,7 +165,7 @@ impl Joined {
         let mut code = |text: &str| {
             *codes.entry(text.into()).or_insert_with(|| {
                 texts.push(text.into());
-                u32::try_from(texts.len() - 1).unwrap_or(u32::MAX)
+                index(texts.len() - 1)
             })
         };
         let codes: Vec<u32> = column.texts.iter().map(|text| code(text)).collect();
@@ -201,7 +202,7 @@ pub(crate) fn again(table: &Table, facts: &Facts) -> Option<Doubt> {
     let mut last: FxHashMap<Vec<u32>, u32> = FxHashMap::default();
     let mut earlier: Vec<(u32, u32)> = Vec::new();
     let mut sizes: FxHashMap<u32, usize> = FxHashMap::default();
-    for place in (0..u32::try_from(rows.len()).unwrap_or(u32::MAX)).filter(|place| counted[*place as usize]) {
+    for place in (0..index(rows.len())).filter(|place| counted[*place as usize]) {
         *sizes.entry(facts.places.code(place, at)).or_default() += 1;
         if let Some(before) = last.insert(names(place), place) {
             earlier.push((before, place));

@@ -1,5 +1,6 @@
 //! The rows of a file as columns of texts, each text once.
 
+use crate::index;
 use std::borrow::Cow;
 use std::io::{self, Read};
 
@@ -125,7 +126,7 @@ impl Store {
         };
         let code = known.unwrap_or_else(|| {
             self.texts.push(clean.as_ref().into());
-            let code = u32::try_from(self.texts.len() - 1).unwrap_or(u32::MAX);
+            let code = index(self.texts.len() - 1);
             if clean.as_bytes() != cell {
                 self.codes.insert(clean.as_bytes().into(), code);
             }
@@ -252,7 +253,7 @@ impl Grid {
         for (at, (store, cell)) in self.stores.iter_mut().zip(cells.iter()).enumerate() {
             if at < cells.repeated() { store.repeat(row) } else { store.push(row, cell) }
         }
-        self.rows.push((line, u32::try_from(cells.len()).unwrap_or(u32::MAX)));
+        self.rows.push((line, index(cells.len())));
     }
 
     /// The line of a row.

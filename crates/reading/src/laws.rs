@@ -16,6 +16,7 @@ use saylau_tally::message::{Message, say};
 use crate::column::{Column, Groups};
 use crate::facts::{Fact, Facts, Name};
 use crate::grid::{Aside, Class};
+use crate::index;
 use crate::sums::{BIT, bits};
 use crate::words::{Account, Word};
 
@@ -123,7 +124,7 @@ impl Change {
             Self::Renamed(rows) => {
                 for fact in &mut facts.list {
                     if let Some(name) = rows.get(&fact.row) {
-                        fact.choice = u32::try_from(facts.choices.len()).unwrap_or(u32::MAX);
+                        fact.choice = index(facts.choices.len());
                         facts.choices.push(Name::new(name.as_str()));
                     }
                 }

@@ -42,3 +42,8 @@ pub use grid::Grid;
 pub use saylau_columns::words;
 pub use table::Table;
 pub use verdict::{Contest, Question, Reading, Verdict, read};
+
+/// A position as facts and cells keep it. No table that fits into memory has more.
+fn index(position: usize) -> u32 {
+    u32::try_from(position).unwrap_or(u32::MAX)
+}

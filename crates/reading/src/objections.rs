@@ -2,7 +2,7 @@
 
 use saylau_tally::message::{Message, say};
 
-use crate::column::{Column, Groups, Kind};
+use crate::column::{Column, Columns, Groups, Kind};
 use crate::forms::{Proposal, Votes};
 use crate::shares;
 use crate::table::Table;
@@ -82,19 +82,18 @@ fn without_poll(table: &Table, proposal: &Proposal) -> Option<Message> {
 }
 
 fn choices<'t>(table: &'t Table, proposal: &Proposal) -> Vec<&'t Column> {
-    proposal.roles.choices.iter().map(|at| &table.columns[*at]).collect()
+    table.at(&proposal.roles.choices)
 }
 
 /// The choice that has as much as all others together in every row, as the voters have, where no stated figure shows that it is none.
 fn above_all<'t>(table: &'t Table, proposal: &Proposal) -> Option<&'t Column> {
     let choices = choices(table, proposal);
-    let all: u128 = choices.iter().map(|column| column.whole()).sum();
+    let all = choices.whole();
     let bounds = |column: &Column| {
         column.account.is_some_and(|account| account != Account::Other) && 50 * column.whole() >= 49 * all
     };
     let largest = *choices.iter().max_by_key(|column| column.whole())?;
-    let holds =
-        |row| 2 * u128::from(largest.number(row)) >= choices.iter().map(|column| u128::from(column.number(row))).sum();
+    let holds = |row| 2 * u128::from(largest.number(row)) >= u128::from(choices.sum_in(row));
     (choices.len() > 2
         && !proposal.judged.facts.stated
         && !table.columns.iter().any(bounds)
@@ -178,8 +177,7 @@ fn numbered(table: &Table, proposal: &Proposal) -> Option<Message> {
     };
     let above = word(choices.first()?);
     let is_name = above.chars().count() < 3 || words::names_choice(&above) || words::speaks_of_votes(&above);
-    let with_invalid =
-        table.columns.iter().any(|column| matches!(column.account, Some(Account::Valid | Account::Invalid)));
+    let with_invalid = table.has(&[Account::Valid, Account::Invalid]);
     (choices.len() > 2 && !is_name && !with_invalid && choices.iter().all(|column| word(column) == above))
         .then(|| say!("“{above}” stands above them all."))
 }
@@ -187,10 +185,9 @@ fn numbered(table: &Table, proposal: &Proposal) -> Option<Message> {
 /// Places differ in size. Rounded shares make about a hundred everywhere, or a little less in opinion polls.
 fn percentages(table: &Table, proposal: &Proposal) -> Option<Message> {
     let (choices, rows) = (choices(table, proposal), table.rows());
-    let sums = || (0..rows).map(|row| choices.iter().map(|column| u128::from(column.number(row))).sum::<u128>());
+    let sums = || (0..rows).map(|row| u128::from(choices.sum_in(row)));
     let least = if rows > 20 { 70 } else { 99 };
-    let of_ballots =
-        table.columns.iter().any(|column| matches!(column.account, Some(Account::Valid | Account::Invalid)));
+    let of_ballots = table.has(&[Account::Valid, Account::Invalid]);
     (rows > 4 && !of_ballots && 10 * sums().filter(|sum| (least..=101).contains(sum)).count() > 9 * rows)
         .then_some(say!("They make about 100 in every row, as percentages do."))
 }
@@ -218,7 +215,7 @@ fn no_whole_numbers(table: &Table, proposal: &Proposal) -> Option<Message> {
 fn interleaved(table: &Table, proposal: &Proposal) -> Option<Message> {
     let rows = table.rows();
     let people: usize = proposal.judged.contests.iter().map(|contest| contest.options.len()).sum();
-    let columns: Vec<&Column> = proposal.roles.contests.iter().map(|at| &table.columns[*at]).collect();
+    let columns = table.at(&proposal.roles.contests);
     if rows < 30 || (10 * people < 7 * rows && !table.head.is_empty()) || Groups::by(&columns, rows).are_sorted() {
         return None;
     }

@@ -16,6 +16,7 @@ use crate::column::{Column, Figure, Groups, Kind};
 use crate::counts::one_count;
 use crate::files::File;
 use crate::grid::{Aside, Class, Grid, Store};
+use crate::index;
 use crate::parties;
 use crate::told::Told;
 use crate::turned;
@@ -213,6 +214,21 @@ impl Table {
     /// Whether a line of its file has several people, who have a row each here.
     pub fn has_people_side_by_side(&self) -> bool {
         self.lines.windows(2).any(|pair| pair[0] == pair[1])
+    }
+
+    /// The columns at these positions.
+    pub fn at(&self, positions: &[usize]) -> Vec<&Column> {
+        positions.iter().map(|at| &self.columns[*at]).collect()
+    }
+
+    /// Whether a column counts one of these accounts.
+    pub(crate) fn has(&self, accounts: &[Account]) -> bool {
+        self.columns.iter().any(|column| column.account.is_some_and(|account| accounts.contains(&account)))
+    }
+
+    /// Whether a column names polling stations.
+    pub(crate) fn has_stations(&self) -> bool {
+        self.columns.iter().any(|column| Word::Poll.heads(&column.name))
     }
 
     /// Whether a row holds nothing in these columns.
@@ -589,7 +605,7 @@ fn section(at: usize, rows: usize, titles: &[(usize, String)]) -> Option<Column>
     let texts = std::iter::once("".into()).chain(titles.iter().map(|(_, title)| title.as_str().into()));
     let mut cells = Vec::with_capacity(rows);
     for (number, next) in (1..=titles.len()).zip(titles.iter().skip(1).map(|(start, _)| *start).chain([rows])) {
-        cells.resize(next, u32::try_from(number).unwrap_or(0));
+        cells.resize(next, index(number));
     }
     let several = titles.len() > 1;
     let mut column = several.then(|| Column::new(at, "title".to_owned(), String::new(), cells, texts.collect()))?;
@@ -611,7 +627,7 @@ pub(crate) fn chosen(store: &Store, rows: &[usize]) -> (Vec<u32>, Vec<Box<str>>)
     let cells = rows.iter().map(|&row| {
         let code = store.code(row) as usize;
         if number[code] == u32::MAX {
-            number[code] = u32::try_from(texts.len()).unwrap_or(u32::MAX);
+            number[code] = index(texts.len());
             texts.push(store.texts[code].clone());
         }
         number[code]

@@ -583,7 +583,7 @@ impl<'t> Reading<'t> {
                 !table.is_blank(choices, *row) && !std::mem::replace(&mut seen[groups.of[*row] as usize], true)
             })
         };
-        let contests: Vec<&Column> = contests.iter().map(|at| &table.columns[*at]).collect();
+        let contests = table.at(contests);
         let of_contests =
             without_votes(&contests).filter(|row| contests.iter().any(|column| column.name_code(*row) > 0));
         let found: BTreeSet<usize> = without_votes(places).filter(is_station).chain(of_contests).collect();

@@ -258,9 +258,7 @@ pub(crate) fn says(table: &Table, reading: &Reading) -> Vec<Message> {
 
 /// As many of these columns as tell their rows apart as all of them do.
 fn telling(table: &Table, columns: &[usize]) -> Vec<usize> {
-    let count = |columns: &[usize]| {
-        Groups::by(&columns.iter().map(|at| &table.columns[*at]).collect::<Vec<_>>(), table.rows()).count()
-    };
+    let count = |columns: &[usize]| Groups::by(&table.at(columns), table.rows()).count();
     let all = count(columns);
     if let Some(one) = columns.iter().find(|column| count(&[**column]) == all) {
         return vec![*one];

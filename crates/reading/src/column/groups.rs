@@ -1,5 +1,6 @@
 //! Rows that have the same names in some columns.
 
+use crate::index;
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::Column;
@@ -55,10 +56,10 @@ impl Groups {
         let of = self.of.iter().enumerate().map(|(row, &group)| {
             let value = value(row);
             if (group, value) != (last.0, last.1) {
-                let next = u32::try_from(first.len()).unwrap_or(u32::MAX);
+                let next = index(first.len());
                 let number = known.number(group, value, next);
                 if number == next {
-                    first.push(u32::try_from(row).unwrap_or(u32::MAX));
+                    first.push(index(row));
                 }
                 last = (group, value, number);
             }

@@ -6,7 +6,7 @@ use saylau_tally::message::{Message, say};
 
 use super::Proof;
 use super::sides::{Group, Is, contested};
-use crate::column::{Code, Column, Kind};
+use crate::column::{Code, Column, Columns, Kind};
 use crate::table::Table;
 use crate::words::{self, Account, Header, Word};
 
@@ -94,7 +94,7 @@ impl Doubts<'_, '_> {
                 Some(say!("“{}” may be one more of them. If so, add --column option={all}.", column.name))
             }
             Is::Account(Account::Electors) => {
-                let all: u128 = self.columns.iter().map(|column| column.whole()).sum();
+                let all = self.columns.whole();
                 let electors = column.whole().max(1);
                 let apart = 20 * all <= electors || 20 * all >= 21 * electors;
                 (all > 0 && apart).then(|| say!("They make more or far less than “{}”.", column.name))
@@ -106,7 +106,7 @@ impl Doubts<'_, '_> {
             // Nobody has more votes than all have.
             Is::Account(account @ (Account::Valid | Account::Ballots | Account::Total)) => {
                 let stated = (0..self.table.rows()).filter(|&row| column.number(row) > 0);
-                let pairs: Vec<_> = stated.map(|row| (self.sum(row), column.number(row), row)).collect();
+                let pairs: Vec<_> = stated.map(|row| (self.columns.sum_in(row), column.number(row), row)).collect();
                 let each = self.table.told.votes_each.unwrap_or(1);
                 let off = pairs.iter().filter(|(sum, said, _)| {
                     *sum > said.saturating_mul(each) || (account == Account::Valid && each == 1 && sum != said)
@@ -126,11 +126,6 @@ impl Doubts<'_, '_> {
         20 * one > all && one < if column.numbering { 20 } else { 2 } * sizes().max().unwrap_or(0)
     }
 
-    /// What these columns make in a row.
-    fn sum(&self, row: usize) -> u64 {
-        self.columns.iter().fold(0, |sum, column| sum.saturating_add(column.number(row)))
-    }
-
     /// Where a stated sum is not what they make, but nearly, and where voters have several votes.
     pub(super) fn slips(&self) -> Vec<Message> {
         let several = self.figures.iter().zip(self.kinds).find(|(column, kind)| {
@@ -146,16 +141,16 @@ impl Doubts<'_, '_> {
             .zip(self.kinds)
             .filter(|(column, kind)| kind.account() == Some(Account::Valid) && self.nearly_make(column));
         let slip = |(column, _): (&&Column, &Is)| {
-            let row = (0..self.table.rows()).find(|&row| self.sum(row) != column.number(row))?;
+            let row = (0..self.table.rows()).find(|&row| self.columns.sum_in(row) != column.number(row))?;
             let (line, said) = (self.table.said(self.table.lines[row]), column.number(row));
-            Some(say!("“{}” says {said} in line {line} where they make {}", column.name, self.sum(row)))
+            Some(say!("“{}” says {said} in line {line} where they make {}", column.name, self.columns.sum_in(row)))
         };
         stated.filter_map(slip).chain(several).collect()
     }
 
     /// Whether a stated sum is what they make, but for a fiftieth.
     fn nearly_make(&self, stated: &Column) -> bool {
-        let pairs = (0..self.table.rows()).map(|row| (self.sum(row), stated.number(row)));
+        let pairs = (0..self.table.rows()).map(|row| (self.columns.sum_in(row), stated.number(row)));
         let (apart, all) = pairs.fold((0_u128, 0_u128), |(apart, all), (sum, said)| {
             (apart + u128::from(sum.abs_diff(said)), all + u128::from(sum))
         });
@@ -188,7 +183,7 @@ impl Doubts<'_, '_> {
                 *sum = sum.saturating_add(column.number(row));
             }
         }
-        let all: u128 = (0..rows).map(|row| u128::from(self.sum(row))).sum();
+        let all: u128 = (0..rows).map(|row| u128::from(self.columns.sum_in(row))).sum();
         rows > 1 && self.is_protocol() && self.several_votes(ballots) && 10 * all < 9 * contests * ballots.whole()
     }
 
@@ -196,7 +191,7 @@ impl Doubts<'_, '_> {
     fn several_votes(&self, ballots: &Column) -> bool {
         let rows = || 0..self.table.rows();
         let within = |row: usize| self.columns.iter().all(|column| column.number(row) <= ballots.number(row));
-        let all: u128 = rows().map(|row| u128::from(self.sum(row))).sum();
+        let all: u128 = rows().map(|row| u128::from(self.columns.sum_in(row))).sum();
         // Somebody may leave a vote of his unused.
         rows().all(within) && 20 * all >= 19 * ballots.whole()
     }
@@ -219,7 +214,7 @@ fn nested(columns: &[&Column]) -> bool {
 pub(super) fn lacks_losers(choices: &[&Column], valid: &Column) -> bool {
     let mut lack = 0_u128;
     for row in 0..valid.cells.len() {
-        let sum: u128 = choices.iter().map(|column| u128::from(column.number(row))).sum();
+        let sum = u128::from(choices.sum_in(row));
         match u128::from(valid.number(row)).checked_sub(sum) {
             Some(more) => lack += more,
             None => return false,
@@ -238,7 +233,7 @@ pub(super) fn are_namesakes(one: &Column, other: &Column) -> bool {
 pub(super) fn same_names(groups: &[Group]) -> Option<Message> {
     let again = |group: &Group| {
         // Small lists of independents may all be called so.
-        let all: u128 = group.columns.iter().map(|column| column.whole()).sum();
+        let all = group.columns.whole();
         let mut columns: Vec<_> =
             group.columns.iter().filter(|column| group.columns.len() < 20 || 200 * column.whole() > all).collect();
         columns.sort_by(|one, other| one.name.cmp(&other.name));

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::doubts::{own_words, shared_words};
-use crate::column::{Column, Kind};
+use crate::column::{Column, Columns, Kind};
 use crate::parties;
 use crate::table::{Counts, Table};
 use crate::words::{self, Header, Word};
@@ -19,7 +19,7 @@ pub(super) fn is_election(table: &Table, columns: &[&Column]) -> bool {
 pub(super) fn counts_many(table: &Table, columns: &[&Column]) -> bool {
     /// No parliament has more.
     const SEATS: u64 = 3000;
-    let sum = |row: usize| columns.iter().fold(0_u64, |sum, column| sum.saturating_add(column.number(row)));
+    let sum = |row: usize| columns.sum_in(row);
     // Polling stations have few voters, and there are many of them.
     let all = || (0..table.rows()).fold(0_u64, |all, row| all.saturating_add(sum(row)));
     (0..table.rows()).any(|row| sum(row) > SEATS) || all() > 20 * SEATS

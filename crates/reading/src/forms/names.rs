@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::column::{Column, Groups, Kind};
 use crate::facts::Name;
+use crate::index;
 use crate::words::{self, Account, Header};
 
 /// Where some names are lines of a protocol, such as `No of rejected votes`, all that are called so are.
@@ -61,7 +62,7 @@ pub(super) fn party_alone(
     for &row in &rows {
         standing.entry(contests.of[row]).or_default().insert(parties.of[row]);
     }
-    let first = u32::try_from(choices.len()).unwrap_or(u32::MAX);
+    let first = index(choices.len());
     choices.extend(labels.iter().map(|label| Name::new(label.as_str())));
     names.first.extend(&parties.first);
     for row in rows {

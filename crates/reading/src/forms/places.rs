@@ -13,9 +13,10 @@ use super::{
     Gathered, Proof, Proposal, Roles, Votes, as_many_vote_again, each_row, has_whole, is, is_alike, positions, title,
     versions,
 };
-use crate::column::{Code, Column, Figure, Groups, Kind};
+use crate::column::{Code, Column, Columns, Figure, Groups, Kind};
 use crate::facts::{Fact, Facts, Name, Places};
 use crate::grid::Class;
+use crate::index;
 use crate::laws::{Change, Doubt, Judged, judge};
 use crate::sums::may_be_total;
 use crate::table::{Counts, Table};
@@ -122,7 +123,7 @@ fn alone<'t>(table: &Table, figures: &[&'t Column], kinds: &[Is]) -> Option<Side
     let same = |column: &Column| (0..table.rows()).all(|row| column.number(row) == one.number(row));
     let all_valid =
         figures.iter().zip(kinds).any(|(column, kind)| kind.account() == Some(Account::Valid) && same(column));
-    let stations = table.columns.iter().any(|column| Word::Poll.heads(&column.name));
+    let stations = table.has_stations();
     let counted = figures.iter().filter(|column| column.kind == Kind::Figure).count();
     let only = counted == 1 && stations && table.counts == Some(Counts::Votes) && words::is_name(&one.name);
     let groups = vec![Group { title: String::new(), columns: vec![one] }];
@@ -226,7 +227,7 @@ fn votes_again<'t>(table: &'t Table, choices: &[&Column]) -> Option<&'t Column> 
         if !everywhere || 10 * places.count() > 9 * rows || 10 * places.and(column).count() <= 9 * rows {
             return false;
         }
-        let sum = |row| choices.iter().fold(0_u64, |sum, choice| sum.saturating_add(choice.number(row)));
+        let sum = |row| choices.sum_in(row);
         as_many_vote_again(places.count(), places.of.iter().enumerate().map(|(row, place)| (*place, sum(row))))
     };
     names.iter().filter(few).copied().find(tells)
@@ -235,7 +236,7 @@ fn votes_again<'t>(table: &'t Table, choices: &[&Column]) -> Option<&'t Column> 
 /// Answers to questions may stand in a row a place, or in a row a question, and no header says which.
 fn questions(table: &Table, proposal: &Proposal) -> Option<Doubt> {
     let Proposal { roles, judged, .. } = proposal;
-    let columns: Vec<&Column> = roles.choices.iter().map(|at| &table.columns[*at]).collect();
+    let columns = table.at(&roles.choices);
     let shared = shared_words(&columns);
     let names: Vec<String> = columns.iter().map(|column| words::norm(&column.name)).collect();
     let beginning = |name: &str| names.iter().map(|other| same_beginning(name, other)).min().unwrap_or(0);
@@ -255,13 +256,13 @@ fn questions(table: &Table, proposal: &Proposal) -> Option<Doubt> {
         && roles.contests.is_empty()
         && !judged.classes.iter().any(|(_, class)| *class == Class::Total);
     // The same voters answer one question after another, and the next town has others.
-    let sum = |row: usize| columns.iter().map(|column| u128::from(column.number(row))).sum::<u128>();
+    let sum = |row: usize| u128::from(columns.sum_in(row));
     let jumps =
         (1..table.rows()).filter(|&row| 4 * sum(row).min(sum(row - 1)) < 3 * sum(row).max(sum(row - 1))).count();
     let towns = jumps > 30
         && 2 * jumps > table.rows()
         && table.columns.iter().all(|column| !column.time || column.hours())
-        && table.columns.iter().any(|column| column.account == Some(Account::Invalid));
+        && table.has(&[Account::Invalid]);
     let repeated = others.iter().find(|column| (2..=table.rows() / 3).contains(&column.distinct));
     (open && several && !towns && names.iter().filter(is_answer).count() > 1).then(|| Doubt {
         question: say!("Is every row a question of its own?"),
@@ -368,7 +369,7 @@ fn gather<'t>(table: &'t Table, groups: &[Group<'t>], places: &[&'t Column], con
         };
         by_contest.first.iter().map(named).collect()
     };
-    let width = u32::try_from(by_contest.count()).unwrap_or(u32::MAX);
+    let width = index(by_contest.count());
     let mut choices: Vec<Name> = Vec::new();
     let mut columns: Vec<&Column> = Vec::new();
     // The first contest of each column, and its choice.
@@ -385,7 +386,7 @@ fn gather<'t>(table: &'t Table, groups: &[Group<'t>], places: &[&'t Column], con
                 choices.len() - 1
             });
             columns.push(column);
-            meant.push((number * width, u32::try_from(choice).unwrap_or(u32::MAX)));
+            meant.push((number * width, index(choice)));
         }
     }
     let mut list = Vec::with_capacity(rows * columns.len());
@@ -445,7 +446,7 @@ pub(super) fn read<'t>(table: &'t Table, figures: &[&'t Column], kinds: &[Is], s
         contests: positions(&contests),
         regions: Vec::new(),
     };
-    let stations = table.columns.iter().any(|column| Word::Poll.heads(&column.name));
+    let stations = table.has_stations();
     let shared = shared_words(&columns);
     let headed = words::header(&shared) == Some(Header::Votes)
         || words::header_account(&shared) == Some(Account::Valid)

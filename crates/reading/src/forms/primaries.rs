@@ -7,6 +7,7 @@ use saylau_tally::titles::seats_in;
 use super::title;
 use crate::column::{Column, Groups};
 use crate::facts::Name;
+use crate::index;
 use crate::words::{self, Word};
 
 /// Whether each party votes for itself.
@@ -29,7 +30,7 @@ pub(super) fn primary(
 ) -> Primary {
     let mut people: BTreeMap<u32, BTreeMap<u32, BTreeSet<u32>>> = BTreeMap::new();
     let standing = contests.with(parties).with(names);
-    let again = standing.several(|row| u32::try_from(row).unwrap_or(0));
+    let again = standing.several(index);
     // The only name that stands in a single row is a slip.
     let has_slip = again.iter().filter(|again| !**again).count() == 1;
     for (&row, _) in standing.first.iter().zip(again).filter(|(_, again)| *again || !has_slip) {

@@ -12,7 +12,7 @@ use super::primaries::{Primary, primary};
 use super::several::{counts_all, join, side_by_side};
 use super::unheaded::unheaded;
 use super::{Gathered, Proof, Proposal, Roles, Votes, each_row, is, positions, title, versions};
-use crate::column::{Column, Figure, Groups, Kind};
+use crate::column::{Column, Columns, Figure, Groups, Kind};
 use crate::facts::{Fact, Facts, Name, Places};
 use crate::grid::{Aside, Class};
 use crate::laws::{Change, Doubt, Judged};
@@ -149,7 +149,7 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
 
 /// The total of each choice, where it holds more than the ways of voting that have a column.
 fn with_more_ways<'t>(ways: &[&Column], figures: &[&'t Column]) -> Option<&'t Column> {
-    let made = |row| ways.iter().map(|way| u128::from(way.number(row))).sum::<u128>();
+    let made = |row| u128::from(ways.sum_in(row));
     figures.iter().copied().find(|total| {
         total.account == Some(Account::Total)
             && !counts_all(total)
@@ -193,7 +193,7 @@ fn sentence(votes: &[&Column], called: &[&Column], contests: &[&Column]) -> Mess
 /// Says where a column of totals isn't the sum of the places beside it, and asks where somebody else leads by it.
 fn total_beside(proposal: &mut Proposal, places: &[&Column], figures: &[&Column], named: &[&Column]) {
     let Some(total) = figures.iter().find(|column| column.account == Some(Account::Total)) else { return };
-    let sum = |row: usize| places.iter().fold(0_u64, |sum, column| sum.saturating_add(column.number(row)));
+    let sum = |row: usize| places.sum_in(row);
     let rows = || 0..total.cells.len();
     let Some(row) = rows().find(|&row| total.number(row) != sum(row)) else { return };
     let (place, said, made) = (format!("“{}”", total.name), total.number(row), sum(row));

@@ -5,6 +5,7 @@ use saylau_tally::message::say;
 use super::Proposal;
 use crate::column::Column;
 use crate::facts::Fact;
+use crate::index;
 use crate::laws::Sums;
 
 /// Whether a column says the same beside several choices one after another: how many votes all of them have together.
@@ -31,10 +32,10 @@ pub(super) fn join<'t>(found: Vec<(&'t Column, Proposal<'t>)>) -> Option<Proposa
         proposal
     });
     let mut all = found.next()?;
-    let number = |number: usize| u32::try_from(number).unwrap_or(u32::MAX);
+
     for other in found {
         let facts = &mut all.judged.facts;
-        let before = (number(facts.contests.len()), number(facts.choices.len()), number(facts.parts.len()));
+        let before = (index(facts.contests.len()), index(facts.choices.len()), index(facts.parts.len()));
         facts.list.extend(other.judged.facts.list.iter().map(|fact| Fact {
             contest: fact.contest + before.0,
             choice: fact.choice + before.1,

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::doubts::{own_words, shared_words};
 use super::evidence::are_parties;
 use super::{Proof, as_many_vote_again};
-use crate::column::{Code, Column, Kind};
+use crate::column::{Code, Column, Columns, Kind};
 use crate::parties;
 use crate::sums::{self, Sum};
 use crate::words::{self, Account, Header, Word};
@@ -307,7 +307,7 @@ impl<'t> Figures<'t, '_> {
     fn with_invalid(&self, options: &[&'t Column]) -> Option<Vec<&'t Column>> {
         let mut accounts = (0..self.columns.len()).filter(|at| self.account(*at).is_some());
         let only = accounts.next().filter(|_| accounts.next().is_none())?;
-        let all: u128 = options.iter().map(|column| column.whole()).sum();
+        let all = options.whole();
         let many = self.account(only) == Some(Account::Invalid) && 20 * self.sizes[only] > all && options.len() > 1;
         // Beside parties that are known the word says what it says.
         let many = many && !are_parties(options);
@@ -343,11 +343,9 @@ fn within_ballots<'t>(columns: &[&'t Column], figures: &[&Column], kinds: &[Is])
     let stated = figures.iter().zip(kinds).filter(|(_, kind)| kind.account() == Some(Account::Ballots));
     let stated: Vec<&&Column> = stated.map(|(column, _)| column).collect();
     let rows = stated.first()?.cells.len();
-    let sum = |columns: &[&Column], row: usize| {
-        columns.iter().fold(0_u64, |sum, column| sum.saturating_add(column.number(row)))
-    };
+
     let held = |columns: &[&Column], fits: &dyn Fn(u64, u64) -> bool| {
-        let fits = |row: &usize| stated.iter().all(|ballots| fits(sum(columns, *row), ballots.number(*row)));
+        let fits = |row: &usize| stated.iter().all(|ballots| fits(columns.sum_in(*row), ballots.number(*row)));
         20 * (0..rows).filter(fits).count() > 19 * rows
     };
     let fits = |columns: &[&Column]| held(columns, &|sum, ballots| sum <= ballots);
@@ -366,7 +364,7 @@ fn by_heading(columns: Vec<&Column>) -> Vec<Group<'_>> {
             None => groups.push(Group { title: column.above.clone(), columns: vec![column] }),
         }
     }
-    let size = |group: &Group| group.columns.iter().map(|column| column.whole()).sum::<u128>();
+    let size = |group: &Group| group.columns.whole();
     let most = groups.iter().map(size).max().unwrap_or(0);
     let contests = groups.len() > 1
         && groups.iter().all(|group| !group.title.is_empty() && group.columns.len() > 1 && 2 * size(group) > most);
@@ -426,10 +424,10 @@ fn by_prefix<'t>(columns: &[&'t Column]) -> Option<Vec<Group<'t>>> {
 /// Whether about as many vote in each of these contests, in most places.
 fn vote_alike(groups: &[Group]) -> bool {
     let rows = groups[0].columns[0].cells.len();
-    let sum = |group: &Group, row: usize| {
-        group.columns.iter().fold(0_u64, |sum, column| sum.saturating_add(column.number(row)))
-    };
-    let sums = (0..rows).zip(0_u32..).flat_map(|(row, place)| groups.iter().map(move |group| (place, sum(group, row))));
+
+    let sums = (0..rows)
+        .zip(0_u32..)
+        .flat_map(|(row, place)| groups.iter().map(move |group| (place, group.columns.sum_in(row))));
     as_many_vote_again(rows, sums)
 }
 
@@ -478,7 +476,7 @@ fn nearly_total(columns: &[&Column]) -> Option<usize> {
     let most = if words::has_total(&columns[largest].name) { 15 } else { 11 };
     let (mut all, mut near) = (0, 0);
     for row in 0..rows {
-        let sum: u128 = columns.iter().map(|column| u128::from(column.number(row))).sum();
+        let sum = u128::from(columns.sum_in(row));
         let one = u128::from(columns[largest].number(row));
         let others = sum - one;
         all += usize::from(others > 0);

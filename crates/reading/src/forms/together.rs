@@ -5,6 +5,7 @@ use saylau_tally::message::say;
 
 use crate::column::Column;
 use crate::facts::Facts;
+use crate::index;
 use crate::laws::{Change, Doubt};
 use crate::words;
 
@@ -37,8 +38,7 @@ pub(super) fn joint(columns: &[&Column], facts: &Facts) -> Option<Doubt> {
     for (at, to) in team.iter().enumerate() {
         if let (Some(one), Some(other)) = (choice(at), choice(*to)) {
             for contest in 0..facts.contests.len() {
-                let number = |number: usize| u32::try_from(number).unwrap_or(u32::MAX);
-                same.insert((number(contest), number(one)), number(other));
+                same.insert((index(contest), index(one)), index(other));
             }
         }
     }

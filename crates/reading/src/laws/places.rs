@@ -10,6 +10,7 @@ use super::Judged;
 use super::regions::Regions;
 use crate::facts::{Fact, Facts, Places};
 use crate::grid::Class;
+use crate::index;
 use crate::sums::{BIT, Marks, bits, of_runs};
 use crate::words::{self, Account};
 
@@ -51,7 +52,7 @@ pub(super) struct Standing {
 
 /// The figures of each place in each contest, contest by contest, the places in the order in which they come.
 fn standings(facts: &Facts, marks: &Marks) -> Vec<Standing> {
-    let mark: Vec<u128> = (0..facts.choices.len()).map(|choice| marks.of(u32::try_from(choice).unwrap_or(0))).collect();
+    let mark: Vec<u128> = (0..facts.choices.len()).map(|choice| marks.of(index(choice))).collect();
     let mut of_contests: Vec<(FxHashMap<u32, usize>, Vec<Standing>)> =
         facts.contests.iter().map(|_| Default::default()).collect();
     for run in facts.list.chunk_by(|one, next| (one.contest, one.place) == (next.contest, next.place)) {
@@ -272,7 +273,7 @@ impl Judged<'_> {
             let agreed = agree[*place as usize];
             agreed > 0 && 2 * agreed >= stated[*place as usize] && if again { within(*place) } else { agreed >= needed }
         };
-        let totals: BTreeSet<u32> = (0..u32::try_from(places).unwrap_or(0)).filter(is_total).collect();
+        let totals: BTreeSet<u32> = (0..index(places)).filter(is_total).collect();
         if totals.len() as u64 >= there { BTreeSet::new() } else { totals }
     }
 
