@@ -190,7 +190,7 @@ fn weigh_table(
         (Ok(tally), Verdict::Ask(question))
             if (ballots || ((numbered || chosen) && of_ballots(&tally.loaded)))
                 && !question.readings.iter().any(counts)
-                && (chosen || !(lists_people(table) || measures(table) || has_protocols(table))) =>
+                && (chosen || !are_no_ballots(table, &tally.loaded)) =>
         {
             Ok(tally)
         }
@@ -318,11 +318,29 @@ fn are_marks(loaded: &Loaded, reading: &Reading) -> bool {
         && 3 * several() < rows().count()
 }
 
+/// Whether something speaks against rows as ballots, though their headers say that they are.
+fn are_no_ballots(table: &Table, loaded: &Loaded) -> bool {
+    lists_people(table)
+        || lists_places(table)
+        || table.lists_who_stands()
+        || measures(table)
+        || has_protocols(table)
+        || are_blank(loaded)
+}
+
 /// Whether most rows have a share of something, as no ballot has.
 fn measures(table: &Table) -> bool {
     let in_percent = |column: &Column| column.name.contains('%') || column.texts.iter().any(|text| text.ends_with('%'));
     let most = |column: &Column| column.kind == Kind::Share && 2 * column.filled > table.rows();
-    table.columns.iter().any(|column| most(column) && in_percent(column))
+    let shares = || table.columns.iter().filter(|column| most(column));
+    shares().any(in_percent) || shares().count() > 2
+}
+
+/// Whether most rows would be ballots without any vote in some contest: then their marks say something else.
+fn are_blank(loaded: &Loaded) -> bool {
+    let rows: u64 = loaded.sources.iter().map(|source| source.rows_counted).sum();
+    let votes = |options: &Vec<(&str, u64)>| options.iter().map(|(_, votes)| u128::from(*votes)).sum::<u128>();
+    rows > 50 && sums(loaded).first().is_some_and(|options| 4 * votes(options) < rows.into())
 }
 
 /// Whether cells name the valid votes, as those of a protocol do and no ballot does.
@@ -339,6 +357,17 @@ fn lists_people(table: &Table) -> bool {
             && (10 * column.distinct > 9 * table.rows()
                 || (column.distinct > 200 && 3 * column.distinct > table.rows()))
     })
+}
+
+/// Whether most rows name another place, and none a voter.
+fn lists_places(table: &Table) -> bool {
+    let places = |column: &Column| {
+        matches!(column.header, Some(Header::Place | Header::Contest)) && 5 * column.distinct > 4 * table.rows()
+    };
+    let voters = |column: &Column| {
+        matches!(column.header, Some(Header::Choice | Header::Ballot | Header::Votes)) || Word::Called.is(&column.name)
+    };
+    table.rows() > 20 && table.columns.iter().any(places) && !table.columns.iter().any(voters)
 }
 
 /// The question with its readings, and how each of them is chosen.

@@ -552,3 +552,21 @@ fn a_station_of_one_constituency_is_not_missing_in_the_others() {
     missing.dedup();
     assert_eq!(missing, ["3"]);
 }
+
+#[test]
+fn lists_of_people_places_and_measures_are_no_ballots() {
+    let table = |header: &str, row: &dyn Fn(usize) -> String| {
+        [header.to_owned()].into_iter().chain((0..60).map(row)).collect::<Vec<_>>().join("\n")
+    };
+    let mark = |is: bool| if is { "✓" } else { "" };
+    let tables = [
+        table("Voter ID,Veteran,Orphan", &|at| format!("v{at},{},{}", mark(at % 19 == 0), mark(at % 23 == 1))),
+        table("district_code,district_name_eng,provincial_capital", &|at| {
+            format!("{:04},{},{}", 100 + 7 * at, "o".repeat(at + 1), if at % 5 == 0 { "YES" } else { "NO" })
+        }),
+        table("Branch,Measure,2019.1/2,2019.2/2,2020.1/2", &|at| {
+            format!("{},{},{at}.5,{at}.7,{at}.2", ["Farming", "Mining", "Trade"][at % 3], ["Jobs", "Error"][at % 2])
+        }),
+    ];
+    assert_eq!(tables.map(|table| count(&[("list.csv", &table)]).is_ok()), [false; 3]);
+}

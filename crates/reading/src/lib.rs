@@ -30,6 +30,7 @@ pub mod laws;
 mod objections;
 pub mod parties;
 mod rivals;
+
 mod shares;
 pub mod sums;
 pub mod table;

@@ -4,6 +4,7 @@ use saylau_tally::message::{Message, say};
 
 use crate::column::{Column, Columns, Groups, Kind};
 use crate::forms::{Proposal, Votes};
+use crate::laws::Sums;
 use crate::shares;
 use crate::table::Table;
 use crate::words::{self, Account, Header, Word};
@@ -15,9 +16,19 @@ pub(crate) fn objection(table: &Table, proposal: &Proposal) -> Option<Message> {
     let objections: &[Objection] = if table.told.says_votes() || proposal.judged.facts.ballots {
         &[]
     } else if proposal.roles.votes.is_empty() {
-        &[counts_voters, no_total, rows_of_people, by_rank, numbered, no_whole_numbers, percentages, registered]
+        &[
+            counts_voters,
+            nobody_away,
+            no_total,
+            rows_of_people,
+            by_rank,
+            numbered,
+            no_whole_numbers,
+            percentages,
+            registered,
+        ]
     } else {
-        &[other_votes, unopposed, two_tables, interleaved, other_totals, registered]
+        &[same_for_all, other_votes, unopposed, two_tables, interleaved, other_totals, registered]
     };
     objections.iter().find_map(|objection| objection(table, proposal))
 }
@@ -115,6 +126,27 @@ fn counts_voters(table: &Table, proposal: &Proposal) -> Option<Message> {
         above_all(table, proposal).map(|column| &column.name).filter(|name| words::hints_at_account(name))
     })?;
     Some(say!("“{name}” may count voters or ballots. If so, leave it out with --column \"none={name}\"."))
+}
+
+/// Of thousands of voters some stay away. Where the choices make all of them, one of the choices counts those.
+fn nobody_away(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let of = |account| table.columns.iter().filter(move |column| column.account == Some(account));
+    let all = choices(table, proposal).whole() + of(Account::Invalid).map(Column::whole).sum::<u128>();
+    let electors = of(Account::Electors)
+        .max_by_key(|column| column.whole())
+        .filter(|column| all > 5000 && column.whole() == all)?;
+    (!table.has(&[Account::Ballots, Account::Valid]))
+        .then(|| say!("They add up to “{}”, so one of them may count those who did not vote.", electors.name))
+}
+
+/// A figure that is the same for all choices of a place belongs to the place.
+fn same_for_all(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Message> {
+    let is_flat = |contest: &&Sums| {
+        contest.options.len() > 2
+            && contest.options.iter().all(|(_, votes)| *votes > 500 && *votes == contest.options[0].1)
+    };
+    (2 * judged.contests.iter().filter(is_flat).count() > judged.contests.len())
+        .then(|| say!("“{}” is the same for all choices of a place.", table.columns[roles.votes[0]].name))
 }
 
 /// A total is never less than its parts. What only seems to be one by its name, and would lead, may be a choice.

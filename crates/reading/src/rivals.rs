@@ -6,7 +6,7 @@ use rustc_hash::FxHashSet;
 use saylau_tally::message::say;
 
 use crate::column::{Column, Groups, Kind};
-use crate::facts::Fact;
+use crate::facts::{Fact, Facts};
 use crate::forms::{Proposal, Roles};
 use crate::laws::{Change, Doubt, Sums};
 use crate::parties;
@@ -14,9 +14,15 @@ use crate::table::Table;
 use crate::told::Is;
 use crate::words::{self, Account, Header, Word};
 
+/// So many figures are looked at.
+const LOOKED_AT: usize = 100_000;
+
 /// All that are found.
 pub(crate) fn doubts(table: &Table, proposal: &Proposal) -> impl Iterator<Item = Doubt> + use<> {
-    [no_rival, unread, all_alone, namesakes].map(|doubt| doubt(table, proposal)).into_iter().flatten()
+    [no_rival, unread, same_voters, alliances, years, all_alone, namesakes]
+        .map(|doubt| doubt(table, proposal))
+        .into_iter()
+        .flatten()
 }
 
 /// A word within a name decides nothing. It is worth a question where whoever leads is called a total, or is called like voters and has their figures.
@@ -119,10 +125,83 @@ fn all_alone(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option
         && at > roles.choices[0]
         && !table.columns[at].holds_offices()
         && !table.told.is(&table.columns[at], Header::Contest);
-    alone.then(|| Doubt {
-        question: say!("Does “{}” name several contests?", table.columns[at].name),
-        answers: vec![(say!("no"), Change::Together), (say!("yes"), Change::None)],
-    })
+    alone.then(|| names_contests(&table.columns[at], Change::Together, Change::None))
+}
+
+/// The question whether a column names contests, with what each answer changes.
+fn names_contests(column: &Column, no: Change, yes: Change) -> Doubt {
+    Doubt {
+        question: say!("Does “{}” name several contests?", column.name),
+        answers: vec![(say!("no"), no), (say!("yes"), yes)],
+    }
+}
+
+/// Adds figures up by place and group, and gives the two largest sums of each place. The same voters cast about as many votes in each contest.
+fn largest_two(figures: impl Iterator<Item = (u32, u32, u64)>) -> Vec<(u128, u128)> {
+    let mut sums: BTreeMap<(u32, u32), u128> = BTreeMap::new();
+    figures.for_each(|(place, group, figure)| *sums.entry((place, group)).or_default() += u128::from(figure));
+    let mut sums: Vec<(u32, u128)> = sums.into_iter().map(|((place, _), sum)| (place, sum)).collect();
+    sums.sort_unstable();
+    let last_two = |group: &[(u32, u128)]| group.last_chunk().map(|[(_, second), (_, first)]| (*first, *second));
+    sums.chunk_by(|one, next| one.0 == next.0).filter_map(last_two).collect()
+}
+
+/// Where a place has several rows with nearly as many votes, its voters may have voted several times: for a mayor and for a council.
+fn same_voters(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
+    let places = table.at(&roles.places);
+    let tells = |column: &&&Column| {
+        let others = places.iter().copied().filter(|other| other.at != column.at).chain(table.at(&roles.contests));
+        let groups = Groups::by(&others.collect::<Vec<_>>(), table.rows());
+        let facts = judged.facts.list.iter().take(if groups.count() + 10 < table.rows() { LOOKED_AT } else { 0 });
+        let pairs = largest_two(
+            facts.map(|fact| (groups.of[fact.row as usize], column.name_code(fact.row as usize), fact.figure)),
+        );
+        let alike = pairs.iter().filter(|(first, second)| *first > 100 && 20 * second > 19 * first).count();
+        alike > 10 && 5 * alike > 4 * pairs.len()
+    };
+    let few = |column: &&&Column| {
+        (2..10).contains(&column.distinct) && !roles.contests.contains(&column.at) && !column.by_sex()
+    };
+    let column =
+        places.iter().filter(|_| roles.votes.is_empty() && judged.contests.len() == 1).filter(few).find(tells)?;
+    Some(names_contests(column, Change::None, Change::by(column)))
+}
+
+/// Alliances have parties of their own, as offices have candidates. But their votes differ within a place.
+fn alliances(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
+    let [column] = table.at(&roles.contests)[..] else { return None };
+    if column.header.is_some() || column.time || roles.votes.is_empty() {
+        return None;
+    }
+    (vote_alike(&judged.facts, |fact| fact.contest) == Some(false))
+        .then(|| names_contests(column, Change::Together, Change::None))
+}
+
+/// Whether the two largest groups of most places have about as many votes. Nothing where few places have several groups.
+fn vote_alike(facts: &Facts, group: impl Fn(&Fact) -> u32) -> Option<bool> {
+    let pairs = largest_two(facts.list.iter().take(LOOKED_AT).map(|fact| (fact.place, group(fact), fact.figure)));
+    let alike = pairs.iter().filter(|(first, second)| 5 * second > 4 * first).count();
+    (pairs.len() > 10 && 2 * pairs.len() > facts.places.count()).then_some(2 * alike > pairs.len())
+}
+
+/// Rows that are each called after a year may be elections.
+fn years(table: &Table, Proposal { roles, .. }: &Proposal) -> Option<Doubt> {
+    let are_years = |column: &&Column| {
+        column.header.is_none()
+            && column.kind == Kind::Text
+            && column.distinct > 1
+            && !roles.contests.contains(&column.at)
+            && column.texts[1..]
+                .iter()
+                .map(|text| words::year_of(text))
+                .collect::<Option<FxHashSet<_>>>()
+                .is_some_and(|years| years.len() == column.distinct)
+    };
+    table
+        .at(&roles.places)
+        .into_iter()
+        .find(are_years)
+        .map(|column| names_contests(column, Change::None, Change::by(column)))
 }
 
 /// A column that the reading does not use may name contests.
@@ -145,10 +224,7 @@ fn unread(table: &Table, proposal: &Proposal) -> Option<Doubt> {
         unread.find(|column| may_name_offices(column) && groups_rivals(table, proposal, column))
     }?;
     let apart = if votes.is_empty() { Change::PlacesApart(Vec::new()) } else { Change::by(column) };
-    Some(Doubt {
-        question: say!("Does “{}” name several contests?", column.name),
-        answers: vec![(say!("no"), Change::None), (say!("yes"), apart)],
-    })
+    Some(names_contests(column, Change::None, apart))
 }
 
 fn may_name_offices(column: &Column) -> bool {
@@ -162,7 +238,7 @@ fn may_name_offices(column: &Column) -> bool {
 
 /// Whether a column puts the choices into groups that stand below each other, and are neither alliances of parties nor the elected and the others.
 fn groups_rivals(table: &Table, Proposal { judged, .. }: &Proposal, column: &Column) -> bool {
-    let facts: Vec<_> = judged.facts.list.iter().filter(|fact| judged.facts.is_choice(fact)).take(100_000).collect();
+    let facts: Vec<_> = judged.facts.list.iter().filter(|fact| judged.facts.is_choice(fact)).take(LOOKED_AT).collect();
     let value = |row: u32| column.name_code(row as usize);
     let mut groups: BTreeMap<u32, BTreeMap<u32, BTreeMap<u32, u128>>> = BTreeMap::new();
     for fact in facts.iter().filter(|fact| value(fact.row) > 0) {
@@ -190,6 +266,6 @@ fn groups_rivals(table: &Table, Proposal { judged, .. }: &Proposal, column: &Col
             && Groups::by(&[party], table.rows()).tell(column, 120)
     };
     10 * groups.iter().filter(is_split).count() > groups.len()
-        && 10 * all <= 11 * runs.len()
+        && (10 * all <= 11 * runs.len() || vote_alike(&judged.facts, |fact| value(fact.row)) == Some(true))
         && !table.columns.iter().any(is_alliance)
 }

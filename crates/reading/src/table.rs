@@ -113,6 +113,7 @@ impl Table {
         name_the_fuller(&mut columns);
         columns.extend(section(width, data.len(), &titles));
         mark_answers(&mut columns);
+        few_are_invalid(&mut columns);
         others.sort_by_key(|(line, _)| *line);
         let said = words::norm(file.rsplit(['/', '\\']).next().unwrap_or_default());
         // So may the titles above it.
@@ -229,6 +230,24 @@ impl Table {
     /// Whether a column names polling stations.
     pub(crate) fn has_stations(&self) -> bool {
         self.columns.iter().any(|column| Word::Poll.heads(&column.name))
+    }
+
+    /// Whether each name stands once in each place, beside the same others. Ballots repeat each other, so these are none.
+    pub fn lists_who_stands(&self) -> bool {
+        let headed = |headers: &[Header]| -> Vec<&Column> {
+            self.columns.iter().filter(|column| column.header.is_some_and(|header| headers.contains(&header))).collect()
+        };
+        let rows = self.rows();
+        if rows < 12 || !headed(&[Header::Ballot, Header::Votes]).is_empty() {
+            return false;
+        }
+        let names = Groups::by(&headed(&[Header::Choice, Header::Party, Header::List]), rows);
+        let others = self.columns.iter().filter(|column| match column.header {
+            Some(header) => matches!(header, Header::Place | Header::Contest),
+            None => column.kind == Kind::Text && 3 * column.distinct < 2 * rows,
+        });
+        let places = Groups::by(&others.collect::<Vec<_>>(), rows);
+        3 * places.count() < 2 * rows && 20 * places.with(&names).count() > 19 * rows
     }
 
     /// Whether a row holds nothing in these columns.
@@ -556,6 +575,28 @@ fn mark_answers(columns: &mut [Column]) {
         // Beside `Approved` alone, `Rejected` is the other answer.
         if column.answers && Word::No.is(&column.name) && open == 1 {
             column.account = None;
+        }
+    }
+}
+
+/// Invalid ballots are few. `Not spoilt` has the same word as `Spoilt` beside it, and is nearly all ballots.
+fn few_are_invalid(columns: &mut [Column]) {
+    let most = |accounts: &[Account]| {
+        columns
+            .iter()
+            .filter(|column| column.account.is_some_and(|account| accounts.contains(&account)))
+            .map(Column::whole)
+            .max()
+    };
+    let Some(ballots) = most(&[Account::Invalid])
+        .and_then(|_| most(&[Account::Ballots, Account::Total]))
+        .filter(|ballots| *ballots > 1000)
+    else {
+        return;
+    };
+    for column in columns.iter_mut().filter(|column| column.account == Some(Account::Invalid)) {
+        if (9 * ballots / 10..=ballots).contains(&column.whole()) {
+            column.account = Some(Account::Total);
         }
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use saylau_tally::message::{Message, say};
 
-use crate::column::{Column, Figure, Groups, Kind};
+use crate::column::{Column, Columns, Figure, Groups, Kind};
 use crate::facts::Facts;
 use crate::files;
 use crate::forms::{Choice, Proof, Proposal, Roles, Votes, ballot_a_row, figure_a_row, place_a_row};
@@ -228,7 +228,9 @@ fn why(table: &Table, proposal: &Proposal) -> Option<Message> {
     let lines = table.lines.chunk_by(|one, next| one == next).count();
     let last = judged.facts.list.iter().map(|fact| fact.row).max().map_or(0, line);
     let below = aside.iter().all(|(line, _)| *line > last);
-    if aside.len() > (lines / 10).max(2) && !(below && 2 * aside.len() < lines) {
+    if (aside.len() > (lines / 10).max(2) && !(below && 2 * aside.len() < lines))
+        || (lines > 15 && !below && many_votes_aside(table, proposal))
+    {
         let (line, class) = aside.iter().min_by_key(|(line, _)| *line)?;
         let line = table.said(*line);
         return Some(say!(
@@ -244,20 +246,31 @@ fn why(table: &Table, proposal: &Proposal) -> Option<Message> {
         return Some(say!("Its figures are larger than any number of votes."));
     }
     // So many in one contest, and nobody ahead: something tells contests apart.
-    let crowd = judged.contests.iter().find(|contest| {
+    let untitled = table.at(&proposal.roles.contests).iter().all(|column| column.time);
+    let crowd = judged.contests.iter().filter(|_| untitled).find(|contest| {
         let all: u128 = contest.options.iter().map(|(_, votes)| u128::from(*votes)).sum();
         let most = contest.options.iter().map(|(_, votes)| *votes).max().unwrap_or(0);
-        let untitled = judged.facts.contests[contest.contest as usize].text.is_empty();
+
         let one_base =
             || proposal.roles.votes.first().is_some_and(|at| shares::agreement(table, &table.columns[*at]) == 100);
-        untitled && contest.options.len() > 60 && 25 * u128::from(most) < all && !one_base()
+        contest.options.len() > 60
+            && if contest.options.len() > 150 { 10 } else { 25 } * u128::from(most) < all
+            && !one_base()
     });
     crowd.map(|contest| {
         say!(
-            "{} choices stand in one contest, and nobody has 4 % of its votes. There may be several contests here.",
+            "{} choices stand in one contest, and nobody has a tenth of its votes. There may be several contests here.",
             contest.options.len()
         )
     })
+}
+
+/// Whether the rows that are set aside hold more than a tenth of the votes, as a single city may.
+fn many_votes_aside(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> bool {
+    let votes = table.at(if roles.votes.is_empty() { &roles.choices } else { &roles.votes });
+    let aside = judged.classes.iter().filter(|(_, class)| matches!(class, Class::SetAside(Aside::NoNumber(_))));
+    let aside: u128 = aside.map(|(row, _)| u128::from(votes.sum_in(*row as usize))).sum();
+    aside > 0 && 10 * aside > judged.facts.list.iter().map(|fact| u128::from(fact.figure)).sum()
 }
 
 /// Why a line is set aside, in words.
@@ -434,7 +447,13 @@ fn nameless<'t>(table: &'t Table, texts: &[&'t Column]) -> Vec<Proposal<'t>> {
     // Nobody but voters says yes and no.
     let answers = |column: &&Column| {
         let said = || column.texts.iter().filter(|text| !words::is_nothing(text));
+        // Each place has a row for each answer. A remark is yes more often than no, or less.
+        let times = |answer: Word| {
+            let is: Vec<bool> = column.texts.iter().map(|text| answer.is(text)).collect();
+            column.cells.iter().filter(|cell| is[**cell as usize]).count()
+        };
         said().filter(|text| words::is_answer(text)).nth(1).is_some()
+            && 10 * times(Word::Yes).abs_diff(times(Word::No)) <= rows
             && said().all(|text| words::is_answer(text) || words::account(text).is_some())
     };
     let finest: Vec<&Column> = match texts.iter().copied().find(answers) {

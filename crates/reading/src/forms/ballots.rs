@@ -32,7 +32,10 @@ pub fn ballot_a_row<'t>(table: &'t Table) -> Vec<Proposal<'t>> {
     // Ballots have no names: what differs in every row lists people or places.
     let lists =
         |column: &Column| column.kind == Kind::Text && unknown(column) && rows > 10 && 10 * column.distinct > 9 * rows;
-    if table.columns.iter().any(|column| counts(column) || lists(column)) {
+    if table.has_people_side_by_side()
+        || table.columns.iter().any(|column| counts(column) || lists(column))
+        || table.lists_who_stands()
+    {
         return Vec::new();
     }
     let texts: Vec<&'t Column> = table.columns.iter().filter(|column| column.kind == Kind::Text).collect();

@@ -1,5 +1,6 @@
 //! What speaks against columns as choices, or against their figures as votes.
 
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use saylau_tally::message::{Message, say};
@@ -54,7 +55,7 @@ impl Doubts<'_, '_> {
     fn unproven(&self) -> Option<Message> {
         let (first, last) = (self.columns[0].at, self.columns[self.columns.len() - 1].at);
         let texts = self.table.columns[first..last].iter().any(|column| column.kind == Kind::Text);
-        let constant = |column: &&Column| self.table.rows() > 5 && column.distinct == 1 && column.whole() > 0;
+        let constant = |column: &&Column| column.filled > 5 && column.distinct == 1 && column.whole() > 0;
         let headed = matches!(words::header(&shared_words(self.columns)), Some(Header::Votes | Header::Party));
         let account = |group: &Group| {
             // Nobody is written into an account.
@@ -71,7 +72,7 @@ impl Doubts<'_, '_> {
         };
         let total = || self.columns.iter().find(total).map(|column| say!("“{}” is called a total.", column.name));
         // Without an account of ballots only polling stations speak of votes.
-        let account = self.kinds.iter().filter_map(|kind| kind.account()).any(|account| account < Account::Total);
+        let account = self.kinds.iter().filter_map(|kind| kind.account()).any(|account| account < Account::Part);
         let silent = !self.table.head.is_empty() && !self.clear && !account;
         let mut beside = self.figures.iter().zip(self.kinds).rev();
         beside
@@ -85,6 +86,49 @@ impl Doubts<'_, '_> {
             })
     }
 
+    /// Voters by age and ballots by post are counted at polling stations too, and in files of elections. So where nothing else speaks for votes, the
+    /// columns have to look like rivals.
+    pub(super) fn no_rivals(&self, proof: Proof) -> Option<Message> {
+        let mut columns = self.columns.to_vec();
+        columns.sort_by_cached_key(|column| Reverse(column.whole()));
+        let [first, second, ref rest @ ..] = columns[..] else { return None };
+        if words::is_answer(&first.name) {
+            return None;
+        }
+        let rows = self.table.rows();
+        let within = rows > 20
+            && (rest.is_empty() || (proof < Proof::Sums && 3 * second.whole() > first.whole()))
+            && (0..rows).all(|row| second.number(row) <= first.number(row));
+        let shared = shared_words(&[first, second]);
+        let of_ballots = words::hints_at_account(&shared)
+            || shared.split(' ').any(|word| words::header(word) == Some(Header::Ballot));
+        let is_range = |column: &Column| matches!(words::norm(&column.name).split_once(' '), Some((from, to)) if from.parse::<u8>().is_ok() && to.parse::<u8>().is_ok());
+        let of_voters = |column: &&&Column| {
+            column.whole() == columns.whole().max(1000)
+                && words::hints_at_account(&column.name)
+                && !words::speaks_of_votes(&column.name)
+        };
+        if within {
+            Some(say!("“{}” is never more than “{}”, so it may be a part of it.", second.name, first.name))
+        } else if of_ballots || (is_range(first) && is_range(second)) {
+            Some(say!("“{}” and “{}” don't look like names.", first.name, second.name))
+        } else if let Some(voters) = self
+            .figures
+            .iter()
+            .find(of_voters)
+            .filter(|_| rest.len() < 5 && !self.table.has(&[Account::Valid, Account::Invalid]))
+        {
+            Some(say!("They add up to “{}”, so they may be groups of voters.", voters.name))
+        } else {
+            let electors =
+                self.figures.iter().zip(self.kinds).filter(|(_, kind)| kind.account() == Some(Account::Electors));
+            electors
+                .max_by_key(|(column, _)| column.whole())
+                .filter(|_| self.groups.len() == 1)
+                .and_then(|(column, kind)| self.contradicts(column, *kind))
+        }
+    }
+
     /// What a column beside them says that they don't make.
     fn contradicts(&self, column: &Column, kind: Is) -> Option<Message> {
         match kind {
@@ -93,9 +137,8 @@ impl Doubts<'_, '_> {
                 let all = all.iter().map(usize::to_string).collect::<Vec<_>>().join(",");
                 Some(say!("“{}” may be one more of them. If so, add --column option={all}.", column.name))
             }
-            Is::Account(Account::Electors) => {
-                let all = self.columns.whole();
-                let electors = column.whole().max(1);
+            Is::Account(Account::Electors) if column.whole() > 0 && !Word::Away.is(&column.name) => {
+                let (all, electors) = (self.columns.whole(), column.whole());
                 let apart = 20 * all <= electors || 20 * all >= 21 * electors;
                 (all > 0 && apart).then(|| say!("They make more or far less than “{}”.", column.name))
             }

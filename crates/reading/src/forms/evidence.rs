@@ -8,11 +8,12 @@ use crate::parties;
 use crate::table::{Counts, Table};
 use crate::words::{self, Header, Word};
 
-/// Whether parties or write-ins stand in the header, or the file says that votes are counted, or another column shows who wins by them.
-pub(super) fn is_election(table: &Table, columns: &[&Column]) -> bool {
-    let headed = || counts_many(table, columns) && (by_file(table, columns) || are_parties(columns));
+/// Whether parties or write-ins stand in the header, or another column shows who wins by them.
+pub(super) fn are_rivals(table: &Table, columns: &[&Column]) -> bool {
     !matches!(table.counts, Some(Counts::Seats | Counts::Others))
-        && (headed() || columns.iter().any(|column| Word::Unnamed.heads(&column.name)) || shows_winners(table, columns))
+        && ((counts_many(table, columns) && are_parties(columns))
+            || columns.iter().any(|column| Word::Unnamed.heads(&column.name))
+            || shows_winners(table, columns))
 }
 
 /// Whether the figures are too large for seats.
@@ -27,7 +28,7 @@ pub(super) fn counts_many(table: &Table, columns: &[&Column]) -> bool {
 
 /// Whether the name of the file says that votes are counted, the rows are places, and the headers are nothing but names: no word of them speaks of anything
 /// else, and none is a number, as ages are.
-fn by_file(table: &Table, columns: &[&Column]) -> bool {
+pub(super) fn by_file(table: &Table, columns: &[&Column]) -> bool {
     // `D1` is a code.
     let is_code = |name: &str| {
         let mut letters = name.chars();
@@ -42,7 +43,10 @@ fn by_file(table: &Table, columns: &[&Column]) -> bool {
             || matches!(column.header, Some(Header::Place | Header::Contest))
             || (before(column) && (column.name.is_empty() || column.coded()))
     };
-    table.counts == Some(Counts::Votes) && table.columns.iter().any(names_rows) && columns.iter().all(is_name)
+    table.counts == Some(Counts::Votes)
+        && table.columns.iter().any(names_rows)
+        && columns.iter().all(is_name)
+        && counts_many(table, columns)
 }
 
 /// Whether the headers are parties of one country, or people who stood for president. Two parties alone may be those by which voters register.

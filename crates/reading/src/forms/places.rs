@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use saylau_tally::message::say;
 
 use super::doubts::{Doubts, are_namesakes, own_words, same_names, shared_words};
-use super::evidence::is_election;
+use super::evidence::{are_rivals, by_file};
 use super::headings::{below_headings, in_turn, totals, years};
 use super::sides::{Group, Is, Side, sides};
 use super::together::joint;
@@ -18,6 +18,7 @@ use crate::facts::{Fact, Facts, Name, Places};
 use crate::grid::Class;
 use crate::index;
 use crate::laws::{Change, Doubt, Judged, judge};
+
 use crate::sums::may_be_total;
 use crate::table::{Counts, Table};
 use crate::told;
@@ -72,7 +73,9 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
         rows.filter_map(|row| Some(u128::from(first?.number(row)))).sum()
     };
     for (column, kind) in figures.iter().zip(&mut kinds) {
-        let voters = matches!(kind, Is::Account(Account::Electors | Account::Ballots));
+        let voters = matches!(kind, Is::Account(Account::Electors | Account::Ballots))
+            && column.whole() > 0
+            && !Word::Away.is(&column.name);
         let told = table.told.columns.iter().any(|(at, _)| *at == column.at);
         let is_party = || Word::Together.is(&column.name) && !may_be_total(column.whole(), all, invalid);
         if !told
@@ -106,6 +109,7 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
     }
     // Of sums that are as good, those whose parts are all headed as votes are votes.
     let headed = |side: &Side| words::header(&shared_words(&side.groups[0].columns)) == Some(Header::Votes);
+
     if found.iter().any(headed) {
         found.retain(headed);
     }
@@ -452,7 +456,8 @@ pub(super) fn read<'t>(table: &'t Table, figures: &[&'t Column], kinds: &[Is], s
         || words::header_account(&shared) == Some(Account::Valid)
         || columns.iter().all(|column| words::ends_in_votes(&column.name));
     let account = kinds.iter().filter_map(|kind| kind.account()).any(|account| account < Account::Total);
-    let election = is_election(table, &columns);
+    let rivals = are_rivals(table, &columns);
+    let election = rivals || by_file(table, &columns);
     let votes = match (proof, known) {
         (Proof::Sums, true) => Votes::Sum,
         _ if headed => Votes::Header,
@@ -462,7 +467,9 @@ pub(super) fn read<'t>(table: &'t Table, figures: &[&'t Column], kinds: &[Is], s
         _ => Votes::Unknown,
     };
     let mut proposal = Proposal::new(proof, votes, says, roles, gathered);
-    proposal.judged.doubts.extend(joint(&columns, &proposal.judged.facts));
+    let doubts =
+        [joint(&columns, &proposal.judged.facts), proposal.judged.never_meet().filter(|_| columns.whole() > 1000)];
+    proposal.judged.doubts.extend(doubts.into_iter().flatten());
     // All places vote on one day, and questions come one after another.
     let days = table.columns.iter().find(|column| column.time).map_or(0, |column| column.distinct);
     match questions(table, &proposal) {
@@ -482,10 +489,15 @@ pub(super) fn read<'t>(table: &'t Table, figures: &[&'t Column], kinds: &[Is], s
     let party =
         |column: &&Column| words::norm(&column.name).rsplit(' ').next().is_some_and(|word| Word::Primary.is(word));
     let answers = answers || (groups.len() > 1 && columns.iter().all(party));
-    let clear = known || stations || headed || election || answers;
+    let said = known || headed || rivals || answers;
+    let clear = said || stations || election;
     let doubts = Doubts { table, figures, kinds, columns: &columns, groups: &groups, clear };
     let left_out = || spare.map(|name| say!("They add up, no header says to what, and “{name}” is left out."));
-    proposal.why = versions(&contests).or_else(|| doubts.why(proof)).or_else(left_out).or_else(|| same_names(&groups));
+    proposal.why = versions(&contests)
+        .or_else(|| doubts.why(proof))
+        .or_else(left_out)
+        .or_else(|| same_names(&groups))
+        .or_else(|| if said { None } else { doubts.no_rivals(proof) });
     proposal.judged.notes.extend(doubts.slips());
     Some(proposal)
 }

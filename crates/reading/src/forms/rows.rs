@@ -157,20 +157,15 @@ fn with_more_ways<'t>(ways: &[&Column], figures: &[&'t Column]) -> Option<&'t Co
     })
 }
 
-/// Whether each row is a protocol of its own, whose valid votes are the sum of choices side by side and stand beside invalid ones.
+/// Whether each row is a protocol of its own: beside its valid votes stand its invalid ones.
 fn is_protocol(votes: &Column, figures: &[&Column]) -> bool {
-    let is_made = |sum: &sums::Sum| {
-        figures[sum.total].at == votes.at
-            && sum.parts().all(|part| {
-                figures[part].account.is_none()
-                    && !words::is_way(&figures[part].name)
-                    && !words::speaks_of_votes(&figures[part].name)
-            })
+    let of_row = |column: &&Column| {
+        let rows = column.cells.len();
+        column.account == Some(Account::Invalid)
+            && 2 * (0..rows).filter(|row| column.number(*row) > 0).count() > rows
+            && !counts_all(column)
     };
-    votes.account == Some(Account::Valid)
-        && figures.len() < SUMMED
-        && figures.iter().any(|column| column.account == Some(Account::Invalid))
-        && sums::of_columns(figures).iter().any(is_made)
+    votes.account == Some(Account::Valid) && figures.iter().any(of_row)
 }
 
 /// Whether the headers share a word for a place. Above whole numbers that are no percentages, `Pct` is one.
@@ -216,12 +211,13 @@ fn names_places(table: &Table, votes: &[&Column]) -> Option<Votes> {
     let shared = shared_words(votes.get(..).filter(|votes| votes.len() >= PLACES)?);
     let of_votes =
         words::header(&shared) == Some(Header::Votes) || words::header_account(&shared) == Some(Account::Valid);
-    let is_place = |column: &&Column| {
-        let own = own_words(&column.name, &shared);
-        own.chars().any(char::is_alphabetic) && words::is_name(&own)
-    };
+    let own: Vec<String> = votes.iter().map(|column| own_words(&column.name, &shared)).collect();
+    // Questions and days differ by their numbers alone.
+    let letters: BTreeSet<String> = own.iter().map(|own| own.replace(char::is_numeric, "")).collect();
+    let named = own.iter().all(|own| own.chars().any(char::is_alphabetic) && words::is_name(own))
+        && 3 * letters.len() > own.len();
     let by = if of_votes { Votes::Header } else { Votes::Election };
-    ((of_votes || table.counts == Some(Counts::Votes)) && votes.iter().all(is_place)).then_some(by)
+    ((of_votes || table.counts == Some(Counts::Votes)) && named).then_some(by)
 }
 
 /// Elections side by side, told apart by their years or rounds: `votes_2016` and `votes_2020`.

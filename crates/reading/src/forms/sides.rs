@@ -88,7 +88,8 @@ pub(super) fn sides<'t>(columns: &[&'t Column], kinds: &[Is]) -> Vec<Side<'t>> {
     let figures = Figures { columns, kinds, sums, sizes: columns.iter().map(|column| column.whole()).collect() };
     let found = figures.summed();
     let Some(first) = found.first() else { return figures.unsummed() };
-    let known = !first.above.is_empty() || first.said;
+    // Valid ballots are a part of all ballots. A census has such sums too, and many more.
+    let known = first.said || (!first.above.is_empty() && found.len() < 6 && !columns[first.total].name.is_empty());
     let apart = |group: &Found| !group.members.iter().any(|member| first.members.contains(member));
     let is_beside = |group: &Found| {
         std::ptr::eq(group, first)

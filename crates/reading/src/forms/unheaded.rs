@@ -45,7 +45,7 @@ fn shown<'t>(Reader { table, choice, figures }: &Reader<'t, '_>, open: &[&'t Col
         Some(_) => return None,
     };
     if let ([only], true) = (open, election) {
-        return Some(only);
+        return Some(*only).filter(|only| !Word::Share.is_in(&only.name));
     }
     let stand = table.columns.iter().any(|column| {
         matches!(column.header, Some(Header::Choice | Header::Party | Header::List))

@@ -4,8 +4,10 @@ mod arithmetic;
 mod beside;
 mod evidence;
 mod kinds;
+mod no_votes;
 mod objections;
 mod typed;
+mod voters;
 mod written;
 
 use std::collections::BTreeMap;

@@ -35,7 +35,7 @@ fn the_winner_beside_numbered_opponents_is_counted() {
 #[test]
 fn who_is_often_just_ahead_and_never_behind_is_the_winner_of_each_row() {
     let row = |at| format!("{},{},{}", name(at), 1000 + at * 37 % 50, 990 - at * at * 7 % 23 - at % 3 * 350);
-    asks(&table("Precinct,Alpha,Beta", 30, row), "never behind");
+    asks(&table("Precinct,Alpha votes,Beta votes", 30, row), "never behind");
 }
 
 #[test]
