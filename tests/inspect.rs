@@ -487,3 +487,22 @@ fn a_header_does_not_steer_the_terminal() {
     let shown = saylau([Path::new("inspect"), &file]).stdout;
     assert!(shown.contains("a<U+001B>[2Jx") && !shown.contains('\u{1b}'), "{shown}");
 }
+
+#[test]
+fn nobody_is_elected_by_a_table_that_is_not_counted() {
+    let scratch = tempfile::tempdir().unwrap();
+    let (file, folder) = (scratch.path().join("list.csv"), scratch.path().join("election"));
+    let ages = (1..=30).map(|at| format!(",{},,{},{},{}", at % 3, at % 2, 20 + at * 7 % 19, 1200 + at * 53 % 300));
+    let members = (1..=30).map(|at| format!("p{at},{},{}", "o".repeat(at), at % 2));
+    let tables: [(&str, Vec<String>); 2] = [
+        ("region,district,nothing,# > 99,85-99,# < 85", ages.collect()),
+        ("uniqueID,displayName,member", members.collect()),
+    ];
+    for (header, rows) in tables {
+        fs::write(&file, format!("{header}\n{}\n", rows.join("\n"))).unwrap();
+        init(&file, &folder, &["--date=2024-06-09", "--rule=plurality", "--seats=1"]);
+        let run = certify(&folder, &scratch.path().join("out"), &["--provisional"]);
+        assert_eq!(run.code, Some(2), "{header}: {}", run.stdout);
+        let _ = fs::remove_dir_all(&folder);
+    }
+}

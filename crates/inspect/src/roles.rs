@@ -268,7 +268,7 @@ pub(super) fn of(columns: &[Column], matrix: &Matrix, relations: &[Relation], pr
         proven.assign(&mut roles, columns);
     }
     match layout {
-        Layout::Wide => wide::assign(&mut roles, columns, &says, matrix, relations),
+        Layout::Wide => wide::assign(&mut roles, &says, matrix, relations),
         Layout::Marks => marks(&mut roles, columns),
         Layout::Choice => {
             choice(&mut roles, columns);

@@ -70,6 +70,15 @@ pub fn settled(
     let counted = match read(paths, look, &to_count, options, true).or_else(of_sheets) {
         Ok(counted) => counted,
         Err(error @ TallyError::Draft(DraftError::Unclear { .. } | DraftError::NoReading(_))) => return Err(error),
+        // Protocols whose votes are yet to come are drafted without anybody who could be elected.
+        Err(error @ TallyError::Draft(DraftError::NothingToCount)) if choices.columns.is_empty() => {
+            let awaited = as_headed(None)?;
+            return if awaited.0.open.iter().any(|open| matches!(open, Open::Options | Open::Station)) {
+                Ok(awaited)
+            } else {
+                Err(error)
+            };
+        }
         // What else keeps files from being counted is said of the draft, with the place.
         Err(_) => return as_headed(None),
     };

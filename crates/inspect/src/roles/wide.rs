@@ -2,24 +2,15 @@
 
 use saylau_tally::count::Account;
 
-use super::{Role, Roles, Why, is_number, names_an_option};
-use crate::totals;
-use saylau_columns::column::Column;
-use saylau_columns::headers::{self, Says};
+use super::{Role, Roles, Why};
+use saylau_columns::headers::Says;
 use saylau_columns::matrix::{MISSING, Matrix};
 use saylau_columns::relations::{Compared, Relation};
 
-/// Assigns the columns of figures that no header explains.
-pub(super) fn assign(
-    roles: &mut Roles,
-    columns: &[Column],
-    says: &[Option<Says>],
-    matrix: &Matrix,
-    relations: &[Relation],
-) {
-    // Figures that prove nothing are only proposed.
+/// Assigns the lines of a protocol that no header explains.
+pub(super) fn assign(roles: &mut Roles, says: &[Option<Says>], matrix: &Matrix, relations: &[Relation]) {
     if roles.of(Role::Option).is_empty() {
-        propose(roles, columns, says, relations);
+        propose(roles, says, relations);
     }
     let valid = valid(roles, matrix, relations);
     one_column_an_account(roles, valid);
@@ -29,15 +20,13 @@ pub(super) fn assign(
     blank_ones(roles, matrix);
 }
 
-/// Takes the parts of the longest sum for the options; without one, all figures that nothing explains.
-fn propose(roles: &mut Roles, columns: &[Column], says: &[Option<Says>], relations: &[Relation]) {
-    let free: Vec<usize> = (1..=columns.len()).filter(|position| is_free(roles, columns, says, position - 1)).collect();
+/// Where no reading says who is voted for, the parts of the longest sum are shown as the options. Nothing is counted by that.
+fn propose(roles: &mut Roles, says: &[Option<Says>], relations: &[Relation]) {
     let sums =
         relations.iter().filter(|sum| sum.comparison == Compared::Equal && sum.left.len() == 1).map(|sum| &sum.right);
-    let sums = sums.filter(|parts| parts.len() > 2 && parts.iter().all(|part| free.contains(part)));
-    for position in sums.max_by_key(|parts| parts.len()).unwrap_or(&free) {
-        roles.columns[position - 1] =
-            (Role::Option, if names_an_option(&columns[position - 1]) { Why::Header } else { Why::Place });
+    let sums = sums.filter(|parts| parts.len() > 2 && parts.iter().all(|part| says[part - 1].is_none()));
+    for position in sums.max_by_key(|parts| parts.len()).into_iter().flatten() {
+        roles.columns[position - 1] = (Role::Option, Why::Relation);
     }
 }
 
@@ -71,18 +60,6 @@ fn one_column_an_account(roles: &mut Roles, valid: Option<usize>) {
             roles.columns[position - 1] = (Role::Beside, Why::Header);
         }
     }
-}
-
-/// A column of figures that nothing has explained.
-fn is_free(roles: &Roles, columns: &[Column], says: &[Option<Says>], at: usize) -> bool {
-    let unexplained = !matches!(
-        says[at],
-        Some(Says::Ballots | Says::Beside | Says::Day | Says::VotesInOneWay | Says::Account(_) | Says::Part(_))
-    );
-    // Nobody is called "total votes".
-    let header = &columns[at].header;
-    let named = !headers::counts_votes(header) && !totals::is_word(header) && !header.is_empty();
-    roles.columns[at].0 == Role::Unknown && is_number(&columns[at]) && unexplained && named
 }
 
 /// The column of the valid ballots that the votes make. If no header names them, it is the one that nothing else explains.
