@@ -1,6 +1,9 @@
 //! What this crate says of mistakes: in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
+    "each row is taken for a ballot, and each column of choices or answers for a contest"
+        "әр жол бюллетень деп, ал таңдау не жауап тұрған әр баған жеке дауыс беру деп алынды"
+        "каждая строка считается бюллетенем, а каждый столбец с выбором или ответом – отдельным голосованием"
     "“{name}” is treated as one candidate or list, and can win seats"
         "«{name}» бір кандидат не тізім ретінде саналады және мандат ала алады"
         "«{name}» считается одним кандидатом или списком и может получить мандаты"

@@ -570,3 +570,17 @@ fn lists_of_people_places_and_measures_are_no_ballots() {
     ];
     assert_eq!(tables.map(|table| count(&[("list.csv", &table)]).is_ok()), [false; 3]);
 }
+
+#[test]
+fn a_mark_alone_in_its_row_is_a_ballot() {
+    assert_eq!(
+        of("Rowan Ash;Lily Beech;Tom Cedar\n;;X\nX;;\nX;;\n;X;\nX;;\n"),
+        ["contest: Rowan Ash 3, Lily Beech 1, Tom Cedar 1"]
+    );
+}
+
+#[test]
+fn it_is_said_that_a_list_is_taken_for_ballots() {
+    let counted = count(&[("list.csv", "Name,Fees paid\nRowan Ash,yes\nLily Beech,yes\nTom Cedar,no\n")]).unwrap();
+    assert!(counted.draft.assumed.iter().any(|assumed| assumed.why.to_string().contains("taken for a ballot")));
+}

@@ -64,6 +64,17 @@ pub(crate) fn of_other_totals(facts: &[Fact], shares: &Column) -> bool {
     2 * rivals.values().filter(mixed).map(Vec::len).sum::<usize>() > facts.len()
 }
 
+/// Whether a column gives the share that one figure is of another, as turnout does.
+pub(crate) fn is_part_of(table: &Table, part: &Column, whole: &Column) -> bool {
+    let rows = table.rows().min(ROWS);
+    let fits = |shares: &Column, row: usize| {
+        let both = Share::of(part.number(row), shares.text(row)).zip(Share::of(whole.number(row), "100.00"));
+        both.is_some_and(|(part, whole)| part.fits(whole))
+    };
+    let mut shares = table.columns.iter().filter(|column| column.kind == Kind::Share);
+    shares.any(|shares| 10 * (0..rows).filter(|row| fits(shares, *row)).count() > 9 * rows)
+}
+
 /// The one of these columns that shares are taken of.
 pub(crate) fn taken_of<'t>(table: &Table, columns: &[&'t Column]) -> Option<&'t Column> {
     let mut all: Vec<_> = columns.iter().map(|column| (agreement(table, column), *column)).collect();

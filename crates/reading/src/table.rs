@@ -8,6 +8,7 @@ use std::sync::LazyLock;
 
 use rayon::prelude::*;
 
+use saylau_columns::column::is_mark;
 use saylau_tally::message::Message;
 use saylau_tally::titles::titled;
 
@@ -489,6 +490,8 @@ impl<'g> Sorting<'g> {
                 self.others.push((grid.line(row), Class::Header));
                 sections = true;
             } else if self.filled[row] == 1 && (self.width > 2 || headed) && (grid.stores[0].code(row) > 0 || numeric.is_empty())
+ // A mark alone is a ballot.
+ && !is_mark(&first_cell(grid, row, self.width))
 // A number alone is a station without figures.
 && !(numeric.first() == Some(&0) && looks_like_number(grid.stores[0].text(row)))
             {

@@ -1,6 +1,12 @@
 //! What this crate asks and notes: in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
+    "each “{}” by itself"
+        "әр «{}» бөлек"
+        "отдельно по столбцу «{}»"
+    "all of them, added up"
+        "барлығы қосылады"
+        "все, в сумме"
     "“{}” is never more than “{}”, so it may be a part of it."
         "«{}» ешбір жолда «{}» санынан аспайды, сондықтан оның бөлігі болуы мүмкін."
         "«{}» нигде не больше, чем «{}», и может быть его частью."

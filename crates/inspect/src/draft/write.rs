@@ -23,7 +23,7 @@ use super::{
 };
 use crate::look;
 
-use crate::{FileRead, Form, Inspected, Layout, Role, Unnamed, Why};
+use crate::{FileRead, Form, Inspected, Layout, Role, System, Unnamed, Why};
 
 use saylau_cvr::votes_in;
 
@@ -238,6 +238,9 @@ impl Writer {
     ) {
         let ballots = group.roles.layout.is_ballots();
         self.line("\n[[source]]");
+        if matches!(group.form, Form::Records { system: System::List, .. }) {
+            self.check("", say!("each row is taken for a ballot, and each column of choices or answers for a contest"));
+        }
         self.key("kind", &text(if ballots { "ballots" } else { "protocols" }));
         self.key("layout", &text(group.roles.layout.name()));
         self.files(group, groups, names);

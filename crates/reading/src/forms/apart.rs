@@ -1,12 +1,13 @@
 //! What tells contests apart that have one name: regions, rounds, ranks.
 
 use rustc_hash::FxHashSet;
-use saylau_tally::message::{Message, say};
+use saylau_tally::message::say;
 
 use super::around::{Around, is_stage, tells_who_won};
 use super::as_many_vote_again;
 use super::rows::Reader;
 use crate::column::{Column, Groups, Kind};
+use crate::laws::{Change, Doubt};
 use crate::words::{self, Account, Header, Word};
 
 impl<'t> Reader<'t, '_> {
@@ -181,8 +182,8 @@ impl<'t> Reader<'t, '_> {
             .map(|(_, column)| column)
     }
 
-    /// Why rows that tell stages of a count apart have to be asked about: they are no parts of one figure.
-    pub(super) fn stages(&self, groups: impl Fn() -> Groups, around: &Around) -> Option<Message> {
+    /// Rows that tell stages of a count apart may be no parts of one figure.
+    pub(super) fn stages(&self, groups: impl Fn() -> Groups, around: &Around) -> Option<Doubt> {
         let may_tell = |column: &&Column| !self.is_read(around, column) && (is_stage(column) || column.is_round());
         let groups = self.table.columns.iter().find(may_tell).map(|_| groups())?;
         let again = self.table.rows() - groups.count();
@@ -195,7 +196,16 @@ impl<'t> Reader<'t, '_> {
         let is_told =
             |column: &&Column| !self.is_read(around, column) && (is_stage(column) || round(column)) && tells(column);
         let column = self.table.columns.iter().find(is_told)?;
-        Some(say!("The same people appear again, with a different “{}”. Which of these rows count?", column.name))
+        Some(Doubt {
+            question: say!(
+                "The same people appear again, with a different “{}”. Which of these rows count?",
+                column.name
+            ),
+            answers: vec![
+                (say!("each “{}” by itself", column.name), Change::by(column)),
+                (say!("all of them, added up"), Change::None),
+            ],
+        })
     }
 }
 

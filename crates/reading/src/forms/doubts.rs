@@ -8,6 +8,7 @@ use saylau_tally::message::{Message, say};
 use super::Proof;
 use super::sides::{Group, Is, contested};
 use crate::column::{Code, Column, Columns, Kind};
+use crate::shares;
 use crate::table::Table;
 use crate::words::{self, Account, Header, Word};
 
@@ -96,13 +97,19 @@ impl Doubts<'_, '_> {
             return None;
         }
         let rows = self.table.rows();
+        // A winner may be ahead everywhere, too. But names begin with a capital, and nobody takes a share of a rival.
+        let is_code = first.name.contains('_') || first.name.starts_with(char::is_lowercase);
         let within = rows > 20
             && (rest.is_empty() || (proof < Proof::Sums && 3 * second.whole() > first.whole()))
-            && (0..rows).all(|row| second.number(row) <= first.number(row));
+            && (0..rows).all(|row| second.number(row) <= first.number(row))
+            && (is_code || shares::is_part_of(self.table, second, first));
         let shared = shared_words(&[first, second]);
         let of_ballots = words::hints_at_account(&shared)
             || shared.split(' ').any(|word| words::header(word) == Some(Header::Ballot));
-        let is_range = |column: &Column| matches!(words::norm(&column.name).split_once(' '), Some((from, to)) if from.parse::<u8>().is_ok() && to.parse::<u8>().is_ok());
+        let is_group = |column: &Column| match words::norm(&column.name).split_once(' ') {
+            Some((from, to)) => from.parse::<u8>().is_ok() && to.parse::<u8>().is_ok(),
+            None => words::is_of_sex(&column.name),
+        };
         let of_voters = |column: &&&Column| {
             column.whole() == columns.whole().max(1000)
                 && words::hints_at_account(&column.name)
@@ -110,7 +117,7 @@ impl Doubts<'_, '_> {
         };
         if within {
             Some(say!("“{}” is never more than “{}”, so it may be a part of it.", second.name, first.name))
-        } else if of_ballots || (is_range(first) && is_range(second)) {
+        } else if of_ballots || (is_group(first) && is_group(second)) {
             Some(say!("“{}” and “{}” don't look like names.", first.name, second.name))
         } else if let Some(voters) = self
             .figures

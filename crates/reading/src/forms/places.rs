@@ -124,9 +124,16 @@ fn alone<'t>(table: &Table, figures: &[&'t Column], kinds: &[Is]) -> Option<Side
     let is_open = |(column, kind): &(&&Column, &Is)| **kind == Is::Open && column.kind == Kind::Figure;
     let mut open = figures.iter().zip(kinds).filter(is_open).map(|(column, _)| *column);
     let one = open.next().filter(|_| open.next().is_none())?;
-    let same = |column: &Column| (0..table.rows()).all(|row| column.number(row) == one.number(row));
-    let all_valid =
-        figures.iter().zip(kinds).any(|(column, kind)| kind.account() == Some(Account::Valid) && same(column));
+    let invalid: Vec<&Column> =
+        figures.iter().copied().filter(|column| column.account == Some(Account::Invalid)).collect();
+    let makes = |column: &Column, more: &[&Column]| {
+        (0..table.rows()).all(|row| column.number(row) == one.number(row).saturating_add(more.sum_in(row)))
+    };
+    let all_valid = figures.iter().zip(kinds).any(|(column, kind)| match kind.account() {
+        Some(Account::Valid) => makes(column, &[]),
+        Some(Account::Ballots) => !invalid.is_empty() && words::is_name(&one.name) && makes(column, &invalid),
+        _ => false,
+    });
     let stations = table.has_stations();
     let counted = figures.iter().filter(|column| column.kind == Kind::Figure).count();
     let only = counted == 1 && stations && table.counts == Some(Counts::Votes) && words::is_name(&one.name);

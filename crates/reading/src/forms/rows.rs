@@ -83,7 +83,9 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
         _ if sum.parts().all(|part| Word::Elect.is_in(&figures[part].name)) => false,
         Some(Account::Other) => false,
         // Parties are counted by their shares, and people by their ages.
-        Some(Account::Total) => sum.parts().all(|part| figures[part].name.chars().any(char::is_alphabetic)),
+        Some(Account::Total) => sum
+            .parts()
+            .all(|part| figures[part].name.contains(|letter: char| letter.is_alphabetic() || "№#".contains(letter))),
         // Nothing else names places, so the columns do.
         None if proof == Proof::Headers
             && sum.total == sum.last + 1
@@ -468,8 +470,8 @@ impl<'t> Reader<'t, '_> {
         if all == 0 || (10 * several < all && !headed) || (several == 0 && all > 3 && self.names_votes()) {
             return None;
         }
-        let told = || self.stages(|| contests.with(&places).with(&names).with(&parts), &around);
-        proposal.why = versions(&around.contests).or_else(told);
+        proposal.why = versions(&around.contests);
+        proposal.judged.doubts.splice(0..0, self.stages(|| contests.with(&places).with(&names).with(&parts), &around));
         doubt(&mut proposal.judged, &around.contests, apart);
         Some(proposal)
     }

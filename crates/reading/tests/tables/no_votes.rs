@@ -12,8 +12,17 @@ pub(crate) fn about(least: u64, row: u64, column: u64) -> u64 {
 fn what_is_never_more_than_the_other_may_be_a_part_of_it() {
     let row = |at| format!("{},{},{}", name(at), about(300, at, 1), about(700, at, 2));
     asks(&table("Precinct,bc,rv", 40, row), "“bc” is never more than “rv”");
-    // People who are known to have stood may be so far apart.
-    assert!(results("results.csv", &table("Precinct,Biden votes,Trump votes", 40, row)).is_ok());
+    // Somebody may be ahead everywhere.
+    assert!(results("results.csv", &table("Участок,Косанов,Токаев", 40, row)).is_ok());
+    let turnout = |at| {
+        format!(
+            "{},{}.{}",
+            row(at),
+            100 * about(300, at, 1) / about(700, at, 2),
+            1000 * about(300, at, 1) / about(700, at, 2) % 10
+        )
+    };
+    asks(&table("Precinct,Pleidleiswyr,Etholwyr,Canran", 40, turnout), "“Pleidleiswyr” is never more than “Etholwyr”");
 }
 
 #[test]
@@ -101,4 +110,12 @@ fn a_remark_of_yes_and_no_answers_no_question() {
     };
     let found = results("results.csv", &table("Town,Alpha,Gets seats,Votes", 24, row)).unwrap_or_default();
     assert!(found.values().flatten().all(|(name, _)| name != "Yes"), "{found:?}");
+}
+
+#[test]
+fn men_women_and_observers_are_nobody() {
+    let row = |at| format!("{},{},{},{}", at + 1, about(300, at, 1), about(320, at, 2), about(5, at, 3));
+    assert!(results("results.csv", &table("№ участка,Мужчины,Женщины,Наблюдателей", 8, row)).is_err());
+    let found = results("results.csv", &table("Precinct,Alder,Birch,Observers", 8, row)).expect("all is said");
+    assert_eq!(found[""].len(), 2);
 }

@@ -1,5 +1,7 @@
 //! Small tables as people type them.
 
+use saylau_reading::{Grid, Table, Verdict, read};
+
 use crate::objections::asks;
 use crate::{is, leaders};
 
@@ -134,4 +136,26 @@ fn a_power_of_ten_counts_only_with_all_its_digits() {
 fn one_odd_name_makes_no_primary() {
     let text = "precinct,party,candidate,votes\nA,DEM,17,90\nA,REP,Bo,200\nB,DEM,Ann,310\nB,REP,Bo,150\nC,DEM,Ann,280\nC,REP,Bo,95\n";
     is(&leaders(text), &[("", "Ann", 590)]);
+}
+
+#[test]
+fn stations_that_are_only_numbered_stand_beside_their_total() {
+    let text = "Кандидат;№211;№212;№213;Барлығы\nАхметов Б.;552;1482;268;2302\nСәрсенова Г.;62;116;22;200\nЖұмабаев Е.;36;67;19;122\n";
+    is(&leaders(text), &[("", "Ахметов Б.", 2302)]);
+}
+
+#[test]
+fn a_question_about_rounds_offers_each_by_itself() {
+    let text = "Round;Candidate;Votes\n1;Ann Hill;412\n1;Bo Lake;380\n1;Cy Moor;208\n2;Ann Hill;470\n2;Bo Lake;545\n";
+    let table = Table::of(&Grid::of_text(text.as_bytes()), "results.csv");
+    let Verdict::Ask(question) = read(&table) else { panic!("only a person knows which round counts") };
+    assert_eq!(
+        question.readings[0].leaders().to_string(),
+        "1: Ann Hill 412, Bo Lake 380; 2: Bo Lake 545, Ann Hill 470"
+    );
+}
+
+#[test]
+fn an_only_candidate_has_the_ballots_that_are_not_invalid() {
+    is(&leaders("station,in_boxes,invalid,Ann Hill\n1,620,20,600\n"), &[("", "Ann Hill", 600)]);
 }
