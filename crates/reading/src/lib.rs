@@ -29,6 +29,7 @@ pub mod grid;
 pub mod laws;
 mod objections;
 pub mod parties;
+mod proposals;
 mod rivals;
 
 mod shares;

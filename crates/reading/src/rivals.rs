@@ -19,7 +19,7 @@ const LOOKED_AT: usize = 100_000;
 
 /// All that are found.
 pub(crate) fn doubts(table: &Table, proposal: &Proposal) -> impl Iterator<Item = Doubt> + use<> {
-    [no_rival, unread, same_voters, alliances, years, all_alone, namesakes]
+    [no_rival, unread, same_voters, alliances, all_alone, namesakes]
         .map(|doubt| doubt(table, proposal))
         .into_iter()
         .flatten()
@@ -182,26 +182,6 @@ fn vote_alike(facts: &Facts, group: impl Fn(&Fact) -> u32) -> Option<bool> {
     let pairs = largest_two(facts.list.iter().take(LOOKED_AT).map(|fact| (fact.place, group(fact), fact.figure)));
     let alike = pairs.iter().filter(|(first, second)| 5 * second > 4 * first).count();
     (pairs.len() > 10 && 2 * pairs.len() > facts.places.count()).then_some(2 * alike > pairs.len())
-}
-
-/// Rows that are each called after a year may be elections.
-fn years(table: &Table, Proposal { roles, .. }: &Proposal) -> Option<Doubt> {
-    let are_years = |column: &&Column| {
-        column.header.is_none()
-            && column.kind == Kind::Text
-            && column.distinct > 1
-            && !roles.contests.contains(&column.at)
-            && column.texts[1..]
-                .iter()
-                .map(|text| words::year_of(text))
-                .collect::<Option<FxHashSet<_>>>()
-                .is_some_and(|years| years.len() == column.distinct)
-    };
-    table
-        .at(&roles.places)
-        .into_iter()
-        .find(are_years)
-        .map(|column| names_contests(column, Change::None, Change::by(column)))
 }
 
 /// A column that the reading does not use may name contests.

@@ -1,20 +1,19 @@
 //! What a table says: a reading that holds, or one question. There is no third case.
 
-use std::collections::BTreeSet;
+mod reading;
 
 use saylau_tally::message::{Message, say};
 
-use crate::column::{Column, Columns, Figure, Groups, Kind};
-use crate::facts::Facts;
-use crate::files;
-use crate::forms::{Choice, Proof, Proposal, Roles, Votes, ballot_a_row, figure_a_row, place_a_row};
+pub use self::reading::{Contest, Reading};
+use crate::column::{Column, Columns, Figure, Kind};
+use crate::forms::{Proof, Proposal};
 use crate::grid::{Aside, Class};
-use crate::laws::{Change, Judged, Misfit, judge};
+use crate::laws::{Change, Judged, judge};
 use crate::objections::{cautions, objection};
+use crate::proposals::proposals;
 use crate::table::{Counts, Table};
-use crate::told::Is;
-use crate::words::{self, Account, Header, Word};
-use crate::{rivals, shares};
+use crate::words::{self, Header};
+use crate::{files, rivals, shares};
 
 /// What a table says.
 #[derive(Debug)]
@@ -23,55 +22,6 @@ pub enum Verdict<'t> {
     Read(Box<Reading<'t>>),
     /// A person has to say how it is to be read.
     Ask(Question<'t>),
-}
-
-/// A table as it is read.
-#[derive(Debug)]
-pub struct Reading<'t> {
-    /// The reading in a sentence.
-    pub says: Message,
-    /// What makes its figures votes.
-    pub votes: Votes,
-    /// How well it is proven.
-    pub proof: Proof,
-    /// Which columns mean what.
-    pub roles: Roles,
-    /// What the contests come to.
-    pub contests: Vec<Contest>,
-    /// What was found on the way.
-    pub notes: Vec<Message>,
-    /// A total of all places that is not their sum.
-    pub misfit: Option<Misfit>,
-    /// The lines of data that are not counted as such, with what they are.
-    pub classes: Vec<(u64, Class)>,
-    /// How many cells hold nothing where votes are expected, and the line and column of the first.
-    pub missing: (usize, Option<(u64, usize)>),
-    /// The figures that count.
-    pub facts: Facts<'t>,
-}
-
-/// What a contest comes to.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Contest {
-    /// Its number among the contests of the facts.
-    pub number: u32,
-    /// Its title; empty where the table names none.
-    pub title: String,
-    /// The choices with their votes: their numbers among those of the facts, their names, their votes.
-    pub options: Vec<(u32, String, u64)>,
-    /// Ballots that stand for nobody.
-    pub accounts: Vec<(Account, u64)>,
-}
-
-impl Contest {
-    /// A total among its choices and their sum, where these differ and no other ballots explain it.
-    pub fn misfit(&self) -> Option<(u64, u64)> {
-        let made = self.options.iter().fold(0_u64, |sum, (.., votes)| sum.saturating_add(*votes));
-        match self.accounts.iter().filter(|(account, _)| *account != Account::Electors).collect::<Vec<_>>()[..] {
-            [&(Account::Total, said)] if said != made && said > 0 && made > 0 => Some((said, made)),
-            _ => None,
-        }
-    }
 }
 
 /// What only a person can say.
@@ -84,9 +34,6 @@ pub struct Question<'t> {
     /// The readings that may be meant, the likeliest first; none where not even that is known.
     pub readings: Vec<Reading<'t>>,
 }
-
-/// So many rows are a list of those who stand.
-const LISTED: usize = 100;
 
 /// The most readings that a question shows.
 const SHOWN: usize = 3;
@@ -331,161 +278,6 @@ fn open(table: &Table) -> Message {
     }
 }
 
-/// All readings that the forms propose.
-fn proposals(table: &Table) -> Vec<Proposal<'_>> {
-    if table.told.of(Is::Option).next().is_some() {
-        return place_a_row(table);
-    }
-    let rows = table.rows();
-    let headed = |header: Header| -> Vec<&Column> {
-        let names = |column: &&Column| {
-            // Numbers of lists come again; those that never do count something.
-            let numbers = || column.coded() || (words::is_header(&column.name) && 2 * column.distinct <= rows);
-            column.kind == Kind::Text || (column.kind == Kind::Figure && numbers())
-        };
-        table.columns.iter().filter(|column| column.header == Some(header)).filter(names).collect()
-    };
-    let (mut named, parties, lists) = (headed(Header::Choice), headed(Header::Party), headed(Header::List));
-    let unknown = || {
-        let named = |column: &&Column| {
-            column.header.is_none()
-                && column.account.is_none()
-                && !column.coded()
-                && !column.time
-                && !column.holds_links()
-        };
-        table.columns.iter().filter(|column| column.kind == Kind::Text).filter(named)
-    };
-    if !named.is_empty() && named.iter().all(|column| column.coded()) {
-        // What the codes mean may stand beside them.
-        let by_code = Groups::by(&named[..1], rows);
-        let coded = named[0];
-        let tells = |column: &&Column| 2 * column.distinct > coded.distinct && by_code.tell(column, 101);
-        // One number may be that of somebody else elsewhere.
-        let beside = |column: &&Column| {
-            words::name_one_choice(&column.name, &coded.name) && Groups::by(&[column], rows).tell(coded, 120)
-        };
-        let said = unknown().find(tells).or_else(|| unknown().find(beside));
-        // Numbers say less than parties.
-        named = said.or(parties.is_empty().then_some(named[0])).into_iter().collect();
-    }
-    if let Some(party) = parties.first().filter(|_| named.is_empty()) {
-        // A column that tells the rows of a party apart, and each of whose values has one party, names its people.
-        let by_party = Groups::by(&[party], rows);
-        let finer = unknown().filter(|column| {
-            column.distinct > party.distinct
-                && Groups::by(&[column], rows).tell(party, 130)
-                && !by_party.tell(column, 101)
-        });
-        let finer: Vec<&Column> = finer.collect();
-        if let Some(best) = finer.iter().max_by_key(|column| column.distinct) {
-            // Surnames and first names stand beside each other.
-            let beside = |column: &&&Column| column.at.abs_diff(best.at) < 2 && 2 * column.distinct > best.distinct;
-            named = finer.iter().filter(beside).copied().collect();
-        }
-    }
-    if let [surname] = named[..] {
-        // A first name tells few people apart, as the name of a place would tell all.
-        let beside = |column: &&Column| {
-            column.at.abs_diff(surname.at) == 1
-                && Word::Called.is(&column.name)
-                && 2 * column.distinct > surname.distinct
-                && Groups::by(&[surname], rows).tell(column, 150)
-        };
-        if let Some(name) = unknown().find(beside) {
-            // It may be the full name.
-            named.retain(|_| 2 * (0..rows).filter(|row| name.text(*row).contains(surname.text(*row))).count() < rows);
-            named.push(name);
-        }
-        named.sort_by_key(|column| column.at);
-    }
-    let choice = if !named.is_empty() {
-        Choice { named, lists }
-    } else if !lists.is_empty() {
-        Choice { named: lists, lists: Vec::new() }
-    } else {
-        Choice { named: parties, lists: Vec::new() }
-    };
-    let mut found = if choice.named.is_empty() { Vec::new() } else { figure_a_row(table, &choice, Proof::Headers) };
-    if found.iter().any(|proposal| proposal.proof == Proof::Headers) {
-        return found;
-    }
-    found.extend(place_a_row(table));
-    let figures = || table.columns.iter().filter(|column| column.kind == Kind::Figure && !column.coded());
-    let counts = |column: &Column| column.header == Some(Header::Votes) || column.account == Some(Account::Valid);
-    let votes = figures().any(counts) || (table.head.is_empty() && figures().count() == 1);
-    if votes && !found.iter().any(|proposal| proposal.proof == Proof::Sums) {
-        // The votes have a column, so what they are for stands in another.
-        let again = |column: &&Column| column.distinct > 1 && 20 * column.distinct < 19 * rows;
-        let called = |column: &&Column| Word::Called.is(&column.name);
-        let mut texts: Vec<&Column> = unknown().filter(again).collect();
-        if texts.is_empty() || unknown().any(|column| called(&column) && !again(&column)) {
-            texts = unknown().filter(called).collect();
-        }
-        if texts.is_empty() {
-            texts = unknown().collect();
-        }
-        let is_votes = |at: &usize| words::is_header(&table.columns[*at].name);
-        found.retain(|proposal| !proposal.roles.choices.iter().any(is_votes));
-        if !found.iter().any(|proposal| proposal.proof == Proof::Headers) {
-            let named = nameless(table, &texts);
-            found = if named.is_empty() { found } else { named };
-        }
-    }
-    found.extend(ballot_a_row(table));
-    found.retain(|proposal| proposal.judged.contests.iter().any(|contest| !contest.options.is_empty()));
-    found
-}
-
-/// Readings in which one of these columns, none of them headed so, names the choices. Whose the votes are must be known as well, so each is a question.
-fn nameless<'t>(table: &'t Table, texts: &[&'t Column]) -> Vec<Proposal<'t>> {
-    let rows = table.rows();
-    let groups: Vec<Groups> = texts.iter().map(|column| Groups::by(&[column], rows)).collect();
-    let coarser = |at: usize| {
-        (0..texts.len()).any(|other| groups[other].tell(texts[at], 110) && !groups[at].tell(texts[other], 110))
-    };
-    // Nobody but voters says yes and no.
-    let answers = |column: &&Column| {
-        let said = || column.texts.iter().filter(|text| !words::is_nothing(text));
-        // Each place has a row for each answer. A remark is yes more often than no, or less.
-        let times = |answer: Word| {
-            let is: Vec<bool> = column.texts.iter().map(|text| answer.is(text)).collect();
-            column.cells.iter().filter(|cell| is[**cell as usize]).count()
-        };
-        said().filter(|text| words::is_answer(text)).nth(1).is_some()
-            && 10 * times(Word::Yes).abs_diff(times(Word::No)) <= rows
-            && said().all(|text| words::is_answer(text) || words::account(text).is_some())
-    };
-    let finest: Vec<&Column> = match texts.iter().copied().find(answers) {
-        Some(column) => vec![column],
-        None => (0..texts.len()).filter(|at| !coarser(*at)).map(|at| texts[at]).collect(),
-    };
-    let mut found = Vec::new();
-    let alone = finest.len() == 1;
-    let places = table
-        .columns
-        .iter()
-        .any(|column| column.kind == Kind::Text && matches!(column.header, Some(Header::Place | Header::Contest)));
-    // A name and its votes, and nothing else: that's who stands.
-    let only = table.columns.iter().filter(|column| column.kind != Kind::Share && 2 * column.filled > rows).count()
-        == 2
-        && rows <= LISTED;
-    for column in finest {
-        // Names beside those of places are people or parties.
-        let clear = alone
-            && (((places || only) && Word::Called.is(&column.name))
-                || answers(&column)
-                || words::names_choice(&column.name));
-        for mut proposal in figure_a_row(table, &Choice { named: vec![column], lists: Vec::new() }, Proof::Shape) {
-            if !clear {
-                proposal.why.get_or_insert_with(|| say!("No header says who the votes are for."));
-            }
-            found.push(proposal);
-        }
-    }
-    found
-}
-
 /// The votes of all contests without their names.
 fn figures(judged: &Judged) -> Vec<Vec<u64>> {
     let votes = judged.contests.iter().map(|contest| {
@@ -523,106 +315,4 @@ fn differ(one: &Judged, other: &Judged) -> bool {
         one.1 != other.1 || one.2.iter().zip(&other.2).any(|(one, other)| 100 * u128::from(one.abs_diff(*other)) > all)
     };
     one.len() != other.len() || one.iter().zip(&other).any(apart)
-}
-
-impl<'t> Reading<'t> {
-    /// The reading that follows from an answer.
-    fn of(table: &Table, proposal: &Proposal<'t>, judged: Judged<'t>, answer: Message) -> Self {
-        let classes = proposal.judged.classes.iter().chain(&judged.classes).copied().collect();
-        Self::new(
-            table,
-            Proposal {
-                proof: proposal.proof,
-                votes: proposal.votes,
-                says: answer,
-                roles: proposal.roles.clone(),
-                judged: Judged { classes, ..judged },
-                missing: proposal.missing,
-                why: None,
-            },
-        )
-    }
-
-    fn new(table: &Table, proposal: Proposal<'t>) -> Self {
-        let Proposal { proof, votes, says, roles, judged, missing, .. } = proposal;
-        let facts = judged.facts;
-        let contest = |sums: crate::laws::Sums| Contest {
-            number: sums.contest,
-            title: facts.contests[sums.contest as usize].text.clone(),
-            options: sums
-                .options
-                .into_iter()
-                .map(|(choice, votes)| (choice, facts.choices[choice as usize].text.clone(), votes))
-                .collect(),
-            accounts: sums.accounts,
-        };
-        let line = |row: u32| table.lines[row as usize];
-        let mut classes: Vec<(u64, Class)> =
-            judged.classes.into_iter().map(|(row, class)| (line(row), class)).collect();
-        classes.sort_by_key(|(line, _)| *line);
-        let contests: Vec<Contest> = judged.contests.into_iter().map(contest).collect();
-        let misfit = contests
-            .iter()
-            .find_map(Contest::misfit)
-            .map(|(said, made)| say!("a total says {said}, and the choices make {made}"));
-        Self {
-            says,
-            votes,
-            proof,
-            roles,
-            contests,
-            misfit: judged.misfit,
-            notes: table.notes.iter().cloned().chain(judged.notes).chain(misfit).collect(),
-            classes,
-            missing: (missing.0, missing.1.map(|(row, column)| (line(row), column))),
-            facts,
-        }
-    }
-
-    /// The first row of each place or contest in which no choice has a figure.
-    pub fn unreported(&self, table: &Table) -> Vec<usize> {
-        let Roles { choices, votes, contests, .. } = &self.roles;
-        if self.missing.0 == 0 {
-            return Vec::new();
-        }
-        // Of several contests some may be held without a poll.
-        let places = &self.facts.places.columns;
-        let stations = places.iter().filter(|column| self.contests.len() == 1 || Word::Poll.heads(&column.name));
-        let station = stations.max_by_key(|column| column.distinct);
-        let is_station = |row: &usize| station.is_some_and(|station| station.name_code(*row) > 0);
-        let rows = || 0..table.rows();
-        if votes.is_empty() {
-            return rows().filter(is_station).filter(|row| table.is_blank(choices, *row)).collect();
-        }
-        let without_votes = |columns: &[&Column]| {
-            let groups = Groups::by(columns, table.rows());
-            let mut seen = vec![false; groups.count()];
-            rows().filter(|row| !table.is_blank(votes, *row)).for_each(|row| seen[groups.of[row] as usize] = true);
-            rows().filter(move |row| {
-                !table.is_blank(choices, *row) && !std::mem::replace(&mut seen[groups.of[*row] as usize], true)
-            })
-        };
-        let contests = table.at(contests);
-        let of_contests =
-            without_votes(&contests).filter(|row| contests.iter().any(|column| column.name_code(*row) > 0));
-        let found: BTreeSet<usize> = without_votes(places).filter(is_station).chain(of_contests).collect();
-        found.into_iter().filter(|row| !Word::Unopposed.is(table.columns[votes[0]].text(*row))).collect()
-    }
-
-    /// Who leads in the first contests, in one line.
-    pub fn leaders(&self) -> Message {
-        let filled = || self.contests.iter().filter(|contest| !contest.options.is_empty());
-        let leaders = filled().take(SHOWN).map(|contest| {
-            let mut options: Vec<&(u32, String, u64)> = contest.options.iter().collect();
-            options.sort_by_key(|(.., votes)| std::cmp::Reverse(*votes));
-            let best = options.into_iter().take(2).map(|(_, name, votes)| format!("{name} {votes}"));
-            let best = best.collect::<Vec<_>>().join(", ");
-            if contest.title.is_empty() { best } else { format!("{}: {best}", contest.title) }
-        });
-        let text = leaders.collect::<Vec<_>>().join("; ");
-        match filled().count().saturating_sub(SHOWN) {
-            0 => Message::same(text),
-            more => say!("{text}; and {more} more contests"),
-        }
-    }
 }

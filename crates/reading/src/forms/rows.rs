@@ -106,7 +106,11 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
     // Men are counted beside women. Where only one of them is named, it's a name.
     let one_sex =
         figures.len() >= PLACES && figures.iter().filter(|column| words::is_of_sex(&column.name)).count() == 1;
-    let is_open = |column: &&Column| column.account.is_none() || (one_sex && words::is_of_sex(&column.name));
+    let is_open = |column: &&Column| {
+        column.account.is_none()
+            || (column.account == Some(Account::Part) && words::is_way(&column.name))
+            || (one_sex && words::is_of_sex(&column.name))
+    };
     let votes: Vec<&Column> = figures.iter().copied().filter(is_open).collect();
     let counts = votes.iter().filter_map(|column| words::count_number(&column.name));
     if votes.len() > 2 && counts.eq(1..=votes.len()) {

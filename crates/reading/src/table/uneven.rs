@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{Sorting, looks_like_number};
+use super::sorting::{Sorting, looks_like_number};
 use crate::grid::{Aside, Class};
 use crate::words::{self, Word};
 

@@ -159,3 +159,8 @@ fn a_question_about_rounds_offers_each_by_itself() {
 fn an_only_candidate_has_the_ballots_that_are_not_invalid() {
     is(&leaders("station,in_boxes,invalid,Ann Hill\n1,620,20,600\n"), &[("", "Ann Hill", 600)]);
 }
+
+#[test]
+fn votes_outside_the_premises_count_as_well() {
+    is(&leaders("Кандидат;В помещении;Вне помещения\nИванов А.П.;598;9\nКим В.С.;590;42\n"), &[("", "Ким В.С.", 632)]);
+}

@@ -46,12 +46,6 @@ fn groups_whose_votes_differ_may_be_alliances() {
 }
 
 #[test]
-fn rows_that_are_called_after_years_may_be_elections() {
-    let text = ",Alder,Birch,Cedar,Valid votes\nTK 2010,7102,4100,905,12107\nTK 2012,9003,5310,770,15083\nTK 2017,7958,6622,1310,15890\n";
-    asks(text, "name several contests?");
-}
-
-#[test]
 fn people_side_by_side_who_never_meet_are_of_several_contests() {
     let text = "Precinct,Alder,Birch,Cedar,Dogwood,Valid votes\n1,400,310,0,0,710\n2,350,290,0,0,640\n3,0,0,500,220,720\n4,0,0,410,380,790\n";
     asks(text, "never stand in the same place");

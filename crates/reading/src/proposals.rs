@@ -1,0 +1,167 @@
+//! Which columns may name those who are voted for, and so which forms are asked for readings.
+
+use saylau_tally::message::say;
+
+use crate::column::{Column, Groups, Kind};
+use crate::forms::{Choice, Proof, Proposal, ballot_a_row, figure_a_row, place_a_row};
+use crate::table::Table;
+use crate::told::Is;
+use crate::words::{self, Account, Header, Word};
+
+/// So many rows are a list of those who stand.
+const LISTED: usize = 100;
+
+/// All readings that the forms propose.
+pub(crate) fn proposals(table: &Table) -> Vec<Proposal<'_>> {
+    if table.told.of(Is::Option).next().is_some() {
+        return place_a_row(table);
+    }
+    let rows = table.rows();
+    let headed = |header: Header| -> Vec<&Column> {
+        let names = |column: &&Column| {
+            // Numbers of lists come again; those that never do count something.
+            let numbers = || column.coded() || (words::is_header(&column.name) && 2 * column.distinct <= rows);
+            column.kind == Kind::Text || (column.kind == Kind::Figure && numbers())
+        };
+        table.columns.iter().filter(|column| column.header == Some(header)).filter(names).collect()
+    };
+    let (mut named, parties, lists) = (headed(Header::Choice), headed(Header::Party), headed(Header::List));
+    let unknown = || {
+        let named = |column: &&Column| {
+            column.header.is_none()
+                && column.account.is_none()
+                && !column.coded()
+                && !column.time
+                && !column.holds_links()
+        };
+        table.columns.iter().filter(|column| column.kind == Kind::Text).filter(named)
+    };
+    if !named.is_empty() && named.iter().all(|column| column.coded()) {
+        // What the codes mean may stand beside them.
+        let by_code = Groups::by(&named[..1], rows);
+        let coded = named[0];
+        let tells = |column: &&Column| 2 * column.distinct > coded.distinct && by_code.tell(column, 101);
+        // One number may be that of somebody else elsewhere.
+        let beside = |column: &&Column| {
+            words::name_one_choice(&column.name, &coded.name) && Groups::by(&[column], rows).tell(coded, 120)
+        };
+        let said = unknown().find(tells).or_else(|| unknown().find(beside));
+        // Numbers say less than parties.
+        named = said.or(parties.is_empty().then_some(named[0])).into_iter().collect();
+    }
+    if let Some(party) = parties.first().filter(|_| named.is_empty()) {
+        // A column that tells the rows of a party apart, and each of whose values has one party, names its people.
+        let by_party = Groups::by(&[party], rows);
+        let finer = unknown().filter(|column| {
+            column.distinct > party.distinct
+                && Groups::by(&[column], rows).tell(party, 130)
+                && !by_party.tell(column, 101)
+        });
+        let finer: Vec<&Column> = finer.collect();
+        if let Some(best) = finer.iter().max_by_key(|column| column.distinct) {
+            // Surnames and first names stand beside each other.
+            let beside = |column: &&&Column| column.at.abs_diff(best.at) < 2 && 2 * column.distinct > best.distinct;
+            named = finer.iter().filter(beside).copied().collect();
+        }
+    }
+    if let [surname] = named[..] {
+        // A first name tells few people apart, as the name of a place would tell all.
+        let beside = |column: &&Column| {
+            column.at.abs_diff(surname.at) == 1
+                && Word::Called.is(&column.name)
+                && 2 * column.distinct > surname.distinct
+                && Groups::by(&[surname], rows).tell(column, 150)
+        };
+        if let Some(name) = unknown().find(beside) {
+            // It may be the full name.
+            named.retain(|_| 2 * (0..rows).filter(|row| name.text(*row).contains(surname.text(*row))).count() < rows);
+            named.push(name);
+        }
+        named.sort_by_key(|column| column.at);
+    }
+    let choice = if !named.is_empty() {
+        Choice { named, lists }
+    } else if !lists.is_empty() {
+        Choice { named: lists, lists: Vec::new() }
+    } else {
+        Choice { named: parties, lists: Vec::new() }
+    };
+    let mut found = if choice.named.is_empty() { Vec::new() } else { figure_a_row(table, &choice, Proof::Headers) };
+    if found.iter().any(|proposal| proposal.proof == Proof::Headers) {
+        return found;
+    }
+    found.extend(place_a_row(table));
+    let figures = || table.columns.iter().filter(|column| column.kind == Kind::Figure && !column.coded());
+    let counts = |column: &Column| column.header == Some(Header::Votes) || column.account == Some(Account::Valid);
+    let votes = figures().any(counts) || (table.head.is_empty() && figures().count() == 1);
+    if votes && !found.iter().any(|proposal| proposal.proof == Proof::Sums) {
+        // The votes have a column, so what they are for stands in another.
+        let again = |column: &&Column| column.distinct > 1 && 20 * column.distinct < 19 * rows;
+        let called = |column: &&Column| Word::Called.is(&column.name);
+        let mut texts: Vec<&Column> = unknown().filter(again).collect();
+        if texts.is_empty() || unknown().any(|column| called(&column) && !again(&column)) {
+            texts = unknown().filter(called).collect();
+        }
+        if texts.is_empty() {
+            texts = unknown().collect();
+        }
+        let is_votes = |at: &usize| words::is_header(&table.columns[*at].name);
+        found.retain(|proposal| !proposal.roles.choices.iter().any(is_votes));
+        if !found.iter().any(|proposal| proposal.proof == Proof::Headers) {
+            let named = nameless(table, &texts);
+            found = if named.is_empty() { found } else { named };
+        }
+    }
+    found.extend(ballot_a_row(table));
+    found.retain(|proposal| proposal.judged.contests.iter().any(|contest| !contest.options.is_empty()));
+    found
+}
+
+/// Readings in which one of these columns, none of them headed so, names the choices. Whose the votes are must be known as well, so each is a question.
+fn nameless<'t>(table: &'t Table, texts: &[&'t Column]) -> Vec<Proposal<'t>> {
+    let rows = table.rows();
+    let groups: Vec<Groups> = texts.iter().map(|column| Groups::by(&[column], rows)).collect();
+    let coarser = |at: usize| {
+        (0..texts.len()).any(|other| groups[other].tell(texts[at], 110) && !groups[at].tell(texts[other], 110))
+    };
+    // Nobody but voters says yes and no.
+    let answers = |column: &&Column| {
+        let said = || column.texts.iter().filter(|text| !words::is_nothing(text));
+        // Each place has a row for each answer. A remark is yes more often than no, or less.
+        let times = |answer: Word| {
+            let is: Vec<bool> = column.texts.iter().map(|text| answer.is(text)).collect();
+            column.cells.iter().filter(|cell| is[**cell as usize]).count()
+        };
+        said().filter(|text| words::is_answer(text)).nth(1).is_some()
+            && 10 * times(Word::Yes).abs_diff(times(Word::No)) <= rows
+            && said().all(|text| words::is_answer(text) || words::account(text).is_some())
+    };
+    let finest: Vec<&Column> = match texts.iter().copied().find(answers) {
+        Some(column) => vec![column],
+        None => (0..texts.len()).filter(|at| !coarser(*at)).map(|at| texts[at]).collect(),
+    };
+    let mut found = Vec::new();
+    let alone = finest.len() == 1;
+    let places = table
+        .columns
+        .iter()
+        .any(|column| column.kind == Kind::Text && matches!(column.header, Some(Header::Place | Header::Contest)));
+    // A name and its votes, and nothing else: that's who stands.
+    let only = table.columns.iter().filter(|column| column.kind != Kind::Share && 2 * column.filled > rows).count()
+        == 2
+        && rows <= LISTED;
+    for column in finest {
+        // Names beside those of places are people or parties.
+        let clear = alone
+            && (((places || only) && Word::Called.is(&column.name))
+                || answers(&column)
+                || words::names_choice(&column.name));
+        for mut proposal in figure_a_row(table, &Choice { named: vec![column], lists: Vec::new() }, Proof::Shape) {
+            if !clear {
+                proposal.why.get_or_insert_with(|| say!("No header says who the votes are for."));
+            }
+            found.push(proposal);
+        }
+    }
+    found
+}

@@ -1,0 +1,312 @@
+//! Which rows of a file are its header, its data and its notes.
+
+use std::ops::Range;
+
+use saylau_columns::column::is_mark;
+use saylau_tally::titles::titled;
+
+use crate::grid::{Aside, Class, Grid, Store};
+use crate::words;
+
+/// The rows of a grid on their way into a table.
+pub(super) struct Sorting<'g> {
+    pub grid: &'g Grid,
+    /// How many cells most rows have.
+    pub width: usize,
+    /// How many cells of each row hold something.
+    pub filled: Vec<u32>,
+    /// The lines that are no data.
+    pub others: Vec<(u64, Class)>,
+    pub blank: u64,
+}
+
+impl Grid {
+    /// How wide its table is, and which rows are the header. Of a table without figures it is the first.
+    pub fn outline(&self) -> (usize, Range<usize>) {
+        let (mut rows, mut body) = Sorting::new(self);
+        let (head, numeric) = rows.top(&mut body);
+        let data = body.first().copied().unwrap_or(self.rows.len());
+        let last = rows.others.iter().filter(|(_, class)| *class == Class::Header).map(|(line, _)| *line).max();
+        let header = match head.first().zip(last) {
+            Some((first, last)) => *first..self.rows.partition_point(|(line, _)| *line <= last),
+            None => data..self.rows.len().min(data + usize::from(numeric.is_empty())),
+        };
+        (rows.width, header)
+    }
+}
+
+impl<'g> Sorting<'g> {
+    /// The rows that are about as wide as most.
+    pub(super) fn new(grid: &'g Grid) -> (Self, Vec<usize>) {
+        let mut filled = vec![0_u32; grid.rows.len()];
+        for store in &grid.stores {
+            for (filled, cell) in filled.iter_mut().zip(&store.cells) {
+                *filled = filled.wrapping_add(u32::from(*cell > 0));
+            }
+        }
+        let mut widths = vec![0_usize; grid.stores.len() + 1];
+        for ((_, width), _) in grid.rows.iter().zip(&filled).filter(|(_, filled)| **filled > 0) {
+            widths[*width as usize] += 1;
+        }
+        let width = (1..widths.len())
+            .filter(|width| widths[*width] > 0)
+            .max_by_key(|width| widths[*width] * (width - 1))
+            .unwrap_or(0);
+        let mut sorting = Self { grid, width, filled, others: Vec::new(), blank: grid.blank() };
+        let mut body: Vec<usize> = Vec::with_capacity(grid.rows.len());
+        for (row, (line, cells)) in grid.rows.iter().enumerate() {
+            let cells = *cells as usize;
+            let beyond = || grid.stores[width..].iter().any(|store| store.code(row) > 0);
+            if sorting.filled[row] == 0 {
+                sorting.blank += 1;
+            } else if (cells > width && beyond()) || 10 * cells < 7 * width {
+                let class = if body.is_empty() { Class::Note } else { Class::SetAside(Aside::Cells) };
+                sorting.others.push((*line, class));
+            } else {
+                body.push(row);
+            }
+        }
+        // A cell alone below the data is a remark.
+        let last = body.last().map_or(0, |&row| grid.line(row));
+        for (line, class) in sorting.others.iter_mut().filter(|(line, _)| *line > last) {
+            let row = grid.rows.partition_point(|(other, _)| other < line);
+            if sorting.filled[row] == 1 {
+                *class = Class::Note;
+            }
+        }
+        (sorting, body)
+    }
+
+    /// Takes what stands above the data off the rows. Gives the rows of the header, and the columns of figures.
+    pub(super) fn top(&mut self, body: &mut Vec<usize>) -> (Vec<usize>, Vec<usize>) {
+        self.without_shares(body);
+        let numeric = numeric(self.grid, body, self.width);
+        self.with_long_remarks(body, &numeric);
+        let mut head = self.head(body, &numeric);
+        if head.is_empty() {
+            head.extend(body.first().and_then(|first| self.uneven_head(*first, &numeric)));
+        }
+        (head, numeric)
+    }
+
+    /// Leaves out the rows that only hold the shares of the figures above them.
+    fn without_shares(&mut self, body: &mut Vec<usize>) {
+        let is_share = |cell: &str| {
+            cell.strip_suffix('%').is_some_and(|number| number.trim_end().ends_with(|last: char| last.is_ascii_digit()))
+        };
+        let stores = &self.grid.stores[..self.width.min(self.grid.stores.len())];
+        // Each text is looked at once, and not in each of its rows.
+        let of_store = |store: &Store| store.texts.iter().map(|text| is_share(text)).collect::<Vec<bool>>();
+        let texts: Vec<Vec<bool>> = stores.iter().map(of_store).collect();
+        if !texts.iter().flatten().any(|share| *share) {
+            return;
+        }
+        let holds = |row: &usize| {
+            let cells = stores.iter().zip(&texts).map(|(store, texts)| texts.get(store.code(*row) as usize));
+            let shares = cells.filter(|share| *share == Some(&true)).count();
+            shares > 1 && shares + 2 >= self.filled[*row] as usize
+        };
+        let shares: Vec<usize> = body.iter().copied().filter(holds).collect();
+        if 3 * shares.len() <= 2 * body.len() {
+            self.others.extend(shares.iter().map(|&row| (self.grid.line(row), Class::Shares)));
+            body.retain(|row| shares.binary_search(row).is_err());
+        }
+    }
+
+    /// Takes notes and header off the rows. The header is what stands above the figures, in the columns that hold figures in most rows.
+    fn head(&mut self, body: &mut Vec<usize>, numeric: &[usize]) -> Vec<usize> {
+        let mut next = 0;
+        let preamble = self.preamble(body);
+        let few = u32::try_from((self.width.min(10) / 5).max(1)).unwrap_or(1);
+        while self.width > 1
+            && next + 1 < body.len()
+            && (next < preamble
+                || (self.filled[body[next]] <= few && !self.stands_above(body[next], body[next + 1], numeric)))
+        {
+            self.others.push((self.grid.line(body[next]), Class::Note));
+            next += 1;
+        }
+        let mut head: Vec<usize> = Vec::new();
+        while next + 1 < body.len() && head.len() < 5 && self.is_head(&head, &body[next..], numeric) {
+            self.others.push((self.grid.line(body[next]), Class::Header));
+            head.push(body[next]);
+            next += 1;
+        }
+        if !head.is_empty() && next + 1 < body.len() && self.numbers_columns(body[next]) {
+            self.others.push((self.grid.line(body[next]), Class::Header));
+            next += 1;
+        }
+        body.drain(..next);
+        head
+    }
+
+    /// Whether the cells of a row are names above several figures each, whose own names stand in the next row: `ANN HILL` above her ways of voting.
+    fn stands_above(&self, row: usize, next: usize, numeric: &[usize]) -> bool {
+        let (names, below) = (self.grid.row(row, self.width), self.grid.row(next, self.width));
+        let filled = || (0..self.width).filter(|at| !names[*at].is_empty());
+        let above = |at: usize| {
+            numeric.contains(&at)
+                && !looks_like_number(names[at])
+                && !below[at].is_empty()
+                && !looks_like_number(below[at])
+        };
+        filled().count() > 1 && filled().all(above) && 2 * self.filled[next] as usize > self.width
+    }
+
+    /// Whether a row below the header only numbers the columns: 1, 2, 3 and so on.
+    fn numbers_columns(&self, row: usize) -> bool {
+        let cells = self.grid.row(row, self.width).into_iter().filter(|cell| !cell.is_empty());
+        let cells: Vec<&str> = cells.collect();
+        cells.len() > 3
+            && 2 * cells.len() > self.width
+            && cells.iter().zip(1_usize..).all(|(cell, number)| *cell == number.to_string())
+    }
+
+    /// Whether the first of these rows belongs to the header, of which `above` is known.
+    fn is_head(&self, above: &[usize], rows: &[usize], numeric: &[usize]) -> bool {
+        let cells = self.grid.row(rows[0], self.width);
+        let digits = numeric.iter().filter(|&&at| looks_like_number(cells[at])).count();
+        let there = numeric.iter().filter(|&&at| !cells[at].is_empty()).count();
+        let heads_names = || {
+            words::is_header(cells[0])
+                && words::names_choice(cells[0])
+                && rows[1..].iter().all(|row| words::header(self.grid.stores[0].text(*row)).is_none())
+        };
+        // Lists may have numbers for names, but two words above figures are a header, and so are years above what is none.
+        let years = || above.is_empty() && (self.are_years(rows, numeric) || heads_names());
+        if 10 * digits > 3 * numeric.len() && (!above.is_empty() || there < digits + 2) && !years() {
+            return false;
+        }
+        let again = |at: usize| {
+            let store = &self.grid.stores[at];
+            let code = store.code(rows[0]);
+            code > 0 && rows[1..].iter().any(|&row| store.code(row) == code)
+        };
+        if let Some(&last) = above.last() {
+            // A second row names what merged cells leave open: many columns of figures, or every column, in words that are headers.
+            let names = self.grid.row(last, self.width);
+            let gaps =
+                names.contains(&"") || 2 * names.windows(2).filter(|pair| pair[0] == pair[1]).count() > names.len() / 2;
+            // The names below one merged cell, where all others have theirs.
+            let below = |at: usize| {
+                cells[at].is_empty()
+                    || (numeric.contains(&at) && (names[at].is_empty() || names.get(at + 1) == Some(&"")))
+            };
+            let has_name = |at: &usize| !(names[*at].is_empty() && cells[*at].is_empty());
+            let merged = || there > 1 && digits == 0 && (0..self.width).all(below) && numeric.iter().all(has_name);
+            let all = || {
+                !numeric.is_empty()
+                    && cells.iter().all(|cell| !cell.is_empty())
+                    && cells.iter().any(|cell| words::header(cell).is_some())
+                    && !(0..self.width).any(again)
+            };
+            // The names of the columns that have none yet.
+            let fills =
+                || digits == 0 && there > 0 && (0..self.width).all(|at| names[at].is_empty() != cells[at].is_empty());
+            return gaps && ((numeric.len() > 2 && 10 * there > 4 * numeric.len()) || all() || merged() || fills());
+        }
+        !numeric.is_empty() || !(0..self.width).any(again)
+    }
+
+    /// Figures beyond the header in some rows: a separator stands within the numbers before them.
+    pub(super) fn without_figures_beyond(&mut self, body: &mut Vec<usize>, head: &[usize]) {
+        let named = |at: &usize| head.iter().any(|&row| self.grid.stores[*at].code(row) > 0);
+        let only_last =
+            |last: &usize| !head.is_empty() && !named(last) && last.checked_sub(1).is_none_or(|at| named(&at));
+        let Some(last) = self.width.checked_sub(1).filter(only_last) else { return };
+        let beyond = |row: &usize| {
+            let text = self.grid.stores[last].text(*row);
+            !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
+        };
+        let wider = body.iter().filter(|row| beyond(row)).count();
+        if 10 * wider > body.len() && 50 * wider < 49 * body.len() {
+            let lines = body.iter().filter(|row| beyond(row)).map(|&row| self.grid.line(row));
+            self.others.extend(lines.map(|line| (line, Class::SetAside(Aside::Figures))));
+            body.retain(|row| !beyond(row));
+        }
+    }
+
+    /// The rows of data, and the titles of small tables below each other: from which row of data on each holds.
+    pub(super) fn data(
+        &mut self,
+        body: &[usize],
+        head: &[usize],
+        numeric: &[usize],
+    ) -> (Vec<usize>, Vec<(usize, String)>) {
+        let grid = self.grid;
+        let is_head = |row: usize| {
+            let same =
+                |header: usize| (0..self.width).all(|at| grid.stores[at].code(row) == grid.stores[at].code(header));
+            self.width > 0 && head.iter().any(|&header| same(header))
+        };
+        let notes = self.others.iter().filter(|(_, class)| *class == Class::Note);
+        let mut title = notes.fold(String::new(), |above, (line, _)| {
+            let row = grid.rows.partition_point(|(other, _)| other < line);
+            titled(&above, &first_cell(grid, row, self.width))
+        });
+        let headed = self.has_headings(body, head);
+        let mut above = title.clone();
+        let mut data: Vec<usize> = Vec::with_capacity(body.len());
+        let (mut titles, mut sections): (Vec<(usize, String)>, bool) = (Vec::new(), headed);
+        for &row in body {
+            if is_head(row) {
+                self.others.push((grid.line(row), Class::Header));
+                sections = true;
+            } else if self.filled[row] == 1 && (self.width > 2 || headed) && (grid.stores[0].code(row) > 0 || numeric.is_empty())
+ // A mark alone is a ballot.
+ && !is_mark(&first_cell(grid, row, self.width))
+// A number alone is a station without figures.
+&& !(numeric.first() == Some(&0) && looks_like_number(grid.stores[0].text(row)))
+            {
+                self.others.push((grid.line(row), Class::Note));
+                title = titled(&above, &first_cell(grid, row, self.width));
+                above.clone_from(&title);
+            } else {
+                if titles.last().is_none_or(|(_, last)| !above.is_empty() && *last != title) {
+                    titles.push((data.len(), title.clone()));
+                }
+                above.clear();
+                data.push(row);
+            }
+        }
+        // A remark in the middle makes no places of what stands above and below it.
+        if !sections && (titles.len() < 3 || titles[0].1.is_empty()) {
+            titles.clear();
+            self.with_empty_stations(&mut data, body, head);
+        }
+        (data, titles)
+    }
+}
+
+fn first_cell(grid: &Grid, row: usize, width: usize) -> String {
+    grid.row(row, width).into_iter().find(|cell| !cell.is_empty()).unwrap_or_default().to_owned()
+}
+
+/// Whether a cell looks like a number where a header might stand.
+pub(super) fn looks_like_number(cell: &str) -> bool {
+    cell.starts_with(|letter: char| letter.is_ascii_digit())
+        && cell.bytes().all(|byte| byte.is_ascii_digit() || matches!(byte, b'.' | b','))
+}
+
+/// The columns that hold figures in most rows.
+fn numeric(grid: &Grid, full: &[usize], width: usize) -> Vec<usize> {
+    // The header may stand there again, above the rows of another file.
+    let first = full.first().copied();
+    let again = |row: usize| {
+        first.is_some_and(|first| {
+            row != first && (0..width).all(|at| grid.stores[at].code(row) == grid.stores[at].code(first))
+        })
+    };
+    let step = (full.len() / 500).max(1);
+    let sample = full.iter().take(20).chain(full.iter().skip(20).step_by(step));
+    let sample: Vec<usize> = sample.copied().filter(|row| !again(*row)).collect();
+    // In a short table the upper half would be headers.
+    let sample = &sample[if sample.len() < 40 { sample.len() / 2 } else { 0 }..];
+    let holds = |at: &usize| {
+        let cells = || sample.iter().map(|&row| grid.stores[*at].text(row));
+        let filled = cells().filter(|cell| !cell.is_empty()).count();
+        let there = cells().filter(|cell| !words::is_nothing(cell)).count().max(1);
+        5 * filled > sample.len() && 2 * cells().filter(|cell| looks_like_number(cell)).count() > there
+    };
+    (0..width).filter(holds).collect()
+}

@@ -1,0 +1,165 @@
+//! A table as it is read: its contests, and what became of its lines.
+
+use std::collections::BTreeSet;
+
+use saylau_tally::message::{Message, say};
+
+use super::SHOWN;
+use crate::column::{Column, Groups};
+use crate::facts::Facts;
+use crate::forms::{Proof, Proposal, Roles, Votes};
+use crate::grid::Class;
+use crate::laws::{Judged, Misfit};
+use crate::table::Table;
+use crate::words::{Account, Word};
+
+/// A table as it is read.
+#[derive(Debug)]
+pub struct Reading<'t> {
+    /// The reading in a sentence.
+    pub says: Message,
+    /// What makes its figures votes.
+    pub votes: Votes,
+    /// How well it is proven.
+    pub proof: Proof,
+    /// Which columns mean what.
+    pub roles: Roles,
+    /// What the contests come to.
+    pub contests: Vec<Contest>,
+    /// What was found on the way.
+    pub notes: Vec<Message>,
+    /// A total of all places that is not their sum.
+    pub misfit: Option<Misfit>,
+    /// The lines of data that are not counted as such, with what they are.
+    pub classes: Vec<(u64, Class)>,
+    /// How many cells hold nothing where votes are expected, and the line and column of the first.
+    pub missing: (usize, Option<(u64, usize)>),
+    /// The figures that count.
+    pub facts: Facts<'t>,
+}
+
+/// What a contest comes to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Contest {
+    /// Its number among the contests of the facts.
+    pub number: u32,
+    /// Its title; empty where the table names none.
+    pub title: String,
+    /// The choices with their votes: their numbers among those of the facts, their names, their votes.
+    pub options: Vec<(u32, String, u64)>,
+    /// Ballots that stand for nobody.
+    pub accounts: Vec<(Account, u64)>,
+}
+
+impl Contest {
+    /// A total among its choices and their sum, where these differ and no other ballots explain it.
+    pub fn misfit(&self) -> Option<(u64, u64)> {
+        let made = self.options.iter().fold(0_u64, |sum, (.., votes)| sum.saturating_add(*votes));
+        match self.accounts.iter().filter(|(account, _)| *account != Account::Electors).collect::<Vec<_>>()[..] {
+            [&(Account::Total, said)] if said != made && said > 0 && made > 0 => Some((said, made)),
+            _ => None,
+        }
+    }
+}
+
+impl<'t> Reading<'t> {
+    /// The reading that follows from an answer.
+    pub(super) fn of(table: &Table, proposal: &Proposal<'t>, judged: Judged<'t>, answer: Message) -> Self {
+        let classes = proposal.judged.classes.iter().chain(&judged.classes).copied().collect();
+        Self::new(
+            table,
+            Proposal {
+                proof: proposal.proof,
+                votes: proposal.votes,
+                says: answer,
+                roles: proposal.roles.clone(),
+                judged: Judged { classes, ..judged },
+                missing: proposal.missing,
+                why: None,
+            },
+        )
+    }
+
+    pub(super) fn new(table: &Table, proposal: Proposal<'t>) -> Self {
+        let Proposal { proof, votes, says, roles, judged, missing, .. } = proposal;
+        let facts = judged.facts;
+        let contest = |sums: crate::laws::Sums| Contest {
+            number: sums.contest,
+            title: facts.contests[sums.contest as usize].text.clone(),
+            options: sums
+                .options
+                .into_iter()
+                .map(|(choice, votes)| (choice, facts.choices[choice as usize].text.clone(), votes))
+                .collect(),
+            accounts: sums.accounts,
+        };
+        let line = |row: u32| table.lines[row as usize];
+        let mut classes: Vec<(u64, Class)> =
+            judged.classes.into_iter().map(|(row, class)| (line(row), class)).collect();
+        classes.sort_by_key(|(line, _)| *line);
+        let contests: Vec<Contest> = judged.contests.into_iter().map(contest).collect();
+        let misfit = contests
+            .iter()
+            .find_map(Contest::misfit)
+            .map(|(said, made)| say!("a total says {said}, and the choices make {made}"));
+        Self {
+            says,
+            votes,
+            proof,
+            roles,
+            contests,
+            misfit: judged.misfit,
+            notes: table.notes.iter().cloned().chain(judged.notes).chain(misfit).collect(),
+            classes,
+            missing: (missing.0, missing.1.map(|(row, column)| (line(row), column))),
+            facts,
+        }
+    }
+
+    /// The first row of each place or contest in which no choice has a figure.
+    pub fn unreported(&self, table: &Table) -> Vec<usize> {
+        let Roles { choices, votes, contests, .. } = &self.roles;
+        if self.missing.0 == 0 {
+            return Vec::new();
+        }
+        // Of several contests some may be held without a poll.
+        let places = &self.facts.places.columns;
+        let stations = places.iter().filter(|column| self.contests.len() == 1 || Word::Poll.heads(&column.name));
+        let station = stations.max_by_key(|column| column.distinct);
+        let is_station = |row: &usize| station.is_some_and(|station| station.name_code(*row) > 0);
+        let rows = || 0..table.rows();
+        if votes.is_empty() {
+            return rows().filter(is_station).filter(|row| table.is_blank(choices, *row)).collect();
+        }
+        let without_votes = |columns: &[&Column]| {
+            let groups = Groups::by(columns, table.rows());
+            let mut seen = vec![false; groups.count()];
+            rows().filter(|row| !table.is_blank(votes, *row)).for_each(|row| seen[groups.of[row] as usize] = true);
+            rows().filter(move |row| {
+                !table.is_blank(choices, *row) && !std::mem::replace(&mut seen[groups.of[*row] as usize], true)
+            })
+        };
+        let contests = table.at(contests);
+        let of_contests =
+            without_votes(&contests).filter(|row| contests.iter().any(|column| column.name_code(*row) > 0));
+        let found: BTreeSet<usize> = without_votes(places).filter(is_station).chain(of_contests).collect();
+        found.into_iter().filter(|row| !Word::Unopposed.is(table.columns[votes[0]].text(*row))).collect()
+    }
+
+    /// Who leads in the first contests, in one line.
+    pub fn leaders(&self) -> Message {
+        let filled = || self.contests.iter().filter(|contest| !contest.options.is_empty());
+        let leaders = filled().take(SHOWN).map(|contest| {
+            let mut options: Vec<&(u32, String, u64)> = contest.options.iter().collect();
+            options.sort_by_key(|(.., votes)| std::cmp::Reverse(*votes));
+            let best = options.into_iter().take(2).map(|(_, name, votes)| format!("{name} {votes}"));
+            let best = best.collect::<Vec<_>>().join(", ");
+            if contest.title.is_empty() { best } else { format!("{}: {best}", contest.title) }
+        });
+        let text = leaders.collect::<Vec<_>>().join("; ");
+        match filled().count().saturating_sub(SHOWN) {
+            0 => Message::same(text),
+            more => say!("{text}; and {more} more contests"),
+        }
+    }
+}
