@@ -229,6 +229,11 @@ pub fn is_way(text: &str) -> bool {
     is_known(&said) || said.match_indices(' ').any(|(at, _)| is_known(&said[..at]) && is_known(&said[at + 1..]))
 }
 
+/// Whether a whole header counts those who did not vote.
+pub fn is_away(header: &str) -> bool {
+    halves(header).any(|said| Word::Away.has(&said))
+}
+
 /// Whether a header names constituencies, which are contests or, where the same people stand in all of them, places.
 pub fn is_constituency(header: &str) -> bool {
     Word::District.heads(header) || Word::Constituency.heads(header)

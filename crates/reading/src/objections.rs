@@ -28,7 +28,7 @@ pub(crate) fn objection(table: &Table, proposal: &Proposal) -> Option<Message> {
             registered,
         ]
     } else {
-        &[same_for_all, other_votes, unopposed, two_tables, interleaved, other_totals, registered]
+        &[same_for_all, flags, other_votes, unopposed, two_tables, interleaved, other_totals, registered]
     };
     objections.iter().find_map(|objection| objection(table, proposal))
 }
@@ -147,6 +147,15 @@ fn same_for_all(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Opt
     };
     (2 * judged.contests.iter().filter(is_flat).count() > judged.contests.len())
         .then(|| say!("“{}” is the same for all choices of a place.", table.columns[roles.votes[0]].name))
+}
+
+/// `True` and `False` say something of those who stand, as of an incumbent. No question is answered so.
+fn flags(_: &Table, Proposal { judged, .. }: &Proposal) -> Option<Message> {
+    let mut flags = judged.facts.choices.iter().filter(|choice| {
+        Word::Flag.is(&choice.text) && choice.text.contains(char::is_alphabetic) && !words::is_answer(&choice.text)
+    });
+    let (one, other) = flags.next().zip(flags.next()).filter(|_| judged.facts.choices.len() < 6)?;
+    Some(say!("“{}” and “{}” don't look like names.", one.text, other.text))
 }
 
 /// A total is never less than its parts. What only seems to be one by its name, and would lead, may be a choice.

@@ -200,9 +200,9 @@ fn why(table: &Table, proposal: &Proposal) -> Option<Message> {
 
         let one_base =
             || proposal.roles.votes.first().is_some_and(|at| shares::agreement(table, &table.columns[*at]) == 100);
-        contest.options.len() > 60
-            && if contest.options.len() > 150 { 10 } else { 25 } * u128::from(most) < all
-            && !one_base()
+        // Dozens may stand on the open lists of one constituency, and there each has a row.
+        let share = if contest.options.len() > 150 || proposal.roles.votes.is_empty() { 10 } else { 25 };
+        contest.options.len() > 60 && share * u128::from(most) < all && !one_base()
     });
     crowd.map(|contest| {
         say!(

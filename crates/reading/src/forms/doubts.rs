@@ -144,7 +144,7 @@ impl Doubts<'_, '_> {
                 let all = all.iter().map(usize::to_string).collect::<Vec<_>>().join(",");
                 Some(say!("“{}” may be one more of them. If so, add --column option={all}.", column.name))
             }
-            Is::Account(Account::Electors) if column.whole() > 0 && !Word::Away.is(&column.name) => {
+            Is::Account(Account::Electors) if column.whole() > 0 && !words::is_away(&column.name) => {
                 let (all, electors) = (self.columns.whole(), column.whole());
                 let apart = 20 * all <= electors || 20 * all >= 21 * electors;
                 (all > 0 && apart).then(|| say!("They make more or far less than “{}”.", column.name))

@@ -19,6 +19,7 @@ use crate::grid::Class;
 use crate::index;
 use crate::laws::{Change, Doubt, Judged, judge};
 
+use crate::parties;
 use crate::sums::may_be_total;
 use crate::table::{Counts, Table};
 use crate::told;
@@ -75,7 +76,7 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
     for (column, kind) in figures.iter().zip(&mut kinds) {
         let voters = matches!(kind, Is::Account(Account::Electors | Account::Ballots))
             && column.whole() > 0
-            && !Word::Away.is(&column.name);
+            && !words::is_away(&column.name);
         let told = table.told.columns.iter().any(|(at, _)| *at == column.at);
         let is_party = || Word::Together.is(&column.name) && !may_be_total(column.whole(), all, invalid);
         if !told
@@ -226,6 +227,7 @@ fn votes_again<'t>(table: &'t Table, choices: &[&Column]) -> Option<&'t Column> 
     let few = |column: &&&Column| {
         (column.kind == Kind::Text || numbers(column))
             && column.header != Some(Header::Place)
+            && !words::is_constituency(&column.name)
             && (2..=30).contains(&column.distinct)
             && !column.by_sex()
     };
@@ -316,9 +318,10 @@ fn names<'t>(table: &'t Table, groups: &[Group<'t>]) -> (Vec<&'t Column>, Vec<&'
         let cells = options.iter().zip(0_u32..);
         cells.flat_map(|(column, choice)| (0..rows).map(move |row| (row, choice, column.number(row))))
     };
-    // All districts answer a question together.
+    // All districts answer a question together, and elect a president.
     let answers = options.iter().all(|column| column.answers || words::is_answer(&column.name));
-    let is_place = |column: &Column| answers && words::is_constituency(&column.name);
+    let everywhere = answers || parties::are_people(options.iter().map(|column| column.name.as_str()));
+    let is_place = |column: &Column| everywhere && words::is_constituency(&column.name);
     let by_constituency = table.constituencies && places.iter().any(|column| Word::Poll.heads(&column.name));
     let decides = |column: &&Column| {
         table.told.is(column, Header::Contest)
@@ -339,9 +342,10 @@ fn names<'t>(table: &'t Table, groups: &[Group<'t>]) -> (Vec<&'t Column>, Vec<&'
         };
         let numbers =
             district.texts.iter().all(|text| text.len() < 4 && text.bytes().all(|byte| byte.is_ascii_digit()));
-        if numbers && words::is_constituency(&district.name) && !single(district) {
-            let region = places.iter().copied().find(apart);
-            contests.extend(region);
+        // `First district` lies in what stands before it. Behind it may stand its stations.
+        let labels = district.texts[1..].iter().all(|text| text.contains(char::is_numeric));
+        if labels && words::is_constituency(&district.name) && !single(district) {
+            contests.extend(places.iter().copied().filter(|column| numbers || column.at < district.at).find(apart));
         }
     }
     // Where each row is a division of a district, it's the district that decides.

@@ -119,3 +119,21 @@ fn men_women_and_observers_are_nobody() {
     let found = results("results.csv", &table("Precinct,Alder,Birch,Observers", 8, row)).expect("all is said");
     assert_eq!(found[""].len(), 2);
 }
+
+#[test]
+fn true_and_false_are_nobody() {
+    let row = |at| {
+        format!(
+            "{},{},{},{},{}",
+            name(at),
+            ["True", "False"][usize::from(at % 3 == 0)],
+            about(900, at, 1),
+            ["False", "True"][usize::from(at % 3 == 0)],
+            about(800, at, 2)
+        )
+    };
+    asks(
+        &table("Town,Democrat Incumbent,Democrat Votes,Republican Incumbent,Republican Votes", 12, row),
+        "don't look like names",
+    );
+}

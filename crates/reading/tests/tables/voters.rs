@@ -1,5 +1,7 @@
 //! A voter votes once in a contest, and some stay away. That tells contests from places, and choices from the lines of a protocol.
 
+use saylau_reading::{Grid, Table, Verdict, read};
+
 use crate::no_votes::about;
 use crate::objections::{asks, name, table};
 use crate::{is, leaders, results};
@@ -98,4 +100,27 @@ fn a_party_that_stood_once_is_no_line_of_an_account() {
         format!("{},{},{alder},{birch},{new}", name(at), alder + birch + about(240, at, 3))
     };
     assert!(results("results.csv", &table("Town,Valid votes,Alder,Birch,Cedar", 8, row)).is_ok());
+}
+
+#[test]
+fn those_who_stayed_away_in_a_year_are_not_elected() {
+    let row = |at| {
+        format!("{},{},{},{},{}", name(at), about(2000, at, 1), about(600, at, 2), about(400, at, 3), about(380, at, 4))
+    };
+    let table = Table::of(&Grid::of_text(table("Barrio,Xq,Abstención-2019,PP-2019,PSOE-2019", 12, row).as_bytes()), "");
+    let shown = match read(&table) {
+        Verdict::Read(reading) => reading.leaders(),
+        Verdict::Ask(question) => question.readings[0].leaders(),
+    };
+    assert!(!shown.to_string().contains("Abstención"), "{shown}");
+}
+
+#[test]
+fn first_districts_of_several_regions_are_not_added_up() {
+    let row = |at: u64| {
+        let (one, other) = (about(9000, at, 1), about(8000, at, 2));
+        format!("{},{}e circonscription,{one},{other},{}", name(at / 3), at % 3 + 1, one + other)
+    };
+    let contests = |names| leaders(&table(&format!("Département,Circonscription,{names},Exprimés"), 12, row)).len();
+    assert_eq!((contests("Gauche,Droite"), contests("MACRON,LE PEN")), (12, 1));
 }
