@@ -18,7 +18,8 @@ pub(crate) fn columns<'t>(table: &'t Table, reading: &Reading) -> Vec<(Account, 
     let (choices, others): (Vec<_>, Vec<_>) =
         table.columns.iter().partition(|column| roles.choices.contains(&column.at));
     let mut called: BTreeMap<Account, Vec<&Column>> = BTreeMap::new();
-    for column in others.into_iter().filter(|column| column.kind == Kind::Figure) {
+    let away = stayed_away(table, reading);
+    for column in others.into_iter().filter(|column| column.kind == Kind::Figure && Some(column.at) != away) {
         if let Some(account) = line_of(&column.name, column.account) {
             called.entry(account).or_default().push(column);
         }
@@ -49,6 +50,18 @@ pub(crate) fn columns<'t>(table: &'t Table, reading: &Reading) -> Vec<(Account, 
         }
     }
     called.into_iter().flat_map(|(account, columns)| columns.into_iter().map(move |column| (account, column))).collect()
+}
+
+/// The column of abstentions, if they make the voters together with all ballots: then they are no blank ballots, but those who did not vote. In a
+/// chamber everybody may be present.
+pub(crate) fn stayed_away(table: &Table, reading: &Reading) -> Option<usize> {
+    let of = |account| table.columns.iter().filter(move |column| column.account == Some(account));
+    let away = of(words::Account::Electors).find(|column| words::is_away(&column.name))?;
+    let electors = of(words::Account::Electors).map(Column::whole).max().filter(|electors| *electors > 1000)?;
+    let cast =
+        || table.at(&reading.roles.choices).whole() + of(words::Account::Invalid).map(Column::whole).sum::<u128>();
+    let ballots = of(words::Account::Ballots).map(Column::whole).max().unwrap_or_else(cast);
+    (50 * electors.abs_diff(away.whole() + ballots) < electors).then_some(away.at)
 }
 
 /// The positions of the accounts that are the same beside all choices of a place.

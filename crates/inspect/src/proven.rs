@@ -328,7 +328,7 @@ fn are_no_ballots(table: &Table, loaded: &Loaded) -> bool {
         || are_blank(loaded)
 }
 
-/// Whether most rows have a share of something, as no ballot has.
+/// Whether most rows have a percentage or several fractions, as no ballot has.
 fn measures(table: &Table) -> bool {
     let in_percent = |column: &Column| column.name.contains('%') || column.texts.iter().any(|text| text.ends_with('%'));
     let most = |column: &Column| column.kind == Kind::Share && 2 * column.filled > table.rows();
@@ -336,7 +336,7 @@ fn measures(table: &Table) -> bool {
     shares().any(in_percent) || shares().count() > 2
 }
 
-/// Whether most rows would be ballots without any vote in some contest: then their marks say something else.
+/// Whether most rows would be ballots without a vote in the first contest: then their marks say something else.
 fn are_blank(loaded: &Loaded) -> bool {
     let rows: u64 = loaded.sources.iter().map(|source| source.rows_counted).sum();
     let votes = |options: &Vec<(&str, u64)>| options.iter().map(|(_, votes)| u128::from(*votes)).sum::<u128>();

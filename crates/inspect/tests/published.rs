@@ -584,3 +584,14 @@ fn it_is_said_that_a_list_is_taken_for_ballots() {
     let counted = count(&[("list.csv", "Name,Fees paid\nRowan Ash,yes\nLily Beech,yes\nTom Cedar,no\n")]).unwrap();
     assert!(counted.draft.assumed.iter().any(|assumed| assumed.why.to_string().contains("taken for a ballot")));
 }
+
+#[test]
+fn those_who_did_not_vote_cast_no_blank_ballots() {
+    let table = "Bureau,Inscrits,Abstentions,Votants,Nuls,Exprimés,Dupont,Martin\n\
+        A,1000,400,600,10,590,300,290\nB,900,350,550,10,540,310,230\nC,800,300,500,5,495,200,295\n";
+    let counted = count(&[("results.csv", table)]).unwrap();
+    assert_eq!((account(&counted, Account::Invalid), account(&counted, Account::Blank)), (Some(25), None));
+    let folder = folder(&[("results.csv", table)]);
+    let groups = inspect(&[folder.path().join("results.csv")], &InspectOptions::default()).unwrap();
+    assert_eq!(groups[0].roles.accounts()[&Account::Invalid], [5]);
+}

@@ -8,6 +8,7 @@ use saylau_reading::grid::Class;
 use saylau_reading::{Reading, Table};
 
 use super::{Layout, Role, Roles, Why, names_an_option};
+use crate::accounts::stayed_away;
 use crate::draft::{Cells, totals};
 
 /// A reading without its figures.
@@ -17,6 +18,8 @@ pub(crate) struct ByFigures {
     roles: forms::Roles,
     /// Whether the choices are those of one contest and make a stated sum.
     add_up: bool,
+    /// The column of those who did not vote.
+    away: Option<usize>,
     /// The names of the lines, where the table lies on its side.
     turned: Option<Vec<String>>,
     /// The rows that are sums of others: the file and line of each, and the cells that tell them.
@@ -37,6 +40,7 @@ impl ByFigures {
             layout,
             roles: if layout == Layout::Unknown { forms::Roles::default() } else { reading.roles.clone() },
             add_up: reading.proof == Proof::Sums && reading.facts.contests.len() == 1,
+            away: stayed_away(table, reading),
             turned: table.turned.then(|| table.columns.iter().map(|column| column.name.clone()).collect()),
             total_lines: sums.map(|(line, _)| table.place(*line)).collect(),
             total_cells: totals(table, reading).unwrap_or_default(),
@@ -60,6 +64,7 @@ impl ByFigures {
                 _ if choices.contains(&at) && self.layout == Layout::Wide => Role::Option,
                 _ if choices.contains(&at) => Role::Choice,
                 _ if votes.contains(&at) => Role::Votes,
+                _ if self.away == Some(at) => Role::Beside,
                 _ if is_long && contests.contains(&at) => Role::Contest,
                 Role::Unknown | Role::Contest if is_long && places.contains(&at) => Role::Place,
                 Role::Contest | Role::Account(_) | Role::Part(_) if is_long => Role::Beside,

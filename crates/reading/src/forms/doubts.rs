@@ -96,44 +96,41 @@ impl Doubts<'_, '_> {
         if words::is_answer(&first.name) {
             return None;
         }
-        let rows = self.table.rows();
-        // A winner may be ahead everywhere, too. But names begin with a capital, and nobody takes a share of a rival.
-        let is_code = first.name.contains('_') || first.name.starts_with(char::is_lowercase);
-        let within = rows > 20
-            && (rest.is_empty() || (proof < Proof::Sums && 3 * second.whole() > first.whole()))
-            && (0..rows).all(|row| second.number(row) <= first.number(row))
-            && (is_code || shares::is_part_of(self.table, second, first));
-        let shared = shared_words(&[first, second]);
-        let of_ballots = words::hints_at_account(&shared)
-            || shared.split(' ').any(|word| words::header(word) == Some(Header::Ballot));
-        let is_group = |column: &Column| match words::norm(&column.name).split_once(' ') {
-            Some((from, to)) => from.parse::<u8>().is_ok() && to.parse::<u8>().is_ok(),
-            None => words::is_of_sex(&column.name),
-        };
-        let of_voters = |column: &&&Column| {
-            column.whole() == columns.whole().max(1000)
-                && words::hints_at_account(&column.name)
-                && !words::speaks_of_votes(&column.name)
-        };
-        if within {
-            Some(say!("“{}” is never more than “{}”, so it may be a part of it.", second.name, first.name))
-        } else if of_ballots || (is_group(first) && is_group(second)) {
-            Some(say!("“{}” and “{}” don't look like names.", first.name, second.name))
-        } else if let Some(voters) = self
-            .figures
-            .iter()
-            .find(of_voters)
-            .filter(|_| rest.len() < 5 && !self.table.has(&[Account::Valid, Account::Invalid]))
-        {
-            Some(say!("They add up to “{}”, so they may be groups of voters.", voters.name))
-        } else {
-            let electors =
-                self.figures.iter().zip(self.kinds).filter(|(_, kind)| kind.account() == Some(Account::Electors));
-            electors
-                .max_by_key(|(column, _)| column.whole())
-                .filter(|_| self.groups.len() == 1)
-                .and_then(|(column, kind)| self.contradicts(column, *kind))
+        let alone = rest.is_empty() || (proof < Proof::Sums && 3 * second.whole() > first.whole());
+        if alone && self.is_within(second, first) {
+            return Some(say!("“{}” is never more than “{}”, so it may be a part of it.", second.name, first.name));
         }
+        if are_no_names(first, second) {
+            return Some(say!("“{}” and “{}” don't look like names.", first.name, second.name));
+        }
+        let electors =
+            self.figures.iter().zip(self.kinds).filter(|(_, kind)| kind.account() == Some(Account::Electors));
+        let electors = electors.max_by_key(|(column, _)| column.whole()).filter(|_| self.groups.len() == 1);
+        self.groups_of_voters().or_else(|| electors.and_then(|(column, kind)| self.contradicts(column, *kind)))
+    }
+
+    /// A winner may be ahead everywhere, too. But names begin with a capital, and nobody takes a share of a rival.
+    fn is_within(&self, part: &Column, whole: &Column) -> bool {
+        let rows = self.table.rows();
+        let is_code = whole.name.contains('_') || whole.name.starts_with(char::is_lowercase);
+        rows > 20
+            && (0..rows).all(|row| part.number(row) <= whole.number(row))
+            && (is_code || shares::is_part_of(self.table, part, whole))
+    }
+
+    /// Where a few columns make the voters, and no ballot is valid or invalid, nobody may have voted.
+    fn groups_of_voters(&self) -> Option<Message> {
+        let all = self.columns.whole();
+        if all < 1000 || self.columns.len() > 6 || self.table.has(&[Account::Valid, Account::Invalid]) {
+            return None;
+        }
+        let is_sum = |column: &&&Column| {
+            column.whole() == all && words::hints_at_account(&column.name) && !words::speaks_of_votes(&column.name)
+        };
+        self.figures
+            .iter()
+            .find(is_sum)
+            .map(|voters| say!("They add up to “{}”, so they may be groups of voters.", voters.name))
     }
 
     /// What a column beside them says that they don't make.
@@ -245,6 +242,18 @@ impl Doubts<'_, '_> {
         // Somebody may leave a vote of his unused.
         rows().all(within) && 20 * all >= 19 * ballots.whole()
     }
+}
+
+/// Whether two headers share a word for ballots or voters, or are ages, or men and women.
+fn are_no_names(one: &Column, other: &Column) -> bool {
+    let shared = shared_words(&[one, other]);
+    let is_group = |column: &Column| match words::norm(&column.name).split_once(' ') {
+        Some((from, to)) => from.parse::<u8>().is_ok() && to.parse::<u8>().is_ok(),
+        None => words::is_of_sex(&column.name),
+    };
+    words::hints_at_account(&shared)
+        || shared.split(' ').any(|word| words::header(word) == Some(Header::Ballot))
+        || (is_group(one) && is_group(other))
 }
 
 /// Whether a column of like size as the largest is never ahead of it, as who votes is never more than who may. Rivals are ahead now here, now there.
