@@ -117,15 +117,14 @@ fn the_columns_of_one_file_are_never_those_of_another() {
     assert!(certified > 0 && tallied > 0, "{certified} {tallied}");
 }
 
-/// Pages are this long, or a power of two shorter.
-const PAGE: usize = 1 << 16;
+/// Linux keeps a file in pages of this length, or a power of two shorter.
+const PAGE: usize = 1 << 21;
 
 #[test]
 fn of_a_file_that_grows_and_shrinks_what_was_read_is_counted() {
-    let mut text = String::from("station,choice\n");
-    for row in 0..60_000 {
-        text += if row % 3 == 0 { "17,a\n" } else { "1734,b\n" };
-    }
+    let note = "x".repeat(34);
+    let three = format!("{note},17,a\n{note},1734,b\n{note},1734,b\n");
+    let text = format!("note,station,choice\n{}", three.repeat(20_000));
     let scratch = tempfile::tempdir().unwrap();
     let folders = ["election", "again"].map(|name| scratch.path().join(name));
     for folder in &folders {
@@ -139,11 +138,9 @@ fn of_a_file_that_grows_and_shrinks_what_was_read_is_counted() {
     let change = || {
         let mut file = File::options().write(true).open(&ballots).unwrap();
         // Between pages: a system may hand out zeros for the end of a page that is cut off while somebody reads it.
-        for cut in [text.len() / 2, text.len() / 3, text.len() - 7].map(|cut| cut / PAGE * PAGE) {
-            file.set_len(cut as u64).unwrap();
-            file.seek(SeekFrom::End(0)).unwrap();
-            text.as_bytes()[cut..].chunks(10_000).for_each(|part| file.write_all(part).unwrap());
-        }
+        file.set_len(PAGE as u64).unwrap();
+        file.seek(SeekFrom::End(0)).unwrap();
+        text.as_bytes()[PAGE..].chunks(10_000).for_each(|part| file.write_all(part).unwrap());
     };
     let mut lengths = Vec::new();
     meanwhile(change, || {
