@@ -55,12 +55,14 @@ pub(crate) fn columns<'t>(table: &'t Table, reading: &Reading) -> Vec<(Account, 
 /// The column of abstentions, if they make the voters together with all ballots: then they are no blank ballots, but those who did not vote. In a
 /// chamber everybody may be present.
 pub(crate) fn stayed_away(table: &Table, reading: &Reading) -> Option<usize> {
-    let of = |account| table.columns.iter().filter(move |column| column.account == Some(account));
-    let away = of(words::Account::Electors).find(|column| words::is_away(&column.name))?;
-    let electors = of(words::Account::Electors).map(Column::whole).max().filter(|electors| *electors > 1000)?;
-    let cast =
-        || table.at(&reading.roles.choices).whole() + of(words::Account::Invalid).map(Column::whole).sum::<u128>();
-    let ballots = of(words::Account::Ballots).map(Column::whole).max().unwrap_or_else(cast);
+    let away = table.counting(words::Account::Electors).find(|column| words::is_away(&column.name))?;
+    let electors =
+        table.counting(words::Account::Electors).map(Column::whole).max().filter(|electors| *electors > 1000)?;
+    let cast = || {
+        table.at(&reading.roles.choices).whole()
+            + table.counting(words::Account::Invalid).map(Column::whole).sum::<u128>()
+    };
+    let ballots = table.counting(words::Account::Ballots).map(Column::whole).max().unwrap_or_else(cast);
     (50 * electors.abs_diff(away.whole() + ballots) < electors).then_some(away.at)
 }
 

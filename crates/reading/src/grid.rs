@@ -1,6 +1,5 @@
 //! The rows of a file as columns of texts, each text once.
 
-use crate::index;
 use std::borrow::Cow;
 use std::io::{self, Read};
 
@@ -9,6 +8,8 @@ use rustc_hash::FxHashMap;
 use saylau_sheets::blocks::Blocks;
 use saylau_sheets::records::{Record, Records, mend_line_ends};
 use unicode_normalization::UnicodeNormalization;
+
+use crate::index;
 
 /// What may stand between the cells of a text.
 const DELIMITERS: [u8; 4] = *b",;\t|";

@@ -31,7 +31,6 @@ mod objections;
 pub mod parties;
 mod proposals;
 mod rivals;
-
 mod shares;
 pub mod sums;
 pub mod table;

@@ -130,9 +130,9 @@ fn counts_voters(table: &Table, proposal: &Proposal) -> Option<Message> {
 
 /// Of thousands of voters some stay away. Where the choices make all of them, one of the choices counts those.
 fn nobody_away(table: &Table, proposal: &Proposal) -> Option<Message> {
-    let of = |account| table.columns.iter().filter(move |column| column.account == Some(account));
-    let all = choices(table, proposal).whole() + of(Account::Invalid).map(Column::whole).sum::<u128>();
-    let electors = of(Account::Electors)
+    let all = choices(table, proposal).whole() + table.counting(Account::Invalid).map(Column::whole).sum::<u128>();
+    let electors = table
+        .counting(Account::Electors)
         .max_by_key(|column| column.whole())
         .filter(|column| all > 5000 && column.whole() == all)?;
     (!table.has(&[Account::Ballots, Account::Valid]))

@@ -213,6 +213,11 @@ impl Table {
         positions.iter().map(|at| &self.columns[*at]).collect()
     }
 
+    /// The columns that count this account.
+    pub fn counting(&self, account: Account) -> impl Iterator<Item = &Column> {
+        self.columns.iter().filter(move |column| column.account == Some(account))
+    }
+
     /// Whether a column counts one of these accounts.
     pub(crate) fn has(&self, accounts: &[Account]) -> bool {
         self.columns.iter().any(|column| column.account.is_some_and(|account| accounts.contains(&account)))

@@ -1,9 +1,9 @@
 //! Rows that have the same names in some columns.
 
-use crate::index;
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::Column;
+use crate::index;
 
 /// Which rows have the same name: a number for each row, counted from 0 in the order of their first rows.
 #[derive(Clone, Debug, Default)]

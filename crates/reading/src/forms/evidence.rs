@@ -20,10 +20,9 @@ pub(super) fn are_rivals(table: &Table, columns: &[&Column]) -> bool {
 pub(super) fn counts_many(table: &Table, columns: &[&Column]) -> bool {
     /// No parliament has more.
     const SEATS: u64 = 3000;
-    let sum = |row: usize| columns.sum_in(row);
     // Polling stations have few voters, and there are many of them.
-    let all = || (0..table.rows()).fold(0_u64, |all, row| all.saturating_add(sum(row)));
-    (0..table.rows()).any(|row| sum(row) > SEATS) || all() > 20 * SEATS
+    let all = || (0..table.rows()).fold(0_u64, |all, row| all.saturating_add(columns.sum_in(row)));
+    (0..table.rows()).any(|row| columns.sum_in(row) > SEATS) || all() > 20 * SEATS
 }
 
 /// Whether the name of the file says that votes are counted, the rows are places, and the headers are nothing but names: no word of them speaks of anything

@@ -18,7 +18,6 @@ use crate::facts::{Fact, Facts, Name, Places};
 use crate::grid::Class;
 use crate::index;
 use crate::laws::{Change, Doubt, Judged, judge};
-
 use crate::parties;
 use crate::sums::may_be_total;
 use crate::table::{Counts, Table};
@@ -110,7 +109,6 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
     }
     // Of sums that are as good, those whose parts are all headed as votes are votes.
     let headed = |side: &Side| words::header(&shared_words(&side.groups[0].columns)) == Some(Header::Votes);
-
     if found.iter().any(headed) {
         found.retain(headed);
     }

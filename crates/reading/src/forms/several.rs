@@ -32,7 +32,6 @@ pub(super) fn join<'t>(found: Vec<(&'t Column, Proposal<'t>)>) -> Option<Proposa
         proposal
     });
     let mut all = found.next()?;
-
     for other in found {
         let facts = &mut all.judged.facts;
         let before = (index(facts.contests.len()), index(facts.choices.len()), index(facts.parts.len()));

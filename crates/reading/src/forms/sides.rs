@@ -344,7 +344,6 @@ fn within_ballots<'t>(columns: &[&'t Column], figures: &[&Column], kinds: &[Is])
     let stated = figures.iter().zip(kinds).filter(|(_, kind)| kind.account() == Some(Account::Ballots));
     let stated: Vec<&&Column> = stated.map(|(column, _)| column).collect();
     let rows = stated.first()?.cells.len();
-
     let held = |columns: &[&Column], fits: &dyn Fn(u64, u64) -> bool| {
         let fits = |row: &usize| stated.iter().all(|ballots| fits(columns.sum_in(*row), ballots.number(*row)));
         20 * (0..rows).filter(fits).count() > 19 * rows
@@ -425,7 +424,6 @@ fn by_prefix<'t>(columns: &[&'t Column]) -> Option<Vec<Group<'t>>> {
 /// Whether about as many vote in each of these contests, in most places.
 fn vote_alike(groups: &[Group]) -> bool {
     let rows = groups[0].columns[0].cells.len();
-
     let sums = (0..rows)
         .zip(0_u32..)
         .flat_map(|(row, place)| groups.iter().map(move |group| (place, group.columns.sum_in(row))));
