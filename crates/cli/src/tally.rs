@@ -5,11 +5,12 @@ use std::io::{self, BufWriter, Write};
 use std::path::PathBuf;
 
 use clap::ValueEnum;
+use rayon::prelude::*;
 use saylau_ingest::{Loaded, Options};
 use saylau_inspect::{Draft, DraftChoices, DraftError, Tally, TallyError, tally};
 use saylau_record::cell::defuse;
 use saylau_report::{Documents, FindingMessage, finding_messages};
-use saylau_tally::count::{Account, Count, StationCount};
+use saylau_tally::count::{Account, ContestCount, Count, StationCount};
 use saylau_tally::election::{BallotOption, Constituency, Contest};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::mapping::Meaning;
@@ -233,8 +234,8 @@ pub(crate) const SHOWN: usize = 20;
 /// The sums of each contest, in each of its constituencies.
 fn sums(loaded: &Loaded) -> Result<Vec<(&Contest, &Constituency, Count)>, Failure> {
     let mut all = Vec::new();
-    for (contest, counted) in loaded.election.contests.iter().zip(&loaded.counts) {
-        let mut sums = counted.sums()?;
+    let sums: Vec<_> = loaded.counts.par_iter().map(ContestCount::sums).collect::<Result<_, _>>()?;
+    for (contest, mut sums) in loaded.election.contests.iter().zip(sums) {
         for constituency in &contest.constituencies {
             let count = sums.constituencies.remove(&constituency.id);
             all.push((contest, constituency, count.unwrap_or_else(|| Count::empty(constituency.options.len()))));

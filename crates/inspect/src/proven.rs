@@ -397,7 +397,7 @@ pub(crate) fn plain(message: &Message) -> Message {
 /// What the figures of files prove of their columns, or most likely mean. Of a pipe only the `beginning` is there.
 pub(crate) fn by_figures(files: &[FileRead], beginning: Option<&str>, look: &InspectOptions) -> Option<ByFigures> {
     let table = match beginning {
-        Some(text) => Table::of(&Grid::read(text.as_bytes(), look.delimiter).ok()?, ""),
+        Some(text) => Table::of(Grid::read(text.as_bytes(), look.delimiter).ok()?, ""),
         None if files.iter().all(|file| Path::new(&file.path).is_file()) => {
             table_of(files, &wanted("", look).ok()?, &Told::default())?
         }

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use jiff::civil::date;
 use rayon::prelude::*;
+use rustc_hash::FxHashMap;
 use saylau_cvr::votes_in;
 use saylau_ingest::{Loaded, Options};
 use saylau_reading::column::{Column, Figure};
@@ -60,9 +61,7 @@ pub(crate) fn tables_of(
         left = text.limit().checked_sub(1)?;
         files.push(OneFile { path, name, wanted, read_as, digest: stamp.take()? });
     }
-    let tables = Table::of_files(&grids, told);
-    rayon::spawn(|| drop(grids));
-    Some((Whole(files), tables))
+    Some((Whole(files), Table::of_files(grids, told)))
 }
 
 /// The table of files with the same columns, as far as they were looked at.
@@ -75,7 +74,7 @@ pub(crate) fn table_of(files: &[FileRead], wanted: &opening::Wanted, told: &Told
         let end = if file.whole { text.len() } else { memchr::memrchr(b'\n', &text)? };
         Some((Grid::read(&text[..end], None).ok()?, file.path.clone()))
     };
-    let mut tables = Table::of_files(&files.iter().map(read).collect::<Option<Vec<_>>>()?, told);
+    let mut tables = Table::of_files(files.iter().map(read).collect::<Option<Vec<_>>>()?, told);
     tables.pop().filter(|_| tables.is_empty())
 }
 
@@ -222,16 +221,16 @@ fn short(path: &Path) -> String {
 
 /// What was read of each file.
 fn sources(files: &[&OneFile], table: &Table, reading: &Reading) -> Vec<Source> {
-    let count = |lines: &mut dyn Iterator<Item = u64>| {
+    let of = |classes: &[(u64, Class)], wanted: fn(&Class) -> bool| {
         let mut counted = vec![0_u64; files.len()];
-        lines.for_each(|line| counted[table.place(line).0] += 1);
+        classes.iter().filter(|(_, class)| wanted(class)).for_each(|(line, _)| counted[table.place(*line).0] += 1);
         counted
     };
-    let of = |classes: &[(u64, Class)], wanted: fn(&Class) -> bool| {
-        count(&mut classes.iter().filter(|(_, class)| wanted(class)).map(|(line, _)| *line))
-    };
     let is_aside = |class: &Class| matches!(class, Class::SetAside(_));
-    let data = count(&mut table.lines.iter().copied());
+    let before = |at: usize| {
+        table.files.get(at).map_or(table.rows(), |file| table.lines.partition_point(|line| *line <= file.before))
+    };
+    let data: Vec<u64> = (0..files.len()).map(|at| (before(at + 1) - before(at)) as u64).collect();
     let passed_over = of(&reading.classes, |class| matches!(class, Class::Total | Class::Copy));
     let (aside, other) = (of(&reading.classes, is_aside), of(&table.others, is_aside));
     let source = |(at, file): (usize, &&OneFile)| {
@@ -383,18 +382,19 @@ fn stations(
     runs: &[&[Fact]],
     names: &Names,
 ) -> Vec<StationCount> {
-    let at: BTreeMap<u32, usize> = contest.options.iter().zip(0..).map(|((choice, ..), at)| (*choice, at)).collect();
-    let mut stations: BTreeMap<usize, (Vec<u64>, BTreeMap<Account, u64>)> = BTreeMap::new();
-    for &group in runs {
-        let (votes, accounts) = stations
-            .entry(names.of_places.get(group[0].place as usize).copied().unwrap_or(0))
-            .or_insert_with(|| (vec![0; contest.options.len()], BTreeMap::new()));
-        let rows = || group.chunk_by(|one, next| one.row == next.row).map(|run| run[0].row as usize);
+    let at: FxHashMap<u32, usize> = contest.options.iter().zip(0..).map(|((choice, ..), at)| (*choice, at)).collect();
+    let name = |run: &[Fact]| names.of_places.get(run[0].place as usize).copied().unwrap_or(0);
+    let mut runs = runs.to_vec();
+    runs.sort_by_key(|run| name(run));
+    let mut stations = Vec::new();
+    for runs in runs.chunk_by(|one, next| name(one) == name(next)) {
+        let (mut votes, mut accounts) = (vec![0_u64; contest.options.len()], BTreeMap::<Account, u64>::new());
+        let rows = || runs.iter().flat_map(|run| run.chunk_by(|one, next| one.row == next.row));
         for (account, column) in of_rows {
             let sum = accounts.entry(*account).or_default();
-            *sum = rows().fold(*sum, |sum, row| sum.saturating_add(column.number(row)));
+            *sum = rows().fold(*sum, |sum, facts| sum.saturating_add(column.number(facts[0].row as usize)));
         }
-        for fact in group {
+        for fact in runs.iter().copied().flatten() {
             let sum = match (at.get(&fact.choice), accounts_of[fact.choice as usize]) {
                 (Some(at), _) => &mut votes[*at],
                 (None, Some(account)) => accounts.entry(account).or_default(),
@@ -402,17 +402,21 @@ fn stations(
             };
             *sum = sum.saturating_add(fact.figure);
         }
+        stations.push((name(runs[0]), (votes, accounts)));
     }
-    if stations.values().any(|(_, accounts)| parts_of_invalid(accounts) > 0) && parts_stand_apart(stations.values()) {
-        for (_, accounts) in stations.values_mut() {
+    let figures = || stations.iter().map(|(_, figures)| figures);
+    if figures().any(|(_, accounts)| parts_of_invalid(accounts) > 0) && parts_stand_apart(figures()) {
+        for (_, (_, accounts)) in &mut stations {
             let parts = parts_of_invalid(accounts);
             accounts.entry(Account::Invalid).and_modify(|invalid| *invalid = invalid.saturating_add(parts));
         }
     }
+    // Threads that share one identifier wait for each other whenever they copy it.
+    let nation = id(Id::nation().as_str()).unwrap_or_else(Id::nation);
     let station = |(station, (votes, accounts)): (usize, _)| StationCount {
         station: names.all[station].clone(),
         region: None,
-        constituency: Id::nation(),
+        constituency: nation.clone(),
         count: Count::of_station(votes, accounts),
     };
     stations.into_iter().map(station).collect()

@@ -2,7 +2,7 @@
 
 use crate::column::{Column, Kind};
 use crate::grid::Store;
-use crate::table::{Table, chosen};
+use crate::table::Table;
 use crate::words::{self, Header, Word};
 
 /// The table in which every one of them has a row of its own.
@@ -47,7 +47,7 @@ pub(crate) fn side_by_side(mut table: Table) -> Table {
             }
         }
         let all: Vec<usize> = (0..rows.len()).collect();
-        let (cells, texts) = chosen(&store, &all);
+        let (cells, texts) = store.of_rows(&all);
         let mut column = Column::new(columns.len(), name.clone(), String::new(), cells, texts);
         let only = each[0].iter().filter(|at| table.columns[**at].kind == Kind::Text).eq([&each[0][at]]);
         if column.header.is_none() && (only || (name.is_empty() && column.kind == Kind::Text)) {
@@ -248,7 +248,7 @@ mod tests {
     use crate::Grid;
 
     fn table(text: &str) -> Table {
-        Table::of(&Grid::of_text(text.as_bytes()), "results.csv")
+        Table::of(Grid::of_text(text.as_bytes()), "results.csv")
     }
 
     #[test]

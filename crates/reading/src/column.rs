@@ -181,6 +181,11 @@ impl Column {
         column
     }
 
+    /// The same column with other cells.
+    pub(crate) fn with_cells(&self, cells: Vec<u32>) -> Self {
+        Self::new(self.at, self.name.clone(), self.above.clone(), cells, self.texts.clone())
+    }
+
     /// Whether half of its texts are offices.
     pub(crate) fn holds_offices(&self) -> bool {
         (2..20).contains(&self.distinct)
@@ -275,6 +280,11 @@ impl Column {
         self.figures[self.cells[row] as usize]
     }
 
+    /// Whether some row may hold no whole number.
+    pub(crate) fn has_gaps(&self) -> bool {
+        self.filled < self.cells.len() || self.figures.contains(&Figure::Odd)
+    }
+
     /// Whether a row holds a number that counts nothing, such as 12.5.
     pub fn is_part(&self, row: usize) -> bool {
         written(self.text(row)) == Written::Broken
@@ -306,10 +316,10 @@ impl Column {
         self.kind == Kind::Figure && (2..6).contains(&self.distinct) && (0..self.cells.len()).all(small)
     }
 
-    /// In how many rows a whole cell says that this is a total.
-    pub fn totals(&self) -> usize {
+    /// For each row, whether its whole cell says that this is a total.
+    pub fn totals(&self) -> impl Iterator<Item = bool> {
         let is_total: Vec<bool> = self.texts.iter().map(|text| words::account(text) == Some(Account::Total)).collect();
-        self.cells.iter().filter(|cell| is_total[**cell as usize]).count()
+        self.cells.iter().map(move |cell| is_total[*cell as usize])
     }
 
     /// The sum of its figures.

@@ -25,7 +25,7 @@ pub(crate) fn one_count(table: Table) -> Table {
     let kept: Vec<usize> = (0..table.rows()).filter(|row| rows[*row]).collect();
     let of_kept = |column: &Column| {
         let cells = kept.iter().map(|&row| if told == Some(column.at) { 0 } else { column.cells[row] }).collect();
-        Column::new(column.at, column.name.clone(), column.above.clone(), cells, column.texts.clone())
+        column.with_cells(cells)
     };
     let columns = table.columns.iter().map(of_kept).collect();
     let left =

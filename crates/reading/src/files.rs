@@ -27,13 +27,16 @@ pub struct File {
 impl Table {
     /// The tables that files make. Those with the same columns are one, which has a column for the names of its files. What a person has `told` is
     /// said of the first.
-    pub fn of_files(files: &[(Grid, String)], told: &Told) -> Vec<Self> {
+    pub fn of_files(files: Vec<(Grid, String)>, told: &Told) -> Vec<Self> {
         let mut groups: Vec<Vec<Self>> = Vec::new();
         let mut before = 0;
         for (grid, name) in files {
-            let mut table = Self::unfinished(grid, name);
-            table.move_down(before);
-            before += grid.rows.last().map_or(0, |(line, _)| *line);
+            let lines = grid.lines.last().copied().unwrap_or(0);
+            let mut table = Self::unfinished(grid, &name);
+            if before > 0 {
+                table.move_down(before);
+            }
+            before += lines;
             match groups.iter_mut().find(|group| belong_together(&group[0], &table)) {
                 Some(group) => group.push(table),
                 None => groups.push(vec![table]),
@@ -236,7 +239,7 @@ mod tests {
     fn tables(files: &[(&str, &str)]) -> Vec<Table> {
         let grids: Vec<(Grid, String)> =
             files.iter().map(|(name, text)| (Grid::of_text(text.as_bytes()), (*name).to_owned())).collect();
-        Table::of_files(&grids, &Told::default())
+        Table::of_files(grids, &Told::default())
     }
 
     fn leaders(table: &Table) -> String {

@@ -112,39 +112,25 @@ struct Gathered<'t> {
     missing: Missing,
 }
 
-/// Calls `take` with the figures of each row. A doubtful cell sets its row aside. Where no figure is `expected`, none is missing.
-fn each_row(
-    table: &Table,
-    columns: &[&Column],
-    expected: impl Fn(usize) -> bool,
-    mut take: impl FnMut(u32, &[Option<u64>]),
-) -> (Vec<(u32, Class)>, Missing) {
+/// The rows that a doubtful cell in these columns sets aside, and the cells without a figure. Where no figure is `expected`, none is missing.
+fn gaps(table: &Table, columns: &[&Column], expected: impl Fn(usize) -> bool) -> (Vec<(u32, Class)>, Missing) {
+    let columns: Vec<&Column> = columns.iter().copied().filter(|column| column.has_gaps()).collect();
     let (mut aside, mut missing, mut first) = (Vec::new(), 0, None);
-    let mut figures = Vec::with_capacity(columns.len());
-    for (row, number) in (0..table.rows()).zip(0_u32..) {
-        figures.clear();
-        let mut odd = None;
-        for column in columns {
-            figures.push(match column.figure(row) {
-                Figure::Whole(figure) => Some(figure),
-                Figure::Nothing => None,
-                Figure::Odd => {
-                    odd.get_or_insert(column.at);
-                    None
-                }
-            });
+    for (row, number) in (0..table.rows()).zip(0_u32..).take_while(|_| !columns.is_empty()) {
+        let with = |figure| columns.iter().filter(move |column| column.figure(row) == figure);
+        if let Some(odd) = with(Figure::Odd).next() {
+            aside.push((number, Class::SetAside(Aside::NoNumber(odd.at))));
+        } else if let Some(empty) = with(Figure::Nothing).next().filter(|_| expected(row)) {
+            missing += with(Figure::Nothing).count();
+            first.get_or_insert((number, empty.at));
         }
-        if let Some(column) = odd {
-            aside.push((number, Class::SetAside(Aside::NoNumber(column))));
-            continue;
-        }
-        if let Some(at) = figures.iter().position(Option::is_none).filter(|_| expected(row)) {
-            missing += figures.iter().filter(|figure| figure.is_none()).count();
-            first.get_or_insert((number, columns[at].at));
-        }
-        take(number, &figures);
     }
     (aside, (missing, first))
+}
+
+/// Whether a row is among these, which are in their order.
+fn is_among(rows: &[(u32, Class)], row: u32) -> bool {
+    rows.binary_search_by_key(&row, |(row, _)| *row).is_ok()
 }
 
 /// Whether a district is a place: the same choices stand in all of them. Where it has choices of its own it's a contest.

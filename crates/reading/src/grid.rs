@@ -67,6 +67,8 @@ pub enum Aside {
 #[derive(Default)]
 pub(crate) struct Store {
     codes: FxHashMap<Box<[u8]>, u32>,
+    /// The same for short cells, as figures are, by their bytes as one number.
+    short: FxHashMap<u64, u32>,
     pub(crate) texts: Vec<Box<str>>,
     pub(crate) cells: Vec<u32>,
     /// The last text, and for each text the one that came after it last.
@@ -81,6 +83,14 @@ impl Store {
         }
         if self.cells.len() != row {
             self.cells.resize(row, 0);
+        }
+        if cell.len() < 8 {
+            let bytes = cell.iter().fold(1, |bytes, byte| bytes << 8 | u64::from(*byte));
+            let code = self.short.get(&bytes).copied().unwrap_or_else(|| {
+                let code = self.code_of(cell);
+                *self.short.entry(bytes).or_insert(code)
+            });
+            return self.cells.push(code);
         }
         let is = |code: &u32| self.texts.get(*code as usize).is_some_and(|text| text.as_bytes() == cell);
         let next = self.next.get(self.last as usize).copied().unwrap_or(0);
@@ -137,6 +147,25 @@ impl Store {
         code
     }
 
+    /// The cells of these rows, which are in their order, and the texts that they have.
+    pub(crate) fn of_rows(self, rows: &[usize]) -> (Vec<u32>, Vec<Box<str>>) {
+        let Self { texts: mut all, mut cells, .. } = self;
+        cells.resize(cells.len().max(rows.last().map_or(0, |last| last + 1)), 0);
+        let mut number = vec![u32::MAX; all.len().max(1)];
+        number[0] = 0;
+        let mut texts: Vec<Box<str>> = vec!["".into()];
+        for (new, &row) in rows.iter().enumerate() {
+            let code = cells[row] as usize;
+            if number[code] == u32::MAX {
+                number[code] = index(texts.len());
+                texts.push(std::mem::take(&mut all[code]));
+            }
+            cells[new] = number[code];
+        }
+        cells.truncate(rows.len());
+        (cells, texts)
+    }
+
     pub(crate) fn code(&self, row: usize) -> u32 {
         self.cells.get(row).copied().unwrap_or(0)
     }
@@ -166,8 +195,10 @@ fn clean(cell: &str) -> Cow<'_, str> {
 #[derive(Default)]
 pub struct Grid {
     pub(crate) stores: Vec<Store>,
-    /// Line and number of cells of each row.
-    pub(crate) rows: Vec<(u64, u32)>,
+    /// The line of each row.
+    pub(crate) lines: Vec<u64>,
+    /// How many cells each row has.
+    pub(crate) widths: Vec<u16>,
 }
 
 impl Grid {
@@ -227,39 +258,50 @@ impl Grid {
 
     /// Adds the rows of a block that stands below so many lines.
     fn append(&mut self, other: Self, lines: u64) {
-        if lines == 0 && self.rows.is_empty() {
+        if lines == 0 && self.lines.is_empty() {
             *self = other;
             return;
         }
-        let rows = self.rows.len();
+        let rows = self.rows();
+        self.widths.extend(other.widths);
         self.stores.resize_with(self.stores.len().max(other.stores.len()), Store::default);
         let stores = self.stores.par_iter_mut().zip(other.stores);
         rayon::join(
             || stores.for_each(|(store, other)| store.append(rows, &other)),
-            || self.rows.extend(other.rows.iter().map(|(line, cells)| (line + lines, *cells))),
+            || self.lines.extend(other.lines.iter().map(|line| line + lines)),
         );
     }
 
     /// How many lines hold nothing.
     pub(crate) fn blank(&self) -> u64 {
-        self.rows.last().map_or(1, |(line, _)| *line).saturating_sub(self.rows.len() as u64)
+        self.lines.last().unwrap_or(&1).saturating_sub(self.rows() as u64)
     }
 
     /// Adds a row, which stands in this line.
     pub fn push(&mut self, line: u64, cells: &Record) {
-        let row = self.rows.len();
+        let row = self.rows();
         if self.stores.len() < cells.len() {
             self.stores.resize_with(cells.len(), Store::default);
         }
         for (at, (store, cell)) in self.stores.iter_mut().zip(cells.iter()).enumerate() {
             if at < cells.repeated() { store.repeat(row) } else { store.push(row, cell) }
         }
-        self.rows.push((line, index(cells.len())));
+        self.lines.push(line);
+        self.widths.push(u16::try_from(cells.len()).unwrap_or(u16::MAX));
+    }
+
+    pub(crate) fn rows(&self) -> usize {
+        self.lines.len()
+    }
+
+    /// The row that stands in a line, or else the next one.
+    pub(crate) fn row_in(&self, line: u64) -> usize {
+        self.lines.partition_point(|other| *other < line)
     }
 
     /// The line of a row.
     pub(crate) fn line(&self, row: usize) -> u64 {
-        self.rows[row].0
+        self.lines[row]
     }
 
     pub(crate) fn row(&self, row: usize, width: usize) -> Vec<&str> {

@@ -5,7 +5,7 @@
 
 use std::hash::{BuildHasher, RandomState};
 
-use rustc_hash::{FxHashMap, FxHashSet};
+use rustc_hash::{FxBuildHasher, FxHashMap, FxHashSet};
 
 use crate::column::{Column, Figure};
 
@@ -183,7 +183,7 @@ impl Marks {
 pub fn of_runs(prints: &[u128], least: usize) -> Vec<usize> {
     let mut is_total = vec![false; prints.len()];
     for backwards in [false, true] {
-        let mut seen: FxHashMap<u128, usize> = FxHashMap::default();
+        let mut seen = FxHashMap::with_capacity_and_hasher(prints.len() + 1, FxBuildHasher);
         seen.insert(0, 0);
         let (mut running, mut count) = (0_u128, 0_usize);
         for step in 0..prints.len() {

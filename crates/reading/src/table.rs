@@ -6,14 +6,12 @@ mod uneven;
 
 use std::collections::BTreeSet;
 
-use std::sync::LazyLock;
-
 use rayon::prelude::*;
 
 use saylau_tally::message::Message;
 
 use self::names::{few_are_invalid, headings, mark_answers, name_the_fuller};
-use self::sorting::{Sorting, looks_like_number};
+use self::sorting::Sorting;
 use crate::beside::side_by_side;
 use crate::column::{Column, Figure, Groups, Kind};
 use crate::counts::one_count;
@@ -73,47 +71,45 @@ pub struct Table {
 
 impl Table {
     /// The table that these rows make. The name of their file may say what kind of election it is.
-    pub fn of(grid: &Grid, file: &str) -> Self {
+    pub fn of(grid: Grid, file: &str) -> Self {
         Self::unfinished(grid, file).finished(Told::default())
     }
 
     /// The same as it stands in the file.
-    pub(crate) fn unfinished(grid: &Grid, file: &str) -> Self {
-        let upright = turned::upright(grid);
+    pub(crate) fn unfinished(grid: Grid, file: &str) -> Self {
+        let upright = turned::upright(&grid);
         let turned = upright.is_some();
-        let grid = upright.as_ref().unwrap_or(grid);
-        let (mut rows, mut body) = Sorting::new(grid);
+        let mut grid = upright.unwrap_or(grid);
+        let (mut rows, mut body) = Sorting::new(&grid);
         let (head, numeric) = rows.top(&mut body);
         rows.without_figures_beyond(&mut body, &head);
         rows.without_signatures(&mut body, &numeric);
-        let (data, titles) = rows.data(&body, &head, &numeric);
+        let (data, titles) = rows.data(body, &head, &numeric);
         let Sorting { width, mut others, blank, .. } = rows;
         let texts = |row: &usize| grid.row(*row, width).into_iter().map(str::to_owned).collect();
         let head_texts: Vec<Vec<String>> = head.iter().map(texts).collect();
         let (names, grouped) = headings(&head_texts, width);
-        // A row that says it is a total lies in no region that stands above it.
-        let totals = LazyLock::new(|| grid.stores.iter().take(width).map(totals).collect::<Vec<_>>());
-        let is_total = |row: usize| {
-            grid.stores
-                .iter()
-                .zip(totals.iter())
-                .any(|(store, totals)| totals.get(store.code(data[row]) as usize) == Some(&true))
+
+        others.sort_by_key(|(line, _)| *line);
+        let said = words::norm(file.rsplit(['/', '\\']).next().unwrap_or_default());
+        // So may the titles above it.
+        let above = others
+            .iter()
+            .take_while(|(_, class)| *class == Class::Note)
+            .map(|(line, _)| words::norm(&grid.row(grid.row_in(*line), width).join(" ")));
+        let above = above.collect::<Vec<_>>().join(" ");
+        let stores = std::mem::take(&mut grid.stores).into_par_iter().zip(names).enumerate();
+        let column = |(at, (store, (above, name))): (usize, (Store, _))| {
+            let (cells, texts) = store.of_rows(&data);
+            Column::new(at, name, above, cells, texts)
         };
-        let column = |(at, (above, name))| filled_down(at, name, above, chosen(&grid.stores[at], &data), is_total);
-        let mut columns: Vec<Column> = names.into_par_iter().enumerate().map(column).collect();
+        let mut columns: Vec<Column> = stores.map(column).collect();
+        fill_down(&mut columns);
         name_the_fuller(&mut columns);
         columns.extend(section(width, data.len(), &titles));
         mark_answers(&mut columns);
         few_are_invalid(&mut columns);
-        others.sort_by_key(|(line, _)| *line);
-        let said = words::norm(file.rsplit(['/', '\\']).next().unwrap_or_default());
-        // So may the titles above it.
-        let above = others.iter().take_while(|(_, class)| *class == Class::Note).map(|(line, _)| {
-            let row = grid.rows.partition_point(|(other, _)| other < line);
-            words::norm(&grid.row(row, width).join(" "))
-        });
-        let titles = above.collect::<Vec<_>>().join(" ");
-        let says = |word: &str| said.split(' ').chain(titles.split(' ')).any(|other| other == word);
+        let says = |word: &str| said.split(' ').chain(above.split(' ')).any(|other| other == word);
         let general = ["general", "special", "runoff"].into_iter().any(says);
         let counts = |text: &str| {
             if text.split(' ').any(words::is_seats) {
@@ -133,7 +129,7 @@ impl Table {
             head_line: head.last().map(|&row| grid.line(row)),
             head: head_texts,
             grouped,
-            counts: counts(&said).or_else(|| counts(&titles).filter(|counts| *counts == Counts::Votes)),
+            counts: counts(&said).or_else(|| counts(&above).filter(|counts| *counts == Counts::Votes)),
             notes: Vec::new(),
             turned,
             versions: None,
@@ -281,40 +277,33 @@ fn usual(column: &Column, rows: usize) -> Vec<&str> {
     usual.map(|(&row, _)| column.name_of(row as usize)).collect()
 }
 
-/// Which texts of a column are a word for a total.
-fn totals(store: &Store) -> Vec<bool> {
-    let is_total = |text: &str| !looks_like_number(text) && words::account(text) == Some(words::Account::Total);
-    store.texts.iter().map(|text| is_total(text)).collect()
-}
-
-/// A column, in which a name that stands once above all that it is of, as merged cells do, stands beside all of them.
-fn filled_down(
-    at: usize,
-    name: String,
-    above: String,
-    (cells, texts): (Vec<u32>, Vec<Box<str>>),
-    is_total: impl Fn(usize) -> bool,
-) -> Column {
-    let column = Column::new(at, name, above, cells, texts);
-    let names = column.kind == Kind::Text
-        && match column.header {
-            None => at == 0 && column.cells.windows(2).all(|pair| pair.contains(&0)),
-            Some(header) => matches!(header, Header::Contest | Header::Place),
-        };
-    let once = column.distinct == column.filled && column.filled > 1 && 2 * column.filled <= column.cells.len() + 1;
-    if !(names && once && column.cells[0] > 0) {
-        return column;
+/// A name that stands once above all that it is of, as merged cells do, is put beside all of them. A row that says it is a total gets none.
+fn fill_down(columns: &mut [Column]) {
+    let is_merged = |column: &Column| {
+        let once = column.distinct == column.filled && column.filled > 1 && 2 * column.filled <= column.cells.len() + 1;
+        once && column.kind == Kind::Text
+            && column.cells[0] > 0
+            && match column.header {
+                None => column.at == 0 && column.cells.windows(2).all(|pair| pair.contains(&0)),
+                Some(header) => matches!(header, Header::Contest | Header::Place),
+            }
+    };
+    let Some(rows) = columns.iter().find(|column| is_merged(column)).map(|column| column.cells.len()) else { return };
+    let mut is_total = vec![false; rows];
+    for column in &*columns {
+        is_total.iter_mut().zip(column.totals()).for_each(|(is, says)| *is |= says);
     }
-    let Column { name, above, mut cells, texts, .. } = column;
-    let mut last = cells[0];
-    for (row, cell) in cells.iter_mut().enumerate() {
-        if *cell > 0 {
-            last = *cell;
-        } else if !is_total(row) {
-            *cell = last;
+    for column in columns.iter_mut().filter(|column| is_merged(column)) {
+        let (mut cells, mut last) = (column.cells.clone(), 0);
+        for (cell, is_total) in cells.iter_mut().zip(&is_total) {
+            if *cell > 0 {
+                last = *cell;
+            } else if !is_total {
+                *cell = last;
+            }
         }
+        *column = column.with_cells(cells);
     }
-    Column::new(at, name, above, cells, texts)
 }
 
 /// The titles of small tables below each other: each is a place.
@@ -330,29 +319,13 @@ fn section(at: usize, rows: usize, titles: &[(usize, String)]) -> Option<Column>
     (column.distinct > 1).then_some(column)
 }
 
-/// The cells of these rows, each text once.
-pub(crate) fn chosen(store: &Store, rows: &[usize]) -> (Vec<u32>, Vec<Box<str>>) {
-    let mut number = vec![u32::MAX; store.texts.len().max(1)];
-    number[0] = 0;
-    let mut texts: Vec<Box<str>> = vec!["".into()];
-    let cells = rows.iter().map(|&row| {
-        let code = store.code(row) as usize;
-        if number[code] == u32::MAX {
-            number[code] = index(texts.len());
-            texts.push(store.texts[code].clone());
-        }
-        number[code]
-    });
-    (cells.collect(), texts)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::grid::Aside;
 
     fn table(text: &str) -> Table {
-        Table::of(&Grid::of_text(text.as_bytes()), "results.csv")
+        Table::of(Grid::of_text(text.as_bytes()), "results.csv")
     }
 
     #[test]

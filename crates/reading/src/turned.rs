@@ -14,7 +14,7 @@ const MOST_LINES: usize = 1000;
 /// The table with a row for each place, if this one has a column for each. A row then stands in the line whose number is that of its column.
 pub(crate) fn upright(grid: &Grid) -> Option<Grid> {
     let width = grid.stores.len();
-    let rows: Vec<usize> = (0..grid.rows.len())
+    let rows: Vec<usize> = (0..grid.rows())
         .filter(|&row| grid.stores.iter().any(|store| store.code(row) > 0))
         .take(MOST_LINES + 1)
         .collect();

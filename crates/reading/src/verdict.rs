@@ -46,7 +46,7 @@ pub fn read(table: &Table) -> Verdict<'_> {
     let is_votes = |column: &&Column| column.header == Some(Header::Votes) && column.kind == Kind::Figure;
     let mut votes = table.columns.iter().filter(is_votes).peekable();
     if let Some(first) = votes.peek().copied()
-        && votes.all(|column| column.whole() == 0)
+        && votes.all(|column| (0..table.rows()).all(|row| column.number(row) == 0))
     {
         return ask(table, say!("“{}” holds no votes yet.", first.name), Vec::new());
     }
@@ -173,7 +173,7 @@ fn why(table: &Table, proposal: &Proposal) -> Option<Message> {
     }
     // What is set aside is the exception, unless all of it stands below the data. People side by side have several rows of one line.
     let lines = table.lines.chunk_by(|one, next| one == next).count();
-    let last = judged.facts.list.iter().map(|fact| fact.row).max().map_or(0, line);
+    let last = judged.facts.list.last().map_or(0, |fact| line(fact.row));
     let below = aside.iter().all(|(line, _)| *line > last);
     if (aside.len() > (lines / 10).max(2) && !(below && 2 * aside.len() < lines))
         || (lines > 15 && !below && many_votes_aside(table, proposal))

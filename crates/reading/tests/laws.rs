@@ -59,7 +59,7 @@ fn stations(dice: &mut Dice) -> (Rows, BTreeMap<String, u64>) {
 /// What everybody has; nothing where a question is asked.
 fn votes(rows: &Rows) -> Option<BTreeMap<String, u64>> {
     let text: String = rows.iter().map(|row| row.join(";") + "\n").collect();
-    let table = Table::of(&Grid::of_text(text.as_bytes()), "results.csv");
+    let table = Table::of(Grid::of_text(text.as_bytes()), "results.csv");
     let Verdict::Read(reading) = read(&table) else { return None };
     let options = reading.contests.iter().flat_map(|contest| &contest.options);
     Some(options.map(|(_, name, votes)| (name.clone(), *votes)).collect())
@@ -196,7 +196,7 @@ fn an_odd_cell_changes_nothing_but_its_row() {
 
 /// Who leads in each contest of a table, and with how many votes; nothing where a question is asked.
 fn leaders(text: &str) -> Option<Vec<(String, u64)>> {
-    let table = Table::of(&Grid::of_text(text.as_bytes()), "results.csv");
+    let table = Table::of(Grid::of_text(text.as_bytes()), "results.csv");
     let Verdict::Read(reading) = read(&table) else { return None };
     let best = |options: &[(u32, String, u64)]| {
         options.iter().max_by_key(|(.., votes)| *votes).map(|(_, name, votes)| (name.clone(), *votes))

@@ -63,7 +63,11 @@ pub fn key(text: &str) -> String {
     if text.bytes().all(|byte| byte.is_ascii_digit()) {
         return text.to_owned();
     }
-    let folded: String = text.nfkc().flat_map(char::to_lowercase).nfc().collect();
+    let folded: String = if text.is_ascii() {
+        text.to_ascii_lowercase()
+    } else {
+        text.nfkc().flat_map(char::to_lowercase).nfc().collect()
+    };
     let mut words = String::with_capacity(folded.len());
     for letter in folded.chars() {
         if letter.is_alphanumeric() || is_combining_mark(letter) {

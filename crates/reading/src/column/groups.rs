@@ -1,5 +1,6 @@
 //! Rows that have the same names in some columns.
 
+use rayon::prelude::*;
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::Column;
@@ -43,15 +44,31 @@ impl Groups {
         self.numbered(other.count(), |row| other.of[row])
     }
 
-    pub(crate) fn split(&self, value: impl Fn(usize) -> u32) -> Self {
+    pub(crate) fn split(&self, value: impl Fn(usize) -> u32 + Sync) -> Self {
         let values = (0..self.of.len()).map(&value).max().map_or(0, |most| most as usize + 1);
         self.numbered(values, value)
     }
 
     /// Rows of one group that have the same value, too, which is less than `values`.
-    fn numbered(&self, values: usize, value: impl Fn(usize) -> u32) -> Self {
-        let mut known = Pairs::new(self.count(), values, self.of.len());
+    fn numbered(&self, values: usize, value: impl Fn(usize) -> u32 + Sync) -> Self {
+        let rows = self.of.len();
         let mut first = Vec::new();
+        // Where there may be few pairs, each has a place in a list.
+        if let Some(pairs) = self.count().checked_mul(values).filter(|pairs| *pairs <= rows.max(1 << 12)) {
+            let pair = |(row, group): (usize, &u32)| group * index(values) + value(row);
+            let mut of: Vec<u32> = self.of.par_iter().with_min_len(1 << 16).enumerate().map(pair).collect();
+            let mut numbers = vec![u32::MAX; pairs];
+            for (pair, row) in of.iter_mut().zip(0..) {
+                let number = &mut numbers[*pair as usize];
+                if *number == u32::MAX {
+                    *number = index(first.len());
+                    first.push(row);
+                }
+                *pair = *number;
+            }
+            return Self { of, first };
+        }
+        let mut known = Pairs { last: vec![u32::MAX; self.count()], ..Pairs::default() };
         let mut last = (u32::MAX, u32::MAX, 0);
         let of = self.of.iter().enumerate().map(|(row, &group)| {
             let value = value(row);
@@ -117,62 +134,38 @@ impl Groups {
     }
 }
 
-/// Numbers for pairs of a group and a value.
-enum Pairs {
-    /// A place for each pair there may be, where they are few.
-    Table(Vec<u32>, usize),
-    /// The pairs of each group behind each other, for most groups have few; the others are in the map.
-    Lists {
-        /// For each group its last pair.
-        last: Vec<u32>,
-        /// For each pair its value and the pair of the same group before it.
-        pairs: Vec<(u32, u32)>,
-        others: FxHashMap<u64, u32>,
-    },
+/// Numbers for pairs of a group and a value. Those of each group are a list, for most groups have few; the others are in the map.
+#[derive(Default)]
+struct Pairs {
+    /// For each group its last pair.
+    last: Vec<u32>,
+    /// For each pair its value and the pair of the same group before it.
+    listed: Vec<(u32, u32)>,
+    others: FxHashMap<u64, u32>,
 }
 
 /// So many pairs of a group are looked through.
 const LISTED: usize = 16;
 
 impl Pairs {
-    fn new(groups: usize, values: usize, rows: usize) -> Self {
-        match groups.checked_mul(values).filter(|pairs| *pairs <= rows.max(1 << 12)) {
-            Some(pairs) => Self::Table(vec![u32::MAX; pairs], values),
-            None => Self::Lists { last: vec![u32::MAX; groups], pairs: Vec::new(), others: FxHashMap::default() },
-        }
-    }
-
     /// The number of a pair, which is the `next` one where it has not come yet.
-    #[inline(always)]
-    #[allow(clippy::inline_always, reason = "it is called for each row, many times over")]
     fn number(&mut self, group: u32, value: u32, next: u32) -> u32 {
-        match self {
-            Self::Table(numbers, values) => {
-                let number = &mut numbers[group as usize * *values + value as usize];
-                if *number == u32::MAX {
-                    *number = next;
-                }
-                *number
+        let mut at = self.last[group as usize];
+        for _ in 0..LISTED {
+            let Some(&(known, before)) = self.listed.get(at as usize) else {
+                self.listed.push((value, std::mem::replace(&mut self.last[group as usize], next)));
+                return next;
+            };
+            if known == value {
+                return at;
             }
-            Self::Lists { last, pairs, others } => {
-                let mut at = last[group as usize];
-                for _ in 0..LISTED {
-                    let Some(&(known, before)) = pairs.get(at as usize) else {
-                        pairs.push((value, std::mem::replace(&mut last[group as usize], next)));
-                        return next;
-                    };
-                    if known == value {
-                        return at;
-                    }
-                    at = before;
-                }
-                let number = *others.entry(u64::from(group) << 32 | u64::from(value)).or_insert(next);
-                if number == next {
-                    // Every number has its place, and this one is never the last of its group.
-                    pairs.push((value, u32::MAX));
-                }
-                number
-            }
+            at = before;
         }
+        let number = *self.others.entry(u64::from(group) << 32 | u64::from(value)).or_insert(next);
+        if number == next {
+            // Every number has its place, and this one is never the last of its group.
+            self.listed.push((value, u32::MAX));
+        }
+        number
     }
 }

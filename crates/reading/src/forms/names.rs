@@ -33,8 +33,8 @@ pub(super) fn numbers_among(called: &[&Column], names: &Groups, choices: &mut [N
     };
     let found: Vec<u32> =
         (0_u32..).zip(choices.iter()).filter(|(_, choice)| is_number(choice)).map(|(at, _)| at).collect();
-    let rows = names.of.iter().filter(|name| found.contains(name)).count();
-    if 50 * rows <= names.of.len().max(100) {
+    let rows = || names.of.iter().filter(|name| found.contains(name)).count();
+    if found.is_empty() || 50 * rows() <= names.of.len().max(100) {
         return found;
     }
     for at in found {

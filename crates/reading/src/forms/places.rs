@@ -10,8 +10,8 @@ use super::headings::{below_headings, in_turn, totals, years};
 use super::sides::{Group, Is, Side, sides};
 use super::together::joint;
 use super::{
-    Gathered, Proof, Proposal, Roles, Votes, as_many_vote_again, each_row, has_whole, is, is_alike, positions, title,
-    versions,
+    Gathered, Proof, Proposal, Roles, Votes, as_many_vote_again, gaps, has_whole, is, is_alike, is_among, positions,
+    title, versions,
 };
 use crate::column::{Code, Column, Columns, Figure, Groups, Kind};
 use crate::facts::{Fact, Facts, Name, Places};
@@ -151,7 +151,7 @@ fn one_row_each(table: &Table, first: &Column) -> bool {
     });
     let names: Vec<&Column> = names.collect();
     // Every district may have a row called `Total`.
-    let totals = names.iter().map(|column| column.totals()).max().unwrap_or(0);
+    let totals = names.iter().map(|column| column.totals().filter(|is| *is).count()).max().unwrap_or(0);
     let rows = all_rows - totals.saturating_sub(1);
     let headed: Vec<&Column> =
         table.columns.iter().filter(|column| is(column, &[Header::Place, Header::Contest])).collect();
@@ -403,23 +403,15 @@ fn gather<'t>(table: &'t Table, groups: &[Group<'t>], places: &[&'t Column], con
         }
     }
     let mut list = Vec::with_capacity(rows * columns.len());
-    let (aside, missing) = each_row(
-        table,
-        &columns,
-        |_| true,
-        |number, figures| {
-            let row = number as usize;
-            let there = figures.iter().zip(&meant).filter_map(|(figure, meant)| Some(((*figure)?, meant)));
-            list.extend(there.map(|(figure, (first, choice))| Fact {
-                row: number,
-                place: by_place.of[row],
-                contest: first + by_contest.of[row],
-                choice: *choice,
-                part: 0,
-                figure,
-            }));
-        },
-    );
+    let (aside, missing) = gaps(table, &columns, |_| true);
+    for (row, number) in (0..rows).zip(0_u32..).filter(|(_, row)| !is_among(&aside, *row)) {
+        for (column, &(first, choice)) in columns.iter().zip(&meant) {
+            if let Figure::Whole(figure) = column.figure(row) {
+                let (place, contest) = (by_place.of[row], first + by_contest.of[row]);
+                list.push(Fact { row: number, place, contest, choice, part: 0, figure });
+            }
+        }
+    }
     let facts = Facts {
         list,
         places: Places::new(places.to_vec(), &by_place),

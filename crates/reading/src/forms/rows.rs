@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use rayon::prelude::*;
 use saylau_tally::message::{Message, say};
 
 use super::around::Around;
@@ -11,15 +12,15 @@ use super::names::{lines_among, numbers_among, party_alone};
 use super::primaries::{Primary, primary};
 use super::several::{counts_all, join, side_by_side};
 use super::unheaded::unheaded;
-use super::{Gathered, Proof, Proposal, Roles, Votes, each_row, is, positions, title, versions};
+use super::{Gathered, Proof, Proposal, Roles, Votes, gaps, is, is_among, positions, title, versions};
 use crate::column::{Column, Columns, Figure, Groups, Kind};
 use crate::facts::{Fact, Facts, Name, Places};
 use crate::grid::{Aside, Class};
 use crate::laws::{Change, Doubt, Judged};
-use crate::sums;
 use crate::table::{Counts, Table, holds_lines};
 use crate::told::Is;
 use crate::words::{self, Account, Header, Word};
+use crate::{index, sums};
 
 /// The most columns that are looked at for sums beside names.
 const SUMMED: usize = 400;
@@ -365,9 +366,6 @@ impl<'t> Reader<'t, '_> {
     /// The rows without a name whose line of a protocol stands in another column, such as `Registered Voters`.
     fn lines(&self, called: &[&Column], nameless: impl Fn(usize) -> bool) -> BTreeSet<u32> {
         let rows: Vec<(u32, usize)> = (0..).zip(0..self.table.rows()).filter(|(_, row)| nameless(*row)).collect();
-        if rows.is_empty() {
-            return BTreeSet::new();
-        }
         let others = self.table.columns.iter().filter(|column| {
             column.kind == Kind::Text && column.header.is_none() && !called.iter().any(|one| one.at == column.at)
         });
@@ -428,25 +426,27 @@ impl<'t> Reader<'t, '_> {
             }
         }
         let parts = if around.parties.is_empty() { Groups::one(rows) } else { parties };
-        let mut list = Vec::with_capacity(rows);
         let has_choice = |row: usize| !choices[names.of[row] as usize].text.is_empty();
-        let lines = self.lines(&called, |row| !has_choice(row));
-        let (mut aside, missing) = each_row(self.table, votes, has_choice, |number, figures| {
-            let row = number as usize;
-            if figures.iter().any(Option::is_some) && !numbers.contains(&names.of[row]) && !lines.contains(&number) {
-                list.push(Fact {
-                    row: number,
-                    place: places.of[row],
-                    contest: contests.of[row],
-                    choice: names.of[row],
-                    part: parts.of[row],
-                    figure: figures.iter().flatten().fold(0, |sum: u64, figure| sum.saturating_add(*figure)),
-                });
-            }
-        });
-        let of_rows = (0_u32..).zip(&names.of).filter(|(_, name)| numbers.contains(name)).map(|(row, _)| row);
-        aside.extend(of_rows.map(|row| (row, Class::SetAside(Aside::Number(called[0].at)))));
+        let nameless = choices.iter().any(|choice| choice.text.is_empty());
+        let lines = if nameless { self.lines(&called, |row| !has_choice(row)) } else { BTreeSet::new() };
+        let (mut aside, missing) = gaps(self.table, votes, has_choice);
+        let of_rows =
+            (0_u32..).zip(&names.of).take_while(|_| !numbers.is_empty()).filter(|(_, name)| numbers.contains(name));
+        aside.extend(of_rows.map(|(row, _)| (row, Class::SetAside(Aside::Number(called[0].at)))));
         aside.extend(lines.into_iter().map(|row| (row, Class::Account)));
+        aside.sort_by_key(|(row, _)| *row);
+        let fact = |row: usize| Fact {
+            row: index(row),
+            place: places.of[row],
+            contest: contests.of[row],
+            choice: names.of[row],
+            part: parts.of[row],
+            figure: votes.sum_in(row),
+        };
+        let mut list: Vec<Fact> = (0..rows).into_par_iter().map(fact).collect();
+        if !aside.is_empty() || votes.iter().any(|column| column.has_gaps()) {
+            list.retain(|fact| counted(fact.row as usize) && !is_among(&aside, fact.row));
+        }
         let called_in = |row: usize| {
             let own = apart_by.iter().filter(|(_, rows)| rows[row]).map(|(column, _)| *column);
             title(&own.chain(around.contests.iter().copied()).collect::<Vec<_>>(), row)

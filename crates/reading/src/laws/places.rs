@@ -3,6 +3,7 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
+use rayon::prelude::*;
 use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_tally::message::{Message, say};
 
@@ -43,6 +44,7 @@ fn same_leaders(stated: &BTreeMap<(u32, u32, u32), u64>, made: &FxHashMap<(u32, 
 }
 
 /// The figures of a place in a contest.
+#[derive(Clone, Copy)]
 pub(super) struct Standing {
     pub contest: u32,
     pub place: u32,
@@ -50,26 +52,43 @@ pub(super) struct Standing {
     pub weight: u64,
 }
 
+impl Standing {
+    fn with(self, more: Self) -> Self {
+        Self { print: self.print.wrapping_add(more.print), weight: self.weight + more.weight, ..self }
+    }
+}
+
 /// The figures of each place in each contest, contest by contest, the places in the order in which they come.
 fn standings(facts: &Facts, marks: &Marks) -> Vec<Standing> {
     let mark: Vec<u128> = (0..facts.choices.len()).map(|choice| marks.of(index(choice))).collect();
-    let mut of_contests: Vec<(FxHashMap<u32, usize>, Vec<Standing>)> =
-        facts.contests.iter().map(|_| Default::default()).collect();
-    for run in facts.list.chunk_by(|one, next| (one.contest, one.place) == (next.contest, next.place)) {
-        let mut votes = run.iter().filter(|fact| facts.is_choice(fact)).peekable();
-        let Some(&&Fact { contest, place, .. }) = votes.peek() else { continue };
-        let (at, found) = &mut of_contests[contest as usize];
-        let at = *at.entry(place).or_insert_with(|| {
-            found.push(Standing { contest, place, print: 0, weight: 0 });
-            found.len() - 1
-        });
-        let one = &mut found[at];
-        for fact in votes {
-            one.print = one.print.wrapping_add(mark[fact.choice as usize].wrapping_mul(u128::from(fact.figure)));
-            one.weight += bits(fact.figure);
+    let of_run = |run: &[Fact]| {
+        let votes = run.iter().filter(|fact| facts.is_choice(fact));
+        votes
+            .map(|&Fact { contest, place, choice, figure, .. }| Standing {
+                contest,
+                place,
+                print: mark[choice as usize].wrapping_mul(figure.into()),
+                weight: bits(figure),
+            })
+            .reduce(Standing::with)
+    };
+    let runs = facts.list.par_chunk_by(|one, next| (one.contest, one.place) == (next.contest, next.place));
+    let runs = runs.filter_map(of_run).collect_vec_list();
+    let mut of_contests = vec![Vec::new(); facts.contests.len()];
+    runs.into_iter().flatten().for_each(|run| of_contests[run.contest as usize].push(run));
+    // Where each place has come, in the contest that is looked at or in one before.
+    let mut at = vec![usize::MAX; facts.places.count()];
+    let mut found: Vec<Standing> = Vec::with_capacity(of_contests.iter().map(Vec::len).sum());
+    for run in of_contests.into_iter().flatten() {
+        let at = &mut at[run.place as usize];
+        if let Some(known) = found.get_mut(*at).filter(|known| known.contest == run.contest) {
+            *known = known.with(run);
+        } else {
+            *at = found.len();
+            found.push(run);
         }
     }
-    of_contests.into_iter().flat_map(|(_, found)| found).collect()
+    found
 }
 
 /// For each place, whether it says what it is the total of.
@@ -256,10 +275,15 @@ impl Judged<'_> {
                 });
                 before = Some(standing.place);
             }
+        }
+        let totals = |contest: &[Standing]| {
             let prints: Vec<u128> = contest.iter().map(|standing| standing.print).collect();
-            for total in of_runs(&prints, if again { 1 } else { 2 }) {
-                agree[contest[total].place as usize] += contest[total].weight;
-            }
+            of_runs(&prints, if again { 1 } else { 2 }).into_iter().map(|at| contest[at]).collect::<Vec<_>>()
+        };
+        for total in
+            standings.par_chunk_by(|one, other| one.contest == other.contest).flat_map_iter(totals).collect::<Vec<_>>()
+        {
+            agree[total.place as usize] += total.weight;
         }
         let within = |place: u32| {
             let words = |place: u32| words::norm(&self.facts.places.name(place));
@@ -339,13 +363,15 @@ impl Judged<'_> {
         for contest in standings.chunk_by(|one, other| one.contest == other.contest) {
             let places: Vec<&Standing> = contest.iter().filter(|standing| standing.print != 0).collect();
             // Where each sum of the places from the first on is reached.
-            let mut reached: FxHashMap<u128, usize> = FxHashMap::default();
-            reached.insert(0, 0);
-            let mut running = 0_u128;
-            for (at, standing) in places.iter().enumerate() {
-                running = running.wrapping_add(standing.print);
-                reached.entry(running).or_insert(at + 1);
-            }
+            let reached = LazyCell::new(|| {
+                let (mut reached, mut running) = (FxHashMap::from_iter([(0, 0)]), 0_u128);
+                for (standing, at) in places.iter().zip(1_usize..) {
+                    running = running.wrapping_add(standing.print);
+                    reached.entry(running).or_insert(at);
+                }
+                reached
+            });
+            let running = places.iter().fold(0_u128, |sum, standing| sum.wrapping_add(standing.print));
             for parts in 2..7_u128 {
                 // A share of the whole, if it comes again: a sum that, taken so many times, is the whole.
                 let mut share = 0_u128;

@@ -14,7 +14,7 @@ pub(super) struct Sorting<'g> {
     /// How many cells most rows have.
     pub width: usize,
     /// How many cells of each row hold something.
-    pub filled: Vec<u32>,
+    pub filled: Vec<u16>,
     /// The lines that are no data.
     pub others: Vec<(u64, Class)>,
     pub blank: u64,
@@ -25,11 +25,11 @@ impl Grid {
     pub fn outline(&self) -> (usize, Range<usize>) {
         let (mut rows, mut body) = Sorting::new(self);
         let (head, numeric) = rows.top(&mut body);
-        let data = body.first().copied().unwrap_or(self.rows.len());
+        let data = body.first().copied().unwrap_or(self.rows());
         let last = rows.others.iter().filter(|(_, class)| *class == Class::Header).map(|(line, _)| *line).max();
         let header = match head.first().zip(last) {
-            Some((first, last)) => *first..self.rows.partition_point(|(line, _)| *line <= last),
-            None => data..self.rows.len().min(data + usize::from(numeric.is_empty())),
+            Some((first, last)) => *first..self.row_in(last + 1),
+            None => data..self.rows().min(data + usize::from(numeric.is_empty())),
         };
         (rows.width, header)
     }
@@ -38,14 +38,14 @@ impl Grid {
 impl<'g> Sorting<'g> {
     /// The rows that are about as wide as most.
     pub(super) fn new(grid: &'g Grid) -> (Self, Vec<usize>) {
-        let mut filled = vec![0_u32; grid.rows.len()];
+        let mut filled = vec![0_u16; grid.rows()];
         for store in &grid.stores {
             for (filled, cell) in filled.iter_mut().zip(&store.cells) {
-                *filled = filled.wrapping_add(u32::from(*cell > 0));
+                *filled = filled.saturating_add(u16::from(*cell > 0));
             }
         }
         let mut widths = vec![0_usize; grid.stores.len() + 1];
-        for ((_, width), _) in grid.rows.iter().zip(&filled).filter(|(_, filled)| **filled > 0) {
+        for (width, _) in grid.widths.iter().zip(&filled).filter(|(_, filled)| **filled > 0) {
             widths[*width as usize] += 1;
         }
         let width = (1..widths.len())
@@ -53,15 +53,15 @@ impl<'g> Sorting<'g> {
             .max_by_key(|width| widths[*width] * (width - 1))
             .unwrap_or(0);
         let mut sorting = Self { grid, width, filled, others: Vec::new(), blank: grid.blank() };
-        let mut body: Vec<usize> = Vec::with_capacity(grid.rows.len());
-        for (row, (line, cells)) in grid.rows.iter().enumerate() {
-            let cells = *cells as usize;
+        let mut body: Vec<usize> = Vec::with_capacity(grid.rows());
+        for (row, cells) in grid.widths.iter().enumerate() {
+            let cells = usize::from(*cells);
             let beyond = || grid.stores[width..].iter().any(|store| store.code(row) > 0);
             if sorting.filled[row] == 0 {
                 sorting.blank += 1;
             } else if (cells > width && beyond()) || 10 * cells < 7 * width {
                 let class = if body.is_empty() { Class::Note } else { Class::SetAside(Aside::Cells) };
-                sorting.others.push((*line, class));
+                sorting.others.push((grid.line(row), class));
             } else {
                 body.push(row);
             }
@@ -69,8 +69,7 @@ impl<'g> Sorting<'g> {
         // A cell alone below the data is a remark.
         let last = body.last().map_or(0, |&row| grid.line(row));
         for (line, class) in sorting.others.iter_mut().filter(|(line, _)| *line > last) {
-            let row = grid.rows.partition_point(|(other, _)| other < line);
-            if sorting.filled[row] == 1 {
+            if sorting.filled[grid.row_in(*line)] == 1 {
                 *class = Class::Note;
             }
         }
@@ -117,7 +116,7 @@ impl<'g> Sorting<'g> {
     fn head(&mut self, body: &mut Vec<usize>, numeric: &[usize]) -> Vec<usize> {
         let mut next = 0;
         let preamble = self.preamble(body);
-        let few = u32::try_from((self.width.min(10) / 5).max(1)).unwrap_or(1);
+        let few = u16::try_from((self.width.min(10) / 5).max(1)).unwrap_or(1);
         while self.width > 1
             && next + 1 < body.len()
             && (next < preamble
@@ -229,7 +228,7 @@ impl<'g> Sorting<'g> {
     /// The rows of data, and the titles of small tables below each other: from which row of data on each holds.
     pub(super) fn data(
         &mut self,
-        body: &[usize],
+        mut body: Vec<usize>,
         head: &[usize],
         numeric: &[usize],
     ) -> (Vec<usize>, Vec<(usize, String)>) {
@@ -240,41 +239,45 @@ impl<'g> Sorting<'g> {
             self.width > 0 && head.iter().any(|&header| same(header))
         };
         let notes = self.others.iter().filter(|(_, class)| *class == Class::Note);
-        let mut title = notes.fold(String::new(), |above, (line, _)| {
-            let row = grid.rows.partition_point(|(other, _)| other < line);
-            titled(&above, &first_cell(grid, row, self.width))
-        });
-        let headed = self.has_headings(body, head);
+        let mut title = notes
+            .fold(String::new(), |above, (line, _)| titled(&above, &first_cell(grid, grid.row_in(*line), self.width)));
+        let headed = self.has_headings(&body, head);
         let mut above = title.clone();
-        let mut data: Vec<usize> = Vec::with_capacity(body.len());
         let (mut titles, mut sections): (Vec<(usize, String)>, bool) = (Vec::new(), headed);
-        for &row in body {
+        let is_title = |row: usize| {
+            self.filled[row] == 1 && (self.width > 2 || headed) && (grid.stores[0].code(row) > 0 || numeric.is_empty())
+    // A mark alone is a ballot.
+    && !is_mark(&first_cell(grid, row, self.width))
+    // A number alone is a station without figures.
+    && !(numeric.first() == Some(&0) && looks_like_number(grid.stores[0].text(row)))
+        };
+        let (mut data, mut alone) = (0, Vec::new());
+        body.retain(|&row| {
             if is_head(row) {
                 self.others.push((grid.line(row), Class::Header));
                 sections = true;
-            } else if self.filled[row] == 1 && (self.width > 2 || headed) && (grid.stores[0].code(row) > 0 || numeric.is_empty())
- // A mark alone is a ballot.
- && !is_mark(&first_cell(grid, row, self.width))
-// A number alone is a station without figures.
-&& !(numeric.first() == Some(&0) && looks_like_number(grid.stores[0].text(row)))
-            {
+                return false;
+            }
+            if is_title(row) {
                 self.others.push((grid.line(row), Class::Note));
+                alone.push(row);
                 title = titled(&above, &first_cell(grid, row, self.width));
                 above.clone_from(&title);
-            } else {
-                if titles.last().is_none_or(|(_, last)| !above.is_empty() && *last != title) {
-                    titles.push((data.len(), title.clone()));
-                }
-                above.clear();
-                data.push(row);
+                return false;
             }
-        }
+            if titles.last().is_none_or(|(_, last)| !above.is_empty() && *last != title) {
+                titles.push((data, title.clone()));
+            }
+            above.clear();
+            data += 1;
+            true
+        });
         // A remark in the middle makes no places of what stands above and below it.
         if !sections && (titles.len() < 3 || titles[0].1.is_empty()) {
             titles.clear();
-            self.with_empty_stations(&mut data, body, head);
+            self.with_empty_stations(&mut body, &alone, head);
         }
-        (data, titles)
+        (body, titles)
     }
 }
 

@@ -20,7 +20,7 @@ impl Sorting<'_> {
                 && 2 * figures > numeric.len()
                 && !cells[last..].iter().any(|cell| looks_like_number(cell))
         };
-        let row_of = |line: u64| grid.rows.partition_point(|(other, _)| *other < line);
+        let row_of = |line| grid.row_in(line);
         let long = |(line, class): &(u64, Class)| *class == Class::SetAside(Aside::Cells) && fits(row_of(*line));
         let found: Vec<usize> = self.others.iter().filter(|other| long(other)).map(|(line, _)| row_of(*line)).collect();
         if !found.is_empty() {
@@ -36,26 +36,26 @@ impl Sorting<'_> {
         let has_figures = |row: &usize| {
             numeric.iter().any(|&at| grid.stores[at].text(*row).starts_with(|first: char| first.is_ascii_digit()))
         };
-        let Some(last) = (0..grid.rows.len()).rfind(has_figures) else { return };
+        let Some(last) = (0..grid.rows()).rfind(has_figures) else { return };
         // A secretary may be elected, too: then the word stands beside figures above.
         let signs = |row: &usize| {
             grid.stores.iter().find(|store| store.code(*row) > 0).is_some_and(|store| {
                 words::is_signature(store.text(*row)) && (0..=last).all(|above| store.code(above) != store.code(*row))
             })
         };
-        let Some(first) = (last + 1..grid.rows.len()).find(signs) else { return };
+        let Some(first) = (last + 1..grid.rows()).find(signs) else { return };
         body.retain(|row| *row < first);
         self.others.retain(|(line, _)| *line < grid.line(first));
         self.others.extend(
-            (first..grid.rows.len()).filter(|row| self.filled[*row] > 0).map(|row| (grid.line(row), Class::Signature)),
+            (first..grid.rows()).filter(|row| self.filled[*row] > 0).map(|row| (grid.line(row), Class::Signature)),
         );
     }
 
     /// A name alone in its row is a polling station without figures, if it stands among such and is written like them.
-    pub(super) fn with_empty_stations(&mut self, data: &mut Vec<usize>, body: &[usize], head: &[usize]) {
+    pub(super) fn with_empty_stations(&mut self, data: &mut Vec<usize>, alone: &[usize], head: &[usize]) {
         let grid = self.grid;
         let name = |row: usize| grid.stores[0].text(row);
-        if data.len() == body.len() || !head.iter().any(|row| Word::Poll.heads(name(*row))) {
+        if alone.is_empty() || !head.iter().any(|row| Word::Poll.heads(name(*row))) {
             return;
         }
         let shape = |row: usize| {
@@ -72,14 +72,12 @@ impl Sorting<'_> {
             *shapes.entry(shape(*row)).or_insert(0) += 1;
         }
         let is_station = |row: &usize| {
-            self.filled[*row] == 1
-                && self.filled[row - 1] > 0
+            self.filled[row - 1] > 0
                 && grid.line(row - 1) + 1 == grid.line(*row)
-                && data.binary_search(row).is_err()
                 && words::account(name(*row)).is_none()
                 && shapes.get(&shape(*row)).is_some_and(|alike| *alike > 1 && 4 * alike > data.len())
         };
-        let found: Vec<usize> = body.iter().copied().filter(is_station).collect();
+        let found: Vec<usize> = alone.iter().copied().filter(is_station).collect();
         self.others.retain(|(line, _)| found.binary_search_by_key(line, |row| grid.line(*row)).is_err());
         data.extend(found);
         data.sort_unstable();

@@ -100,7 +100,7 @@ fn rows_keep_their_lines_from_block_to_block() {
     use saylau_reading::{Grid, Table};
     let remark = "x".repeat(500);
     let text = table("precinct,remark,votes", 5000, |at| format!("{at},\"{remark}\nmore\",7"));
-    let table = Table::of(&Grid::of_text(text.as_bytes()), "results.csv");
+    let table = Table::of(Grid::of_text(text.as_bytes()), "results.csv");
     assert_eq!(table.lines, (1..=5000).map(|row| 2 * row).collect::<Vec<u64>>());
 }
 

@@ -141,7 +141,7 @@ fn a_number_among_names_is_a_slip_and_is_told() {
         let _ = writeln!(table, "P{place},Ash,{}\nP{place},Birch,{}", 40 + place, 30 + 2 * place);
     }
     let slip = table.replace("P7,Ash,47", "P7,13,47");
-    let table = Table::of(&Grid::of_text(slip.as_bytes()), "results.csv");
+    let table = Table::of(Grid::of_text(slip.as_bytes()), "results.csv");
     let Verdict::Read(reading) = read(&table) else { panic!("one slip changes nothing else") };
     assert!(reading.contests[0].options.iter().all(|(_, name, _)| name != "13"));
     assert_eq!(reading.classes.len(), 1, "{:?}", reading.classes);
@@ -215,10 +215,10 @@ fn a_name_that_means_invalid_or_a_number_is_asked_about_where_it_has_many_votes(
         let text = format!(
             "Ward,Ann Alder,{name},Dana Elm\nHall,201,610,402\nSchool,130,511,333\nBarn,133,711,353\nMill,95,411,310\n"
         );
-        let table = Table::of(&Grid::of_text(text.as_bytes()), "town.csv");
+        let table = Table::of(Grid::of_text(text.as_bytes()), "town.csv");
         assert!(matches!(read(&table), Verdict::Ask(_)), "{name}");
         let few = text.replace("610", "6").replace("511", "5").replace("711", "7").replace("411", "4");
-        let table = Table::of(&Grid::of_text(few.as_bytes()), "town.csv");
+        let table = Table::of(Grid::of_text(few.as_bytes()), "town.csv");
         assert!(matches!(read(&table), Verdict::Read(_)), "{name}");
     }
 }
@@ -229,14 +229,14 @@ fn a_recall_of_several_people_is_a_question_for_each() {
     for (at, name) in ["ANA RUIZ", "LUIS PAZ", "EVA SOTO", "JUAN LEON", "ROSA DIAZ", "PEDRO VEGA"].iter().enumerate() {
         let _ = writeln!(text, "D{};{name};900;{};{};{}", at / 3, 130 + 41 * at, 290 - 17 * at, 420 + 24 * at);
     }
-    let table = Table::of(&Grid::of_text(text.as_bytes()), "revocatoria.csv");
+    let table = Table::of(Grid::of_text(text.as_bytes()), "revocatoria.csv");
     assert!(matches!(read(&table), Verdict::Ask(_)));
 }
 
 #[test]
 fn a_name_and_its_votes_are_a_result_and_a_slip_is_shown_with_its_line() {
     let said = |text: &str| {
-        let table = Table::of(&Grid::of_text(text.as_bytes()), "result.csv");
+        let table = Table::of(Grid::of_text(text.as_bytes()), "result.csv");
         match read(&table) {
             Verdict::Read(reading) => reading.leaders().to_string(),
             Verdict::Ask(question) => question.text.to_string(),

@@ -17,7 +17,7 @@ use saylau_reading::{Grid, Table, Verdict, read};
 
 /// Each contest with the votes of its choices, or the question.
 fn results(file: &str, text: &str) -> Result<BTreeMap<String, Vec<(String, u64)>>, String> {
-    let table = Table::of(&Grid::of_text(text.as_bytes()), file);
+    let table = Table::of(Grid::of_text(text.as_bytes()), file);
     match read(&table) {
         Verdict::Ask(question) => Err(question.text.to_string()),
         Verdict::Read(reading) => {

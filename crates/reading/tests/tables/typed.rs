@@ -147,7 +147,7 @@ fn stations_that_are_only_numbered_stand_beside_their_total() {
 #[test]
 fn a_question_about_rounds_offers_each_by_itself() {
     let text = "Round;Candidate;Votes\n1;Ann Hill;412\n1;Bo Lake;380\n1;Cy Moor;208\n2;Ann Hill;470\n2;Bo Lake;545\n";
-    let table = Table::of(&Grid::of_text(text.as_bytes()), "results.csv");
+    let table = Table::of(Grid::of_text(text.as_bytes()), "results.csv");
     let Verdict::Ask(question) = read(&table) else { panic!("only a person knows which round counts") };
     assert_eq!(
         question.readings[0].leaders().to_string(),

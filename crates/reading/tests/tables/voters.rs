@@ -107,7 +107,7 @@ fn those_who_stayed_away_in_a_year_are_not_elected() {
     let row = |at| {
         format!("{},{},{},{},{}", name(at), about(2000, at, 1), about(600, at, 2), about(400, at, 3), about(380, at, 4))
     };
-    let table = Table::of(&Grid::of_text(table("Barrio,Xq,Abstención-2019,PP-2019,PSOE-2019", 12, row).as_bytes()), "");
+    let table = Table::of(Grid::of_text(table("Barrio,Xq,Abstención-2019,PP-2019,PSOE-2019", 12, row).as_bytes()), "");
     let shown = match read(&table) {
         Verdict::Read(reading) => reading.leaders(),
         Verdict::Ask(question) => question.readings[0].leaders(),
