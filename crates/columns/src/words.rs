@@ -84,10 +84,19 @@ fn halves(header: &str) -> impl Iterator<Item = String> {
     let header = header.strip_suffix(".x").or_else(|| header.strip_suffix(".y")).unwrap_or(header);
     // A translation is not much shorter than the rest.
     let is_half = move |part: &&str| 6 * part.split_whitespace().count() > header.split_whitespace().count();
-    let parts =
-        std::iter::once(header).chain(header.split(['/', '|', '\\']).chain(header.split(" - ")).filter(is_half));
+    let parts = header.split(['/', '|', '\\']).chain(header.split(" - ")).filter(is_half);
+    let parts = std::iter::once(header).chain(parts).chain(in_two_scripts(header).into_iter().flatten());
     let undated = |said: &str| said.split(' ').filter(|word| !is_one_year(word)).collect::<Vec<_>>().join(" ");
     parts.flat_map(move |part| [norm(part), bare(part), undated(&norm(part))])
+}
+
+/// The halves of a header that goes on in Latin letters after those of another script: `所得票數 Votes obtained`.
+fn in_two_scripts(header: &str) -> Option<[&str; 2]> {
+    let is_other = |letter: char| letter.is_alphabetic() && letter > '\u{36f}';
+    let (other, latin) = header.split_at(header.find(|letter: char| letter.is_ascii_alphabetic())?);
+    let apart = other.contains(is_other) && other.ends_with(char::is_whitespace) && !latin.contains(is_other);
+    // A remark may say which language it is in.
+    (apart && latin.len() > 3).then(|| [other, latin].map(|half| half.split('(').next().unwrap_or(half)))
 }
 
 /// What a text says that is made of known words alone, such as `votes for candidate`.

@@ -66,17 +66,29 @@ fn counted(whole: &Whole, table: &Table, reading: &Reading, drafted: bool) -> Ta
     tally
 }
 
-/// Whether each district elects its own is a matter of law, so a person is told where they are added up.
-fn districts(table: &Table, Reading { roles, classes, .. }: &Reading) -> Option<Assumed> {
-    let mut places = roles.places.iter().map(|at| &table.columns[*at]);
-    let name = &places.find(|column| column.header == Some(Header::Contest) && column.distinct > 1)?.name;
-    let open = roles.contests.is_empty()
-        && table.told.columns.is_empty()
-        && !table.turned
-        && classes.iter().all(|(_, class)| *class != Class::Total);
-    open.then(|| {
-        plain(&say!("all districts are added up; for a result in each, add --column \"constituency={name}\"")).into()
-    })
+/// Whether each district elects its own is a matter of law, so a person is told where they are added up. Seats beside the votes make districts of any places.
+fn districts(table: &Table, Reading { roles, classes, facts, .. }: &Reading) -> Option<Assumed> {
+    if !table.told.columns.is_empty() || table.turned || classes.iter().any(|(_, class)| *class == Class::Total) {
+        return None;
+    }
+    let places = || table.at(&roles.places).into_iter().filter(|column| column.distinct > 1);
+    let has_seats = |column: &Column| {
+        column.kind == Kind::Figure && words::is_seats(&words::norm(&column.name)) && column.whole() > 0
+    };
+    let with_seats = || {
+        places().max_by_key(|column| column.distinct).filter(|column| {
+            !roles.votes.is_empty() && column.distinct == facts.places.count() && table.columns.iter().any(has_seats)
+        })
+    };
+    let name = &places()
+        .find(|column| roles.contests.is_empty() && column.header == Some(Header::Contest))
+        .or_else(with_seats)?
+        .name;
+    let option = match &table.at(&roles.contests)[..] {
+        [] => format!("constituency={name}"),
+        contests => contests.iter().fold("contest=".to_owned(), |all, column| all + &column.name + ",") + name,
+    };
+    Some(plain(&say!("all districts are added up; for a result in each, add --column \"{option}\"")).into())
 }
 
 /// Holds what the headers of files say against what their figures prove. They may say that rows are `ballots`, and an election may be `drafted` by it.
@@ -328,12 +340,13 @@ fn are_no_ballots(table: &Table, loaded: &Loaded) -> bool {
         || are_blank(loaded)
 }
 
-/// Whether most rows have a percentage or several fractions, as no ballot has.
+/// Whether most rows have a percentage or a measurement, as no ballot has.
 fn measures(table: &Table) -> bool {
     let in_percent = |column: &Column| column.name.contains('%') || column.texts.iter().any(|text| text.ends_with('%'));
     let most = |column: &Column| column.kind == Kind::Share && 2 * column.filled > table.rows();
     let shares = || table.columns.iter().filter(|column| most(column));
-    shares().any(in_percent) || shares().count() > 2
+    shares().any(|column| in_percent(column) || (column.distinct > 20 && !Word::Weight.heads(&column.name)))
+        || shares().count() > 2
 }
 
 /// Whether most rows would be ballots without a vote in the first contest: then their marks say something else.

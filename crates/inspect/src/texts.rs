@@ -1,6 +1,9 @@
 //! What this crate says of mistakes: in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
+    "each row is a place, and {names} is the only choice"
+        "әр жол – бір орын, ал жалғыз таңдау – {names}"
+        "каждая строка – место, а единственный вариант – {names}"
     "each row is taken for a ballot, and each column of choices or answers for a contest"
         "әр жол бюллетень деп, ал таңдау не жауап тұрған әр баған жеке дауыс беру деп алынды"
         "каждая строка считается бюллетенем, а каждый столбец с выбором или ответом – отдельным голосованием"
@@ -13,9 +16,9 @@ saylau_tally::message::texts! {
     "Are the ballots weighted by “{}”?"
         "Әр бюллетеньнің салмағы «{}» бағанында көрсетілген бе?"
         "Вес каждого бюллетеня указан в столбце «{}»?"
-    "all districts are added up; for a result in each, add --column \"constituency={name}\""
-        "барлық округтердің дауыстары қосылды; әр округтің нәтижесін алу үшін --column \"constituency={name}\" қосыңыз"
-        "голоса всех округов сложены; для итогов по каждому добавьте --column \"constituency={name}\""
+    "all districts are added up; for a result in each, add --column \"{option}\""
+        "барлық округтердің дауыстары қосылды; әр округтің нәтижесін алу үшін --column \"{option}\" қосыңыз"
+        "голоса всех округов сложены; для итогов по каждому добавьте --column \"{option}\""
     "did you mean `{meant}`?"
         "мүмкін, `{meant}`?"
         "возможно, имелось в виду `{meant}`?"

@@ -110,10 +110,11 @@ fn name_again(columns: &mut [Column]) {
     let alike = |size: &usize| {
         let same = |at: usize| {
             let (one, before) = (columns[at].kind, columns[at - size].kind);
-            one == before || one == Kind::Empty || before == Kind::Empty
+            // Where few stand, all their shares may be whole numbers.
+            (one == Kind::Text) == (before == Kind::Text) || one == Kind::Empty || before == Kind::Empty
         };
         let group = &columns[named - size..named];
-        (all - named).is_multiple_of(*size)
+        all - named + 1 >= *size
             && (named..all).all(same)
             && group.iter().any(|column| column.kind == Kind::Text)
             && group.iter().any(|column| column.header == Some(Header::Votes))

@@ -16,8 +16,11 @@ mod together;
 mod unheaded;
 
 pub use self::ballots::ballot_a_row;
+pub(crate) use self::evidence::bounds;
 pub use self::places::place_a_row;
 pub use self::rows::{Choice, figure_a_row};
+pub(crate) use self::several::counts_all;
+pub(crate) use self::sides::contested;
 
 use saylau_tally::message::{Message, say};
 

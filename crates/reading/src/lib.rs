@@ -12,7 +12,7 @@
 //! ```
 //! use saylau_reading::{Grid, Table, Verdict, read};
 //!
-//! let text = "Place;SPD;Freie Wähler;Total\nNorth;412;380;792\nSouth;120;301;421\nAll;532;681;1213\n";
+//! let text = "Place;SPD;Freie Wähler;Valid votes\nNorth;412;380;792\nSouth;120;301;421\nAll;532;681;1213\n";
 //! let table = Table::of(Grid::of_text(text.as_bytes()), "results.csv");
 //! let Verdict::Read(reading) = read(&table) else { panic!("the sums prove it") };
 //! assert_eq!(reading.leaders().to_string(), "Freie Wähler 681, SPD 532");

@@ -54,6 +54,7 @@ pub(crate) fn proposals(table: &Table) -> Vec<Proposal<'_>> {
         let by_party = Groups::by(&[party], rows);
         let finer = unknown().filter(|column| {
             column.distinct > party.distinct
+                && 2 * column.texts.iter().filter(|text| words::account(text).is_some()).count() < column.distinct
                 && Groups::by(&[column], rows).tell(party, 130)
                 && !by_party.tell(column, 101)
         });
@@ -90,7 +91,9 @@ pub(crate) fn proposals(table: &Table) -> Vec<Proposal<'_>> {
     if found.iter().any(|proposal| proposal.proof == Proof::Headers) {
         return found;
     }
-    found.extend(place_a_row(table));
+    // A question shows few readings, and one of each form should be among them.
+    let second = found.len().min(1);
+    found.splice(second..second, place_a_row(table));
     let figures = || table.columns.iter().filter(|column| column.kind == Kind::Figure && !column.coded());
     let counts = |column: &Column| column.header == Some(Header::Votes) || column.account == Some(Account::Valid);
     let votes = figures().any(counts) || (table.head.is_empty() && figures().count() == 1);

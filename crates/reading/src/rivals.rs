@@ -19,7 +19,7 @@ const LOOKED_AT: usize = 100_000;
 
 /// All that are found.
 pub(crate) fn doubts(table: &Table, proposal: &Proposal) -> impl Iterator<Item = Doubt> + use<> {
-    [no_rival, unread, same_voters, alliances, all_alone, namesakes]
+    [no_rival, unread, same_voters, alliances, all_alone, namesakes, lines_apart, one_title]
         .map(|doubt| doubt(table, proposal))
         .into_iter()
         .flatten()
@@ -117,6 +117,53 @@ fn namesakes(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option
     })
 }
 
+/// Where people stand side by side and no column tells the lines apart, those of each line may stand only against each other.
+fn lines_apart(table: &Table, Proposal { judged, .. }: &Proposal) -> Option<Doubt> {
+    let ([contest], 1) = (&judged.contests[..], judged.facts.places.count()) else { return None };
+    if !table.has_people_side_by_side()
+        || table.lines.first() == table.lines.last()
+        || 10 * contest.options.len() < 7 * judged.facts.list.len()
+    {
+        return None;
+    }
+    let lines = table.lines.chunk_by(|one, next| one == next);
+    let names = lines.clone().map(|rows| table.said(rows[0])).collect();
+    let rows = lines.zip(0..).flat_map(|(rows, line)| rows.iter().map(move |_| line)).collect();
+    Some(Doubt {
+        question: say!("Is every row a contest of its own?"),
+        answers: vec![(say!("yes"), Change::RowsApart(rows, names)), (say!("no"), Change::None)],
+    })
+}
+
+/// Constituencies of two regions may have one name. Where everybody has one row and those of a contest follow each other, it then stands there twice.
+fn one_title(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
+    let list = &judged.facts.list;
+    let people: usize = judged.contests.iter().map(|contest| contest.options.len() + contest.accounts.len()).sum();
+    if roles.votes.is_empty() || 10 * people < 9 * list.len() {
+        return None;
+    }
+    let runs = || list.chunk_by(|one, next| one.contest == next.contest);
+    let (mut seen, mut rows, mut first) = (FxHashSet::default(), vec![0; table.rows()], None);
+    for run in runs().filter(|run| run.len() > 1).filter(|run| !seen.insert(run[0].contest)) {
+        for fact in run {
+            rows[fact.row as usize] = 1;
+        }
+        first.get_or_insert(run[0]);
+    }
+    let first = first.filter(|_| 20 * runs().count() < 21 * judged.contests.len())?;
+    Some(Doubt {
+        question: say!(
+            "“{}” stands in line {} again, with other candidates. Is it another contest?",
+            judged.facts.contests[first.contest as usize].text,
+            table.said(table.lines[first.row as usize])
+        ),
+        answers: vec![
+            (say!("yes"), Change::RowsApart(rows, vec![String::new(), "(2)".to_owned()])),
+            (say!("no"), Change::None),
+        ],
+    })
+}
+
 /// An office behind each name may be the one that a candidate holds.
 fn all_alone(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
     let [at] = roles.contests[..] else { return None };
@@ -188,9 +235,13 @@ fn vote_alike(facts: &Facts, group: impl Fn(&Fact) -> u32) -> Option<bool> {
 fn unread(table: &Table, proposal: &Proposal) -> Option<Doubt> {
     let Roles { choices, votes, places, contests, .. } = &proposal.roles;
     let is_unread = |column: &&Column| {
-        column.kind == Kind::Text
+        // Districts have numbers, and offices without one have none.
+        let numbers =
+            column.kind == Kind::Figure && 10 * column.filled < 9 * table.rows() && 4 * column.distinct < column.filled;
+        (column.kind == Kind::Text || numbers)
+            && !column.time
             && column.distinct > 1
-            && [choices, places, contests].iter().all(|used| !used.contains(&column.at))
+            && [choices, votes, places, contests].iter().all(|used| !used.contains(&column.at))
     };
     let mut unread = table.columns.iter().filter(is_unread).filter(|_| !proposal.judged.facts.ballots);
     let column = if votes.is_empty() {
@@ -201,7 +252,10 @@ fn unread(table: &Table, proposal: &Proposal) -> Option<Doubt> {
                 && 2 * column.distinct > table.rows()
         })
     } else {
-        unread.find(|column| may_name_offices(column) && groups_rivals(table, proposal, column))
+        unread.find(|column| {
+            may_name_offices(column)
+                && (groups_rivals(table, proposal, column) || divides(&proposal.judged.facts, column))
+        })
     }?;
     let apart = if votes.is_empty() { Change::PlacesApart(Vec::new()) } else { Change::by(column) };
     Some(names_contests(column, Change::None, apart))
@@ -214,6 +268,20 @@ fn may_name_offices(column: &Column) -> bool {
         && !column.by_sex()
         && !texts().all(words::is_flag)
         && !parties::are_parties(texts())
+}
+
+/// Whether a column divides both the places and the choices of some contests, as districts do: each has one value of it, and the contest has several.
+fn divides(facts: &Facts, column: &Column) -> bool {
+    let list = || facts.list.iter().filter(|fact| fact.figure > 0 && facts.is_choice(fact)).take(LOOKED_AT);
+    // How many there are of something in all contests, and how many with each value.
+    let count = |of: fn(&Fact) -> u32| {
+        let with: FxHashSet<_> =
+            list().map(|fact| (fact.contest, of(fact), column.name_code(fact.row as usize))).collect();
+        (with.iter().map(|(contest, one, _)| (contest, one)).collect::<FxHashSet<_>>().len(), with.len())
+    };
+    let [(contests, parts), (choices, standing), (places, voting)] =
+        [count(|_| 0), count(|fact| fact.choice), count(|fact| fact.place)];
+    parts > contests && standing == choices && 10 * voting < 11 * places && places > 2 * parts && choices > parts
 }
 
 /// Whether a column puts the choices into groups that stand below each other, and are neither alliances of parties nor the elected and the others.
@@ -245,7 +313,11 @@ fn groups_rivals(table: &Table, Proposal { judged, .. }: &Proposal, column: &Col
         matches!(party.header, Some(Header::Party | Header::List))
             && Groups::by(&[party], table.rows()).tell(column, 120)
     };
-    10 * groups.iter().filter(is_split).count() > groups.len()
+    let size = |(_, groups): (&u32, &BTreeMap<u32, BTreeMap<u32, u128>>)| {
+        groups.values().flat_map(BTreeMap::values).sum::<u128>()
+    };
+    let split = || groups.iter().filter(is_split);
+    (10 * split().count() > groups.len() || 10 * split().map(size).sum::<u128>() > groups.iter().map(size).sum())
         && (10 * all <= 11 * runs.len() || vote_alike(&judged.facts, |fact| value(fact.row)) == Some(true))
         && !table.columns.iter().any(is_alliance)
 }

@@ -9,6 +9,9 @@ use crate::table::Table;
 /// So many rows are looked at.
 const ROWS: usize = 5000;
 
+/// With two choices in a place, half of the neighbours agree.
+const AGREED: usize = 45;
+
 /// A figure with its share.
 #[derive(Clone, Copy)]
 struct Share {
@@ -38,17 +41,25 @@ impl Share {
 }
 
 /// In how many of a hundred neighbouring rows the figures are to each other as some shares are. Others lie where one place ends and the next begins.
+fn agreement_of(shares: &Column, figures: &Column) -> usize {
+    let rows: Vec<_> =
+        (0..shares.cells.len().min(ROWS)).filter_map(|row| Share::of(figures.number(row), shares.text(row))).collect();
+    let held = || rows.windows(2).filter(|pair| pair[0].fits(pair[1]));
+    let digits = held()
+        .filter(|pair| pair[0].figure != pair[1].figure)
+        .filter_map(|pair| pair.iter().map(|share| share.size / share.off / 4).min()?.checked_ilog2());
+    if digits.sum::<u32>() > 11 { 100 * held().count() / (rows.len() - 1) } else { 0 }
+}
+
+/// The same of the shares that agree best.
 pub(crate) fn agreement(table: &Table, figures: &Column) -> usize {
-    let agreement = |shares: &Column| {
-        let rows: Vec<_> =
-            (0..table.rows().min(ROWS)).filter_map(|row| Share::of(figures.number(row), shares.text(row))).collect();
-        let held = || rows.windows(2).filter(|pair| pair[0].fits(pair[1]));
-        let digits = held()
-            .filter(|pair| pair[0].figure != pair[1].figure)
-            .filter_map(|pair| pair.iter().map(|share| share.size / share.off / 4).min()?.checked_ilog2());
-        if digits.sum::<u32>() > 11 { 100 * held().count() / (rows.len() - 1) } else { 0 }
-    };
-    table.columns.iter().filter(|column| column.kind == Kind::Share).map(agreement).max().unwrap_or(0)
+    let shares = table.columns.iter().filter(|column| column.kind == Kind::Share);
+    shares.map(|shares| agreement_of(shares, figures)).max().unwrap_or(0)
+}
+
+/// Whether a column holds the shares of these figures.
+pub(crate) fn are_of(shares: &Column, figures: &Column) -> bool {
+    agreement_of(shares, figures) > AGREED
 }
 
 /// Whether most of these figures, each the only one of its choice, have rivals whose shares are of other totals and make far more than 100 % with theirs.
@@ -80,5 +91,5 @@ pub(crate) fn taken_of<'t>(table: &Table, columns: &[&'t Column]) -> Option<&'t 
     let mut all: Vec<_> = columns.iter().map(|column| (agreement(table, column), *column)).collect();
     all.sort_by_key(|(agreement, _)| *agreement);
     let (best, column) = all.pop()?;
-    (best > 45 && all.last().is_none_or(|(next, _)| next + 5 < best)).then_some(column)
+    (best > AGREED && all.last().is_none_or(|(next, _)| next + 5 < best)).then_some(column)
 }

@@ -6,7 +6,7 @@ use saylau_tally::message::{Message, say};
 
 pub use self::reading::{Contest, Reading};
 use crate::column::{Column, Columns, Figure, Kind};
-use crate::forms::{Proof, Proposal};
+use crate::forms::{Proof, Proposal, Votes};
 use crate::grid::{Aside, Class};
 use crate::laws::{Change, Judged, judge};
 use crate::objections::{cautions, objection};
@@ -37,6 +37,9 @@ pub struct Question<'t> {
 
 /// The most readings that a question shows.
 const SHOWN: usize = 3;
+
+/// More people than there are.
+const PEOPLE: u64 = 10_000_000_000;
 
 /// Reads a table, or asks.
 pub fn read(table: &Table) -> Verdict<'_> {
@@ -189,7 +192,9 @@ fn why(table: &Table, proposal: &Proposal) -> Option<Message> {
     if judged.open.is_some() {
         return judged.open.clone();
     }
-    if judged.contests.iter().any(|contest| contest.options.iter().any(|(_, votes)| *votes == u64::MAX)) {
+    // Shares of companies may give more votes than there are people, but then more than a name has to say that they are votes.
+    let most = if proposal.votes == Votes::Election { PEOPLE } else { u64::MAX };
+    if judged.contests.iter().any(|contest| contest.options.iter().any(|(_, votes)| *votes >= most)) {
         return Some(say!("Its figures are larger than any number of votes."));
     }
     // So many in one contest, and nobody ahead: something tells contests apart.
@@ -290,7 +295,7 @@ fn figures(judged: &Judged) -> Vec<Vec<u64>> {
     all
 }
 
-/// Whether two results differ in who leads, or by a hundredth of a contest's votes.
+/// Whether two results differ in who leads, by half of the lead, or by a hundredth of a contest's votes.
 fn differ(one: &Judged, other: &Judged) -> bool {
     /// The contest, who leads in it, and all votes.
     type Result = (String, String, Vec<u64>);
@@ -312,7 +317,10 @@ fn differ(one: &Judged, other: &Judged) -> bool {
     let (one, other) = (contests(one), contests(other));
     let apart = |(one, other): (&Result, &Result)| {
         let all: u128 = one.2.iter().map(|votes| u128::from(*votes)).sum();
-        one.1 != other.1 || one.2.iter().zip(&other.2).any(|(one, other)| 100 * u128::from(one.abs_diff(*other)) > all)
+        let [lead, other_lead] = [one, other].map(|(.., votes)| votes[0] - votes[1]);
+        one.1 != other.1
+            || lead.min(other_lead) < lead.abs_diff(other_lead)
+            || one.2.iter().zip(&other.2).any(|(one, other)| 100 * u128::from(one.abs_diff(*other)) > all)
     };
     one.len() != other.len() || one.iter().zip(&other).any(apart)
 }

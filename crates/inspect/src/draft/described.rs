@@ -244,6 +244,8 @@ pub(crate) fn says(table: &Table, reading: &Reading) -> Vec<Message> {
         None
     } else if reading.facts.ballots {
         Some(say!("each row is a ballot, and {names} says what was chosen"))
+    } else if roles.votes.is_empty() && roles.choices.len() == 1 {
+        Some(say!("each row is a place, and {names} is the only choice"))
     } else if roles.votes.is_empty() {
         let (first, last) = (headed(&roles.choices[..1]), headed(&roles.choices[roles.choices.len() - 1..]));
         let columns = roles.choices.len();

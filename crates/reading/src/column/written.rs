@@ -40,7 +40,7 @@ pub(super) fn written(text: &str) -> Written {
             Written::Text
         };
     }
-    if let Some(number) = groups(text, &[' ', ',', '\'', '’']) {
+    if let Some(number) = groups(text, &[' ', ',', '\'', '’']).or_else(|| lakhs(text)) {
         return Written::Whole(number);
     }
     if let Some(number) = groups(text, &['.']) {
@@ -99,6 +99,14 @@ fn groups(text: &str, marks: &[char]) -> Option<u64> {
         more = true;
     }
     more.then_some(number)
+}
+
+/// A number as it is written in India: `1,41,99,375`.
+fn lakhs(text: &str) -> Option<u64> {
+    let parts: Vec<&str> = text.split(',').collect();
+    let [first, pairs @ .., last] = &parts[..] else { return None };
+    let fits = (1..3).contains(&first.len()) && pairs.iter().all(|pair| pair.len() == 2) && last.len() == 3;
+    digits(&parts.concat()).filter(|_| fits)
 }
 
 /// The whole number that a program wrote with all its digits: `1.1289335E7`.

@@ -146,8 +146,8 @@ impl<'t> Reader<'t, '_> {
         if first.len() < 2 || 10 * contests.with(names).count() < 9 * rows || alone(contests) {
             return None;
         }
-        let others = self.table.columns.iter().filter(|column| column.at != ranks.at && column.distinct > 1);
-        let several = |groups: &Groups| is_rank(&ranks) || 3 * groups.count() <= rows;
+        let others = columns().filter(|column| column.at != ranks.at && column.distinct > 1);
+        let several = |groups: &Groups| 3 * groups.count() <= if is_rank(&ranks) { 2 * rows } else { rows };
         let telling =
             others.map(|column| (contests.and(column), column)).filter(|(groups, _)| several(groups) && alone(groups));
         telling.min_by_key(|(groups, _)| groups.count()).map(|(_, column)| column)

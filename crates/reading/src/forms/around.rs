@@ -135,10 +135,15 @@ impl<'t> Reader<'t, '_> {
                 || 5 * (1..rows).filter(|&row| column.name_code(row) != column.name_code(row - 1)).count() < rows
                 || Groups::by(&[column], rows).are_sorted()
         };
-        let kept: Vec<&Column> = contests.iter().copied().filter(stays).collect();
-        let several = Groups::by(&kept, rows).and(party).several(|row| names.of[row]);
-        // Independents are several.
-        if !kept.is_empty() && 6 * several.iter().filter(|several| **several).count() < several.len() {
+        let one_each = |kept: &Vec<&Column>| {
+            let several = Groups::by(kept, rows).and(party).several(|row| names.of[row]);
+            // Independents are several.
+            !kept.is_empty() && 6 * several.iter().filter(|several| **several).count() < several.len()
+        };
+        // Where rows are in no order, nothing stays, and traits have few values.
+        let kept = [usize::MAX, 9]
+            .map(|many| contests.iter().copied().filter(|column| stays(column) || column.distinct >= many).collect());
+        if let Some(kept) = kept.into_iter().find(one_each) {
             *contests = kept;
         }
     }
@@ -154,8 +159,13 @@ impl<'t> Reader<'t, '_> {
                 continue;
             }
             let again = !Groups::by(places, rows).with(&Groups::by(contests, rows)).with(names).tell(column, 101);
-            // An hour at which somebody's votes came in is no election.
-            if again || Word::Year.heads(&column.name) || (!column.hours() && own_choices(names, column, rows)) {
+            // An hour at which somebody's votes came in is no election, and neither is a year of birth, which changes from row to row.
+            let stays =
+                || 2 * (1..rows).filter(|&row| column.name_code(row) != column.name_code(row - 1)).count() < rows;
+            if again
+                || Word::Year.heads(&column.name)
+                || (!column.hours() && own_choices(names, column, rows) && stays())
+            {
                 contests.push(column);
             }
         }
@@ -176,6 +186,42 @@ impl<'t> Reader<'t, '_> {
             *contest = name.unwrap_or(contest);
         }
         contests.dedup_by_key(|column| column.at);
+    }
+
+    /// Rows that are added up are of different places, and these may be sums of each other. So what tells them apart names places, whatever it's called.
+    pub(super) fn more_places(&self, around: &mut Around<'t>, votes: &Column, contests: &Groups, names: &Groups) {
+        let rows = self.table.rows();
+        let may_name = |column: &&Column| {
+            matches!(column.kind, Kind::Text | Kind::Figure)
+                && column.at != votes.at
+                && column.header.is_none()
+                && column.account.is_none()
+                && (3..rows / 2 + 1).contains(&column.distinct)
+                && !(column.time || column.is_round() || is_stage(column) || self.is_read(around, column))
+        };
+        let others: Vec<&Column> = self.table.columns.iter().filter(may_name).collect();
+        if others.is_empty() {
+            return;
+        }
+        let known = Groups::by(&[&around.places[..], &around.parties].concat(), rows).with(contests).with(names);
+        let parts = |column: &Column| known.and(column).count();
+        let tells = |column: &&Column| 2 * parts(column) > 3 * known.count();
+        // Rows with the same figure are copies.
+        if !tells(&votes) {
+            return;
+        }
+        let has_rivals = |column: &&Column| {
+            let rivals = Groups::by(&[column], rows).several(|row| names.of[row]);
+            2 * rivals.iter().filter(|several| **several).count() > rivals.len()
+        };
+        // Numbers of places come again with most choices, as figures do not.
+        let names = |column: &&Column| {
+            column.kind == Kind::Text
+                || column.coded()
+                || (column.distinct * known.count() < 4 * rows && 10 * parts(column) > 9 * rows)
+        };
+        let others = others.into_iter().rev().filter(names).filter(has_rivals);
+        around.places.extend(others.max_by_key(|column| parts(column)).filter(tells));
     }
 
     /// Whether a column names the choice, or what stands around it.

@@ -146,7 +146,19 @@ fn ballots<'t>(
     let says = say!("a row is a ballot, and “{}” says what was chosen", column.name);
     let roles = Roles { choices: vec![column.at], contests: positions(headed), ..Roles::default() };
     let mut proposal = Proposal::new(proof, Votes::Ballots, says, roles, Gathered { facts, aside, missing: (0, None) });
-    if proof == Proof::Shape {
+    // Candidates are named in lists of donations and posts, too. A ballot says little but where it was cast.
+    let is_other = |other: &&Column| {
+        other.at != column.at
+            && matches!(other.kind, Kind::Text | Kind::Share)
+            && other.header.is_none()
+            && !other.time
+            && !other.coded()
+    };
+    let lists = !numbered
+        && !ranked
+        && column.header == Some(Header::Choice)
+        && table.columns.iter().filter(is_other).count() > 1;
+    if proof == Proof::Shape || lists {
         proposal.why = Some(say!("No header says it."));
     }
     Some(proposal)

@@ -100,7 +100,18 @@ impl Doubts<'_, '_> {
         if alone && self.is_within(second, first) {
             return Some(say!("“{}” is never more than “{}”, so it may be a part of it.", second.name, first.name));
         }
-        if are_no_names(first, second) {
+        if proof < Proof::Sums
+            && 200 * second.whole() < first.whole()
+            && !self.table.has(&[Account::Valid, Account::Invalid])
+        {
+            return Some(say!("They add up to no stated figure and look like lines of an account."));
+        }
+        // A name may hold a word of elections, but then it has several words, and the last begins with a capital.
+        let is_label = |column: &Column| {
+            !words::is_name(&column.name)
+                && column.name.rsplit_once(' ').is_none_or(|(_, last)| last.starts_with(char::is_lowercase))
+        };
+        if are_no_names(first, second) || (is_label(first) && is_label(second)) {
             return Some(say!("“{}” and “{}” don't look like names.", first.name, second.name));
         }
         let electors =

@@ -25,6 +25,16 @@ pub(super) fn counts_many(table: &Table, columns: &[&Column]) -> bool {
     (0..table.rows()).any(|row| columns.sum_in(row) > SEATS) || all() > 20 * SEATS
 }
 
+/// Whether a column is to the smaller ones among `others` what ballots are to votes: never less than their sum, which makes so many `twentieths` of it.
+pub(crate) fn bounds(column: &Column, others: &[&Column], twentieths: u128) -> bool {
+    let smaller: Vec<&Column> = others.iter().copied().filter(|other| other.whole() < column.whole()).collect();
+    let rows = column.cells.len();
+    rows > 3
+        && smaller.len() > 1
+        && 20 * smaller.whole() >= twentieths * column.whole()
+        && (0..rows).all(|row| smaller.sum_in(row) <= column.number(row))
+}
+
 /// Whether the name of the file says that votes are counted, the rows are places, and the headers are nothing but names: no word of them speaks of anything
 /// else, and none is a number, as ages are.
 pub(super) fn by_file(table: &Table, columns: &[&Column]) -> bool {
@@ -42,9 +52,13 @@ pub(super) fn by_file(table: &Table, columns: &[&Column]) -> bool {
             || matches!(column.header, Some(Header::Place | Header::Contest))
             || (before(column) && (column.name.is_empty() || column.coded()))
     };
+    let is_other = |column: &Column| column.kind == Kind::Text && column.header.is_none();
+    // A table of votes holds little else.
+    let is_plain = || table.columns.iter().filter(|column| is_other(column)).count() < columns.len() + 3;
     table.counts == Some(Counts::Votes)
         && table.columns.iter().any(names_rows)
         && columns.iter().all(is_name)
+        && is_plain()
         && counts_many(table, columns)
 }
 
@@ -67,7 +81,8 @@ pub(super) fn are_parties(columns: &[&Column]) -> bool {
         let texts = || names.iter().map(String::as_str);
         (names.len() > 2 && parties::are_parties(texts())) || parties::are_people(texts())
     };
-    (names.iter().all(|name| words::is_name(name) || parties::is_party(name)) && known(&names))
+    (10 * names.iter().filter(|name| !words::is_name(name) && !parties::is_party(name)).count() < names.len()
+        && known(&names))
         || (2 * beside.len() > columns.len() && known(&beside))
 }
 

@@ -1,14 +1,14 @@
 //! Several contests side by side, each below a heading of its own, with the same choices.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_tally::message::say;
 
 use super::doubts::lacks_losers;
 use super::places::read;
-use super::sides::{Group, Is, Side, sides};
+use super::sides::{Group, Is, Side, put, sides, vote_alike};
 use super::{Proof, Proposal};
-use crate::column::{Column, Kind};
+use crate::column::{Code, Column, Columns, Kind};
 use crate::table::Table;
 use crate::words::{self, Account, Header, Word};
 
@@ -91,6 +91,80 @@ pub(super) fn in_turn(figures: &[&Column], kinds: &[Is]) -> Option<Vec<String>> 
         turn(first).chain([total]).for_each(|at| of[at].clone_from(&figures[total].name));
     }
     (figures[both[0].1].name != figures[both[1].1].name).then_some(of)
+}
+
+/// Contests whose columns have the same names but for a first or a last word: `SPD_1` and `SPD_2`, `list_ash` and `district_ash`. The columns of one make
+/// a stated sum. So do those of each other one, or about as many vote in it. What was `found` without these words may show that they are votes.
+pub(super) fn tagged<'t>(figures: &[&'t Column], kinds: &[Is], found: &[Side]) -> Option<Side<'t>> {
+    let is_open = |(column, kind): &(&&Column, &Is)| {
+        column.kind == Kind::Figure && matches!(kind, Is::Open | Is::Code(Code::Maybe))
+    };
+    let open: Vec<&Column> = figures.iter().zip(kinds).filter(is_open).map(|(column, _)| *column).collect();
+    // Small lists may be numbered alike, and are no contest.
+    let most = open.iter().map(|column| column.whole()).max()?;
+    let total = |group: &Group| {
+        let (size, rows) = (group.columns.whole(), group.columns[0].cells.len());
+        let makes = |total: &&&Column| {
+            50 * total.whole().abs_diff(size) < size
+                && 5 * (0..rows)
+                    .filter(|row| total.number(*row) > 0 && total.number(*row) == group.columns.sum_in(*row))
+                    .count()
+                    > 4 * rows
+        };
+        figures.iter().find(makes).copied().filter(|_| rows > 2 && size > 1000 && 5 * size > most)
+    };
+    [true, false].into_iter().find_map(|last| {
+        let all = by_tag(&open, last);
+        let is_part = |group: &Group| {
+            words::is_way(&group.title) || words::has_total(&group.title) || words::is_of_sex(&group.title)
+        };
+        let together: u128 = all.iter().map(|group| group.columns.whole()).sum();
+        let is_sum = |size: u128| {
+            100 * size.abs_diff(together) < together
+                || (all.len() > 2 && 100 * (2 * size).abs_diff(together) < together)
+        };
+        let sizes = figures.iter().map(|column| column.whole()).chain(all.iter().map(|group| group.columns.whole()));
+        if all.len() < 2 || all.iter().any(is_part) || sizes.into_iter().any(is_sum) {
+            return None;
+        }
+        let totals: Vec<Option<&Column>> = all.iter().map(total).collect();
+        let proven = all[totals.iter().position(Option::is_some)?].clone();
+        let is_proven = |side: &Side| side.known && side.groups[0].columns.whole() == proven.columns.whole();
+        let known = found.iter().any(is_proven)
+            || totals
+                .iter()
+                .flatten()
+                .any(|total| total.account == Some(Account::Valid) || total.header == Some(Header::Votes));
+        let groups = all
+            .into_iter()
+            .zip(totals)
+            .filter(|(group, total)| total.is_some() || vote_alike(&[proven.clone(), group.clone()]));
+        let groups: Vec<Group> = groups.map(|(group, _)| group).collect();
+        (groups.len() > 1).then_some(Side { proof: Proof::Sums, groups, known, spare: None })
+    })
+}
+
+/// The columns of each `last` word, or each first one, that has three names in common with another.
+fn by_tag<'t>(columns: &[&'t Column], last: bool) -> Vec<Group<'t>> {
+    let split = |column: &Column| {
+        let said = words::norm(&column.name);
+        let number = said.trim_end_matches(|letter: char| letter.is_ascii_digit()).len();
+        let at = if last { Some(number).filter(|at| *at < said.len()).or(said.rfind(' ')) } else { said.find(' ') }?;
+        let [one, other] = <[&str; 2]>::from(said.split_at(at)).map(|half| half.trim().to_owned());
+        Some(if last { (other, one) } else { (one, other) })
+    };
+    let (mut groups, mut names) = (Vec::new(), BTreeMap::<String, BTreeSet<String>>::new());
+    for (column, (tag, name)) in columns.iter().filter_map(|column| Some((*column, split(column)?))) {
+        put(&mut groups, &tag, column);
+        names.entry(tag).or_default().insert(name);
+    }
+    names.retain(|tag, names| names.len() > 2 && !words::is_before(tag));
+    groups.retain(|Group { title, .. }| {
+        names
+            .get(title)
+            .is_some_and(|own| names.iter().any(|(tag, others)| tag != title && own.intersection(others).count() > 2))
+    });
+    groups
 }
 
 /// The reading in which every heading is a contest; each column has one.

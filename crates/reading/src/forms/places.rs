@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use saylau_tally::message::say;
 
 use super::doubts::{Doubts, are_namesakes, own_words, same_names, shared_words};
-use super::evidence::{are_rivals, by_file};
-use super::headings::{below_headings, in_turn, totals, years};
+use super::evidence::{are_rivals, bounds, by_file};
+use super::headings::{below_headings, in_turn, tagged, totals, years};
 use super::sides::{Group, Is, Side, sides};
-use super::together::joint;
+use super::together::{joint, one_name};
 use super::{
     Gathered, Proof, Proposal, Roles, Votes, as_many_vote_again, gaps, has_whole, is, is_alike, is_among, positions,
     title, versions,
@@ -67,7 +67,8 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
     let invalid =
         figures.iter().filter(|column| column.account == Some(Account::Invalid)).map(|column| column.whole()).sum();
     let all = open.clone().map(|(column, _)| column.whole()).sum();
-    let first = open.map(|(column, _)| *column).max_by_key(|column| column.whole());
+    let others: Vec<&Column> = open.map(|(column, _)| *column).collect();
+    let first = others.iter().copied().max_by_key(|column| column.whole());
     let most = |beside: &Column| -> u128 {
         let rows = (0..table.rows()).filter(|row| matches!(beside.figure(*row), Figure::Whole(_)));
         rows.filter_map(|row| Some(u128::from(first?.number(row)))).sum()
@@ -80,7 +81,8 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
         let is_party = || Word::Together.is(&column.name) && !may_be_total(column.whole(), all, invalid);
         if !told
             && column.kind == Kind::Figure
-            && ((voters && !table.grouped && column.whole() < most(column)) || is_party())
+            && ((voters && !table.grouped && column.whole() < most(column) && !bounds(column, &others, 17))
+                || is_party())
         {
             *kind = Is::Open;
         }
@@ -97,6 +99,9 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
     let mut found = Vec::new();
     let apart = years(&figures, &kinds).or_else(|| {
         found = sides(&figures, &kinds);
+        if let Some(side) = tagged(&figures, &kinds, &found) {
+            found = vec![side];
+        }
         let proven = found.iter().any(|side| side.proof == Proof::Sums);
         if proven { None } else { totals(&figures, &kinds).or_else(|| in_turn(&figures, &kinds)) }
     });
@@ -468,8 +473,11 @@ pub(super) fn read<'t>(table: &'t Table, figures: &[&'t Column], kinds: &[Is], s
         _ => Votes::Unknown,
     };
     let mut proposal = Proposal::new(proof, votes, says, roles, gathered);
-    let doubts =
-        [joint(&columns, &proposal.judged.facts), proposal.judged.never_meet().filter(|_| columns.whole() > 1000)];
+    let doubts = [
+        joint(&columns, &proposal.judged.facts),
+        one_name(&columns, &proposal.judged.facts),
+        proposal.judged.never_meet().filter(|_| columns.whole() > 1000),
+    ];
     proposal.judged.doubts.extend(doubts.into_iter().flatten());
     // All places vote on one day, and questions come one after another.
     let days = table.columns.iter().find(|column| column.time).map_or(0, |column| column.distinct);

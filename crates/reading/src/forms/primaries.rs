@@ -54,7 +54,7 @@ pub(super) fn primary(
         seats_in(&title(titles, contests.first[contest as usize] as usize).text).is_some_and(|seats| seats > 1)
     };
     let (mut all, mut several) = (0, 0);
-    let (mut holding, mut holding_several) = (0, 0);
+    let (mut holding, mut holding_several, mut perhaps) = (0, 0, false);
     for (contest, parties) in people.iter().filter(|(_, parties)| parties.len() > 1) {
         let with_several = parties.values().filter(|names| has_several(names)).count();
         if !of_several(*contest) {
@@ -73,13 +73,17 @@ pub(super) fn primary(
             parties[at + 1..].iter().any(|other| !one.is_disjoint(other) && own(one, other) && own(other, one))
         });
         // `Other` has several people in every election.
-        if spoilt || (common && (holding > 0 || said == Some(true)) && 2 * with_several > parties.len()) {
-            return Primary::Yes;
+        if spoilt || (common && 2 * with_several > parties.len()) {
+            if holding > 1 || said == Some(true) {
+                return Primary::Yes;
+            }
+            perhaps |= spoilt;
         }
     }
     match 20 * several > 3 * all {
         true if said == Some(true) => Primary::Yes,
         true if 20 * holding_several > 3 * holding && 10 * holding > all => Primary::Perhaps,
+        _ if perhaps => Primary::Perhaps,
         _ => Primary::No,
     }
 }

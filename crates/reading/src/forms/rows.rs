@@ -147,7 +147,7 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
         };
         return reader.read(&votes, proof, Votes::Stations).map(beside).into_iter().collect();
     }
-    let places = || reader.read(&votes, proof, names_places(table, &votes)?);
+    let places = || reader.read(&votes, proof, names_places(table, &votes, &choice.named)?);
     if let Some(proposal) = elections_side_by_side(&reader, &votes, proof).or_else(places) {
         return vec![proposal];
     }
@@ -214,17 +214,25 @@ fn total_beside(proposal: &mut Proposal, places: &[&Column], figures: &[&Column]
 }
 
 /// Whether so many columns of votes have names of their own that they are places side by side, and what makes their figures votes.
-fn names_places(table: &Table, votes: &[&Column]) -> Option<Votes> {
+fn names_places(table: &Table, votes: &[&Column], choices: &[&Column]) -> Option<Votes> {
     let shared = shared_words(votes.get(..).filter(|votes| votes.len() >= PLACES)?);
     let of_votes =
         words::header(&shared) == Some(Header::Votes) || words::header_account(&shared) == Some(Account::Valid);
     let own: Vec<String> = votes.iter().map(|column| own_words(&column.name, &shared)).collect();
     // Questions and days differ by their numbers alone.
     let letters: BTreeSet<String> = own.iter().map(|own| own.replace(char::is_numeric, "")).collect();
-    let named = own.iter().all(|own| own.chars().any(char::is_alphabetic) && words::is_name(own))
+    let named = 10 * own.iter().filter(|own| !(own.chars().any(char::is_alphabetic) && words::is_name(own))).count()
+        < own.len()
         && 3 * letters.len() > own.len();
     let by = if of_votes { Votes::Header } else { Votes::Election };
-    ((of_votes || table.counts == Some(Counts::Votes)) && named).then_some(by)
+    // Only ballots are spoilt.
+    let spoilt = || {
+        choices
+            .iter()
+            .flat_map(|column| &column.texts)
+            .any(|text| words::account(text) == Some(Account::Invalid) && !Word::Unclear.is(text))
+    };
+    ((of_votes || table.counts == Some(Counts::Votes) || spoilt()) && named).then_some(by)
 }
 
 /// Elections side by side, told apart by their years or rounds: `votes_2016` and `votes_2020`.
@@ -364,7 +372,11 @@ impl<'t> Reader<'t, '_> {
     }
 
     /// The rows without a name whose line of a protocol stands in another column, such as `Registered Voters`.
-    fn lines(&self, called: &[&Column], nameless: impl Fn(usize) -> bool) -> BTreeSet<u32> {
+    fn lines(&self, called: &[&Column]) -> BTreeSet<u32> {
+        if called.iter().any(|column| column.filled == self.table.rows()) {
+            return BTreeSet::new();
+        }
+        let nameless = |row: usize| called.iter().all(|column| column.name_code(row) == 0);
         let rows: Vec<(u32, usize)> = (0..).zip(0..self.table.rows()).filter(|(_, row)| nameless(*row)).collect();
         let others = self.table.columns.iter().filter(|column| {
             column.kind == Kind::Text && column.header.is_none() && !called.iter().any(|one| one.at == column.at)
@@ -390,6 +402,7 @@ impl<'t> Reader<'t, '_> {
         }
         let mut contests = Groups::by(&around.contests, rows);
         let apart_by = self.apart_by(votes[0], &mut contests, &mut around, &names);
+        self.more_places(&mut around, votes[0], &contests, &names);
         let apart =
             || self.ranked_apart(&contests, &names).or_else(|| self.one_of_each_party(&contests, &around, &names));
         let ((apart, parties), places) =
@@ -427,8 +440,7 @@ impl<'t> Reader<'t, '_> {
         }
         let parts = if around.parties.is_empty() { Groups::one(rows) } else { parties };
         let has_choice = |row: usize| !choices[names.of[row] as usize].text.is_empty();
-        let nameless = choices.iter().any(|choice| choice.text.is_empty());
-        let lines = if nameless { self.lines(&called, |row| !has_choice(row)) } else { BTreeSet::new() };
+        let lines = self.lines(&called);
         let (mut aside, missing) = gaps(self.table, votes, has_choice);
         let of_rows =
             (0_u32..).zip(&names.of).take_while(|_| !numbers.is_empty()).filter(|(_, name)| numbers.contains(name));

@@ -9,7 +9,7 @@ use crate::index;
 use crate::laws::Sums;
 
 /// Whether a column says the same beside several choices one after another: how many votes all of them have together.
-pub(super) fn counts_all(column: &Column) -> bool {
+pub(crate) fn counts_all(column: &Column) -> bool {
     let rows: Vec<usize> = (0..column.cells.len()).filter(|&row| column.number(row) > 0).collect();
     2 * rows.chunk_by(|one, next| column.number(*one) == column.number(*next)).count() <= rows.len()
 }

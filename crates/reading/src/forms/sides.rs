@@ -10,6 +10,9 @@ use crate::parties;
 use crate::sums::{self, Sum};
 use crate::words::{self, Account, Header, Word};
 
+/// So many rows, and so many columns to begin with, are tried for a sum that is not exact.
+const TRIED: usize = 100;
+
 /// What a column of figures is, as far as its header or its numbers say it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Is {
@@ -26,6 +29,7 @@ impl Is {
 }
 
 /// Columns that are the choices of one contest.
+#[derive(Clone)]
 pub(super) struct Group<'t> {
     pub(super) title: String,
     pub(super) columns: Vec<&'t Column>,
@@ -170,6 +174,9 @@ impl<'t> Figures<'t, '_> {
             .collect();
         let mut larger = larger.into_iter();
         found.retain(|_| !larger.next().unwrap_or(false));
+        // The reasons for which ballots are invalid make a sum as well.
+        let most = found.iter().map(|group| group.size).max().unwrap_or(0);
+        found.retain(|group| group.valid || 50 * group.size > most);
         found.sort_by_key(|group| std::cmp::Reverse((group.valid, !group.above.is_empty(), group.size)));
         found
     }
@@ -297,7 +304,7 @@ impl<'t> Figures<'t, '_> {
         found.extend(by_prefix(&options).map(|groups| Side { proof, groups, known: false, spare: None }));
         found.extend(self.with_invalid(&options).map(|columns| Side::of(proof, columns, false)));
         let rest = within_ballots(&options, self.columns, self.kinds);
-        found.extend(rest.map(|columns| Side::of(proof, columns, false)));
+        found.splice(0..0, rest.map(|columns| Side::of(proof, columns, false)));
         // Ways of voting are no choices.
         found
             .retain(|side| side.groups[0].columns.len() > 1 && !side.groups.iter().all(|group| by_way(&group.columns)));
@@ -338,21 +345,35 @@ impl<'t> Figures<'t, '_> {
     }
 }
 
-/// The columns without the first ones, where all together have more votes than there are ballots, and the rest hasn't: lines of an account in unknown
-/// words stand before the choices.
+/// Where all columns together have more votes than there are ballots, the neighbours among them that nearly make the ballots: codes and lines of an account
+/// in unknown words may stand before them and behind them. Where a voter has several votes, none do.
 fn within_ballots<'t>(columns: &[&'t Column], figures: &[&Column], kinds: &[Is]) -> Option<Vec<&'t Column>> {
-    let stated = figures.iter().zip(kinds).filter(|(_, kind)| kind.account() == Some(Account::Ballots));
-    let stated: Vec<&&Column> = stated.map(|(column, _)| column).collect();
-    let rows = stated.first()?.cells.len();
-    let held = |columns: &[&Column], fits: &dyn Fn(u64, u64) -> bool| {
-        let fits = |row: &usize| stated.iter().all(|ballots| fits(columns.sum_in(*row), ballots.number(*row)));
-        20 * (0..rows).filter(fits).count() > 19 * rows
+    let stated = |account| figures.iter().zip(kinds).filter(move |(_, kind)| kind.account() == Some(account));
+    let ballots = [Account::Valid, Account::Ballots, Account::Total].into_iter().find_map(|account| {
+        stated(account)
+            .map(|(column, _)| *column)
+            .max_by_key(|column| column.whole())
+            .filter(|column| column.whole() > 0)
+    })?;
+    let all = ballots.cells.len();
+    let rows: Vec<usize> = (0..all).step_by(all / TRIED + 1).filter(|row| ballots.number(*row) > 0).collect();
+    let held = |run: &[&Column], fits: fn(u128, u128) -> bool| {
+        20 * rows.iter().filter(|row| fits(run.sum_in(**row).into(), ballots.number(**row).into())).count()
+            > 19 * rows.len()
     };
-    let fits = |columns: &[&Column]| held(columns, &|sum, ballots| sum <= ballots);
-    let first = (0..columns.len().saturating_sub(1)).find(|&first| fits(&columns[first..]))?;
-    // Where a voter has several votes, nothing makes about the ballots.
-    let most = |sum: u64, ballots: u64| 10 * u128::from(sum) >= 9 * u128::from(ballots);
-    (first > 0 && held(&columns[first..], &most)).then(|| columns[first..].to_vec())
+    let longest = |first: usize| {
+        let rest = &columns[first..];
+        let ends: Vec<usize> = (1..=rest.len()).collect();
+        &rest[..ends.partition_point(|end| held(&rest[..*end], |sum, ballots| sum <= ballots))]
+    };
+    let makes = |run: &&[&Column]| {
+        rows.len() > 2 && run.len() > 1 && held(run, |sum, ballots| 20 * sum >= 17 * ballots) && contested(run)
+    };
+    (0..columns.len().min(TRIED))
+        .map(longest)
+        .find(makes)
+        .filter(|run| 10 * columns.whole() > 11 * run.whole())
+        .map(<[_]>::to_vec)
 }
 
 /// The choices below each heading, where the headings are contests: each has several, and about as many vote in all of them.
@@ -381,7 +402,7 @@ fn by_heading(columns: Vec<&Column>) -> Vec<Group<'_>> {
 }
 
 /// Puts a column into the group of this title, or begins one.
-fn put<'t>(groups: &mut Vec<Group<'t>>, title: &str, column: &'t Column) {
+pub(super) fn put<'t>(groups: &mut Vec<Group<'t>>, title: &str, column: &'t Column) {
     match groups.iter_mut().find(|group| group.title == title) {
         Some(group) => group.columns.push(column),
         None => groups.push(Group { title: title.to_owned(), columns: vec![column] }),
@@ -422,7 +443,7 @@ fn by_prefix<'t>(columns: &[&'t Column]) -> Option<Vec<Group<'t>>> {
 }
 
 /// Whether about as many vote in each of these contests, in most places.
-fn vote_alike(groups: &[Group]) -> bool {
+pub(super) fn vote_alike(groups: &[Group]) -> bool {
     let rows = groups[0].columns[0].cells.len();
     let sums = (0..rows)
         .zip(0_u32..)
@@ -503,7 +524,7 @@ fn by_way(columns: &[&Column]) -> bool {
 }
 
 /// Whether columns compete. Where one has nearly all in every row, or they only fall from left to right, they are lines of an account.
-pub(super) fn contested(columns: &[&Column]) -> bool {
+pub(crate) fn contested(columns: &[&Column]) -> bool {
     competes(columns, 9)
 }
 

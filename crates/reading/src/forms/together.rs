@@ -1,6 +1,5 @@
 //! Parties that stand for one candidate together, and have columns for ballots that are marked for several of them.
 
-use rustc_hash::FxHashMap;
 use saylau_tally::message::say;
 
 use crate::column::Column;
@@ -33,17 +32,34 @@ pub(super) fn joint(columns: &[&Column], facts: &Facts) -> Option<Doubt> {
             *one = to;
         }
     }
-    let choice = |at: usize| facts.choices.iter().position(|choice| choice.text == columns[at].name);
-    let mut same = FxHashMap::default();
-    for (at, to) in team.iter().enumerate() {
-        if let (Some(one), Some(other)) = (choice(at), choice(*to)) {
-            for contest in 0..facts.contests.len() {
-                same.insert((index(contest), index(one)), index(other));
-            }
-        }
-    }
     Some(Doubt {
         question: say!("Do parties stand for one candidate together, as “{}” suggests?", columns[first].name),
-        answers: vec![(say!("no, each for itself"), Change::None), (say!("yes"), Change::Join(same))],
+        answers: vec![(say!("no, each for itself"), Change::None), (say!("yes"), join(columns, &team, facts))],
     })
+}
+
+/// `Ann Ash (Democratic)` beside `Ann Ash (Working Families)`: one candidate with a column for each party.
+pub(super) fn one_name(columns: &[&Column], facts: &Facts) -> Option<Doubt> {
+    let person = |column: &Column| {
+        Some(words::key(column.name.strip_suffix(')')?.split_once('(')?.0)).filter(|name| name.contains(' '))
+    };
+    let people: Vec<Option<String>> = columns.iter().map(|column| person(column)).collect();
+    let first = |at: usize| people[..at].iter().position(|other| other.is_some() && *other == people[at]);
+    let team: Vec<usize> = (0..columns.len()).map(|at| first(at).unwrap_or(at)).collect();
+    let again = (0..columns.len()).find(|at| team[*at] != *at)?;
+    Some(Doubt {
+        question: say!(
+            "“{}” stands for several parties. Is it the same person?",
+            columns[again].name.split('(').next()?.trim()
+        ),
+        answers: vec![(say!("no"), Change::None), (say!("yes"), join(columns, &team, facts))],
+    })
+}
+
+/// The votes of each column are those of the one that is listed for it.
+fn join(columns: &[&Column], team: &[usize], facts: &Facts) -> Change {
+    let choice = |at: usize| facts.choices.iter().position(|choice| choice.text == columns[at].name).map(index);
+    let pairs = team.iter().enumerate().filter_map(|(at, to)| choice(at).zip(choice(*to)));
+    let in_contests = |(one, other)| (0..index(facts.contests.len())).map(move |contest| ((contest, one), other));
+    Change::Join(pairs.flat_map(in_contests).collect())
 }

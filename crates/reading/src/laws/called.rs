@@ -9,6 +9,7 @@ use super::places::add;
 use super::regions::Regions;
 use super::{Change, Doubt, Judged, Misfit};
 use crate::facts::{Fact, Facts};
+use crate::index;
 use crate::words::{self, Account};
 
 /// More places without a name are no sums, but places with a name less.
@@ -36,6 +37,20 @@ struct Held {
     right: u64,
     /// How much of it is near to what they make.
     near: u64,
+}
+
+/// Whether a place has a name of its own beside the cell that calls it a total, and fewer votes than another one: `SUM` is the code of Sumter.
+fn is_like_others(facts: &Facts, place: u32) -> bool {
+    let names = &facts.places;
+    let is_own = |at: usize| {
+        let cell = names.cell(place, at);
+        cell.contains(char::is_alphabetic)
+            && !words::has_total(cell)
+            && (0..index(names.count())).all(|other| other == place || names.code(other, at) != names.code(place, at))
+    };
+    let mut sizes = vec![0_u64; names.count()];
+    facts.list.iter().for_each(|fact| add(&mut sizes[fact.place as usize], fact.figure));
+    sizes.iter().any(|size| size / 2 > sizes[place as usize]) && (0..names.columns.len()).any(is_own)
 }
 
 impl Odd {
@@ -92,6 +107,7 @@ impl Odd {
             let other = others.get(&(self.regions[&place].as_slice(), contest, choice)).copied().unwrap_or(0);
             let one = held.entry(place).or_default();
             add(&mut one.size, figure);
+
             if 50 * u128::from(figure.abs_diff(other)) <= u128::from(figure) {
                 add(&mut one.right, figure);
             }
@@ -108,8 +124,11 @@ impl Judged<'_> {
     /// Leaves out what is called a total, and what has no name and is one. What doesn't fit is asked about.
     pub(super) fn called(&mut self, sums: &[Fact]) -> Vec<Fact> {
         let found = sums.iter().map(|fact| fact.place).collect();
-        let Some(odd) = Odd::of(&self.facts, self.written_as(&found), &found) else { return Vec::new() };
+        let Some(mut odd) = Odd::of(&self.facts, self.written_as(&found), &found) else { return Vec::new() };
         let held = odd.held(&self.facts);
+        if odd.called.len() == 1 {
+            odd.called.retain(|place| 2 * held[place].near > held[place].size || !is_like_others(&self.facts, *place));
+        }
         let off: FxHashSet<u32> =
             odd.called.iter().copied().filter(|place| held[place].right < held[place].size / 2).collect();
         let is_sum = |place: &&u32| held[place].size > 0 && held[place].right == held[place].size;

@@ -141,6 +141,7 @@ impl Judged<'_> {
         totals.extend(self.again(known.of(&self.facts)));
         totals.extend(self.levels(known.of(&self.facts)));
         self.twins(known.of(&self.facts));
+        self.alike(known.of(&self.facts));
         self.small_sums(known.of(&self.facts));
         self.remarks();
         self.open = self.like_sums(&totals);

@@ -5,7 +5,7 @@ use saylau_tally::message::{Message, say};
 
 use super::places::Standing;
 use super::{Change, Doubt, Judged};
-use crate::sums::{BIT, of_runs};
+use crate::sums::{BIT, bits, of_runs};
 use crate::words::{self, Word};
 
 /// Tables with more places are written by programs.
@@ -23,6 +23,20 @@ impl Judged<'_> {
             && !(is_station(one.place) && is_station(other.place))
         {
             self.may_be_whole(one.place);
+        }
+    }
+
+    /// Neighbours do not have the same large figures by chance. Those of a region may stand in the row of each of its parts.
+    pub(super) fn alike(&mut self, standings: &[Standing]) {
+        let needed = 14 * BIT + bits(self.facts.places.count() as u64);
+        let again = |pair: &&[Standing]| {
+            (pair[0].contest, pair[0].print) == (pair[1].contest, pair[1].print) && pair[1].weight > needed
+        };
+        let places: FxHashSet<u32> = standings.windows(2).filter(again).map(|pair| pair[1].place).collect();
+        if places.len() > 2 {
+            self.may_not_count(places, |place| {
+                say!("{place} and other places have the same figures as the one before. Are they left out?")
+            });
         }
     }
 

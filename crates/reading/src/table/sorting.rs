@@ -52,6 +52,11 @@ impl<'g> Sorting<'g> {
             .filter(|width| widths[*width] > 0)
             .max_by_key(|width| widths[*width] * (width - 1))
             .unwrap_or(0);
+        // Rows end with their last candidate, and the header has room for those that have most.
+        let header = grid.widths.iter().map(|cells| usize::from(*cells)).find(|cells| *cells >= width);
+        let width = header
+            .filter(|cells| widths[*cells] > 2 && 10 * widths[*cells] > widths[width] && 7 * cells <= 10 * width)
+            .unwrap_or(width);
         let mut sorting = Self { grid, width, filled, others: Vec::new(), blank: grid.blank() };
         let mut body: Vec<usize> = Vec::with_capacity(grid.rows());
         for (row, cells) in grid.widths.iter().enumerate() {

@@ -7,6 +7,7 @@ mod kinds;
 mod no_votes;
 mod objections;
 mod typed;
+mod unexplained;
 mod voters;
 mod written;
 

@@ -1,0 +1,107 @@
+//! What is too little for a question, and is said beside the result.
+
+use saylau_tally::message::{Message, say};
+
+use super::wide::above_all;
+use super::{choices, unexplained};
+use crate::column::{Column, Columns, Kind};
+use crate::forms::{Proposal, contested};
+use crate::table::Table;
+use crate::words::{self, Account, Header, Word};
+
+/// What a person should know, although the reading holds.
+pub(crate) fn cautions(table: &Table, proposal: &Proposal) -> Vec<Message> {
+    if !proposal.roles.votes.is_empty() || proposal.judged.facts.ballots {
+        return [without_poll, second_vote, by_list].iter().filter_map(|caution| caution(table, proposal)).collect();
+    }
+    let first =
+        above_all(table, proposal).filter(|column| column.at == proposal.roles.choices[0] && !table.told.says_votes());
+    let first = first.map(|Column { name, at, .. }| {
+        say!(
+            "“{name}” has more than all others together in every row; if it counts voters, add --column none={}",
+            at + 1
+        )
+    });
+    first.into_iter().chain(left_out(table, proposal)).chain(without_votes(table, proposal)).collect()
+}
+
+/// Figures of about the same size that are called votes too, and are now more, now fewer, are no part of these and not their sum.
+fn second_vote(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let ([at], false) = (&proposal.roles.votes[..], table.told.says_votes()) else { return None };
+    let votes = &table.columns[*at];
+    let leads = |one: &Column, other: &Column| {
+        2 * one.whole() > other.whole()
+            && 10 * (0..table.rows()).filter(|&row| one.number(row) > other.number(row)).count() > table.rows()
+    };
+    let other = table.columns.iter().find(|other| {
+        other.at != *at
+            && other.may_hold_votes()
+            && !words::is_before(&other.name)
+            && leads(other, votes)
+            && leads(votes, other)
+    })?;
+    Some(say!(
+        "“{name}” seems to hold votes too; to count them instead, add --column \"votes={name}\"",
+        name = other.name
+    ))
+}
+
+/// Whether people or their lists win is a matter of law.
+fn by_list(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let people =
+        table.columns.iter().filter(|column| column.header == Some(Header::Choice) && column.kind == Kind::Text);
+    let people = people.map(|column| (column.at + 1).to_string()).collect::<Vec<_>>().join(",");
+    let votes = proposal.roles.votes.iter().map(|at| (at + 1).to_string()).collect::<Vec<_>>().join(",");
+    (!people.is_empty()
+        && !table.has_people_side_by_side()
+        && choices(table, proposal).first()?.header == Some(Header::List))
+    .then(|| {
+        say!("votes are added up by list; to count each candidate, add --column choice={people} --column votes={votes}")
+    })
+}
+
+/// Whoever stands unopposed has no votes to count.
+fn without_poll(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let votes = &table.columns[*proposal.roles.votes.first().filter(|_| proposal.missing.0 > 0)?];
+    let says: Vec<bool> = votes.texts.iter().map(|text| Word::Unopposed.is(text)).collect();
+    let line = table.said(table.lines[votes.cells.iter().position(|cell| says[*cell as usize])?]);
+    Some(say!("seats filled without a poll are not in the result; the first is in line {line}"))
+}
+
+/// Other contests may stand beside the one that a sum proves: columns with names, whose figures compete as votes do.
+fn left_out(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let (choices, mut others) = (choices(table, proposal), unexplained(table, proposal));
+    let all = choices.whole();
+    let sums: Vec<u128> = proposal
+        .judged
+        .contests
+        .iter()
+        .map(|sums| sums.options.iter().map(|(_, votes)| u128::from(*votes)).sum())
+        .collect();
+    let is_rival = |column: &&Column| {
+        let said = format!("{} {}", column.above, column.name);
+        column.at > choices[0].at
+            && words::is_name(&column.name)
+            && !words::is_before(&said)
+            && column.whole() < all
+            && !sums.contains(&column.whole())
+    };
+    others.retain(is_rival);
+    let [first, .., last] = others[..] else { return None };
+    (!table.told.says_votes() && 20 * others.whole() > all && contested(&others)).then(|| {
+        say!("{} more columns, from “{}” to “{}”, are not counted; if they hold the votes of another contest, name them with --column option=…", others.len(), first.name, last.name)
+    })
+}
+
+/// Places with voters and without a single vote may not have reported, which matters where they have more voters than the first is ahead.
+fn without_votes(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let ([contest], choices) = (&proposal.judged.contests[..], choices(table, proposal)) else { return None };
+    let electors = table.columns.iter().find(|column| column.account == Some(Account::Electors))?;
+    let is_empty = |row: &usize| electors.number(*row) > 0 && choices.iter().all(|column| column.number(*row) == 0);
+    let line = table.said(table.lines[(0..table.rows()).find(is_empty)?]);
+    let voters = (0..table.rows()).filter(is_empty).fold(0_u64, |sum, row| sum.saturating_add(electors.number(row)));
+    let mut sums: Vec<u64> = contest.options.iter().map(|(_, sum)| *sum).collect();
+    sums.sort_unstable();
+    let [.., second, first] = sums[..] else { return None };
+    (voters >= first - second).then(|| say!("places with {voters} voters have no votes, the first in line {line}; if they have not reported yet, the lead may change"))
+}

@@ -1,0 +1,185 @@
+//! Objections where a row names a choice and has its votes.
+
+use rustc_hash::FxHashSet;
+use saylau_tally::message::{Message, say};
+
+use super::{Objection, choices, registered, unexplained};
+use crate::column::{Column, Columns, Groups, Kind};
+use crate::forms::{Proposal, counts_all};
+use crate::laws::Sums;
+use crate::shares;
+use crate::table::Table;
+use crate::words::{self, Account, Header, Word};
+
+pub(super) const ALL: &[Objection] = &[
+    same_for_all,
+    repeated,
+    flags,
+    other_votes,
+    other_ways,
+    lacks_rivals,
+    unopposed,
+    two_tables,
+    interleaved,
+    other_totals,
+    registered,
+];
+
+/// A figure that is the same for all choices of a place belongs to the place.
+fn same_for_all(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let Proposal { judged, roles, .. } = proposal;
+    // Two may tie, and do where the table has no other figures.
+    let tied = if unexplained(table, proposal).is_empty() { 2 } else { 1 };
+    let is_flat = |contest: &&Sums| {
+        contest.options.len() > tied
+            && contest.options.iter().all(|(_, votes)| *votes > 500 && *votes == contest.options[0].1)
+    };
+    (2 * judged.contests.iter().filter(is_flat).count() > judged.contests.len())
+        .then(|| say!("“{}” is the same for all choices of a place.", table.columns[roles.votes[0]].name))
+}
+
+/// Large figures that stand in row after row belong to something that has several rows, such as a list with its candidates.
+fn repeated(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Message> {
+    let (votes, rows) = (&table.columns[roles.votes[0]], table.rows());
+    (rows > 5 && judged.classes.is_empty() && votes.whole() > 500 * rows as u128 && counts_all(votes))
+        .then(|| say!("“{}” has the same figure in row after row.", votes.name))
+}
+
+/// `True` and `False` say something of those who stand, as of an incumbent. No question is answered so.
+fn flags(_: &Table, Proposal { judged, .. }: &Proposal) -> Option<Message> {
+    let mut flags = judged.facts.choices.iter().filter(|choice| {
+        Word::Flag.is(&choice.text) && choice.text.contains(char::is_alphabetic) && !words::is_answer(&choice.text)
+    });
+    let (one, other) = flags.next().zip(flags.next()).filter(|_| judged.facts.choices.len() < 6)?;
+    Some(say!("“{}” and “{}” don't look like names.", one.text, other.text))
+}
+
+/// Where people stand side by side, somebody else may have a column of votes that is headed in another way.
+fn other_votes(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let votes = &table.columns[proposal.roles.votes[0]];
+    if !table.has_people_side_by_side() {
+        return None;
+    }
+    let rows: Vec<usize> = (0..table.rows()).collect();
+    let lines: Vec<_> = rows.chunk_by(|one, next| table.lines[*one] == table.lines[*next]).collect();
+    // What is the sum of the votes of its line, or the most of them, says nothing new.
+    let is_new = |column: &Column, rows: &[usize]| {
+        let (own, all) = (column.number(rows[0]), rows.iter().map(|row| votes.number(*row)));
+        let is_sum = u128::from(own) == all.clone().map(u128::from).sum();
+        own > 0 && rows.iter().all(|row| column.number(*row) == own) && !is_sum && Some(own) != all.max()
+    };
+    let is_other = |column: &&Column| {
+        column.at < proposal.roles.choices[0]
+            && column.at != votes.at
+            && column.may_hold_votes()
+            && 20 * lines.iter().filter(|rows| is_new(column, rows)).count() > lines.len()
+    };
+    table
+        .columns
+        .iter()
+        .find(is_other)
+        .map(|column| say!("“{}” seems to hold votes too, and is not counted.", column.name))
+}
+
+/// Votes that were cast in some ways are not all of them, where figures that nothing explains stand beside them. Nor are a few, if only a part of
+/// their header speaks of votes.
+fn other_ways(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let votes = table.at(&proposal.roles.votes);
+    let ways = votes.iter().all(|column| words::is_way(&column.name));
+    let few = votes[0].header.is_none() && votes.whole() < 20 * table.rows() as u128;
+    let has_more = |column: &&Column| {
+        let is_beside = votes.iter().any(|one| one.at.abs_diff(column.at) == 1);
+        ((ways && is_beside) || (few && column.whole() > 20 * votes.whole())) && !counts_all(column)
+    };
+    let other = (ways || few).then(|| unexplained(table, proposal))?.into_iter().find(has_more)?;
+    Some(say!("“{}” seems to hold votes too, and is not counted.", other.name))
+}
+
+/// Where the valid votes stand beside the choices, those that nobody has may not be enough to win most contests.
+fn lacks_rivals(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Message> {
+    let is_stated = |column: &&Column| column.kind == Kind::Figure && !roles.votes.contains(&column.at);
+    let valid = table.counting(Account::Valid).filter(is_stated).min_by_key(|column| column.whole())?;
+    // The figure of a place stands in each of its rows, and counts once.
+    let (mut seen, mut stated) = (FxHashSet::default(), vec![0_u128; judged.facts.contests.len()]);
+    let figures = judged.facts.list.iter().map(|fact| (fact.contest, valid.number(fact.row as usize)));
+    for (contest, figure) in figures.filter(|figure| seen.insert(*figure)) {
+        stated[contest as usize] += u128::from(figure);
+    }
+    let lacks = |Sums { contest, options, .. }: &Sums| {
+        let votes = || options.iter().map(|(_, votes)| u128::from(*votes));
+        let (said, made) = (stated[*contest as usize], votes().sum::<u128>());
+        (said > 2 * made && said > made + votes().max()?).then_some((said, made))
+    };
+    let lacking: Vec<(u128, u128)> = judged.contests.iter().filter_map(lacks).collect();
+    let (said, made) = lacking.first().filter(|_| 2 * lacking.len() > judged.contests.len())?;
+    Some(say!("“{}” says {said} where all choices have {made}, so the winner may be missing.", valid.name))
+}
+
+/// Most votes are cast where somebody stands against somebody else. If not, the contests are cut too fine or the names are those of places.
+fn unopposed(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let contests = || proposal.judged.contests.iter().map(|contest| &contest.options);
+    let all: u128 = contests().flatten().map(|(_, votes)| u128::from(*votes)).sum();
+    let alone: Vec<u128> = contests().filter(|options| options.len() == 1).map(|options| options[0].1.into()).collect();
+    let column = |at: &usize| &table.columns[*at];
+    let of_party = proposal.roles.contests.iter().map(column).any(|column| column.header == Some(Header::Party));
+    let headed = proposal
+        .roles
+        .choices
+        .iter()
+        .map(column)
+        .any(|column| column.header.is_some() || column.kind != Kind::Text || Word::Winner.heads(&column.name));
+    // Nobody may stand against those who hold small offices.
+    let contests = table.at(&proposal.roles.contests);
+    let offices = contests.iter().any(|column| !column.time && !words::is_constituency(&column.name))
+        && contests.iter().all(|column| column.header.is_some() || column.time);
+    let doubtful = !headed || !offices || (of_party && table.primary != Some(true));
+    (doubtful && alone.len() > 10 && 4 * alone.iter().sum::<u128>() > 3 * all)
+        .then(|| say!("In {} contests there would be only one choice.", alone.len()))
+}
+
+/// Two columns of names under one header belong to two tables that are printed side by side.
+fn two_tables(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let names = choices(table, proposal);
+    let again = |one: &&&Column| names.iter().any(|other| other.at > one.at + 1 && other.name == one.name);
+    let name = &names.iter().find(again)?.name;
+    Some(say!("Several of them are called “{name}”."))
+}
+
+/// Where everybody has one row, those of a contest follow each other. A column that changes back and forth among them may only describe people.
+fn interleaved(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let rows = table.rows();
+    let people: usize = proposal.judged.contests.iter().map(|contest| contest.options.len()).sum();
+    let columns = table.at(&proposal.roles.contests);
+    if rows < 30 || (10 * people < 7 * rows && !table.head.is_empty()) || Groups::by(&columns, rows).are_sorted() {
+        return None;
+    }
+    let describes = |column: &&&Column| {
+        let others =
+            Groups::by(&columns.iter().copied().filter(|other| other.at != column.at).collect::<Vec<_>>(), rows);
+        let few = (2..9).contains(&column.distinct) && !column.time && column.header != Some(Header::Party);
+        let changes = (1..rows).filter(|&row| column.name_code(row) != column.name_code(row - 1)).count();
+        few && 4 * changes > rows && (column.header.is_none() || (others.count() > 5 && others.are_sorted()))
+    };
+    let name = &columns.iter().find(describes)?.name;
+    Some(say!(
+        "“{name}” may describe the candidates and not name their contest. If so, leave it out with --column \"none={name}\"."
+    ))
+}
+
+/// Where everybody has one row, the shares of rivals are of one total. Those in a list of winners are not.
+fn other_totals(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Message> {
+    let people: usize = judged.contests.iter().map(|contest| contest.options.len()).sum();
+    let of_votes = |column: &&Column| {
+        column.kind == Kind::Share
+            && (column.name.contains('%')
+                || Word::Share.is_in(&column.name)
+                || shares::are_of(column, &table.columns[roles.votes[0]]))
+            && !words::hints_at_account(&column.name)
+    };
+    let mut all =
+        table.columns.iter().filter(|_| 10 * people > 9 * judged.facts.list.len()).filter(of_votes).peekable();
+    let name = &all.peek()?.name;
+    all.all(|shares| shares::of_other_totals(&judged.facts.list, shares)).then(|| {
+        say!("The shares in “{}” are of different totals, so the rows may belong to different contests.", name)
+    })
+}

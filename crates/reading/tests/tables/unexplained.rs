@@ -1,0 +1,194 @@
+//! Columns whose headers say nothing, and what their cells show all the same.
+
+use crate::objections::{asks, name, table};
+use crate::{is, leaders, results};
+
+/// Figures that vary as votes do, from `least` to nearly twice as many.
+fn votes(least: u64, at: u64) -> u64 {
+    least + (at + 3) * (at + least) * 7919 % 10_007 * least / 10_007
+}
+
+fn sum(least: u64, rows: u64) -> u64 {
+    (0..rows).map(|at| votes(least, at)).sum()
+}
+
+#[test]
+fn digits_are_grouped_in_lakhs() {
+    let text = "Candidate,Votes\nAsha Rao,\"5,12,340\"\nBala Nair,\"4,98,112\"\nChitra Das,\"9,870\"\n";
+    is(&leaders(text), &[("", "Asha Rao", 512_340)]);
+}
+
+#[test]
+fn a_header_in_two_scripts_is_known_by_either() {
+    let text = "票站 Polling station,已登記選民 Registered voters,陳大文,黃小明,廢票 Invalid ballots\nA1,1500,412,380,4\nB2,900,120,301,7\n";
+    is(&leaders(text), &[("", "黃小明", 681)]);
+}
+
+#[test]
+fn the_valid_votes_show_that_rivals_are_missing() {
+    let row = |at| format!("{},{},{},{}", name(at / 2), name(100 + at), votes(300, at), votes(9000, at / 2));
+    asks(&table("Constituency,Candidate,Votes,Valid votes", 12, row), "the winner may be missing");
+}
+
+#[test]
+fn the_votes_of_a_list_are_not_added_for_each_of_its_candidates() {
+    let row = |at: u64| {
+        let list = at / 3;
+        format!(
+            "{},{},{},{}",
+            name(list),
+            ["a", "b", "c"][usize::try_from(at % 3).unwrap_or(0)],
+            name(99 + at),
+            votes(9000, list)
+        )
+    };
+    asks(&table("Party,Zuqi,Xeba,Votes", 18, row), "row after row");
+}
+
+#[test]
+fn nobody_has_more_votes_than_there_are_people() {
+    let text = "Party,Value\nCDU,91234567890\nSPD,81234567890\nFDP,11234567890\n";
+    assert!(results("election-results.csv", text).is_err());
+}
+
+#[test]
+fn a_county_may_be_called_sum() {
+    let row = |at| {
+        let code = if at == 7 { "SUM".to_owned() } else { format!("C{}", name(at)[3..5].to_uppercase()) };
+        format!("{code},{},{},{}", name(at), votes(if at == 2 { 9000 } else { 900 }, at), votes(700, at))
+    };
+    let all = sum(900, 12) - votes(900, 2) + votes(9000, 2);
+    is(&leaders(&table("County code,County,Ann Ash votes,Bo Birch votes", 12, row)), &[("", "Ann Ash votes", all)]);
+}
+
+#[test]
+fn neighbours_with_the_same_figures_are_asked_about() {
+    let row = |at: u64| {
+        let region = at.min(5) + at.saturating_sub(10);
+        format!("{},{},{},{}", name(at), votes(90_000, region), votes(70_000, region), votes(5000, region))
+    };
+    asks(&table("County,Ann Ash votes,Bo Birch votes,Cy Cedar votes", 20, row), "the same figures as the one before");
+}
+
+#[test]
+fn two_constituencies_may_have_one_name() {
+    let row = |at: u64| format!("{},{},{}", name(at / 3 % 29), name(100 + at), votes(9000, at));
+    asks(&table("Constituency,Candidate,Votes", 90, row), "again, with other candidates");
+}
+
+#[test]
+fn a_candidate_may_have_a_column_for_each_party() {
+    let row = |at| {
+        let figures = [500, 600, 200].map(|least| votes(least, at));
+        let [first, second, third] = figures;
+        format!("{},{first},{second},{third},{}", name(at), figures.iter().sum::<u64>())
+    };
+    let header = "Precinct,Ann Ash (Democratic),Bo Birch (Republican),Ann Ash (Working Families),Total votes";
+    asks(&table(header, 10, row), "“Ann Ash” stands for several parties");
+}
+
+#[test]
+fn the_last_word_of_a_header_tells_two_votes_apart() {
+    let row = |at| {
+        let [first, second] = [[900, 700, 200], [610, 930, 260]].map(|all| all.map(|least| votes(least, at)));
+        let cells = first.iter().zip(second).map(|(first, second)| format!("{first},{second}"));
+        format!("{},{},{}", name(at), first.iter().sum::<u64>(), cells.collect::<Vec<_>>().join(","))
+    };
+    let text = table("Precinct,Valid votes,Ash_egy,Ash_lst,Birch_egy,Birch_lst,Cedar_egy,Cedar_lst", 20, row);
+    is(&leaders(&text), &[("egy", "Ash_egy", sum(900, 20)), ("lst", "Birch_lst", sum(930, 20))]);
+}
+
+#[test]
+fn a_year_of_birth_names_no_election() {
+    let row = |at: u64| format!("{},{},{},{}", name(at / 6), name(100 + at), 1950 + at * 7 % 13, votes(900, at));
+    let contests = results("results.csv", &table("Constituency,Candidate,Born,Votes", 120, row));
+    assert_eq!(contests.map(|contests| contests.len()), Ok(20));
+}
+
+#[test]
+fn a_list_of_donations_holds_no_ballots() {
+    let row = |at: u64| {
+        format!(
+            "{},{},{}",
+            ["Ann Ash", "Bo Birch"][usize::from(at.is_multiple_of(3))],
+            name(at % 17),
+            name(50 + at % 7)
+        )
+    };
+    assert!(results("results.csv", &table("Candidate,Donor,Employer", 60, row)).is_err());
+}
+
+#[test]
+fn votes_by_post_are_not_all_votes() {
+    let row = |at: u64| {
+        format!(
+            "{},{},{},{}",
+            name(at / 2),
+            ["Ann Ash", "Bo Birch"][usize::from(at % 2 == 1)],
+            votes(90, at),
+            votes(700, at)
+        )
+    };
+    asks(&table("Precinct,Candidate,Absentee votes,Zuqi", 20, row), "“Zuqi” seems to hold votes too");
+}
+
+#[test]
+fn a_column_that_divides_places_and_candidates_may_name_districts() {
+    let row = |at: u64| {
+        let (precinct, district) = (at / 2, at / 10);
+        let (office, number) =
+            if district < 3 { ("House", (district + 1).to_string()) } else { ("Mayor", String::new()) };
+        format!("{},{office},{number},{},{}", name(precinct), name(100 + 2 * district.min(3) + at % 2), votes(700, at))
+    };
+    let counted = results("results.csv", &table("Precinct,Office,Zuqi,Candidate,Votes", 70, row));
+    assert!(counted.is_err() || counted.is_ok_and(|contests| contests.len() == 4));
+}
+
+#[test]
+fn figures_before_and_behind_the_choices_are_left_out_by_the_ballots() {
+    let row = |at| {
+        let [ash, birch, cedar] = [900, 700, 200].map(|least| votes(least, at));
+        let ballots = ash + birch + cedar + 5 + at * 7 % 11;
+        format!("{},{ballots},{},{ash},{birch},{cedar},{}", name(at), votes(5000, at), votes(4000, at))
+    };
+    let text = table("Precinct,Ballots cast,Zuqi,Ann Ash,Bo Birch,Cy Cedar,Xeba", 30, row);
+    is(&leaders(&text), &[("", "Ann Ash", sum(900, 30))]);
+}
+
+#[test]
+fn a_place_under_an_unknown_header_may_be_the_sum_of_others() {
+    let row = |at: u64| {
+        let (station, least) = (at / 2, [900, 700][usize::from(at % 2 == 1)]);
+        let own = |station: u64| votes(least, station);
+        let figure = if station % 5 == 4 { (station - 4..station).map(own).sum() } else { own(station) };
+        format!(
+            "{},{},{},{figure}",
+            name(station / 5),
+            name(50 + station),
+            ["Ann Ash", "Bo Birch"][usize::from(at % 2 == 1)]
+        )
+    };
+    let all = (0..20).filter(|station| station % 5 != 4).map(|station| votes(900, station)).sum();
+    is(&leaders(&table("County,Zuqi,Candidate,Votes", 40, row)), &[("", "Ann Ash", all)]);
+}
+
+#[test]
+fn rows_may_end_with_their_last_candidate() {
+    let row = |at: u64| {
+        let lists = (0..if at.is_multiple_of(4) { 4 } else { 3 })
+            .map(|list| format!("{},{}", name(100 + 4 * at + list), votes(900 - 200 * list, at)));
+        format!("{},{}", name(at), lists.collect::<Vec<_>>().join(","))
+    };
+    let header = "Constituency,Candidate 1,Votes 1,Candidate 2,Votes 2,Candidate 3,Votes 3,Candidate 4,Votes 4";
+    let contests = results("results.csv", &table(header, 20, row)).expect("every row is a contest");
+    assert_eq!(contests.values().map(Vec::len).sum::<usize>(), 65);
+}
+
+#[test]
+fn inhabitants_make_no_name_of_the_voters() {
+    let row = |at| {
+        let figures = [9000, 4000, 900, 700].map(|least| votes(least, at).to_string());
+        format!("{},{}", name(at), figures.join(","))
+    };
+    asks(&table("Precinct,Zuqi,Registered voters,Ann Ash,Bo Birch", 30, row), "--column \"none=Zuqi\"");
+}
