@@ -283,7 +283,7 @@ pub fn shortened(text: &str) -> String {
 
 /// Whether a cell is a mark on a ballot, or says that there is none.
 pub fn is_mark(cell: &str) -> bool {
-    matches!(cell, "0" | "1" | "x" | "X" | "х" | "Х" | "✓")
+    matches!(cell, "0" | "1" | "x" | "X" | "х" | "Х" | "✓" | "✔" | "+")
 }
 
 #[cfg(test)]

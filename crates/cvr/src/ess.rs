@@ -147,11 +147,14 @@ pub(crate) fn read(
     let of_contests = contest_columns(header);
     let (mut contests, mut cells) = contests(header, &of_contests);
     let members: Vec<usize> = (0..header.len()).filter(|column| !of_contests.contains(column)).collect();
-    let is_sum = |row: &Row| members.first().is_some_and(|&number| is_total(text(row.cell(number))));
+    // The header stands there again where files were put behind each other.
+    let is_header = |row: &Row| header.iter().enumerate().all(|(at, name)| text(row.cell(at)).trim() == name);
+    let is_no_ballot =
+        |row: &Row| members.first().is_some_and(|&number| is_total(text(row.cell(number)))) || is_header(row);
     let mut met = vec![BTreeSet::new(); contests.len()];
     for _ in 0..MET {
         let Some(row) = before.next_row()? else { break };
-        if is_sum(&row) || row.malformed.is_some() {
+        if is_no_ballot(&row) || row.malformed.is_some() {
             continue;
         }
         for (met, cells) in met.iter_mut().zip(&cells) {
@@ -165,7 +168,7 @@ pub(crate) fn read(
     take.begin(&sheet, &members)?;
     let mut answers = Vec::new();
     while let Some(row) = sheet.next_row()? {
-        if is_sum(&row) {
+        if is_no_ballot(&row) {
             continue;
         }
         answers.clear();
@@ -283,6 +286,7 @@ impl Cells {
                     Cell::NoChoice(NoChoice::Overvote) if rank == 1 || (rank == 2 && marks.votes.is_empty()) => {
                         marks.verdict = Some(Verdict::Overvoted);
                     }
+                    Cell::NoChoice(NoChoice::Invalid) if rank == 1 => marks.verdict = Some(Verdict::Invalid),
                     Cell::NoChoice(_) => {}
                     Cell::Choice(choice) => marks.votes.push(Vote { choice, rank, number: 1 }),
                     Cell::Together(at) => {

@@ -62,7 +62,17 @@ pub(crate) fn of(rows: &[Vec<String>]) -> Option<List> {
     let (header, below) = rows.get(titles..)?.split_first().filter(|(header, _)| header.len() > 1)?;
     let goes_on = |row: &&Vec<String>| {
         let is_text = |cell: &String| cell.is_empty() || (is_text(cell) && cell.chars().count() > 1);
-        is_beside(&header[0]) && row.first().is_some_and(String::is_empty) && filled(row) > 1 && row.iter().all(is_text)
+        // Below the name of a candidate stands no other name. A ballot that lacks its number says what others say.
+        let is_chosen = |(column, cell): (usize, &String)| {
+            let numbered = || below.iter().filter(|row| row.first().is_some_and(|first| !first.is_empty()));
+            let others = || numbered().filter_map(|row| row.get(column)).filter(|other| is_marked(other).is_none());
+            others().any(|other| other == cell) && others().any(|other| other != cell)
+        };
+        is_beside(&header[0])
+            && row.first().is_some_and(String::is_empty)
+            && filled(row) > 1
+            && row.iter().all(is_text)
+            && !row.iter().enumerate().any(is_chosen)
     };
     let more = below.iter().take_while(goes_on).count();
     let (above, below_them) = rows.split_at(titles + 1 + more);
@@ -84,13 +94,23 @@ pub(crate) fn of(rows: &[Vec<String>]) -> Option<List> {
 fn is_ballot<'c>(cells: impl Iterator<Item = &'c str>) -> bool {
     let mut filled = cells.map(str::trim).filter(|cell| !cell.is_empty());
     let Some(first) = filled.next() else { return false };
-    !(is_total(first) || (speaks_of_sums(first) && filled.all(is_number)))
+    // A station may be called `Summer Hall`.
+    let are_sums = |cells: Vec<&str>| {
+        cells.iter().all(|cell| is_number(cell))
+            && (cells.len() < 2 || cells.iter().any(|cell| is_marked(cell).is_none()))
+    };
+    !(is_total(first) || (speaks_of_sums(first) && are_sums(filled.collect())))
 }
 
 /// Whether a cell holds words: numbers, days, addresses and keys are none.
 fn is_text(cell: &str) -> bool {
     let digits = cell.chars().filter(char::is_ascii_digit).count();
     cell.chars().filter(|letter| letter.is_alphabetic()).count() > digits && !cell.contains('@')
+}
+
+/// Whether so few of the `filled` cells of a candidate's column are `odd` that they spoil their own ballots, and no others.
+pub(crate) fn is_slip(odd: usize, filled: usize) -> bool {
+    odd == 0 || (odd < filled && odd <= filled.div_ceil(10))
 }
 
 fn is_number(cell: &str) -> bool {
@@ -199,7 +219,8 @@ impl<'r> Beginning<'r> {
     fn marked(&self, free: &[usize]) -> Vec<usize> {
         let holds_marks = |column: usize| {
             let name = self.candidate(column).map(|(_, name)| name);
-            self.cells(column).all(|cell| is_marked(cell).is_some() || Some(cell) == name)
+            let odd = self.cells(column).filter(|cell| is_marked(cell).is_none() && Some(*cell) != name).count();
+            is_slip(odd, self.cells(column).count())
         };
         let all: Vec<usize> = free.iter().copied().filter(|&column| holds_marks(column)).collect();
         let contest = |column: usize| self.candidate(column).map(|(contest, _)| contest);

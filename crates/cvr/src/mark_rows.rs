@@ -3,9 +3,9 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Vote, folded};
+use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Verdict, Vote, folded};
 use super::lists::ONLY;
-use super::words::{is_about_a_voter, is_marked, is_one_of, names_the_choice, no_choice};
+use super::words::{NoChoice, is_about_a_voter, is_marked, is_one_of, names_the_choice, no_choice};
 use saylau_sheets::error::Error;
 use saylau_sheets::sheet::{Row, Sheet, text};
 
@@ -86,7 +86,7 @@ struct Found {
 impl Found {
     fn add(&mut self, columns: &Columns, row: &Row, at: usize) {
         let name = columns.contest.map_or_else(|| ONLY.to_owned(), |column| folded(text(row.cell(column))));
-        let contest = *self.known.entry(name.clone()).or_insert_with(|| {
+        let contest = *self.known.entry(name.to_lowercase()).or_insert_with(|| {
             self.contests.push(Contest {
                 id: name.clone(),
                 name,
@@ -97,11 +97,15 @@ impl Found {
         });
         let marks = self.ballots.entry(columns.key(row, at)).or_default().entry(contest).or_default();
         let choice = folded(text(row.cell(columns.choice)));
-        if no_choice(&choice).is_some() {
+        if let Some(said) = no_choice(&choice) {
+            if said == NoChoice::Invalid {
+                marks.verdict = Some(Verdict::Invalid);
+            }
             return;
         }
         let choices = &mut self.contests[contest].choices;
-        let known = choices.iter().position(|other| other.name == choice);
+        let alike = || choices.iter().position(|other| other.name.to_lowercase() == choice.to_lowercase());
+        let known = choices.iter().position(|other| other.name == choice).or_else(alike);
         let choice = known.unwrap_or_else(|| {
             choices.push(Choice::named(&choice));
             choices.len() - 1

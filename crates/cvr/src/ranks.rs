@@ -4,7 +4,7 @@
 //! few rows, and never in many.
 
 use super::ballot::{Contest, folded};
-use super::lists::candidate;
+use super::lists::{candidate, is_slip};
 use super::table::Columns;
 use super::words::{is_about_a_voter, is_of_ballots, is_one_of};
 
@@ -15,8 +15,9 @@ const ENOUGH: usize = 5;
 pub(crate) fn columns(rows: &[Vec<String>]) -> Option<Columns> {
     let [header, ballots @ ..] = rows else { return None };
     let holds_ranks = |column: &usize| {
-        let mut cells = ballots.iter().filter_map(|row| row.get(*column));
-        !header[*column].is_empty() && !is_of_ballots(&header[*column]) && cells.all(|cell| rank(cell).is_some())
+        let cells = || ballots.iter().filter_map(|row| row.get(*column)).filter(|cell| !cell.is_empty());
+        let odd = cells().filter(|cell| rank(cell).is_none()).count();
+        !header[*column].is_empty() && !is_of_ballots(&header[*column]) && is_slip(odd, cells().count())
     };
     let ranked: Vec<usize> = (0..header.len()).filter(holds_ranks).collect();
     let places = ballots.iter().map(|row| places(ranked.iter().filter_map(|&column| row.get(column))));

@@ -157,6 +157,15 @@ fn every_title_is_whole(path: &str, rows: &[Vec<String>]) -> Result<(), Error> {
         .help(say!("a title with a comma in it belongs in quotes: \"Levy, 2 mills\"")))
 }
 
+/// The header with one more cell, where every row ends with a separator and it doesn't.
+fn widened(mut header: Vec<String>, rows: &[Vec<String>]) -> Vec<String> {
+    let is_longer = |row: &Vec<String>| row.len() == header.len() + 1 && row[header.len()].is_empty();
+    if rows.len() > 1 && rows.iter().all(is_longer) {
+        header.push(String::new());
+    }
+    header
+}
+
 /// Reads every row of a table.
 pub(crate) fn read(system: System, separator: u8, bytes: &Bytes, take: &mut dyn Take) -> Result<(), Error> {
     every_title_is_whole(&bytes.path, &beginning(&bytes.content, separator))?;
@@ -164,7 +173,7 @@ pub(crate) fn read(system: System, separator: u8, bytes: &Bytes, take: &mut dyn 
     let unknown = || Error::internal("a header is not the one it was recognised by");
     let titles = titles(&first);
     let table = &first[titles..];
-    let own = || table.first().cloned().unwrap_or_default();
+    let own = || widened(table.first().cloned().unwrap_or_default(), table.get(1..).unwrap_or_default());
     if system == System::List {
         let first = beginning(&bytes.content, separator);
         let open = |names: &[String], header_rows: usize| {
@@ -175,7 +184,7 @@ pub(crate) fn read(system: System, separator: u8, bytes: &Bytes, take: &mut dyn 
             return mark_rows::read(&columns, open(&first[0], 1)?, open(&first[0], 1)?, take);
         }
         let list = lists::of(&first).ok_or_else(unknown)?;
-        let sheet = open(&list.names, list.header_rows)?;
+        let sheet = open(&widened(list.names.clone(), &first[list.header_rows..]), list.header_rows)?;
         return lists::read(list, sheet, take);
     }
     let (header_rows, names, columns) = match system {

@@ -12,6 +12,8 @@ pub(crate) enum NoChoice {
     Undervote,
     /// Too many were.
     Overvote,
+    /// The ballot is spoilt.
+    Invalid,
 }
 
 /// What stands, as signs alone do, for what would tell how somebody voted.
@@ -29,13 +31,18 @@ pub(crate) fn no_choice(cell: &str) -> Option<NoChoice> {
     match letters(cell).as_str() {
         "n/a" | "notapplicable" | "notonballot" => Some(NoChoice::NotThere),
         "overvote" | "overvoted" | "overvotes" => Some(NoChoice::Overvote),
+        letters if list_words("invalid").any(|word| word == letters) => Some(NoChoice::Invalid),
         letters => list_words("undervote").any(|word| word == letters).then_some(NoChoice::Undervote),
     }
 }
 
 /// The mark, as `[source.marks]` has it, that a cell is where it names no choice.
 pub fn mark(cell: &str) -> Option<&'static str> {
-    no_choice(cell).map(|said| if said == NoChoice::Overvote { "overvoted" } else { "blank" })
+    no_choice(cell).map(|said| match said {
+        NoChoice::Overvote => "overvoted",
+        NoChoice::Invalid => "invalid",
+        NoChoice::NotThere | NoChoice::Undervote => "blank",
+    })
 }
 
 /// Whether a cell hides what would tell ballots apart.

@@ -140,6 +140,8 @@ pub struct Inspected {
     pub delimiter: u8,
     /// Rows before the data that are not empty, notes among them.
     pub header_rows: usize,
+    /// Whether the header has fewer cells than the rows, as where only these end with a separator.
+    pub short_header: bool,
     /// Of those, notes above the header.
     pub notes_above: Vec<OddRow>,
     /// Rows of data, those of totals left out.

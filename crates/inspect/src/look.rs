@@ -152,6 +152,7 @@ impl<'o> Group<'o> {
             unread: self.unread,
             delimiter: self.shape.delimiter,
             header_rows: self.shape.rows_before,
+            short_header: self.shape.before.last().is_some_and(|(_, header)| header.len() < self.shape.width),
             notes_above: self.notes,
             rows,
             totals,

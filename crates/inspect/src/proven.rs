@@ -2,9 +2,10 @@
 //!
 //! Rows that seem to be ballots are counted by their headers, too. Where the two don't agree, the one with a proof counts; without a proof a person is asked.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
+use saylau_columns::column::is_mark;
 use saylau_ingest::{Loaded, Options};
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::forms::{Proof, Votes};
@@ -181,14 +182,14 @@ fn weigh_table(
         reading.says = Message::default();
         return counted(&reading);
     }
-    let crosses = table.columns.iter().filter(|column| column.kind == Kind::Empty && column.texts.len() > 1).count();
+    let crosses = table.columns.iter().filter(|column| has_crosses(table, column)).count();
     let numbered = (crosses > 1 && crosses + 4 > table.columns.len())
         || table.columns.iter().any(|column| column.header == Some(Header::Ballot));
     // So is the column called that holds what each ballot says; candidates stand in it only in other lists.
     let chosen = table.columns.iter().any(|column| words::key(&column.name) == "choice");
     // Whoever says where the votes are isn't asked.
     let described = choices.describe_votes();
-    match (by_headers, verdict) {
+    match (by_headers.and_then(|tally| each_contest_once(&name, tally)), verdict) {
         (Ok(tally), verdict) if described && (of_ballots(&tally.loaded) || matches!(verdict, Verdict::Ask(_))) => {
             Ok(tally)
         }
@@ -253,6 +254,26 @@ fn weigh_table(
             }
         }
     }
+}
+
+/// Whether a column holds nothing but crosses. Ones and zeros may say anything, except at polling stations.
+fn has_crosses(table: &Table, column: &Column) -> bool {
+    let marks =
+        || column.texts[1..].iter().all(|text| is_mark(text)) && (column.kind == Kind::Text || table.has_stations());
+    column.texts.len() > 1 && (column.kind == Kind::Empty || marks())
+}
+
+/// Ballots are counted in the contest that they name, letter by letter.
+fn each_contest_once(file: &str, tally: Tally) -> Result<Tally, TallyError> {
+    let mut known = BTreeMap::new();
+    let mut titles = tally.loaded.election.contests.iter().map(|contest| contest.title.get(Language::English));
+    let again =
+        titles.find_map(|title| Some((known.insert(words::key(title), title).filter(|other| *other != title)?, title)));
+    let Some((one, other)) = again.filter(|_| of_ballots(&tally.loaded)) else { return Ok(tally) };
+    let question = plain(&say!(
+        "Are “{one}” and “{other}” one contest? If so, spell them alike; if not, give them different names."
+    ));
+    Err(DraftError::Unclear { file: file.to_owned(), question, readings: Message::default() }.into())
 }
 
 /// Shareholders and owners may have as many votes as stand beside their ballots.

@@ -453,9 +453,14 @@ fn names_an_option(column: &Column) -> bool {
 fn marks(roles: &mut Roles, columns: &[Column]) {
     // A mark that nobody knows spoils its own row and no more.
     let nearly = |column: &Column| {
-        let (marks, odd): (Vec<_>, Vec<_>) = column.values.iter().partition(|(cell, _)| is_mark(cell));
-        odd.iter().all(|(cell, _)| cell.parse::<u64>().is_err())
-            && 4 * marks.iter().map(|(_, times)| times).sum::<u64>() > 3 * column.filled
+        let marks: u64 = column.values.iter().filter(|(cell, _)| is_mark(cell)).map(|(_, times)| times).sum();
+        let odd = column.filled - marks;
+        // A page or a weight is nearly always 1, and never missing.
+        let has_gaps = column.blank > 0 || column.values.iter().any(|(cell, _)| cell == "0");
+        let is_slip = has_gaps && marks > 0 && odd <= column.filled.div_ceil(10);
+        is_slip
+            || (4 * odd < column.filled
+                && column.values.iter().all(|(cell, _)| is_mark(cell) || cell.parse::<u64>().is_err()))
     };
     let free = |at: &usize| {
         (columns[*at].kind == ColumnType::Marks || nearly(&columns[*at])) && roles.columns[*at].0 == Role::Unknown

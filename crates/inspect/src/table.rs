@@ -6,7 +6,7 @@ use std::path::Path;
 
 use csv::{ByteRecord, ReaderBuilder};
 
-use saylau_columns::words::Word;
+use saylau_columns::words::{self, Word};
 use saylau_tally::finding::ReadAs;
 use saylau_tally::message::{Message, say};
 
@@ -15,8 +15,8 @@ use super::shape::{self, Shape};
 use super::turned::{self, OnItsSide};
 use super::{BYTES, FileRead, InspectOptions, OddRow, OddRows, totals};
 use saylau_columns::cell;
-use saylau_columns::column::{Column, shortened};
-use saylau_columns::headers::{self, Says};
+use saylau_columns::column::{Column, is_mark, shortened};
+
 use saylau_columns::matrix::{At, CELLS_HELD, Matrix};
 use saylau_columns::rows::Rows;
 use saylau_cvr::{BEGINNINGS, Described, ExportFile, describe, is_table};
@@ -102,9 +102,7 @@ pub(super) fn look<'s>(
         let text = Box::new(Cursor::new(head).chain(text));
         return Ok(Looked { name, shape, form: Form::Rows, read_as, stamp, piped, beside: Vec::new(), text });
     }
-    let is_line =
-        |header: &str| matches!(headers::read(header), Some(Says::Account(_) | Says::Part(_) | Says::Ballots));
-    if is_table(&beginning, options.described, is_line) {
+    if is_table(&beginning, options.described, |header| words::header_account(header).is_some()) {
         let opened = Opened { text: Box::new(Cursor::new(head).chain(text)), read_as, stamp };
         return records(paths, Some(opened), &wanted, options)?
             .ok_or_else(|| Error::internal("a file is not what it was recognised as"));
@@ -322,7 +320,9 @@ impl<'o> Reader<'o> {
             }
             let ragged = record.len() != self.width;
             // Rows with hardly a cell filled are notes, if nothing but such rows comes behind them.
-            if (filled * 4 <= self.width || (ragged && filled * 2 <= self.width)) && sparse.len() < NOTES_BELOW {
+            let is_sparse =
+                if ragged { filled * 2 <= self.width } else { filled * 4 <= self.width && !is_marked(&record) };
+            if is_sparse && sparse.len() < NOTES_BELOW {
                 sparse.push((line, record.clone()));
                 continue;
             }
@@ -417,6 +417,11 @@ impl<'o> Reader<'o> {
             matrix,
         }
     }
+}
+
+/// Whether a row holds nothing but marks, as a ballot without a number does.
+fn is_marked(record: &ByteRecord) -> bool {
+    record.iter().map(<[u8]>::trim_ascii).all(|cell| cell.is_empty() || str::from_utf8(cell).is_ok_and(is_mark))
 }
 
 /// Whether a row is a line to sign on, or says in a table of few columns how far the count is.

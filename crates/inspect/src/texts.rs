@@ -1,6 +1,9 @@
 //! What this crate says of mistakes: in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
+    "Are “{one}” and “{other}” one contest? If so, spell them alike; if not, give them different names."
+        "«{one}» мен «{other}» бір дауыс беру ме? Иә болса, атауын бірдей жазыңыз; жоқ болса, оларға әртүрлі атау беріңіз."
+        "«{one}» и «{other}» – одно голосование? Если да, напишите их одинаково; если нет, назовите их по-разному."
     "each row is a place, and {names} is the only choice"
         "әр жол – бір орын, ал жалғыз таңдау – {names}"
         "каждая строка – место, а единственный вариант – {names}"

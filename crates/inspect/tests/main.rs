@@ -10,6 +10,7 @@ mod folder;
 mod formats;
 mod hostile;
 mod lists;
+mod odd_ballots;
 mod profiles;
 mod published;
 mod tally;

@@ -170,6 +170,10 @@ impl Column {
             if matches!(column.account, Some(Account::Ballots | Account::Electors)) {
                 column.header = None; // `Ballots` counts them, `Ballot` numbers them; so with `Electorate`.
             }
+            if Word::Number.is_in(&column.name) && Word::Stations.heads(&column.name) {
+                // `Number of polling stations` names none.
+                (column.header, column.account) = (None, Some(Account::Other));
+            }
             let unknown = column.header.is_none() && column.account.is_none();
             column.numbering = (unknown && column.stays())
                 || column.steps()

@@ -220,7 +220,7 @@ impl Table {
     }
 
     /// Whether a column names polling stations.
-    pub(crate) fn has_stations(&self) -> bool {
+    pub fn has_stations(&self) -> bool {
         self.columns.iter().any(|column| Word::Poll.heads(&column.name))
     }
 

@@ -1,6 +1,9 @@
 //! What this crate asks and notes: in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
+    "Most rows hold 1, 2 and so on, so these may be ranks."
+        "Жолдардың көбінде 1, 2 және әрі қарай сандар тұр, сондықтан бұл басымдық реті болуы мүмкін."
+        "В большинстве строк стоят 1, 2 и так далее, так что это может быть порядок предпочтений."
     "“{}” has more than “{}”. If it holds no votes, leave it out with --column \"none={name}\"."
         "«{}» бағанындағы сан «{}» бағанындағыдан көп. Онда дауыстар болмаса, оны --column \"none={name}\" арқылы алып тастаңыз."
         "В столбце «{}» числа больше, чем в столбце «{}». Если это не голоса, исключите его через --column \"none={name}\"."

@@ -2,16 +2,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use saylau_columns::column::is_mark;
 use saylau_columns::words::Word;
 use saylau_tally::count::Account;
 use saylau_tally::text::Id;
 
 use super::{Ballot, BallotOption};
 use crate::survey::Contest;
-use crate::{Inspected, Role};
+use crate::{Inspected, Layout, Role};
 use saylau_columns::headers::{self, Says};
 use saylau_cvr::ballot::is_write_in;
 use saylau_cvr::words;
+
+/// The marks that a source knows without being told.
+const MARKED: [&str; 3] = ["1", "x", "X"];
 
 /// Headers longer than this make poor identifiers.
 const LONGEST_ID: usize = 40;
@@ -36,7 +40,14 @@ pub(super) fn of_columns(group: &Inspected) -> Ballot {
             column: Some(*position),
         }
     });
-    Ballot { options: options.collect(), ..Ballot::default() }
+    let mut ballot = Ballot { options: options.collect(), ..Ballot::default() };
+    let cells =
+        positions.iter().flat_map(|position| &group.columns[position - 1].values).map(|(cell, _)| cell.as_str());
+    let marked: BTreeSet<&str> = cells.filter(|cell| is_mark(cell) && *cell != "0").chain(MARKED).collect();
+    if group.roles.layout == Layout::Marks && marked.len() > MARKED.len() {
+        ballot.marks.insert("marked", marked.into_iter().map(str::to_owned).collect());
+    }
+    ballot
 }
 
 /// The name in a header: its last part, without the preference behind it.
@@ -72,7 +83,9 @@ pub(super) fn of_ballots(contest: &Contest) -> Ballot {
     let answers = contest.choices.iter().any(|value| headers::read(value) == Some(Says::Yes));
     for value in &contest.choices {
         let account = match headers::read(value) {
-            Some(Says::Account(account) | Says::Part(account)) if !(answers && Word::Refusal.is(value)) => {
+            Some(Says::Account(account) | Says::Part(account))
+                if !(is_name(value) || (answers && Word::Refusal.is(value))) =>
+            {
                 Some(account)
             }
             _ => None,
@@ -96,6 +109,12 @@ pub(super) fn of_ballots(contest: &Contest) -> Ballot {
         contest.alike.iter().filter_map(|(value, usual)| Some((value.clone(), ids.get(usual.as_str())?.clone())));
     ballot.alike = alike.collect();
     ballot
+}
+
+/// Whether a cell is written as a name, and has no meaning as a whole.
+fn is_name(cell: &str) -> bool {
+    saylau_columns::words::account(cell).is_none()
+        && cell.split_whitespace().all(|word| word.starts_with(char::is_uppercase))
 }
 
 /// What stands for a ballot without a choice.

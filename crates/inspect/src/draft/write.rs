@@ -294,7 +294,10 @@ impl Writer {
         self.how_it_is_written(group, choices);
         match group.form {
             Form::Rows => {
-                if group.header_rows != 1 {
+                if by_position(group) {
+                    self.key("skip_rows", &group.header_rows.to_string());
+                    self.line("header_rows = 0  # the header has fewer cells than the rows");
+                } else if group.header_rows != 1 {
                     self.key("header_rows", &group.header_rows.to_string());
                 }
                 self.rows_passed_over(group);
@@ -515,8 +518,8 @@ fn title_above(group: &Inspected) -> Option<&str> {
 
 /// The headers of the columns that are named by their positions; of several columns only their beginnings.
 fn header_in_comment(group: &Inspected, positions: &[usize]) -> String {
-    let by_position = |position: &&usize| column_name(group, **position).parse::<usize>().is_ok();
-    let headers = positions.iter().filter(by_position).map(|position| &group.columns[position - 1].header);
+    let is_numbered = |position: &&usize| column_name(group, **position).parse::<usize>().is_ok();
+    let headers = positions.iter().filter(is_numbered).map(|position| &group.columns[position - 1].header);
     let shown = |header: &String| match header.char_indices().nth(LONGEST_OF_SEVERAL) {
         Some((at, _)) if positions.len() > 1 => format!("{}…", visible(&header[..at])),
         _ => visible(header),
@@ -559,7 +562,12 @@ fn column_name(group: &Inspected, position: usize) -> String {
         && name.chars().count() <= LONGEST_NAME
         && *name == visible(name)
         && !name.contains('\n');
-    if once && plain && group.header_rows > 0 { text(name) } else { position.to_string() }
+    if once && plain && group.header_rows > 0 && !by_position(group) { text(name) } else { position.to_string() }
+}
+
+/// Whether the header is passed over, since marks in rows of another length would be set aside.
+fn by_position(group: &Inspected) -> bool {
+    group.short_header && group.roles.layout == Layout::Marks
 }
 
 /// The name of a file without its folder and its endings.

@@ -30,8 +30,9 @@ pub fn ballot_a_row<'t>(table: &'t Table) -> Vec<Proposal<'t>> {
         _ => false,
     };
     // Ballots have no names: what differs in every row lists people or places.
-    let lists =
-        |column: &Column| column.kind == Kind::Text && unknown(column) && rows > 10 && 10 * column.distinct > 9 * rows;
+    let lists = |column: &Column| {
+        column.kind == Kind::Text && unknown(column) && !column.time && rows > 10 && 10 * column.distinct > 9 * rows
+    };
     if table.has_people_side_by_side()
         || table.columns.iter().any(|column| counts(column) || lists(column))
         || table.lists_who_stands()

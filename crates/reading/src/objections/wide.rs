@@ -8,7 +8,11 @@ use crate::forms::{Proposal, Votes, bounds};
 use crate::table::Table;
 use crate::words::{self, Account, Header};
 
+/// So many rows show whether their figures are ranks.
+const LOOKED_AT: usize = 1000;
+
 pub(super) const ALL: &[Objection] = &[
+    ranks,
     counts_voters,
     above_voters,
     called_votes,
@@ -36,6 +40,19 @@ pub(super) fn above_all<'t>(table: &'t Table, proposal: &Proposal) -> Option<&'t
         && !table.columns.iter().any(bounds)
         && 50 * (0..table.rows()).filter(|row| holds(*row)).count() > 49 * table.rows())
     .then_some(largest)
+}
+
+/// Where nearly every row has 1, 2, 3 and so on, each once, the sums would elect whoever is liked least.
+fn ranks(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let choices = choices(table, proposal);
+    let is_order = |row: &usize| {
+        let mut ranks: Vec<u64> = choices.iter().map(|column| column.number(*row)).filter(|rank| *rank > 0).collect();
+        ranks.sort_unstable();
+        ranks.len() > 1 && ranks.into_iter().zip(1..).all(|(rank, place)| rank == place)
+    };
+    let rows = table.rows().min(LOOKED_AT);
+    (rows > 3 && 2 * (0..rows).filter(is_order).count() > rows)
+        .then(|| say!("Most rows hold 1, 2 and so on, so these may be ranks."))
 }
 
 /// A word within a name decides nothing. It is worth a question where the figures are those of voters too, or where all choices of a contest have one.

@@ -192,3 +192,19 @@ fn inhabitants_make_no_name_of_the_voters() {
     };
     asks(&table("Precinct,Zuqi,Registered voters,Ann Ash,Bo Birch", 30, row), "--column \"none=Zuqi\"");
 }
+
+#[test]
+fn ranks_are_not_added_up() {
+    let row = |at| format!("{},{}", name(at), ["1,2,3", "1,3,2", "2,1,3"][usize::try_from(at % 3).unwrap_or(0)]);
+    asks(&table("Precinct,Ann Ash votes,Bo Birch votes,Cy Cedar votes", 30, row), "may be ranks");
+}
+
+#[test]
+fn two_districts_may_have_as_many_polling_stations() {
+    let row = |at| {
+        let (ash, birch) = (votes(9000, at), votes(7000, at));
+        format!("{},{},{},{ash},{birch}", name(at), 100 + at % 59 * 37 % 211, ash + birch)
+    };
+    let text = table("Region,Number of polling stations,Valid votes,Ann Ash,Bo Birch", 60, row);
+    is(&leaders(&text), &[("", "Ann Ash", sum(9000, 60))]);
+}

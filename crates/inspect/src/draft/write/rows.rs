@@ -16,11 +16,15 @@ impl Writer {
         let mut take = |column: usize, cell: &str| {
             cells.entry(column).or_default().insert(cell.to_owned());
         };
-        for (column, cell) in &group.total_cells {
-            take(*column, cell);
-        }
-        for row in group.below.first.iter().filter(|row| (1..=group.columns.len()).contains(&row.column)) {
-            take(row.column, &row.cell);
+        let totals = group.total_cells.iter().map(|(column, cell)| (*column, cell));
+        let notes = group.below.first.iter().filter(|row| (1..=group.columns.len()).contains(&row.column));
+        // A cell that stands in the data too would take those rows with it.
+        let is_data =
+            |column: usize, cell: &String| group.columns[column - 1].values.iter().any(|(value, _)| value == cell);
+        for (column, cell) in
+            totals.chain(notes.map(|row| (row.column, &row.cell))).filter(|(column, cell)| !is_data(*column, cell))
+        {
+            take(column, cell);
         }
         if let Some((column, without)) = reported::not_reported(group) {
             for cell in &without {
