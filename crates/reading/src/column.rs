@@ -164,16 +164,7 @@ impl Column {
             column.header = Some(Header::Contest);
         }
         if kind == Kind::Figure {
-            if column.header != Some(Header::Votes) && !words::is_header(&column.name) && !column.has_mark() {
-                column.header = None; // `La Liste` is no list where it has figures.
-            }
-            if matches!(column.account, Some(Account::Ballots | Account::Electors)) {
-                column.header = None; // `Ballots` counts them, `Ballot` numbers them; so with `Electorate`.
-            }
-            if Word::Number.is_in(&column.name) && Word::Stations.heads(&column.name) {
-                // `Number of polling stations` names none.
-                (column.header, column.account) = (None, Some(Account::Other));
-            }
+            column.head_figures();
             let unknown = column.header.is_none() && column.account.is_none();
             column.numbering = (unknown && column.stays())
                 || column.steps()
@@ -183,6 +174,20 @@ impl Column {
                 || column.is_constant();
         }
         column
+    }
+
+    /// Some headers mean something else above figures.
+    fn head_figures(&mut self) {
+        if self.header != Some(Header::Votes) && !words::is_header(&self.name) && !self.has_mark() {
+            self.header = None; // `La Liste` is no list where it has figures.
+        }
+        if matches!(self.account, Some(Account::Ballots | Account::Electors)) {
+            self.header = None; // `Ballots` counts them, `Ballot` numbers them; so with `Electorate`.
+        }
+        if Word::Number.is_in(&self.name) && Word::Stations.heads(&self.name) {
+            // `Number of polling stations` names none.
+            (self.header, self.account) = (None, Some(Account::Other));
+        }
     }
 
     /// The same column with other cells.
