@@ -13,6 +13,7 @@ const LOOKED_AT: usize = 1000;
 
 pub(super) const ALL: &[Objection] = &[
     ranks,
+    ages,
     counts_voters,
     above_voters,
     called_votes,
@@ -53,6 +54,19 @@ fn ranks(table: &Table, proposal: &Proposal) -> Option<Message> {
     let rows = table.rows().min(LOOKED_AT);
     (rows > 3 && 2 * (0..rows).filter(is_order).count() > rows)
         .then(|| say!("Most rows hold 1, 2 and so on, so these may be ranks."))
+}
+
+/// Voters by age add up as votes do. Where one range begins behind another, they are no numbers of lists.
+fn ages(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let range = |column: &Column| {
+        let (from, to) = column.name.split_once(['-', '–'])?;
+        from.trim().parse::<u8>().ok().zip(to.trim().parse::<u8>().ok()).filter(|(from, to)| from < to)
+    };
+    let follows =
+        |pair: &&[&Column]| range(pair[0]).zip(range(pair[1])).is_some_and(|(one, next)| one.1.abs_diff(next.0) < 2);
+    let choices = choices(table, proposal);
+    let pair = choices.windows(2).find(follows)?;
+    Some(say!("“{}” and “{}” don't look like names.", pair[0].name, pair[1].name))
 }
 
 /// A word within a name decides nothing. It is worth a question where the figures are those of voters too, or where all choices of a contest have one.

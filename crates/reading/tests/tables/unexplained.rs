@@ -208,3 +208,12 @@ fn two_districts_may_have_as_many_polling_stations() {
     let text = table("Region,Number of polling stations,Valid votes,Ann Ash,Bo Birch", 60, row);
     is(&leaders(&text), &[("", "Ann Ash", sum(9000, 60))]);
 }
+
+#[test]
+fn ages_are_no_names_whatever_they_add_up_to() {
+    let row = |at| {
+        let [young, middle, old] = [900, 700, 400].map(|least| votes(least, at));
+        format!("{},{young},{middle},{old},{}", name(at), young + middle + old)
+    };
+    asks(&table("Precinct,21-29,30-39,40-49,Valid votes", 20, row), "“21-29” and “30-39” don't look like names");
+}
