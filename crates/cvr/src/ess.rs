@@ -9,6 +9,7 @@ use std::collections::{BTreeSet, HashMap};
 
 use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Verdict, Vote, folded};
 use super::ranks;
+use super::table::is_header;
 use super::words::{NoChoice, is_of_ballots, is_total, no_choice};
 use saylau_sheets::error::Error;
 use saylau_sheets::reason::Reason;
@@ -147,10 +148,9 @@ pub(crate) fn read(
     let of_contests = contest_columns(header);
     let (mut contests, mut cells) = contests(header, &of_contests);
     let members: Vec<usize> = (0..header.len()).filter(|column| !of_contests.contains(column)).collect();
-    // The header stands there again where files were put behind each other.
-    let is_header = |row: &Row| header.iter().enumerate().all(|(at, name)| text(row.cell(at)).trim() == name);
+
     let is_no_ballot =
-        |row: &Row| members.first().is_some_and(|&number| is_total(text(row.cell(number)))) || is_header(row);
+        |row: &Row| members.first().is_some_and(|&number| is_total(text(row.cell(number)))) || is_header(row, header);
     let mut met = vec![BTreeSet::new(); contests.len()];
     for _ in 0..MET {
         let Some(row) = before.next_row()? else { break };

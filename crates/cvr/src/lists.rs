@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, folded};
 use super::ess::Cells;
-use super::table::{Columns, answer};
+use super::table::{Columns, answer, is_header};
 use super::words::{
     comes_of_a_form, is_about_a_voter, is_abstention, is_answer, is_beside, is_marked, is_one_of, is_total,
     names_the_choice, no_choice, speaks_of_sums, speaks_of_votes,
@@ -375,9 +375,7 @@ pub(crate) fn read(list: List, mut sheet: Sheet, take: &mut dyn Take) -> Result<
     let mut all: Vec<Answer> = Vec::new();
     let mut most = vec![0; marks.len()];
     while let Some(row) = sheet.next_row()? {
-        let is_above =
-            |above: &Vec<String>| above.iter().enumerate().all(|(at, cell)| text(row.cell(at)).trim() == cell);
-        let is_one = is_ballot(row.cells.iter().map(text)) && !above.iter().any(is_above);
+        let is_one = is_ballot(row.cells.iter().map(text)) && !above.iter().any(|header| is_header(&row, header));
         if !is_one || is_sum(&row, &contests[of_names..], &cells) {
             continue;
         }

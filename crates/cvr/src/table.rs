@@ -166,6 +166,11 @@ fn widened(mut header: Vec<String>, rows: &[Vec<String>]) -> Vec<String> {
     header
 }
 
+/// Whether a row is the header again, as it is where files were put behind each other.
+pub(crate) fn is_header(row: &Row, header: &[String]) -> bool {
+    header.iter().enumerate().all(|(at, name)| text(row.cell(at)).trim() == name)
+}
+
 /// Reads every row of a table.
 pub(crate) fn read(system: System, separator: u8, bytes: &Bytes, take: &mut dyn Take) -> Result<(), Error> {
     every_title_is_whole(&bytes.path, &beginning(&bytes.content, separator))?;

@@ -190,6 +190,11 @@ impl Column {
         }
     }
 
+    /// How many rows have another name than the row before.
+    pub(crate) fn changes(&self) -> usize {
+        (1..self.cells.len()).filter(|&row| self.name_code(row) != self.name_code(row - 1)).count()
+    }
+
     /// The same column with other cells.
     pub(crate) fn with_cells(&self, cells: Vec<u32>) -> Self {
         Self::new(self.at, self.name.clone(), self.above.clone(), cells, self.texts.clone())

@@ -96,9 +96,8 @@ impl<'t> Reader<'t, '_> {
                 continue;
             }
             // A party stands beside each name, and rows are sorted by place.
-            let changes = |code: &dyn Fn(usize) -> u32| (1..rows).filter(|&row| code(row) != code(row - 1)).count();
-            let of_names = changes(&|row| names.of[row]);
-            let beside_each = |column: &Column| 5 * changes(&|row| column.name_code(row)) > 3 * of_names;
+            let of_names = (1..rows).filter(|&row| names.of[row] != names.of[row - 1]).count();
+            let beside_each = |column: &Column| 5 * column.changes() > 3 * of_names;
             let sorted = |other: &&Column| other.at != column.at && other.distinct > 1 && !beside_each(other);
             if names.tell(column, 150) && beside_each(column) && self.table.columns.iter().any(|other| sorted(&other)) {
                 continue;
@@ -132,7 +131,7 @@ impl<'t> Reader<'t, '_> {
         let stays = |column: &&Column| {
             self.table.told.is(column, Header::Contest)
                 || column.time
-                || 5 * (1..rows).filter(|&row| column.name_code(row) != column.name_code(row - 1)).count() < rows
+                || 5 * column.changes() < rows
                 || Groups::by(&[column], rows).are_sorted()
         };
         let one_each = |kept: &Vec<&Column>| {
@@ -160,8 +159,7 @@ impl<'t> Reader<'t, '_> {
             }
             let again = !Groups::by(places, rows).with(&Groups::by(contests, rows)).with(names).tell(column, 101);
             // An hour at which somebody's votes came in is no election, and neither is a year of birth, which changes from row to row.
-            let stays =
-                || 2 * (1..rows).filter(|&row| column.name_code(row) != column.name_code(row - 1)).count() < rows;
+            let stays = || 2 * column.changes() < rows;
             if again
                 || Word::Year.heads(&column.name)
                 || (!column.hours() && own_choices(names, column, rows) && stays())

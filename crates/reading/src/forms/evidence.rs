@@ -27,11 +27,12 @@ pub(super) fn counts_many(table: &Table, columns: &[&Column]) -> bool {
 
 /// Whether a column is to the smaller ones among `others` what ballots are to votes: never less than their sum, which makes so many `twentieths` of it.
 pub(crate) fn bounds(column: &Column, others: &[&Column], twentieths: u128) -> bool {
-    let smaller: Vec<&Column> = others.iter().copied().filter(|other| other.whole() < column.whole()).collect();
+    let whole = column.whole();
+    let smaller: Vec<&Column> = others.iter().copied().filter(|other| other.whole() < whole).collect();
     let rows = column.cells.len();
     rows > 3
         && smaller.len() > 1
-        && 20 * smaller.whole() >= twentieths * column.whole()
+        && 20 * smaller.whole() >= twentieths * whole
         && (0..rows).all(|row| smaller.sum_in(row) <= column.number(row))
 }
 

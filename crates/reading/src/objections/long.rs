@@ -157,7 +157,7 @@ fn interleaved(table: &Table, proposal: &Proposal) -> Option<Message> {
         let others =
             Groups::by(&columns.iter().copied().filter(|other| other.at != column.at).collect::<Vec<_>>(), rows);
         let few = (2..9).contains(&column.distinct) && !column.time && column.header != Some(Header::Party);
-        let changes = (1..rows).filter(|&row| column.name_code(row) != column.name_code(row - 1)).count();
+        let changes = column.changes();
         few && 4 * changes > rows && (column.header.is_none() || (others.count() > 5 && others.are_sorted()))
     };
     let name = &columns.iter().find(describes)?.name;

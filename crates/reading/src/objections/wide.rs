@@ -31,14 +31,14 @@ pub(super) const ALL: &[Objection] = &[
 pub(super) fn above_all<'t>(table: &'t Table, proposal: &Proposal) -> Option<&'t Column> {
     let choices = choices(table, proposal);
     let all = choices.whole();
-    let bounds = |column: &Column| {
+    let states_all = |column: &Column| {
         column.account.is_some_and(|account| account != Account::Other) && 50 * column.whole() >= 49 * all
     };
     let largest = *choices.iter().max_by_key(|column| column.whole())?;
     let holds = |row| 2 * u128::from(largest.number(row)) >= u128::from(choices.sum_in(row));
     (choices.len() > 2
         && !proposal.judged.facts.stated
-        && !table.columns.iter().any(bounds)
+        && !table.columns.iter().any(states_all)
         && 50 * (0..table.rows()).filter(|row| holds(*row)).count() > 49 * table.rows())
     .then_some(largest)
 }
