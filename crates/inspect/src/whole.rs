@@ -1,6 +1,7 @@
 //! Files as tables, and what a reading of these comes to.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::hint::black_box;
 use std::io::Read as _;
 use std::path::{Path, PathBuf};
 
@@ -30,6 +31,9 @@ use crate::draft::{Assumed, Draft, says};
 use crate::profiles::named;
 use crate::tally::Tally;
 use crate::{BYTES, FileRead, InspectOptions, Proven};
+
+/// So many runs of figures are fetched from memory together.
+const AHEAD: usize = 32;
 
 /// Files that were read to their ends.
 pub(crate) struct Whole(Vec<OneFile>);
@@ -387,7 +391,12 @@ fn stations(
     let mut runs: Vec<(usize, &[Fact])> = runs.iter().map(|(place, run)| (name(*place), *run)).collect();
     runs.sort_by_key(|(name, _)| *name);
     let mut stations = Vec::with_capacity(runs.len());
-    for runs in runs.chunk_by(|one, next| one.0 == next.0) {
+    let mut ahead = runs.chunks(AHEAD);
+    for (number, runs) in runs.chunk_by(|one, next| one.0 == next.0).enumerate() {
+        // The runs of a contest lie far apart in memory, which gives many at once as fast as one.
+        for (_, run) in (number % AHEAD == 0).then(|| ahead.next()).flatten().unwrap_or_default() {
+            black_box(run.iter().fold(0, |all, fact| all ^ fact.figure));
+        }
         let (mut votes, mut accounts) = (vec![0_u64; contest.options.len()], BTreeMap::<Account, u64>::new());
         let rows = || runs.iter().flat_map(|(_, run)| run.chunk_by(|one, next| one.row == next.row));
         for (account, column) in of_rows {

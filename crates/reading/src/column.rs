@@ -3,14 +3,15 @@
 mod groups;
 mod written;
 
+use rayon::prelude::*;
 use rustc_hash::FxHashMap;
 
 pub use self::groups::Groups;
 use self::written::{Written, holds_year, is_time, written};
 
-use crate::index;
 use crate::parties;
 use crate::words::{self, Account, Header, Word};
+use crate::{ROWS, index};
 
 /// What a cell says where a figure is expected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -344,7 +345,7 @@ impl Column {
 
     /// The sum of its figures.
     pub fn whole(&self) -> u128 {
-        (0..self.cells.len()).map(|row| u128::from(self.number(row))).sum()
+        (0..self.cells.len()).into_par_iter().with_min_len(ROWS).map(|row| u128::from(self.number(row))).sum()
     }
 
     /// Whether its numbers name something and count nothing, by their order or by a word of the header. `Ida Number` may be a person all the same.

@@ -136,7 +136,7 @@ fn first_preferences(table: &Table) -> Option<Counted> {
     };
     let whom = Groups::by(&table.columns.iter().filter(names).collect::<Vec<_>>(), table.rows());
     let mut times = vec![0_usize; whom.count()];
-    for group in &whom.of {
+    for group in whom.of.iter() {
         times[*group as usize] += 1;
     }
     let several = 2 * times.iter().filter(|times| **times > 1).count() > times.len();

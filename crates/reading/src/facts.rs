@@ -1,10 +1,11 @@
 //! Figures with what they are of: all forms of tables end in these, so that the laws are written once.
 
+use rayon::prelude::*;
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::column::{Column, Groups, Kind};
-use crate::index;
 use crate::words::{self, Account, Word};
+use crate::{ROWS, index};
 
 /// A figure of a place, contest and choice.
 #[derive(Clone, Copy, Debug)]
@@ -143,7 +144,7 @@ impl Facts<'_> {
 
     /// Whether some row holds more than one figure.
     pub fn several_a_row(&self) -> bool {
-        self.list.windows(2).any(|pair| pair[0].row == pair[1].row)
+        self.list.par_windows(2).with_min_len(ROWS).any(|pair| pair[0].row == pair[1].row)
     }
 
     /// Makes a choice of each part of a choice, and names it by both.

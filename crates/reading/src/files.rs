@@ -31,7 +31,7 @@ impl Table {
         let mut groups: Vec<Vec<Self>> = Vec::new();
         let mut before = 0;
         for (grid, name) in files {
-            let lines = grid.lines.last().copied().unwrap_or(0);
+            let lines = grid.last_line();
             let mut table = Self::unfinished(grid, &name);
             if before > 0 {
                 table.move_down(before);

@@ -63,12 +63,49 @@ pub enum Aside {
     Again,
 }
 
+/// The numbers of texts.
+#[derive(Default)]
+struct Codes {
+    long: FxHashMap<Box<[u8]>, u32>,
+    /// Those of short texts, as figures are, by their bytes as one number.
+    short: FxHashMap<u64, u32>,
+}
+
+/// Fewer bytes fit into one number.
+const SHORT: usize = 8;
+
+impl Codes {
+    /// Its bytes and their number. Both ends are taken at once, however far they overlap.
+    fn number(text: &[u8]) -> u64 {
+        let length = text.len();
+        let bytes = match (text.first_chunk().zip(text.last_chunk()), text) {
+            (Some((first, last)), _) => {
+                u64::from(u32::from_le_bytes(*first)) | u64::from(u32::from_le_bytes(*last)) << (8 * (length - 4))
+            }
+            (None, []) => 0,
+            (None, _) => u32::from_le_bytes([text[0], text[length / 2], text[length - 1], 0]).into(),
+        };
+        bytes << 8 | length as u64
+    }
+
+    #[inline]
+    fn get(&self, text: &[u8]) -> Option<u32> {
+        if text.len() < SHORT { self.short.get(&Self::number(text)) } else { self.long.get(text) }.copied()
+    }
+
+    fn insert(&mut self, text: &[u8], code: u32) {
+        if text.len() < SHORT {
+            self.short.insert(Self::number(text), code)
+        } else {
+            self.long.insert(text.into(), code)
+        };
+    }
+}
+
 /// The cells of a column, each text once.
 #[derive(Default)]
 pub(crate) struct Store {
-    codes: FxHashMap<Box<[u8]>, u32>,
-    /// The same for short cells, as figures are, by their bytes as one number.
-    short: FxHashMap<u64, u32>,
+    codes: Codes,
     pub(crate) texts: Vec<Box<str>>,
     pub(crate) cells: Vec<u32>,
     /// The last text, and for each text the one that came after it last.
@@ -77,6 +114,7 @@ pub(crate) struct Store {
 }
 
 impl Store {
+    #[inline]
     pub(crate) fn push(&mut self, row: usize, cell: &[u8]) {
         if cell.is_empty() {
             return;
@@ -84,12 +122,8 @@ impl Store {
         if self.cells.len() != row {
             self.cells.resize(row, 0);
         }
-        if cell.len() < 8 {
-            let bytes = cell.iter().fold(1, |bytes, byte| bytes << 8 | u64::from(*byte));
-            let code = self.short.get(&bytes).copied().unwrap_or_else(|| {
-                let code = self.code_of(cell);
-                *self.short.entry(bytes).or_insert(code)
-            });
+        if cell.len() < SHORT {
+            let code = self.code_of(cell);
             return self.cells.push(code);
         }
         let is = |code: &u32| self.texts.get(*code as usize).is_some_and(|text| text.as_bytes() == cell);
@@ -112,8 +146,9 @@ impl Store {
         self.cells.extend(other.cells.iter().map(|cell| codes.get(*cell as usize).copied().unwrap_or(0)));
     }
 
+    #[inline]
     fn code_of(&mut self, cell: &[u8]) -> u32 {
-        self.codes.get(cell).copied().unwrap_or_else(|| self.add(cell))
+        self.codes.get(cell).unwrap_or_else(|| self.add(cell))
     }
 
     /// Gives a row the cell of the row above.
@@ -124,6 +159,7 @@ impl Store {
     }
 
     /// A text that has not come before, or not written so.
+    #[cold]
     fn add(&mut self, cell: &[u8]) -> u32 {
         if self.texts.is_empty() {
             self.texts.push("".into());
@@ -132,26 +168,29 @@ impl Store {
         let clean = clean(&text);
         let known = match &clean {
             _ if clean.is_empty() => Some(0),
-            Cow::Owned(clean) if clean.as_bytes() != cell => self.codes.get(clean.as_bytes()).copied(),
+            Cow::Owned(clean) if clean.as_bytes() != cell => self.codes.get(clean.as_bytes()),
             _ => None,
         };
         let code = known.unwrap_or_else(|| {
             self.texts.push(clean.as_ref().into());
             let code = index(self.texts.len() - 1);
             if clean.as_bytes() != cell {
-                self.codes.insert(clean.as_bytes().into(), code);
+                self.codes.insert(clean.as_bytes(), code);
             }
             code
         });
-        self.codes.insert(cell.into(), code);
+        self.codes.insert(cell, code);
         code
     }
 
     /// The cells of these rows, which are in their order, and the texts that they have.
     pub(crate) fn of_rows(self, rows: &[usize]) -> (Vec<u32>, Vec<Box<str>>) {
         let Self { texts: mut all, mut cells, .. } = self;
+        if all.is_empty() {
+            return (vec![0; rows.len()], vec!["".into()]);
+        }
         cells.resize(cells.len().max(rows.last().map_or(0, |last| last + 1)), 0);
-        let mut number = vec![u32::MAX; all.len().max(1)];
+        let mut number = vec![u32::MAX; all.len()];
         number[0] = 0;
         let mut texts: Vec<Box<str>> = vec!["".into()];
         for (new, &row) in rows.iter().enumerate() {
@@ -195,8 +234,8 @@ fn clean(cell: &str) -> Cow<'_, str> {
 #[derive(Default)]
 pub struct Grid {
     pub(crate) stores: Vec<Store>,
-    /// The line of each row.
-    pub(crate) lines: Vec<u64>,
+    /// The rows that don't stand right below the one before, each with its line.
+    jumps: Vec<(usize, u64)>,
     /// How many cells each row has.
     pub(crate) widths: Vec<u16>,
 }
@@ -258,7 +297,7 @@ impl Grid {
 
     /// Adds the rows of a block that stands below so many lines.
     fn append(&mut self, other: Self, lines: u64) {
-        if lines == 0 && self.lines.is_empty() {
+        if lines == 0 && self.rows() == 0 {
             *self = other;
             return;
         }
@@ -266,12 +305,24 @@ impl Grid {
         self.widths.extend(other.widths);
         self.stores.resize_with(self.stores.len().max(other.stores.len()), Store::default);
         self.stores.iter_mut().zip(other.stores).for_each(|(store, other)| store.append(rows, &other));
-        self.lines.extend(other.lines.iter().map(|line| line + lines));
+        other.jumps.into_iter().for_each(|(row, line)| self.stands(rows + row, line + lines));
     }
 
     /// How many lines hold nothing.
     pub(crate) fn blank(&self) -> u64 {
-        self.lines.last().unwrap_or(&1).saturating_sub(self.rows() as u64)
+        self.last_line().max(1).saturating_sub(self.rows() as u64)
+    }
+
+    /// The line of the last row; 0 where there is none.
+    pub(crate) fn last_line(&self) -> u64 {
+        self.rows().checked_sub(1).map_or(0, |row| self.line(row))
+    }
+
+    /// Keeps the line of a new row.
+    fn stands(&mut self, row: usize, line: u64) {
+        if self.jumps.last().is_none_or(|(first, at)| at + (row - first) as u64 != line) {
+            self.jumps.push((row, line));
+        }
     }
 
     /// Adds a row, which stands in this line.
@@ -283,22 +334,26 @@ impl Grid {
         for (at, (store, cell)) in self.stores.iter_mut().zip(cells.iter()).enumerate() {
             if at < cells.repeated() { store.repeat(row) } else { store.push(row, cell) }
         }
-        self.lines.push(line);
+        self.stands(row, line);
         self.widths.push(u16::try_from(cells.len()).unwrap_or(u16::MAX));
     }
 
     pub(crate) fn rows(&self) -> usize {
-        self.lines.len()
+        self.widths.len()
     }
 
     /// The row that stands in a line, or else the next one.
     pub(crate) fn row_in(&self, line: u64) -> usize {
-        self.lines.partition_point(|other| *other < line)
+        let next = self.jumps.partition_point(|(_, other)| *other < line);
+        let end = self.jumps.get(next).map_or(self.rows(), |(row, _)| *row);
+        let behind = |(row, at): &(usize, u64)| usize::try_from(line - at).ok()?.checked_add(*row);
+        self.jumps[..next].last().and_then(behind).map_or(end, |row| row.min(end))
     }
 
     /// The line of a row.
     pub(crate) fn line(&self, row: usize) -> u64 {
-        self.lines[row]
+        let (first, line) = self.jumps[self.jumps.partition_point(|(first, _)| *first <= row) - 1];
+        line + (row - first) as u64
     }
 
     pub(crate) fn row(&self, row: usize, width: usize) -> Vec<&str> {

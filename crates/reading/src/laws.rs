@@ -17,9 +17,9 @@ use saylau_tally::message::{Message, say};
 use crate::column::{Column, Groups};
 use crate::facts::{Fact, Facts, Name};
 use crate::grid::{Aside, Class};
-use crate::index;
 use crate::sums::{BIT, bits};
 use crate::words::{Account, Word};
+use crate::{ROWS, index};
 
 /// So many rows are a list that a person has written.
 const LISTED: u32 = 100;
@@ -88,7 +88,10 @@ impl Change {
     /// Each name in a column is a contest.
     pub(crate) fn by(column: &Column) -> Self {
         let groups = Groups::by(&[column], column.cells.len());
-        Self::RowsApart(groups.of, groups.first.iter().map(|row| column.name_of(*row as usize).to_owned()).collect())
+        Self::RowsApart(
+            groups.of.to_vec(),
+            groups.first.iter().map(|row| column.name_of(*row as usize).to_owned()).collect(),
+        )
     }
 
     /// The first row that it changes, where it is about few.
@@ -241,7 +244,7 @@ impl Judged<'_> {
                 | u128::from(fact.choice) << 32
                 | u128::from(fact.part)
         };
-        if list.par_windows(2).with_min_len(1 << 16).all(|pair| key(&pair[0]) < key(&pair[1])) {
+        if list.par_windows(2).with_min_len(ROWS).all(|pair| key(&pair[0]) < key(&pair[1])) {
             return;
         }
         // Where rows are sorted by place, as nearly always, this is nearly done before it begins.

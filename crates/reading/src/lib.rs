@@ -45,6 +45,9 @@ pub use saylau_columns::words;
 pub use table::Table;
 pub use verdict::{Contest, Question, Reading, Verdict, read};
 
+/// Fewer rows are not shared between threads.
+const ROWS: usize = 1 << 14;
+
 /// A position as facts and cells keep it. No table that fits into memory has more.
 fn index(position: usize) -> u32 {
     u32::try_from(position).unwrap_or(u32::MAX)

@@ -17,11 +17,11 @@ use crate::column::{Column, Figure, Groups, Kind};
 use crate::counts::one_count;
 use crate::files::File;
 use crate::grid::{Class, Grid, Store};
-use crate::index;
 use crate::parties;
 use crate::told::Told;
 use crate::turned;
 use crate::words::{self, Account, Header, Word};
+use crate::{ROWS, index};
 
 /// What is counted at elections.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -201,7 +201,7 @@ impl Table {
 
     /// Whether a line of its file has several people, who have a row each here.
     pub fn has_people_side_by_side(&self) -> bool {
-        self.lines.windows(2).any(|pair| pair[0] == pair[1])
+        self.lines.par_windows(2).with_min_len(ROWS).any(|pair| pair[0] == pair[1])
     }
 
     /// The columns at these positions.
@@ -269,7 +269,7 @@ pub(crate) fn holds_lines(column: &Column) -> bool {
 fn usual(column: &Column, rows: usize) -> Vec<&str> {
     let names = Groups::by(&[column], rows);
     let mut times = vec![0_usize; names.count()];
-    for name in &names.of {
+    for name in names.of.iter() {
         times[*name as usize] += 1;
     }
     let most = times.iter().max().copied().unwrap_or(0);

@@ -182,26 +182,33 @@ impl<'a> Records<'a> {
 /// How many bytes two texts begin with alike.
 fn common(one: &[u8], other: &[u8]) -> usize {
     let (words, others) = (one.as_chunks::<8>().0, other.as_chunks::<8>().0);
-    let same = 8 * words.iter().zip(others).take_while(|(word, other)| word == other).count();
-    same + one[same..].iter().zip(&other[same..]).take_while(|(byte, other)| byte == other).count()
+    let same = words.iter().zip(others).take_while(|(word, other)| word == other).count();
+    if let Some((word, other)) = words.get(same).zip(others.get(same)) {
+        return 8 * same + ((u64::from_le_bytes(*word) ^ u64::from_le_bytes(*other)).trailing_zeros() / 8) as usize;
+    }
+    8 * same + one[8 * same..].iter().zip(&other[8 * same..]).take_while(|(byte, other)| byte == other).count()
 }
 
 /// Calls `found` with every place of a byte in a text.
 fn each_place(text: &[u8], byte: u8, mut found: impl FnMut(usize)) {
     const ONES: u64 = u64::from_le_bytes([1; 8]);
     const LOW: u64 = ONES * 0x7f;
-    let (words, rest) = text.as_chunks::<8>();
-    for (word, start) in words.iter().zip((0..).step_by(8)) {
+    let mut look = |word: &[u8; 8], start: usize, seen: usize| {
         let differs = u64::from_le_bytes(*word) ^ (ONES * u64::from(byte));
         // The highest bit of each byte that does not differ.
-        let mut same = !(((differs & LOW) + LOW) | differs | LOW);
+        let mut same = !(((differs & LOW) + LOW) | differs | LOW) >> (8 * seen);
         while same != 0 {
             found(start + (same.trailing_zeros() / 8) as usize);
             same &= same - 1;
         }
+    };
+    let (words, rest) = text.as_chunks::<8>();
+    words.iter().zip((0..).step_by(8)).for_each(|(word, start)| look(word, start, 0));
+    match text.last_chunk() {
+        Some(_) if rest.is_empty() => {}
+        Some(last) => look(last, text.len() - rest.len(), 8 - rest.len()),
+        None => rest.iter().enumerate().filter(|(_, other)| **other == byte).for_each(|(at, _)| found(at)),
     }
-    let start = text.len() - rest.len();
-    rest.iter().enumerate().filter(|(_, other)| **other == byte).for_each(|(at, _)| found(start + at));
 }
 
 /// Gives a text the usual ends of lines if it has those of old Macs, so that its lines can be counted.

@@ -1,16 +1,20 @@
 //! Rows that have the same names in some columns.
 
+use std::cmp::Reverse;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+
 use rayon::prelude::*;
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::Column;
-use crate::index;
+use crate::{ROWS, index};
 
 /// Which rows have the same name: a number for each row, counted from 0 in the order of their first rows.
 #[derive(Clone, Debug, Default)]
 pub struct Groups {
-    /// The group of each row.
-    pub of: Vec<u32>,
+    /// The group of each row. Groups that are the same share it.
+    pub of: Arc<Vec<u32>>,
     /// The first row of each group.
     pub first: Vec<u32>,
 }
@@ -18,12 +22,17 @@ pub struct Groups {
 impl Groups {
     /// All rows together.
     pub fn one(rows: usize) -> Self {
-        Self { of: vec![0; rows], first: if rows > 0 { vec![0] } else { Vec::new() } }
+        Self { of: vec![0; rows].into(), first: if rows > 0 { vec![0] } else { Vec::new() } }
     }
 
     /// Rows that have the same names in all these columns.
     pub fn by(columns: &[&Column], rows: usize) -> Self {
-        columns.iter().filter(|column| column.filled > 0).fold(Self::one(rows), |groups, column| groups.and(column))
+        let mut columns: Vec<&Column> = columns.iter().copied().filter(|column| column.filled > 0).collect();
+        // The others often follow from the one with most names.
+        columns.sort_by_key(|column| Reverse(column.distinct));
+        let [finest, others @ ..] = &columns[..] else { return Self::one(rows) };
+        let groups = Self::listed(rows, finest.texts.len(), |row| finest.name_code(row));
+        others.iter().fold(groups, |groups, column| groups.and(column))
     }
 
     /// Rows of one group that have the same name in this column, too.
@@ -38,36 +47,25 @@ impl Groups {
     /// Rows of one group that are in one group of the others, too.
     #[must_use]
     pub fn with(&self, other: &Self) -> Self {
-        if other.count() == 1 || self.count() == self.of.len() {
-            return self.clone();
-        }
-        self.numbered(other.count(), |row| other.of[row])
+        let (fine, coarse) = if self.count() < other.count() { (other, self) } else { (self, other) };
+        if coarse.count() == 1 { fine.clone() } else { fine.numbered(coarse.count(), |row| coarse.of[row]) }
     }
 
     pub(crate) fn split(&self, value: impl Fn(usize) -> u32 + Sync) -> Self {
-        let values = (0..self.of.len()).map(&value).max().map_or(0, |most| most as usize + 1);
+        let values = self.rows().map(&value).max().map_or(0, |most| most as usize + 1);
         self.numbered(values, value)
     }
 
     /// Rows of one group that have the same value, too, which is less than `values`.
     fn numbered(&self, values: usize, value: impl Fn(usize) -> u32 + Sync) -> Self {
         let rows = self.of.len();
-        let mut first = Vec::new();
-        // Where there may be few pairs, each has a place in a list.
-        if let Some(pairs) = self.count().checked_mul(values).filter(|pairs| *pairs <= rows.max(1 << 12)) {
-            let pair = |row: usize| if self.count() > 1 { self.of[row] * index(values) } else { 0 } + value(row);
-            let mut of: Vec<u32> = (0..rows).into_par_iter().with_min_len(1 << 16).map(pair).collect();
-            let mut numbers = vec![u32::MAX; pairs];
-            for (pair, row) in of.iter_mut().zip(0..) {
-                let number = &mut numbers[*pair as usize];
-                if *number == u32::MAX {
-                    *number = index(first.len());
-                    first.push(row);
-                }
-                *pair = *number;
-            }
-            return Self { of, first };
+        if self.count() == rows || !self.rows().any(|row| self.differs(row, &value)) {
+            return self.clone();
         }
+        if let Some(pairs) = self.count().checked_mul(values).filter(|pairs| *pairs <= rows.max(1 << 12)) {
+            return Self::listed(rows, pairs, |row| self.of[row] * index(values) + value(row));
+        }
+        let mut first = Vec::new();
         let mut known = Pairs { last: vec![u32::MAX; self.count()], ..Pairs::default() };
         let mut last = (u32::MAX, u32::MAX, 0);
         let of = self.of.iter().enumerate().map(|(row, &group)| {
@@ -82,23 +80,44 @@ impl Groups {
             }
             last.2
         });
-        let of = of.collect();
+        let of = Arc::new(of.collect());
         Self { of, first }
     }
 
-    /// For each group, whether it has rows with different values.
-    pub fn several(&self, value: impl Fn(usize) -> u32) -> Vec<bool> {
-        let mut first = vec![u32::MAX; self.count()];
-        let mut several = vec![false; self.count()];
-        for (row, &group) in self.of.iter().enumerate() {
-            let value = value(row);
-            let known = &mut first[group as usize];
-            if *known == u32::MAX {
-                *known = value;
+    /// Rows that have the same value, of so few `values` that each has a place in a list.
+    fn listed(rows: usize, values: usize, value: impl Fn(usize) -> u32 + Sync) -> Self {
+        let mut of: Vec<u32> = (0..rows).into_par_iter().with_min_len(ROWS).map(&value).collect();
+        let (mut numbers, mut first) = (vec![u32::MAX; values], Vec::new());
+        for (value, row) in of.iter_mut().zip(0..) {
+            let number = &mut numbers[*value as usize];
+            if *number == u32::MAX {
+                *number = index(first.len());
+                first.push(row);
             }
-            several[group as usize] |= *known != value;
+            *value = *number;
         }
-        several
+        Self { of: of.into(), first }
+    }
+
+    fn rows(&self) -> impl ParallelIterator<Item = usize> {
+        (0..self.of.len()).into_par_iter().with_min_len(ROWS)
+    }
+
+    /// Whether a row has another value than the first one of its group.
+    fn differs(&self, row: usize, value: impl Fn(usize) -> u32) -> bool {
+        value(row) != value(self.first[self.of[row] as usize] as usize)
+    }
+
+    /// For each group, whether it has rows with different values.
+    pub fn several(&self, value: impl Fn(usize) -> u32 + Sync) -> Vec<bool> {
+        let several: Vec<AtomicBool> = self.first.iter().map(|_| AtomicBool::new(false)).collect();
+        self.rows().for_each(|row| {
+            let several = &several[self.of[row] as usize];
+            if !several.load(Ordering::Relaxed) && self.differs(row, &value) {
+                several.store(true, Ordering::Relaxed);
+            }
+        });
+        several.into_iter().map(AtomicBool::into_inner).collect()
     }
 
     /// Whether the rows of most groups follow each other.

@@ -22,7 +22,7 @@ pub(super) fn lines_among(choices: &mut [Name]) {
     }
 }
 
-/// Among names a number is a slip, or the figure of something else where there are many, such as the voters of each district. Gives the slips.
+/// Among names a number is a slip, or the figure of something else where there are many, such as the voters of each district. Gives the rows of the slips.
 pub(super) fn numbers_among(called: &[&Column], names: &Groups, choices: &mut [Name]) -> Vec<u32> {
     if called.iter().any(|column| column.kind != Kind::Text) {
         return Vec::new();
@@ -33,9 +33,10 @@ pub(super) fn numbers_among(called: &[&Column], names: &Groups, choices: &mut [N
     };
     let found: Vec<u32> =
         (0_u32..).zip(choices.iter()).filter(|(_, choice)| is_number(choice)).map(|(at, _)| at).collect();
-    let rows = || names.of.iter().filter(|name| found.contains(name)).count();
-    if found.is_empty() || 50 * rows() <= names.of.len().max(100) {
-        return found;
+    let rows = (0..).zip(names.of.iter()).take_while(|_| !found.is_empty()).filter(|(_, name)| found.contains(name));
+    let rows: Vec<u32> = rows.map(|(row, _)| row).collect();
+    if 50 * rows.len() <= names.of.len().max(100) {
+        return rows;
     }
     for at in found {
         choices[at as usize].account = Some(Account::Other);
@@ -63,11 +64,10 @@ pub(super) fn party_alone(
         standing.entry(contests.of[row]).or_default().insert(parties.of[row]);
     }
     let first = index(choices.len());
+    let has_rival = |row: usize| standing.get(&contests.of[row]).is_some_and(|parties| parties.len() > 1);
+    let mut called = names.of.to_vec();
+    rows.into_iter().filter(|row| has_rival(*row)).for_each(|row| called[row] = first + parties.of[row]);
     choices.extend(labels.iter().map(|label| Name::new(label.as_str())));
-    names.first.extend(&parties.first);
-    for row in rows {
-        if standing[&contests.of[row]].len() > 1 {
-            names.of[row] = first + parties.of[row];
-        }
-    }
+    *names = Groups::one(called.len()).split(|row| called[row]);
+    *choices = names.first.iter().map(|row| choices[called[*row as usize] as usize].clone()).collect();
 }

@@ -448,9 +448,7 @@ impl<'t> Reader<'t, '_> {
         let has_choice = |row: usize| !choices[names.of[row] as usize].text.is_empty();
         let lines = self.lines(&called);
         let (mut aside, missing) = gaps(self.table, votes, has_choice);
-        let of_rows =
-            (0_u32..).zip(&names.of).take_while(|_| !numbers.is_empty()).filter(|(_, name)| numbers.contains(name));
-        aside.extend(of_rows.map(|(row, _)| (row, Class::SetAside(Aside::Number(called[0].at)))));
+        aside.extend(numbers.into_iter().map(|row| (row, Class::SetAside(Aside::Number(called[0].at)))));
         aside.extend(lines.into_iter().map(|row| (row, Class::Account)));
         aside.sort_by_key(|(row, _)| *row);
         let fact = |row: usize| Fact {

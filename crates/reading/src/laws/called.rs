@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use rayon::prelude::*;
 use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_tally::message::say;
 
@@ -55,15 +56,18 @@ fn is_like_others(facts: &Facts, place: u32) -> bool {
 
 impl Odd {
     fn of(facts: &Facts, written: BTreeSet<u32>, sums: &BTreeSet<u32>) -> Option<Self> {
-        let places: BTreeSet<u32> =
-            facts.list.chunk_by(|one, next| one.place == next.place).map(|run| run[0].place).collect();
         let names = &facts.places;
         let width = names.columns.len();
-        let mut totals: Vec<FxHashMap<u32, bool>> = vec![FxHashMap::default(); width];
-        let mut says = |place: u32, at: usize| {
-            let total = || words::account(names.cell(place, at)) == Some(Account::Total);
-            *totals[at].entry(names.code(place, at)).or_insert_with(total)
-        };
+        let is_total = |text: &str| words::account(text) == Some(Account::Total);
+        let totals: Vec<Vec<bool>> =
+            names.columns.iter().map(|column| column.texts.par_iter().map(|text| is_total(text)).collect()).collect();
+        let says = |place: u32, at: usize| totals[at][names.code(place, at) as usize];
+        let is_odd = |place: u32| (0..width).any(|at| says(place, at) || names.code(place, at) == 0);
+        if written.is_empty() && !(0..index(names.count())).any(is_odd) {
+            return None;
+        }
+        let places: BTreeSet<u32> =
+            facts.list.chunk_by(|one, next| one.place == next.place).map(|run| run[0].place).collect();
         let called: BTreeSet<u32> =
             places.iter().copied().filter(|&place| (0..width).any(|at| says(place, at))).collect();
         let filled = |at: usize| places.iter().filter(|&&place| names.code(place, at) > 0).count();

@@ -39,6 +39,9 @@ impl Judged<'_> {
         }
         // Hardly a contest has such names, and only its places are looked at.
         let compared = with_names_alike(facts);
+        if !compared.contains(&true) {
+            return None;
+        }
         let mut places: BTreeMap<(u32, u32), FxHashSet<u32>> = BTreeMap::new();
         let mut all: FxHashMap<u32, FxHashSet<u32>> = FxHashMap::default();
         let mut last = None;

@@ -305,13 +305,13 @@ impl Judged<'_> {
     /// Places in which the same names lack as in most sums are sums as well, if the others alone make the largest of them.
     fn written_as_sums(&mut self, totals: &[Fact]) -> Vec<Fact> {
         let alike = self.written_as(&totals.iter().map(|fact| fact.place).collect());
-        let mut sizes: BTreeMap<u32, u64> = BTreeMap::new();
         let of_alike = self.facts.list.iter().filter(|fact| alike.contains(&fact.place));
+        if alike.is_empty() || of_alike.clone().next().is_none() {
+            return Vec::new();
+        }
+        let mut sizes: BTreeMap<u32, u64> = BTreeMap::new();
         for fact in totals.iter().chain(of_alike.clone()) {
             add(sizes.entry(fact.place).or_default(), fact.figure);
-        }
-        if of_alike.clone().next().is_none() {
-            return Vec::new();
         }
         let Some(largest) = sizes.into_iter().max_by_key(|(_, size)| *size).map(|(place, _)| place) else {
             return Vec::new();

@@ -7,10 +7,7 @@ use saylau_columns::column::is_mark;
 use saylau_tally::titles::titled;
 
 use crate::grid::{Aside, Class, Grid, Store};
-use crate::words;
-
-/// So many rows are looked at together.
-const ROWS: usize = 1 << 14;
+use crate::{ROWS, words};
 
 /// The rows of a grid on their way into a table.
 pub(super) struct Sorting<'g> {
@@ -65,17 +62,19 @@ impl<'g> Sorting<'g> {
             .filter(|cells| widths[*cells] > 2 && 10 * widths[*cells] > widths[width] && 7 * cells <= 10 * width)
             .unwrap_or(width);
         let mut sorting = Self { grid, width, filled, others: Vec::new(), blank: grid.blank() };
-        let mut body: Vec<usize> = Vec::with_capacity(grid.rows());
-        for (row, cells) in grid.widths.iter().enumerate() {
-            let cells = usize::from(*cells);
-            let beyond = || grid.stores[width..].iter().any(|store| store.code(row) > 0);
+        let fits = |row: &usize| {
+            let cells = usize::from(grid.widths[*row]);
+            let beyond = || grid.stores[width..].iter().any(|store| store.code(*row) > 0);
+            sorting.filled[*row] > 0 && !(cells > width && beyond()) && 10 * cells >= 7 * width
+        };
+        let mut body: Vec<usize> = (0..grid.rows()).into_par_iter().with_min_len(ROWS).collect();
+        let odd = taken_out(&mut body, |row| !fits(row));
+        for (before, row) in odd {
             if sorting.filled[row] == 0 {
                 sorting.blank += 1;
-            } else if (cells > width && beyond()) || 10 * cells < 7 * width {
-                let class = if body.is_empty() { Class::Note } else { Class::SetAside(Aside::Cells) };
-                sorting.others.push((grid.line(row), class));
             } else {
-                body.push(row);
+                let class = if before == 0 { Class::Note } else { Class::SetAside(Aside::Cells) };
+                sorting.others.push((grid.line(row), class));
             }
         }
         // A cell alone below the data is a remark.
@@ -263,27 +262,27 @@ impl<'g> Sorting<'g> {
     // A number alone is a station without figures.
     && !(numeric.first() == Some(&0) && looks_like_number(grid.stores[0].text(row)))
         };
+        let odd = taken_out(&mut body, |row| is_head(*row) || is_title(*row));
         let (mut data, mut alone) = (0, Vec::new());
-        body.retain(|&row| {
+        for (before, row) in odd.into_iter().map(|(before, row)| (before, Some(row))).chain([(body.len(), None)]) {
+            if before > data {
+                if titles.last().is_none_or(|(_, last)| !above.is_empty() && *last != title) {
+                    titles.push((data, title.clone()));
+                }
+                above.clear();
+                data = before;
+            }
+            let Some(row) = row else { break };
             if is_head(row) {
                 self.others.push((grid.line(row), Class::Header));
                 sections = true;
-                return false;
-            }
-            if is_title(row) {
+            } else {
                 self.others.push((grid.line(row), Class::Note));
                 alone.push(row);
                 title = titled(&above, &first_cell(grid, row, self.width));
                 above.clone_from(&title);
-                return false;
             }
-            if titles.last().is_none_or(|(_, last)| !above.is_empty() && *last != title) {
-                titles.push((data, title.clone()));
-            }
-            above.clear();
-            data += 1;
-            true
-        });
+        }
         // A remark in the middle makes no places of what stands above and below it.
         if !sections && (titles.len() < 3 || titles[0].1.is_empty()) {
             titles.clear();
@@ -291,6 +290,17 @@ impl<'g> Sorting<'g> {
         }
         (body, titles)
     }
+}
+
+/// Takes some rows out. Gives each with the number of those that are left before it.
+fn taken_out(rows: &mut Vec<usize>, is_odd: impl Fn(&usize) -> bool + Sync) -> Vec<(usize, usize)> {
+    let places: Vec<usize> = rows.par_iter().with_min_len(ROWS).positions(&is_odd).collect();
+    let odd: Vec<(usize, usize)> = places.iter().enumerate().map(|(gone, at)| (at - gone, rows[*at])).collect();
+    if !odd.is_empty() {
+        let mut odd = odd.iter().peekable();
+        rows.retain(|row| odd.next_if(|(_, odd)| odd == row).is_none());
+    }
+    odd
 }
 
 fn first_cell(grid: &Grid, row: usize, width: usize) -> String {
@@ -320,8 +330,9 @@ fn numeric(grid: &Grid, full: &[usize], width: usize) -> Vec<usize> {
     let holds = |at: &usize| {
         let cells = || sample.iter().map(|&row| grid.stores[*at].text(row));
         let filled = cells().filter(|cell| !cell.is_empty()).count();
-        let there = cells().filter(|cell| !words::is_nothing(cell)).count().max(1);
-        5 * filled > sample.len() && 2 * cells().filter(|cell| looks_like_number(cell)).count() > there
+        let there = || cells().filter(|cell| !words::is_nothing(cell)).count().max(1);
+        let numbers = cells().filter(|cell| looks_like_number(cell)).count();
+        5 * filled > sample.len() && numbers > 0 && 2 * numbers > there()
     };
     (0..width).filter(holds).collect()
 }
