@@ -31,7 +31,7 @@ pub enum Encoding {
     Ibm866,
     /// One byte a letter, as programs for Unix wrote Russian.
     Koi8R,
-    /// Any other of the Encoding Standard, by its name there.
+    /// Any other of the Encoding Standard, by its name there, or `ibm850` or `ibm852`.
     Standard(&'static str),
 }
 
@@ -42,6 +42,8 @@ impl Encoding {
         match plain.as_str() {
             "utf-16" => return Some(Self::Utf16),
             "kz-1048" | "strk1048-2002" | "rk1048" => return Some(Self::Kz1048),
+            "ibm850" | "cp850" => return Some(Self::Standard(DOS[0])),
+            "ibm852" | "cp852" => return Some(Self::Standard(DOS[1])),
             _ => {}
         }
         let by = |name: &str| encoding_rs::Encoding::for_label_no_replacement(name.as_bytes());
@@ -109,6 +111,22 @@ static KZ_1048: LazyLock<Table> = LazyLock::new(|| table(encoding_rs::WINDOWS_12
 static IBM866: LazyLock<Table> = LazyLock::new(|| table(encoding_rs::IBM866, &[]));
 static KOI8_R: LazyLock<Table> = LazyLock::new(|| table(encoding_rs::KOI8_R, &[]));
 
+/// The code pages of DOS for western and for central Europe, which the Encoding Standard lacks.
+const DOS: [&str; 2] = ["ibm850", "ibm852"];
+
+static DOS_LETTERS: LazyLock<[Table; 2]> = LazyLock::new(|| {
+    let letters = [
+        "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐\
+     └┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u{ad}±‗¾¶§÷¸°¨·¹³²■\u{a0}",
+        "ÇüéâäůćçłëŐőîŹÄĆÉĹĺôöĽľŚśÖÜŤťŁ×čáíóúĄąŽžĘę¬źČş«»░▒▓│┤ÁÂĚŞ╣║╗╝Żż┐\
+     └┴┬├─┼Ăă╚╔╩╦╠═╬¤đĐĎËďŇÍÎě┘┌█▄ŢŮ▀ÓßÔŃńňŠšŔÚŕŰýÝţ´\u{ad}˝˛ˇ˘§÷¸°¨˙űŘř■\u{a0}",
+    ];
+    letters.map(|letters| {
+        let mut letters = letters.chars();
+        std::array::from_fn(|_| letters.next())
+    })
+});
+
 impl Encoding {
     /// Its name, as `election.toml` and the record have it.
     pub(crate) fn name(self) -> &'static str {
@@ -136,7 +154,8 @@ impl Encoding {
             Self::Kz1048 => Some(&KZ_1048),
             Self::Ibm866 => Some(&IBM866),
             Self::Koi8R => Some(&KOI8_R),
-            Self::Utf8 | Self::Utf16 | Self::Utf16Le | Self::Utf16Be | Self::Standard(_) => None,
+            Self::Standard(name) => DOS.iter().position(|other| *other == name).map(|at| &DOS_LETTERS[at]),
+            Self::Utf8 | Self::Utf16 | Self::Utf16Le | Self::Utf16Be => None,
         }
     }
 
@@ -227,9 +246,21 @@ pub(super) fn guess(head: &[u8], wanted: bool) -> Option<Encoding> {
     if !(is_latin || (wanted && mostly_broken && broken > 10 * WRITTEN)) {
         return None;
     }
+    if is_dos(head) {
+        return Some(Encoding::Standard(DOS[0]));
+    }
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
     detector.feed(head, true);
     Encoding::from_name(detector.guess(None, Utf8Detection::Deny).name())
+}
+
+/// Whether most bytes beyond ASCII within words are ü, é, ä, ö, á, í, ó or ñ of code page 850. Windows has no letters there.
+fn is_dos(head: &[u8]) -> bool {
+    let is_within = |three: &&[u8]| three[1] >= 0x80 && three[0].is_ascii_alphabetic() && three[2].is_ascii_lowercase();
+    let within = || head.windows(3).filter(is_within).map(|three| three[1]);
+    // Blanks that don't break are written as á is.
+    let letters = within().filter(|byte| matches!(byte, 0x81 | 0x82 | 0x84 | 0x94 | 0xa1 | 0xa2 | 0xa4)).count();
+    letters >= WRITTEN && 2 * letters > within().filter(|byte| *byte != 0xa0).count()
 }
 
 /// Whether a text is UTF-8, but for a letter that its end cuts off.
@@ -282,10 +313,11 @@ fn is_cyrillic(head: &[u8]) -> bool {
 }
 
 /// Whether the letters beyond ASCII are Hebrew ones of windows-1255, which has them where the Cyrillic small ones from а to ъ are. No long Cyrillic text
-/// does without capitals and without я.
+/// does without capitals and without я. Latin letters with accents are there too, but each stands among others without one.
 fn is_hebrew(head: &[u8]) -> bool {
     let letters = head.iter().filter(|byte| **byte >= 0xc0);
-    letters.clone().count() > 100 && letters.into_iter().all(|byte| matches!(byte, 0xe0..=0xfa))
+    let pairs = head.windows(2).filter(|pair| pair.iter().all(|byte| *byte >= 0xc0)).count();
+    (101..=2 * pairs).contains(&letters.clone().count()) && letters.into_iter().all(|byte| matches!(byte, 0xe0..=0xfa))
 }
 
 #[cfg(test)]
@@ -336,6 +368,22 @@ mod tests {
         let (windows, _, _) = encoding_rs::WINDOWS_1255.encode(&names);
         assert_eq!(detect(&windows), Encoding::Utf8);
         assert_eq!(guess(&windows, false).map(Encoding::name), Some("windows-1255"));
+    }
+
+    #[test]
+    fn accents_are_no_hebrew() {
+        let text = "casilla,origen,votos\n1,Móvil,12\n2,Escáner,9\n".repeat(60);
+        let (windows, _, _) = encoding_rs::WINDOWS_1252.encode(&text);
+        assert_eq!(guess(&windows, true).map(Encoding::name), Some("windows-1252"));
+    }
+
+    #[test]
+    fn the_code_page_of_dos_is_known() {
+        let found = guess(b"nom,voix\nH\x82l\x8ane,12\nG\x82rard,9\nJ\x81rgen,7\n", true).unwrap();
+        assert_eq!(Some(found), Encoding::from_name("CP850"));
+        assert_eq!(found.table().unwrap()[..3], ['Ç', 'ü', 'é'].map(Some));
+        let central = Encoding::from_name("cp852").unwrap().table().unwrap();
+        assert_eq!((central[0x08], central[0x7d], central[0x7f]), (Some('ł'), Some('ř'), Some('\u{a0}')));
     }
 
     #[test]
