@@ -411,3 +411,33 @@ fn regularity(text: &[u8], delimiter: u8) -> u128 {
     };
     count * count * u128::from(crate::sums::bits(*width as u64 - 1)) / rows.max(1)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn rows_keep_their_lines_through_blocks_and_gaps() {
+        let (mut text, mut lines, mut line) = (String::new(), Vec::new(), 1);
+        for row in 0..BLOCK / 100 {
+            lines.push(line);
+            let (cell, more) = [("a", 1), ("\"b\nb\"", 2), ("c\n\n", 3), ("d", 1), ("e", 1)][row % 5];
+            text.extend(["x".repeat(250).as_str(), ",", cell, "\n"]);
+            line += more;
+        }
+        let grid = Grid::of_text(text.as_bytes());
+        assert_eq!((0..grid.rows()).map(|row| grid.line(row)).collect::<Vec<_>>(), lines);
+        for line in 0..line + 2 {
+            assert_eq!(grid.row_in(line), lines.partition_point(|other| *other < line));
+        }
+    }
+
+    #[test]
+    fn short_texts_have_numbers_of_their_own() {
+        let texts = (0..SHORT).flat_map(|length| {
+            (0..1_u8 << length).map(move |ones| (0..length).map(|at| (ones >> at & 1) * 0xff).collect::<Vec<u8>>())
+        });
+        let numbers: std::collections::BTreeSet<u64> = texts.map(|text| Codes::number(&text)).collect();
+        assert_eq!(numbers.len(), (1 << SHORT) - 1);
+    }
+}

@@ -19,7 +19,7 @@ const LOOKED_AT: usize = 100_000;
 
 /// All that are found.
 pub(crate) fn doubts(table: &Table, proposal: &Proposal) -> impl Iterator<Item = Doubt> + use<> {
-    [no_rival, unread, same_voters, alliances, all_alone, namesakes, lines_apart, one_title]
+    [no_rival, unread, same_voters, alliances, all_alone, namesakes, lines_apart, one_title, winners_alone]
         .map(|doubt| doubt(table, proposal))
         .into_iter()
         .flatten()
@@ -162,6 +162,19 @@ fn one_title(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option
             (say!("no"), Change::None),
         ],
     })
+}
+
+/// Where nobody has a rival in his constituency, the rows may be those of the winners.
+fn winners_alone(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
+    let is_left = |column: &&Column| words::is_constituency(&column.name) && !roles.contests.contains(&column.at);
+    let column = table.columns.iter().filter(is_left).max_by_key(|column| column.distinct)?;
+    let list = &judged.facts.list;
+    if roles.votes.is_empty() || !(10..LOOKED_AT).contains(&list.len()) {
+        return None;
+    }
+    let seats: FxHashSet<_> = list.iter().map(|fact| (fact.contest, column.name_code(fact.row as usize))).collect();
+    let people: usize = judged.contests.iter().map(|contest| contest.options.len()).sum();
+    (20 * seats.len().min(people) > 19 * list.len()).then(|| names_contests(column, Change::None, Change::by(column)))
 }
 
 /// An office behind each name may be the one that a candidate holds.

@@ -1,6 +1,15 @@
 //! What this crate asks and notes: in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
+    "“{one}” and “{other}” each have the votes of the choices beside them. Are they sums?"
+        "«{one}» мен «{other}» дауыстары көрші нұсқалардың қосындысына тең. Бұлар қосындылар ма?"
+        "У «{one}» и «{other}» столько же голосов, сколько у соседних вариантов вместе. Это суммы?"
+    "yes, and only the sums count"
+        "иә, тек қосындылар есептеледі"
+        "да, считаются только суммы"
+    "yes, and they are not counted"
+        "иә, олар есептелмейді"
+        "да, они не считаются"
     "The names cannot be read. Give the encoding of the file with --encoding."
         "Атаулар оқылмайды. Файлдың кодтауын --encoding арқылы көрсетіңіз."
         "Названия не читаются. Укажите кодировку файла через --encoding."

@@ -70,10 +70,15 @@ pub(super) fn written(text: &str) -> Written {
     }
 }
 
-/// Digits of any width are digits, and blanks of any width are blanks.
+/// The zeros of full width, and of Arabic, Persian, Devanagari, Bengali, Thai, Burmese and Khmer. The other digits follow each.
+const ZEROS: [char; 8] = ['０', '\u{660}', '\u{6f0}', '०', '০', '๐', '၀', '០'];
+
+/// Digits of any width and script are digits, and blanks of any width are blanks.
 fn plain_digit(letter: char) -> char {
+    let digit = |zero: char| char::from_digit(u32::from(letter).checked_sub(zero.into())?, 10);
     match letter {
-        '０'..='９' => char::from_digit(u32::from(letter) - u32::from('０'), 10).unwrap_or(letter),
+        _ if letter.is_numeric() => ZEROS.into_iter().find_map(digit).unwrap_or(letter),
+        '\u{66c}' => ',',
         '\u{a0}' | '\u{202f}' | '\u{2009}' => ' ',
         '−' => '-',
         _ => letter,

@@ -181,8 +181,11 @@ impl<'t> Reader<'t, '_> {
             return None;
         }
         let may_name = |column: &&Column| {
+            let numbers = column.kind == Kind::Figure && column.account.is_none() && 4 * column.distinct < people;
             column.distinct > 1
-                && (column.kind == Kind::Text || matches!(column.header, Some(Header::Contest | Header::Place)))
+                && (column.kind == Kind::Text
+                    || matches!(column.header, Some(Header::Contest | Header::Place))
+                    || (numbers && column.header.is_none()))
         };
         let tells = |(groups, _): &(Groups, &Column)| {
             2 * groups.count() <= people

@@ -111,7 +111,8 @@ impl Doubts<'_, '_> {
             !words::is_name(&column.name)
                 && column.name.rsplit_once(' ').is_none_or(|(_, last)| last.starts_with(char::is_lowercase))
         };
-        if are_no_names(first, second) || (is_label(first) && is_label(second)) {
+        let of_choices = matches!(words::header(&shared_words(&columns)), Some(Header::Choice | Header::List));
+        if are_no_names(first, second) || (is_label(first) && is_label(second) && !of_choices) {
             return Some(say!("“{}” and “{}” don't look like names.", first.name, second.name));
         }
         let electors =

@@ -37,7 +37,7 @@ pub(crate) fn bounds(column: &Column, others: &[&Column], twentieths: u128) -> b
 }
 
 /// Whether the name of the file says that votes are counted, the rows are places, and the headers are nothing but names: no word of them speaks of anything
-/// else, and none is a number, as ages are.
+/// else, and none is a number, as ages are. Among dozens of names one may hold such a word.
 pub(super) fn by_file(table: &Table, columns: &[&Column]) -> bool {
     // `D1` is a code.
     let is_code = |name: &str| {
@@ -58,7 +58,7 @@ pub(super) fn by_file(table: &Table, columns: &[&Column]) -> bool {
     let is_plain = || table.columns.iter().filter(|column| is_other(column)).count() < columns.len() + 3;
     table.counts == Some(Counts::Votes)
         && table.columns.iter().any(names_rows)
-        && columns.iter().all(is_name)
+        && 20 * columns.iter().filter(|column| !is_name(column)).count() < columns.len()
         && is_plain()
         && counts_many(table, columns)
 }

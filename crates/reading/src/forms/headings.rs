@@ -213,7 +213,7 @@ pub(super) fn below_headings<'t>(
     }
     let alone = titles.len() == 1;
     let mut all = Side { proof: Proof::Sums, groups: Vec::new(), known: true, spare: None };
-    let mut named = titles.iter().filter(|title| !title.is_empty()).peekable();
+    let mut named = titles.iter().filter(|title| !title.is_empty() && below(title).len() > 1).peekable();
     let called_votes = named.peek().is_some() && named.all(|title| words::header(title) == Some(Header::Votes));
     let mut spare = None;
     let mut unread = Vec::new();

@@ -19,6 +19,7 @@ use crate::grid::Class;
 use crate::index;
 use crate::laws::{Change, Doubt, Judged, judge};
 use crate::parties;
+
 use crate::sums::may_be_total;
 use crate::table::{Counts, Table};
 use crate::told;
@@ -87,6 +88,7 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
             *kind = Is::Open;
         }
     }
+
     let told: Vec<&Column> = table.told.of(told::Is::Option).filter_map(|at| table.columns.get(at)).collect();
     if !told.is_empty() {
         let found = read(table, &figures, &kinds, Side::of(Proof::Headers, told, true));
@@ -126,8 +128,13 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
 /// Somebody who has all valid votes, or whose figures are all that polling stations count at an election: nobody else stands.
 fn alone<'t>(table: &Table, figures: &[&'t Column], kinds: &[Is]) -> Option<Side<'t>> {
     let is_open = |(column, kind): &(&&Column, &Is)| **kind == Is::Open && column.kind == Kind::Figure;
-    let mut open = figures.iter().zip(kinds).filter(is_open).map(|(column, _)| *column);
-    let one = open.next().filter(|_| open.next().is_none())?;
+    let open: Vec<&Column> = figures.iter().zip(kinds).filter(is_open).map(|(column, _)| *column).collect();
+    // What is never less is a line of the account.
+    let (&one, others) = open.split_last()?;
+    let is_line = |other: &&Column| (0..table.rows()).all(|row| other.number(row) >= one.number(row));
+    if !(others.is_empty() || (others.iter().all(is_line) && words::is_name(&one.name) && one.whole() > 100)) {
+        return None;
+    }
     let invalid: Vec<&Column> =
         figures.iter().copied().filter(|column| column.account == Some(Account::Invalid)).collect();
     let makes = |column: &Column, more: &[&Column]| {
@@ -147,7 +154,7 @@ fn alone<'t>(table: &Table, figures: &[&'t Column], kinds: &[Is]) -> Option<Side
 
 /// Where a row is a place, something names it. That's a column that differs in every row, all that are headed as places together, or names that
 /// lie in each other as towns in regions do. Names that cross, every one of these with every one of those, are places and choices.
-fn one_row_each(table: &Table, first: &Column) -> bool {
+fn one_row_each(table: &Table, first: &Column, proof: Proof) -> bool {
     let all_rows = table.rows();
     let names = table.columns.iter().filter(|column| {
         column.kind == Kind::Text
@@ -198,7 +205,9 @@ let pairs = Groups::by(&[one, other], all_rows).first.iter().filter(has_both).co
         return true;
     }
     if !differs(by(&all)) {
-        return false;
+        // Each protocol has its valid and its invalid ballots, whether or not its station is named.
+        let is_protocol = proof == Proof::Sums && table.has(&[Account::Valid]) && table.has(&[Account::Invalid]);
+        return is_protocol && all.iter().all(|column| column.header == Some(Header::Place));
     }
     // A remark such as `rural` crosses everything and names nothing.
     let mut needed = all;
@@ -436,7 +445,7 @@ pub(super) fn read<'t>(table: &'t Table, figures: &[&'t Column], kinds: &[Is], s
     } else {
         None
     };
-    if votes_again.is_none() && !one_row_each(table, groups[0].columns[0]) {
+    if votes_again.is_none() && !one_row_each(table, groups[0].columns[0], proof) {
         return None;
     }
     let (places, mut contests) = names(table, &groups);

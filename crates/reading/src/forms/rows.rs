@@ -52,13 +52,16 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
     let said = reader.said();
     let one =
         |votes: &'t Column, by: Votes| -> Vec<Proposal> { reader.read(&[votes], proof, by).into_iter().collect() };
+    let found = if (2..SUMMED).contains(&figures.len()) { sums::of_columns(figures) } else { Vec::new() };
+    if let Some(total) = total_of(&said, figures, &found).filter(|_| !table.told.says_votes()) {
+        return one(total, Votes::Sum);
+    }
     if let [votes] = said[..] {
         return if is_protocol(votes, figures) { Vec::new() } else { one(votes, Votes::Header) };
     }
     if table.told.says_votes() {
         return said.first().and_then(|_| reader.read(&said, proof, Votes::Header)).into_iter().collect();
     }
-    let found = if (2..SUMMED).contains(&figures.len()) { sums::of_columns(figures) } else { Vec::new() };
     if !said.is_empty() {
         let sum = found.iter().map(|sum| figures[sum.total]).find(|sum| said.iter().any(|column| column.at == sum.at));
         let plain = || said.iter().copied().find(|column| words::norm(&column.name) == "votes");
@@ -154,6 +157,19 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
         return vec![proposal];
     }
     unheaded(&reader, &votes, proof)
+}
+
+/// The total of which all columns that are `said` to hold votes are the smaller part, as votes by post are beside those of polling stations.
+fn total_of<'t>(said: &[&Column], figures: &[&'t Column], sums: &[sums::Sum]) -> Option<&'t Column> {
+    let holds = |sum: &&sums::Sum| {
+        let total = figures[sum.total];
+        total.account == Some(Account::Total)
+            && !said.is_empty()
+            && said.iter().all(|votes| sum.parts().any(|part| figures[part].at == votes.at))
+            && 2 * said.whole() < total.whole()
+            && sum.parts().all(|part| !matches!(figures[part].account, Some(Account::Electors | Account::Invalid)))
+    };
+    sums.iter().find(holds).map(|sum| figures[sum.total])
 }
 
 /// The total of each choice, where it holds more than the ways of voting that have a column.

@@ -294,7 +294,8 @@ impl<'t> Figures<'t, '_> {
         // Where all have more than what is stated, that is something else.
         let options = if within.len() > 1 { within } else { open };
         let mut options = with_votes(options.into_iter().map(|at| self.columns[at]).collect());
-        if let Some(other) = nearly_total(&options).or_else(|| lead(&options)) {
+        options = self.making_valid(&options).or_else(|| without_voters(&options)).unwrap_or(options);
+        if let Some(other) = nearly_total(&options).or_else(|| lead(&options)).or_else(|| smaller_together(&options)) {
             options.remove(other);
         }
         let accounts = self.kinds.iter().filter_map(|kind| kind.account()).any(|account| account < Account::Total);
@@ -309,6 +310,20 @@ impl<'t> Figures<'t, '_> {
         found
             .retain(|side| side.groups[0].columns.len() > 1 && !side.groups.iter().all(|group| by_way(&group.columns)));
         found
+    }
+
+    /// Where accounts stand between the columns, those of one side that make the valid votes exactly in most rows, although the others hold figures there.
+    fn making_valid(&self, options: &[&'t Column]) -> Option<Vec<&'t Column>> {
+        let accounts = || self.columns.iter().zip(self.kinds).filter(|(_, kind)| kind.account().is_some());
+        let (valid, _) = accounts().find(|(_, kind)| kind.account() == Some(Account::Valid))?;
+        let rows = valid.cells.len();
+        let makes = |run: &&[&Column]| {
+            let exact = |row: &usize| run.sum_in(*row) == valid.number(*row) && options.sum_in(*row) > run.sum_in(*row);
+            run.len() > 1 && 2 * (0..rows).filter(|row| valid.number(*row) > 20).filter(exact).count() > rows.max(4)
+        };
+        let beside =
+            |one: &&Column, next: &&Column| !accounts().any(|(other, _)| (one.at..next.at).contains(&other.at));
+        options.chunk_by(beside).find(makes).map(<[_]>::to_vec)
     }
 
     /// The choices with a column that seems to hold invalid ballots, where it's more than a few and nothing else is said of ballots: it may be a name.
@@ -505,6 +520,15 @@ fn nearly_total(columns: &[&Column]) -> Option<usize> {
     (all > 9 && 20 * near > 19 * all).then_some(largest)
 }
 
+/// The columns without the largest, where that is never less than one that is nearly the sum of the rest: voters, in whatever language.
+fn without_voters<'t>(columns: &[&'t Column]) -> Option<Vec<&'t Column>> {
+    let mut rest = columns.to_vec();
+    let voters = rest.remove((0..columns.len()).max_by_key(|at| columns[*at].whole())?);
+    let ballots = rest[nearly_total(&rest)?];
+    let rows = voters.cells.len();
+    (20 * (0..rows).filter(|row| voters.number(*row) >= ballots.number(*row)).count() > 19 * rows).then_some(rest)
+}
+
 /// The column at either end that only says how many votes the first of the others has, or by how many it is ahead.
 fn lead(columns: &[&Column]) -> Option<usize> {
     let rows = columns.first().filter(|_| columns.len() > 2)?.cells.len().min(TRIED);
@@ -521,6 +545,19 @@ fn lead(columns: &[&Column]) -> Option<usize> {
     };
     let varies = |at: &usize| rows > 2 && 2 * columns[*at].distinct > rows.min(20);
     [columns.len() - 1, 0].into_iter().filter(varies).find(|at| holds(*at, true) || holds(*at, false))
+}
+
+/// The last column, where it only adds up all others but the first few.
+fn smaller_together(columns: &[&Column]) -> Option<usize> {
+    let (last, others) = columns.split_last()?;
+    let mut others = others.to_vec();
+    others.sort_by_cached_key(|column| column.whole());
+    let rows = last.cells.len().min(TRIED);
+    let makes = |smaller: usize| {
+        let fits = |row| (others[..smaller].sum_in(row) == last.number(row)).then(|| sums::bits(last.number(row)));
+        (0..rows).map(fits).sum::<Option<u64>>().is_some_and(|weight| weight > 20 * sums::BIT)
+    };
+    (2..others.len()).rev().take(5).any(makes).then_some(others.len())
 }
 
 /// Whether headers differ only by words for men and women.

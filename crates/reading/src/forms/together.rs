@@ -18,7 +18,9 @@ pub(super) fn joint(columns: &[&Column], facts: &Facts) -> Option<Doubt> {
     let names: Vec<String> = columns.iter().map(|column| words::norm(&column.name)).collect();
     let at = |word: &str| names.iter().position(|name| name == word);
     let members = |name: &String| -> Option<Vec<usize>> {
-        let all: Option<Vec<usize>> = name.split(' ').map(at).collect();
+        // A word for a coalition may stand before them.
+        let words = name.split(' ').enumerate().filter(|(number, word)| *number > 0 || at(word).is_some());
+        let all: Option<Vec<usize>> = words.map(|(_, word)| at(word)).collect();
         all.filter(|all| all.len() > 1)
     };
     // `Soc Lab` is another party if it stands where `Soc` does not.

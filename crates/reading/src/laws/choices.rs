@@ -277,8 +277,34 @@ fn sums_of_some(facts: &Facts, options: &[&Choice]) -> Vec<Doubt> {
             let called = &name(total).text;
             doubts.push(is_sum(total, &say!("“{called}” has in every place as many votes as other choices together.")));
         }
+        if doubts.is_empty() {
+            doubts.extend(subtotals(facts, options, &prints));
+        }
     }
     doubts
+}
+
+/// One choice may have the votes of its neighbours together by chance. Several don't: they are lists beside their candidates.
+fn subtotals(facts: &Facts, options: &[&Choice], prints: &[u128]) -> Option<Doubt> {
+    let of = |least| of_runs(prints, least).into_iter().map(|at| options[at]).collect::<Vec<_>>();
+    let votes = |choices: &[&Choice]| choices.iter().map(|choice| u128::from(choice.votes)).sum::<u128>();
+    let weight = |choices: &[&Choice]| choices.iter().map(|choice| choice.weight).sum::<u64>();
+    let sums = of(2);
+    let tries = 2 * bits(options.len() as u64) * sums.len() as u64;
+    // A list may have one candidate.
+    let all = Some(of(1)).filter(|all| 2 * votes(all) == votes(options));
+    if sums.len() < 2 || weight(&sums) < if all.is_some() { 20 * BIT } else { 12 * BIT + tries } {
+        return None;
+    }
+    let [one, other] = [0, 1].map(|at| &facts.choices[sums[at].number as usize].text);
+    let keys = |choices: &[&Choice]| choices.iter().map(|choice| (choice.contest, choice.number)).collect();
+    let (found, every): (FxHashSet<_>, FxHashSet<_>) = (keys(all.as_ref().unwrap_or(&sums)), keys(options));
+    let only = all.map(|_| (say!("yes, and only the sums count"), Change::WithoutChoices(&every - &found)));
+    let answers = [(say!("yes, and they are not counted"), Change::WithoutChoices(found))].into_iter().chain(only);
+    Some(Doubt {
+        question: say!("“{one}” and “{other}” each have the votes of the choices beside them. Are they sums?"),
+        answers: answers.chain([(say!("no, each for itself"), Change::None)]).collect(),
+    })
 }
 
 /// What a contest comes to; `all` are the figures of all contests, and `usual` says whether most have a sum among their choices.

@@ -147,10 +147,28 @@ impl Judged<'_> {
         self.open = self.like_sums(&totals);
         self.larger(&totals);
         self.reached(&totals, [&proven, &subtotals]);
+        if self.open.is_some() && self.make_one_of(&totals) {
+            self.open = None;
+        }
         if self.open.is_some() && self.divisions(&totals) {
             return;
         }
         self.whole();
+    }
+
+    /// Whether the places make one of these totals to the vote, for every choice of every contest. Then none of them is a sum, and none lacks.
+    fn make_one_of(&self, totals: &[Fact]) -> bool {
+        let marks = Marks::default();
+        let print =
+            |fact: &Fact| marks.of(fact.contest).wrapping_mul(marks.of(!fact.choice)).wrapping_mul(fact.figure.into());
+        let is_choice = |fact: &&Fact| self.facts.is_choice(fact);
+        let all = self.facts.list.iter().filter(is_choice).map(print).fold(0, u128::wrapping_add);
+        let mut stated: FxHashMap<u32, (u128, u64)> = FxHashMap::default();
+        for fact in totals.iter().filter(is_choice) {
+            let (sum, weight) = stated.entry(fact.place).or_default();
+            (*sum, *weight) = (sum.wrapping_add(print(fact)), *weight + bits(fact.figure));
+        }
+        stated.values().any(|(sum, weight)| *sum == all && *weight > 17 * BIT)
     }
 
     /// Rows that say what they are the total of, and are the sum of those above them since the last one.
@@ -205,7 +223,7 @@ impl Judged<'_> {
                 )
             });
         }
-        // Nothing is left to ask where the places make the largest sum to the vote.
+        // Nothing is left to ask where the places make the largest sum, or all sums together.
         if sums.len() > 20
             && larger.len() > 2
             && sizes.last().is_none_or(|whole| u128::from(*whole) != all)

@@ -6,6 +6,7 @@ mod evidence;
 mod kinds;
 mod no_votes;
 mod objections;
+mod subtotals;
 mod typed;
 mod unexplained;
 mod voters;

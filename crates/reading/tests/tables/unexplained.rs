@@ -4,11 +4,11 @@ use crate::objections::{asks, name, table};
 use crate::{is, leaders, results};
 
 /// Figures that vary as votes do, from `least` to nearly twice as many.
-fn votes(least: u64, at: u64) -> u64 {
+pub fn votes(least: u64, at: u64) -> u64 {
     least + (at + 3) * (at + least) * 7919 % 10_007 * least / 10_007
 }
 
-fn sum(least: u64, rows: u64) -> u64 {
+pub fn sum(least: u64, rows: u64) -> u64 {
     (0..rows).map(|at| votes(least, at)).sum()
 }
 
@@ -328,4 +328,90 @@ fn protocols_side_by_side_with_people_of_their_own_are_not_added() {
 fn names_whose_letters_are_lost_are_asked_about() {
     let lost = |letters| "\u{fffd}".repeat(letters);
     asks(&format!("Candidate,Votes\nA{},500\nB{},400\n", lost(4), lost(5)), "--encoding");
+}
+
+#[test]
+fn digits_of_other_scripts_are_digits() {
+    let text = "Candidate,Votes\nAsha Rao,\"१०,७५९\"\nBala Nair,١٠٬٢٣٣\nChitra Das,๙๘๗\n";
+    let found = results("results.csv", text).unwrap();
+    assert_eq!(found[""].iter().map(|(_, votes)| *votes).collect::<Vec<_>>(), [10_759, 10_233, 987]);
+}
+
+#[test]
+fn a_word_for_a_coalition_may_stand_before_its_parties() {
+    let row = |at| format!("{},{}", name(at), [300, 250, 90, 70].map(|least| votes(least, at).to_string()).join(","));
+    asks(&table("Polling station,Ash,Birch,Cedar,C_Birch_Cedar", 12, row), "as “C_Birch_Cedar” suggests");
+}
+
+#[test]
+fn winners_of_several_constituencies_are_no_rivals() {
+    let row = |at| {
+        let (year, seat) = (2008 + at / 30 * 5, at % 30);
+        format!(
+            "{},{}-{},{},{},{year}",
+            name(seat / 3),
+            name(seat / 3),
+            seat % 3 + at / 30 * 3,
+            name(100 + seat),
+            votes(9000, at)
+        )
+    };
+    asks(&table("District,Constituency name,Candidate,Votes,Year", 60, row), "“Constituency name”");
+}
+
+#[test]
+fn numbers_under_any_header_tell_contests_apart_where_each_party_stands_once() {
+    let row = |at: u64| {
+        let party = ["Ash", "Birch", "Cedar"][usize::try_from(at % 3).unwrap_or(0)];
+        format!("{},{},{},{party},{}", name(at / 9), at / 3 % 3 + 1, name(100 + at), votes(9000, at))
+    };
+    let found = results("results.csv", &table("Province,Zumor,Candidate,Party,Votes", 36, row)).unwrap();
+    assert_eq!(found.values().map(Vec::len).collect::<Vec<_>>(), [3; 12]);
+}
+
+#[test]
+fn protocols_need_no_names_of_their_stations() {
+    let row = |at| {
+        let [ash, birch, cedar] = [300, 200, 20].map(|least| votes(least, at));
+        format!("{},{},{},{ash},{birch},{cedar}", name(at / 9), ash + birch + cedar, at % 3)
+    };
+    is(&leaders(&table("Municipality,Valid,Invalid,Ash,Birch,Cedar", 900, row)), &[("", "Ash", sum(300, 900))]);
+}
+
+#[test]
+fn candidates_may_have_numbers_for_names() {
+    let row = |at| {
+        let [one, two, three] = [300, 200, 90].map(|least| votes(least, at));
+        format!("{},{one},{two},{three},{},{}", name(at), at % 5, at % 3)
+    };
+    is(&leaders(&table("Place,cand_1,cand_2,cand_3,Blank,Null", 24, row)), &[("", "cand_1", sum(300, 24))]);
+}
+
+#[test]
+fn somebody_stands_alone_behind_lines_in_unknown_words() {
+    let row = |at| format!("{},{},{own},80,{own}", name(at), votes(300, at) + 80, own = votes(300, at));
+    is(&leaders(&table("Place,Zumor,Valid votes,Invalid votes,Ann Ash", 4, row)), &[("", "Ann Ash", sum(300, 4))]);
+}
+
+#[test]
+fn votes_stand_below_each_name_beside_a_total() {
+    let row = |at| {
+        let all = [9000, 500, 7000, 900].map(|least| votes(least, at));
+        let valid = all.iter().sum::<u64>() + 100;
+        let cells = all.map(|votes| format!("{votes},{}.{}", 100 * votes / valid, 1000 * votes / valid % 10));
+        format!("{},{},{valid}", name(at), cells.join(","))
+    };
+    let text = table(",Ash,,Birch,,Cedar,,Dale,,\nPlace,Votes,%,Votes,%,Votes,%,Votes,%,Total Valid Votes", 8, row);
+    is(&leaders(&text), &[("Votes", "Ash", sum(9000, 8))]);
+}
+
+#[test]
+fn one_of_dozens_of_names_may_hold_a_word_of_elections() {
+    let names: Vec<String> =
+        (0..30).map(|at| format!("{} {}", name(at), if at == 7 { "Votes" } else { "Ash" })).collect();
+    let row = |at| {
+        format!("{},{}", name(at), (0..30).map(|of| votes(900 - of, at).to_string()).collect::<Vec<_>>().join(","))
+    };
+    let found = results("election.csv", &table(&format!("Region,{}", names.join(",")), 3, row)).unwrap();
+    assert_eq!(found[""].len(), 30);
 }
