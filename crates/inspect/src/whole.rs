@@ -393,7 +393,7 @@ fn stations(
     let mut stations = Vec::with_capacity(runs.len());
     let mut ahead = runs.chunks(AHEAD);
     for (number, runs) in runs.chunk_by(|one, next| one.0 == next.0).enumerate() {
-        // The runs of a contest lie far apart in memory, which gives many at once as fast as one.
+        // The runs of a contest lie far apart in memory. Fetching many at once takes no longer than fetching one.
         for (_, run) in (number % AHEAD == 0).then(|| ahead.next()).flatten().unwrap_or_default() {
             black_box(run.iter().fold(0, |all, fact| all ^ fact.figure));
         }

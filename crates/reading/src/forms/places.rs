@@ -19,7 +19,6 @@ use crate::grid::Class;
 use crate::index;
 use crate::laws::{Change, Doubt, Judged, judge};
 use crate::parties;
-
 use crate::sums::may_be_total;
 use crate::table::{Counts, Table};
 use crate::told;
@@ -88,7 +87,6 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
             *kind = Is::Open;
         }
     }
-
     let told: Vec<&Column> = table.told.of(told::Is::Option).filter_map(|at| table.columns.get(at)).collect();
     if !told.is_empty() {
         let found = read(table, &figures, &kinds, Side::of(Proof::Headers, told, true));

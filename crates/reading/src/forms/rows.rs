@@ -164,7 +164,8 @@ fn total_of<'t>(said: &[&Column], figures: &[&'t Column], sums: &[sums::Sum]) ->
     let holds = |sum: &&sums::Sum| {
         let total = figures[sum.total];
         total.account == Some(Account::Total)
-            && !said.is_empty()
+            && !(said.is_empty() || counts_all(total))
+            && sum.parts().count() > 2
             && said.iter().all(|votes| sum.parts().any(|part| figures[part].at == votes.at))
             && 2 * said.whole() < total.whole()
             && sum.parts().all(|part| !matches!(figures[part].account, Some(Account::Electors | Account::Invalid)))

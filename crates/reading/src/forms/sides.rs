@@ -294,7 +294,11 @@ impl<'t> Figures<'t, '_> {
         // Where all have more than what is stated, that is something else.
         let options = if within.len() > 1 { within } else { open };
         let mut options = with_votes(options.into_iter().map(|at| self.columns[at]).collect());
-        options = self.making_valid(&options).or_else(|| without_voters(&options)).unwrap_or(options);
+        options = self.making_valid(&options).unwrap_or(options);
+        let voters = voters(&options).map(|at| options.remove(at));
+        // So may a winner be, beside the sum of the losers. But then it is written as they are.
+        let is_small = |column: &Column| column.name.starts_with(char::is_lowercase);
+        let spare = voters.filter(|voters| !is_small(voters) || options.iter().filter(|one| is_small(one)).count() > 1);
         if let Some(other) = nearly_total(&options).or_else(|| lead(&options)).or_else(|| smaller_together(&options)) {
             options.remove(other);
         }
@@ -306,6 +310,9 @@ impl<'t> Figures<'t, '_> {
         found.extend(self.with_invalid(&options).map(|columns| Side::of(proof, columns, false)));
         let rest = within_ballots(&options, self.columns, self.kinds);
         found.splice(0..0, rest.map(|columns| Side::of(proof, columns, false)));
+        for side in &mut found {
+            side.spare = spare.map(|column| column.name.clone());
+        }
         // Ways of voting are no choices.
         found
             .retain(|side| side.groups[0].columns.len() > 1 && !side.groups.iter().all(|group| by_way(&group.columns)));
@@ -321,8 +328,8 @@ impl<'t> Figures<'t, '_> {
             let exact = |row: &usize| run.sum_in(*row) == valid.number(*row) && options.sum_in(*row) > run.sum_in(*row);
             run.len() > 1 && 2 * (0..rows).filter(|row| valid.number(*row) > 20).filter(exact).count() > rows.max(4)
         };
-        let beside =
-            |one: &&Column, next: &&Column| !accounts().any(|(other, _)| (one.at..next.at).contains(&other.at));
+        let between: Vec<usize> = accounts().map(|(column, _)| column.at).collect();
+        let beside = |one: &&Column, next: &&Column| !between.iter().any(|at| (one.at..next.at).contains(at));
         options.chunk_by(beside).find(makes).map(<[_]>::to_vec)
     }
 
@@ -520,13 +527,14 @@ fn nearly_total(columns: &[&Column]) -> Option<usize> {
     (all > 9 && 20 * near > 19 * all).then_some(largest)
 }
 
-/// The columns without the largest, where that is never less than one that is nearly the sum of the rest: voters, in whatever language.
-fn without_voters<'t>(columns: &[&'t Column]) -> Option<Vec<&'t Column>> {
+/// The largest column, where it is never less than one that is nearly the sum of the rest: voters, in whatever language.
+fn voters(columns: &[&Column]) -> Option<usize> {
+    let largest = (0..columns.len()).max_by_key(|at| columns[*at].whole())?;
     let mut rest = columns.to_vec();
-    let voters = rest.remove((0..columns.len()).max_by_key(|at| columns[*at].whole())?);
+    let voters = rest.remove(largest);
     let ballots = rest[nearly_total(&rest)?];
     let rows = voters.cells.len();
-    (20 * (0..rows).filter(|row| voters.number(*row) >= ballots.number(*row)).count() > 19 * rows).then_some(rest)
+    (20 * (0..rows).filter(|row| voters.number(*row) >= ballots.number(*row)).count() > 19 * rows).then_some(largest)
 }
 
 /// The column at either end that only says how many votes the first of the others has, or by how many it is ahead.

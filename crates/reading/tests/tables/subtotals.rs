@@ -52,8 +52,10 @@ fn voters_and_ballots_in_unknown_words_are_no_choices() {
         let ballots = ash + birch + cedar + 3 + at % 7;
         format!("{},{ballots},{},{ash},{birch},{cedar}", name(at), ballots + votes(250, at))
     };
-    let text = table("Polling station,Ebrak,Zumor,Ann Ash,Ben Birch,Cora Cedar", 40, row);
+    let text = table("Polling station,ebrak,zumor,Ann Ash,Ben Birch,Cora Cedar", 40, row);
     is(&leaders(&text), &[("", "Ann Ash", sum(300, 40))]);
+    // The largest may be the winner, beside all who lost.
+    asks(&text.replace("zumor", "Zoe Zumor"), "“Zoe Zumor” is left out");
 }
 
 #[test]
