@@ -31,17 +31,8 @@ pub fn sheets_with_votes(paths: &[PathBuf], look: &InspectOptions, options: &Opt
 pub(crate) fn all_sheets(path: &Path, look: &InspectOptions, options: &Options, least: usize) -> Option<Tally> {
     // No sheet has an empty name, so the error names those there are.
     let wanted = wanted("", &InspectOptions { sheet: Some(""), ..*look }).ok()?;
-    let sheets = opening::stream("", path, &wanted).err()?.sheets_meant().to_vec();
-    if sheets.len() > 1 { each_sheet(path, look, options, (&sheets, least)) } else { None }
-}
-
-/// Counts these sheets of a workbook, if the figures of so many of them at least say what they are.
-pub(crate) fn each_sheet(
-    path: &Path,
-    look: &InspectOptions,
-    options: &Options,
-    (sheets, least): (&[String], usize),
-) -> Option<Tally> {
+    let error = opening::stream("", path, &wanted).err()?;
+    let sheets = Some(error.sheets_meant()).filter(|sheets| sheets.len() > 1)?;
     let (mut parts, mut open) = (Parts::default(), 0);
     for sheet in sheets {
         let look = InspectOptions { sheet: Some(sheet), ..*look };

@@ -32,7 +32,7 @@ use crate::forms::Form;
 use crate::look::{By, inspect};
 use crate::proven::{self, weigh};
 use crate::settle::Proven;
-use crate::sheets::{all_sheets, each_sheet};
+use crate::sheets::all_sheets;
 use crate::survey::{Contest, Survey};
 use crate::votes_each;
 use crate::{BYTES, HEAD, InspectOptions, Inspected, Layout, Role, Roles, System, refuse_long_tables};
@@ -106,9 +106,11 @@ pub(crate) fn read(
     let first =
         inspect(&paths, &InspectOptions { bytes: if length > SHORT { HEAD } else { SHORT }, ..look }, By::Headers);
     if let (Err(error), [path]) = (&first, &paths[..])
+        && !error.sheets_meant().is_empty()
+        && look.sheet.is_none()
         && untold
         && !drafted
-        && let Some(counted) = each_sheet(path, &look, options, (error.sheets_meant(), 1))
+        && let Some(counted) = all_sheets(path, &look, options, 1)
     {
         return Ok(counted);
     }

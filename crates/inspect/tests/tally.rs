@@ -118,6 +118,27 @@ fn sheets_with_other_headers_are_counted_too_and_those_that_are_not_are_named() 
 }
 
 #[test]
+fn no_sheet_is_lost_beside_two_that_begin_alike_and_a_mistyped_one_is_refused() {
+    let folder = folder(&[]);
+    let file = folder.path().join("county.xlsx");
+    workbook(
+        &file,
+        &[
+            ("Mayor", &[&["Precinct", "Ash", "Birch"], &["1", "410", "375"], &["2", "290", "301"]]),
+            ("Judge", &[&["Polling place", "Fir", "Oak"], &["1", "300", "420"], &["2", "250", "333"]]),
+            ("Clerk", &[&["Precinct", "Cedar", "Elm"], &["1", "391", "389"], &["2", "301", "288"]]),
+        ],
+    );
+    let count = |sheet| {
+        let look = InspectOptions { sheet, ..InspectOptions::default() };
+        tally(std::slice::from_ref(&file), &look, &DraftChoices::default(), &Options::default())
+    };
+    let all = ["Mayor: Ash 700, Birch 676", "Judge: Fir 550, Oak 753", "Clerk: Cedar 692, Elm 677"];
+    assert_eq!(told(&count(None).unwrap()), all);
+    assert!(count(Some("Major")).err().unwrap().to_string().contains("there is no sheet `Major`"));
+}
+
+#[test]
 fn every_office_of_published_results_is_a_contest_and_nothing_is_counted_twice() {
     let results = "\
 county,precinct,office,district,party,candidate,votes
