@@ -19,7 +19,7 @@ const LOOKED_AT: usize = 100_000;
 
 /// All that are found.
 pub(crate) fn doubts(table: &Table, proposal: &Proposal) -> impl Iterator<Item = Doubt> + use<> {
-    [no_rival, unread, same_voters, alliances, all_alone, namesakes, lines_apart, one_title, winners_alone]
+    [no_rival, unread, same_voters, alliances, all_alone, namesakes, lines_apart, one_title, winners_alone, held_twice]
         .map(|doubt| doubt(table, proposal))
         .into_iter()
         .flatten()
@@ -175,6 +175,32 @@ fn winners_alone(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Op
     let seats: FxHashSet<_> = list.iter().map(|fact| (fact.contest, column.name_code(fact.row as usize))).collect();
     let people: usize = judged.contests.iter().map(|contest| contest.options.len()).sum();
     (20 * seats.len().min(people) > 19 * list.len()).then(|| names_contests(column, Change::None, Change::by(column)))
+}
+
+/// Where choices come again in a few contests, and a column that is the same throughout the others tells their rows apart: two elections in one year.
+fn held_twice(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
+    let list = &judged.facts.list;
+    if roles.votes.is_empty() || judged.contests.len() < 3 || list.len() > LOOKED_AT {
+        return None;
+    }
+    let contests = judged.contests.len();
+    let figures = |value: &dyn Fn(&Fact) -> u32| {
+        let keys = list.iter().map(|fact| (fact.contest, fact.place, fact.choice, fact.part, value(fact)));
+        keys.collect::<FxHashSet<_>>().len()
+    };
+    let known = Some(figures(&|_| 0)).filter(|known| known + 4 < list.len())?;
+    let may_tell = |column: &&Column| {
+        (2..=contests).contains(&column.distinct)
+            && 10 * column.filled > 9 * table.rows()
+            && !column.texts[1..].iter().any(|text| words::is_way(text))
+    };
+    let tells = |column: &&Column| {
+        let value = |fact: &Fact| column.name_code(fact.row as usize);
+        let parts: FxHashSet<_> = list.iter().map(|fact| (fact.contest, value(fact))).collect();
+        3 * parts.len() <= 4 * contests && figures(&value) > known + 4
+    };
+    let column = table.columns.iter().filter(may_tell).find(tells)?;
+    Some(names_contests(column, Change::None, Change::by(column)))
 }
 
 /// An office behind each name may be the one that a candidate holds.

@@ -184,6 +184,8 @@ impl<'t> Reader<'t, '_> {
             });
             *contest = name.unwrap_or(contest);
         }
+        // Parties have people of their own, too.
+        contests.retain(|column| column.header != Some(Header::Party));
         contests.dedup_by_key(|column| column.at);
     }
 

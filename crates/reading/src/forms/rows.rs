@@ -362,7 +362,16 @@ impl<'t> Reader<'t, '_> {
         // The votes of a choice stand beside each, and those of all beside the first.
         let full = |column: &Column| 10 * column.filled > 9 * self.table.rows();
         if said.iter().any(|column| full(column)) {
-            said.retain(|column| 2 * column.filled > self.table.rows());
+            // The others may have zeros there.
+            let is_rare = |column: &Column| {
+                let rows = self.table.rows();
+                2 * column.filled <= rows
+                    || (words::has_total(&column.name)
+                        && 3 * (0..rows).filter(|row| column.number(*row) > 0).count() < rows)
+            };
+            if !said.iter().all(|column| is_rare(column)) {
+                said.retain(|column| !is_rare(column));
+            }
         }
         said
     }

@@ -81,16 +81,16 @@ fn counts_voters(table: &Table, proposal: &Proposal) -> Option<Message> {
         let (first, _) = contest.options.iter().max_by_key(|(_, votes)| *votes)?;
         let all = contest.options.len() > 1 && contest.options.iter().all(|(choice, _)| hints[*choice as usize]);
         (all && (proposal.votes != Votes::Header || contest.options.len() == 2))
-            .then(|| &judged.facts.choices[*first as usize].text)
+            .then(|| judged.facts.choices[*first as usize].text.clone())
     });
     let name = all_hint.or_else(|| {
         // Whoever has little more than half of the votes has less in some of many places.
         let is_close = |column: &Column| table.rows() > 11 && 3 * column.whole() < 2 * choices(table, proposal).whole();
         above_all(table, proposal)
             .filter(|column| words::hints_at_account(&column.name) || is_close(column))
-            .map(|column| &column.name)
+            .map(|column| if column.name.is_empty() { (column.at + 1).to_string() } else { column.name.clone() })
     })?;
-    Some(may_count_voters(name))
+    Some(may_count_voters(&name))
 }
 
 fn may_count_voters(name: &str) -> Message {

@@ -6,6 +6,7 @@ use rayon::prelude::*;
 use saylau_columns::column::is_mark;
 use saylau_tally::titles::titled;
 
+use super::uneven::in_steps;
 use crate::grid::{Aside, Class, Grid, Store};
 use crate::{ROWS, words};
 
@@ -61,11 +62,12 @@ impl<'g> Sorting<'g> {
         let width = header
             .filter(|cells| widths[*cells] > 2 && 10 * widths[*cells] > widths[width] && 7 * cells <= 10 * width)
             .unwrap_or(width);
+        let (fewest, width) = in_steps(&widths).unwrap_or(((7 * width).div_ceil(10), width));
         let mut sorting = Self { grid, width, filled, others: Vec::new(), blank: grid.blank() };
         let fits = |row: &usize| {
             let cells = usize::from(grid.widths[*row]);
             let beyond = || grid.stores[width..].iter().any(|store| store.code(*row) > 0);
-            sorting.filled[*row] > 0 && !(cells > width && beyond()) && 10 * cells >= 7 * width
+            sorting.filled[*row] > 0 && !(cells > width && beyond()) && cells >= fewest
         };
         let mut body: Vec<usize> = (0..grid.rows()).into_par_iter().with_min_len(ROWS).collect();
         let odd = taken_out(&mut body, |row| !fits(row));

@@ -140,3 +140,12 @@ impl Sorting<'_> {
             && below().map(|&row| years(row)).sum::<usize>() * 4 < below().count() * numeric.len()
     }
 }
+
+/// The least and the most cells, where rows differ by whole blocks of three or more: each ends with its last candidate. Says for each width how many have it.
+pub(super) fn in_steps(rows: &[usize]) -> Option<(usize, usize)> {
+    let widths: Vec<usize> = (0..rows.len()).filter(|width| rows[*width] > 0).collect();
+    let step = widths.windows(2).map(|pair| pair[1] - pair[0]).min().filter(|step| *step > 2)?;
+    let (least, most) = (*widths.first()?, *widths.last()?);
+    (widths.len() > 4 && least > step && widths.iter().all(|width| (width - least) % step == 0))
+        .then_some((least, most))
+}

@@ -415,3 +415,55 @@ fn one_of_dozens_of_names_may_hold_a_word_of_elections() {
     let found = results("election.csv", &table(&format!("Region,{}", names.join(",")), 3, row)).unwrap();
     assert_eq!(found[""].len(), 30);
 }
+
+#[test]
+fn the_numbers_of_parties_name_no_contests() {
+    let row = |at: u64| {
+        let party = ["Labour", "Conservative", "Green", "Liberal Democrat"][usize::try_from(at / 8).unwrap_or(0)];
+        format!("{},{party},{},{}", name(at), 11 + at / 8 * 3, votes(900 + at, at))
+    };
+    let found = results("general.csv", &table("Candidate,Ebrak,Zumor,Votes", 32, row));
+    assert_eq!(found.unwrap().values().map(Vec::len).collect::<Vec<_>>(), [32]);
+}
+
+#[test]
+fn two_elections_of_one_year_are_asked_about() {
+    let days = [(2011, 11), (2015, 12), (2016, 6), (2019, 4), (2019, 11), (2023, 7)];
+    let row = |at: u64| {
+        let (year, month) = days[usize::try_from(at / 7).unwrap_or(0)];
+        format!("{year},{month},{},{}", name(at % 7), votes(90_000, at))
+    };
+    asks(&table("Year,Zumor,Party,Votes", 42, row), "Does “Zumor” name several contests?");
+}
+
+#[test]
+fn a_total_in_the_first_row_of_a_constituency_is_nobody_s() {
+    let row = |at: u64| {
+        let valid = if at.is_multiple_of(4) { (at..at + 4).map(|at| votes(9000, at)).sum() } else { 0 };
+        let invalid = if valid > 0 { votes(300, at) } else { 0 };
+        format!("{},{},{},{valid},{invalid},{}", name(at / 4), name(100 + at), votes(9000, at), valid + invalid)
+    };
+    let header = "Constituency,Candidate,Votes,Total_Valid_Votes,Total_Rejected_Votes,Total_Votes";
+    let found = results("results.csv", &table(header, 40, row)).unwrap();
+    assert_eq!(found.values().flatten().map(|(_, votes)| votes).sum::<u64>(), sum(9000, 40));
+}
+
+#[test]
+fn rows_may_end_with_their_last_candidate_however_many_stand() {
+    let standing = |at: u64| [3, 3, 3, 2, 4, 6, 9, 3, 5, 3][usize::try_from(at % 10).unwrap_or(0)];
+    let row = |at: u64| {
+        let people = (0..standing(at)).map(|of| format!("{},{},{}", of + 1, name(10 * at + of), votes(900 + of, at)));
+        format!("{},20000,{}", name(500 + at), people.collect::<Vec<_>>().join(","))
+    };
+    let found = results("results.csv", &table("Constituency,Electors,Number,Candidate,Votes", 30, row)).unwrap();
+    assert_eq!(found.values().map(|people| people.len() as u64).sum::<u64>(), (0..30).map(standing).sum());
+}
+
+#[test]
+fn a_column_without_a_header_is_left_out_by_its_position() {
+    let row = |at| {
+        let [ash, birch] = [300, 200].map(|least| votes(least, at));
+        format!("{},{},{ash},{birch}", name(at), ash + birch + votes(250, at))
+    };
+    asks(&table("Polling station,,Ash,Birch", 30, row), "--column \"none=2\"");
+}
