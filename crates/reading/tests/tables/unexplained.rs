@@ -420,10 +420,11 @@ fn one_of_dozens_of_names_may_hold_a_word_of_elections() {
 fn the_numbers_of_parties_name_no_contests() {
     let row = |at: u64| {
         let party = ["Labour", "Conservative", "Green", "Liberal Democrat"][usize::try_from(at / 8).unwrap_or(0)];
-        format!("{},{party},{},{}", name(at), 11 + at / 8 * 3, votes(900 + at, at))
+        let name = if at.is_multiple_of(8) { "List only".to_owned() } else { name(at) };
+        format!("{name},{party},{},{}", 11 + at / 8 * 3, votes(900 + at, at))
     };
-    let found = results("general.csv", &table("Candidate,Ebrak,Zumor,Votes", 32, row));
-    assert_eq!(found.unwrap().values().map(Vec::len).collect::<Vec<_>>(), [32]);
+    let question = results("general.csv", &table("Candidate,Ebrak,Zumor id,Votes", 32, row)).unwrap_err();
+    assert!(question.contains("“List only” stands for several parties"), "{question}");
 }
 
 #[test]
@@ -437,7 +438,7 @@ fn two_elections_of_one_year_are_asked_about() {
 }
 
 #[test]
-fn a_total_in_the_first_row_of_a_constituency_is_nobody_s() {
+fn a_total_in_the_first_row_of_a_constituency_is_no_vote() {
     let row = |at: u64| {
         let valid = if at.is_multiple_of(4) { (at..at + 4).map(|at| votes(9000, at)).sum() } else { 0 };
         let invalid = if valid > 0 { votes(300, at) } else { 0 };
