@@ -1,5 +1,6 @@
 //! A figure a row: a column names the choice, and another holds its votes.
 
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use rayon::prelude::*;
@@ -52,8 +53,9 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
     let said = reader.said();
     let one =
         |votes: &'t Column, by: Votes| -> Vec<Proposal> { reader.read(&[votes], proof, by).into_iter().collect() };
-    let found = if (2..SUMMED).contains(&figures.len()) { sums::of_columns(figures) } else { Vec::new() };
-    if let Some(total) = total_of(&said, figures, &found).filter(|_| !table.told.says_votes()) {
+    let found = LazyCell::new(|| sums_among(figures));
+    let has_total = !table.told.says_votes() && table.has(&[Account::Total]);
+    if let Some(total) = has_total.then(|| total_of(&said, figures, &found)).flatten() {
         return one(total, Votes::Sum);
     }
     if let [votes] = said[..] {
@@ -157,6 +159,11 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
         return vec![proposal];
     }
     unheaded(&reader, &votes, proof)
+}
+
+/// The sums among these columns, unless they are too many.
+fn sums_among(figures: &[&Column]) -> Vec<sums::Sum> {
+    if (2..SUMMED).contains(&figures.len()) { sums::of_columns(figures) } else { Vec::new() }
 }
 
 /// The total of which all columns that are `said` to hold votes are the smaller part, as votes by post are beside those of polling stations.

@@ -273,32 +273,32 @@ fn sums_of_some(facts: &Facts, options: &[&Choice]) -> Vec<Doubt> {
     }
     if options.len() > 3 && !facts.ballots && !facts.stated {
         let prints: Vec<u128> = options.iter().map(|choice| choice.print).collect();
-        for total in of_runs(&prints, 2).into_iter().map(|at| options[at]).filter(|total| total.weight > 40 * BIT) {
+        let sums: Vec<&Choice> = of_runs(&prints, 2).into_iter().map(|at| options[at]).collect();
+        for total in sums.iter().filter(|total| total.weight > 40 * BIT) {
             let called = &name(total).text;
             doubts.push(is_sum(total, &say!("“{called}” has in every place as many votes as other choices together.")));
         }
-        if doubts.is_empty() {
-            doubts.extend(subtotals(facts, options, &prints));
+        if doubts.is_empty() && sums.len() > 1 {
+            doubts.extend(subtotals(facts, options, &prints, &sums));
         }
     }
     doubts
 }
 
 /// One choice may have the votes of its neighbours together by chance. Several don't: they are lists beside their candidates.
-fn subtotals(facts: &Facts, options: &[&Choice], prints: &[u128]) -> Option<Doubt> {
-    let of = |least| of_runs(prints, least).into_iter().map(|at| options[at]).collect::<Vec<_>>();
+fn subtotals(facts: &Facts, options: &[&Choice], prints: &[u128], sums: &[&Choice]) -> Option<Doubt> {
     let votes = |choices: &[&Choice]| choices.iter().map(|choice| u128::from(choice.votes)).sum::<u128>();
     let weight = |choices: &[&Choice]| choices.iter().map(|choice| choice.weight).sum::<u64>();
-    let sums = of(2);
     let tries = 2 * bits(options.len() as u64) * sums.len() as u64;
     // A list may have one candidate.
-    let all = Some(of(1)).filter(|all| 2 * votes(all) == votes(options));
-    if sums.len() < 2 || weight(&sums) < if all.is_some() { 20 * BIT } else { 12 * BIT + tries } {
+    let all: Vec<&Choice> = of_runs(prints, 1).into_iter().map(|at| options[at]).collect();
+    let all = Some(all).filter(|all| 2 * votes(all) == votes(options));
+    if weight(sums) < if all.is_some() { 20 * BIT } else { 12 * BIT + tries } {
         return None;
     }
     let [one, other] = [0, 1].map(|at| &facts.choices[sums[at].number as usize].text);
     let keys = |choices: &[&Choice]| choices.iter().map(|choice| (choice.contest, choice.number)).collect();
-    let (found, every): (FxHashSet<_>, FxHashSet<_>) = (keys(all.as_ref().unwrap_or(&sums)), keys(options));
+    let (found, every): (FxHashSet<_>, FxHashSet<_>) = (keys(all.as_deref().unwrap_or(sums)), keys(options));
     let only = all.map(|_| (say!("yes, and only the sums count"), Change::WithoutChoices(&every - &found)));
     let answers = [(say!("yes, and they are not counted"), Change::WithoutChoices(found))].into_iter().chain(only);
     Some(Doubt {

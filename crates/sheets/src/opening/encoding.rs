@@ -254,11 +254,11 @@ pub(super) fn guess(head: &[u8], wanted: bool) -> Option<Encoding> {
     Encoding::from_name(detector.guess(None, Utf8Detection::Deny).name())
 }
 
-/// Whether most bytes beyond ASCII within words are ü, é, ä, ö, á, í, ó or ñ of code page 850. Windows has no letters there.
+/// Whether most bytes beyond ASCII within words are ü, é, ä, ö, í, ó or ñ of code page 850. Windows has no letters there.
 fn is_dos(head: &[u8]) -> bool {
     let is_within = |three: &&[u8]| three[1] >= 0x80 && three[0].is_ascii_alphabetic() && three[2].is_ascii_lowercase();
     let within = || head.windows(3).filter(is_within).map(|three| three[1]);
-    // Blanks that don't break are written as á is.
+    // Its á says nothing: in Windows that is a blank that doesn't break.
     let letters = within().filter(|byte| matches!(byte, 0x81 | 0x82 | 0x84 | 0x94 | 0xa1 | 0xa2 | 0xa4)).count();
     letters >= WRITTEN && 2 * letters > within().filter(|byte| *byte != 0xa0).count()
 }
