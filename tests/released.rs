@@ -1,10 +1,12 @@
 //! Whatever an earlier release wrote still opens: `fixtures/released/` has results of every release with the folders they were made from.
 
+use std::collections::BTreeSet;
 use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use saylau_record::digest::sha256;
+use serde_json::Value;
 use tempfile::TempDir;
 
 use crate::program::{Run, fixtures, saylau};
@@ -107,7 +109,7 @@ fn every_result_audit_and_proof_of_every_release_verifies() {
         let result = proof.with_file_name("result");
         hold(&proof, &saylau(["verify".as_ref(), proof.as_os_str(), "--record".as_ref(), result.as_os_str()]));
     }
-    assert!(opened > 70, "only {opened} were opened");
+    assert!(opened > 90, "only {opened} were opened");
     let why = "Where a page of this version differs, it is released: raise the version (CONTRIBUTING.md, To release).";
     assert!(wrong.is_empty(), "{}\n{why}", wrong.join("\n"));
 }
@@ -222,4 +224,50 @@ fn results_of_earlier_releases_are_compared_proved_exported_signed_and_named_by_
                 .contains(&sha256(&fs::read(at("lists-2004/result/record.json")).unwrap()))
         );
     }
+}
+
+/// The path of every key, and the type of every value that is not null.
+fn keys(value: &Value, path: &str) -> BTreeSet<String> {
+    let typed = |name: &str| BTreeSet::from([format!("{path} as {name}")]);
+    match value {
+        Value::Object(members) => {
+            let paths = members.iter().map(|(name, inner)| (format!("{path}.{name}"), inner));
+            paths.flat_map(|(path, inner)| keys(inner, &path).into_iter().chain([path])).collect()
+        }
+        Value::Array(items) => items.iter().flat_map(|inner| keys(inner, &format!("{path}[]"))).collect(),
+        Value::Null => BTreeSet::new(),
+        Value::Bool(_) => typed("truth"),
+        Value::Number(_) => typed("number"),
+        Value::String(_) => typed("text"),
+    }
+}
+
+/// The names and votes of each contest, in no order.
+fn votes(printed: &Value) -> BTreeSet<BTreeSet<String>> {
+    let contests = printed["contests"].as_array().into_iter().flatten();
+    let options = contests.map(|contest| contest["options"].as_array().into_iter().flatten());
+    options.map(|options| options.map(|one| format!("{} {}", one["name"], one["votes"])).collect()).collect()
+}
+
+#[test]
+fn every_key_that_tally_and_inspect_printed_is_still_there() {
+    let folder = fixtures().join("released/a50d1edf/json");
+    let calls = fs::read_to_string(folder.join("calls.txt")).unwrap();
+    assert_eq!(calls.lines().count(), 10);
+    for (call, printed) in calls.lines().map(|line| line.split_once(" > ").unwrap()) {
+        let mut words: Vec<String> = call.split(' ').skip(1).map(str::to_owned).collect();
+        words[1] = folder.join(&words[1]).display().to_string();
+        let now: Value = serde_json::from_str(&done(words).stdout).unwrap();
+        let then: Value = serde_json::from_slice(&fs::read(folder.join(printed)).unwrap()).unwrap();
+        let lost: Vec<String> = keys(&then, "").difference(&keys(&now, "")).cloned().collect();
+        assert_eq!((lost, votes(&now)), (Vec::new(), votes(&then)), "{call}");
+    }
+}
+
+#[test]
+fn the_sources_of_a_table_name_their_mappings_as_they_did_in_the_first_version() {
+    let table = fixtures().join("released/a50d1edf/json/wide.csv");
+    let run = done(["tally", table.to_str().unwrap(), "--format", "json"]);
+    let printed: Value = serde_json::from_str(&run.stdout).unwrap();
+    assert_eq!(printed["sources"][0]["mappings"], serde_json::json!([0]));
 }

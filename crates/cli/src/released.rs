@@ -6,6 +6,9 @@ mod first;
 #[allow(clippy::pedantic, reason = "the examples stay as they were written")]
 #[path = "../../../fixtures/released/f5c453a/examples.rs"]
 mod second;
+#[allow(clippy::pedantic, reason = "the examples stay as they were written")]
+#[path = "../../../fixtures/released/a50d1edf/examples.rs"]
+mod third;
 
 use clap::Command;
 use clap::error::ErrorKind;
@@ -45,6 +48,7 @@ fn every_command_flag_and_value_of_a_release_is_accepted() {
     for commands in [
         include_str!("../../../fixtures/released/754e451/commands.txt"),
         include_str!("../../../fixtures/released/f5c453a/commands.txt"),
+        include_str!("../../../fixtures/released/a50d1edf/commands.txt"),
     ] {
         assert_eq!(commands.lines().flat_map(|line| objections(&mut command, line)).collect::<Vec<_>>(), [""; 0]);
     }

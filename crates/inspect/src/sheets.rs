@@ -136,6 +136,11 @@ impl Tally {
         self.loaded.min_ballots.extend(loaded.min_ballots);
         self.loaded.findings.extend(loaded.findings);
         self.loaded.set_aside.extend(loaded.set_aside);
-        self.loaded.sources.extend(loaded.sources);
+        let before = self.loaded.mappings.len() as u64;
+        self.loaded.mappings.extend(loaded.mappings);
+        self.loaded.sources.extend(loaded.sources.into_iter().map(|mut source| {
+            source.mappings.iter_mut().for_each(|number| *number += before);
+            source
+        }));
     }
 }

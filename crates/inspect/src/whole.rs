@@ -21,6 +21,7 @@ use saylau_sheets::records::mend_line_ends;
 use saylau_tally::count::{Account, ContestCount, Count, StationCount};
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Election, Role, Round};
 use saylau_tally::finding::{Code, Finding, Place, ReadAs, SetAside, Severity, Source};
+use saylau_tally::mapping::{self, Mapping, Meaning};
 use saylau_tally::message::say;
 use saylau_tally::outcome::Value;
 use saylau_tally::rules::Rule;
@@ -195,7 +196,7 @@ impl Whole {
             findings,
             set_aside,
             sources: sources(&files, table, reading),
-            mappings: Vec::new(),
+            mappings: vec![mapping(table, reading)],
             decisions: Vec::new(),
             acceptances: Vec::new(),
             commission: None,
@@ -223,6 +224,26 @@ fn short(path: &Path) -> String {
     path.file_name().map_or_else(String::new, |name| name.to_string_lossy().into_owned())
 }
 
+/// Which columns say what a row is about.
+fn mapping(table: &Table, Reading { roles, facts, .. }: &Reading) -> Mapping {
+    let named = facts.ballots || !roles.votes.is_empty();
+    let layout = if named { mapping::Layout::Long } else { mapping::Layout::Wide };
+    let column = |at: &usize| mapping::Column {
+        position: u64::try_from(at + 1).ok(),
+        header: table.columns.get(*at).map(|column| column.name.clone()).filter(|name| !name.is_empty()),
+        ..mapping::Column::default()
+    };
+    let meanings = [
+        (Meaning::Station, &roles.places[..]),
+        (Meaning::Contest, &roles.contests[..]),
+        (Meaning::Option, if named { &roles.choices[..] } else { &[] }),
+        (Meaning::Votes, &roles.votes[..]),
+    ];
+    let filled = meanings.into_iter().filter(|(_, columns)| !columns.is_empty());
+    let columns = filled.map(|(meaning, columns)| (meaning, columns.iter().map(column).collect())).collect();
+    Mapping { columns, ..Mapping::new(layout) }
+}
+
 /// What was read of each file.
 fn sources(files: &[&OneFile], table: &Table, reading: &Reading) -> Vec<Source> {
     let of = |classes: &[(u64, Class)], wanted: fn(&Class) -> bool| {
@@ -248,7 +269,7 @@ fn sources(files: &[&OneFile], table: &Table, reading: &Reading) -> Vec<Source> 
             rows_set_aside: set_aside,
             rows_skipped: passed_over[at],
             read_as: file.read_as.clone(),
-            mappings: Vec::new(),
+            mappings: vec![0],
         }
     };
     files.iter().enumerate().map(source).collect()

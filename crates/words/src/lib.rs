@@ -22,6 +22,7 @@
 
 pub mod answers;
 pub mod citation;
+mod error_text;
 pub mod number_words;
 pub mod numbers;
 mod phrases;
@@ -47,6 +48,8 @@ pub use answers::ics::calendar_ics;
 pub use answers::law::{LawView, editions_apart, render_edition, render_editions_apart, render_law};
 pub use answers::law_error::render_law_error;
 pub use answers::succession::render_succession;
+#[expect(deprecated, reason = "programs written against version 0.1 call it")]
+pub use error_text::error_text;
 pub use phrases::Phrases;
 
 /// The files of one language, each with its name.
