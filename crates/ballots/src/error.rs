@@ -38,6 +38,18 @@ pub enum Error {
         /// The largest number of stations.
         limit: usize,
     },
+    /// The rows fall into more groups than ballots do.
+    #[error("the rows say more than {limit} different things; a column that is read differs in nearly every row")]
+    TooManyGroups {
+        /// The largest number of groups.
+        limit: usize,
+    },
+    /// More rows would have to be looked at one by one than may be held.
+    #[error("too many rows have a repeated number or cannot be counted to list them all; the first are in `{input}`")]
+    TooManyPicked {
+        /// The name of the first input that has one.
+        input: String,
+    },
     /// An input changed while it was read.
     #[error("`{input}` changed while it was counted; count it again when nobody writes to it")]
     Changed {

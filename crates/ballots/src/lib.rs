@@ -59,6 +59,8 @@
 //! threads. `scanner` finds line ends and separators with the machine's vector instructions, `pattern` knows rows that look like one
 //! before, `known_rows` counts them, `rows` goes from line to line and takes the other usual ones by their separators, and `plain` the odd
 //! ones. `reference` is the same count by the `csv` crate and plain maps, against which all of this is tested.
+//!
+//! `groups` reads the same blocks without a plan: it counts rows by what they say, for files whose names nobody knows yet or that have several choices a row.
 
 mod aside;
 mod bitmap;
@@ -68,6 +70,8 @@ mod bytes;
 mod differential;
 mod error;
 mod full_numbers;
+#[doc(hidden)]
+pub mod groups;
 mod known_rows;
 mod layout;
 pub mod limit;
@@ -75,6 +79,7 @@ mod memo;
 mod names;
 mod numbering;
 mod numbers;
+mod pass;
 mod pattern;
 mod pipeline;
 mod plain;
@@ -91,9 +96,7 @@ mod tallied;
 mod texts;
 mod view;
 
-use std::collections::BTreeMap;
 use std::fs::File;
-use std::io::{Read, Seek};
 use std::sync::{Mutex, PoisonError};
 
 pub use error::Error;
@@ -104,14 +107,13 @@ pub use plan::{
 pub use tallied::{ContestTally, ROW_TEXT_LIMIT, Reason, SetAsideRow, SourceFigures, StationTally, Tallied};
 
 use aside::Aside;
-use blocks::{BlockReader, Shape};
-use bytes::{Bytes, Stream};
 use layout::Layout;
 use numbering::{Numbers, Unnumbered};
 use numbers::{Ledger, Marker};
+use pass::{Pass, starts};
 use repeated::Finder;
 use rows::Counter;
-use schedule::{Done, Opened, Run};
+use schedule::Done;
 use sums::Sums;
 
 /// Counts the rows of all inputs.
@@ -127,15 +129,17 @@ pub fn count(inputs: Vec<Input>, plan: &Plan, progress: &(dyn Fn(u64) + Sync)) -
         return reference::count(inputs, plan, progress);
     }
     let layout = Layout::new(plan)?;
-    let pass = Pass::new(inputs, plan);
+    let shapes = vec![(plan.delimiter, plan.header_rows); inputs.len()];
+    let pass = Pass::new(inputs, shapes, &plan.settings, plan.columns.ballot.is_some());
     if plan.columns.ballot.is_none() {
-        let (done, counters) = pass.run(&layout, false, progress, |_| Unnumbered)?;
+        let (done, counters) = pass.run(false, progress, |_| Counter::new(&layout, Unnumbered), Counter::block)?;
         let mut total = Total::default();
         total.add(&layout, counters)?;
         return Ok(total.tallied(&layout, &pass.names, done));
     }
     let ledger = Ledger::new(&plan.settings);
-    let (done, mut counters) = pass.run(&layout, false, progress, |_| Marker::new(&ledger))?;
+    let (done, mut counters) =
+        pass.run(false, progress, |_| Counter::new(&layout, Marker::new(&ledger)), Counter::block)?;
     counters.iter_mut().try_for_each(|counter| counter.numbers.finish())?;
     let mut total = Total::default();
     total.add(&layout, counters)?;
@@ -147,106 +151,10 @@ pub fn count(inputs: Vec<Input>, plan: &Plan, progress: &(dyn Fn(u64) + Sync)) -
     let again = pass.again(&done)?;
     let found = Mutex::new(Some(repeated));
     let take = || found.lock().unwrap_or_else(PoisonError::into_inner).take();
-    let finder = |worker| Finder::new(if worker == 0 { take() } else { None }, &lines);
-    let (second, counters) = again.run(&layout, true, &|_| {}, finder)?;
+    let finder = |worker| Counter::new(&layout, Finder::new(if worker == 0 { take() } else { None }, &lines));
+    let (second, counters) = again.run(true, &|_| {}, finder, Counter::block)?;
     total.take_away(&layout, counters, &done, &second, &pass.names)?;
     Ok(total.tallied(&layout, &pass.names, done))
-}
-
-/// One reading of all inputs.
-struct Pass<'p> {
-    plan: &'p Plan,
-    names: Vec<String>,
-    /// Where the inputs are that can be opened again.
-    again: Vec<Option<Again>>,
-    /// What those begin with that were looked at before.
-    begins: Vec<Vec<u8>>,
-    streams: Mutex<BTreeMap<usize, Box<dyn Read + Send>>>,
-    /// Whether streams are copied so that they can be read again.
-    spool: bool,
-}
-
-impl<'p> Pass<'p> {
-    fn new(inputs: Vec<Input>, plan: &'p Plan) -> Self {
-        let (mut names, mut again, mut streams) = (Vec::new(), Vec::new(), BTreeMap::new());
-        let mut begins = vec![Vec::new(); inputs.len()];
-        for (number, input) in inputs.into_iter().enumerate() {
-            names.push(input.name);
-            match input.content {
-                Content::File(path) => again.push(Some(Again::File(path))),
-                Content::Reopen(open) => again.push(Some(Again::Open(open))),
-                Content::Seen(text, seen) => {
-                    begins[number] = text;
-                    again.push(Some(seen));
-                }
-                Content::Stream(stream) => {
-                    again.push(None);
-                    streams.insert(number, stream);
-                }
-            }
-        }
-        Self { plan, names, again, begins, streams: Mutex::new(streams), spool: plan.columns.ballot.is_some() }
-    }
-
-    /// A second reading of the same inputs.
-    fn again(&self, done: &[Done]) -> Result<Self, Error> {
-        let mut streams: BTreeMap<usize, Box<dyn Read + Send>> = BTreeMap::new();
-        for (number, done) in done.iter().enumerate() {
-            if let Some(spool) = &done.spool {
-                let mut copy = spool.try_clone().map_err(Error::Scratch)?;
-                copy.rewind().map_err(Error::Scratch)?;
-                streams.insert(number, Box::new(copy));
-            }
-        }
-        let (names, again, begins) = (self.names.clone(), self.again.clone(), self.begins.clone());
-        Ok(Self { plan: self.plan, names, again, begins, streams: Mutex::new(streams), spool: false })
-    }
-
-    fn open(&self, input: usize, layout: &Layout) -> Result<Opened, Error> {
-        let name = self.names[input].clone();
-        let failed = |source| Error::Read { input: name.clone(), source };
-        let stream = |source| Bytes::Stream(Stream { source, spool: None });
-        let bytes = match &self.again[input] {
-            Some(Again::File(path)) => Bytes::of_file(path).map_err(failed)?,
-            Some(Again::Open(open)) => stream(open().map_err(failed)?),
-            None => {
-                let source = self.streams.lock().unwrap_or_else(PoisonError::into_inner).remove(&input);
-                let spool = if self.spool { Some(scratch_file(&self.plan.settings)?) } else { None };
-                Bytes::Stream(Stream { source: source.unwrap_or_else(|| Box::new(std::io::empty())), spool })
-            }
-        };
-        let shape = Shape {
-            delimiter: self.plan.delimiter,
-            header_rows: self.plan.header_rows,
-            instructions: layout.instructions,
-        };
-        let reader = BlockReader::new(&name, input, shape, self.begins[input].clone());
-        Ok(Opened { name, bytes, reader })
-    }
-
-    fn run<'l, N: Numbers + Send>(
-        &self,
-        layout: &'l Layout<'l>,
-        ordered: bool,
-        progress: &(dyn Fn(u64) + Sync),
-        numbers: impl Fn(usize) -> N + Sync,
-    ) -> Result<(Vec<Done>, Vec<Counter<'l, N>>), Error> {
-        let settings = &self.plan.settings;
-        let threads = match settings.threads {
-            0 => std::thread::available_parallelism().map_or(1, std::num::NonZero::get),
-            threads => threads,
-        };
-        let run = Run { threads, block_size: settings.block_size.max(1), digest: settings.digest, ordered };
-        let open = |input| self.open(input, layout);
-        pipeline::run(
-            self.names.len(),
-            run,
-            &open,
-            progress,
-            |worker| Counter::new(layout, numbers(worker)),
-            Counter::block,
-        )
-    }
 }
 
 /// A temporary file without a name.
@@ -256,17 +164,6 @@ fn scratch_file(settings: &Settings) -> Result<File, Error> {
         None => tempfile::tempfile(),
     };
     file.map_err(Error::Scratch)
-}
-
-/// For each block the number of its first line, 0 for the first of the file.
-fn starts(lines: &[u64]) -> Vec<u64> {
-    let mut before = 0;
-    let start = |lines: &u64| {
-        let start = before;
-        before += lines;
-        start
-    };
-    lines.iter().map(start).collect()
 }
 
 /// What all threads counted together.

@@ -24,6 +24,19 @@ impl Repeated {
     pub(super) fn is_empty(&self) -> bool {
         self.series.is_empty() && self.full_numbers.is_empty()
     }
+
+    /// Whether a number is one of them.
+    pub(super) fn has(&self, contest: usize, text: &[u8]) -> bool {
+        self.in_series(contest, text).is_some()
+            || !self.full_numbers.is_empty() && self.full_numbers.contains_key(&entry(contest, text))
+    }
+
+    /// The series in which a number came more than once.
+    fn in_series(&self, contest: usize, text: &[u8]) -> Option<(usize, u64)> {
+        let spelled = Spelled::read(text)?;
+        let at = self.series.iter().position(|series| series.spells(contest, &spelled))?;
+        self.series[at].is_repeated(spelled.number).then_some((at, spelled.number))
+    }
 }
 
 /// Finds the rows of repeated numbers, in order, in a second reading.
@@ -48,13 +61,6 @@ impl<'l> Finder<'l> {
             repeated_rows: vec![0; starts.len()],
         }
     }
-
-    /// The series in which a number came more than once.
-    fn in_series(&self, contest: usize, text: &[u8]) -> Option<(usize, u64)> {
-        let spelled = Spelled::read(text)?;
-        let at = self.repeated.series.iter().position(|series| series.spells(contest, &spelled))?;
-        self.repeated.series[at].is_repeated(spelled.number).then_some((at, spelled.number))
-    }
 }
 
 impl Numbers for Finder<'_> {
@@ -66,18 +72,12 @@ impl Numbers for Finder<'_> {
 
     fn quick_check(&mut self, contest: usize, cell: Cell) -> QuickCheck {
         let text = cell.bare().text();
-        let kept =
-            || !self.repeated.full_numbers.is_empty() && self.repeated.full_numbers.contains_key(&entry(contest, text));
-        if text.contains(&b'"') || self.in_series(contest, text).is_some() || kept() {
-            QuickCheck::Plain
-        } else {
-            QuickCheck::Pass
-        }
+        if text.contains(&b'"') || self.repeated.has(contest, text) { QuickCheck::Plain } else { QuickCheck::Pass }
     }
 
     fn settle(&mut self, contest: usize, number: &[u8], place: Place) -> Settled {
         let key = entry(contest, number);
-        let before = if let Some((series, number)) = self.in_series(contest, number) {
+        let before = if let Some((series, number)) = self.repeated.in_series(contest, number) {
             self.met.note(series, number)
         } else if let Some(met) = self.repeated.full_numbers.get_mut(&key) {
             std::mem::replace(met, true)

@@ -19,4 +19,10 @@ saylau_tally::message::texts! {
     "a count is larger than {}"
         "сан мынадан үлкен: {}"
         "число больше, чем {}"
+    "the rows say more than {limit} different things; a column that is read differs in nearly every row"
+        "әртүрлі жолдар саны {limit} шегінен асты; оқылатын бағандардың бірі әр жолда дерлік өзгеше"
+        "различных строк больше, чем {limit}; один из читаемых столбцов различается почти в каждой строке"
+    "too many rows have a repeated number or cannot be counted to list them all; the first are in `{input}`"
+        "нөмірі қайталанатын не есептелмейтін жолдар тізіп шығуға тым көп; алғашқылары `{input}` файлында"
+        "строк с повторным номером или с ошибкой слишком много, чтобы перечислить все; первые – в `{input}`"
 }

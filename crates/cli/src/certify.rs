@@ -1,39 +1,51 @@
-//! `saylau certify`: decide an election from its folder and write the result.
+//! `saylau certify`: decide an election from its files or its folder, and write the result.
 
+use std::ffi::{OsStr, OsString};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
 use saylau_ballots::Scanner;
+use saylau_inspect::{Draft, DraftKind};
 use saylau_record::certification::Certification;
 use saylau_record::disclosure::Disclosed;
 use saylau_record::state::State;
 use saylau_report::{Documents, SignWith, ToSign, render_protocol_command, render_signed, render_signed_text};
 use saylau_tally::message::say;
+use saylau_tally::text::visible;
+use saylau_words::Phrases;
 
-use crate::arguments::{Lang, result_beside};
+use crate::arguments::{Lang, nameless, result_beside};
 use crate::decided::{Decided, edition_named};
+use crate::drafting::{Drafted, Drafting, is_complete, to_check};
+use crate::election_folder::{self, Large};
 use crate::exit::{Exit, Failure, said, told};
 use crate::messages::{MessageFormat, say_findings, say_refusal};
-use crate::output::with_headline;
+use crate::output::{quiet, with_headline};
+use crate::runoff;
 
 const EXAMPLE: &str = "\
-Example, with the folder that `saylau example` writes:
+Example, with the files that `saylau example president` and `saylau example` write:
+  saylau certify president/ballots.csv --kind president --date 1999-01-10 \\
+      --out result
+  saylau certify president/ballots.csv --kind president --date 1999-01-10 \\
+      --second-round president/second.csv --second-date 1999-01-24
   saylau certify majilis-2004 --out result
   saylau certify majilis-2004 --out what-if --law 1998
   saylau certify election --out result --merge-small
   saylau certify election --out result --key chair --key secretary
 
-The folder holds election.toml and the files that it names; `saylau init` makes one. The result is a folder too: report.html in it is the page to read \
-and publish. An interrupted run leaves the old result or none.";
+From files, an election's folder is written beside the result: election.toml and the files that it names. A commission can edit it and certify the \
+folder. The result is a folder too: report.html in it is the page to read and publish. An interrupted run leaves the old result or none.";
 
 #[derive(Debug, clap::Args)]
 #[expect(clippy::struct_excessive_bools, reason = "each is an option that is there or not")]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
-    /// The election's folder
-    folder: PathBuf,
-    /// The folder to write; else beside the election, with `-result` behind its name. A former result there is replaced, anything else is left alone
+    /// Files of ballots or results, or folders of them; or an election's folder
+    #[arg(required = true)]
+    files: Vec<PathBuf>,
+    /// The folder to write; else beside the first file or the election, with `-result` behind its name. A former result there is replaced, anything else is left alone
     #[arg(short, long, value_name = "FOLDER")]
     out: Option<PathBuf>,
     /// Write the result although stations are missing or a question is open, and say so in it
@@ -60,6 +72,8 @@ pub(crate) struct Arguments {
     /// The language to print in, else that of the locale; the written report has all three
     #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
     lang: Lang,
+    #[command(flatten)]
+    drafting: Drafting,
 }
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
@@ -99,10 +113,86 @@ fn told_together(out: &Path, arguments: &Arguments, certification: &Certificatio
     .into()
 }
 
-pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, Failure> {
-    let edition = arguments.law.as_deref().map(edition_named).transpose()?;
-    let decided = Decided::of_folder(&arguments.folder, edition, arguments.scanner.into(), arguments.lang.into())
-        .map_err(|failure| failure.in_folder(&arguments.folder))?;
+/// An election with the folder that it has, and that of its result.
+struct Election {
+    decided: Decided,
+    folder: PathBuf,
+    out: PathBuf,
+    /// Whether it was drafted just now, and then whether from ballots.
+    drafted: Option<bool>,
+}
+
+impl Election {
+    fn of(arguments: &Arguments, format: MessageFormat) -> Result<Self, Failure> {
+        let Arguments { files, drafting, .. } = arguments;
+        let (language, scanner) = (arguments.lang.into(), arguments.scanner.into());
+        let edition = arguments.law.as_deref().map(edition_named).transpose()?;
+        if let Some(folder) = files
+            .iter()
+            .find(|path| path.join("election.toml").exists())
+            .filter(|_| drafting.is_said() || files.len() > 1)
+        {
+            let folder = folder.display();
+            return Err(say!("{folder} is an election's folder, and its election.toml says all about it; certify it by itself, or name the files in it").into());
+        }
+        if let ([folder], false) = (&files[..], drafting.is_said() || files[0].is_file()) {
+            let decided =
+                Decided::of_folder(folder, edition, scanner, language).map_err(|failure| failure.in_folder(folder))?;
+            let out = arguments.out.clone().unwrap_or_else(|| result_beside(folder));
+            return Ok(Self { decided, folder: folder.clone(), out, drafted: None });
+        }
+        if drafting.by.kind == DraftKind::Custom && drafting.by.rule.is_none() {
+            return Err(say!(
+                "say what is elected and when, as in --kind president --date 1999-01-10, or name a --rule; an election.toml is certified by naming its folder"
+            )
+            .into());
+        }
+        drafting.lacks()?;
+        let Drafted { mut draft, shown, said, loaded } = drafting.draft(files, scanner, arguments.lang)?;
+        is_complete(&draft, language)?;
+        let out = arguments.out.clone().unwrap_or_else(|| result_beside(&without_endings(&files[0])));
+        let (folder, is_there) = folder_beside(&out, &draft)?;
+        if !is_there {
+            election_folder::write(&mut draft, &folder, Large::Linked)?;
+        }
+        if format == MessageFormat::Text && !quiet() {
+            let copy = draft.copy.iter().map(|(file, _)| Phrases::of(language).say("init-copy", &[("file", file)]));
+            let written = say!("The election and its files are in {}.", folder.display()).get(language).to_owned();
+            let lines: Vec<String> =
+                shown.into_iter().chain(to_check(&draft, language)).chain(copy).chain(said).chain([written]).collect();
+            writeln!(io::stderr(), "{}\n", lines.iter().map(|line| visible(line)).collect::<Vec<_>>().join("\n"))?;
+        }
+        let drafted = Some(loaded.is_some());
+        let decided = match loaded {
+            Some(loaded) => Decided::of_loaded(&folder, loaded, edition, language),
+            None => Decided::of_folder(&folder, edition, scanner, language),
+        };
+        Ok(Self { decided: decided.map_err(|failure| failure.in_folder(&folder))?, folder, out, drafted })
+    }
+}
+
+/// `town` for `town.csv.gz`; a folder as it is.
+fn without_endings(path: &Path) -> PathBuf {
+    let name = path.file_name().map(OsStr::to_string_lossy).unwrap_or_default();
+    let stem = name.split('.').next().filter(|stem| !stem.is_empty() && !path.is_dir());
+    stem.map_or_else(|| path.to_owned(), |stem| path.with_file_name(stem))
+}
+
+/// Where the election of a result goes, and whether it is there already. A folder that differs from the draft may have been edited, and stays.
+fn folder_beside(out: &Path, draft: &Draft) -> Result<(PathBuf, bool), Failure> {
+    let name = out.file_name().ok_or_else(nameless)?.to_string_lossy();
+    let name = format!("{}-election", name.strip_suffix("-result").unwrap_or(&name));
+    let names = (1_u64..).map(|number| if number == 1 { name.clone() } else { format!("{name}-{number}") });
+    let fits = |name: String| {
+        let folder = out.with_file_name(name);
+        let is_there = folder.symlink_metadata().is_ok();
+        (!is_there || election_folder::holds(&folder, draft)).then_some((folder, is_there))
+    };
+    names.into_iter().find_map(fits).ok_or_else(nameless)
+}
+
+pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageFormat) -> Result<Exit, Failure> {
+    let Election { decided, folder, out, drafted } = Election::of(arguments, format)?;
     let mut certification = decided.certification(arguments.provisional)?;
     if arguments.merge_small && certification.min_ballots.iter().all(|bound| *bound == 0) {
         return Err(say!(
@@ -111,10 +201,9 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
     }
     certification.merge_small = arguments.merge_small;
     if !arguments.provisional && !certification.can_be_certified() {
-        say_refusal(decided.files(&arguments.folder), &certification, arguments.lang.into(), format)?;
+        say_refusal(decided.files(&folder), &certification, arguments.lang.into(), format)?;
         return Ok(Exit::Undecided);
     }
-    let out = arguments.out.clone().unwrap_or_else(|| result_beside(&arguments.folder));
     let documents = Documents::of(&certification)?;
     if let Some(correction) = documents.record().correction_of_a_merged_station() {
         let (line, station) = (correction.line, &correction.station);
@@ -129,7 +218,7 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
     }
     let findings = [certification.findings, documents.told()].concat();
     let all = Certification { findings: &findings, ..certification };
-    say_findings(decided.files(&arguments.folder), &all, arguments.lang.into(), format)?;
+    say_findings(decided.files(&folder), &all, arguments.lang.into(), format)?;
     // Whoever cannot sign is told before anything is written.
     let keys: Vec<SignWith> = arguments.key.iter().map(|key| SignWith::Key(key)).collect();
     let to_sign = if keys.is_empty() { None } else { Some(ToSign::made(&out, &documents)?) };
@@ -149,6 +238,10 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
         text += &render_protocol_command(&written.folder, lang);
         text.push('\n');
     }
+    text.extend(match drafted {
+        Some(from_ballots) => runoff::after_files(documents.record(), typed, lang).filter(|_| from_ballots),
+        None => runoff::after_folder(documents.record(), &folder, &out, lang),
+    });
     if let Some(signed) = &signed {
         text = format!("{text}\n{}", render_signed(signed, lang));
     }

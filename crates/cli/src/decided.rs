@@ -47,6 +47,16 @@ impl Decided {
             },
         )?;
         drop(progress);
+        Self::of_loaded(folder, loaded, edition, language)
+    }
+
+    /// The same for an election that is read already; errors point into the folder.
+    pub(crate) fn of_loaded(
+        folder: &Path,
+        loaded: Loaded,
+        edition: Option<&'static Edition>,
+        language: Language,
+    ) -> Result<Self, Failure> {
         let edition = edition.or_else(|| in_force(&loaded.election)).ok_or_else(|| no_edition(&loaded.election))?;
         let sums = loaded.counts.iter().map(ContestCount::sums).collect::<Result<Vec<_>, _>>()?;
         let previous = loaded.previous.as_ref().map(|(path, bytes)| {

@@ -16,6 +16,9 @@ use crate::init::{cannot, exists};
 
 const EXAMPLE: &str = "\
 Example:
+  saylau example president
+  saylau certify president/ballots.csv --kind president --date 1999-01-10
+
   saylau example
   saylau certify majilis-2004 --out result
   saylau verify result --inputs majilis-2004
@@ -28,7 +31,7 @@ pub(crate) struct Arguments {
     /// What to write
     #[arg(value_enum, default_value = "election")]
     what: What,
-    /// The folder to write; else `majilis-2004`, `override` or `bill`
+    /// The folder to write; else `president`, `majilis`, `senate`, `majilis-2004`, `override` or `bill`
     #[arg(short, long, value_name = "FOLDER")]
     out: Option<PathBuf>,
     /// Print JSON instead of text: the files that were written
@@ -42,6 +45,12 @@ pub(crate) struct Arguments {
 /// What there is an example of.
 #[derive(Clone, Copy, Debug, ValueEnum)]
 enum What {
+    /// Made-up ballots for a President, of two rounds
+    President,
+    /// Made-up ballots for the Majilis: party lists and three constituencies
+    Majilis,
+    /// Made-up ballots for the Senate in three regions, with their electors
+    Senate,
     /// The party lists of the Majilis of 2004, for `saylau certify`
     Election,
     /// Both Chambers override the President's objections, by name, for `saylau vote`
@@ -61,6 +70,9 @@ impl What {
     /// The name of its folder, and its files.
     fn folder(self) -> (&'static str, &'static [(&'static str, &'static str)]) {
         match self {
+            Self::President => ("president", files!("examples/president": "ballots.csv", "second.csv")),
+            Self::Majilis => ("majilis", files!("examples/majilis": "ballots.csv")),
+            Self::Senate => ("senate", files!("examples/senate": "ballots.csv", "electors.csv")),
             Self::Election => ("majilis-2004", files!("history/majilis-2004-lists": "election.toml", "protocols.csv")),
             Self::Vote => ("override", files!("votes/override-by-name": "vote.toml", "roll.csv", "votes.csv")),
             Self::Procedure => ("bill", files!("procedures/bill-vetoed-and-confirmed": "case.toml")),
@@ -69,7 +81,14 @@ impl What {
 
     /// The command that reads it.
     fn next(self, folder: &Path) -> String {
+        let file = |name: &str| shell_word(&folder.join(name));
+        let certify = |options: &str| {
+            format!("saylau certify {} {options} --out {}", file("ballots.csv"), shell_word(&folder.join("result")))
+        };
         match self {
+            Self::President => certify("--kind president --date 1999-01-10"),
+            Self::Majilis => certify("--kind majilis --date 1999-10-10"),
+            Self::Senate => certify(&format!("--kind senate --date 1999-09-17 --voters {}", file("electors.csv"))),
             Self::Election => certify_command(folder),
             Self::Vote => format!("saylau vote {}", shell_word(folder)),
             Self::Procedure => format!("saylau procedure {}", shell_word(&folder.join("case.toml"))),

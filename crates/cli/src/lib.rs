@@ -8,6 +8,7 @@
 mod absences;
 mod arguments;
 mod audit;
+mod ballots;
 mod bench;
 mod calendar;
 mod certify;
@@ -17,6 +18,8 @@ mod completions;
 mod composition;
 mod decided;
 mod diff;
+mod drafting;
+mod election_folder;
 mod eligibility;
 mod example;
 mod exit;
@@ -37,6 +40,7 @@ mod protocol;
 mod prove;
 #[cfg(test)]
 mod released;
+mod runoff;
 mod sign;
 mod succession;
 mod tally;
@@ -68,7 +72,8 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     let arguments: Vec<OsString> = arguments.into_iter().collect();
     let asked_for_json = given(&arguments, "--message-format").is_some_and(|format| format == "json");
     let colour = given(&arguments, "--color").and_then(|colour| Colour::from_str(&colour, false).ok());
-    let matches = command_line().color(colour.unwrap_or_default().into()).try_get_matches_from(arguments);
+    let matches = command_line().color(colour.unwrap_or_default().into()).try_get_matches_from(&arguments);
+    let typed = arguments.get(1..).unwrap_or_default();
     let read = matches.and_then(|matches| Ok((language(&matches), Arguments::from_arg_matches(&matches)?)));
     let (language, arguments) = match read {
         Ok(read) => read,
@@ -88,7 +93,7 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
         }
     };
     let format = arguments.message_format;
-    match dispatch(arguments) {
+    match dispatch(arguments, typed) {
         Ok(exit) => exit.into(),
         // A reader that has seen enough closes the pipe: `saylau tally big.csv | head`.
         Err(failure) if failure.is_broken_pipe() => Exit::Done.into(),
@@ -112,7 +117,8 @@ fn suggest_a_count(error: &mut clap::Error) {
 /// Few know the rules by these names.
 fn explain_the_rules(error: &mut clap::Error) {
     if matches!(error.get(ContextKind::InvalidArg), Some(ContextValue::String(option)) if option == "--rule <RULE>") {
-        let tip = |rule: &DraftRule| Some(format!("{}: {}", rule.name(), init::meaning(*rule)?.to_lowercase()).into());
+        let tip =
+            |rule: &DraftRule| Some(format!("{}: {}", rule.name(), drafting::meaning(*rule)?.to_lowercase()).into());
         error.insert(ContextKind::Suggested, ContextValue::StyledStrs(DraftRule::ALL.iter().filter_map(tip).collect()));
     }
 }
@@ -133,7 +139,7 @@ fn given(arguments: &[OsString], option: &str) -> Option<String> {
     behind.and_then(|value| value.to_str()).or_else(joined).map(str::to_owned)
 }
 
-fn dispatch(arguments: Arguments) -> Result<Exit, Failure> {
+fn dispatch(arguments: Arguments, typed: &[OsString]) -> Result<Exit, Failure> {
     if let Some(threads) = arguments.threads {
         rayon::ThreadPoolBuilder::new()
             .num_threads(usize::from(threads))
@@ -143,8 +149,8 @@ fn dispatch(arguments: Arguments) -> Result<Exit, Failure> {
     limits::set(arguments.max_bytes);
     output::set(arguments.quiet, arguments.color);
     match arguments.command {
-        Command::Certify(certify) => certify::run(&certify, arguments.message_format),
-        Command::Tally(tally) => tally::run(&tally, arguments.message_format),
+        Command::Certify(certify) => certify::run(&certify, typed, arguments.message_format),
+        Command::Tally(tally) => tally::run(&tally, typed, arguments.message_format),
         Command::Inspect(arguments) => inspect::run(&arguments),
         Command::Init(arguments) => init::run(&arguments),
         Command::Verify(verify) => verify::run(&verify, arguments.message_format),

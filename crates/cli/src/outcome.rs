@@ -4,122 +4,86 @@ use std::fs;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use jiff::civil::Date;
 use saylau_ballots::Scanner;
-use saylau_inspect::{DraftKind, Open};
+use saylau_ingest::Loaded;
+use saylau_inspect::{Draft, DraftKind};
 use saylau_report::{Documents, finding_messages, render_text};
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::message::say;
 use saylau_tally::text::visible;
-use saylau_words::Phrases;
 use tempfile::NamedTempFile;
 
-use crate::arguments::{Lang, day};
+use crate::arguments::Lang;
 use crate::decided::Decided;
+use crate::drafting::{By, Drafting, is_complete, to_check};
+use crate::election_folder::{self, Large};
 use crate::exit::Failure;
-use crate::init::{self, Begun, By, assumptions, cannot, folder};
-use crate::inspect::{Opening, Told};
+use crate::init::cannot;
 use crate::output::{quiet, with_headline};
 use crate::tally::SHOWN;
 
 /// By which rule somebody is elected, and where the page goes.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Wanted {
-    #[command(flatten)]
-    by: By,
-    /// The day of voting, such as 2024-06-09
-    #[arg(long, value_parser = day)]
-    date: Option<Date>,
-    /// The title of the page; else the name of the first file
-    #[arg(long)]
-    title: Option<String>,
     /// Also write a web page with the result, in Kazakh, Russian and English
     #[arg(long, value_name = "FILE")]
-    page: Option<PathBuf>,
+    pub page: Option<PathBuf>,
+    #[command(flatten)]
+    pub drafting: Drafting,
 }
 
-/// How the files are read.
+/// The files as they were read.
 pub(crate) struct Read<'a> {
     pub files: &'a [PathBuf],
-    pub told: &'a Told,
-    pub opening: &'a Opening,
-    pub profile: Option<&'a str>,
-    pub reading: Option<usize>,
     pub lang: Lang,
     /// The findings that were told already.
     pub said: &'a [Finding],
+    /// The draft of ballots, and their count by it. Other files are read again.
+    pub counted: Option<(&'a Draft, &'a Loaded)>,
 }
 
 impl Wanted {
     /// Whether anybody asks who is elected.
     pub(crate) fn asks(&self) -> bool {
-        let By { kind, rule, seats, bar, base, method } = &self.by;
+        let Drafting { by: By { kind, rule, seats, bar, base, method }, date, title, .. } = &self.drafting;
         let of_rule = bar.is_some() || base.is_some() || method.is_some();
-        let of_page = self.date.is_some() || self.title.is_some() || self.page.is_some();
+        let of_page = date.is_some() || title.is_some() || self.page.is_some();
         *kind != DraftKind::Custom || rule.is_some() || seats.is_some() || of_rule || of_page
     }
 
     /// What a person has to say first.
     pub(crate) fn lacks(&self) -> Result<(), Failure> {
-        if self.asks() && self.by.rule.is_none() && self.by.kind == DraftKind::Custom {
-            return Err(say!("to say who is elected, add the rule: --rule plurality if the most votes win, --rule majority if it takes more than half; \
-                        others are party-list and question").into());
-        }
         if self.page.as_deref().and_then(Path::extension).is_some_and(|ending| ending.eq_ignore_ascii_case("pdf")) {
             return Err(say!("--page writes a web page, such as result.html; a browser can print it as PDF").into());
         }
-        if self.asks() && self.date.is_none() {
-            return Err(say!("add the day of voting, such as --date 2024-06-09").into());
-        }
-        Ok(())
+        if self.asks() { self.drafting.lacks() } else { Ok(()) }
     }
 
     /// Decides by the rule, as `certify` does with the folder that `init` writes, and writes the page where one is asked for.
     pub(crate) fn decide(&self, read: &Read) -> Result<Documents, Failure> {
-        if read.files.iter().any(|file| file.as_os_str() == "-") {
-            return Err(say!("--rule reads the files again: save what comes through the pipe into a file").into());
-        }
-        let scratch =
-            tempfile::tempdir().map_err(|error| cannot(&say!("make"), Path::new("a temporary folder"), &error))?;
-        let election = scratch.path().join("election");
-        let arguments = init::Arguments {
-            files: read.files.to_vec(),
-            ballot: Vec::new(),
-            out: None,
-            by: self.by.clone(),
-            date: self.date,
-            id: None,
-            title: self.title.clone(),
-            told: read.told.clone(),
-            opening: read.opening.clone(),
-            profile: read.profile.map(str::to_owned),
-            reading: read.reading,
-            json: false,
-            lang: read.lang,
+        let language = read.lang.into();
+        let check = |draft: &Draft| -> Result<(), Failure> {
+            is_complete(draft, language)?;
+            Ok(to_check(draft, language)
+                .iter()
+                .filter(|_| !quiet())
+                .try_for_each(|line| writeln!(io::stderr(), "{line}"))?)
         };
-        let Begun { draft, .. } = folder(&arguments, &election)?;
-        if draft.open == [Open::Seats] {
-            return Err(say!("say how many seats there are, such as --seats 1").into());
-        }
-        if !draft.open.is_empty() {
-            let phrases = Phrases::of(read.lang.into());
-            let open = draft.open.iter().map(|open| phrases.plain(&format!("init-open-{}", open.name())));
-            let open = open.collect::<Vec<_>>().join("; ");
-            return Err(say!(
-                "the outcome cannot be decided without knowing: {open}; `saylau init` writes a file where you can fill this in"
-            )
-            .into());
-        }
-        let assumed = assumptions(&draft, read.lang.into());
-        if !assumed.is_empty() && !quiet() {
-            writeln!(
-                io::stderr(),
-                "{}\n  {}",
-                Phrases::of(read.lang.into()).plain("init-check"),
-                assumed.join("\n  ")
-            )?;
-        }
-        let decided = Decided::of_folder(&election, None, Scanner::Fastest, read.lang.into())?;
+        let (draft, decided) = if let Some((draft, loaded)) = read.counted {
+            check(draft)?;
+            (draft.clone(), Decided::of_loaded(Path::new(""), loaded.clone(), None, language)?)
+        } else {
+            if read.files.iter().any(|file| file.as_os_str() == "-") {
+                return Err(say!("--rule reads the files again: save what comes through the pipe into a file").into());
+            }
+            let scratch =
+                tempfile::tempdir().map_err(|error| cannot(&say!("make"), Path::new("a temporary folder"), &error))?;
+            let election = scratch.path().join("election");
+            let mut draft = self.drafting.draft(read.files, Scanner::Fastest, read.lang)?.draft;
+            check(&draft)?;
+            election_folder::write(&mut draft, &election, Large::Linked)?;
+            (draft, Decided::of_folder(&election, None, Scanner::Fastest, language)?)
+        };
         let provisional = !decided.certification(false)?.can_be_certified();
         let documents = Documents::of(&decided.certification(provisional)?)?;
         let messages =

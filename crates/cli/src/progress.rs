@@ -1,7 +1,7 @@
 //! A progress bar for long work, on a terminal only.
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use crate::output::quiet;
@@ -22,6 +22,14 @@ impl Progress {
     /// A bar for all the files of an election's folder.
     pub(crate) fn of_folder(folder: &Path) -> Self {
         Self::new(bytes_below(folder))
+    }
+
+    /// A bar for files, and for those in folders.
+    pub(crate) fn of_files(paths: &[PathBuf]) -> Self {
+        let bytes = |path: &PathBuf| {
+            if path.is_dir() { bytes_below(path) } else { path.metadata().map_or(0, |file| file.len()) }
+        };
+        Self::new(paths.iter().map(bytes).sum())
     }
 
     /// A bar for `bytes` of input.

@@ -1,13 +1,14 @@
 //! `saylau tally`: count any file of ballots or protocols, without an election.toml.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ffi::OsString;
 use std::io::{self, BufWriter, Write};
 use std::path::PathBuf;
 
 use clap::ValueEnum;
 use rayon::prelude::*;
 use saylau_ingest::{Loaded, Options};
-use saylau_inspect::{Draft, DraftChoices, DraftError, Tally, TallyError, tally};
+use saylau_inspect::{Draft, DraftError, Planned, Profile, Tally, TallyError, planned_tally};
 use saylau_record::cell::defuse;
 use saylau_report::{Documents, FindingMessage, finding_messages};
 use saylau_tally::count::{Account, ContestCount, Count, StationCount};
@@ -21,19 +22,21 @@ use serde::{Serialize, Serializer};
 use serde_json::json;
 
 use crate::arguments::Lang;
+use crate::ballots::{has_every_day, reading};
+use crate::drafting::assumptions;
 use crate::exit::{Exit, Failure};
-use crate::init::assumptions;
-use crate::inspect::{Opening, Told};
 use crate::limits::max_bytes;
 use crate::messages::{MessageFormat, say_rows};
 use crate::outcome::{Read, Wanted};
 use crate::output::quiet;
 use crate::profile::described;
 use crate::progress::Progress;
+use crate::runoff;
 
 const EXAMPLE: &str = "\
 Example:
   saylau tally ballots.csv
+  saylau tally ballots.csv --kind president --date 1999-01-10
   saylau tally results.csv --contest Mayor
   saylau tally results.csv --rule plurality --seats 1 --date 2024-06-09 \\
       --page result.html
@@ -41,7 +44,7 @@ Example:
   cat ballots.csv.zst | saylau tally -
   saylau tally house-2019.csv --profile aec-house.toml
 
-Without --rule this only adds up. A result with its record, proofs and signatures comes from `saylau init` and `saylau certify`.";
+Without --kind or --rule this only adds up. A result with its record, proofs and signatures comes from `saylau certify`.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
@@ -49,18 +52,6 @@ pub(crate) struct Arguments {
     /// Files, or folders of files; `-` is standard input
     #[arg(required = true)]
     files: Vec<PathBuf>,
-    /// How the files are described: a publisher's name, a file of `[[source]]` tables as in election.toml, or `none`
-    #[arg(long, value_name = "NAME", conflicts_with_all = ["contest", "columns", "votes_each", "encoding", "member", "sheet"])]
-    profile: Option<String>,
-    #[command(flatten)]
-    told: Told,
-    #[command(flatten)]
-    opening: Opening,
-    /// Answer a question with the number of one of the readings listed
-    #[arg(long, value_name = "N", conflicts_with_all = ["profile", "columns", "contest", "votes_each"])]
-    reading: Option<usize>,
-    #[command(flatten)]
-    wanted: Wanted,
     /// The language to print in; else that of the locale
     #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
     lang: Lang,
@@ -70,6 +61,8 @@ pub(crate) struct Arguments {
     /// Print JSON instead of text: the sums, the figures of every station, what was assumed or is in doubt and, by a rule that you name, the results as in record.json
     #[arg(long, conflicts_with = "format")]
     json: bool,
+    #[command(flatten)]
+    wanted: Wanted,
 }
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
@@ -79,69 +72,39 @@ enum Format {
     Json,
 }
 
-pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, Failure> {
+pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageFormat) -> Result<Exit, Failure> {
     arguments.wanted.lacks()?;
-    let bytes = arguments.files.iter().filter_map(|file| file.metadata().ok()).map(|metadata| metadata.len()).sum();
-    let progress = Progress::new(bytes);
-    let look = arguments.opening.look();
-    let choices = DraftChoices {
-        contest: arguments.told.contest.clone(),
-        columns: arguments.told.columns.clone(),
-        votes_each: arguments.told.votes_each,
-        encoding: arguments.opening.encoding.clone(),
-        member: arguments.opening.member.clone(),
-        sheet: arguments.opening.sheet.clone(),
-        reading: arguments.reading,
-        ..DraftChoices::default()
-    };
-    let advance = |bytes| progress.advance(bytes);
-    let options = Options { progress: Some(&advance), max_bytes: max_bytes(), ..Options::default() };
-    let told = choices != DraftChoices::default();
-    let profile = described(arguments.profile.as_deref(), told, &arguments.files, &options)?;
-    let (counted, profile) = match profile {
-        Some((profile, loaded)) => (
-            Tally { draft: Draft::default(), loaded, proven: None },
-            Some(profile).filter(|_| arguments.profile.is_none()),
-        ),
-        None => (
-            tally(&arguments.files, &look, &choices, &options).map_err(|error| uncounted(&arguments.files, error))?,
-            None,
-        ),
-    };
-    drop(progress);
+    let Added { tally: counted, profile, reading } = add_up(arguments)?;
     ask_about_numbers(&counted.loaded)?;
     let words = Words::of(arguments.lang.into());
     match format {
-        MessageFormat::Text => say_what_was_read(&counted, arguments.wanted.asks(), &words)?,
+        MessageFormat::Text => say_what_was_read(&counted, reading.as_deref(), arguments.wanted.asks(), &words)?,
         MessageFormat::Json => {
             say_rows(&counted.loaded.findings, &counted.loaded.set_aside, words.language(), format)?;
         }
     }
-    let decided = if arguments.wanted.asks() {
-        let read = Read {
-            files: &arguments.files,
-            told: &arguments.told,
-            opening: &arguments.opening,
-            profile: arguments.profile.as_deref(),
-            reading: arguments.reading,
-            lang: arguments.lang,
-            said: &counted.loaded.findings,
-        };
-        Some(arguments.wanted.decide(&read)?)
-    } else {
-        None
+    let read = Read {
+        files: &arguments.wanted.drafting.ballots.with_second_round(&arguments.files),
+        lang: arguments.lang,
+        said: &counted.loaded.findings,
+        counted: reading.is_some().then_some((&counted.draft, &counted.loaded)),
     };
+    let decided = arguments.wanted.asks().then(|| arguments.wanted.decide(&read)).transpose()?;
     let mut out = io::stdout().lock();
     match (if arguments.json { Format::Json } else { arguments.format }, &decided) {
         // A result has the sums, too.
-        (Format::Table, Some(decided)) => arguments.wanted.say(decided, arguments.lang, out)?,
+        (Format::Table, Some(decided)) => {
+            arguments.wanted.say(decided, arguments.lang, &mut out)?;
+            let next = runoff::after_files(decided.record(), typed, words.language()).filter(|_| reading.is_some());
+            next.iter().try_for_each(|next| write!(out, "\n{next}"))?;
+        }
         (Format::Table, None) => table(&mut out, &counted.loaded, &words)?,
         (Format::Csv, decided) => {
             csv(&mut out, &counted.loaded)?;
             // Whoever takes the sums into a program gets nothing else on that stream.
             decided.iter().try_for_each(|decided| arguments.wanted.say(decided, arguments.lang, io::stderr()))?;
         }
-        (Format::Json, decided) => as_json(&mut out, &counted, decided.as_ref())?,
+        (Format::Json, decided) => as_json(&mut out, &counted, reading.as_deref(), decided.as_ref())?,
     }
     if let (Some(profile), MessageFormat::Text, false) = (profile, format, quiet()) {
         writeln!(io::stderr(), "{}", words.say("init-profile", &Values::default().text("profile", profile.name())))?;
@@ -149,6 +112,39 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
     // The program ends here, and giving back the memory station by station takes long.
     std::mem::forget(counted);
     Ok(Exit::Done)
+}
+
+/// Files as they were added up.
+struct Added {
+    tally: Tally,
+    /// The profile that was recognised.
+    profile: Option<Profile>,
+    /// How they were read, where they are ballots with a plan.
+    reading: Option<Vec<String>>,
+}
+
+fn add_up(Arguments { files, wanted, lang, .. }: &Arguments) -> Result<Added, Failure> {
+    let drafting = &wanted.drafting;
+    let progress = Progress::of_files(&drafting.ballots.with_second_round(files));
+    let advance = |bytes| progress.advance(bytes);
+    let options = Options { progress: Some(&advance), max_bytes: max_bytes(), ..Options::default() };
+    let is_told = drafting.tells_columns() || drafting.told.votes_each.is_some();
+    if let Some((profile, loaded)) = described(drafting.profile.as_deref(), is_told, files, &options)? {
+        let tally = Tally { draft: Draft::default(), loaded, proven: None };
+        return Ok(Added { tally, profile: Some(profile).filter(|_| drafting.profile.is_none()), reading: None });
+    }
+    let planned =
+        planned_tally(files, &drafting.opening.look(), &drafting.choices(), &drafting.ballots.hints(), &options);
+    match planned.map_err(|error| uncounted(files, error))? {
+        Planned::Other(tally) => Ok(Added { tally, profile: None, reading: None }),
+        Planned::Ballots(plan) => {
+            if wanted.page.is_some() {
+                has_every_day(&plan)?;
+            }
+            let (loaded, reading) = (plan.count(&options)?, Some(reading(&plan, (*lang).into())));
+            Ok(Added { tally: Tally { draft: plan.draft, loaded, proven: None }, profile: None, reading })
+        }
+    }
 }
 
 /// Files that number their ballots anew, or hold the same ones, would lose all but the first: whoever knows which it is has to say it.
@@ -187,7 +183,7 @@ fn shown(text: &str) -> String {
 
 /// What was read and assumed, and what is doubtful; on the error stream, so that a pipe gets the figures alone. What was assumed for a result that
 /// is `decided` is said with it.
-fn say_what_was_read(counted: &Tally, decided: bool, words: &Words) -> io::Result<()> {
+fn say_what_was_read(counted: &Tally, reading: Option<&[String]>, decided: bool, words: &Words) -> io::Result<()> {
     let mut err = io::stderr().lock();
     let Loaded { sources, findings, set_aside, election, .. } = &counted.loaded;
     for source in sources.iter().filter(|source| source.path != "election.toml" && !quiet()) {
@@ -197,6 +193,7 @@ fn say_what_was_read(counted: &Tally, decided: bool, words: &Words) -> io::Resul
         let values = Values::default().text("file", shown(&path)).number("rows", source.rows_counted, words);
         writeln!(err, "{}", words.say("tally-read", &values.number("aside", source.rows_set_aside, words)))?;
     }
+    reading.into_iter().flatten().filter(|_| !quiet()).try_for_each(|line| writeln!(err, "{line}"))?;
     let assumed = assumptions(&counted.draft, words.language());
     if !assumed.is_empty() && !decided && !quiet() {
         writeln!(err, "{}", words.plain("init-check"))?;
@@ -379,7 +376,12 @@ impl<I: Iterator<Item: Serialize>, F: Fn() -> I> Serialize for Each<F> {
     }
 }
 
-fn as_json(out: impl Write, Tally { loaded, draft, .. }: &Tally, decided: Option<&Documents>) -> Result<(), Failure> {
+fn as_json(
+    out: impl Write,
+    Tally { loaded, draft, .. }: &Tally,
+    reading: Option<&[String]>,
+    decided: Option<&Documents>,
+) -> Result<(), Failure> {
     let accounts = |count: &Count| {
         let reported = Account::ALL.into_iter().filter_map(|account| Some((account.name(), count.account(account)?)));
         reported.collect()
@@ -414,6 +416,9 @@ fn as_json(out: impl Write, Tally { loaded, draft, .. }: &Tally, decided: Option
         "set_aside": loaded.set_aside,
         "sources": loaded.sources,
     });
+    if let Some(reading) = reading {
+        more["reading"] = reading.into();
+    }
     if let Some(record) = decided.map(Documents::record) {
         more["results"] = serde_json::to_value(&record.results).map_err(io::Error::from)?;
         more["provisional"] = record.provisional.into();

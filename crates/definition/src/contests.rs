@@ -1,5 +1,6 @@
 //! The contests of `election.toml`, their constituencies and ballot papers.
 
+use jiff::civil::Date;
 use saylau_tally::count::Account;
 use saylau_tally::election::{
     AnnouncedRegions, BallotOption, Constituency, Contest, ContestKind, DroppedOut, FilledBy, Party, Role, Round,
@@ -60,6 +61,11 @@ fn read_contest(
     if !options_as_found {
         check_roles(file, &format.option, &kind, &shared)?;
     }
+    if let Some(entitled) = format.entitled.as_ref().filter(|_| constituencies != Constituencies::Nation) {
+        return Err(file
+            .complain(entitled.span(), say!("this contest has constituencies, each with its own voters"))
+            .help(say!("write `entitled` in each `[[contest.constituency]]`")));
+    }
     let listed = match constituencies {
         Constituencies::Nation => vec![nation(file, format, shared.clone())?],
         Constituencies::AsFound if shared.is_empty() && !options_as_found => return Err(no_options(file, format)),
@@ -78,6 +84,8 @@ fn read_contest(
         first_preferences: format.ranks.is_some() || ranks_in_a_source(election, format.id.get_ref()),
         votes_unsaid: (several && format.votes_each.is_none()).then(|| format.id.span()),
         votes_said: format.votes_each.is_some(),
+        date: second_day(file, format, election)?,
+        assumed: format.assumed.clone(),
     };
     let title = file.name_or(format.title.as_ref(), &id)?;
     let round = read_round(file, format)?;
@@ -221,8 +229,8 @@ fn nation(file: &ElectionFile, format: &ContestFormat, options: Vec<BallotOption
     if options.is_empty() && format.options.is_none() {
         return Err(no_options(file, format));
     }
-    let id = Id::nation();
-    Ok(Constituency { name: Text::same(id.as_str()), id, region: None, seats: None, entitled: None, options })
+    let (id, entitled) = (Id::nation(), format.entitled.as_ref().map(|entitled| *entitled.get_ref()));
+    Ok(Constituency { name: Text::same(id.as_str()), id, region: None, seats: None, entitled, options })
 }
 
 fn no_options(file: &ElectionFile, format: &ContestFormat) -> Error {
@@ -380,6 +388,19 @@ fn read_round(file: &ElectionFile, format: &ContestFormat) -> Result<Round, Erro
             Err(file.complain(span, say!("a round is 1 or 2")))
         }
     }
+}
+
+/// The day of a second round.
+fn second_day(file: &ElectionFile, format: &ContestFormat, election: &ElectionFormat) -> Result<Option<Date>, Error> {
+    let Some(written) = &format.date else { return Ok(None) };
+    if format.follows.is_none() {
+        return Err(file.complain(written.span(), say!("only a second round has a day of its own")));
+    }
+    let (first, second) = (file.date(&election.date)?, file.date(written)?);
+    if second < first {
+        return Err(file.complain(written.span(), say!("the second round cannot be held before the first, {first}")));
+    }
+    Ok(Some(second))
 }
 
 fn read_dropped_out(file: &ElectionFile, format: &DroppedOutFormat) -> Result<DroppedOut, Error> {

@@ -265,6 +265,7 @@ pub(super) fn read(reading: &Reading, format: Spanned<DescribedFormat>) -> Resul
         layout: Layout::Described(Box::new(description)),
         columns_at,
         is_result: false,
+        ballots: crate::BallotRules::default(),
     })
 }
 

@@ -135,6 +135,10 @@ pub(crate) struct ContestFormat {
     pub level: Option<Spanned<Level>>,
     pub round: Option<Spanned<u64>>,
     pub follows: Option<Spanned<String>>,
+    pub date: Option<Spanned<Datetime>>,
+    pub entitled: Option<Spanned<u64>>,
+    #[serde(default)]
+    pub assumed: Vec<Assumption>,
     #[serde(default)]
     pub dropped_out: Vec<DroppedOutFormat>,
     pub constituencies: Option<Spanned<AsFound>>,
@@ -167,6 +171,19 @@ pub(crate) enum KindFormat {
     MaslikhatByElection,
     Referendum,
     Custom,
+}
+
+/// Something that was taken from the files alone. The result says so until a person takes it out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+#[doc(hidden)]
+pub enum Assumption {
+    /// Who stands is whoever got a vote.
+    BallotPaper,
+    /// The constituencies are those that have ballots.
+    Constituencies,
+    /// No ballot stands twice, although nothing numbers them.
+    NoRepeats,
 }
 
 /// What the files name, and `election.toml` does not list.

@@ -76,6 +76,7 @@ macro_rules! layout {
                     layout,
                     columns_at,
                     is_result: false,
+                    ballots: crate::BallotRules::default(),
                 })
             }
         }

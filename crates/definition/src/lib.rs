@@ -49,9 +49,10 @@ pub use self::calendar::CalendarSettings;
 pub use self::commission::announced;
 pub use self::described::{Description, Lines, Rule};
 use self::format::BelowFormat;
-pub use self::format::{DelimiterFormat, Purpose, WithoutContest};
+pub use self::format::{Assumption, DelimiterFormat, Purpose, WithoutContest};
 pub use self::sources::{
-    ColumnOfOption, ContestOf, ContestsInFile, Layout, MarkSpellings, RegisterSettings, SourceSettings, WideLayout,
+    BallotRules, ColumnOfOption, ContestOf, ContestsInFile, Layout, MarkSpellings, RegisterSettings, SourceSettings,
+    WideLayout,
 };
 pub use self::values::{ForContests, Name};
 pub use self::versions::{Choose, Rank, Version, VersionOf, VersionOrder, VersionSettings};
@@ -131,6 +132,10 @@ pub struct ContestSettings {
     pub votes_unsaid: Option<Range<usize>>,
     /// Whether the file says how many votes a voter has.
     pub votes_said: bool,
+    /// The day of a second round, where the file says it.
+    pub date: Option<Date>,
+    /// What nobody has confirmed of the contest.
+    pub assumed: Vec<Assumption>,
 }
 
 /// Where the constituencies of a contest come from.

@@ -120,6 +120,8 @@ fn contest(id: Id, constituencies: Constituencies) -> Contest {
 
 fn as_found(constituencies: Constituencies) -> ContestSettings {
     ContestSettings {
+        date: None,
+        assumed: Vec::new(),
         constituencies,
         options_as_found: true,
         shared: Vec::new(),

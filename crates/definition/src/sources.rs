@@ -81,6 +81,18 @@ pub struct SourceSettings {
     pub columns_at: Range<usize>,
     /// Whether its files are those of results of the level below.
     pub is_result: bool,
+    /// What only ballots have.
+    pub ballots: BallotRules,
+}
+
+/// How the cells and the numbers of ballots are compared.
+#[derive(Default)]
+#[non_exhaustive]
+pub struct BallotRules {
+    /// Whether spaces around a cell are no part of it.
+    pub trim: bool,
+    /// The columns in each of whose values the ballot numbers begin anew.
+    pub within: Vec<Spanned<ColumnName>>,
 }
 
 impl SourceSettings {

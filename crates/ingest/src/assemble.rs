@@ -146,9 +146,11 @@ impl Work<'_> {
                 .extend(std::mem::take(&mut reading.numbered).into_iter().map(|ballot| (ballot.contest, at, ballot)));
         }
         numbered.sort_by(|(contest, _, a), (other, _, b)| {
-            (contest, &a.number, a.origin).cmp(&(other, &b.number, b.origin))
+            (contest, &a.within, &a.number, a.origin).cmp(&(other, &b.within, &b.number, b.origin))
         });
-        for same in numbered.chunk_by(|(contest, _, a), (other, _, b)| contest == other && a.number == b.number) {
+        for same in numbered
+            .chunk_by(|(contest, _, a), (other, _, b)| (contest, &a.within, &a.number) == (other, &b.within, &b.number))
+        {
             for (contest, reading, ballot) in &same[1..] {
                 let never = || Error::internal("a ballot was never counted");
                 let tallies = &mut readings[*reading].tallies;

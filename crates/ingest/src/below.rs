@@ -108,5 +108,6 @@ fn rows(settings: &Settings, file: &Spanned<String>) -> SourceSettings {
         }),
         columns_at: file.span(),
         is_result: true,
+        ballots: saylau_definition::BallotRules::default(),
     }
 }

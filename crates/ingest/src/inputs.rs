@@ -10,11 +10,12 @@ use toml::Spanned;
 
 use crate::assemble::Usage;
 use crate::described::{self, Described};
+use crate::grouped::Grouped;
 use crate::load::Options;
-use crate::readers::ballot_source;
 use crate::readers::mapping::Known;
 use crate::readers::reading::{Aside, Origin, Reading};
 use crate::readers::selection::rows_read;
+use crate::readers::{ballot_groups, ballot_source};
 use crate::readers::{choice, columns, cvr, long, marks, wide};
 use crate::scope::Scope;
 use saylau_definition::{ElectionFile, Layout, Settings};
@@ -98,7 +99,7 @@ impl Inputs {
     }
 
     /// The uses of each file; they stand together.
-    fn uses(&self) -> Vec<Range<usize>> {
+    pub(crate) fn uses(&self) -> Vec<Range<usize>> {
         let mut uses = vec![0..0; self.files.len()];
         for (number, usage) in self.usages.iter().enumerate() {
             let range = &mut uses[usage.file];
@@ -114,6 +115,7 @@ impl Inputs {
         folder: &Folder,
         options: &Options,
         described: Described,
+        grouped: Option<&Grouped>,
     ) -> Result<(Vec<ReadFile>, Vec<Reading>), Error> {
         let scanned = ballot_source::plans(scope, folder, self, options)?;
         let sources = || (0..scope.settings.sources.len()).zip(&scope.settings.sources);
@@ -122,8 +124,10 @@ impl Inputs {
         let of_tables = sources().filter(|(_, source)| matches!(source.layout, Layout::Described(_)));
         let of_tables: Vec<usize> = of_tables.map(|(source, _)| source).collect();
         let apart = scanned.iter().flat_map(ballot_source::ScanPlan::usages);
-        let apart =
+        let mut apart =
             apart.chain(of_records.iter().chain(&of_tables).flat_map(|&source| self.of_source(source))).collect();
+        let mut read_apart = ballot_groups::count(scope, (folder, self), &apart, grouped, options)?;
+        apart.extend(read_apart.iter().map(|(usage, ..)| *usage));
         let mut files = Vec::new();
         let mut readings = Vec::new();
         for read in self.read_whole(scope, folder, &apart, options)? {
@@ -131,7 +135,7 @@ impl Inputs {
             files.push(file);
             readings.extend(more);
         }
-        let mut read_apart = described::readings(scope, self, described);
+        read_apart.extend(described::readings(scope, self, described));
         for plan in scanned {
             read_apart.extend(plan.count(scope, folder, self, options)?);
         }

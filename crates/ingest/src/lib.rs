@@ -27,6 +27,8 @@ mod below;
 mod corrections;
 mod described;
 pub mod doubts;
+#[doc(hidden)]
+pub mod grouped;
 pub mod inputs;
 mod load;
 pub mod readers;

@@ -20,7 +20,8 @@ use saylau_tally::text::{Id, Text};
 
 use crate::assemble::{Assembled, Entry, Group, assemble, place};
 use crate::described::Described;
-use crate::doubts::{alike, cells, checks, completeness, copies, expected, lines, skipped, uncounted};
+use crate::doubts::{alike, assumed, cells, checks, completeness, copies, expected, lines, skipped, uncounted};
+use crate::grouped::Grouped;
 use crate::inputs::{Inputs, Rows};
 use crate::readers::mapping::Mappings;
 use crate::readers::reading::Reading;
@@ -30,7 +31,7 @@ use crate::{below, corrections, described, register};
 use saylau_ballots::Scanner;
 use saylau_definition::{Constituencies, ContestOf, ElectionFile, FILE, Layout, Purpose, RegisterSettings, Settings};
 use saylau_sheets::error::{Error, ErrorKind};
-use saylau_sheets::folder::{Bytes, Folder};
+use saylau_sheets::folder::{Bytes, Folder, digest};
 use saylau_sheets::opening::Wanted;
 use toml::Spanned;
 
@@ -102,7 +103,7 @@ pub fn load(dir: &Path, options: &Options) -> Result<Loaded, Error> {
                 "an election's folder holds a file of this name; `saylau init FILES --out FOLDER` begins one"
             ))
         })?;
-        read(&folder, &toml, options)
+        read(&folder, &toml, None, options)
     })
 }
 
@@ -111,8 +112,20 @@ pub fn load_files(toml: &str, files: &[(PathBuf, String)], options: &Options) ->
     on_threads(options, || {
         let folder = Folder::of_files(files.iter().map(|(path, name)| (name.clone(), path.clone())));
         let toml = Bytes { path: FILE.to_owned(), content: toml.as_bytes().to_vec(), ..Bytes::default() };
-        read(&folder, &toml, options)
+        read(&folder, &toml, None, options)
     })
+}
+
+impl Grouped {
+    /// Reads an election as [`load`] would read a folder with this `election.toml` and these files. Those that are grouped are not read again.
+    pub fn load(&self, toml: &str, files: &[(PathBuf, String)], options: &Options) -> Result<Loaded, Error> {
+        on_threads(options, || {
+            let folder = Folder::of_files(files.iter().map(|(path, name)| (name.clone(), path.clone())));
+            let (sha256, length) = (digest(toml.as_bytes()), toml.len() as u64);
+            let toml = Bytes { path: FILE.to_owned(), content: toml.into(), sha256, length, read_as: None };
+            read(&folder, &toml, Some(self), options)
+        })
+    }
 }
 
 /// Counts files that lie anywhere by a profile, which describes such files and no election; each has a name, for messages and for `files` in the profile.
@@ -134,7 +147,7 @@ pub fn load_by_profile(
             read = Some(described).filter(|_| settings.sources.iter().all(described::is_read_without_contests));
         }
         let toml = Bytes { path: FILE.to_owned(), content: profile.to_vec(), ..Bytes::default() };
-        read_by(&folder, &toml, &file, (settings, read), options)
+        read_by(&folder, &toml, &file, (settings, read), None, options)
     })
 }
 
@@ -147,10 +160,10 @@ fn on_threads(options: &Options, read: impl FnOnce() -> Result<Loaded, Error> + 
     pool.install(read)
 }
 
-fn read(folder: &Folder, toml: &Bytes, options: &Options) -> Result<Loaded, Error> {
+fn read(folder: &Folder, toml: &Bytes, grouped: Option<&Grouped>, options: &Options) -> Result<Loaded, Error> {
     let file = ElectionFile::new(&toml.content)?;
     let settings = file.settings()?;
-    read_by(folder, toml, &file, (settings, None), options)
+    read_by(folder, toml, &file, (settings, None), grouped, options)
 }
 
 /// Reads what the settings name, but for the described files that are `read` already; `file` is the text that the settings stand in.
@@ -159,6 +172,7 @@ fn read_by(
     toml: &Bytes,
     file: &ElectionFile,
     (mut settings, read): (Settings, Option<Described>),
+    grouped: Option<&Grouped>,
     options: &Options,
 ) -> Result<Loaded, Error> {
     let mut sources = vec![source(toml, 0, 0)];
@@ -185,7 +199,7 @@ fn read_by(
     };
     described::fill_in(&mut settings, file, &inputs, &described)?;
     let scope = Scope::new(&settings, file, registered.as_ref());
-    let (mut files, readings) = inputs.read(&scope, folder, options, described)?;
+    let (mut files, readings) = inputs.read(&scope, folder, options, described, grouped)?;
     votes_are_said(&scope, &inputs, &readings)?;
     let mut rows_of = |reading: &Reading| Rows {
         read: reading.rows,
@@ -227,6 +241,7 @@ fn read_by(
     );
     findings.extend(incomplete);
     findings.extend(alike);
+    findings.extend(assumed::look(&scope, &election));
     findings.extend(day_of_the_election(file, &settings)?);
     findings.extend(settings.min_ballots.as_ref().and_then(|bound| bound_too_high(file, bound)));
     counts.iter().try_for_each(sums_exist)?;

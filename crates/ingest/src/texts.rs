@@ -229,4 +229,10 @@ saylau_tally::message::texts! {
     "{meant}spell it as the files do, or remove it"
         "{meant}оны файлдардағыдай жазыңыз немесе алып тастаңыз"
         "{meant}напишите его так же, как в файлах, или удалите"
+    "leave that column out, as in --column none=3"
+        "ол бағанды алып тастаңыз, мысалы: --column none=3"
+        "исключите этот столбец, например: --column none=3"
+    "see whether the same ballots were given twice, or a column was taken for another"
+        "сол бюллетеньдер екі рет берілмегенін және бағандар шатаспағанын тексеріңіз"
+        "проверьте, не указаны ли одни и те же бюллетени дважды и не принят ли один столбец за другой"
 }

@@ -1,11 +1,11 @@
 //! Says what a file nobody has described holds, counts it, and drafts an `election.toml` for it.
 //!
-//! In goes any file. [`tally`](fn@tally) counts it: a table of results by what its figures prove, and ballots by their headers. [`inspect`](fn@inspect) gives what its columns
+//! In goes any file. [`tally`](fn@tally) counts it: a table of results by what its figures prove, and ballots by the groups of their rows. [`inspect`](fn@inspect) gives what its columns
 //! hold and mean, each with the reason, and [`draft`](fn@draft) makes an `election.toml` of that, with a comment wherever something was only recognised. So a file has one
 //! meaning, whoever asks.
 //!
-//! Begin reading with `tally` and `proven`, which hold a file against its figures, and `settle`, which drafts what they found; `look` and `roles` say what each column holds, and `survey` who is chosen on ballots.
-//! Memory and time are bounded: of a very long file only the beginning is looked at, and the answer says so.
+//! Begin reading with `planned`, which leads ballots to `ballots` and all else to `tally` and `proven`; these hold a file against its figures, and `settle` drafts what they found.
+//! `look` and `roles` say what each column holds. Memory and time are bounded: of a very long table only the beginning is looked at, and the answer says so.
 //!
 //! ```
 //! use saylau_inspect::{DraftChoices, InspectOptions, tally};
@@ -19,12 +19,14 @@
 
 mod accounts;
 mod another_table;
+mod ballots;
 mod beginning;
 mod draft;
 mod files;
 mod forms;
 mod headings;
 mod look;
+mod planned;
 mod profiles;
 mod proven;
 mod roles;
@@ -32,7 +34,6 @@ mod settle;
 mod shape;
 mod sheets;
 mod stations;
-mod survey;
 mod table;
 mod tally;
 mod texts;
@@ -47,10 +48,14 @@ use saylau_sheets::error::Error;
 use saylau_sheets::opening::refuse_long;
 use saylau_tally::finding::ReadAs;
 
+#[doc(hidden)]
+pub use self::ballots::{Hints, Plan};
 pub use self::beginning::{Beginning, NewContest, NewMember, NewOption, NewStation};
 pub use self::draft::{Assumed, Draft, DraftChoices, DraftError, DraftKind, DraftRule, Open, draft};
 pub use self::forms::{Form, Turned};
 use self::look::By;
+#[doc(hidden)]
+pub use self::planned::{Planned, planned_draft, planned_tally};
 pub use self::profiles::Profile;
 pub use self::roles::{Layout, Role, Roles, Why};
 

@@ -11,12 +11,14 @@ use saylau_tally::count::Account;
 use saylau_tally::finding::{Code, Severity};
 use saylau_tally::message::{Message, say};
 
+use crate::ballots::Hints;
 use crate::draft::{self, Assumed, Described, Draft, DraftChoices, DraftError, Open, Prepared, Rows, copy, reported};
 use crate::look::{By, inspect};
+use crate::planned::{Planned, alone, planned_draft};
 use crate::proven::figures_of;
 use crate::roles::ByFigures;
 use crate::sheets::sheets_with_votes;
-use crate::tally::{Tally, TallyError, by_headers, read, stamp, with_votes};
+use crate::tally::{Tally, TallyError, by_headers, length, read, with_votes};
 use crate::{BYTES, InspectOptions, Inspected, Layout, Role};
 
 /// A reading by figures, as an election's file can say it.
@@ -52,22 +54,34 @@ pub fn settled(
     choices: &DraftChoices,
     options: &Options,
 ) -> Result<Settled, TallyError> {
+    match planned_draft(paths, look, choices, &Hints::default(), options)? {
+        Planned::Ballots(plan) => {
+            let loaded = plan.count(options).ok();
+            Ok((plan.draft, loaded))
+        }
+        Planned::Other(settled) => Ok(settled),
+    }
+}
+
+/// The same for files that are no plain ballots.
+pub(crate) fn of_tables(
+    paths: &[PathBuf],
+    look: &InspectOptions,
+    choices: &DraftChoices,
+    options: &Options,
+) -> Result<Settled, TallyError> {
     let look = &InspectOptions { described: choices.describe_votes(), ..*look };
     let as_headed = |loaded| Ok((draft::draft(&crate::inspect(paths, look)?, choices)?, loaded));
-    let stamps: Vec<_> = paths.iter().map(|path| stamp(path)).collect();
-    let length: u64 = stamps.iter().flatten().map(|(length, ..)| length).sum();
-    if length > BYTES {
+    if length(paths) > BYTES {
         return as_headed(None);
-    }
-    if paths.iter().any(|path| path.as_os_str() == "-") {
-        return Err(DraftError::StandardInput.into());
     }
     // A count needs no day, and nobody is elected by it.
     let to_count =
         DraftChoices { date: Some(date(2000, 1, 1)), kind: draft::DraftKind::Custom, rule: None, ..choices.clone() };
     // Of a workbook the first sheet is meant, unless the votes are on others.
-    let of_sheets = |error| read(paths, look, &to_count, options, false).map_err(|_| error);
-    let counted = match read(paths, look, &to_count, options, true).or_else(of_sheets) {
+    let files = &alone(paths)?;
+    let of_sheets = |error| read(files, look, &to_count, options, false).map_err(|_| error);
+    let counted = match read(files, look, &to_count, options, true).or_else(of_sheets) {
         Ok(counted) => counted,
         Err(error @ TallyError::Draft(DraftError::Unclear { .. } | DraftError::NoReading(_))) => return Err(error),
         // Protocols whose votes are yet to come are drafted without anybody who could be elected.
@@ -91,7 +105,7 @@ pub fn settled(
         .filter(|told| !choices.columns.contains(told));
     if !choices.splits() && !choices.name_contests() && places.clone().next().is_some() {
         let columns = choices.columns.iter().cloned().chain(places).collect();
-        return settled(paths, look, &DraftChoices { columns, ..choices.clone() }, options);
+        return of_tables(paths, look, &DraftChoices { columns, ..choices.clone() }, options);
     }
     let Some(by_figures) = &proven.by_figures else {
         // Any of the tables may say that its count is not complete.
@@ -115,7 +129,7 @@ pub fn settled(
     let by_layout = || {
         let columns = [no_votes(proven, &counting), choices.columns.clone()].concat();
         let to_count = DraftChoices { columns: columns.clone(), reading: None, ..to_count.clone() };
-        let said = by_headers(paths, &stamps, &counting, &to_count, options).ok()?.loaded;
+        let said = by_headers(&counting, &to_count, options).ok()?.loaded;
         let mut draft = draft::draft(&groups, &DraftChoices { columns, ..choices.clone() }).ok()?;
         draft.assumed.extend(proven.notes.iter().cloned().map(Assumed::from));
         let stumbles = said.set_aside.iter().any(|row| proven.signatures.contains(&row.place.line));

@@ -64,7 +64,8 @@ impl FileCell {
     }
 
     /// What it is for a file, or why there is nothing.
-    pub(crate) fn of(&self, path: &str) -> Result<String, Message> {
+    #[doc(hidden)]
+    pub fn of(&self, path: &str) -> Result<String, Message> {
         let (folders, name) = path.rsplit_once('/').unwrap_or(("", path));
         let part = match self.file {
             FilePart::Name => without_endings(name),

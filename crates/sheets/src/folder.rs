@@ -160,6 +160,9 @@ impl Folder {
     /// The files a name stands for, sorted: one; all below a folder; or those that match, `*` standing for any characters of a
     /// name and `**` for any folders. Neither stands for names that begin with a dot.
     pub fn matching(&self, pattern: &str) -> Result<Vec<String>, Error> {
+        if self.named.contains_key(pattern) {
+            return Ok(vec![pattern.to_owned()]);
+        }
         let named: Vec<String> = self.named.keys().filter(|name| is_meant(pattern, name)).cloned().collect();
         if !named.is_empty() {
             return Ok(named);

@@ -144,6 +144,11 @@ impl<'a> Records<'a> {
         (self.at, self.line) = (row.end, row.line);
     }
 
+    /// How many bytes stand behind the last row.
+    pub(crate) fn unread(&self) -> usize {
+        self.content.len() - self.at
+    }
+
     /// The line that reading has come to.
     pub fn line(&self) -> u64 {
         self.line

@@ -298,6 +298,20 @@ impl<'a> Sheet<'a> {
         read
     }
 
+    /// A sheet with this header and these rules, whose rows are those of another text, from its line 1.
+    #[doc(hidden)]
+    pub fn with_rows<'r>(&'r self, content: &'r [u8]) -> Sheet<'r> {
+        let (records, all_utf8) =
+            (Records::new(content, self.shape.delimiter, 1), std::str::from_utf8(content).is_ok());
+        Sheet { content, records, all_utf8, record: Record::default(), skipped: Skipped::default(), ..self.clone() }
+    }
+
+    /// How many bytes stand behind the last row that was read.
+    #[doc(hidden)]
+    pub fn unread(&self) -> usize {
+        self.records.unread()
+    }
+
     /// The text in which the rows have their places.
     pub fn content(&self) -> &'a [u8] {
         self.content

@@ -66,6 +66,8 @@ codes! {
     DeputyRepeated = "deputy-repeated", DeputyVotesDiffer = "deputy-votes-differ",
     DeputyWithoutVote = "deputy-without-vote", VoteUnreadable = "vote-unreadable",
     VotesDoNotAddUp = "votes-do-not-add-up", VotesAddedUp = "votes-added-up",
+    BallotPaperAssumed = "ballot-paper-assumed", BallotsNotNumbered = "ballots-not-numbered",
+    ConstituenciesNotAll = "constituencies-not-all", SecondRoundDay = "second-round-day",
 }
 
 impl Code {

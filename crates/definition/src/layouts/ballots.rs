@@ -11,7 +11,9 @@ use toml::Spanned;
 
 use super::{Spellings, Within, lacks};
 use crate::format::{Ranks, WithoutContest};
-use crate::sources::{ColumnOfOption, ContestOf, ContestsInFile, Layout, MarkSpellings, Reading, SourceSettings};
+use crate::sources::{
+    BallotRules, ColumnOfOption, ContestOf, ContestsInFile, Layout, MarkSpellings, Reading, SourceSettings,
+};
 use crate::values::{OneOrMany, many};
 
 layout! {
@@ -20,9 +22,12 @@ layout! {
         #[serde(default)]
         choices: Spellings,
         marks: Option<Spanned<NoChoice>>,
+        #[serde(default)]
+        trim: bool,
     }
     struct ChoiceColumns {
         ballot: Option<Spanned<ColumnName>>,
+        ballot_within: Option<OneOrMany<ColumnName>>,
         choice: Option<Spanned<ColumnName>>,
     }
 }
@@ -47,12 +52,14 @@ pub(super) fn choice((reading, span): Within, mut format: Choice) -> Result<Sour
         separator: written.separator.or(usual.separator).filter(|separator| !separator.is_empty()),
     };
     refuse_two_meanings((reading, at), &[&marks.blank, &marks.invalid, &marks.overvoted])?;
-    format.settings((reading, span), |format, contest| {
+    let ballots = BallotRules { trim: format.trim, within: many(format.columns.get_mut().ballot_within.take()) };
+    let source = format.settings((reading, span), |format, contest| {
         let (columns_at, columns) = (format.columns.span(), format.columns.get_mut());
         let choice = columns.choice.take().ok_or_else(|| lacks((reading, columns_at), "choice"))?;
         let choices = reading.choices(&format.choices, contest, false)?;
         Ok(Layout::Choice { ballot: columns.ballot.take(), choice, choices, marks })
-    })
+    })?;
+    Ok(SourceSettings { ballots, ..source })
 }
 
 layout! {
@@ -63,6 +70,7 @@ layout! {
     }
     struct MarkedColumns {
         ballot: Option<Spanned<ColumnName>>,
+        ballot_within: Option<OneOrMany<ColumnName>>,
     }
 }
 
@@ -78,10 +86,12 @@ pub(super) fn marks((reading, span): Within, mut format: Marked) -> Result<Sourc
     let marked = written.marked.unwrap_or_else(|| ["1", "x", "X"].map(str::to_owned).into());
     let unmarked = written.unmarked.unwrap_or_else(|| ["0", ""].map(str::to_owned).into());
     refuse_two_meanings((reading, at), &[&marked, &unmarked])?;
-    format.settings((reading, span), |format, contest| {
+    let ballots = BallotRules { trim: true, within: many(format.columns.get_mut().ballot_within.take()) };
+    let source = format.settings((reading, span), |format, contest| {
         let options = reading.options(format.options.take(), contest)?;
         Ok(Layout::Marks { ballot: format.columns.get_mut().ballot.take(), options, marked, unmarked })
-    })
+    })?;
+    Ok(SourceSettings { ballots, ..source })
 }
 
 fn refuse_two_meanings((reading, marks): Within, lists: &[&Vec<String>]) -> Result<(), Error> {

@@ -130,6 +130,11 @@ fn empty_regions(scope: &Scope, contest: usize, count: &ContestCount) -> Vec<Fin
 /// Shymkent; three oblasts are founded.
 const REGIONS: [(Date, usize); 3] = [(date(1998, 5, 6), 16), (date(2018, 6, 19), 17), (date(2022, 6, 8), 20)];
 
+/// How many regions the Republic had on a day.
+pub(crate) fn regions_on(day: Date) -> Option<usize> {
+    REGIONS.iter().rev().find(|(from, _)| *from <= day).map(|(_, regions)| *regions)
+}
+
 /// A question that needs a majority in the regions, and regions that nobody lists and that cannot be all: without those that are missing
 /// it might be adopted.
 fn regions_as_found(scope: &Scope, contest: usize, election: &Election, count: &ContestCount) -> Option<Finding> {
@@ -139,7 +144,7 @@ fn regions_as_found(scope: &Scope, contest: usize, election: &Election, count: &
         _ => false,
     };
     let found = regions(count).len();
-    let all = REGIONS.iter().rev().find(|(from, _)| *from <= election.date)?.1;
+    let all = regions_on(election.date)?;
     let listed = !scope.settings.election.regions.is_empty();
     let number = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
     (needs_regions && amends && !listed && (1..all).contains(&found)).then(|| {

@@ -1,6 +1,7 @@
 //! What contradicts, is missing or looks alike.
 
 pub mod alike;
+pub(crate) mod assumed;
 pub(crate) mod cells;
 pub(crate) mod checks;
 pub(crate) mod completeness;

@@ -1,36 +1,93 @@
 //! Ballots, one a row: added up by station as they are read.
 //!
 //! A numbered ballot is also kept by its number until the numbers of all files have been compared, so that the second of two
-//! ballots with one number can be taken out of the count again.
+//! ballots with one number can be taken out of the count again. A row may also stand for a group of ballots: see `ballot_groups`.
 
-use saylau_tally::finding::Code;
 use std::collections::HashMap;
+
+use saylau_ballots::groups::Group;
+use saylau_tally::finding::Code;
 
 use crate::readers::reading::{Mark, Numbered, Reading, Tally, locate};
 use crate::readers::selection::Selection;
 use crate::scope::{Located, Locator, Scope};
+use saylau_definition::SourceSettings;
 use saylau_sheets::error::Error;
 use saylau_sheets::reason::Reason;
 use saylau_sheets::sheet::{Row, Sheet};
+
+/// The rows of a text that each stand for a group, and what becomes of them.
+pub(crate) struct InGroups {
+    /// Where each row starts, and how many ballots it stands for.
+    rows: Vec<(usize, u64)>,
+    /// One for each row.
+    pub fates: Vec<Fate>,
+    /// The cells within which ballots are numbered.
+    pub within: Vec<Box<[u8]>>,
+}
+
+/// What becomes of the ballots of a group.
+#[derive(Clone, Copy)]
+pub(crate) enum Fate {
+    /// They are set aside or passed over.
+    NotCounted,
+    /// They belong to another source.
+    OfOthers,
+    /// They count in a contest, and are numbered within the cells at this place of [`InGroups::within`].
+    Counted { contest: u32, within: u32 },
+}
+
+impl InGroups {
+    pub(crate) fn of(groups: &[Group]) -> Self {
+        let rows = groups.iter().map(|group| (group.start, group.rows)).collect();
+        Self { rows, fates: vec![Fate::NotCounted; groups.len()], within: Vec::new() }
+    }
+}
+
+/// The columns that tell a ballot from all others.
+pub(crate) struct Numbering {
+    /// That of its number.
+    pub ballot: Option<usize>,
+    /// Those in each of whose values the numbers begin anew.
+    within: Vec<usize>,
+}
+
+impl Numbering {
+    pub(crate) fn new(
+        scope: &Scope,
+        source: &SourceSettings,
+        sheet: &Sheet,
+        ballot: Option<usize>,
+    ) -> Result<Self, Error> {
+        let within = source.ballots.within.iter().map(|name| sheet.column(name, scope.file));
+        Ok(Self { ballot, within: within.collect::<Result<_, _>>()? })
+    }
+}
 
 /// Reads every row of a file; `mark` says what the ballot of a row says.
 pub(crate) fn read(
     scope: &Scope,
     locator: &Locator,
     selection: &Selection,
-    ballot: Option<usize>,
+    numbering: &Numbering,
     sheet: &mut Sheet,
     reading: &mut Reading,
     mark: impl Fn(&Row, &Located) -> Result<Mark, Reason>,
 ) -> Result<(), Error> {
-    let mut ballots = Ballots::new(scope, locator, ballot);
+    let mut ballots = Ballots::new(scope, locator, numbering);
+    if let Some(mut groups) = reading.in_groups.take() {
+        ballots.read_groups(selection, sheet, &mut groups, reading, mark)?;
+        reading.in_groups = Some(groups);
+        return Ok(());
+    }
     let mut refused = Vec::new();
     while let Some(row) = sheet.next_row()? {
         if !selection.takes(&row, reading) {
             continue;
         }
-        if let Err((reason, contest, station)) = ballots.enter(&row, reading, &mark) {
-            refused.push((row.place, contest, station, reason));
+        match ballots.enter(&row, 1, reading, &mark) {
+            Ok((tally, mark)) => ballots.keep_number(&row, tally, mark, reading),
+            Err((reason, contest, station)) => refused.push((row.place, contest, station, reason)),
         }
     }
     for (place, contest, station, reason) in refused {
@@ -43,10 +100,13 @@ pub(crate) fn read(
 struct Ballots<'a> {
     scope: &'a Scope<'a>,
     locator: &'a Locator,
-    /// The column of the ballot's number.
-    ballot: Option<usize>,
+    numbering: &'a Numbering,
     stations: Stations,
     name: String,
+    /// The columns that say where a row belongs.
+    places: Vec<usize>,
+    /// Their cells in the last row that was counted, and its tally: most rows are of the station of the one before.
+    last: Option<(Vec<Vec<u8>>, usize)>,
 }
 
 /// Why a ballot cannot be taken, and the contest and station it was about, as far as they were understood.
@@ -54,39 +114,93 @@ type Refused = (Reason, Option<usize>, Option<String>);
 
 impl<'a> Ballots<'a> {
     /// No ballots yet.
-    fn new(scope: &'a Scope, locator: &'a Locator, ballot: Option<usize>) -> Self {
-        Self { scope, locator, ballot, stations: Stations::new(scope.settings.contests.len()), name: String::new() }
+    fn new(scope: &'a Scope, locator: &'a Locator, numbering: &'a Numbering) -> Self {
+        let stations = Stations::new(scope.settings.contests.len());
+        Self { scope, locator, numbering, stations, name: String::new(), places: locator.columns(), last: None }
     }
 
-    /// Enters the ballot of a row into the tally of its station; `mark` says what the ballot says.
-    fn enter(
+    /// Enters each row as often as it has ballots. Nothing is set aside here: the rows of such a group come again one by one.
+    fn read_groups(
         &mut self,
-        row: &Row,
+        selection: &Selection,
+        sheet: &mut Sheet,
+        groups: &mut InGroups,
         reading: &mut Reading,
         mark: impl Fn(&Row, &Located) -> Result<Mark, Reason>,
-    ) -> Result<(), Refused> {
-        reading.rows += 1;
-        let mut contest = None;
-        self.name.clear();
-        let (mark, located, number) = locate(self.scope, self.locator, row, &mut contest, &mut self.name)
-            .and_then(|located| Ok((mark(row, &located)?, located)))
-            .and_then(|(mark, located)| Ok((mark, located, number(self.ballot, row)?)))
-            .map_err(|reason| (reason, contest, (!self.name.is_empty()).then(|| self.name.clone())))?;
-        let tally = self.stations.tally(self.scope, located, &self.name, reading);
-        reading.tallies[tally].enter(&mark, 1);
-        if let Some(number) = number {
-            let origin = reading.origin(row.place);
-            let (contest, entered) = (reading.tallies[tally].located.contest, vec![(tally, mark)]);
-            reading.numbered.push(Numbered { number, origin, contest, entered, times: 1, whole: true });
+    ) -> Result<(), Error> {
+        let small = |number: usize| u32::try_from(number).map_err(|_| Error::internal("too many groups"));
+        let mut at = 0;
+        while let Some(row) = sheet.next_row()? {
+            at += groups.rows[at + 1..].iter().take_while(|(start, _)| *start <= row.place.start).count();
+            let (times, is_own) = (groups.rows[at].1, selection.fits(&row));
+            if let Some(selected) = &mut reading.selected {
+                selected.extend((0..times).map(|_| is_own));
+            }
+            if !is_own {
+                groups.fates[at] = Fate::OfOthers;
+            } else if let Ok((tally, _)) = self.enter(&row, times, reading, &mark) {
+                let within = self.within(&row);
+                if groups.within.last() != Some(&within) {
+                    groups.within.push(within);
+                }
+                let contest = small(reading.tallies[tally].located.contest)?;
+                groups.fates[at] = Fate::Counted { contest, within: small(groups.within.len() - 1)? };
+            }
         }
         Ok(())
     }
-}
 
-fn number(ballot: Option<usize>, row: &Row) -> Result<Option<Box<[u8]>>, Reason> {
-    let Some(column) = ballot else { return Ok(None) };
-    let number = row.cell(column);
-    if number.is_empty() { Err(Reason::at(Code::CellEmpty, column)) } else { Ok(Some(number.into())) }
+    /// Enters the ballots of a row into the tally of their station, and gives that with what they say.
+    fn enter(
+        &mut self,
+        row: &Row,
+        times: u64,
+        reading: &mut Reading,
+        mark: impl Fn(&Row, &Located) -> Result<Mark, Reason>,
+    ) -> Result<(usize, Mark), Refused> {
+        reading.rows += times;
+        let read = |located: &Located| match (mark(row, located)?, self.numbering.ballot) {
+            (_, Some(column)) if row.cell(column).is_empty() => Err(Reason::at(Code::CellEmpty, column)),
+            (mark, _) => Ok(mark),
+        };
+        let is_last = |cells: &[Vec<u8>]| self.places.iter().zip(cells).all(|(column, cell)| row.cell(*column) == cell);
+        let last = self.last.as_ref().filter(|(cells, _)| row.malformed.is_none() && is_last(cells));
+        let known = last.and_then(|(_, tally)| Some((*tally, read(&reading.tallies[*tally].located).ok()?)));
+        let (tally, mark) = if let Some(known) = known {
+            known
+        } else {
+            let mut contest = None;
+            self.name.clear();
+            let (mark, located) = locate(self.scope, self.locator, row, &mut contest, &mut self.name)
+                .and_then(|located| Ok((read(&located)?, located)))
+                .map_err(|reason| (reason, contest, (!self.name.is_empty()).then(|| self.name.clone())))?;
+            let tally = self.stations.tally(self.scope, located, &self.name, reading);
+            let (cells, last) = self.last.get_or_insert_with(|| (vec![Vec::new(); self.places.len()], tally));
+            cells.iter_mut().zip(&self.places).for_each(|(cell, column)| row.cell(*column).clone_into(cell));
+            *last = tally;
+            (tally, mark)
+        };
+        reading.tallies[tally].enter(&mark, times);
+        Ok((tally, mark))
+    }
+
+    fn keep_number(&self, row: &Row, tally: usize, mark: Mark, reading: &mut Reading) {
+        let Some(column) = self.numbering.ballot else { return };
+        reading.numbered.push(Numbered {
+            number: row.cell(column).into(),
+            within: self.within(row),
+            origin: reading.origin(row.place),
+            contest: reading.tallies[tally].located.contest,
+            entered: vec![(tally, mark)],
+            times: 1,
+            whole: true,
+        });
+    }
+
+    /// The cells within which a row is numbered, each with a byte behind it that no text has.
+    fn within(&self, row: &Row) -> Box<[u8]> {
+        self.numbering.within.iter().flat_map(|column| row.cell(*column).iter().copied().chain([0xff])).collect()
+    }
 }
 
 /// The tallies of a reading by station.

@@ -1,7 +1,7 @@
 //! Hands plain files of ballots, one choice a row, to the scanner in [`saylau_ballots`] and takes its figures back.
 //!
 //! The scanner knows columns, stations and spellings as numbers and bytes; here they are made of what `election.toml` and the
-//! headers say. A source that needs more than the scanner can do is left to `choice`, which is slower and does all.
+//! headers say. A source that needs more than the scanner can do is left to `ballot_groups`.
 
 use std::collections::BTreeMap;
 use std::io::Read;
@@ -37,7 +37,7 @@ use saylau_sheets::sheet::{RowPlace, Sheet};
 const HEAD: usize = 1 << 20;
 
 /// Rows set aside are kept with their text up to this many bytes. Files with more are not what they are taken for.
-const SET_ASIDE_LIMIT: usize = 256 << 20;
+pub(crate) const SET_ASIDE_LIMIT: usize = 256 << 20;
 
 /// Files of one source that the scanner counts together.
 pub(crate) struct ScanPlan {
@@ -126,6 +126,8 @@ fn plan(scope: &Scope, source: &SourceSettings, options: &Options) -> Option<Pla
         || source.constituency.is_some()
         || !source.only.is_empty()
         || source.leaves_out_others
+        || source.ballots.trim
+        || !source.ballots.within.is_empty()
         || !source.station_else.is_empty();
     if beyond || named || contest_columns(source).len() > 1 || !source.rules.are_plain() {
         return None;
@@ -211,7 +213,7 @@ fn paper_of(scope: &Scope, contest: usize, constituency: Option<&Id>) -> Option<
 }
 
 /// The first bytes of a file's text, in whole lines.
-fn head(folder: &Folder, file: &InputFile) -> Result<Bytes, Error> {
+pub(crate) fn head(folder: &Folder, file: &InputFile) -> Result<Bytes, Error> {
     let path = &file.path;
     let opened = opening::stream(path, &folder.locate(path)?, &file.opening)?;
     let mut content = Vec::new();
@@ -473,6 +475,10 @@ pub fn cannot_count(error: saylau_ballots::Error) -> Error {
             Error::new(ErrorKind::Unreadable, input, say!("the file changed while it was counted")).help(help)
         }
         error @ saylau_ballots::Error::TooManyStations { .. } => Error::new(ErrorKind::Setting, "", error.to_message()),
+        error @ saylau_ballots::Error::TooManyGroups { .. } => Error::new(ErrorKind::Setting, "", error.to_message())
+            .help(say!("leave that column out, as in --column none=3")),
+        error @ saylau_ballots::Error::TooManyPicked { .. } => Error::new(ErrorKind::Setting, "", error.to_message())
+            .help(say!("see whether the same ballots were given twice, or a column was taken for another")),
         error @ saylau_ballots::Error::Overflow => Error::new(ErrorKind::Overflow, "", error.to_message()),
         error => Error::internal(error.to_string()),
     }

@@ -1,6 +1,6 @@
 //! Ballots that name one choice a row and more than that: a region, a constituency, a mark that no single byte separates.
 //!
-//! Plain files of ballots are left to the scanner in [`saylau_ballots`]; what it has no column for is read here, row by row.
+//! Plain files of ballots are left to the scanner in [`saylau_ballots`]; what it has no column for is read here, group by group or row by row.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -8,7 +8,7 @@ use std::sync::Arc;
 use saylau_tally::finding::Code;
 use saylau_tally::mapping::Mapping;
 
-use crate::readers::ballot_rows;
+use crate::readers::ballot_rows::{self, Numbering};
 use crate::readers::mapping;
 use crate::readers::reading::{Mark, Reading};
 use crate::readers::selection::Selection;
@@ -34,9 +34,12 @@ pub(crate) fn read(
     let column = sheet.column(choice, scope.file)?;
     let mapping = mapping::of_choices(scope, source, sheet, (ballot, column), (choices, marks), &locator);
     reading.mapping = Some(Arc::new(Mapping { only: selection.conditions(sheet), ..mapping }));
-    sheet.keep_spaces();
-    let reader = Choices { scope, column, spellings: choices, marks };
-    ballot_rows::read(scope, &locator, &selection, ballot, sheet, reading, |row, located| reader.mark(row, located))
+    if !source.ballots.trim {
+        sheet.keep_spaces();
+    }
+    let numbering = Numbering::new(scope, source, sheet, ballot)?;
+    let reader = Choices { scope, column, spellings: choices, marks, trim: source.ballots.trim };
+    ballot_rows::read(scope, &locator, &selection, &numbering, sheet, reading, |row, located| reader.mark(row, located))
 }
 
 struct Choices<'a> {
@@ -44,6 +47,7 @@ struct Choices<'a> {
     column: usize,
     spellings: &'a BTreeMap<String, String>,
     marks: &'a MarkSpellings,
+    trim: bool,
 }
 
 impl Choices<'_> {
@@ -88,7 +92,7 @@ impl Choices<'_> {
         let Some(separator) = self.marks.separator.as_deref().filter(|separator| cell.contains(separator)) else {
             return Ok(None);
         };
-        let parts = cell.split(separator).map(|part| self.option(part, located));
+        let parts = cell.split(separator).map(|part| self.option(if self.trim { part.trim() } else { part }, located));
         parts.collect::<Option<Result<Vec<_>, _>>>().transpose()
     }
 }

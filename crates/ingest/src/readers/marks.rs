@@ -5,7 +5,7 @@ use std::sync::Arc;
 use saylau_tally::finding::Code;
 use saylau_tally::mapping::{Mapping, Meaning};
 
-use crate::readers::ballot_rows;
+use crate::readers::ballot_rows::{self, Numbering};
 use crate::readers::mapping;
 use crate::readers::option_columns::{OptionColumns, option_columns};
 use crate::readers::reading::{Mark, Reading};
@@ -36,8 +36,8 @@ pub(crate) fn read(
         mapping::enter_options(&mut mapping, scope, sheet, contest, papers.as_deref().unwrap_or_default());
     }
     reading.mapping = Some(Arc::new(Mapping { only: selection.conditions(sheet), ..mapping }));
-    let cells = MarkCells { marked, unmarked };
-    ballot_rows::read(scope, &locator, &selection, ballot, sheet, reading, |row, located| {
+    let (cells, numbering) = (MarkCells { marked, unmarked }, Numbering::new(scope, source, sheet, ballot)?);
+    ballot_rows::read(scope, &locator, &selection, &numbering, sheet, reading, |row, located| {
         let Some(ballots) = &options[located.contest] else {
             return Err(Reason::new(Code::ContestUnknown).text("contest", scope.contest_id(located.contest).as_str()));
         };

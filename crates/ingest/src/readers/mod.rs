@@ -1,5 +1,6 @@
 //! One reader a layout, and what they share.
 
+pub(crate) mod ballot_groups;
 pub(crate) mod ballot_rows;
 pub mod ballot_source;
 pub(crate) mod choice;

@@ -12,6 +12,7 @@ use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
 use crate::assemble::Entry;
+use crate::readers::ballot_rows::InGroups;
 use crate::readers::long::Line;
 use crate::readers::unused::UnusedColumns;
 use crate::scope::{Located, Locator, Scope};
@@ -241,6 +242,8 @@ impl Tally {
 pub(crate) struct Numbered {
     /// Its number.
     pub number: Box<[u8]>,
+    /// The place within which it is numbered; empty where numbers run through all places.
+    pub within: Box<[u8]>,
     /// Its row.
     pub origin: Origin,
     /// The contest, the first of those in its row: only ballots that have one in common can be the same.
@@ -279,6 +282,8 @@ pub(crate) struct Reading {
     pub ranked: BTreeSet<usize>,
     /// Numbered ballots; each is also in a tally.
     pub numbered: Vec<Numbered>,
+    /// How many ballots each row stands for, while the rows are those of groups.
+    pub in_groups: Option<InGroups>,
     /// Rows passed over, as told to; they are not among the data rows.
     pub skipped: Skipped,
     /// Rows not counted.

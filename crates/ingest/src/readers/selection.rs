@@ -47,7 +47,7 @@ impl<'a> Selection<'a> {
         }
         let locator = source.leaves_out_others.then(|| Locator::new(source, sheet, scope.file)).transpose()?;
         if !columns.is_empty() || locator.is_some() {
-            reading.selected = Some(Vec::new());
+            reading.selected.get_or_insert_default();
         }
         Ok(Self { columns, contests: locator.map(|locator| (scope, locator)) })
     }

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use jiff::civil::Date;
 use saylau_tally::count::Account;
+use saylau_tally::message::{Message, say};
 
 use super::DraftError;
-use crate::{Inspected, Layout, OddRows, Role, Why};
-use saylau_columns::headers;
+use crate::{Inspected, Layout, Role, Why};
 use saylau_reading::told::{Is, Told};
 use saylau_reading::words::{self, Header};
 use saylau_sheets::nearest::did_you_mean;
@@ -33,12 +33,15 @@ pub enum DraftKind {
     /// By a rule written out.
     #[default]
     Custom,
+    /// All seats of the Majilis that the voters elect by the law of the day; from ballots only.
+    Majilis,
 }
 
 impl DraftKind {
     /// Every kind.
     pub const ALL: &[Self] = &[
         Self::President,
+        Self::Majilis,
         Self::MajilisList,
         Self::KurultaiList,
         Self::MajilisConstituency,
@@ -48,10 +51,11 @@ impl DraftKind {
         Self::Custom,
     ];
 
-    /// The name in `election.toml`.
+    /// The name on the command line and, but for the whole Majilis, in `election.toml`.
     pub fn name(self) -> &'static str {
         match self {
             Self::President => "president",
+            Self::Majilis => "majilis",
             Self::MajilisList => "majilis-list",
             Self::KurultaiList => "kurultai-list",
             Self::MajilisConstituency => "majilis-constituency",
@@ -60,6 +64,21 @@ impl DraftKind {
             Self::Referendum => "referendum",
             Self::Custom => "custom",
         }
+    }
+
+    /// What the election is called, where the law has it.
+    pub(crate) fn title(self) -> Option<Message> {
+        Some(match self {
+            Self::President => say!("Election of the President"),
+            Self::Majilis => say!("Election of the Majilis"),
+            Self::MajilisList => say!("Election of the Majilis by party lists"),
+            Self::MajilisConstituency => say!("Election of the Majilis in constituencies"),
+            Self::KurultaiList => say!("Election of the Kurultai"),
+            Self::Senate => say!("Election of the Senate"),
+            Self::Maslikhat => say!("Election of the maslikhat"),
+            Self::Referendum => say!("Referendum"),
+            Self::Custom => return None,
+        })
     }
 
     /// Whether it is decided in several constituencies.
@@ -186,7 +205,8 @@ impl DraftChoices {
             if role == "choice" && group.form.contests().iter().any(|contest| contest.name == columns.trim()) {
                 continue;
             }
-            let positions = positions(group, given, columns)?;
+            let names: Vec<[&str; 2]> = group.columns.iter().map(|column| [&*column.name, &*column.header]).collect();
+            let positions = positions(&names, given, columns)?;
             let account = Account::from_name(role);
             let named = ROLES.iter().find(|(name, _)| *name == role).map(|(_, role)| *role);
             // Rows that name their option do so in one column, and have no column for each.
@@ -250,44 +270,8 @@ impl DraftChoices {
         for (role, positions) in self.given(group)? {
             give(group, role, &positions);
         }
-        if group.roles.layout == Layout::Choice {
-            without_header(group);
-        }
         Ok(())
     }
-}
-
-/// Where nothing but choices stands in a file and its first cell comes again, it has no header.
-fn without_header(group: &mut Inspected) {
-    let again = group.headers_again.count;
-    if let [column] = group.columns.as_mut_slice()
-        && group.header_rows == 1
-        && again > 0
-        && headers::read(&column.name).is_none()
-    {
-        (group.header_rows, group.headers_again) = (0, OddRows::default());
-        group.rows += 1 + again;
-        column.name.clear();
-        column.header.clear();
-    }
-}
-
-/// Ballots with several columns of choices, each as files of its own: a column is a contest.
-pub(super) fn contests(group: Inspected) -> Vec<Inspected> {
-    let choices = group.roles.of(Role::Choice);
-    if group.roles.layout != Layout::Choice || choices.len() < 2 {
-        return vec![group];
-    }
-    let of_column = |position: &usize| {
-        let column = &group.columns[position - 1];
-        let name = if column.name.is_empty() { position.to_string() } else { column.name.clone() };
-        let mut one = Inspected { contest: Some(name), ..group.clone() };
-        for other in choices.iter().filter(|other| *other != position) {
-            one.roles.columns[other - 1] = (Role::Beside, Why::Person);
-        }
-        one
-    };
-    choices.iter().map(of_column).collect()
 }
 
 /// Gives a role to these columns and takes it from all others.
@@ -320,33 +304,32 @@ fn give(group: &mut Inspected, role: Role, positions: &[usize]) {
     group.roles.layout = layout;
 }
 
-/// Positions such as `3,5-9`, or headers.
-fn positions(group: &Inspected, given: &str, columns: &str) -> Result<Vec<usize>, DraftError> {
+/// Positions such as `3,5-9`, or headers, among columns with these names and whole headers.
+pub(crate) fn positions(names: &[[&str; 2]], given: &str, columns: &str) -> Result<Vec<usize>, DraftError> {
     let missing = |column: &str| {
-        let names = group.columns.iter().flat_map(|column| [column.name.as_str(), column.header.as_str()]);
-        let meant = did_you_mean(column, names.filter(|name| !name.is_empty()));
+        let meant = did_you_mean(column, names.iter().flatten().copied().filter(|name| !name.is_empty()));
         DraftError::NoColumn { given: given.to_owned(), column: column.to_owned(), meant }
     };
     // A header may hold a comma itself.
-    if let Some(position) = by_header(group, columns).filter(|_| columns.trim().parse::<usize>().is_err()) {
+    if let Some(position) = by_header(names, columns).filter(|_| columns.trim().parse::<usize>().is_err()) {
         return Ok(vec![position]);
     }
     let mut positions = Vec::new();
     for one in columns.split(',').map(str::trim) {
-        let position = one.parse().ok().filter(|position| (1..=group.columns.len()).contains(position));
-        if let (Some(position), Some(headed)) = (position, by_header(group, one))
+        let position = one.parse().ok().filter(|position| (1..=names.len()).contains(position));
+        if let (Some(position), Some(headed)) = (position, by_header(names, one))
             && position != headed
         {
             return Err(DraftError::TwoColumns { given: given.to_owned(), position, headed });
         }
         let number = |text: &str| text.trim().parse::<usize>().ok();
         let range = one.split_once('-').and_then(|(first, last)| Some((number(first)?, number(last)?)));
-        let found: Vec<usize> = match (by_header(group, one), one.parse::<usize>(), range) {
+        let found: Vec<usize> = match (by_header(names, one), one.parse::<usize>(), range) {
             (Some(position), _, _) | (None, Ok(position), _) => vec![position],
-            (None, _, Some((first, last))) => (first..=last.min(group.columns.len() + 1)).collect(),
+            (None, _, Some((first, last))) => (first..=last.min(names.len() + 1)).collect(),
             _ => return Err(missing(one)),
         };
-        if found.is_empty() || found.iter().any(|position| !(1..=group.columns.len()).contains(position)) {
+        if found.is_empty() || found.iter().any(|position| !(1..=names.len()).contains(position)) {
             return Err(missing(one));
         }
         positions.extend(found);
@@ -354,7 +337,6 @@ fn positions(group: &Inspected, given: &str, columns: &str) -> Result<Vec<usize>
     Ok(positions)
 }
 
-fn by_header(group: &Inspected, name: &str) -> Option<usize> {
-    let named = |wanted: &str| group.columns.iter().find(|column| wanted == column.name || wanted == column.header);
-    named(name.trim()).filter(|column| !column.name.is_empty()).map(|column| column.position)
+fn by_header(names: &[[&str; 2]], name: &str) -> Option<usize> {
+    names.iter().position(|both| both.contains(&name.trim())).filter(|at| !names[*at][0].is_empty()).map(|at| at + 1)
 }

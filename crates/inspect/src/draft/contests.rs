@@ -80,7 +80,7 @@ pub(super) fn of(prepared: &Prepared, choices: &DraftChoices) -> Result<Contests
                     added.awaited |= contest.awaited;
                 }
             }
-            (_, Layout::Register | Layout::Unknown) => {}
+            (_, Layout::Register | Layout::Unknown | Layout::Choice) => {}
             (_, Layout::Cvr) => {
                 let contests = group.form.contests();
                 seen.extend(contests.iter().map(|contest| contest.name.clone()));
@@ -88,25 +88,6 @@ pub(super) fn of(prepared: &Prepared, choices: &DraftChoices) -> Result<Contests
                     contests.iter().filter(|contest| is_wanted(&contest.name) && !contest.choices.is_empty()).collect();
                 for contest in &contests {
                     told.records.push((contest.name.clone(), all.of_records(contest, contests.len() == 1)));
-                }
-            }
-            (Rows::Ballots(survey), _) => {
-                if group.contest.is_some() {
-                    told.contest = all.id_of(group);
-                }
-                told.columns.clone_from(&survey.contest);
-                let several = survey.contests.len() > 1;
-                told.named = several && !survey.contest.is_empty();
-                for contest in &survey.contests {
-                    let id = if told.named { contest.name.clone() } else { told.contest.clone() };
-                    // Several cells have `/` between them; one may have its own.
-                    let title = match survey.contest.as_slice() {
-                        [_] => contest.name.clone(),
-                        _ => contest.name.split('/').map(str::trim).collect::<Vec<_>>().join(" "),
-                    };
-                    let title = Some(title).filter(|title| !title.is_empty()).or_else(|| group.contest.clone());
-
-                    found.push((id, title, options::of_ballots(contest)));
                 }
             }
             _ if group.contest.is_none() && !group.roles.of(Role::Contest).is_empty() => {
@@ -246,19 +227,10 @@ impl Contests {
 }
 
 impl Ballot {
-    /// Takes the spellings of one more contest.
+    /// Takes the options and marks of one more contest.
     fn take(&mut self, other: Ballot) {
-        fn add(mine: &mut Vec<(String, String)>, theirs: Vec<(String, String)>) {
-            for one in theirs {
-                if !mine.contains(&one) {
-                    mine.push(one);
-                }
-            }
-        }
         let known: BTreeSet<String> = self.options.iter().map(|option| option.id.clone()).collect();
         self.options.extend(other.options.into_iter().filter(|option| !known.contains(&option.id)));
-        add(&mut self.spellings, other.spellings);
-        add(&mut self.alike, other.alike);
         for (mark, cells) in other.marks {
             let mine = self.marks.entry(mark).or_default();
             mine.extend(cells.into_iter().filter(|cell| !mine.contains(cell)).collect::<Vec<_>>());

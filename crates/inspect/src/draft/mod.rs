@@ -6,7 +6,7 @@
 mod choices;
 mod contests;
 mod described;
-mod options;
+pub(crate) mod options;
 pub(crate) mod place;
 pub(crate) mod reported;
 pub(crate) mod seats;
@@ -16,15 +16,17 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use jiff::civil::Date;
+use saylau_ingest::Options;
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, ToMessage, say};
 
+pub(crate) use self::choices::positions;
 pub use self::choices::{DraftChoices, DraftKind, DraftRule};
 pub(crate) use self::described::{Cells, Described, says, totals};
 use self::place::Placed;
-pub(crate) use self::write::{by_profile, copy};
-use super::survey::{self, Survey};
-use super::{ColumnType, Inspected, Layout, Role, Why, headings, look, proven};
+pub(crate) use self::write::{Ballots, by_profile, copy, of_ballots};
+use super::ballots::{self, Hints};
+use super::{ColumnType, InspectOptions, Inspected, Layout, Role, TallyError, Why, headings, look, proven};
 
 /// The beginning of an `election.toml`, and where its files belong.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -203,6 +205,11 @@ pub enum DraftError {
     /// A file could not be read again.
     #[error("{0}")]
     File(Message),
+    /// Something was said that holds of ballots only.
+    #[error(
+        "these files are not read as ballots with one choice a row, which --kind majilis, --second-round, --voters, --candidates, --invalid and --same are for; if they are, name the column of the choice, as in --column choice=4; for a table of results, leave these options out and name its vote, such as --kind majilis-list"
+    )]
+    NoBallots,
     /// Standard input has no name and cannot be read twice.
     #[error("standard input cannot be copied into an election's folder; save it to a file first")]
     StandardInput,
@@ -210,7 +217,20 @@ pub enum DraftError {
 
 /// The beginning of an `election.toml` for files that have been looked at.
 pub fn draft(inspected: &[Inspected], choices: &DraftChoices) -> Result<Draft, DraftError> {
-    draft_of(&prepare(inspected, choices)?, choices)
+    let prepared = prepare(inspected, choices)?;
+    if prepared.groups.iter().all(|group| group.roles.layout != Layout::Choice) {
+        return draft_of(&prepared, choices);
+    }
+    // Who stands on ballots shows only in all of their rows.
+    let files = inspected.iter().flat_map(|group| group.files.iter().map(|file| &file.path).chain(&group.unread));
+    let paths: Vec<PathBuf> = files.map(PathBuf::from).collect();
+    let (encoding, member, sheet) = (choices.encoding.as_deref(), choices.member.as_deref(), choices.sheet.as_deref());
+    let look = InspectOptions { encoding, member, sheet, ..InspectOptions::default() };
+    match ballots::plan(&paths, &look, choices, &Hints::default(), &Options::default()) {
+        Ok(plan) => plan.map(|plan| plan.draft).ok_or(DraftError::NothingToCount),
+        Err(TallyError::Draft(error)) => Err(error),
+        Err(TallyError::File(error)) => Err(DraftError::File(error.to_message())),
+    }
 }
 
 /// Files with what a person said of them and what their rows say.
@@ -224,8 +244,6 @@ pub(crate) struct Prepared {
 pub(crate) enum Rows {
     /// Nothing.
     Plain,
-    /// They are ballots that name these choices.
-    Ballots(Survey),
     /// Where their figures stand.
     Described(Box<Described>),
 }
@@ -238,7 +256,7 @@ pub(crate) fn prepare(inspected: &[Inspected], choices: &DraftChoices) -> Result
     if let Some(named) = named {
         choices.apply(&mut groups[named])?;
     }
-    let mut groups: Vec<Inspected> = groups.iter().flat_map(headings::contests).flat_map(choices::contests).collect();
+    let mut groups: Vec<Inspected> = groups.iter().flat_map(headings::contests).collect();
     let is_wanted = |group: &Inspected| choices.contest.is_some() && group.contest == choices.contest;
     if groups.iter().any(is_wanted) {
         groups.retain(|group| group.contest.is_none() || is_wanted(group));
@@ -246,9 +264,6 @@ pub(crate) fn prepare(inspected: &[Inspected], choices: &DraftChoices) -> Result
     let wanted = contests::wanted(choices)?;
     let rows = |group: &Inspected| match group.roles.layout {
         _ if group.files.iter().any(|file| file.path == "-") => Err(DraftError::StandardInput),
-        Layout::Choice => {
-            survey::of(group, &wanted).map(Rows::Ballots).map_err(|error| DraftError::File(error.to_message()))
-        }
         Layout::Long => {
             let is_named = named.is_some_and(|named| inspected[named].files == group.files);
             let told = if is_named { choices.told(group)? } else { None };
@@ -266,7 +281,7 @@ pub(crate) fn draft_of(prepared: &Prepared, choices: &DraftChoices) -> Result<Dr
         return Err(why_nothing(groups));
     }
     let contests = contests::of(prepared, choices)?;
-    if contests.contests.is_empty() {
+    if contests.contests.is_empty() || groups.iter().any(|group| group.roles.layout == Layout::Choice) {
         return Err(DraftError::NothingToCount);
     }
     Ok(write::draft(prepared, choices, &place::of(groups)?, &contests))
@@ -304,11 +319,7 @@ fn why_unknown(group: &Inspected) -> Option<DraftError> {
 pub(super) struct Ballot {
     /// Each option: identifier, name, role.
     pub options: Vec<BallotOption>,
-    /// Spellings of options and accounts in the files, where they are not the identifiers.
-    pub spellings: Vec<(String, String)>,
-    /// Spellings that look like another one of the same option.
-    pub alike: Vec<(String, String)>,
-    /// Cells that stand for ballots without a choice: blank, invalid, overvoted.
+    /// The cells that are marks, where a source would not know them.
     pub marks: BTreeMap<&'static str, Vec<String>>,
 }
 
@@ -342,7 +353,7 @@ pub(super) fn day(date: Date) -> String {
 /// Every name of a role that can be given with `--column`.
 pub(super) fn role_names() -> Vec<&'static str> {
     let accounts = Account::ALL.into_iter().map(Account::name);
-    choices::ROLES.iter().map(|(name, _)| *name).chain(accounts).collect()
+    choices::ROLES.iter().map(|(name, _)| *name).chain(["round", "party"]).chain(accounts).collect()
 }
 
 /// Columns as a person knows them: by their headers, or else by their positions.

@@ -1,18 +1,15 @@
 //! The ballot paper as the files have it: headers of columns, or the choices that come in them.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use saylau_columns::column::is_mark;
-use saylau_columns::words::Word;
 use saylau_tally::count::Account;
 use saylau_tally::text::Id;
 
 use super::{Ballot, BallotOption};
-use crate::survey::Contest;
 use crate::{Inspected, Layout, Role};
 use saylau_columns::headers::{self, Says};
 use saylau_cvr::ballot::is_write_in;
-use saylau_cvr::words;
 
 /// The marks that a source knows without being told.
 const MARKED: [&str; 3] = ["1", "x", "X"];
@@ -75,59 +72,7 @@ pub(super) fn of_names<'n>(names: impl Iterator<Item = &'n str>) -> Vec<BallotOp
     names.enumerate().map(option).collect()
 }
 
-/// The ballot paper of a contest whose ballots name their choice.
-pub(super) fn of_ballots(contest: &Contest) -> Ballot {
-    let mut ballot = Ballot::default();
-    let mut taken = BTreeSet::new();
-    let mut ids: BTreeMap<&str, String> = BTreeMap::new();
-    let answers = contest.choices.iter().any(|value| headers::read(value) == Some(Says::Yes));
-    for value in &contest.choices {
-        let account = match headers::read(value) {
-            Some(Says::Account(account) | Says::Part(account))
-                if !(is_name(value) || (answers && Word::Refusal.is(value))) =>
-            {
-                Some(account)
-            }
-            _ => None,
-        };
-        if let Some(mark) = mark(account).or_else(|| words::mark(value)) {
-            ballot.marks.entry(mark).or_default().push(value.clone());
-            continue;
-        }
-        // Several choices on one ballot are none.
-        if value.contains('|') {
-            continue;
-        }
-        let id = free_id(&mut taken, value, ballot.options.len() + 1);
-        if id != *value {
-            ballot.spellings.push((value.clone(), id.clone()));
-        }
-        ids.insert(value, id.clone());
-        ballot.options.push(BallotOption { id, name: visible(value), role: role(value), column: None });
-    }
-    let alike =
-        contest.alike.iter().filter_map(|(value, usual)| Some((value.clone(), ids.get(usual.as_str())?.clone())));
-    ballot.alike = alike.collect();
-    ballot
-}
-
-/// Whether a cell is written as a name, and has no meaning as a whole.
-fn is_name(cell: &str) -> bool {
-    saylau_columns::words::account(cell).is_none()
-        && cell.split_whitespace().all(|word| word.starts_with(char::is_uppercase))
-}
-
-/// What stands for a ballot without a choice.
-fn mark(account: Option<Account>) -> Option<&'static str> {
-    match account {
-        Some(Account::Invalid) => Some("invalid"),
-        Some(Account::Blank) => Some("blank"),
-        Some(Account::Overvoted) => Some("overvoted"),
-        _ => None,
-    }
-}
-
-pub(super) fn role(name: &str) -> Option<&'static str> {
+pub(crate) fn role(name: &str) -> Option<&'static str> {
     // `Yes, I agree`, `Against the levy`.
     let begins = || {
         headers::read(name.split_once(',').or(name.split_once(" the "))?.0)
@@ -143,7 +88,7 @@ pub(super) fn role(name: &str) -> Option<&'static str> {
 }
 
 /// Whether a name is short and plain enough for an identifier.
-pub(super) fn can_be_id(name: &str) -> bool {
+pub(crate) fn can_be_id(name: &str) -> bool {
     name.chars().count() <= LONGEST_ID
         && name == visible(name)
         && name.trim() == name
@@ -161,7 +106,7 @@ fn free_id(taken: &mut BTreeSet<String>, wanted: &str, number: usize) -> String 
 }
 
 /// A text in one line without characters that cannot be seen; one that would steer a terminal leaves a mark.
-pub(super) fn visible(text: &str) -> String {
+pub(crate) fn visible(text: &str) -> String {
     let unseen = |c: char| matches!(c, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}'..='\u{2065}' | '\u{feff}');
     let steers = |c: char| c.is_control() || matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
     let one_line = saylau_sheets::sheet::one_line(text);

@@ -1,7 +1,7 @@
 //! Where the files that were looked at belong in an election's folder.
 
-use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Component, Path, PathBuf};
 
 use super::DraftError;
 use crate::Inspected;
@@ -54,6 +54,45 @@ pub(crate) fn of_paths<'p>(paths: impl IntoIterator<Item = &'p PathBuf>) -> Vec<
     paths.into_iter().map(|path| (path.clone(), free(&mut taken, None, path))).collect()
 }
 
+/// The names that other files must not get beside these groups, in lower case.
+pub(crate) fn taken(groups: &[Inspected]) -> Result<BTreeSet<String>, DraftError> {
+    let names =
+        of(groups)?.files.into_iter().map(|(_, name)| name.split('/').next().unwrap_or_default().to_lowercase());
+    Ok(names.chain(["election.toml".to_owned()]).collect())
+}
+
+/// The names of files of ballots. Many, or some of one name, go into a `folder` and keep those they lie in, for a name may say the station.
+pub(crate) fn of_ballots(
+    taken: &mut BTreeSet<String>,
+    paths: BTreeSet<PathBuf>,
+    folder: &str,
+) -> BTreeMap<PathBuf, String> {
+    let lower =
+        |path: &Path| path.file_name().map(|name| plain(&name.to_string_lossy()).to_lowercase()).unwrap_or_default();
+    let names: BTreeSet<String> = paths.iter().map(|path| lower(path)).collect();
+    let is_flat = paths.len() <= LISTED && names.len() == paths.len() && names.is_disjoint(taken);
+    let folder = (!is_flat).then(|| free(taken, None, Path::new(folder)));
+    let ancestors = paths.first().into_iter().flat_map(|first| first.ancestors().skip(1));
+    let common = ancestors
+        .into_iter()
+        .find(|above| paths.iter().all(|path| path.starts_with(above)))
+        .map(Path::to_owned)
+        .unwrap_or_default();
+    let name = |path: PathBuf| {
+        let between =
+            path.parent().and_then(|parent| parent.strip_prefix(&common).ok()).into_iter().flat_map(Path::components);
+        let between = between.filter_map(|part| {
+            if let Component::Normal(part) = part { Some(plain(&part.to_string_lossy())) } else { None }
+        });
+        let folder = folder
+            .clone()
+            .map(|folder| between.fold(folder, |all, part| format!("{all}/{}", part.trim_start_matches('.'))));
+        let name = free(taken, folder.as_deref(), &path);
+        (path, name)
+    };
+    paths.into_iter().map(name).collect()
+}
+
 /// The folder of many files: called as the one they come from, where they come from one.
 fn own_folder(taken: &mut BTreeSet<String>, paths: &[&str], number: usize) -> String {
     let parent = |path: &str| Path::new(path).parent().map(Path::to_owned);
@@ -66,7 +105,7 @@ fn own_folder(taken: &mut BTreeSet<String>, paths: &[&str], number: usize) -> St
     folder
 }
 
-fn free(taken: &mut BTreeSet<String>, folder: Option<&str>, path: &Path) -> String {
+pub(super) fn free(taken: &mut BTreeSet<String>, folder: Option<&str>, path: &Path) -> String {
     let base = path.file_name().map_or_else(|| "data".to_owned(), |name| plain(&name.to_string_lossy()));
     let named = |base: &str| folder.map_or_else(|| base.to_owned(), |folder| format!("{folder}/{base}"));
     let mut name = named(&base);

@@ -1,5 +1,6 @@
 //! Writes the text of a drafted `election.toml`.
 
+mod ballots;
 mod copy;
 mod described;
 mod profile;
@@ -13,6 +14,7 @@ use saylau_columns::words::Word;
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
+pub(crate) use self::ballots::{Ballots, of_ballots};
 pub(crate) use self::copy::copy;
 pub(crate) use self::profile::by_profile;
 use super::contests::{Contest, Contests, InFiles};
@@ -37,25 +39,15 @@ const LONGEST_OF_SEVERAL: usize = 80;
 const ONE_CONSTITUENCY: &str = "# constituency = [{ id = \"1\" }]  # OPEN: if all stations are of one constituency, take away the first #; if not, write constituencies = \"as-found\" here, and under [source.columns] which column names them: constituency = \"COLUMN\"";
 
 /// The text of the file, what is open in it and what should be looked at.
-pub(super) fn draft(
-    Prepared { groups, rows }: &Prepared,
-    choices: &DraftChoices,
-    files: &Files,
-    contests: &Contests,
-) -> Draft {
-    let mut writer = Writer::default();
+pub(super) fn draft(prepared: &Prepared, choices: &DraftChoices, files: &Files, contests: &Contests) -> Draft {
+    let groups = &prepared.groups;
+    let has_ballots = groups.iter().any(|group| group.roles.layout.is_ballots());
+    let mut writer = Writer { has_ballots, ..Writer::default() };
     writer.head(groups, choices);
     for contest in &contests.contests {
         writer.contest(contest, contests.contests.len() > 1, groups, choices);
     }
-    for (((group, rows), names), told) in groups.iter().zip(rows).zip(&files.named).zip(&contests.groups) {
-        match (rows, group.roles.layout) {
-            (Rows::Described(described), _) => writer.described((group, described), groups, names, choices),
-            (_, Layout::Register) => writer.register(group, names, choices),
-            (_, Layout::Unknown) => writer.unknown(group, names),
-            _ => writer.source((group, told), groups, names, choices),
-        }
-    }
+    writer.sources(prepared, choices, files, contests);
     writer.finish(files.files.clone())
 }
 
@@ -64,6 +56,8 @@ struct Writer {
     out: String,
     open: Vec<Open>,
     assumed: Vec<Assumed>,
+    /// Whether ballots are counted, so that protocols only check them.
+    has_ballots: bool,
 }
 
 impl Writer {
@@ -71,22 +65,46 @@ impl Writer {
         Draft { toml: self.out, files, copy: None, open: self.open, assumed: self.assumed }
     }
 
-    fn head(&mut self, groups: &[Inspected], choices: &DraftChoices) {
+    /// The register and the sources of files that were looked at.
+    fn sources(
+        &mut self,
+        Prepared { groups, rows }: &Prepared,
+        choices: &DraftChoices,
+        files: &Files,
+        contests: &Contests,
+    ) {
+        for (((group, rows), names), told) in groups.iter().zip(rows).zip(&files.named).zip(&contests.groups) {
+            match (rows, group.roles.layout) {
+                (Rows::Described(described), _) => self.described((group, described), groups, names, choices),
+                (_, Layout::Register) => self.register(group, names, choices),
+                (_, Layout::Unknown) => self.unknown(group, names),
+                _ => self.source((group, told), names, choices),
+            }
+        }
+    }
+
+    /// The identifier, the day and the title. Where a person gives no title, it is the one that is `written` already, or what stands `above` the table.
+    fn opening(&mut self, id: &str, written: Option<String>, above: Option<&str>, choices: &DraftChoices) {
         self.line("# Drafted by `saylau init` from the files beside it. Lines marked CHECK are assumptions: look at each of them.");
-        let file = groups.iter().flat_map(|group| &group.files).next().map_or("election", |file| file.path.as_str());
-        let id = choices.id.clone().unwrap_or_else(|| stem(file));
-        self.key("id", &text(&visible(&id)));
+        let id = choices.id.as_deref().unwrap_or(id);
+        self.key("id", &text(&visible(id)));
         match choices.date {
             Some(date) => self.key("date", &day(date)),
             None => self.open(Open::Date, "# date = YYYY-MM-DD  # OPEN: the day of voting"),
         }
-        match (&choices.title, groups.first().and_then(title_above)) {
-            (None, Some(title)) => {
+        match (&choices.title, written, above) {
+            (None, Some(written), _) => self.key("title", &written),
+            (None, None, Some(title)) => {
                 let why = say!("the title is the first line of the file");
                 self.check_about(&format!("title = {}", text(&visible(title))), why, visible(title));
             }
-            (title, _) => self.key("title", &text(&visible(title.as_deref().unwrap_or(&id)))),
+            (title, ..) => self.key("title", &text(&visible(title.as_deref().unwrap_or(id)))),
         }
+    }
+
+    fn head(&mut self, groups: &[Inspected], choices: &DraftChoices) {
+        let file = groups.iter().flat_map(|group| &group.files).next().map_or("election", |file| file.path.as_str());
+        self.opening(&stem(file), None, groups.first().and_then(title_above), choices);
         if let Some(stated) = groups.iter().find_map(reported::stations) {
             let (stations, said) = (format!("stations = {}", stated.stations), visible(&stated.said));
             if stated.in_part {
@@ -229,13 +247,7 @@ impl Writer {
         self.check("", say!("not used, for {why}: {files}", files = names.join(", ").replace('\n', " ")));
     }
 
-    fn source(
-        &mut self,
-        (group, told): (&Inspected, &InFiles),
-        groups: &[Inspected],
-        names: &[String],
-        choices: &DraftChoices,
-    ) {
+    fn source(&mut self, (group, told): (&Inspected, &InFiles), names: &[String], choices: &DraftChoices) {
         let ballots = group.roles.layout.is_ballots();
         self.line("\n[[source]]");
         if matches!(group.form, Form::Records { system: System::List, .. }) {
@@ -243,7 +255,7 @@ impl Writer {
         }
         self.key("kind", &text(if ballots { "ballots" } else { "protocols" }));
         self.key("layout", &text(group.roles.layout.name()));
-        self.files(group, groups, names);
+        self.files(group, names);
         if !told.named && group.roles.layout != Layout::Cvr {
             self.key("contest", &text(&told.contest));
         }
@@ -263,10 +275,8 @@ impl Writer {
         if told.named {
             self.columns("contest", group, &told.columns);
         }
-        for (role, is_read) in [(Role::Ballot, ballots), (Role::Choice, group.roles.layout == Layout::Choice)] {
-            if let Some(&first) = group.roles.of(role).first().filter(|_| is_read) {
-                self.columns(role.name(), group, &[first]);
-            }
+        if let Some(&first) = group.roles.of(Role::Ballot).first().filter(|_| ballots) {
+            self.columns("ballot", group, &[first]);
         }
         if matches!(group.roles.layout, Layout::Wide | Layout::Columns) {
             self.accounts(group);
@@ -282,9 +292,9 @@ impl Writer {
     }
 
     /// The files of a source. Beside ballots, protocols only check them.
-    fn files(&mut self, group: &Inspected, groups: &[Inspected], names: &[String]) {
+    fn files(&mut self, group: &Inspected, names: &[String]) {
         self.key("files", &list(names));
-        if !group.roles.layout.is_ballots() && groups.iter().any(|other| other.roles.layout.is_ballots()) {
+        if !group.roles.layout.is_ballots() && self.has_ballots {
             self.line("use = \"check\"  # the ballots are counted");
         }
     }
@@ -311,8 +321,12 @@ impl Writer {
     /// The encoding, the place of the table and the separator.
     fn how_it_is_written(&mut self, group: &Inspected, choices: &DraftChoices) {
         let found = |file: &FileRead| file.read_as.as_ref().and_then(|read_as| read_as.encoding.clone());
-        let encoding = choices.encoding.clone().or_else(|| group.files.iter().find_map(found));
-        if let Some(encoding) = &encoding {
+        self.opened(group.files.iter().find_map(found).as_deref(), group.delimiter, choices);
+    }
+
+    /// The same, of a file in which this encoding and this separator were found.
+    fn opened(&mut self, encoding: Option<&str>, delimiter: u8, choices: &DraftChoices) {
+        if let Some(encoding) = choices.encoding.as_deref().or(encoding) {
             let encoded = format!("encoding = {}", text(encoding));
             if choices.encoding.is_some() || encoding.starts_with("utf-") {
                 self.line(&encoded);
@@ -325,7 +339,7 @@ impl Writer {
                 self.key(key, &text(value));
             }
         }
-        match group.delimiter {
+        match delimiter {
             b',' => {}
             b'\t' => self.key("delimiter", &text("tab")),
             other => self.key("delimiter", &text(&char::from(other).to_string())),
@@ -398,7 +412,7 @@ impl Writer {
         }
     }
 
-    /// The columns of the options, or the spellings of the choices.
+    /// The columns of the options, and what marks them.
     fn ballot(&mut self, group: &Inspected, ballot: &Ballot, choices: &DraftChoices) {
         let with_column: Vec<(&BallotOption, usize)> = ballot
             .options
@@ -419,26 +433,11 @@ impl Writer {
             let comment = if comment.is_empty() { comment } else { format!("  # {comment}") };
             self.line(&format!("{} = {}{comment}", text(&option.id), column_name(group, column)));
         }
-        if !ballot.spellings.is_empty() || !ballot.alike.is_empty() {
-            self.line("[source.choices]");
-        }
-        for (spelling, meaning) in &ballot.spellings {
-            self.key(&text(spelling), &text(meaning));
-        }
-        for (spelling, meaning) in &ballot.alike {
-            self.check(
-                &format!("{} = {}", text(spelling), text(meaning)),
-                say!("“{}” is taken to be “{}”", visible(spelling), visible(meaning)),
-            );
-        }
         if !ballot.marks.is_empty() {
             self.line("[source.marks]");
         }
         for (mark, cells) in &ballot.marks {
-            // An empty cell stays a blank ballot, whatever else is one.
-            let blank = (*mark == "blank").then_some("");
-            let cells = blank.into_iter().chain(cells.iter().map(String::as_str)).map(text).collect::<Vec<_>>();
-            self.key(mark, &format!("[{}]", cells.join(", ")));
+            self.key(mark, &list(cells));
         }
     }
 

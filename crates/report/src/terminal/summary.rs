@@ -28,6 +28,15 @@ use saylau_words::{Values, Words};
 /// How many changes that were near are told.
 const NEAREST: usize = 3;
 
+/// The notes that are told in words.
+const TOLD: [Code; 5] = [
+    Code::ColumnsUnused,
+    Code::BallotPaperAssumed,
+    Code::BallotsNotNumbered,
+    Code::ConstituenciesNotAll,
+    Code::SecondRoundDay,
+];
+
 /// How many options of a ballot paper, or constituencies of a contest, are told without the steps.
 const LISTED: usize = 10;
 
@@ -73,9 +82,13 @@ pub fn render_signed_text(record: &Record, signatures: Option<&Signatures>, lang
     for line in status::stations(record, &words).into_iter().chain(law(record, &words)) {
         put(&mut text, &format!("  {line}"));
     }
-    // What nobody counts is told where the answer stands.
-    for listed in record.findings.listed.iter().filter(|listed| listed.finding.code == Code::ColumnsUnused) {
-        put(&mut text, &format!("  {}", findings_csv::message(&listed.finding, Some(&record.election), &words)));
+    // What nobody counts and what nobody confirmed is told where the answer stands, once for all contests.
+    let mut told = BTreeSet::new();
+    for listed in record.findings.listed.iter().filter(|listed| TOLD.iter().any(|code| listed.finding.code == *code)) {
+        let message = findings_csv::message(&listed.finding, Some(&record.election), &words);
+        if told.insert(message.clone()) {
+            put(&mut text, &format!("  {message}"));
+        }
     }
     let (blocking, accepted) = record.findings.of_severity(Severity::Blocking);
     let values = Values::default()

@@ -22,7 +22,7 @@ impl Writer {
         for says in &described.says {
             self.check("", says.clone());
         }
-        self.files(group, groups, names);
+        self.files(group, names);
         if described.contest.is_empty() {
             self.key("contest", &text(CONTEST));
         }

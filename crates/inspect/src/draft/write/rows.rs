@@ -35,12 +35,17 @@ impl Writer {
         if let Some(column) = named.filter(|_| group.headers_again.count > 0) {
             take(column.position, &column.name);
         }
+        self.skip(&cells, &|column| column_name(group, column));
+    }
+
+    /// The rules that pass over the rows with these cells, if there are any.
+    pub(super) fn skip(&mut self, cells: &Cells, name: &dyn Fn(usize) -> String) {
         if cells.is_empty() {
             return;
         }
-        self.passed_over("skip = [", &cells);
+        self.passed_over("skip = [", cells);
         for (column, cells) in cells {
-            let column = column_name(group, column);
+            let column = name(*column);
             if cells.contains("") {
                 self.line(&format!("    {{ column = {column}, empty = true }},"));
             }

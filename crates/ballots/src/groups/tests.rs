@@ -1,0 +1,96 @@
+//! Groups and picked rows against the `csv` crate and plain maps.
+
+use std::collections::BTreeMap;
+use std::io::Cursor;
+
+use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
+
+use super::*;
+use crate::{Content, Scanner};
+
+fn grouped(text: &str, grouping: &Grouping, settings: &Settings) -> Groups {
+    let content = Content::Stream(Box::new(Cursor::new(text.as_bytes().to_vec())));
+    group(vec![(Input { name: "ballots.csv".to_owned(), content }, grouping.clone())], settings, &|_| {}).unwrap()
+}
+
+fn rows(text: &[u8]) -> Vec<Vec<String>> {
+    let mut reader = csv::ReaderBuilder::new().has_headers(false).flexible(true).from_reader(text);
+    reader.records().map(|row| row.unwrap().iter().map(str::to_owned).collect()).collect()
+}
+
+fn by_number(number: usize, left_out: Vec<usize>) -> Grouping {
+    Grouping { delimiter: b',', header_rows: 1, width: 4, number: Some(number), keeps_words: true, left_out }
+}
+
+fn file() -> impl Strategy<Value = String> {
+    let cells = ["1", "2", " 2", "17 ", "\"17\"", "\" 1\"", "KZ-01", "Отан", "Total", "", "\"a,\"\"b\"\"\n\""];
+    let cell = proptest::sample::select(cells.to_vec());
+    let width = prop_oneof![60 => Just(4_usize), 1 => 0..6_usize];
+    let row = (width.prop_flat_map(move |width| proptest::collection::vec(cell.clone(), width)), any::<bool>());
+    let line = |(cells, returns): (Vec<&str>, bool)| cells.join(",") + if returns { "\r\n" } else { "\n" };
+    proptest::collection::vec(row.prop_map(line), 0..40).prop_map(|rows| format!("a,b,c,d\n{}", rows.concat()))
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 300, rng_seed: RngSeed::Fixed(7), failure_persistence: None, ..ProptestConfig::default() })]
+
+    #[test]
+    fn groups_and_repeated_numbers_are_those_of_a_plain_reading(
+        text in file(),
+        (number, left_out) in proptest::sample::select(vec![(0, vec![]), (0, vec![3]), (1, vec![]), (3, vec![1])]),
+        block_size in proptest::sample::select(vec![7, 100, 1 << 16]),
+        threads in 1..4_usize,
+        scanner in proptest::sample::select(vec![Scanner::Fastest, Scanner::Portable]),
+    ) {
+        let all = rows(text.as_bytes()).split_off(1);
+        let mut expected: BTreeMap<Vec<String>, u64> = BTreeMap::new();
+        for mut row in all.iter().cloned() {
+            if row.len() == 4 {
+                left_out.iter().for_each(|column| row[*column].clear());
+                if row[number].contains(|letter: char| letter.is_ascii_digit()) {
+                    row[number] = "0".to_owned();
+                }
+            }
+            *expected.entry(row).or_default() += 1;
+        }
+        let settings = Settings { threads, block_size, scanner, ..Settings::default() };
+        let groups = grouped(&text, &by_number(number, left_out), &settings);
+        let (counted, one_of_each) = groups.of(0);
+        let mut found: BTreeMap<Vec<String>, u64> = BTreeMap::new();
+        for (row, group) in rows(&one_of_each).into_iter().zip(&counted) {
+            *found.entry(row).or_default() += group.rows;
+        }
+        prop_assert_eq!(found, expected);
+
+        let numbered = || all.iter().filter(|row| row.len() == 4 && !row[number].is_empty());
+        let twice = |row: &&Vec<String>| numbered().filter(|other| other[number].trim() == row[number].trim()).count() > 1;
+        let picked = groups.pick(&vec![false; groups.len()], &vec![Some(0); groups.len()]).unwrap();
+        let picked_rows: Vec<Vec<String>> = picked.iter().flat_map(|one| rows(&one.row)).collect();
+        prop_assert_eq!(picked_rows, numbered().filter(twice).cloned().collect::<Vec<_>>());
+        for one in picked {
+            let from_its_line: String = text.split_inclusive('\n').skip(usize::try_from(one.line).unwrap() - 1).collect();
+            prop_assert!(from_its_line.as_bytes().starts_with(&one.row));
+        }
+    }
+}
+
+#[test]
+fn a_number_of_another_series_is_no_repeat_and_a_wanted_group_is_picked_whole() {
+    let text = "no,station,choice,time\n1,A,x,9:00\n2,A,x,9:01\n1,B,x,9:02\n10,B,y,9:03\n2,A,x,9:04\n";
+    let groups = grouped(text, &by_number(0, vec![3]), &Settings::default());
+    let (counted, rows) = groups.of(0);
+    assert_eq!(String::from_utf8(rows).unwrap(), "0,A,x,\n0,B,x,\n0,B,y,\n");
+    assert!(groups.has_repeats() && counted[0].lowest == counted[1].lowest && counted[1].lowest < counted[2].lowest);
+    let (mut wanted, mut series) = (vec![false; 3], vec![Some(1); 3]);
+    (wanted[counted[2].index], series[counted[0].index]) = (true, Some(0));
+    let lines: Vec<u64> = groups.pick(&wanted, &series).unwrap().iter().map(|row| row.line).collect();
+    assert_eq!(lines, [3, 5, 6]);
+}
+
+#[test]
+fn more_rows_than_may_be_held_are_not_picked() {
+    let text = format!("a,b,c,d\n{}", "1,A,x,\n".repeat(100));
+    let groups = grouped(&text, &by_number(0, Vec::new()), &Settings { set_aside_limit: 1000, ..Settings::default() });
+    assert!(matches!(groups.pick(&[false], &[Some(0)]), Err(Error::TooManyPicked { .. })));
+}

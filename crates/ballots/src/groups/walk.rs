@@ -1,0 +1,238 @@
+//! Takes the rows of a block apart into the key of their group and their ballot number.
+//!
+//! A window in which every row has the right number of cells is cut by the separators that the scanner finds. Any other is read by the book, and
+//! both ways give the same key for the same row.
+
+use std::ops::Range;
+
+use super::Grouping;
+use super::table::Key;
+use crate::blocks::{Block, count_lines};
+use crate::records::{Extent, next_record, unquote};
+use crate::rows::Figures;
+use crate::scanner::{Carry, Instructions, Span, WORD, index};
+use crate::view::{Bounds, Cell, View};
+
+/// Bytes indexed at a time: they and their positions stay in the first cache.
+const WINDOW: usize = 16 * 1024;
+
+/// A row of a block.
+pub(super) struct Row<'r> {
+    pub key: Key<'r>,
+    /// Its ballot number, unless it has none that could be counted.
+    pub number: Option<Number<'r>>,
+    /// Where it stands, without the line end.
+    pub bytes: Range<usize>,
+}
+
+/// A ballot number without quotes and spaces around it.
+pub(super) enum Number<'r> {
+    Cell(Cell<'r>),
+    Text(&'r [u8]),
+}
+
+impl Number<'_> {
+    pub(super) fn text(&self) -> &[u8] {
+        match self {
+            Self::Cell(cell) => cell.text(),
+            Self::Text(text) => text,
+        }
+    }
+
+    /// Its length and its last seven bytes: numbers that count up have ranks that do.
+    #[inline(always)]
+    #[expect(clippy::inline_always, reason = "the body of a hot loop")]
+    pub(super) fn rank(&self) -> u64 {
+        let (length, last) = match self {
+            Self::Cell(cell) => (cell.length(), cell.tail().1.swap_bytes()),
+            Self::Text(text) => (text.len(), text.iter().fold(0, |last, byte| last << 8 | u64::from(*byte))),
+        };
+        (length.min(255) as u64) << 56 | last & !(u64::MAX << (8 * length.min(7)))
+    }
+}
+
+/// Makes the keys of one input.
+pub(super) struct Cutter {
+    grouping: Grouping,
+    /// Whether each column is a part of the key.
+    kept: Vec<bool>,
+    /// Those columns, where they stand side by side: then the key is a part of the row as it stands, and nothing is copied.
+    run: Option<Range<usize>>,
+}
+
+impl Cutter {
+    pub(super) fn new(grouping: Grouping) -> Self {
+        let mut kept = vec![true; grouping.width];
+        for column in grouping.left_out.iter().chain(&grouping.number) {
+            kept[*column] = false;
+        }
+        let (first, last) = (kept.iter().position(|kept| *kept), kept.iter().rposition(|kept| *kept));
+        let run =
+            first.zip(last).map(|(first, last)| first..last + 1).filter(|run| !kept[run.clone()].contains(&false));
+        Self { grouping, kept, run }
+    }
+
+    /// Writes the row of a group.
+    pub(super) fn write(&self, key: Key, text: &mut Vec<u8>) {
+        let Some(run) = self.run.clone().filter(|_| !key.is_whole()) else { return text.extend_from_slice(key.bytes) };
+        let stand_in = |column| if Some(column) == self.grouping.number { &b"0"[..] } else { &[] };
+        for column in 0..run.start {
+            text.extend_from_slice(stand_in(column));
+            text.push(self.grouping.delimiter);
+        }
+        text.extend_from_slice(key.bytes);
+        for column in run.end..self.kept.len() {
+            text.push(self.grouping.delimiter);
+            text.extend_from_slice(stand_in(column));
+        }
+    }
+
+    /// Makes the row of a group out of the cells of one of its rows.
+    fn join(&self, data: &[u8], cell: impl Fn(usize) -> Extent, number: &[u8], row: &mut Vec<u8>) {
+        row.clear();
+        for (column, kept) in self.kept.iter().enumerate() {
+            if *kept {
+                row.extend_from_slice(&data[cell(column)]);
+            } else if Some(column) == self.grouping.number {
+                row.extend_from_slice(number);
+            }
+            row.push(self.grouping.delimiter);
+        }
+        row.pop();
+    }
+
+    /// The key of a row whose number is a usual one.
+    #[inline(always)]
+    #[expect(clippy::inline_always, reason = "the body of a hot loop")]
+    fn key<'k>(&self, block: &'k Block, cell: impl Fn(usize) -> Extent, room: &'k mut Vec<u8>) -> Key<'k> {
+        if let Some(run) = &self.run {
+            return Key::new(block.input, false, &block.data[cell(run.start).start..cell(run.end - 1).end]);
+        }
+        self.join(&block.data, cell, b"0", room);
+        Key::new(block.input, true, room)
+    }
+
+    /// Whether a number makes no group of its own.
+    #[inline(always)]
+    #[expect(clippy::inline_always, reason = "the body of a hot loop")]
+    fn is_usual(&self, number: &[u8]) -> bool {
+        number.iter().rev().any(u8::is_ascii_digit) || !(number.is_empty() || self.grouping.keeps_words)
+    }
+}
+
+/// One thread's way through blocks.
+pub(super) struct Walker {
+    instructions: Instructions,
+    separators: Vec<u16>,
+    cells: Vec<Extent>,
+    room: Vec<u8>,
+}
+
+impl Walker {
+    pub(super) fn new(instructions: Instructions) -> Self {
+        Self { instructions, separators: vec![0; WINDOW + 2 * WORD], cells: Vec::new(), room: Vec::new() }
+    }
+
+    /// Gives each row of a block to `each`, in their order.
+    pub(super) fn walk(&mut self, block: &Block, cutter: &Cutter, mut each: impl FnMut(&Row)) -> Figures {
+        let mut separators = std::mem::take(&mut self.separators);
+        let (data, Grouping { delimiter, width, .. }) = (block.data.as_slice(), &cutter.grouping);
+        let (mut at, mut lines) = (block.rows.start, count_lines(&data[block.text..block.rows.start]));
+        while at < block.rows.end {
+            let span = Span { from: at, to: block.rows.end.min(at + WINDOW), origin: at - 1 };
+            let found = index(self.instructions, data, span, *delimiter, &mut { Carry::RECORD }, &mut separators[1..]);
+            let is_line_end = |position: &u16| data[span.origin + usize::from(*position)] == b'\n';
+            let rows = separators[..=found.separators].get(..=found.rows * width).filter(|rows| {
+                !(found.odd_quote || found.lone_return || found.rows == 0)
+                    && rows.iter().step_by(*width).skip(1).all(is_line_end)
+            });
+            let from = at;
+            if let Some((rows, view)) = rows.zip(View::new(data, span.origin)) {
+                self.by_separators(block, cutter, view, rows, &mut each);
+                at = view.at(rows[rows.len() - 1]) + 1;
+                lines += if found.lines == found.rows { found.rows as u64 } else { count_lines(&data[from..at]) };
+            } else {
+                while at < span.to {
+                    at = self.by_the_book(block, cutter, at, &mut each);
+                }
+                lines += count_lines(&data[from..at]);
+            }
+        }
+        self.separators = separators;
+        Figures { lines, ..Figures::default() }
+    }
+
+    /// Takes rows that all have the right number of cells. The first of the separators stands before them.
+    #[inline(never)]
+    fn by_separators(&mut self, block: &Block, cutter: &Cutter, view: View, all: &[u16], each: &mut impl FnMut(&Row)) {
+        let (data, Grouping { width, number, left_out, .. }) = (block.data.as_slice(), &cutter.grouping);
+        for separators in all.windows(width + 1).step_by(*width) {
+            let last = separators[*width];
+            let last = last - u16::from(last - 1 > separators[0] && data[view.at(last) - 1] == b'\r');
+            let bounds = |column: usize| Bounds { before: separators[column], after: separators[column + 1].min(last) };
+            let cell = |column: usize| view.at(bounds(column).before) + 1..view.at(bounds(column).after);
+            let bytes = view.at(separators[0]) + 1..view.at(last);
+            if bytes.is_empty() {
+                continue;
+            }
+            let number = number.map(|column| view.text_of(bounds(column)).map(|text| trimmed(view, text)));
+            let is_usual = |number: Cell| cutter.is_usual(number.text()) && is_text(number.text());
+            if number.is_none_or(|number| number.is_some_and(is_usual))
+                && left_out.iter().all(|column| is_text(&data[cell(*column)]))
+            {
+                let number = number.flatten().map(Number::Cell);
+                each(&Row { key: cutter.key(block, cell, &mut self.room), number, bytes });
+            } else {
+                self.by_the_book(block, cutter, bytes.start, each);
+            }
+        }
+    }
+
+    /// Takes one row, whatever it is like, and gives its end.
+    #[inline(never)]
+    fn by_the_book(&mut self, block: &Block, cutter: &Cutter, from: usize, each: &mut dyn FnMut(&Row)) -> usize {
+        let (data, Grouping { delimiter, width, number, .. }) = (block.data.as_slice(), &cutter.grouping);
+        let Some(record) = next_record(data, from, block.rows.end, *delimiter, &mut self.cells) else {
+            return block.rows.end;
+        };
+        let (bytes, cell) = (record.start..record.end, |column: usize| self.cells[column].clone());
+        let is_readable = |column: usize| cutter.kept[column] || is_text(&data[cell(column)]);
+        if record.unclosed || self.cells.len() != *width || !(0..*width).all(is_readable) {
+            each(&Row { key: Key::new(block.input, true, &data[bytes.clone()]), number: None, bytes });
+            return record.next;
+        }
+        let written = number.map(|column| &data[cell(column)]);
+        let text = written.map(unquote);
+        let text = text.as_deref().map(<[u8]>::trim_ascii);
+        let key = match written.zip(text).filter(|(_, text)| !cutter.is_usual(text)) {
+            Some((written, _)) => {
+                cutter.join(data, cell, written, &mut self.room);
+                Key::new(block.input, true, &self.room)
+            }
+            None => cutter.key(block, cell, &mut self.room),
+        };
+        // Spaces alone are a number to a reader that keeps spaces, so they are compared like one.
+        let number = text.zip(written).filter(|(_, written)| !unquote(written).is_empty());
+        each(&Row { key, number: number.map(|(text, _)| Number::Text(text)), bytes });
+        record.next
+    }
+}
+
+/// A cell without the spaces around it.
+#[inline(always)]
+#[expect(clippy::inline_always, reason = "the body of a hot loop")]
+fn trimmed(view: View, mut bounds: Bounds) -> Cell {
+    while view.cell(bounds).text().first().is_some_and(u8::is_ascii_whitespace) {
+        bounds.before += 1;
+    }
+    while view.cell(bounds).text().last().is_some_and(u8::is_ascii_whitespace) {
+        bounds.after -= 1;
+    }
+    view.cell(bounds)
+}
+
+#[inline(always)]
+#[expect(clippy::inline_always, reason = "the body of a hot loop")]
+fn is_text(bytes: &[u8]) -> bool {
+    bytes.is_ascii() || std::str::from_utf8(bytes).is_ok()
+}

@@ -1,0 +1,245 @@
+//! The options by which files become an election. `tally`, `init` and `certify` take the same.
+
+use std::path::PathBuf;
+
+use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
+use jiff::civil::Date;
+use saylau_ballots::Scanner;
+use saylau_ingest::{Loaded, Options};
+use saylau_inspect::{Assumed, Draft, DraftChoices, DraftKind, DraftRule, Open, Planned, planned_draft};
+use saylau_report::finding_messages;
+use saylau_tally::finding::Code;
+use saylau_tally::message::say;
+use saylau_tally::text::{Language, visible};
+use saylau_words::Phrases;
+use saylau_words::wording::capital;
+
+use crate::arguments::{Lang, day, number};
+use crate::ballots::{Ballots, has_every_day, papers, reading};
+use crate::exit::Failure;
+use crate::inspect::{Opening, Told};
+use crate::limits::max_bytes;
+use crate::profile::described;
+use crate::progress::Progress;
+use crate::tally::uncounted;
+
+/// What a person says of an election and its files.
+#[derive(Clone, Debug, clap::Args)]
+pub(crate) struct Drafting {
+    #[command(flatten)]
+    pub(crate) by: By,
+    /// The day of voting, such as 2004-09-19
+    #[arg(long, value_parser = day)]
+    pub(crate) date: Option<Date>,
+    /// The election's identifier; else its kind and day, or the name of the first file
+    #[arg(long)]
+    pub(crate) id: Option<String>,
+    /// The election's title; else that of its kind, or its identifier
+    #[arg(long)]
+    pub(crate) title: Option<String>,
+    #[command(flatten)]
+    pub(crate) told: Told,
+    #[command(flatten)]
+    pub(crate) opening: Opening,
+    /// How the files are described: a publisher's name, a file of `[[source]]` tables as in election.toml, or `none`
+    #[arg(long, value_name = "NAME", conflicts_with_all = ["contest", "columns", "encoding", "member", "sheet", "reading", "Ballots"])]
+    pub(crate) profile: Option<String>,
+    /// Answer a question with the number of one of the readings listed
+    #[arg(long, value_name = "N")]
+    pub(crate) reading: Option<usize>,
+    #[command(flatten)]
+    pub(crate) ballots: Ballots,
+}
+
+/// An election as it was drafted.
+#[derive(Default)]
+pub(crate) struct Drafted {
+    pub draft: Draft,
+    /// How ballots are read, and what they hold.
+    pub shown: Vec<String>,
+    /// What is said besides, such as of columns that nobody counts.
+    pub said: Vec<String>,
+    /// The count of ballots, which need not be read again.
+    pub loaded: Option<Loaded>,
+}
+
+/// By which law or rule somebody is elected.
+#[derive(Clone, Debug, clap::Args)]
+pub(crate) struct By {
+    /// What is elected, by the law of Kazakhstan; `custom` uses the rule that you name
+    #[arg(long, value_parser = one_of(DraftKind::ALL, DraftKind::name, |_| None), default_value = "custom")]
+    pub(crate) kind: DraftKind,
+    /// The rule that says who is elected
+    #[arg(long, value_parser = one_of(DraftRule::ALL, DraftRule::name, meaning))]
+    pub(crate) rule: Option<DraftRule>,
+    /// How many seats each contest has, unless its title says so
+    #[arg(long, value_name = "N", value_parser = number)]
+    pub(crate) seats: Option<u64>,
+    /// The share that is needed: `7` for at least 7 per cent, `>50` for more than half, `>2/3`
+    #[arg(long)]
+    pub(crate) bar: Option<String>,
+    /// What the share is taken of
+    #[arg(long, value_parser = ["ballots", "valid"])]
+    pub(crate) base: Option<String>,
+    /// How seats are distributed among lists
+    #[arg(long, value_parser = ["largest-remainders", "d-hondt", "sainte-lague"])]
+    pub(crate) method: Option<String>,
+}
+
+/// Takes one of the names of things that have names.
+pub(crate) fn one_of<T: Copy + Send + Sync + 'static>(
+    all: &'static [T],
+    name: fn(T) -> &'static str,
+    meaning: fn(T) -> Option<&'static str>,
+) -> impl TypedValueParser<Value = T> {
+    let value = |one: &T| {
+        let value = PossibleValue::new(name(*one));
+        match meaning(*one) {
+            Some(meaning) => value.help(meaning),
+            None => value,
+        }
+    };
+    let find = move |given: String| all.iter().copied().find(|one| name(*one) == given).ok_or("not one of the names");
+    PossibleValuesParser::new(all.iter().map(value)).try_map(find)
+}
+
+/// What a rule does, for whoever does not know its name.
+pub(crate) fn meaning(rule: DraftRule) -> Option<&'static str> {
+    Some(match rule {
+        DraftRule::PartyList => "Party lists share the seats",
+        DraftRule::Majority => "More than half of the votes elect, else there is a second round",
+        DraftRule::Plurality => "The most votes win",
+        DraftRule::Question => "Yes or no",
+        _ => return None,
+    })
+}
+
+impl Drafting {
+    pub(crate) fn choices(&self) -> DraftChoices {
+        DraftChoices {
+            kind: self.by.kind,
+            rule: self.by.rule,
+            seats: self.by.seats,
+            bar: self.by.bar.clone(),
+            base: self.by.base.clone(),
+            method: self.by.method.clone(),
+            date: self.date,
+            id: self.id.clone(),
+            title: self.title.clone(),
+            contest: self.told.contest.clone(),
+            columns: self.told.columns.clone(),
+            votes_each: self.told.votes_each,
+            encoding: self.opening.encoding.clone(),
+            member: self.opening.member.clone(),
+            sheet: self.opening.sheet.clone(),
+            reading: self.reading,
+        }
+    }
+
+    /// Whether anything is said of the election or its files.
+    pub(crate) fn is_said(&self) -> bool {
+        self.choices() != DraftChoices::default() || self.ballots.is_said() || self.profile.is_some()
+    }
+
+    /// What a person has to say before anybody can be elected.
+    pub(crate) fn lacks(&self) -> Result<(), Failure> {
+        if self.by.rule.is_none() && self.by.kind == DraftKind::Custom {
+            return Err(say!("to say who is elected, add the rule: --rule plurality if the most votes win, --rule majority if it takes more than half; \
+                        others are party-list and question").into());
+        }
+        if self.date.is_none() {
+            return Err(say!("add the day of voting, such as --date 2024-06-09").into());
+        }
+        Ok(())
+    }
+
+    /// Whether a person says what the columns are, so that no profile is looked for.
+    pub(crate) fn tells_columns(&self) -> bool {
+        self.told.contest.is_some()
+            || !self.told.columns.is_empty()
+            || self.reading.is_some()
+            || self.opening.is_said()
+            || self.ballots.is_said()
+    }
+
+    /// Drafts the election of some files. Ballots are read once for that, and counted with it.
+    pub(crate) fn draft(&self, files: &[PathBuf], scanner: Scanner, lang: Lang) -> Result<Drafted, Failure> {
+        let progress = Progress::of_files(&self.ballots.with_second_round(files));
+        let advance = |bytes| progress.advance(bytes);
+        let options = Options { progress: Some(&advance), scanner, max_bytes: max_bytes(), ..Options::default() };
+        if let Some((draft, said)) = self.by_profile(files, &options, lang)? {
+            return Ok(Drafted { draft, said, ..Drafted::default() });
+        }
+        let planned = planned_draft(files, &self.opening.look(), &self.choices(), &self.ballots.hints(), &options);
+        match planned.map_err(|error| uncounted(files, error))? {
+            Planned::Ballots(plan) => {
+                has_every_day(&plan)?;
+                let loaded = plan.count(&options)?;
+                let shown = [reading(&plan, lang.into()), papers(&plan, &loaded, lang.into())].concat();
+                Ok(Drafted { draft: plan.draft, shown, said: Vec::new(), loaded: Some(loaded) })
+            }
+            Planned::Other((draft, loaded)) => {
+                let mut findings = loaded.map(|loaded| loaded.findings).unwrap_or_default();
+                findings.retain(|finding| finding.code == Code::ColumnsMayBeVotes);
+                let said = finding_messages(&findings, &[], None, lang.into()).into_iter().map(|one| one.message);
+                Ok(Drafted { draft, said: said.collect(), ..Drafted::default() })
+            }
+        }
+    }
+
+    /// The draft of files that a profile describes, and what is said of it where nobody named the profile.
+    fn by_profile(
+        &self,
+        files: &[PathBuf],
+        options: &Options,
+        lang: Lang,
+    ) -> Result<Option<(Draft, Vec<String>)>, Failure> {
+        let is_told = self.tells_columns() || self.by.kind == DraftKind::Majilis;
+        let Some((profile, loaded)) = described(self.profile.as_deref(), is_told, files, options)? else {
+            return Ok(None);
+        };
+        match profile.draft(files, &loaded, &self.choices()) {
+            Some(draft) if self.profile.is_some() => Ok(Some((draft, Vec::new()))),
+            Some(draft) => {
+                let said = Phrases::of(lang.into()).say("init-profile", &[("profile", profile.name())]);
+                Ok(Some((draft, vec![said])))
+            }
+            None if self.profile.is_some() => {
+                Err(say!("no profile says which answer of a question means yes; leave out --profile").into())
+            }
+            None => Ok(None),
+        }
+    }
+}
+
+/// Refuses a draft in which a person has to fill something in.
+pub(crate) fn is_complete(draft: &Draft, language: Language) -> Result<(), Failure> {
+    if draft.open == [Open::Seats] {
+        return Err(say!("say how many seats there are, such as --seats 1").into());
+    }
+    if !draft.open.is_empty() {
+        let phrases = Phrases::of(language);
+        let open = draft.open.iter().map(|open| phrases.plain(&format!("init-open-{}", open.name())));
+        let open = open.collect::<Vec<_>>().join("; ");
+        return Err(say!(
+            "the outcome cannot be decided without knowing: {open}; `saylau init` writes a file where you can fill this in"
+        )
+        .into());
+    }
+    Ok(())
+}
+
+/// What a draft only assumes, below a line that asks to check it; nothing where it assumes nothing.
+pub(crate) fn to_check(draft: &Draft, language: Language) -> Vec<String> {
+    let assumed = assumptions(draft, language).into_iter().map(|line| format!("  {line}"));
+    (!draft.assumed.is_empty()).then(|| Phrases::of(language).plain("init-check")).into_iter().chain(assumed).collect()
+}
+
+/// What a draft only assumes, a line each.
+pub(crate) fn assumptions(draft: &Draft, language: Language) -> Vec<String> {
+    let line = |assumed: &Assumed| {
+        let why = capital(assumed.why.get(language));
+        visible(&if assumed.about.is_empty() { why } else { format!("{why}: {}", assumed.about) }).into_owned()
+    };
+    draft.assumed.iter().map(line).collect()
+}

@@ -1,0 +1,82 @@
+//! Files of ballots whose rows the scanner has grouped. Whoever drafts an election from the groups hands them on, and the files are not read again.
+
+use std::path::PathBuf;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+
+use saylau_ballots::groups::{Grouping, Groups, group};
+use saylau_ballots::{Again, Content, Input, SEEN, Settings};
+use saylau_sheets::error::Error;
+use saylau_sheets::folder::{Bytes, ReadFile};
+use saylau_sheets::opening::Wanted;
+
+use crate::load::Options;
+use crate::readers::ballot_source::{SET_ASIDE_LIMIT, cannot_count};
+use crate::readers::unpacked::Unpacked;
+
+/// Ballot numbers that do not count up take this much memory before they go to temporary files.
+const NUMBERS_IN_MEMORY: usize = 256 << 20;
+
+/// A file that is to be grouped.
+pub struct BallotFile {
+    /// Where it lies.
+    pub path: PathBuf,
+    /// How it is opened.
+    pub opening: Wanted,
+    /// The beginning of its text up to the first row of data, under the name that it has in the election.
+    pub head: Bytes,
+    /// What tells its groups apart.
+    pub grouping: Grouping,
+}
+
+/// Files with their groups.
+pub struct Grouped {
+    /// The files, each an input of the groups.
+    pub files: Vec<BallotFile>,
+    /// Their rows.
+    pub groups: Groups,
+    unpacked: Vec<Option<Arc<Unpacked>>>,
+}
+
+impl Grouped {
+    /// Reads the files once, on all threads.
+    pub fn of(files: Vec<BallotFile>, options: &Options) -> Result<Self, Error> {
+        let input = |BallotFile { path, opening, head, grouping }: &BallotFile| {
+            let (again, unpacked) = if head.read_as.is_none() {
+                (Again::File(path.clone()), None)
+            } else {
+                let (open, unpacked) = Unpacked::of(&head.path, path.clone(), opening);
+                (Again::Open(open), Some(unpacked))
+            };
+            let content = Content::Seen(head.content[..head.content.len().min(SEEN)].to_vec(), again);
+            ((Input { name: head.path.clone(), content }, grouping.clone()), unpacked)
+        };
+        let (inputs, unpacked) = files.iter().map(input).unzip();
+        let settings = Settings {
+            threads: options.threads.unwrap_or(0),
+            scanner: options.scanner,
+            memory_limit: NUMBERS_IN_MEMORY,
+            set_aside_limit: SET_ASIDE_LIMIT,
+            ..Settings::default()
+        };
+        let told = AtomicU64::new(0);
+        let progress = |so_far: u64| {
+            let before = told.fetch_max(so_far, Ordering::Relaxed);
+            if let Some(progress) = options.progress {
+                progress(so_far.saturating_sub(before));
+            }
+        };
+        Ok(Self { groups: group(inputs, &settings, &progress).map_err(cannot_count)?, files, unpacked })
+    }
+
+    /// A file as it was read.
+    pub(crate) fn read(&self, input: usize) -> Result<ReadFile, Error> {
+        let file = match (&self.unpacked[input], self.groups.digest(input)) {
+            (Some(unpacked), _) => unpacked.file(),
+            (None, (sha256, length)) => {
+                sha256.map(|sha256| ReadFile { sha256: sha256.to_owned(), length, read_as: None, bytes: None })
+            }
+        };
+        file.ok_or_else(|| Error::internal("a file was counted without its digest"))
+    }
+}

@@ -1,0 +1,443 @@
+//! Which contests the ballots are of: by their round, their ballot paper and their constituency.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use rustc_hash::FxHashMap;
+use saylau_columns::words::key;
+use saylau_ingest::grouped::Grouped;
+use saylau_tally::message::{Message, say};
+
+use super::lists::{Candidate, List};
+use super::names::{self, Meaning, Paper};
+use super::table::NEARLY_ALL;
+use super::words::{self, Hint};
+use super::{Asking, Read, Stop, areas, lines, roles, some};
+use crate::draft::options::{can_be_id, visible};
+use crate::draft::{Assumed, DraftError, DraftKind, DraftRule};
+
+/// The identifier of the only contest.
+const CONTEST: &str = "contest";
+
+/// The constituency of ballots that name none.
+pub(super) const ONLY: &str = "1";
+
+/// The contests of all files.
+pub(super) struct Election {
+    pub contests: Vec<Contest>,
+    /// For each table the column of its constituencies.
+    pub areas: Vec<Option<usize>>,
+    pub assumed: Vec<Assumed>,
+}
+
+/// One round of one vote.
+pub(crate) struct Contest {
+    pub id: String,
+    /// What the files call it; empty where they have only one.
+    pub name: String,
+    pub title: Option<Message>,
+    pub vote: Vote,
+    /// The first round of a second one.
+    pub follows: Option<String>,
+    /// The ballot paper of each constituency, or that of the nation.
+    pub papers: Vec<Paper>,
+    pub in_constituencies: bool,
+    /// Whether a person or the header gave the ballot paper.
+    pub is_closed: bool,
+    /// Whether all of its ballots have numbers.
+    pub is_numbered: bool,
+    pub(super) parts: Vec<Part>,
+    pub(super) meanings: BTreeMap<String, Meaning>,
+}
+
+/// Which of a voter's votes a contest is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Vote {
+    /// The only one.
+    Only,
+    /// That for a candidate, where there may be one for a list too.
+    Candidate,
+    List,
+}
+
+/// The ballots of one contest in one column of one table.
+pub(super) struct Part {
+    pub table: usize,
+    pub choice: usize,
+    /// The column that names the contest, and that of the constituency.
+    pub paper: Option<usize>,
+    pub area: Option<usize>,
+    pub groups: Vec<u32>,
+}
+
+impl Part {
+    pub(super) fn groups(&self) -> impl Iterator<Item = usize> {
+        self.groups.iter().map(|group| *group as usize)
+    }
+}
+
+/// Ballots that are of one contest for certain: those of one file, round and ballot paper.
+struct Cell {
+    part: Part,
+    is_second: bool,
+    name: String,
+    vote: Vote,
+}
+
+/// The contests of all tables, with their ballot papers.
+pub(super) fn of(
+    all: &[Read],
+    grouped: &Grouped,
+    candidates: Option<&List>,
+    asking: &Asking,
+) -> Result<Election, Stop> {
+    let areas = areas::of(all, asking);
+    let mut cells: Vec<Cell> = (0..all.len()).flat_map(|table| cells(all, table, areas[table], asking)).collect();
+    if asking.has_two_votes() {
+        tell_votes_apart(&mut cells, all, asking);
+    }
+    let mut contests = together(wanted(cells, asking)?, all, asking)?;
+    let listed: Option<Vec<Candidate>> = candidates.map(|list| list.candidates(all)).transpose()?;
+    let mut election = Election { contests: Vec::new(), areas, assumed: Vec::new() };
+    let mut ids = names::Ids::default();
+    for mut contest in contests.drain(..) {
+        let first = election.contests.iter().find(|first| Some(&first.id) == contest.follows.as_ref());
+        let known = names::Known { listed: listed.as_deref(), first, grouped };
+        names::enter(&mut contest, all, &known, (&mut ids, &mut election.assumed), asking)?;
+        has_one_paper_each(&contest, all, asking)?;
+        election.contests.push(contest);
+    }
+    obeys(&election, all, asking)?;
+    election.assumed.extend(places_assumed(&election, all, asking));
+    Ok(election)
+}
+
+/// Splits the groups of a table by all that may tell contests apart.
+fn cells(all: &[Read], at: usize, area: Option<usize>, asking: &Asking) -> Vec<Cell> {
+    let read @ Read { files, table, roles } = &all[at];
+    let mut found = Vec::new();
+    for &choice in &roles.choices {
+        let is_custom = asking.choices.kind == DraftKind::Custom;
+        let area =
+            area.filter(|area| !is_custom || table.columns[*area].is_told || read.stay(choice, *area) >= areas::STAY);
+        // Each maslikhat numbers its own constituencies.
+        let restarts = |region: &usize| {
+            area.is_some_and(|area| !table.fixes(area, *region)) && read.stay(choice, *region) >= areas::STAY
+        };
+        let region = roles.region.filter(restarts).filter(|_| asking.choices.kind != DraftKind::Majilis);
+        let paper = roles.paper.filter(|paper| Some(*paper) != area || asking.has_two_votes()).or(region);
+        let by_file =
+            asking.has_two_votes() && roles.choices.len() == 1 && paper.is_none_or(|at| !table.columns[at].varies());
+        let code = |column: Option<usize>, group| column.map_or(0, |column| table.columns[column].code(group));
+        let round = roles.round.as_ref();
+        let mut parts: BTreeMap<(usize, bool, u32), Vec<u32>> = BTreeMap::new();
+        for (group, number) in table.groups().zip(0..) {
+            let is_second = files.is_second || round.is_some_and(|(at, second)| second[code(Some(*at), group)]);
+            parts
+                .entry((code(paper, group), is_second, if by_file { table.inputs[group] } else { 0 }))
+                .or_default()
+                .push(number);
+        }
+        found.extend(parts.into_iter().map(|((code, is_second, _), groups)| {
+            let column = (roles.choices.len() > 1).then(|| table.columns[choice].called());
+            let name = paper.map(|paper| table.columns[paper].values[code].clone()).into_iter().chain(column);
+            let name = name.collect::<Vec<_>>().join(" ");
+            Cell { part: Part { table: at, choice, paper, area, groups }, is_second, name, vote: Vote::Only }
+        }));
+    }
+    found
+}
+
+/// The stations in which a part has ballots.
+fn stations<'a>(part: &Part, all: &'a [Read]) -> BTreeSet<&'a str> {
+    let Read { table, roles, .. } = &all[part.table];
+    let Some(column) = roles.stations.map(|at| &table.columns[at]) else { return BTreeSet::new() };
+    let mut has = vec![false; column.values.len()];
+    part.groups().for_each(|group| has[column.code(group)] = true);
+    column.values.iter().zip(has).filter(|(_, has)| *has).map(|(name, _)| name.as_str()).collect()
+}
+
+/// Says of each cell whether it is the vote for a list: its names are found in several constituencies, or a word says so.
+fn tell_votes_apart(cells: &mut [Cell], all: &[Read], asking: &Asking) {
+    let found: Vec<_> = cells.iter().map(|cell| names::found(&cell.part, all)).collect();
+    let mut homes: FxHashMap<&str, BTreeSet<&str>> = FxHashMap::default();
+    for (name, constituency) in
+        cells.iter().zip(&found).filter(|(cell, _)| cell.part.area.is_some()).flat_map(|(_, found)| found.keys())
+    {
+        homes.entry(name).or_default().insert(constituency);
+    }
+    for (cell, found) in cells.iter_mut().zip(&found) {
+        let Read { table, roles, files } = &all[cell.part.table];
+        let named = || found.iter().filter(|(_, found)| found.spoilt.is_none());
+        let crosses = |name: &str| homes.get(name).is_some_and(|homes| homes.len() > 1);
+        let crossing: u64 = named().filter(|((name, _), _)| crosses(name)).map(|(_, found)| found.ballots).sum();
+        let file =
+            cell.part.groups().next().map_or("", |group| {
+                table.columns[table.file()].values[table.columns[table.file()].code(group)].as_str()
+            });
+        let is_said = match cell.part.paper.filter(|paper| Some(*paper) == roles.paper) {
+            Some(_) if roles.choices.len() == 1 => words::has(&cell.name, "lists"),
+            _ => {
+                files.hints.get(cell.part.choice) == Some(&Some(Hint::Party))
+                    || (roles.choices.len() == 1 && words::has(file, "lists"))
+            }
+        };
+        let is_placeless = cell.part.area.is_none() && !homes.is_empty();
+        let has_seats = homes.is_empty()
+            && roles.choices.len() == 1
+            && asking.choices.kind == DraftKind::Maslikhat
+            && asking.choices.seats > Some(1);
+        let is_list =
+            2 * crossing > named().map(|(_, found)| found.ballots).sum() || is_said || is_placeless || has_seats;
+        cell.vote = if is_list && !cell.is_second { Vote::List } else { Vote::Candidate };
+    }
+    // Beside a file or a name for each constituency, the lists are those whose stations lie in several.
+    if cells.len() > 2 && cells.iter().all(|cell| cell.vote == Vote::Candidate) {
+        let first: Vec<_> =
+            cells.iter().map(|cell| if cell.is_second { BTreeSet::new() } else { stations(&cell.part, all) }).collect();
+        let widest = (0..cells.len()).max_by_key(|at| first[*at].len()).unwrap_or(0);
+        if first.iter().filter(|stations| !stations.is_disjoint(&first[widest])).count() > 2 {
+            cells[widest].vote = Vote::List;
+        }
+    }
+    for cell in cells {
+        let roles = &all[cell.part.table].roles;
+        let is_told = |area: &usize| {
+            all[cell.part.table].table.columns[*area].is_told && roles.choices.len() == 1 && roles.paper.is_none()
+        };
+        if cell.vote == Vote::List {
+            cell.part.area = cell.part.area.filter(is_told).filter(|_| asking.choices.kind == DraftKind::Maslikhat);
+        }
+        if cell.part.paper.is_none() || cell.part.paper != roles.region {
+            cell.name.clear();
+        }
+    }
+}
+
+/// The cells of the contest that was asked for. The law decides one contest of a kind, so it is asked which, where there are several.
+fn wanted(mut cells: Vec<Cell>, asking: &Asking) -> Result<Vec<Cell>, Stop> {
+    let names: BTreeSet<String> = cells.iter().map(|cell| cell.name.clone()).filter(|name| !name.is_empty()).collect();
+    if let Some(given) = &asking.choices.contest {
+        cells.retain(|cell| key(&cell.name) == key(given));
+        let contests = names.iter().map(|name| visible(name)).collect::<Vec<_>>().join(", ");
+        return match (cells.is_empty(), names.is_empty()) {
+            (false, _) => Ok(cells),
+            (true, true) => Err(DraftError::UnnamedContest(given.clone()).into()),
+            (true, false) => Err(DraftError::NoContest { given: given.clone(), contests }.into()),
+        };
+    }
+    let mut known = BTreeMap::new();
+    if let Some((one, other)) = names.iter().find_map(|name| Some((known.insert(key(name), name)?, name))) {
+        let (one, other) = (visible(one), visible(other));
+        return Err(asking.refuse(say!(
+            "Are “{one}” and “{other}” one contest? If so, spell them alike; if not, give them different names."
+        )));
+    }
+    let kind = asking.choices.kind;
+    if names.len() > 1
+        && !matches!(kind, DraftKind::Custom | DraftKind::Referendum | DraftKind::Maslikhat | DraftKind::Majilis)
+    {
+        let each = names.iter().take(10).map(|name| say!("--contest {}    only this one", names::quoted(name)));
+        let both = matches!(kind, DraftKind::MajilisList | DraftKind::MajilisConstituency)
+            .then(|| say!("--kind majilis    the lists and the constituencies"));
+        return Err(asking.ask(
+            say!("the ballots are of several contests: {}. Which is meant?", some(names.iter().map(String::as_str))),
+            lines(both.into_iter().chain(each)),
+        ));
+    }
+    // Files that name their only contest and files that don't are of the same.
+    if names.len() == 1 && kind != DraftKind::Custom {
+        cells.iter_mut().for_each(|cell| cell.name.clear());
+    }
+    Ok(cells)
+}
+
+/// Puts the cells of each contest together, first rounds first.
+fn together(cells: Vec<Cell>, all: &[Read], asking: &Asking) -> Result<Vec<Contest>, Stop> {
+    let mut found: Vec<((bool, Vote, String), Vec<Part>)> = Vec::new();
+    let mut places = BTreeMap::new();
+    for Cell { part, is_second, name, vote } in cells {
+        let key = (is_second, vote, name);
+        let at = *places.entry(key.clone()).or_insert(found.len());
+        found.extend((at == found.len()).then(|| (key, Vec::new())));
+        match found[at].1.iter_mut().find(|other| (other.table, other.choice) == (part.table, part.choice)) {
+            Some(other) => other.groups.extend(part.groups),
+            None => found[at].1.push(part),
+        }
+    }
+    if all.iter().all(|read| read.roles.choices.len() == 1) {
+        found.sort_by(|(one, _), (other, _)| one.cmp(other));
+    }
+    found.sort_by_key(|((is_second, vote, _), _)| (*is_second, *vote));
+    let votes: BTreeSet<(Vote, &String)> = found.iter().map(|((_, vote, name), _)| (*vote, name)).collect();
+    let (is_alone, has_rounds) = (votes.len() == 1, found.iter().any(|((is_second, ..), _)| *is_second));
+    has_every_vote(&votes, has_rounds, all, asking)?;
+    let has_runoff = asking.choices.kind != DraftKind::Custom || asking.choices.rule == Some(DraftRule::Majority);
+    let mut contests: Vec<Contest> = Vec::new();
+    for ((is_second, vote, name), parts) in found {
+        let first = contests
+            .iter()
+            .find(|first| is_second && first.follows.is_none() && (first.vote, &first.name) == (vote, &name));
+        if is_second && first.is_none() && has_runoff {
+            return Err(asking.refuse(say!(
+                "these are ballots of a second round; give those of the first too, and name these with --second-round"
+            )));
+        }
+        let id = match (first, vote) {
+            (Some(first), _) => format!("{}-2", first.id),
+            _ if is_alone => CONTEST.to_owned(),
+            (_, Vote::Candidate) if name.is_empty() => "constituencies".to_owned(),
+            (_, Vote::List) if name.is_empty() => "lists".to_owned(),
+            (_, Vote::Only) if can_be_id(&name) && !is_second => name.clone(),
+            _ => format!("{CONTEST}-{}", contests.len() + 1),
+        };
+        let is_local =
+            asking.has_constituencies() && (vote != Vote::List || asking.choices.kind == DraftKind::Maslikhat);
+        contests.push(Contest {
+            id: if contests.iter().any(|other| other.id == id) { format!("{id}-{}", contests.len() + 1) } else { id },
+            title: title(&name, vote, (has_rounds && vote != Vote::List).then_some(is_second), asking),
+            follows: first.filter(|_| has_runoff).map(|first| first.id.clone()),
+            in_constituencies: is_local || parts.iter().any(|part| part.area.is_some()),
+            is_numbered: parts.iter().all(|part| all[part.table].files.serial.number.is_some()),
+            is_closed: false,
+            papers: Vec::new(),
+            meanings: BTreeMap::new(),
+            name,
+            vote,
+            parts,
+        });
+    }
+    Ok(contests)
+}
+
+/// What a contest is called: by its name in the files, by its vote, and by its round where there are two.
+fn title(name: &str, vote: Vote, is_second: Option<bool>, asking: &Asking) -> Option<Message> {
+    let of_vote = match vote {
+        Vote::Candidate => Some(say!("Constituencies")),
+        Vote::List => Some(say!("Party lists")),
+        Vote::Only => None,
+    };
+    let round = is_second.map(|is_second| if is_second { say!("Second round") } else { say!("First round") });
+    let name = (!name.is_empty()).then(|| Message::same(visible(name)));
+    let parts: Vec<Message> = name.into_iter().chain(of_vote).chain(round).collect();
+    if parts.is_empty() { asking.choices.kind.title() } else { Some(super::joined(parts, ". ")) }
+}
+
+/// Refuses where the law has a vote that the files lack, or the files have a round that the law lacks.
+fn has_every_vote(
+    votes: &BTreeSet<(Vote, &String)>,
+    has_rounds: bool,
+    all: &[Read],
+    asking: &Asking,
+) -> Result<(), Stop> {
+    let has = |wanted: Vote| votes.iter().any(|(vote, _)| *vote == wanted);
+    if asking.has_both_votes() && !(has(Vote::Candidate) && has(Vote::List)) {
+        let (found, kind) = if has(Vote::List) {
+            (say!("Party lists"), "majilis-list")
+        } else {
+            (say!("Constituencies"), "majilis-constituency")
+        };
+        return Err(asking.ask(
+            say!("a Majilis is elected by lists and in constituencies, and only one of these votes was found: {found}. Where is the other?"),
+            say!("\n  --column choice=4,5    in two columns, at these positions\n  --column contest=4     in rows of its own, which this column names\n  --kind {kind}    nowhere: certify this vote alone"),
+        ));
+    }
+    if has(Vote::List) && asking.choices.kind == DraftKind::Maslikhat && asking.choices.seats.is_none() {
+        return Err(asking.refuse(say!("say how many seats of the maslikhat the lists share, such as --seats 15")));
+    }
+    if has_rounds && (asking.elects_lists() || asking.choices.answers()) {
+        return Err(asking.refuse(say!(
+            "lists and questions have no second round; for a column that is none, add --column none=N with its position"
+        )));
+    }
+    if !has_rounds && asking.hints.second_date.is_some() {
+        return Err(asking.refuse(say!(
+            "--second-date is given, and no ballots of a second round; add --second-round FILE, or --column round=N"
+        )));
+    }
+    // Two files of the same stations, one of them with two names.
+    let is_runoff = |read: &Read| {
+        let file = &read.table.columns[read.table.file()];
+        (0..file.values.len()).filter(|_| file.values.len() == 2 && read.roles.round.is_none()).find_map(|second| {
+            read.roles
+                .is_runoff(&read.table, read.table.file(), &[second == 0, second == 1])
+                .then(|| file.values[second].clone())
+        })
+    };
+    match all.iter().filter(|read| read.roles.stations.is_some() && !asking.elects_lists()).find_map(is_runoff) {
+        Some(file) if asking.choices.kind != DraftKind::Custom => Err(asking.ask(
+            say!("“{}” has the same stations again, with two names in each. Is it the second round?", visible(&file)),
+            say!("\n  --second-round FILE --second-date DAY    yes: name it here, and not among the other files\n  Otherwise put the ballots of both files into one."),
+        )),
+        _ => Ok(()),
+    }
+}
+
+/// Asks where the stations of one constituency fall into sets that have no name in common, or where the same names stand in all constituencies.
+fn has_one_paper_each(contest: &Contest, all: &[Read], asking: &Asking) -> Result<(), Stop> {
+    let Read { table, roles, .. } = &all[contest.parts[0].table];
+    if asking.choices.kind == DraftKind::Custom || contest.follows.is_some() {
+        return Ok(());
+    }
+    let offered = || match roles::options(table, "constituency", &roles.places) {
+        _ if !contest.in_constituencies => say!(
+            "\n  --kind majilis-constituency, senate or maslikhat    they are constituencies\n  --candidates FILE    all stand on one ballot paper, which this file lists"
+        ),
+        places => super::joined(
+            [
+                places,
+                say!(
+                    "\n  --column constituency=file    each file is one\n  Otherwise add a column of constituencies to the files."
+                ),
+            ],
+            "",
+        ),
+    };
+    if let Some([one, other]) = names::apart(contest, all).filter(|_| !contest.is_closed || contest.in_constituencies) {
+        let question = say!(
+            "some stations choose among {one}, others among {other}, so these are different ballot papers. What tells them apart?"
+        );
+        return Err(asking.ask(question, offered()));
+    }
+    let is_lists = |part: &&Part| {
+        let read = &all[part.table];
+        part.area
+            .is_some_and(|area| !read.table.columns[area].is_told && read.stay(part.choice, area) < 1000 - NEARLY_ALL)
+    };
+    match contest.parts.iter().find(is_lists).filter(|_| contest.papers.len() > 1 && contest.vote != Vote::List) {
+        Some(Part { table, area: Some(area), .. }) => {
+            let column = &all[*table].table.columns[*area];
+            Err(asking.ask(
+                say!("“{}” is headed as the constituency, but the same names stand in all of them. Is it one?", column.called()),
+                say!("\n  --column constituency={at}    yes, each elects its own\n  --column none={at}    no, the ballots are of one constituency\n  --kind majilis-list    these are party lists", at = column.option()),
+            ))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Refuses a column of constituencies that a person names where the contests have none.
+fn obeys(election: &Election, all: &[Read], asking: &Asking) -> Result<(), Stop> {
+    let mut columns = all.iter().flat_map(|read| &read.table.columns);
+    match columns.find(|column| column.is_told && column.hint == Some(Hint::Constituency)) {
+        Some(column) if election.contests.iter().all(|contest| !contest.in_constituencies) => Err(asking.refuse(say!(
+            "`--column constituency={}`: this vote is counted in the nation as a whole; leave the option out",
+            column.option()
+        ))),
+        _ => Ok(()),
+    }
+}
+
+/// What a person should know of the constituencies.
+fn places_assumed(election: &Election, all: &[Read], asking: &Asking) -> Option<Assumed> {
+    let is_one = |contest: &Contest| contest.in_constituencies && contest.parts.iter().all(|part| part.area.is_none());
+    if election.contests.iter().any(is_one) {
+        return Some(say!("no column names a constituency, so all ballots are taken to be of one").into());
+    }
+    let is_district = |column: &&super::table::Column| column.hint == Some(Hint::Constituency) && column.varies();
+    let added_up = asking.choices.splits() && election.contests.iter().all(|contest| !contest.in_constituencies);
+    let option = format!(
+        "constituency={}",
+        all.iter().flat_map(|read| &read.table.columns).find(is_district).filter(|_| added_up)?.called()
+    );
+    Some(say!("all districts are added up; for a result in each, add --column \"{option}\"").into())
+}

@@ -1,0 +1,115 @@
+//! Ballots with a column of marks for each candidate. They get one more column, which names whoever is marked, and are like all others from then on.
+
+use super::table::{At, Column, Table};
+use super::words::{self, Hint, Spoilt};
+use super::{Asking, Stop};
+use saylau_tally::message::say;
+
+/// Adds a column of choices for the columns of marks: two of them where a row may have `two_votes`, and does. Gives them, or none.
+pub(super) fn as_choices(table: &mut Table, two_votes: bool, asking: &Asking) -> Result<Vec<usize>, Stop> {
+    let mut columns = of_marks(table, asking);
+    if columns.is_empty() {
+        return Ok(Vec::new());
+    }
+    let marked =
+        |at: &usize| table.columns[*at].values.iter().map(|value| words::is_marked(value) == Some(true)).collect();
+    let marked: Vec<Vec<bool>> =
+        (0..table.columns.len()).map(|at| if columns.contains(&at) { marked(&at) } else { Vec::new() }).collect();
+    let has = |table: &Table, at: usize, group: usize| marked[at][table.columns[at].code(group)];
+    let ballots = |table: &Table, fits: &dyn Fn(usize) -> bool| {
+        table.groups().filter(|group| fits(*group)).map(|group| table.ballots[group]).sum::<u64>()
+    };
+    // `Postal` or `Valid` is marked beside a candidate.
+    let all = columns.clone();
+    columns.retain(|&at| {
+        let column = &table.columns[at];
+        let beside = |group| has(table, at, group) && all.iter().any(|other| *other != at && has(table, *other, group));
+        column.is_told
+            || column.hint.is_none_or(|hint| matches!(hint, Hint::Party | Hint::Choice))
+            || 2 * ballots(table, &beside) < ballots(table, &|group| has(table, at, group))
+    });
+    let count = |table: &Table, columns: &[usize], group| columns.iter().filter(|at| has(table, **at, group)).count();
+    let (total, several) = (ballots(table, &|_| true), ballots(table, &|group| count(table, &columns, group) > 1));
+    let mut papers = vec![columns.as_slice()];
+    if two_votes && 2 * several > total {
+        let apart = |at: &usize| {
+            ballots(table, &|group| {
+                count(table, &columns[..*at], group) == 1 && count(table, &columns[*at..], group) == 1
+            })
+        };
+        let (one, other) = columns.split_at((1..columns.len()).max_by_key(apart).unwrap_or(0));
+        papers = vec![one, other];
+    }
+    let mut added = Vec::new();
+    for paper in papers {
+        let mut choice = Column::new(At::Marks(paper.to_vec()), "");
+        choice.values =
+            paper.iter().map(|at| table.columns[*at].header.clone()).chain([String::new(), String::new()]).collect();
+        // The column of a protocol's line may stand among the candidates.
+        choice.spoilt = paper
+            .iter()
+            .map(|at| Spoilt::of(&table.columns[*at].header))
+            .chain([Some(Spoilt::Blank), Some(Spoilt::Overvoted)])
+            .collect();
+        for group in table.groups() {
+            let mut marks = (0..paper.len()).filter(|at| has(table, paper[*at], group));
+            let code =
+                marks.next().map_or(paper.len(), |first| if marks.next().is_some() { paper.len() + 1 } else { first });
+            choice.push(code, table.ballots[group]);
+        }
+        let [.., blank, several] = choice.ballots[..] else { return Err(Stop::NoBallots) };
+        if !asking.insists && 2 * blank > total {
+            return Err(Stop::NoBallots);
+        }
+        if several > (total / 10).max(2) && asking.choices.votes_each.is_none() {
+            let question = say!(
+                "{several} of {all} ballots have more than one mark. How many votes does a voter have?",
+                all = total
+            );
+            return Err(asking.unclear(question, say!(
+                "\n  --votes-each {most}    every mark counts; give a smaller number if there is a limit\n  --votes-each 1    these ballots are invalid\n  --column none=…   a column with marks is no candidate",
+                most = paper.len()
+            )));
+        }
+        choice.hint = Some(Hint::Marks);
+        table.columns.push(choice);
+        added.push(table.columns.len() - 1);
+    }
+    Ok(added)
+}
+
+/// The columns that a person names, else those that hold little but marks, where there are several.
+fn of_marks(table: &Table, asking: &Asking) -> Vec<usize> {
+    let cells = || table.columns.iter().enumerate().take(table.file());
+    let told: Vec<usize> = cells().filter(|(_, column)| column.hint == Some(Hint::Marks)).map(|(at, _)| at).collect();
+    if !told.is_empty() || cells().any(|(_, column)| column.is_told && column.hint == Some(Hint::Choice)) {
+        return told;
+    }
+    let may_be = |column: &Column| {
+        let is_placed = column.hint.is_some_and(|hint| hint.is_place() || matches!(hint, Hint::Round | Hint::Paper));
+        !(column.is_told
+            || column.hint == Some(Hint::Status)
+            || column.header.is_empty()
+            || column.values.is_empty()
+            || (is_placed && !column.values.contains(&String::new())))
+    };
+    let holds_marks = |column: &Column| {
+        let answers = |wanted| column.values.iter().any(|value| words::answer(value) == Some(wanted));
+        // Where somebody says no, yes answers the question above it; but on a ballot for people, yes and no are marks.
+        let is_question = answers(true) && answers(false) && (asking.choices.answers() || !asking.insists);
+        column.values.len() < 20 && !is_question && column.mostly(|_, value| words::is_marked(value).is_some())
+    };
+    let found: Vec<usize> =
+        cells().filter(|(_, column)| may_be(column) && holds_marks(column)).map(|(at, _)| at).collect();
+    let names_choice =
+        |(at, column): (usize, &Column)| column.hint == Some(Hint::Choice) && !found.contains(&at) && column.varies();
+    if found.len() < 2 || cells().any(names_choice) {
+        return Vec::new();
+    }
+    // Somebody for whom nobody voted has an empty column.
+    let is_empty = |column: &Column| may_be(column) && column.hint.is_none() && column.values == [""];
+    cells()
+        .filter(|(at, column)| found.contains(at) || (is_empty(column) && at + 1 >= found[0]))
+        .map(|(at, _)| at)
+        .collect()
+}

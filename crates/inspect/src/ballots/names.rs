@@ -1,0 +1,507 @@
+//! The ballot paper of a contest: what each value in the column of choices means, and a question about each that may be no candidate.
+
+mod strange;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use rustc_hash::FxHashMap;
+use saylau_ingest::grouped::Grouped;
+use saylau_sheets::alike::fold;
+use saylau_sheets::natural::natural;
+use saylau_tally::message::{Message, say};
+
+pub(super) use self::strange::quoted;
+use super::contests::{Contest, ONLY, Part, Vote};
+use super::lists::Candidate;
+use super::table::At;
+use super::words::{self, Spoilt};
+use super::{Asking, Read, Stop, some};
+use crate::draft::options::{can_be_id, role, visible};
+use crate::draft::{Assumed, DraftKind};
+
+/// What the engine can take for the sign between several names in one cell.
+const SEPARATORS: [char; 2] = ['|', ';'];
+
+/// What else people write there.
+const BETWEEN: [char; 6] = ['|', ';', ',', '/', '+', '&'];
+
+/// The ballot paper of a constituency.
+pub(crate) struct Paper {
+    pub constituency: String,
+    /// How many may vote there.
+    pub entitled: Option<u64>,
+    pub options: Vec<Standing>,
+}
+
+/// A candidate, a list or an answer.
+#[derive(Clone)]
+pub(crate) struct Standing {
+    pub id: String,
+    pub name: String,
+    pub role: Option<&'static str>,
+    pub party: Option<String>,
+}
+
+/// What a value in the column of choices means.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Meaning {
+    Name(String),
+    Spoilt(Spoilt),
+    /// Several votes, with this sign between their names.
+    Several(char),
+}
+
+/// The ballots with one value in one constituency.
+#[derive(Default)]
+pub(super) struct Found<'a> {
+    pub ballots: u64,
+    pub spoilt: Option<Spoilt>,
+    party: Option<&'a str>,
+}
+
+/// Those of some ballots, by value and constituency.
+type Values<'a> = BTreeMap<(&'a str, &'a str), Found<'a>>;
+
+/// What is known of a ballot paper from elsewhere.
+pub(super) struct Known<'k> {
+    /// The list of candidates.
+    pub listed: Option<&'k [Candidate]>,
+    /// The first round of a second one.
+    pub first: Option<&'k Contest>,
+    pub grouped: &'k Grouped,
+}
+
+/// The identifier of each name: the same in all contests, so that a second round has those of the first.
+#[derive(Default)]
+pub(super) struct Ids(BTreeMap<String, String>);
+
+impl Ids {
+    fn of(&mut self, name: &str) -> String {
+        let id = if can_be_id(name) && !name.starts_with("option-") {
+            name.to_owned()
+        } else {
+            format!("option-{}", self.0.len() + 1)
+        };
+        self.0.entry(name.to_owned()).or_insert(id).clone()
+    }
+}
+
+/// The values of a part. Ballots that another column says are spoilt have none.
+pub(super) fn found<'a>(part: &Part, all: &'a [Read]) -> Values<'a> {
+    let Read { table, roles, .. } = &all[part.table];
+    let (choice, area) = (&table.columns[part.choice], part.area.map(|area| &table.columns[area]));
+    let party = roles.parties.get(&part.choice).map(|party| &table.columns[*party]);
+    let mut sums: FxHashMap<(usize, usize), (u64, usize)> = FxHashMap::default();
+    for group in part.groups().filter(|group| !all[part.table].is_spoilt(*group)) {
+        let area = area.map_or(0, |area| area.code(group));
+        sums.entry((choice.code(group), area)).or_insert((0, group)).0 += table.ballots[group];
+        if let (At::Marks(columns), Some(Spoilt::Overvoted)) = (&choice.at, choice.spoilt[choice.code(group)]) {
+            let is_marked =
+                |at: usize| words::is_marked(&table.columns[at].values[table.columns[at].code(group)]) == Some(true);
+            (0..columns.len())
+                .filter(|code| is_marked(columns[*code]))
+                .for_each(|code| _ = sums.entry((code, area)).or_insert((0, group)));
+        }
+    }
+    // A header names its candidate even where nobody voted for them.
+    if let (At::Marks(columns), None) = (&choice.at, area) {
+        (0..columns.len()).for_each(|code| _ = sums.entry((code, 0)).or_default());
+    }
+    let mut values = Values::new();
+    for ((code, place), (ballots, group)) in BTreeMap::from_iter(sums) {
+        let found = values.entry((&choice.values[code], area.map_or(ONLY, |area| &area.values[place]))).or_default();
+        found.ballots += ballots;
+        found.spoilt = choice.spoilt[code];
+        found.party = party.map(|party| party.values[party.code(group)].as_str()).filter(|party| !party.is_empty());
+    }
+    values
+}
+
+impl Read {
+    /// Whether the column of the status says that the ballots of a group are spoilt.
+    pub(super) fn is_spoilt(&self, group: usize) -> bool {
+        self.roles.status.as_ref().is_some_and(|(at, spoilt)| spoilt[self.table.columns[*at].code(group)])
+    }
+}
+
+/// Gives a contest its ballot papers, and the meaning of each value.
+pub(super) fn enter(
+    contest: &mut Contest,
+    all: &[Read],
+    known: &Known,
+    (ids, assumed): (&mut Ids, &mut Vec<Assumed>),
+    asking: &Asking,
+) -> Result<(), Stop> {
+    let mut values = Values::new();
+    for (key, more) in contest.parts.iter().flat_map(|part| found(part, all)) {
+        let found = values.entry(key).or_default();
+        *found = Found { ballots: found.ballots + more.ballots, party: found.party.or(more.party), ..more };
+    }
+    let listed = listed(contest, &values, known, asking);
+    let is_marked =
+        contest.parts.iter().all(|part| matches!(all[part.table].table.columns[part.choice].at, At::Marks(_)));
+    let mut names = Names { contest, all, meanings: BTreeMap::new(), votes: BTreeMap::new(), values: &values, asking };
+    names.take_words(listed.as_deref());
+    if !is_marked {
+        names.take_several()?;
+    }
+    names.count();
+    assumed.extend(names.take_spellings(listed.is_some() || is_marked));
+    names.ask(listed.as_deref(), is_marked, known)?;
+    let papers = names.papers(listed.as_deref().filter(|_| known.first.is_none()), known.first, ids)?;
+    (contest.meanings, contest.papers) = (names.meanings, papers);
+    contest.is_closed = listed.is_some() || is_marked || asking.choices.answers();
+    Ok(())
+}
+
+/// Who may stand in a contest, where a person or the first round says it.
+fn listed(contest: &Contest, values: &Values, known: &Known, asking: &Asking) -> Option<Vec<Candidate>> {
+    if let Some(first) = known.first {
+        let of_paper = |paper: &Paper| {
+            let of = |one: &Standing| Candidate {
+                name: one.name.clone(),
+                constituency: Some(paper.constituency.clone()),
+                party: one.party.clone(),
+            };
+            paper.options.iter().map(of).collect::<Vec<_>>()
+        };
+        return Some(first.papers.iter().flat_map(of_paper).collect());
+    }
+    let listed = known.listed?;
+    let found: BTreeSet<String> = values.keys().map(|(value, _)| fold(value)).collect();
+    let is_found = |one: &Candidate| found.contains(&fold(&one.name));
+    let is_placed = listed.iter().any(|one| one.constituency.is_some());
+    let is_own = |one: &&Candidate| match contest.vote {
+        Vote::Only if contest.name.is_empty() => {
+            !is_placed || one.constituency.is_some() == contest.in_constituencies || is_found(one)
+        }
+        Vote::Candidate if is_placed => one.constituency.is_some(),
+        Vote::List if is_placed => one.constituency.is_none(),
+        _ => is_found(one),
+    };
+    let own: Vec<Candidate> = listed.iter().filter(is_own).cloned().collect();
+    // The list may be of one of two votes only.
+    (!own.is_empty() || !asking.has_two_votes()).then_some(own)
+}
+
+/// The values of a contest while their meanings are worked out.
+struct Names<'n> {
+    contest: &'n Contest,
+    all: &'n [Read],
+    values: &'n Values<'n>,
+    meanings: BTreeMap<String, Meaning>,
+    /// For each name its ballots in each constituency.
+    votes: BTreeMap<String, BTreeMap<&'n str, u64>>,
+    asking: &'n Asking<'n>,
+}
+
+impl Names<'_> {
+    /// Takes what a person says of values, then the list of candidates, then the usual words for spoilt ballots.
+    fn take_words(&mut self, listed: Option<&[Candidate]>) {
+        let hints = self.asking.hints;
+        let listed: BTreeMap<String, &String> = listed
+            .into_iter()
+            .flatten()
+            .flat_map(|one| [(fold(&one.name), &one.name), (one.name.clone(), &one.name)])
+            .collect();
+        for ((value, _), found) in self.values {
+            let same = hints
+                .same
+                .iter()
+                .find(|(spelling, _)| spelling.trim() == visible(value))
+                .map(|(_, name)| visible(name));
+            let name = same.clone().unwrap_or_else(|| visible(value));
+            let is_invalid = hints.invalid.iter().any(|word| word.trim() == name);
+            let spoilt =
+                if same.is_some() { Spoilt::of(&name).filter(|_| name != visible(value)) } else { found.spoilt };
+            let meaning = match (listed.get(&name).or_else(|| listed.get(&fold(&name))), spoilt) {
+                _ if is_invalid => Meaning::Spoilt(Spoilt::Invalid),
+                (Some(name), _) if !value.is_empty() => Meaning::Name((*name).clone()),
+                (_, Some(spoilt)) => Meaning::Spoilt(spoilt),
+                _ if name.is_empty() => Meaning::Spoilt(Spoilt::Blank),
+                _ => Meaning::Name(name),
+            };
+            self.meanings.insert((*value).to_owned(), meaning);
+        }
+    }
+
+    /// Finds the cells that name several: spoilt ballots where a voter has one vote.
+    fn take_several(&mut self) -> Result<(), Stop> {
+        let choices = self.asking.choices;
+        let alone: BTreeSet<String> = self.meanings.keys().map(|value| fold(value)).collect();
+        let votes_each = choices.votes_each.unwrap_or(1);
+        let mut several = BTreeSet::new();
+        for (value, meaning) in
+            self.meanings.iter_mut().filter(|(value, meaning)| **meaning == Meaning::Name(visible(value)))
+        {
+            let are_names = |sign: &char| {
+                let known =
+                    value.split(*sign).filter(|part| alone.contains(&fold(part)) && !fold(part).is_empty()).count();
+                // A name may hold a comma or a slash.
+                value.contains(*sign)
+                    && (known == value.split(*sign).count()
+                        || *sign == '|'
+                        || (*sign == ';' && (known > 0 || votes_each > 1)))
+            };
+            let is_said = self.asking.hints.same.iter().any(|(_, name)| *name == *value)
+                || self.asking.listed.contains(&fold(value));
+            if let Some(sign) = BETWEEN.into_iter().find(are_names).filter(|_| !is_said) {
+                several.insert(value.clone());
+                *meaning = if votes_each > 1 { Meaning::Several(sign) } else { Meaning::Spoilt(Spoilt::Overvoted) };
+            }
+        }
+        let ballots = |all: bool| {
+            self.values
+                .iter()
+                .filter(|((value, _), _)| all || several.contains(*value))
+                .map(|(_, found)| found.ballots)
+                .sum::<u64>()
+        };
+        let (several, all) = (ballots(false), ballots(true));
+        let signs: BTreeSet<char> = self
+            .meanings
+            .values()
+            .filter_map(|meaning| if let Meaning::Several(sign) = meaning { Some(*sign) } else { None })
+            .collect();
+        if signs.len() > 1 || (signs.iter().any(|sign| !SEPARATORS.contains(sign)) && !self.asking.insists) {
+            return Err(Stop::NoBallots);
+        }
+        if several > all / 10
+            && choices.kind == DraftKind::Custom
+            && choices.votes_each.is_none()
+            && !self.meanings.keys().any(|value| value.contains('|'))
+        {
+            let question =
+                say!("{several} of {all} ballots have more than one mark. How many votes does a voter have?");
+            return Err(self.asking.unclear(question, say!(
+                "\n  --votes-each {most}    every mark counts; give a smaller number if there is a limit\n  --votes-each 1    these ballots are invalid\n  --column none=…   a column with marks is no candidate",
+                most = self.meanings.keys().map(|value| value.split(BETWEEN).count()).max().unwrap_or(2)
+            )));
+        }
+        Ok(())
+    }
+
+    /// Adds up the ballots of each name. The names in a cell with several get their meanings here.
+    fn count(&mut self) {
+        self.votes.clear();
+        for ((value, constituency), found) in self.values {
+            let parts: Vec<&str> = match self.meanings[*value] {
+                Meaning::Several(sign) => value.split(sign).map(str::trim).filter(|part| !part.is_empty()).collect(),
+                _ => vec![value],
+            };
+            for part in parts {
+                if let Meaning::Name(name) =
+                    self.meanings.entry(part.to_owned()).or_insert_with(|| Meaning::Name(visible(part)))
+                {
+                    *self.votes.entry(name.clone()).or_default().entry(constituency).or_default() += found.ballots;
+                }
+            }
+        }
+    }
+
+    fn ballots(&self, name: &str) -> u64 {
+        self.votes[name].values().sum()
+    }
+
+    fn stand_together(&self, one: &str, other: &str) -> bool {
+        self.votes[one].keys().any(|constituency| self.votes[other].contains_key(constituency))
+    }
+
+    /// Whether no station has both names, as where each clerk spells in one way.
+    fn never_meet(&self, one: &str, other: &str) -> bool {
+        let (mut ones, mut others) = (BTreeSet::new(), BTreeSet::new());
+        for part in &self.contest.parts {
+            let Read { table, roles, .. } = &self.all[part.table];
+            let (choice, station) =
+                (&table.columns[part.choice], &table.columns[roles.stations.unwrap_or(table.file())]);
+            let is = |name: &str| {
+                choice
+                    .values
+                    .iter()
+                    .map(|value| matches!(self.meanings.get(value), Some(Meaning::Name(own)) if own == name))
+                    .collect::<Vec<_>>()
+            };
+            for (is, stations) in [(is(one), &mut ones), (is(other), &mut others)] {
+                stations.extend(
+                    part.groups()
+                        .filter(|group| is[choice.code(*group)])
+                        .map(|group| &station.values[station.code(group)]),
+                );
+            }
+        }
+        ones.is_disjoint(&others)
+    }
+
+    /// Makes one name of spellings that nobody can tell apart, and of two words for one answer.
+    fn take_spellings(&mut self, is_closed: bool) -> Vec<Assumed> {
+        let answers = self.asking.choices.answers();
+        let kind = |name: &str| match (role(name), words::answer(name).filter(|_| answers)) {
+            (Some(role @ "against-all"), _) => role.to_owned(),
+            (_, Some(answer)) => answer.to_string(),
+            _ => fold(name),
+        };
+        let mut alike: BTreeMap<String, Vec<&String>> = BTreeMap::new();
+        self.votes
+            .keys()
+            .filter(|_| !is_closed || answers)
+            .for_each(|name| alike.entry(kind(name)).or_default().push(name));
+        let is_a_name = |name: &str| name.starts_with(char::is_uppercase) && name.contains(char::is_lowercase);
+        let usual =
+            |kind: &str| alike.get(kind)?.iter().copied().max_by_key(|name| (is_a_name(name), self.ballots(name)));
+        let letters = |name: &str| name.to_lowercase().replace(|letter: char| !letter.is_alphanumeric(), "");
+        let mut same = BTreeMap::new();
+        for name in self.votes.keys().filter(|name| !self.asking.hints.same.iter().any(|(_, said)| said == *name)) {
+            let is_sure = |usual: &str| {
+                fold(name) != fold(usual) || (letters(name) == letters(usual) && !letters(name).is_empty())
+            };
+            let is_slip = |usual: &str| {
+                self.stand_together(name, usual)
+                    && (20 * self.ballots(name) <= self.ballots(usual) || self.never_meet(name, usual))
+            };
+            // A party may stand behind the name in brackets.
+            let bare = || {
+                usual(&fold(name.strip_suffix(')')?.rsplit_once('(')?.0))
+                    .filter(|usual| self.stand_together(name, usual) && self.never_meet(name, usual))
+            };
+            let usual = usual(&kind(name)).filter(|usual| *usual != name && (is_sure(usual) || is_slip(usual)));
+            same.extend(usual.or_else(bare).map(|usual| (name.clone(), usual.clone())));
+        }
+        for meaning in self.meanings.values_mut() {
+            if let Meaning::Name(name) = meaning
+                && let Some(usual) = same.get(name)
+            {
+                name.clone_from(usual);
+            }
+        }
+        self.count();
+        same.iter().map(|(name, usual)| say!("“{}” is taken to be “{}”", name, usual).into()).collect()
+    }
+
+    /// The ballot paper of each constituency that has ballots: in the order of the list of candidates, else in that of the alphabet.
+    fn papers(&self, listed: Option<&[Candidate]>, first: Option<&Contest>, ids: &mut Ids) -> Result<Vec<Paper>, Stop> {
+        let mut names: BTreeMap<&str, Vec<&str>> =
+            self.values.keys().map(|(_, constituency)| (*constituency, Vec::new())).collect();
+        let is_alone = names.len() == 1;
+        let mut parties: BTreeMap<&str, String> = BTreeMap::new();
+        for Candidate { name, constituency, party } in listed.into_iter().flatten() {
+            parties.extend(party.clone().map(|party| (name.as_str(), party)));
+            let is_placed = constituency.is_some() && self.contest.parts.iter().any(|part| part.area.is_some());
+            let has_votes = |here: &str| self.votes.get(name).is_some_and(|votes| votes.contains_key(here));
+            for (here, names) in &mut names {
+                let stands = if is_placed {
+                    constituency.as_deref().map(fold) == Some(fold(here))
+                } else {
+                    is_alone || has_votes(here)
+                };
+                names.extend((stands && !names.contains(&name.as_str())).then_some(name.as_str()));
+            }
+        }
+        for (name, votes) in self.votes.iter().filter(|_| listed.is_none()) {
+            votes.keys().for_each(|constituency| names.entry(constituency).or_default().push(name));
+        }
+        for ((value, _), found) in self.values {
+            if let (Meaning::Name(name), Some(party)) = (&self.meanings[*value], found.party) {
+                parties.entry(name).or_insert_with(|| visible(party));
+            }
+        }
+        let before = first.into_iter().flat_map(|first| &first.papers).flat_map(|paper| &paper.options);
+        parties.extend(before.filter_map(|one| Some((one.name.as_str(), one.party.clone()?))));
+        let mut papers = Vec::new();
+        for (constituency, mut names) in names.into_iter().filter(|(constituency, _)| !constituency.is_empty()) {
+            self.in_order(&mut names, listed.is_some());
+            if names.is_empty() {
+                let why = say!(
+                    "nobody is chosen on the ballots of “{}”; list who stands there with --candidates FILE",
+                    visible(constituency)
+                );
+                return Err(self.asking.unclear(why, Message::default()));
+            }
+            let standing = |name: &str| Standing {
+                id: ids.of(name),
+                name: name.to_owned(),
+                role: self.role(name),
+                party: parties.get(name).cloned(),
+            };
+            papers.push(Paper {
+                constituency: constituency.to_owned(),
+                entitled: None,
+                options: names.into_iter().map(standing).collect(),
+            });
+        }
+        papers.sort_by(|one, other| natural(&one.constituency, &other.constituency));
+        Ok(papers)
+    }
+
+    /// Puts names into the order of their columns of marks, and gives a question the answer that nobody gave.
+    fn in_order(&self, names: &mut Vec<&str>, is_listed: bool) {
+        let part = &self.contest.parts[0];
+        let choice = &self.all[part.table].table.columns[part.choice];
+        if matches!(choice.at, At::Marks(_)) && !is_listed {
+            names.sort_by_cached_key(|name| choice.values.iter().position(|value| visible(value) == *name));
+        }
+        let is_russian = names.iter().any(|name| !name.is_ascii());
+        for (answer, words) in [(true, ["Yes", "Да"]), (false, ["No", "Нет"])] {
+            if self.asking.choices.answers() && names.iter().all(|name| words::answer(name) != Some(answer)) {
+                names.push(words[usize::from(is_russian)]);
+            }
+        }
+    }
+
+    fn role(&self, name: &str) -> Option<&'static str> {
+        if self.asking.choices.answers() {
+            return words::answer(name).map(|yes| if yes { "yes" } else { "no" });
+        }
+        role(name).filter(|role| {
+            *role == "against-all" || (*role == "write-in" && self.asking.choices.kind == DraftKind::Custom)
+        })
+    }
+}
+
+/// Two sets of names that share a constituency and no station.
+pub(super) fn apart(contest: &Contest, all: &[Read]) -> Option<[Message; 2]> {
+    let options = contest.papers.iter().flat_map(|paper| {
+        paper
+            .options
+            .iter()
+            .filter(|one| one.role.is_none())
+            .map(move |one| (paper.constituency.as_str(), one.name.as_str()))
+    });
+    let options: Vec<(&str, &str)> = options.collect();
+    let numbers: BTreeMap<(&str, &str), usize> = options.iter().copied().zip(0..).collect();
+    let mut sets: Vec<usize> = (0..options.len()).collect();
+    let root = |sets: &[usize], from: usize| {
+        std::iter::successors(Some(from), |at| (sets[*at] != *at).then(|| sets[*at])).last().unwrap_or(from)
+    };
+    for part in &contest.parts {
+        let Read { table, roles, .. } = &all[part.table];
+        let (choice, station) = (&table.columns[part.choice], &table.columns[roles.stations.unwrap_or(table.file())]);
+        let (mut first, mut known) = (FxHashMap::default(), FxHashMap::default());
+        for group in part.groups() {
+            let area = part.area.map(|area| table.columns[area].code(group));
+            let number = *known.entry((choice.code(group), area)).or_insert_with(|| {
+                let Some(Meaning::Name(name)) = contest.meanings.get(&choice.values[choice.code(group)]) else {
+                    return None;
+                };
+                numbers
+                    .get(&(
+                        part.area.zip(area).map_or(ONLY, |(at, code)| &table.columns[at].values[code]),
+                        name.as_str(),
+                    ))
+                    .copied()
+            });
+            if let Some(number) = number {
+                let (one, other) =
+                    (root(&sets, number), root(&sets, *first.entry((station.code(group), area)).or_insert(number)));
+                sets[one.max(other)] = one.min(other);
+            }
+        }
+    }
+    let mut found: BTreeMap<(&str, usize), Vec<&str>> = BTreeMap::new();
+    options
+        .iter()
+        .enumerate()
+        .for_each(|(at, (constituency, name))| found.entry((constituency, root(&sets, at))).or_default().push(name));
+    let found: Vec<_> = found.iter().filter(|(_, names)| names.len() > 1).collect();
+    let pair = found.windows(2).find(|pair| pair[0].0.0 == pair[1].0.0)?;
+    Some([0, 1].map(|at| some(pair[at].1.iter().copied())))
+}

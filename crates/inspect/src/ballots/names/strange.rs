@@ -1,0 +1,192 @@
+//! Values that may be no candidate: unlike the other names, or very like one of them. Counted as a name, each would take votes from somebody.
+
+use saylau_sheets::alike::fold;
+use saylau_sheets::nearest::{distance, nearest};
+use saylau_tally::message::{Message, say};
+
+use super::{Known, Meaning, Names};
+use crate::DraftKind;
+use crate::ballots::lists::Candidate;
+use crate::ballots::words::{self, has_digit};
+use crate::ballots::{Asking, Stop, joined, lines};
+use crate::draft::options::role;
+
+/// So many values are asked about at once.
+const ASKED: usize = 8;
+
+/// Among more names than this, none is compared with each of the others.
+const MOST_COMPARED: usize = 2000;
+
+/// A text as one word of a command.
+pub(in crate::ballots) fn quoted(text: &str) -> String {
+    if cfg!(windows) {
+        format!("\"{}\"", text.replace('"', "\\\""))
+    } else {
+        format!("'{}'", text.replace('\'', r"'\''"))
+    }
+}
+
+/// Why a value is asked about, and which name it may mean.
+struct Doubt<'d> {
+    name: &'d str,
+    why: Message,
+    meant: Option<&'d str>,
+    /// Whether it can be a candidate after all.
+    may_stand: bool,
+}
+
+impl Names<'_> {
+    /// Asks about every name that is not `listed`, or where nobody is, about every strange one. Headers of columns of marks are never strange.
+    pub(super) fn ask(&self, listed: Option<&[Candidate]>, is_marked: bool, known: &Known) -> Result<(), Stop> {
+        let is_said =
+            |name: &str| self.asking.hints.same.iter().any(|(spelling, said)| said == name && spelling == name);
+        let doubts = self.votes.keys().filter_map(|name| match listed {
+            _ if self.asking.choices.answers() => words::answer(name).is_none().then(|| Doubt {
+                name,
+                why: say!("it is neither yes nor no"),
+                meant: None,
+                may_stand: false,
+            }),
+            Some(listed) if listed.iter().all(|one| one.name != *name) => Some(Doubt {
+                name,
+                why: if known.first.is_some() {
+                    say!("it did not stand in the first round")
+                } else {
+                    say!("it is not in the list of candidates")
+                },
+                meant: nearest(name, listed.iter().map(|one| one.name.as_str())),
+                may_stand: false,
+            }),
+            None if !is_marked && !is_said(name) => self.misspelt(name).or_else(|| self.unlike(name)),
+            _ => None,
+        });
+        let doubts: Vec<Doubt> = doubts.take(ASKED).collect();
+        let Some(first) = doubts.first() else { return Ok(()) };
+        let file = self.place(first.name, known).unwrap_or_else(|| self.asking.file.clone());
+        let mut asked = doubts
+            .iter()
+            .map(|Doubt { name, why, .. }| say!("What is “{name}”? Ballots with it: {}; {why}.", self.ballots(name)));
+        let question = asked.next().unwrap_or_default();
+        let ways = doubts.iter().map(|doubt| self.ways(doubt));
+        let more = asked.map(Some).chain([None]);
+        let readings = ways.zip(more).map(|(ways, next)| joined([ways].into_iter().chain(next), "\n"));
+        Err(Asking { file, ..self.asking.clone() }.ask(question, joined(readings, "")))
+    }
+
+    /// The options that settle a doubt.
+    fn ways(&self, Doubt { name, meant, may_stand, .. }: &Doubt) -> Message {
+        let same = |meant: &str| quoted(&format!("{name}={meant}"));
+        let answers = ["Yes", "No"].map(|answer| say!("--same {}    another word for this answer", same(answer)));
+        let spelling = match meant {
+            _ if self.asking.choices.answers() => answers.to_vec(),
+            Some(meant) => vec![say!("--same {}    another spelling of this name", same(meant))],
+            None => vec![say!("--same {}    another spelling of NAME", same("NAME"))],
+        };
+        let invalid = say!("--invalid {}    a spoilt ballot", quoted(name));
+        let mut ways = if meant.is_some() { [spelling, vec![invalid]] } else { [vec![invalid], spelling] }.concat();
+        ways.extend(may_stand.then(|| say!("--same {}    a candidate or list of this name", same(name))));
+        lines(ways)
+    }
+
+    /// The file and line of the first ballot with a name.
+    fn place(&self, name: &str, known: &Known) -> Option<String> {
+        let groups = &known.grouped.groups;
+        let index = self.contest.parts.iter().find_map(|part| {
+            let table = &self.all[part.table].table;
+            let choice = &table.columns[part.choice];
+            let is_it = |group: &usize| matches!(self.meanings.get(&choice.values[choice.code(*group)]), Some(Meaning::Name(own)) if own == name);
+            Some(table.indexes[part.groups().find(is_it)?] as usize)
+        })?;
+        let wanted: Vec<bool> = (0..groups.len()).map(|other| other == index).collect();
+        let row = groups.pick(&wanted, &vec![None; groups.len()]).ok()?.into_iter().next()?;
+        Some(format!("{}:{}", known.grouped.files[row.input].path.display(), row.line))
+    }
+
+    /// A name that is nearly that of a rival, and much rarer or never found in the same station.
+    fn misspelt<'d>(&'d self, name: &'d str) -> Option<Doubt<'d>> {
+        let (own, folded) = (self.ballots(name), fold(name));
+        let words = |name: &str| {
+            name.split(|letter: char| !letter.is_alphanumeric())
+                .map(fold)
+                .filter(|word| !word.is_empty())
+                .collect::<Vec<_>>()
+        };
+        let is_like = |other: &&String| {
+            let most = self.ballots(other);
+            if (most, other.as_str()) <= (own, name) || !self.stand_together(name, other) {
+                return false;
+            }
+            let (mine, theirs) = (words(name), words(other));
+            let only = |ones: &[String], others: &[String]| {
+                ones.iter().filter(|word| !others.contains(word)).cloned().collect::<Vec<_>>()
+            };
+            let (only_mine, only_theirs) = (only(&mine, &theirs), only(&theirs, &mine));
+            // Numbers and initials are there to tell two apart.
+            let tells = |words: &[String]| {
+                !words.is_empty() && words.iter().all(|word| word.chars().count() < 2 || has_digit(word))
+            };
+            if tells(&only_mine) && tells(&only_theirs) {
+                return false;
+            }
+            let length = folded.chars().count();
+            let is_part = !mine.is_empty() && (only_mine.is_empty() || only_theirs.is_empty());
+            let times = match distance(&folded, &fold(other)) {
+                1 if length > 3 => 20,
+                2 if length > 6 => 100,
+                _ if is_part && only_mine.is_empty() && only_theirs.is_empty() => 1,
+                _ if is_part && length > 3 && !self.asking.elects_lists() && self.contest.vote != super::Vote::List => {
+                    100
+                }
+                _ => return false,
+            };
+            own.saturating_mul(times) <= most
+                || (own <= 2 && 3 * own <= most)
+                || (own > 2 && self.never_meet(name, other))
+        };
+        let rivals = self.votes.keys().filter(|_| self.votes.len() <= MOST_COMPARED);
+        let meant = rivals.filter(is_like).max_by_key(|other| self.ballots(other))?;
+        Some(Doubt { name, why: say!("it is nearly “{meant}”"), meant: Some(meant), may_stand: true })
+    }
+
+    /// A value that is written as the other names are not, or found where they are not.
+    fn unlike<'d>(&'d self, name: &'d str) -> Option<Doubt<'d>> {
+        let is_by_law = self.asking.choices.kind != DraftKind::Custom;
+        let people = || self.votes.keys().filter(|other| *other != name && role(other).is_none());
+        let most_are = |fits: &dyn Fn(&str) -> bool| {
+            let (fitting, others): (Vec<_>, Vec<_>) = people().partition(|other| fits(other));
+            fitting.len() > others.len()
+                && fitting.iter().map(|other| self.ballots(other)).sum::<u64>() > self.ballots(name)
+        };
+        let is_capital = |name: &str| name.contains(char::is_uppercase);
+        let has_letters = |name: &str| name.contains(char::is_alphabetic);
+        let is_one_word = |name: &str| name.split_whitespace().count() == 1;
+        let is_of_people = is_by_law && !self.asking.elects_lists() && self.contest.vote != super::Vote::List;
+        let constituencies =
+            self.values.keys().map(|(_, constituency)| constituency).collect::<std::collections::BTreeSet<_>>().len();
+        let is_everywhere = self.votes[name].len() > 2.max(constituencies / 4)
+            || (self.votes[name].len() == constituencies && constituencies > 1);
+        let why = match role(name) {
+            Some("write-in") if is_by_law => say!("the law has no names written in"),
+            Some(_) => return None,
+            None if words::has(name, "doubtful") && (is_by_law || words::is(name, "doubtful")) => {
+                say!("it sounds like a spoilt ballot")
+            }
+            None if !has_letters(name) && most_are(&has_letters) => say!("it has no letters, unlike the other names"),
+            None if name.contains(char::is_lowercase) && !is_capital(name) && most_are(&is_capital) => {
+                say!("it has no capital letter, unlike the other names")
+            }
+            None if is_by_law && is_everywhere && most_are(&|other| self.votes[other].len() == 1) => {
+                say!("it is found in several constituencies, unlike the other names")
+            }
+            None if is_of_people
+                && is_one_word(name)
+                && people().count() > 1
+                && people().all(|other| !is_one_word(other)) =>
+            {
+                say!("it is a single word, unlike the other names")
+            }
+            None => return None,
+        };
+        Some(Doubt { name, why, meant: None, may_stand: true })
+    }
+}

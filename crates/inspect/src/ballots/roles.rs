@@ -1,0 +1,449 @@
+//! The roles of the columns, from the groups: whatever the station fixes is a place, and what varies within a station is on the ballot.
+//!
+//! A header settles what the groups leave open. Where it contradicts them, or two columns fit one role, a person is asked.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_columns::words::norm;
+use saylau_sheets::alike::fold;
+use saylau_tally::message::{Message, say};
+
+use super::table::{At, Column, NEARLY_ALL, Table};
+use super::words::{self, Hint, has_digit};
+use super::{Asking, Stop, lines, marks};
+use crate::DraftKind;
+
+/// So many ballots in one station do not all choose alike by chance.
+const MANY: u64 = 20;
+
+/// What the columns of a table are for, each by its place in the table.
+#[derive(Default)]
+pub(super) struct Roles {
+    /// The columns that name the station together, and one that has their values joined.
+    pub station: Vec<usize>,
+    pub stations: Option<usize>,
+    pub region: Option<usize>,
+    /// Those that may be the constituency.
+    pub places: Vec<usize>,
+    pub paper: Option<usize>,
+    /// The column of the round, and for each of its values whether it is the second.
+    pub round: Option<(usize, Vec<bool>)>,
+    pub choices: Vec<usize>,
+    /// For a column of candidates, that of their parties.
+    pub parties: BTreeMap<usize, usize>,
+    /// A column that says of some ballots that they are spoilt, and for each of its values whether it does.
+    pub status: Option<(usize, Vec<bool>)>,
+}
+
+impl Roles {
+    pub(super) fn of(table: &mut Table, asking: &Asking) -> Result<Self, Stop> {
+        let mut roles = Self { choices: marks::as_choices(table, asking.has_two_votes(), asking)?, ..Self::default() };
+        let is_marks =
+            |at: &usize| table.columns.iter().any(|column| matches!(&column.at, At::Marks(all) if all.contains(at)));
+        let is_filled =
+            |at: &usize| table.columns[*at].values.iter().any(|value| !value.is_empty()) || table.columns[*at].is_told;
+        let mut free: Vec<usize> = (0..table.file())
+            .filter(|at| !is_marks(at) && is_filled(at) && !table.columns[*at].values.is_empty())
+            .collect();
+        for column in table.columns.iter_mut().filter(|column| !column.is_told && matches!(column.at, At::Cell(_))) {
+            // A question may be the header of its answers.
+            if asking.choices.answers() && column.hint != Some(Hint::Status) && are_answers(column) {
+                column.hint = Some(Hint::Choice);
+            }
+        }
+        roles.find_places(table, &mut free, asking)?;
+        roles.find_choices(table, &mut free, asking)?;
+        roles.find_status(table, &mut free);
+        roles.find_round(table, &mut free, asking)?;
+        roles.find_paper(table, &free, asking)?;
+        let file = table.file();
+        roles.places.extend(free.into_iter().filter(|at| !table.columns[*at].is_told));
+        roles.places.extend(
+            [file, file + 1].into_iter().filter(|at| table.columns[*at].varies() || table.columns[*at].is_told),
+        );
+        Ok(roles)
+    }
+
+    /// Finds the station and the region, and takes all places out of the `free` columns.
+    fn find_places(&mut self, table: &mut Table, free: &mut Vec<usize>, asking: &Asking) -> Result<(), Stop> {
+        let all: Vec<usize> = free.iter().copied().chain([table.file(), table.file() + 1]).collect();
+        let columns = &table.columns;
+        let finest = |found: &mut dyn Iterator<Item = &usize>| {
+            found.copied().max_by_key(|at| (columns[*at].values.len(), std::cmp::Reverse(*at)))
+        };
+        let hinted = |hint: Hint| {
+            let told = all.iter().filter(|at| columns[**at].hint == Some(hint) && columns[**at].is_told);
+            let headed = all.iter().filter(|at| columns[**at].hint == Some(hint) && !columns[**at].values.is_empty());
+            finest(&mut told.clone()).or_else(|| finest(&mut headed.clone()))
+        };
+        let told: Vec<usize> =
+            all.iter().copied().filter(|at| columns[*at].is_told && columns[*at].hint == Some(Hint::Station)).collect();
+        let may_be = |at: &&usize| {
+            let column = &columns[**at];
+            let is_open = column.hint.is_none_or(|hint| matches!(hint, Hint::RowNumber | Hint::Number | Hint::Place));
+            let is_last = self.choices.is_empty() && free.len() == 1;
+            is_open
+                && !column.is_told
+                && !is_last
+                && column.varies()
+                && column.is_coded()
+                && rounds(column).is_none()
+                && !is_chosen(column, asking)
+        };
+        let station = hinted(Hint::Station).or_else(|| finest(&mut free.iter().filter(may_be)));
+        self.region = hinted(Hint::Region);
+        self.station = if told.is_empty() { station.into_iter().collect() } else { told };
+        let is_headed =
+            |at: &usize| columns[*at].hint.is_some_and(Hint::is_place) && columns[*at].hint != Some(Hint::Station);
+        if let Some(station) = station.filter(|station| !columns[*station].is_told) {
+            // Stations may be numbered anew in each region.
+            let mut above: Vec<usize> = all
+                .iter()
+                .copied()
+                .filter(|at| is_headed(at) && *at != station && !table.fixes(station, *at))
+                .collect();
+            above.retain(|at| {
+                !columns[*at].values.contains(&String::new())
+                    && (columns[*at].is_told || !is_chosen(&columns[*at], asking))
+            });
+            above.sort_by_key(|at| columns[*at].values.len());
+            self.station.splice(0..0, above);
+        }
+        let headed: Vec<usize> = free
+            .iter()
+            .copied()
+            .filter(|at| is_headed(at) && (columns[*at].is_told || !is_chosen(&columns[*at], asking)))
+            .collect();
+        self.stations = (!self.station.is_empty()).then(|| table.join(&self.station));
+        let stays = |at: &usize| {
+            matches!(
+                table.columns[*at].hint,
+                Some(Hint::Choice | Hint::Party | Hint::Paper | Hint::Round | Hint::Status)
+            )
+        };
+        let is_fixed = |at: &usize| self.stations.is_some_and(|stations| table.fixes(stations, *at));
+        let is_place = |at: &mut usize| {
+            self.station.contains(at)
+                || headed.contains(at)
+                || (!stays(at) && !is_chosen(&table.columns[*at], asking) && is_fixed(at))
+        };
+        self.places = free.extract_if(.., is_place).filter(|at| table.columns[*at].hint != Some(Hint::Aside)).collect();
+        let may_be_region = |at: &usize| {
+            let column = &table.columns[*at];
+            column.hint.is_none() && column.varies() && !column.is_coded() && !self.station.contains(at)
+        };
+        self.region = self.region.or_else(|| {
+            self.places.iter().copied().filter(may_be_region).min_by_key(|at| table.columns[*at].values.len())
+        });
+        match free
+            .iter()
+            .find(|at| table.columns[**at].hint == Some(Hint::Choice) && !table.columns[**at].is_told && is_fixed(at))
+        {
+            Some(&fixed)
+                if self.is_large(table) && free.iter().any(|at| !is_fixed(at) && table.columns[*at].hint.is_none()) =>
+            {
+                let question = say!(
+                    "“{}” is headed as the choice, but it is the same on all ballots of a station. Which column holds the choice?",
+                    table.columns[fixed].called()
+                );
+                Err(asking.unclear(question, options(table, "choice", free)))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    fn is_large(&self, table: &Table) -> bool {
+        self.stations.is_some_and(|at| table.columns[at].ballots.iter().any(|ballots| *ballots >= MANY))
+    }
+
+    /// Finds the columns of choices, and what stands beside them.
+    fn find_choices(&mut self, table: &Table, free: &mut Vec<usize>, asking: &Asking) -> Result<(), Stop> {
+        let column = |at: &usize| &table.columns[*at];
+        let is_open = |at: &usize| {
+            !column(at).is_told && column(at).hint.is_none_or(|hint| hint.is_place() || hint == Hint::RowNumber)
+        };
+        let told: Vec<usize> =
+            free.iter().copied().filter(|at| column(at).is_told && column(at).hint == Some(Hint::Choice)).collect();
+        let is_settled = !(told.is_empty() && self.choices.is_empty());
+        self.choices.extend(told);
+        let is_headed = |at: &usize| matches!(column(at).hint, Some(Hint::Choice | Hint::Party));
+        let is_likely = |at: &usize| is_headed(at) || (is_open(at) && is_chosen(column(at), asking));
+        let is_possible = |at: &usize| {
+            is_likely(at)
+                || (is_open(at) && column(at).varies() && !column(at).is_coded() && rounds(column(at)).is_none())
+        };
+        let mut found: Vec<usize> =
+            free.iter().copied().filter(|at| is_possible(at) && !self.choices.contains(at)).collect();
+        // Of two columns that fix each other, the choice is the one that is headed so, or holds names and not their numbers.
+        let merit = |at: &usize| {
+            (column(at).hint == Some(Hint::Choice), !column(at).is_coded(), is_likely(at), column(at).values.len())
+        };
+        let fixes = |one: &usize, other: &usize| {
+            column(other).varies() && table.fixed_by(*one, *other, Some(&column(one).names())) >= NEARLY_ALL
+        };
+        let owner = |at: &usize| {
+            let owns = |one: &&usize| {
+                *one != at
+                    && fixes(one, at)
+                    && (self.choices.contains(one) || !fixes(at, one) || merit(one) > merit(at))
+            };
+            // A column that is headed as the choice belongs to no town, however few ballots that has.
+            self.choices.iter().chain(found.iter().filter(|one| is_likely(one) || !is_likely(at))).find(owns).copied()
+        };
+        let beside: Vec<(usize, usize)> = found.iter().filter_map(|at| Some((*at, owner(at)?))).collect();
+        found.retain(|at| {
+            beside.iter().all(|(other, _)| other != at) && (column(at).hint != Some(Hint::Party) || !column(at).is_told)
+        });
+        if !is_settled {
+            let is_paper = |at: &usize| {
+                column(at).varies()
+                    && (column(at).hint == Some(Hint::Paper)
+                        || beside.iter().any(|(other, _)| other == at && column(at).hint.is_none()))
+            };
+            self.choices = pick(table, &found, &is_likely, free.iter().any(is_paper), asking).ok_or_else(|| {
+                let offered = if found.is_empty() { &*free } else { &found };
+                if offered.is_empty() {
+                    Stop::NoBallots
+                } else {
+                    asking.unclear(say!("Which column holds the choice?"), options(table, "choice", offered))
+                }
+            })?;
+        }
+        free.retain(|at| !self.choices.contains(at));
+        let is_party = |at: &usize| column(at).hint == Some(Hint::Party);
+        for (at, of) in beside.into_iter().filter(|(at, _)| is_party(at)) {
+            let Some(place) = self.choices.iter().position(|choice| *choice == of) else { continue };
+            if asking.elects_lists() && !is_settled {
+                self.choices[place] = at;
+            } else {
+                self.parties.insert(of, at);
+            }
+            free.retain(|other| *other != at);
+        }
+        match free.iter().find(|at| is_party(at) && column(at).is_told) {
+            Some(at) => Err(asking.refuse(say!("`--column party={}`: no column of candidates has each of them with one party there; for the vote for a list, write choice=", column(at).option()))),
+            None => Ok(()),
+        }
+    }
+
+    /// Finds a column that says which ballots are spoilt, whatever is marked on them.
+    fn find_status(&mut self, table: &Table, free: &mut Vec<usize>) {
+        let status = |at: &usize| {
+            let column = &table.columns[*at];
+            let is_headed = column.hint == Some(Hint::Status);
+            // Yes under `Spoilt` is no under `Valid`.
+            let spoils = words::has(&column.header, "spoilt");
+            let is_spoilt = |(value, spoilt): (&String, &Option<words::Spoilt>)| match words::is_marked(value)
+                .filter(|_| is_headed && !value.is_empty())
+            {
+                Some(is_yes) => {
+                    is_yes == spoils
+                        && !norm(&column.header).contains("status")
+                        && !column.header.to_lowercase().contains("статус")
+                }
+                None => *spoilt == Some(words::Spoilt::Invalid),
+            };
+            let spoilt: Vec<bool> = column.values.iter().zip(&column.spoilt).map(is_spoilt).collect();
+            (is_headed && spoilt.contains(&true)).then_some((*at, spoilt))
+        };
+        self.status = free.iter().find_map(status);
+        free.retain(|at| self.status.as_ref().is_none_or(|(status, _)| status != at));
+    }
+
+    /// Finds the column of the round: it is headed so, or it numbers or dates two rounds, the second of which has two of the names.
+    fn find_round(&mut self, table: &Table, free: &mut Vec<usize>, asking: &Asking) -> Result<(), Stop> {
+        if let Some(&at) = free.iter().find(|at| table.columns[**at].hint == Some(Hint::Round)) {
+            let column = &table.columns[at];
+            let odd = || say!("“{}” is headed as the round, and does not hold 1 and 2. What is it?", column.called());
+            let way_out = || {
+                say!(
+                    "\n  --column contest={at}    each value is a contest of its own\n  --column none={at}    nothing to count by",
+                    at = column.option()
+                )
+            };
+            self.round = Some((at, rounds(column).ok_or_else(|| asking.unclear(odd(), way_out()))?));
+        } else {
+            let is_open = |at: &&usize| table.columns[**at].values.len() == 2 && !table.columns[**at].is_told;
+            let fits = |at: &usize| {
+                Some((*at, rounds(&table.columns[*at]).filter(|second| self.is_runoff(table, *at, second))?))
+            };
+            self.round = free.iter().filter(is_open).find_map(fits);
+        }
+        free.retain(|at| self.round.as_ref().is_none_or(|(round, _)| round != at));
+        Ok(())
+    }
+
+    /// Whether the ballots with a `second` value choose between two names in every station, and the others among more.
+    pub(super) fn is_runoff(&self, table: &Table, at: usize, second: &[bool]) -> bool {
+        let Some(choice) = self.choices.first().map(|at| &table.columns[*at]) else { return false };
+        let (is_name, mut names, mut ballots) = (choice.names(), BTreeMap::<_, BTreeSet<usize>>::new(), 0);
+        for group in table.groups().filter(|group| is_name[choice.code(*group)]) {
+            let (is_second, station) =
+                (second[table.columns[at].code(group)], self.stations.map(|at| table.columns[at].code(group)));
+            names.entry((is_second, station)).or_default().insert(choice.code(group));
+            ballots += if is_second { table.ballots[group] } else { 0 };
+        }
+        let most = |wanted: bool| {
+            names.iter().filter(|((is_second, _), _)| *is_second == wanted).map(|(_, names)| names.len()).max()
+        };
+        let votes_again =
+            |(is_second, station): &(bool, Option<usize>)| !is_second || names.contains_key(&(false, *station));
+        ballots >= MANY && most(true) == Some(2) && most(false) > Some(2) && names.keys().all(votes_again)
+    }
+
+    /// Finds the column that says which ballot paper or question a row is.
+    fn find_paper(&mut self, table: &Table, free: &[usize], asking: &Asking) -> Result<(), Stop> {
+        let column = |at: &usize| &table.columns[*at];
+        let names = |choice: &usize| column(choice).names();
+        let has_own_names = |at: &usize| {
+            self.choices.iter().all(|choice| table.fixed_by(*choice, *at, Some(&names(choice))) >= NEARLY_ALL)
+        };
+        let is_by_law = asking.choices.kind != DraftKind::Custom && !asking.choices.answers();
+        let headed: Vec<usize> = free.iter().copied().filter(|at| column(at).hint == Some(Hint::Paper)).collect();
+        let told: Vec<usize> = headed.iter().copied().filter(|at| column(at).is_told).collect();
+        // `Ballot type` may also say postal or in person.
+        let varying: Vec<usize> =
+            headed.iter().copied().filter(|at| column(at).varies() && (!is_by_law || has_own_names(at))).collect();
+        let found = [told, varying].into_iter().find(|found| !found.is_empty()).unwrap_or_default();
+        self.paper = match found[..] {
+            [only] => Some(only),
+            [] => None,
+            _ => {
+                let finest = found.iter().copied().find(|one| found.iter().all(|other| table.fixes(*one, *other)));
+                Some(finest.ok_or_else(|| {
+                    asking.unclear(
+                        say!("Which column says which contest a ballot is of?"),
+                        options(table, "contest", &found),
+                    )
+                })?)
+            }
+        };
+        let mut open =
+            free.iter().filter(|at| column(at).hint.is_none() && column(at).varies() && self.paper.is_none());
+        if asking.choices.answers() {
+            if let Some(at) = open.find(|at| !column(at).is_coded() || self.is_balanced(table, **at)) {
+                let question = say!("Does “{}” say which question a ballot answers?", column(at).called());
+                return Err(asking.unclear(question, say!("\n  --column contest={at}    each value is a contest of its own\n  --column none={at}    nothing to count by", at = column(at).option())));
+            }
+        } else if self.stations.is_some() || !asking.has_constituencies() {
+            self.paper =
+                self.paper.or(open.find(|at| has_own_names(at) && self.has_several_names(table, **at)).copied());
+        }
+        self.paper = self.paper.or(headed.first().copied().filter(|at| !column(at).varies()));
+        Ok(())
+    }
+
+    /// Whether some value of a column goes with several names in one station: a party has one candidate there.
+    fn has_several_names(&self, table: &Table, at: usize) -> bool {
+        let Some(choice) = self.choices.first().map(|at| &table.columns[*at]) else { return false };
+        let (is_name, mut first) = (choice.names(), BTreeMap::new());
+        let mut several = BTreeSet::new();
+        for group in table.groups().filter(|group| is_name[choice.code(*group)]) {
+            let key = (table.columns[at].code(group), self.stations.map(|at| table.columns[at].code(group)));
+            if *first.entry(key).or_insert(choice.code(group)) != choice.code(group) {
+                several.insert(key.0);
+            }
+        }
+        several.len() > 1
+    }
+
+    /// Whether each value has as many ballots as every other, as each question has.
+    fn is_balanced(&self, table: &Table, at: usize) -> bool {
+        self.is_large(table) && table.columns[at].ballots.windows(2).all(|pair| pair[0] == pair[1])
+    }
+}
+
+/// The columns of choices among those that may be; nothing where that is open.
+fn pick(
+    table: &Table,
+    found: &[usize],
+    is_likely: &dyn Fn(&usize) -> bool,
+    has_papers: bool,
+    asking: &Asking,
+) -> Option<Vec<usize>> {
+    let only = |fits: &dyn Fn(&usize) -> bool| found.iter().copied().filter(fits).collect::<Vec<_>>();
+    let hinted = |hint: Hint| only(&|at| table.columns[*at].hint == Some(hint));
+    let varying = only(&|at| table.columns[*at].varies());
+    let likely = only(&|at| is_likely(at) && (table.columns[*at].varies() || varying.is_empty()));
+    let (candidates, parties) = (hinted(Hint::Choice), hinted(Hint::Party));
+    let tried = match asking.choices.kind {
+        // A further column of names may be a further contest: only a header says that it is not.
+        DraftKind::Custom if found.len() > likely.len() && candidates.len() != 1 => {
+            return (found.len() == 1).then(|| found.to_vec());
+        }
+        DraftKind::Custom
+            if candidates.len() == 1
+                && !asking.insists
+                && !table.columns[candidates[0]].header.is_empty()
+                && parties.is_empty() =>
+        {
+            return Some(candidates);
+        }
+        DraftKind::Custom | DraftKind::Referendum => return Some(likely).filter(|likely| !likely.is_empty()),
+        _ if asking.has_two_votes() => {
+            // Under unknown headers, a further column of several names is the other vote; the contests show whether that fits.
+            let is_vote = |at: &usize| likely.contains(at) || table.columns[*at].values.len() > 2;
+            let both = varying.len() == 2
+                && varying.iter().all(is_vote)
+                && asking.choices.kind == DraftKind::Majilis
+                && !has_papers;
+            let found = if both || (likely.is_empty() && varying.len() == 1) { varying } else { likely };
+            return matches!(found.len(), 1 | 2).then_some(found);
+        }
+        _ if asking.elects_lists() => [parties, likely, varying],
+        _ => [candidates, likely, varying],
+    };
+    tried.into_iter().find(|found| !found.is_empty()).filter(|found| found.len() == 1)
+}
+
+/// Whether a column holds something that only a choice can be: a spoilt ballot in words, a vote against all, a name from the list of candidates.
+fn is_chosen(column: &Column, asking: &Asking) -> bool {
+    let is_word = |(value, is_name): (&String, bool)| !is_name && value.contains(char::is_alphabetic);
+    column.values.iter().zip(column.names()).any(is_word)
+        || (column.hint.is_none()
+            && column.mostly(|_, value| {
+                !asking.listed.is_empty() && !has_digit(value) && asking.listed.contains(&fold(value))
+            }))
+}
+
+fn are_answers(column: &Column) -> bool {
+    column.values.len() < 20
+        && column.mostly(|code, value| words::answer(value).is_some() || column.spoilt[code].is_some())
+}
+
+/// For each value of a column whether it names the second round; nothing where they are neither rounds nor two days.
+fn rounds(column: &Column) -> Option<Vec<bool>> {
+    let day = |value: &String| {
+        let parts: Vec<u32> = value.split(['-', '.', '/']).map(|part| part.parse().ok()).collect::<Option<_>>()?;
+        match parts[..] {
+            [year, month, day] | [day, month, year] if year > 1900 => Some((year, month, day)),
+            _ => None,
+        }
+    };
+    match &column.values[..] {
+        [one, other] if day(one).is_some() && day(other).is_some() => {
+            Some(vec![day(one) > day(other), day(other) > day(one)])
+        }
+        values if values.len() < 5 => values.iter().map(|value| words::is_second(value)).collect(),
+        _ => None,
+    }
+}
+
+/// A line for each column, with the option that gives it a role.
+pub(super) fn options(table: &Table, role: &str, columns: &[usize]) -> Message {
+    lines(columns.iter().map(|at| {
+        let column = &table.columns[*at];
+        let values = column
+            .values
+            .iter()
+            .filter(|value| !value.is_empty())
+            .take(3)
+            .map(|value| crate::draft::options::visible(value));
+        Message::same(format!(
+            "--column {role}={}    {}: {}",
+            column.option(),
+            column.called(),
+            values.collect::<Vec<_>>().join(", ")
+        ))
+    }))
+}

@@ -1,0 +1,236 @@
+//! What headers and cells of ballot files say. They are the second witness: the groups are the first.
+
+use std::sync::LazyLock;
+
+use saylau_columns::headers::{self, Says};
+use saylau_columns::words::{self, Word, norm};
+use saylau_tally::count::Account;
+
+/// A line of `words.txt`.
+struct Line {
+    meaning: &'static str,
+    phrases: Vec<&'static str>,
+    /// Each phrase as it is looked for in a text that has a space at both ends.
+    sought: Vec<String>,
+}
+
+static LINES: LazyLock<Vec<Line>> = LazyLock::new(|| {
+    let lines = include_str!("words.txt").lines().filter(|line| !line.starts_with('#'));
+    let line = |(meaning, phrases): (&'static str, &'static str)| {
+        let sought = |phrase: &str| format!(" {}{}", norm(phrase), if phrase.ends_with('*') { "" } else { " " });
+        Line { meaning, phrases: phrases.split(", ").collect(), sought: phrases.split(", ").map(sought).collect() }
+    };
+    lines.filter_map(|line| line.split_once(" = ")).map(line).collect()
+});
+
+/// The meanings of the lines that have a phrase of this text, in their order.
+fn meanings(text: &str) -> impl Iterator<Item = &'static str> {
+    let said = format!(" {} ", norm(text));
+    LINES.iter().filter(move |line| line.sought.iter().any(|phrase| said.contains(phrase))).map(|line| line.meaning)
+}
+
+/// Whether a phrase of this meaning stands in a text.
+pub(super) fn has(text: &str, meaning: &str) -> bool {
+    meanings(text).any(|found| found == meaning)
+}
+
+/// Whether the whole text is one.
+pub(super) fn is(text: &str, meaning: &str) -> bool {
+    let lower = text.to_lowercase();
+    LINES.iter().any(|line| line.meaning == meaning && line.phrases.contains(&lower.as_str()))
+}
+
+/// What a column is for, as its header or a person says.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Hint {
+    /// The number of the ballot.
+    Number,
+    /// A number of which nothing says what it numbers.
+    RowNumber,
+    Station,
+    Region,
+    Constituency,
+    /// Any other area.
+    Place,
+    /// Which ballot paper or question a row is.
+    Paper,
+    Round,
+    Choice,
+    Party,
+    /// The marks for one candidate.
+    Marks,
+    /// Whether the ballot is valid.
+    Status,
+    /// A preference, or whether a row is a mark at all: such rows are no ballots.
+    Rank,
+    /// Nothing to count.
+    Aside,
+}
+
+impl Hint {
+    /// The roles that `--column` can give.
+    pub(super) const ROLES: [(&str, Self); 11] = [
+        ("ballot", Self::Number),
+        ("station", Self::Station),
+        ("region", Self::Region),
+        ("constituency", Self::Constituency),
+        ("place", Self::Place),
+        ("contest", Self::Paper),
+        ("round", Self::Round),
+        ("choice", Self::Choice),
+        ("party", Self::Party),
+        ("option", Self::Marks),
+        ("none", Self::Aside),
+    ];
+
+    pub(super) fn of(header: &str) -> Option<Self> {
+        let named = |meaning: &str| {
+            Some(match meaning {
+                "rank" => Self::Rank,
+                "number" => Self::Number,
+                "row-number" => Self::RowNumber,
+                "paper" => Self::Paper,
+                "status" => Self::Status,
+                "aside" => Self::Aside,
+                "round" | "station" | "party" | "choice" | "constituency" | "region" => {
+                    Self::ROLES.iter().find(|(name, _)| *name == meaning)?.1
+                }
+                _ => return None,
+            })
+        };
+        let ours = meanings(header).find_map(named);
+        let of_tables = || {
+            Some(match headers::read(header)? {
+                Says::Station => Self::Station,
+                Says::Region => Self::Region,
+                Says::Constituency => Self::Constituency,
+                Says::Place => Self::Place,
+                Says::Ballot => Self::Number,
+                Says::Contest => Self::Paper,
+                Says::Choice => Self::Choice,
+                Says::Party => Self::Party,
+                Says::RowNumber | Says::Code => Self::RowNumber,
+                Says::Day | Says::Beside | Says::VotesInOneWay => Self::Aside,
+                _ => return None,
+            })
+        };
+        // `District no.` is a place.
+        ours.filter(|hint| *hint != Self::RowNumber).or_else(of_tables).or(ours)
+    }
+
+    pub(super) fn is_place(self) -> bool {
+        matches!(self, Self::Station | Self::Region | Self::Constituency | Self::Place)
+    }
+}
+
+/// Whether numbers under this header count something, so that a row is more than one ballot.
+pub(super) fn counts(header: &str) -> bool {
+    let says = headers::read(header);
+    matches!(says, Some(Says::Votes | Says::VotesInOneWay | Says::Account(_) | Says::Part(_) | Says::Ballots))
+        || Word::Weight.heads(header)
+        || words::ends_in_votes(header)
+}
+
+/// A ballot that chooses nobody.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Spoilt {
+    Blank,
+    Invalid,
+    Overvoted,
+}
+
+impl Spoilt {
+    /// What a cell says, where it is one of the usual words for that.
+    pub(super) fn of(cell: &str) -> Option<Self> {
+        if cell.is_empty() || is(cell, "blank") {
+            return Some(Self::Blank);
+        }
+        // A surname may begin like a word for ballots without a choice.
+        let is_name = || {
+            words::account(cell).is_none() && cell.split_whitespace().all(|word| word.starts_with(char::is_uppercase))
+        };
+        let of_protocols = match headers::read(cell) {
+            Some(Says::Account(account) | Says::Part(account)) if !is_name() && !Word::Refusal.is(cell) => {
+                Some(account)
+            }
+            _ => None,
+        };
+        match (of_protocols, saylau_cvr::words::mark(cell)) {
+            (Some(Account::Overvoted), _) | (_, Some("overvoted")) => Some(Self::Overvoted),
+            (Some(Account::Invalid), _) | (_, Some("invalid")) => Some(Self::Invalid),
+            _ if has(cell, "spoilt") => Some(Self::Invalid),
+            (Some(Account::Blank), _) => Some(Self::Blank),
+            // A number or a sign may be a candidate's.
+            (_, Some(_)) if cell.contains(char::is_alphabetic) && !cell.contains('/') => Some(Self::Blank),
+            _ => None,
+        }
+    }
+
+    /// Its key in `[source.marks]`.
+    pub(crate) fn key(self) -> &'static str {
+        match self {
+            Self::Blank => "blank",
+            Self::Invalid => "invalid",
+            Self::Overvoted => "overvoted",
+        }
+    }
+}
+
+/// Whether a cell in the column of a candidate is a mark; nothing where it is something else.
+pub(super) fn is_marked(cell: &str) -> Option<bool> {
+    if cell.is_empty() || is(cell, "unmarked") { Some(false) } else { is(cell, "marked").then_some(true) }
+}
+
+/// Whether a cell answers yes; nothing where it is no answer.
+pub(super) fn answer(cell: &str) -> Option<bool> {
+    match crate::draft::options::role(cell) {
+        Some("yes") => Some(true),
+        Some("no") => Some(false),
+        _ => Word::Refusal.is(cell).then_some(false),
+    }
+}
+
+/// Whether a cell names the second round; nothing where it names neither.
+pub(super) fn is_second(cell: &str) -> Option<bool> {
+    match (has(cell, "first"), has(cell, "second")) {
+        (true, false) => Some(false),
+        (false, true) => Some(true),
+        _ => None,
+    }
+}
+
+pub(super) fn has_digit(text: &str) -> bool {
+    text.bytes().any(|byte| byte.is_ascii_digit())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_header_is_known_by_its_most_telling_word() {
+        for (header, hint) in [
+            ("№ бюллетеня", Hint::Number),
+            ("Вид бюллетеня", Hint::Paper),
+            ("Кандидат по округу", Hint::Choice),
+            ("Партия кандидата", Hint::Party),
+            ("Сайлау учаскесі", Hint::Station),
+            ("District no.", Hint::Place),
+            ("Vote method", Hint::Aside),
+        ] {
+            assert_eq!(Hint::of(header), Some(hint), "{header}");
+        }
+    }
+
+    #[test]
+    fn a_phrase_for_a_spoilt_ballot_is_told_from_a_name() {
+        for cell in ["Недействительный Бюллетень", "признан недействительным", "SPOILT BALLOT", "Жарамсыз бюллетень"]
+        {
+            assert_eq!(Spoilt::of(cell), Some(Spoilt::Invalid), "{cell}");
+        }
+        for cell in ["Пустовалов И.", "Anna Blank", "Против всех", "7", "Свободные избиратели"]
+        {
+            assert_eq!(Spoilt::of(cell), None, "{cell}");
+        }
+    }
+}
