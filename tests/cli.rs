@@ -435,9 +435,14 @@ fn an_example_is_written_once_and_the_commands_that_name_it_work() {
         let mut command = Command::new(env!("CARGO_BIN_EXE_saylau"));
         Run::from(command.args(line.split(' ').skip(1)).current_dir(scratch.path()).output().unwrap())
     };
-    for (example, command) in
-        [("saylau example", "certify"), ("saylau example vote", "vote"), ("saylau example procedure", "procedure")]
-    {
+    for (example, command) in [
+        ("saylau example president", "certify"),
+        ("saylau example", "certify"),
+        ("saylau example majilis", "certify"),
+        ("saylau example senate", "certify"),
+        ("saylau example vote", "vote"),
+        ("saylau example procedure", "procedure"),
+    ] {
         let written = typed(example);
         let next = written.stdout.lines().find_map(|line| line.strip_prefix("Then: ")).unwrap();
         let help = typed(&format!("saylau {command} --help")).stdout;

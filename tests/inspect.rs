@@ -168,7 +168,7 @@ fn an_election_is_drafted_as_the_figures_of_its_table_prove_it() {
 }
 
 #[test]
-fn files_of_one_constituency_elect_once_where_the_advice_of_the_draft_is_followed() {
+fn files_of_one_constituency_elect_once() {
     let scratch = tempfile::tempdir().unwrap();
     let files = [("1", "Ann\n1001,Ann\n1002,Ben"), ("2", "Ben\n2001,Ben\n2002,Ben"), ("3", "Ann\n3001,Ann\n3002,Ann")];
     let paths = files.map(|(number, ballots)| {
@@ -186,10 +186,7 @@ fn files_of_one_constituency_elect_once_where_the_advice_of_the_draft_is_followe
             .chain([folder.as_os_str()]),
     );
     assert_eq!(run.code, Some(0), "{}", run.stderr);
-    assert!(run.stdout.contains("whether all stations are in one constituency"), "{}", run.stdout);
-    let toml = fs::read_to_string(folder.join("election.toml")).unwrap();
-    let line = toml.lines().find(|line| line.contains("take away the first #")).unwrap();
-    fs::write(folder.join("election.toml"), toml.replace(line, line.strip_prefix("# ").unwrap())).unwrap();
+    assert!(run.stdout.contains("all ballots are taken to be of one"), "{}", run.stdout);
     let run = certify(&folder, &scratch.path().join("out"), &[]);
     assert_eq!(run.code, Some(0), "{}", run.stderr);
     assert!(run.stdout.contains("Ann is elected") && run.stdout.contains("Ann: 5"), "{}", run.stdout);

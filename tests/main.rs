@@ -4,6 +4,7 @@
 #![allow(clippy::unwrap_used)]
 
 mod audit;
+mod ballots;
 mod calendar;
 mod chambers;
 mod cli;

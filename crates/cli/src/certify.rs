@@ -26,8 +26,7 @@ use crate::runoff;
 
 const EXAMPLE: &str = "\
 Example, with the files that `saylau example president` and `saylau example` write:
-  saylau certify president/ballots.csv --kind president --date 1999-01-10 \\
-      --out result
+  saylau certify president/ballots.csv --kind president --date 1999-01-10
   saylau certify president/ballots.csv --kind president --date 1999-01-10 \\
       --second-round president/second.csv --second-date 1999-01-24
   saylau certify majilis-2004 --out result

@@ -186,7 +186,8 @@ pub(crate) fn is_answer(cell: &str) -> bool {
 }
 
 /// Whether a cell says that somebody did not choose.
-pub(crate) fn is_abstention(cell: &str) -> bool {
+#[doc(hidden)]
+pub fn is_abstention(cell: &str) -> bool {
     let letters = letters(cell);
     list_words("abstention").any(|word| word == letters)
 }

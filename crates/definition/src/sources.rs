@@ -91,6 +91,8 @@ pub struct SourceSettings {
 pub struct BallotRules {
     /// Whether spaces around a cell are no part of it.
     pub trim: bool,
+    /// Whether a ballot with an empty cell for its number counts.
+    pub number_optional: bool,
     /// The columns in each of whose values the ballot numbers begin anew.
     pub within: Vec<Spanned<ColumnName>>,
 }

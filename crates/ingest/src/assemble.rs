@@ -167,6 +167,9 @@ impl Work<'_> {
                     .text("ballot", String::from_utf8_lossy(&ballot.number))
                     .text("first", self.place_text(same[0].2.origin));
                 self.refuse(&[ballot.origin], (*contest, &station), &reason);
+                if let Some(place) = self.assembled.findings.last_mut().and_then(|finding| finding.place.as_mut()) {
+                    place.column = ballot.column;
+                }
             }
         }
         Ok(())

@@ -2,8 +2,9 @@
 //! station belongs.
 
 use std::borrow::Cow;
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::collections::{BTreeMap, HashSet};
 
+use rustc_hash::FxHashMap;
 use saylau_tally::election::{BallotOption, Contest};
 use saylau_tally::finding::Code;
 use saylau_tally::mapping::Meaning;
@@ -25,15 +26,15 @@ pub(crate) struct Scope<'a> {
     pub file: &'a ElectionFile,
     /// The register of stations, where there is one.
     pub register: Option<&'a Register>,
-    contests: HashMap<&'a str, usize>,
+    contests: FxHashMap<&'a str, usize>,
     /// For each contest, the position of each listed constituency.
-    constituencies: Vec<HashMap<&'a str, usize>>,
+    constituencies: Vec<FxHashMap<&'a str, usize>>,
     /// For each contest, every option on any of its ballot papers.
-    options: Vec<HashMap<&'a str, &'a Id>>,
+    options: Vec<FxHashMap<&'a str, &'a Id>>,
     /// For each contest, the place of each option on the ballot paper that constituencies share.
-    shared: Vec<HashMap<&'a str, usize>>,
+    shared: Vec<FxHashMap<&'a str, usize>>,
     /// For each contest and constituency with a ballot paper of its own, the place of each option on it.
-    own: Vec<BTreeMap<usize, HashMap<&'a str, usize>>>,
+    own: Vec<BTreeMap<usize, FxHashMap<&'a str, usize>>>,
     regions: Option<HashSet<&'a str>>,
 }
 
@@ -119,12 +120,12 @@ impl<'a> Scope<'a> {
 }
 
 /// The place of each option on a ballot paper.
-fn places(options: &[BallotOption]) -> HashMap<&str, usize> {
+fn places(options: &[BallotOption]) -> FxHashMap<&str, usize> {
     options.iter().enumerate().map(|(place, option)| (option.id.as_str(), place)).collect()
 }
 
 /// The places on the ballot papers that one constituency alone has.
-fn own_places<'a>(contest: &'a Contest, settings: &ContestSettings) -> BTreeMap<usize, HashMap<&'a str, usize>> {
+fn own_places<'a>(contest: &'a Contest, settings: &ContestSettings) -> BTreeMap<usize, FxHashMap<&'a str, usize>> {
     if settings.constituencies == Constituencies::AsFound {
         return BTreeMap::new();
     }

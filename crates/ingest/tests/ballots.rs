@@ -182,7 +182,7 @@ fn no_mark_is_blank_one_is_a_vote_and_more_are_too_many() {
     let csv = "ballot,station,a,b,c\n1,1,1,0,0\n2,1,,x,\n3,2,0,0,X\n4,2,0,0,0\n5,2,1,1,0\n6,2,1,2,0\n1,2,0,1,0\n";
     let loaded = marks("columns = { ballot = \"ballot\", station = \"station\" }", csv);
     assert_eq!((votes(&loaded), rows(&loaded, "b.csv")), (vec![1, 1, 1], (7, 5, 2)));
-    assert_eq!(findings(&loaded), [("mark-unknown", 7, 7), ("ballot-repeated", 8, 0)]);
+    assert_eq!(findings(&loaded), [("mark-unknown", 7, 7), ("ballot-repeated", 8, 1)]);
     let accounts = [Account::InBoxes, Account::Invalid, Account::Blank, Account::Overvoted];
     assert_eq!(accounts.map(|one| account(&loaded, one)), [5, 2, 1, 1]);
 }

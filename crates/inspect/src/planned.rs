@@ -34,14 +34,14 @@ pub fn planned_tally(
 ) -> Result<Planned<Tally>, TallyError> {
     let copies = tempfile::tempdir().map_err(|error| explain(&env::temp_dir().display().to_string(), error))?;
     let paths = alone(paths)?.iter().map(|path| kept(path, &copies)).collect::<Result<Vec<_>, _>>()?;
-    match plan(&paths, &InspectOptions { max_bytes: options.max_bytes, ..*look }, choices, hints, options)? {
-        Some(plan) => Ok(Planned::Ballots(Box::new(plan.keeping(copies)))),
-        None => {
-            // What is decided changes no sum of a table.
-            let choices = DraftChoices { kind: crate::DraftKind::Custom, rule: None, ..choices.clone() };
-            read(&paths, look, &choices, options, false).map(Planned::Other)
-        }
+    if let Some(plan) =
+        plan(&paths, &InspectOptions { max_bytes: options.max_bytes, ..*look }, choices, hints, options)?
+    {
+        return Ok(Planned::Ballots(Box::new(plan.keeping(copies))));
     }
+    // What is decided changes no sum of a table.
+    let choices = DraftChoices { kind: crate::DraftKind::Custom, rule: None, ..choices.clone() };
+    read(&paths, look, &choices, options, false).map(Planned::Other)
 }
 
 /// Plans ballots, and drafts the election of all other files.

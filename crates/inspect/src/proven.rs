@@ -216,7 +216,9 @@ fn weigh_table(
         // A list of ballots without their votes is known by its columns.
         (Err(error @ TallyError::Draft(DraftError::NoVotes(_))), _) => Err(error),
         (_, Verdict::Read(reading)) => counted(&reading),
-        (Ok(_), Verdict::Ask(question)) => Err(unclear(&name, table, &question).into()),
+        (Ok(_) | Err(TallyError::Draft(DraftError::NoBallots)), Verdict::Ask(question)) => {
+            Err(unclear(&name, table, &question).into())
+        }
         (Err(error), Verdict::Ask(question)) => {
             let headed = table.columns.iter().any(|column| column.header == Some(Header::Votes));
             // Protocols whose votes are yet to come can be drafted.

@@ -145,7 +145,14 @@ pub(crate) fn read(
         weigh(&files.collect::<Vec<_>>(), &look, (choices, &told), options, (ballots, drafted), by_headers)
     } else {
         choices.reading.map_or(by_headers, |reading| Err(DraftError::NoReading(reading).into()))
-    }?;
+    }
+    .map_err(|error| {
+        if matches!(error, TallyError::Draft(DraftError::NoBallots)) {
+            DraftError::NothingToCount.into()
+        } else {
+            error
+        }
+    })?;
     // Files of several kinds belong together by their headers: a register says which stations there are, and a contest may stand in two tables.
     if groups.len() > 1
         && !of_ballots
@@ -208,6 +215,9 @@ pub(crate) fn by_headers(groups: &[Inspected], choices: &DraftChoices, options: 
     // A count needs no day, and nobody is elected by it.
     let choices = DraftChoices { date: Some(date(2000, 1, 1)), ..choices.clone() };
     let prepared = draft::prepare(groups, &choices)?;
+    if prepared.groups.iter().any(|group| group.roles.layout == Layout::Choice) {
+        return Err(DraftError::NoBallots.into());
+    }
     let draft = draft::draft_of(&prepared, &choices)?;
     if draft.open.iter().any(|open| matches!(open, Open::Station | Open::Options)) {
         return Err(DraftError::NothingToCount.into());

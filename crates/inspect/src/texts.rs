@@ -559,4 +559,7 @@ saylau_tally::message::texts! {
     "the first row is taken for data, as it is like the rows below it"
         "бірінші жол төмендегі жолдарға ұқсас, сондықтан дерек деп алынды"
         "первая строка считается данными, так как похожа на следующие"
+    "ballots without a number are counted, and nothing shows whether they stand twice: {}"
+        "нөмірсіз бюллетеньдер есептеледі, олардың қайталанғанын тексеру мүмкін емес: {}"
+        "бюллетени без номера учитываются, и проверить их на повторы нельзя: {}"
 }

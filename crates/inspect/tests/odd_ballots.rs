@@ -29,10 +29,10 @@ fn all_but_one() -> (String, usize) {
 }
 
 #[test]
-fn a_ballot_without_a_number_takes_no_others_with_it() {
+fn a_ballot_without_a_number_counts_like_the_others() {
     for lacking in [1, 10, 20] {
         let number = |at: usize| if at == lacking { String::new() } else { at.to_string() };
-        assert_eq!(counted("Ballot,", &marks("x", "", |at, marks| format!("{},{marks}", number(at)))), all_but_one());
+        assert_eq!(counted("Ballot,", &marks("x", "", |at, marks| format!("{},{marks}", number(at)))), all());
     }
 }
 
@@ -96,7 +96,7 @@ fn a_header_among_ranked_ballots_is_none_of_them() {
 }
 
 #[test]
-fn a_contest_in_other_letters_is_the_same_or_asked_about() {
+fn a_contest_in_other_letters_is_the_same() {
     let list = |header: &str, beside: &dyn Fn(usize) -> String| {
         let row =
             |at| format!("{at},{},{},{}\n", beside(at), if at == 7 { "MAYOR" } else { "Mayor" }, NAMES[at % 3 / 2]);
@@ -105,8 +105,7 @@ fn a_contest_in_other_letters_is_the_same_or_asked_about() {
     let timed = list("Timestamp", &|at| format!("2024-05-05 08:{at:02}"));
     assert_eq!(told(&count(&[("list.csv", &timed)]).unwrap()), ["Mayor: Ash 20, Beech 10"]);
     let sealed = list("Seal", &|at| "q".repeat(at));
-    let question = count(&[("list.csv", &sealed)]).map(|tally| told(&tally)).unwrap_err().to_string();
-    assert!(question.contains("“MAYOR” and “Mayor” one contest"), "{question}");
+    assert_eq!(told(&count(&[("list.csv", &sealed)]).unwrap()), ["Mayor: Ash 20, Beech 10"]);
 }
 
 #[test]

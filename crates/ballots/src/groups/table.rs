@@ -43,19 +43,39 @@ impl<'k> Key<'k> {
             let product = u128::from(low ^ hash) * u128::from(high ^ seed ^ 0x9e37_79b9_7f4a_7c15);
             product as u64 ^ (product >> 64) as u64
         };
-        let words = |chunk: &[u8; 16]| (u128::from_le_bytes(*chunk) as u64, (u128::from_le_bytes(*chunk) >> 64) as u64);
-        let bytes = self.bytes;
-        let last = match (bytes.last_chunk(), bytes.first_chunk().zip(bytes.last_chunk())) {
-            (Some(chunk), _) => words(chunk),
-            (None, Some((first, last))) => (u64::from_le_bytes(*first), u64::from_le_bytes(*last)),
-            (None, None) => (bytes.iter().fold(0, |word, byte| word << 8 | u64::from(*byte)), 0),
+        let (bytes, begun) = (self.bytes, seed.rotate_left(17) ^ (u64::from(self.tag) << 32 | self.bytes.len() as u64));
+        let halves = |piece: u128| (piece as u64, (piece >> 64) as u64);
+        let hash = match (bytes.len(), bytes.first_chunk().zip(bytes.last_chunk())) {
+            (SHORTEST..=LONGEST, _) => {
+                let [a, b, c, d] = pieces(bytes).map(halves);
+                mix(mix(begun, a), b) ^ mix(mix(!begun, c), d)
+            }
+            (length, _) if length > LONGEST => {
+                let all = bytes.as_chunks().0.iter().chain(bytes.last_chunk());
+                all.map(|piece| halves(u128::from_le_bytes(*piece))).fold(begun, mix)
+            }
+            (_, Some((first, last))) => mix(begun, (u64::from_le_bytes(*first), u64::from_le_bytes(*last))),
+            (_, None) => mix(begun, (bytes.iter().fold(0, |word, byte| word << 8 | u64::from(*byte)), 0)),
         };
-        let begun = seed.rotate_left(17) ^ (u64::from(self.tag) << 32 | bytes.len() as u64);
-        let (chunks, _) = bytes[..bytes.len().saturating_sub(1)].as_chunks();
-        let hash = mix(chunks.iter().map(words).fold(begun, mix), last);
         (hash ^ hash >> 32) as u32
     }
 }
+
+/// Keys of these lengths, the usual ones, are taken in four pieces. The next row's length is anybody's guess, so no branch may depend on it.
+const SHORTEST: usize = 16;
+const LONGEST: usize = 4 * SHORTEST;
+
+/// Pieces that cover a usual key, and overlap where it is shorter than the longest.
+#[inline(always)]
+#[expect(clippy::inline_always, reason = "the body of a hot loop")]
+fn pieces(bytes: &[u8]) -> [u128; 4] {
+    let last = bytes.len() - SHORTEST;
+    let piece = |from: usize| bytes[from..].first_chunk().map_or(0, |piece| u128::from_le_bytes(*piece));
+    [piece(0), piece(last.min(SHORTEST)), piece(last.min(2 * SHORTEST)), piece(last)]
+}
+
+/// How many entries are remembered by the ends of their hashes.
+const RECENT: usize = 1 << 13;
 
 struct Entry {
     hash: u32,
@@ -71,6 +91,8 @@ struct Entry {
 pub(super) struct Table {
     /// For each slot one more than the place of its entry; 0 where it is free. At most half are taken.
     slots: Vec<u32>,
+    /// The places of the entries met last. The groups of one station follow each other, and are found here at the first try.
+    recent: Box<[u32; RECENT]>,
     entries: Vec<Entry>,
     text: Vec<u8>,
     seed: u64,
@@ -78,11 +100,18 @@ pub(super) struct Table {
 
 impl Default for Table {
     fn default() -> Self {
-        Self { slots: vec![0; 1 << 10], entries: Vec::new(), text: Vec::new(), seed: *SEED }
+        Self {
+            slots: vec![0; 1 << 10],
+            recent: Box::new([0; RECENT]),
+            entries: Vec::new(),
+            text: Vec::new(),
+            seed: *SEED,
+        }
     }
 }
 
 impl Table {
+    #[inline]
     pub(super) fn key(&self, at: usize) -> Key<'_> {
         let Entry { tag, start, end, .. } = self.entries[at];
         Key { tag, bytes: &self.text[start as usize..end as usize] }
@@ -122,11 +151,21 @@ impl Table {
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the body of a hot loop")]
     fn entry(&mut self, key: Key, hash: u32) -> &mut Entry {
-        let at = self.look_up(key, hash).unwrap_or_else(|slot| self.insert(key, hash, slot));
+        let mut at = self.recent[hash as usize % RECENT] as usize;
+        if !self.entries.get(at).is_some_and(|entry| entry.hash == hash && self.key(at) == key) {
+            at = self.recall(key, hash);
+        }
         &mut self.entries[at]
     }
 
     #[inline(never)]
+    #[expect(clippy::cast_possible_truncation, reason = "groups are bounded far below 32 bits")]
+    fn recall(&mut self, key: Key, hash: u32) -> usize {
+        let at = self.look_up(key, hash).unwrap_or_else(|slot| self.insert(key, hash, slot));
+        self.recent[hash as usize % RECENT] = at as u32;
+        at
+    }
+
     #[expect(clippy::cast_possible_truncation, reason = "groups and their text are bounded far below 32 bits")]
     fn insert(&mut self, Key { tag, bytes }: Key, hash: u32, slot: usize) -> usize {
         let start = self.text.len() as u32;
@@ -174,7 +213,7 @@ impl Table {
     /// The places of the entries, by input and first row: the same whichever thread met which.
     pub(super) fn order(&self) -> Vec<u32> {
         let mut order: Vec<u32> = (0..).take(self.entries.len()).collect();
-        order.sort_by_key(|at| (self.entries[*at as usize].tag >> 1, self.entries[*at as usize].first));
+        order.sort_by_cached_key(|at| (self.entries[*at as usize].tag >> 1, self.entries[*at as usize].first));
         order
     }
 }

@@ -24,6 +24,8 @@ layout! {
         marks: Option<Spanned<NoChoice>>,
         #[serde(default)]
         trim: bool,
+        #[serde(default)]
+        number_optional: bool,
     }
     struct ChoiceColumns {
         ballot: Option<Spanned<ColumnName>>,
@@ -52,7 +54,11 @@ pub(super) fn choice((reading, span): Within, mut format: Choice) -> Result<Sour
         separator: written.separator.or(usual.separator).filter(|separator| !separator.is_empty()),
     };
     refuse_two_meanings((reading, at), &[&marks.blank, &marks.invalid, &marks.overvoted])?;
-    let ballots = BallotRules { trim: format.trim, within: many(format.columns.get_mut().ballot_within.take()) };
+    let ballots = BallotRules {
+        trim: format.trim,
+        number_optional: format.number_optional,
+        within: many(format.columns.get_mut().ballot_within.take()),
+    };
     let source = format.settings((reading, span), |format, contest| {
         let (columns_at, columns) = (format.columns.span(), format.columns.get_mut());
         let choice = columns.choice.take().ok_or_else(|| lacks((reading, columns_at), "choice"))?;
@@ -67,6 +73,8 @@ layout! {
     struct Marked {
         options: Option<ColumnOfOption>,
         marks: Option<Spanned<MarkCells>>,
+        #[serde(default)]
+        number_optional: bool,
     }
     struct MarkedColumns {
         ballot: Option<Spanned<ColumnName>>,
@@ -86,7 +94,11 @@ pub(super) fn marks((reading, span): Within, mut format: Marked) -> Result<Sourc
     let marked = written.marked.unwrap_or_else(|| ["1", "x", "X"].map(str::to_owned).into());
     let unmarked = written.unmarked.unwrap_or_else(|| ["0", ""].map(str::to_owned).into());
     refuse_two_meanings((reading, at), &[&marked, &unmarked])?;
-    let ballots = BallotRules { trim: true, within: many(format.columns.get_mut().ballot_within.take()) };
+    let ballots = BallotRules {
+        trim: true,
+        number_optional: format.number_optional,
+        within: many(format.columns.get_mut().ballot_within.take()),
+    };
     let source = format.settings((reading, span), |format, contest| {
         let options = reading.options(format.options.take(), contest)?;
         Ok(Layout::Marks { ballot: format.columns.get_mut().ballot.take(), options, marked, unmarked })

@@ -172,8 +172,12 @@ impl Reader<'_> {
     fn read_file(&self, file: &Used, picked: &[Picked]) -> Result<Read, Error> {
         let (mut groups, rows) = self.grouped.groups.of(file.input);
         let mut fewer: BTreeMap<usize, u64> = BTreeMap::new();
-        picked.iter().for_each(|row| *fewer.entry(row.group).or_default() += 1);
-        groups.iter_mut().for_each(|group| group.rows -= fewer.get(&group.index).unwrap_or(&0));
+        for row in picked {
+            *fewer.entry(row.group).or_default() += 1;
+        }
+        for group in &mut groups {
+            group.rows -= fewer.get(&group.index).unwrap_or(&0);
+        }
         let single = in_their_lines(picked);
         let read_use = |usage: usize| {
             let source = &self.scope.settings.sources[self.inputs.usages[usage].source];

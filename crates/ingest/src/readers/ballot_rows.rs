@@ -50,6 +50,8 @@ pub(crate) struct Numbering {
     pub ballot: Option<usize>,
     /// Those in each of whose values the numbers begin anew.
     within: Vec<usize>,
+    /// Whether a ballot without a number counts.
+    is_optional: bool,
 }
 
 impl Numbering {
@@ -60,7 +62,7 @@ impl Numbering {
         ballot: Option<usize>,
     ) -> Result<Self, Error> {
         let within = source.ballots.within.iter().map(|name| sheet.column(name, scope.file));
-        Ok(Self { ballot, within: within.collect::<Result<_, _>>()? })
+        Ok(Self { ballot, is_optional: source.ballots.number_optional, within: within.collect::<Result<_, _>>()? })
     }
 }
 
@@ -89,6 +91,9 @@ pub(crate) fn read(
             Ok((tally, mark)) => ballots.keep_number(&row, tally, mark, reading),
             Err((reason, contest, station)) => refused.push((row.place, contest, station, reason)),
         }
+    }
+    for ballot in &mut reading.numbered {
+        ballot.column = sheet.line_and_column(ballot.origin.place, numbering.ballot).1;
     }
     for (place, contest, station, reason) in refused {
         reading.refuse(scope, sheet, place, (contest, station.as_deref()), &reason);
@@ -160,7 +165,9 @@ impl<'a> Ballots<'a> {
     ) -> Result<(usize, Mark), Refused> {
         reading.rows += times;
         let read = |located: &Located| match (mark(row, located)?, self.numbering.ballot) {
-            (_, Some(column)) if row.cell(column).is_empty() => Err(Reason::at(Code::CellEmpty, column)),
+            (_, Some(column)) if row.cell(column).is_empty() && !self.numbering.is_optional => {
+                Err(Reason::at(Code::CellEmpty, column))
+            }
             (mark, _) => Ok(mark),
         };
         let is_last = |cells: &[Vec<u8>]| self.places.iter().zip(cells).all(|(column, cell)| row.cell(*column) == cell);
@@ -185,10 +192,11 @@ impl<'a> Ballots<'a> {
     }
 
     fn keep_number(&self, row: &Row, tally: usize, mark: Mark, reading: &mut Reading) {
-        let Some(column) = self.numbering.ballot else { return };
+        let Some(column) = self.numbering.ballot.filter(|column| !row.cell(*column).is_empty()) else { return };
         reading.numbered.push(Numbered {
             number: row.cell(column).into(),
             within: self.within(row),
+            column: None,
             origin: reading.origin(row.place),
             contest: reading.tallies[tally].located.contest,
             entered: vec![(tally, mark)],

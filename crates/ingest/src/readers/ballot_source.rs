@@ -127,6 +127,7 @@ fn plan(scope: &Scope, source: &SourceSettings, options: &Options) -> Option<Pla
         || !source.only.is_empty()
         || source.leaves_out_others
         || source.ballots.trim
+        || source.ballots.number_optional
         || !source.ballots.within.is_empty()
         || !source.station_else.is_empty();
     if beyond || named || contest_columns(source).len() > 1 || !source.rules.are_plain() {

@@ -2,9 +2,9 @@
 //!
 //! Plain files of ballots are left to the scanner in [`saylau_ballots`]; what it has no column for is read here, group by group or row by row.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use rustc_hash::FxHashMap;
 use saylau_tally::finding::Code;
 use saylau_tally::mapping::Mapping;
 
@@ -38,14 +38,15 @@ pub(crate) fn read(
         sheet.keep_spaces();
     }
     let numbering = Numbering::new(scope, source, sheet, ballot)?;
-    let reader = Choices { scope, column, spellings: choices, marks, trim: source.ballots.trim };
+    let spellings = choices.iter().map(|(spelling, id)| (spelling.as_str(), id.as_str())).collect();
+    let reader = Choices { scope, column, spellings, marks, trim: source.ballots.trim };
     ballot_rows::read(scope, &locator, &selection, &numbering, sheet, reading, |row, located| reader.mark(row, located))
 }
 
 struct Choices<'a> {
     scope: &'a Scope<'a>,
     column: usize,
-    spellings: &'a BTreeMap<String, String>,
+    spellings: FxHashMap<&'a str, &'a str>,
     marks: &'a MarkSpellings,
     trim: bool,
 }
@@ -78,13 +79,13 @@ impl Choices<'_> {
 
     /// The place on the ballot paper of the option that a text spells; nothing where it spells none of the contest.
     fn option(&self, spelling: &str, located: &Located) -> Option<Result<usize, Reason>> {
-        let name = self.spellings.get(spelling).map_or(spelling, String::as_str);
-        let option = self.scope.option(located.contest, name)?;
-        let place = self.scope.place_on_ballot(located.contest, located.ballot, name);
-        Some(place.ok_or_else(|| {
-            let reason = Reason::at(Code::OptionNotOnBallot, self.column).option("option", option.clone());
-            reason.text("constituency", located.constituency.as_str())
-        }))
+        let name = self.spellings.get(spelling).copied().unwrap_or(spelling);
+        if let Some(place) = self.scope.place_on_ballot(located.contest, located.ballot, name) {
+            return Some(Ok(place));
+        }
+        let reason = Reason::at(Code::OptionNotOnBallot, self.column)
+            .option("option", self.scope.option(located.contest, name)?.clone());
+        Some(Err(reason.text("constituency", located.constituency.as_str())))
     }
 
     /// The places of several options with the separator between them; nothing where a text is something else.

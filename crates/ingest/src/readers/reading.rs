@@ -244,6 +244,8 @@ pub(crate) struct Numbered {
     pub number: Box<[u8]>,
     /// The place within which it is numbered; empty where numbers run through all places.
     pub within: Box<[u8]>,
+    /// The column of its line in which the number stands, where that is known.
+    pub column: Option<u64>,
     /// Its row.
     pub origin: Origin,
     /// The contest, the first of those in its row: only ballots that have one in common can be the same.

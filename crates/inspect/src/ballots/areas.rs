@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use super::table::At;
-use super::words::Hint;
+use super::words::{self, Hint};
 use super::{Asking, Read};
 use crate::DraftKind;
 
@@ -38,6 +38,12 @@ impl Read {
         self.table.fixed_by(choice, place, Some(&self.table.columns[choice].names()))
     }
 
+    /// Whether a person or the header says that each place of a column elects its own, whoever stands there.
+    pub(super) fn elect_their_own(&self, place: usize) -> bool {
+        let column = &self.table.columns[place];
+        column.is_told || (words::is(&column.header, "own-seats") && self.roles.choices.len() == 1)
+    }
+
     fn area(&self, asking: &Asking) -> Option<usize> {
         let (columns, roles) = (&self.table.columns, &self.roles);
         let hinted = |hint: Hint, is_told: bool| {
@@ -48,7 +54,9 @@ impl Read {
             (asking.choices.kind == DraftKind::Senate, asking.choices.kind == DraftKind::Custom);
         let of_senate = |is_told| hinted(Hint::Region, is_told).filter(|_| is_senate);
         let named = hinted(Hint::Constituency, true).or(of_senate(true)).or(of_senate(false));
-        if let Some(named) = named.or(hinted(Hint::Constituency, false).filter(|_| !is_custom)) {
+        if let Some(named) =
+            named.or(hinted(Hint::Constituency, false).filter(|at| !is_custom || self.elect_their_own(*at)))
+        {
             return Some(named);
         }
         let in_rows = asking.has_two_votes() && roles.choices.len() == 1;
@@ -60,8 +68,9 @@ impl Read {
         let places = places.filter(|at| columns[*at].varies() && !columns[*at].values.contains(&String::new()));
         let measured = places.filter_map(|at| {
             // Each constituency has a choice of its own; a column with a value for each name is only another name for it.
-            let choices =
-                roles.choices.iter().filter(|choice| 2 * columns[at].values.len() <= columns[**choice].values.len());
+            let choices = roles.choices.iter().filter(|choice| {
+                2 * columns[at].values.len() <= columns[**choice].names().iter().filter(|is_name| **is_name).count()
+            });
             let stay = choices.map(|choice| self.stay(*choice, at)).max()?;
             let least = if is_custom || Some(at) == roles.stations { STAY_IN_A_STATION } else { STAY };
             (stay >= if in_rows { least / 2 } else { least }).then_some((at, stay))

@@ -9,6 +9,7 @@ use saylau_tally::message::{Message, say};
 
 use super::lists::{Candidate, List};
 use super::names::{self, Meaning, Paper};
+use super::table::Column;
 use super::table::NEARLY_ALL;
 use super::words::{self, Hint};
 use super::{Asking, Read, Stop, areas, lines, roles, some};
@@ -70,6 +71,13 @@ pub(super) struct Part {
 }
 
 impl Part {
+    /// The values that a column has in it.
+    pub(super) fn values<'c>(&self, column: &'c Column) -> impl Iterator<Item = &'c str> + use<'c> {
+        let mut has = vec![false; column.values.len()];
+        self.groups().for_each(|group| has[column.code(group)] = true);
+        column.values.iter().zip(has).filter(|(_, has)| *has).map(|(value, _)| value.as_str())
+    }
+
     pub(super) fn groups(&self) -> impl Iterator<Item = usize> {
         self.groups.iter().map(|group| *group as usize)
     }
@@ -118,7 +126,7 @@ fn cells(all: &[Read], at: usize, area: Option<usize>, asking: &Asking) -> Vec<C
     for &choice in &roles.choices {
         let is_custom = asking.choices.kind == DraftKind::Custom;
         let area =
-            area.filter(|area| !is_custom || table.columns[*area].is_told || read.stay(choice, *area) >= areas::STAY);
+            area.filter(|area| !is_custom || read.elect_their_own(*area) || read.stay(choice, *area) >= areas::STAY);
         // Each maslikhat numbers its own constituencies.
         let restarts = |region: &usize| {
             area.is_some_and(|area| !table.fixes(area, *region)) && read.stay(choice, *region) >= areas::STAY
@@ -138,7 +146,13 @@ fn cells(all: &[Read], at: usize, area: Option<usize>, asking: &Asking) -> Vec<C
                 .push(number);
         }
         found.extend(parts.into_iter().map(|((code, is_second, _), groups)| {
-            let column = (roles.choices.len() > 1).then(|| table.columns[choice].called());
+            let header = &table.columns[choice].header;
+            // `Mayor` names its contest, and `Choice` does not.
+            let is_title = is_custom
+                && paper.is_none()
+                && header.contains(char::is_alphabetic)
+                && Hint::of(header).is_none_or(|hint| hint == Hint::Paper);
+            let column = (roles.choices.len() > 1 || is_title).then(|| table.columns[choice].called());
             let name = paper.map(|paper| table.columns[paper].values[code].clone()).into_iter().chain(column);
             let name = name.collect::<Vec<_>>().join(" ");
             Cell { part: Part { table: at, choice, paper, area, groups }, is_second, name, vote: Vote::Only }
@@ -150,10 +164,7 @@ fn cells(all: &[Read], at: usize, area: Option<usize>, asking: &Asking) -> Vec<C
 /// The stations in which a part has ballots.
 fn stations<'a>(part: &Part, all: &'a [Read]) -> BTreeSet<&'a str> {
     let Read { table, roles, .. } = &all[part.table];
-    let Some(column) = roles.stations.map(|at| &table.columns[at]) else { return BTreeSet::new() };
-    let mut has = vec![false; column.values.len()];
-    part.groups().for_each(|group| has[column.code(group)] = true);
-    column.values.iter().zip(has).filter(|(_, has)| *has).map(|(name, _)| name.as_str()).collect()
+    roles.stations.map(|at| part.values(&table.columns[at]).collect()).unwrap_or_default()
 }
 
 /// Says of each cell whether it is the vote for a list: its names are found in several constituencies, or a word says so.
@@ -215,6 +226,13 @@ fn tell_votes_apart(cells: &mut [Cell], all: &[Read], asking: &Asking) {
 
 /// The cells of the contest that was asked for. The law decides one contest of a kind, so it is asked which, where there are several.
 fn wanted(mut cells: Vec<Cell>, asking: &Asking) -> Result<Vec<Cell>, Stop> {
+    // A contest in other letters is the same, and is called as most of its groups call it.
+    let mut usual: Vec<&Cell> = cells.iter().collect();
+    usual.sort_by_key(|cell| cell.part.groups.len());
+    let usual: BTreeMap<String, String> = usual.into_iter().map(|cell| (key(&cell.name), cell.name.clone())).collect();
+    for cell in &mut cells {
+        cell.name.clone_from(&usual[&key(&cell.name)]);
+    }
     let names: BTreeSet<String> = cells.iter().map(|cell| cell.name.clone()).filter(|name| !name.is_empty()).collect();
     if let Some(given) = &asking.choices.contest {
         cells.retain(|cell| key(&cell.name) == key(given));
@@ -224,13 +242,6 @@ fn wanted(mut cells: Vec<Cell>, asking: &Asking) -> Result<Vec<Cell>, Stop> {
             (true, true) => Err(DraftError::UnnamedContest(given.clone()).into()),
             (true, false) => Err(DraftError::NoContest { given: given.clone(), contests }.into()),
         };
-    }
-    let mut known = BTreeMap::new();
-    if let Some((one, other)) = names.iter().find_map(|name| Some((known.insert(key(name), name)?, name))) {
-        let (one, other) = (visible(one), visible(other));
-        return Err(asking.refuse(say!(
-            "Are “{one}” and “{other}” one contest? If so, spell them alike; if not, give them different names."
-        )));
     }
     let kind = asking.choices.kind;
     if names.len() > 1
@@ -246,7 +257,9 @@ fn wanted(mut cells: Vec<Cell>, asking: &Asking) -> Result<Vec<Cell>, Stop> {
     }
     // Files that name their only contest and files that don't are of the same.
     if names.len() == 1 && kind != DraftKind::Custom {
-        cells.iter_mut().for_each(|cell| cell.name.clear());
+        for cell in &mut cells {
+            cell.name.clear();
+        }
     }
     Ok(cells)
 }

@@ -2,11 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use rayon::prelude::*;
 use saylau_ballots::groups::Grouping;
 use saylau_cvr::System;
+use saylau_cvr::words::list_ballots_alone;
 use saylau_ingest::Options;
 use saylau_ingest::grouped::{BallotFile, Grouped};
 use saylau_sheets::error::Error;
@@ -123,7 +124,7 @@ pub(super) fn open(
 }
 
 /// The beginning of a file, or of each sheet of a workbook where all are meant.
-fn heads_of(path: &PathBuf, wanted: &Wanted, is_sampled: bool, all_sheets: bool) -> Result<Vec<Head>, Error> {
+fn heads_of(path: &Path, wanted: &Wanted, is_sampled: bool, all_sheets: bool) -> Result<Vec<Head>, Error> {
     let head = Head::of(path, wanted);
     let is_book = match &head {
         Ok(head) => head.as_ref().is_some_and(|head| is_workbook(head.text.read_as.as_ref())),
@@ -176,7 +177,8 @@ fn files(
             .for_each(|(_, hint)| *hint = Some(Hint::Choice));
     }
     let sample = Sample { headers, hints: &hints, told: &told, rows: &rows, whole };
-    if rows.is_empty() || records.is_some_and(|records| sample.is_export(&records)) {
+    let lacks_votes = !asking.insists && list_ballots_alone(headers.iter().map(String::as_str));
+    if rows.is_empty() || lacks_votes || records.is_some_and(|records| sample.is_export(&records, asking.insists)) {
         return Ok(None);
     }
     let Some(serial) = sample.serial(asking.insists) else { return Ok(None) };
@@ -214,8 +216,8 @@ fn tell(
         ["file", "folder"].iter().position(|word| *word == name.trim() && !headers.iter().any(|header| header == word))
     };
     let (named, cells): (Vec<&str>, Vec<&str>) = columns.split(',').partition(|name| of_name(name).is_some());
-    let names: Vec<[&str; 2]> = headers.iter().map(|header| [header.as_str(); 2]).collect();
-    let cells = match if cells.is_empty() { Ok(Vec::new()) } else { positions(&names, given, &cells.join(",")) } {
+    let called: Vec<[&str; 2]> = headers.iter().map(|header| [header.as_str(); 2]).collect();
+    let cells = match if cells.is_empty() { Ok(Vec::new()) } else { positions(&called, given, &cells.join(",")) } {
         Ok(cells) => cells,
         Err(error) => return Ok(Err(error)),
     };
@@ -322,7 +324,7 @@ pub(super) fn no_file_twice(grouped: &Grouped) -> Result<(), Error> {
         let (sha256, length) = grouped.groups.digest(input);
         let other = first.entry(sha256).or_insert(&file.path);
         if **other != file.path && length > LONG + file.head.content.len() as u64 {
-            return Err(Error::held_twice(&file.path.display().to_string(), &other.display().to_string()));
+            return Err(Error::held_twice(file.path.display().to_string(), &other.display().to_string()));
         }
     }
     Ok(())

@@ -91,13 +91,26 @@ fn of_marks(table: &Table, asking: &Asking) -> Vec<usize> {
             || column.hint == Some(Hint::Status)
             || column.header.is_empty()
             || column.values.is_empty()
-            || (is_placed && !column.values.contains(&String::new())))
+            || (is_placed && !column.values.iter().any(|value| words::is_marked(value) == Some(false))))
     };
     let holds_marks = |column: &Column| {
         let answers = |wanted| column.values.iter().any(|value| words::answer(value) == Some(wanted));
         // Where somebody says no, yes answers the question above it; but on a ballot for people, yes and no are marks.
         let is_question = answers(true) && answers(false) && (asking.choices.answers() || !asking.insists);
-        column.values.len() < 20 && !is_question && column.mostly(|_, value| words::is_marked(value).is_some())
+        let ballots = |wanted| {
+            column
+                .values
+                .iter()
+                .zip(&column.ballots)
+                .filter(|(value, _)| words::is_marked(value) == wanted)
+                .map(|(_, ballots)| ballots)
+                .sum::<u64>()
+        };
+        // A few odd marks set their own rows aside, and take no candidate off the ballot paper.
+        let has_odd_marks = || ballots(Some(false)) > 0 && ballots(Some(true)) >= ballots(None).max(1);
+        column.values.len() < 20
+            && !is_question
+            && (column.mostly(|_, value| words::is_marked(value).is_some()) || has_odd_marks())
     };
     let found: Vec<usize> =
         cells().filter(|(_, column)| may_be(column) && holds_marks(column)).map(|(at, _)| at).collect();

@@ -5,6 +5,7 @@ mod strange;
 use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashMap;
+use saylau_cvr::words::{is_abstention, is_hidden};
 use saylau_ingest::grouped::Grouped;
 use saylau_sheets::alike::fold;
 use saylau_sheets::natural::natural;
@@ -204,6 +205,10 @@ impl Names<'_> {
             .flatten()
             .flat_map(|one| [(fold(&one.name), &one.name), (one.name.clone(), &one.name)])
             .collect();
+        // Where answers are only added up, an abstention is one of them.
+        let has_answers =
+            !self.asking.choices.answers() && self.values.keys().any(|(value, _)| words::answer(value) == Some(true));
+        let is_nobody = |name: &str| (is_abstention(name) && !has_answers) || (!self.asking.insists && is_hidden(name));
         for ((value, _), found) in self.values {
             let same = hints
                 .same
@@ -218,7 +223,7 @@ impl Names<'_> {
                 _ if is_invalid => Meaning::Spoilt(Spoilt::Invalid),
                 (Some(name), _) if !value.is_empty() => Meaning::Name((*name).clone()),
                 (_, Some(spoilt)) => Meaning::Spoilt(spoilt),
-                _ if name.is_empty() => Meaning::Spoilt(Spoilt::Blank),
+                _ if name.is_empty() || (same.is_none() && is_nobody(&name)) => Meaning::Spoilt(Spoilt::Blank),
                 _ => Meaning::Name(name),
             };
             self.meanings.insert((*value).to_owned(), meaning);
@@ -266,11 +271,7 @@ impl Names<'_> {
         if signs.len() > 1 || (signs.iter().any(|sign| !SEPARATORS.contains(sign)) && !self.asking.insists) {
             return Err(Stop::NoBallots);
         }
-        if several > all / 10
-            && choices.kind == DraftKind::Custom
-            && choices.votes_each.is_none()
-            && !self.meanings.keys().any(|value| value.contains('|'))
-        {
+        if several > all / 10 && choices.kind == DraftKind::Custom && choices.votes_each.is_none() {
             let question =
                 say!("{several} of {all} ballots have more than one mark. How many votes does a voter have?");
             return Err(self.asking.unclear(question, say!(
@@ -397,7 +398,9 @@ impl Names<'_> {
             }
         }
         for (name, votes) in self.votes.iter().filter(|_| listed.is_none()) {
-            votes.keys().for_each(|constituency| names.entry(constituency).or_default().push(name));
+            for constituency in votes.keys() {
+                names.entry(constituency).or_default().push(name);
+            }
         }
         for ((value, _), found) in self.values {
             if let (Meaning::Name(name), Some(party)) = (&self.meanings[*value], found.party) {

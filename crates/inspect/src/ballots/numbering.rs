@@ -78,9 +78,9 @@ impl Read {
             *lowest = table.lowest[group].min(*lowest);
         }
         let (places, mut alike) = (lowest.len(), BTreeMap::<_, usize>::new());
-        BTreeMap::from_iter(lowest)
-            .into_iter()
-            .for_each(|((above, _), lowest)| *alike.entry((above, lowest)).or_default() += 1);
+        for (([above, paper, round], _), lowest) in BTreeMap::from_iter(lowest) {
+            *alike.entry((above, paper, round, lowest)).or_default() += 1;
+        }
         2 * alike.values().filter(|places| **places > 1).sum::<usize>() > places
     }
 }

@@ -4,6 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use rustc_hash::FxHashMap;
 use saylau_columns::words::norm;
 use saylau_sheets::alike::fold;
 use saylau_tally::message::{Message, say};
@@ -51,11 +52,15 @@ impl Roles {
                 column.hint = Some(Hint::Choice);
             }
         }
+        doubt_headers(table, &free, asking)?;
         roles.find_places(table, &mut free, asking)?;
         roles.find_choices(table, &mut free, asking)?;
         roles.find_status(table, &mut free);
         roles.find_round(table, &mut free, asking)?;
         roles.find_paper(table, &free, asking)?;
+        if roles.is_something_else(table, &free, asking) {
+            return Err(Stop::NoBallots);
+        }
         let file = table.file();
         roles.places.extend(free.into_iter().filter(|at| !table.columns[*at].is_told));
         roles.places.extend(
@@ -152,6 +157,39 @@ impl Roles {
         }
     }
 
+    /// Whether the rows are ranked ballots, have several columns for the votes of one contest, or show too little to be taken for ballots unasked.
+    fn is_something_else(&self, table: &Table, free: &[usize], asking: &Asking) -> bool {
+        let names = |at: &usize| {
+            let column = &table.columns[*at];
+            column
+                .values
+                .iter()
+                .zip(column.names())
+                .filter(|(value, is_name)| *is_name && words::answer(value).is_none())
+                .map(|(value, _)| value)
+                .collect::<BTreeSet<_>>()
+        };
+        let is_open = |at: &&usize| !table.columns[**at].is_told && !table.columns[**at].is_coded();
+        let shares_names = |choice: &usize| {
+            let own = names(choice);
+            let mut others = self.choices.iter().chain(free).filter(is_open).filter(|other| *other != choice);
+            others.any(|other| 2 * own.intersection(&names(other)).count() > own.len().max(2))
+        };
+        let is_doubtful = |at: &usize| {
+            let column = &table.columns[*at];
+            let is_headed = matches!(Hint::of(&column.header), Some(Hint::Choice | Hint::Party))
+                || matches!(column.at, At::Marks(_));
+            let is_rare = column.ballots.iter().sum::<u64>() < 4 * column.values.len() as u64;
+            // Among several contests, an empty cell may say that one is not on the ballot.
+            let has_gaps = self.choices.len() > 1
+                && column.values.iter().any(|value| value.is_empty() || value.eq_ignore_ascii_case("n/a"));
+            let is_paper = self.paper.is_some_and(|paper| table.columns[paper].varies() && table.fixes(paper, *at));
+            !is_headed && (has_gaps || (column.hint.is_none() && (is_rare || is_paper || !column.varies())))
+        };
+        self.choices.iter().filter(is_open).any(shares_names)
+            || (!asking.insists && self.choices.iter().any(is_doubtful))
+    }
+
     fn is_large(&self, table: &Table) -> bool {
         self.stations.is_some_and(|at| table.columns[at].ballots.iter().any(|ballots| *ballots >= MANY))
     }
@@ -232,12 +270,12 @@ impl Roles {
             let column = &table.columns[*at];
             let is_headed = column.hint == Some(Hint::Status);
             // Yes under `Spoilt` is no under `Valid`.
-            let spoils = words::has(&column.header, "spoilt");
+            let yes_is_bad = words::has(&column.header, "spoilt");
             let is_spoilt = |(value, spoilt): (&String, &Option<words::Spoilt>)| match words::is_marked(value)
                 .filter(|_| is_headed && !value.is_empty())
             {
                 Some(is_yes) => {
-                    is_yes == spoils
+                    is_yes == yes_is_bad
                         && !norm(&column.header).contains("status")
                         && !column.header.to_lowercase().contains("статус")
                 }
@@ -336,7 +374,7 @@ impl Roles {
     /// Whether some value of a column goes with several names in one station: a party has one candidate there.
     fn has_several_names(&self, table: &Table, at: usize) -> bool {
         let Some(choice) = self.choices.first().map(|at| &table.columns[*at]) else { return false };
-        let (is_name, mut first) = (choice.names(), BTreeMap::new());
+        let (is_name, mut first) = (choice.names(), FxHashMap::default());
         let mut several = BTreeSet::new();
         for group in table.groups().filter(|group| is_name[choice.code(*group)]) {
             let key = (table.columns[at].code(group), self.stations.map(|at| table.columns[at].code(group)));
@@ -351,6 +389,46 @@ impl Roles {
     fn is_balanced(&self, table: &Table, at: usize) -> bool {
         self.is_large(table) && table.columns[at].ballots.windows(2).all(|pair| pair[0] == pair[1])
     }
+}
+
+/// `Place of the vote` is headed like a choice, and holds stations. Numbers are no choice where the spoilt ballots stand among the names of another column.
+fn doubt_headers(table: &mut Table, free: &[usize], asking: &Asking) -> Result<(), Stop> {
+    for &at in free {
+        let column = &table.columns[at];
+        if column.is_told
+            || column.hint != Some(Hint::Choice)
+            || !column.is_coded()
+            || column.spoilt.iter().any(Option::is_some)
+        {
+            continue;
+        }
+        let is_rival = |other: &usize| {
+            let rival = &table.columns[*other];
+            matches!(rival.hint, None | Some(Hint::Choice | Hint::Party))
+                && !rival.is_coded()
+                && !table.fixes(at, *other)
+        };
+        let rivals: Vec<usize> = free.iter().copied().filter(is_rival).collect();
+        let is_proven = |rival: &Column| {
+            let spoilt: u64 =
+                rival.ballots.iter().zip(&rival.spoilt).filter_map(|(ballots, spoilt)| spoilt.and(Some(ballots))).sum();
+            (rival.is_told && rival.hint == Some(Hint::Choice))
+                || are_answers(rival)
+                || (spoilt > 0 && 2 * spoilt < rival.ballots.iter().sum())
+        };
+        if free.iter().any(|other| table.columns[*other].hint == Some(Hint::Station)) {
+            break;
+        } else if rivals.iter().any(|rival| is_proven(&table.columns[*rival])) {
+            table.columns[at].hint = None;
+        } else if !rivals.is_empty() && column.values.iter().all(|value| value.len() > 2) {
+            // Candidates are numbered from 1.
+            return Err(asking.unclear(
+                say!("Which column holds the choice?"),
+                options(table, "choice", &[&[at], &rivals[..]].concat()),
+            ));
+        }
+    }
+    Ok(())
 }
 
 /// The columns of choices among those that may be; nothing where that is open.

@@ -110,7 +110,9 @@ impl Sample<'_> {
         let cells: Vec<Cells> =
             columns.clone().map(|at| Cells::of(self.rows.iter().map(|row| row[at].as_str()))).collect();
         let number = self.number(&cells);
+        let is_numbered = number.is_some_and(|at| self.hints[at] == Some(Hint::Number));
         let is_told = self.told.contains(&Some(Hint::Choice));
+        let is_shuffled = number.is_none_or(|number| !cells[number].count_up());
         let (mut left_out, mut codes) = (Vec::new(), 0);
         for at in columns.clone().filter(|at| Some(*at) != number) {
             let (one, hint) = (&cells[at], self.hints[at]);
@@ -137,13 +139,12 @@ impl Sample<'_> {
             if is_serial {
                 let is_code =
                     if is_number { is_named || one.count_up() || one.is_even } else { one.nearly_all(one.with_digit) };
-                if !(is_code || is_told || (insists && !is_number && hint != Some(Hint::Choice))) {
+                if !(is_code || is_told || ((insists || is_numbered) && !is_number && hint != Some(Hint::Choice))) {
                     return None;
                 }
                 left_out.push(at);
             } else if is_number && hint.is_none() && one.distinct > 1 && 3 * one.changes > one.filled {
                 // Numbers of places stand in runs, unless the rows stand in no order.
-                let is_shuffled = number.is_none_or(|number| !cells[number].count_up());
                 codes += if one.is_even || is_shuffled { 1 } else { 2 };
             }
         }
@@ -151,7 +152,7 @@ impl Sample<'_> {
         let names = |at: &usize| cells[*at].filled > cells[*at].numbers || self.hints[*at] == Some(Hint::Choice);
         let kept: Vec<usize> = columns.filter(|at| !left_out.contains(at) && Some(*at) != number).collect();
         let has_choice = kept.iter().any(names) || kept.iter().filter(|at| is_marks(at)).count() > 1;
-        let is_numbered = number.is_some_and(|at| self.hints[at] == Some(Hint::Number));
+
         let is_said = is_told
             || (is_numbered && self.hints.contains(&Some(Hint::Choice)))
             || (codes == 0 && self.headers.iter().any(|header| words::is(header, "chosen")));
@@ -162,8 +163,12 @@ impl Sample<'_> {
         } else {
             20 * keys.len() < 19 * self.rows.len()
         };
-        let keeps_words = number.is_some_and(|at| cells[at].nearly_all(cells[at].with_digit));
-        (is_told || (has_choice && (is_said || repeat) && codes <= usize::from(insists))).then_some(Serial {
+        let keeps_words = number
+            .map(|at| &cells[at])
+            .is_some_and(|one| one.nearly_all(one.with_digit) || (self.whole && 2 * one.with_digit > one.filled));
+        // The station, the constituency and the round may all be numbers under unknown headers.
+        let most_codes = if insists && is_shuffled && number.is_some() { 3 } else { usize::from(insists) };
+        (is_told || (has_choice && (is_said || repeat) && codes <= most_codes)).then_some(Serial {
             number,
             keeps_words,
             left_out,
@@ -215,8 +220,9 @@ impl Sample<'_> {
         told.or_else(|| columns().filter(fits).max_by_key(merit))
     }
 
-    /// Whether the reader of cast vote records has to read these rows: a voting system wrote them in a way of its own, or they are ranked.
-    pub(super) fn is_export(&self, records: &Described) -> bool {
+    /// Whether the reader of cast vote records has to read these rows: a voting system wrote them in a way of its own, or they are ranked. Unless a
+    /// person `insists`, it reads the answers of forms too, which have neither ballot numbers nor stations.
+    pub(super) fn is_export(&self, records: &Described, insists: bool) -> bool {
         let cells = |name: &str| {
             let at = self.headers.iter().position(|header| header == name)?;
             Some(self.rows.iter().map(move |row| row[at].as_str()))
@@ -232,7 +238,10 @@ impl Sample<'_> {
         };
         records.contests.iter().any(|contest| contest.ranked)
             || match records.system {
-                System::List => false,
+                System::List => {
+                    let is_official = self.hints.iter().any(|hint| matches!(hint, Some(Hint::Number | Hint::Station)));
+                    !insists && (!is_official || records.contests.iter().any(|contest| contest.votes_each > 1))
+                }
                 System::Ess => !records.contests.iter().all(is_plain),
                 _ => true,
             }

@@ -31,6 +31,8 @@ pub(crate) struct Source {
     /// The keys of `[source.marks]`, each with its cells.
     pub marks: BTreeMap<&'static str, BTreeSet<String>>,
     pub separator: Option<char>,
+    /// How many ballots of its files lack their number.
+    pub unnumbered: u64,
 }
 
 /// The sources of all contests. `within` has for each table where its numbers begin anew.
@@ -47,13 +49,18 @@ pub(super) fn of(
         let parts: Vec<(&Contest, &Part)> = parts.filter(|(_, part)| part.table == at).collect();
         let each: Vec<Source> =
             parts.iter().map(|(contest, part)| read.source(contest, part, election.areas[at], &within[at])).collect();
-        let inputs =
-            |part: &Part| part.groups().map(|group| read.table.inputs[group] as usize).collect::<BTreeSet<_>>();
+        let inputs = |part: &Part| {
+            let input = |group: &u32| read.table.inputs[*group as usize] as usize;
+            part.groups
+                .chunk_by(|one, next| input(one) == input(next))
+                .map(|run| input(&run[0]))
+                .collect::<BTreeSet<_>>()
+        };
         let counted: BTreeSet<usize> = read.table.inputs.iter().map(|input| *input as usize).collect();
         // A file without a ballot that can be read is named too, so that its rows are accounted for.
         let mut idle: BTreeSet<usize> = read.files.inputs.clone().filter(|input| !counted.contains(input)).collect();
         let found: Vec<(Source, BTreeSet<usize>)> =
-            match read.by_contest(&parts, &each).filter(|_| asking.choices.contest.is_none()) {
+            match Read::by_contest(&parts, &each).filter(|_| asking.choices.contest.is_none()) {
                 Some(all) => vec![(all, counted)],
                 None => each.into_iter().zip(parts.iter().map(|(_, part)| inputs(part))).collect(),
             };
@@ -115,10 +122,7 @@ impl Read {
             ("constituency", places(part.area.as_slice())),
             ("choice", places(Some(part.choice).filter(|_| matches!(choice.at, At::Cell(_))).as_slice())),
         ];
-        let values = |at: usize| {
-            let codes: BTreeSet<u32> = part.groups().map(|group| table.columns[at].codes[group]).collect();
-            (at, codes.into_iter().map(|code| table.columns[at].values[code as usize].clone()).collect::<BTreeSet<_>>())
-        };
+        let values = |at: usize| (at, part.values(&table.columns[at]).map(str::to_owned).collect::<BTreeSet<_>>());
         let told_apart = part.paper.into_iter().chain(roles.round.as_ref().map(|(round, _)| *round));
         let mut source = Source {
             files: Vec::new(),
@@ -132,6 +136,7 @@ impl Read {
             options: Vec::new(),
             marks: BTreeMap::new(),
             separator: None,
+            unnumbered: table.unnumbered,
         };
         let ids: BTreeMap<&String, &String> =
             contest.papers.iter().flat_map(|paper| &paper.options).map(|one| (&one.name, &one.id)).collect();
@@ -158,7 +163,7 @@ impl Read {
                 }
                 (Meaning::Several(sign), _) => source.separator = Some(*sign),
                 (Meaning::Name(_), id) => {
-                    source.spellings.extend(id.filter(|id| *id != value).map(|id| (value.clone(), id.clone())))
+                    source.spellings.extend(id.filter(|id| *id != value).map(|id| (value.clone(), id.clone())));
                 }
             }
         }
@@ -166,7 +171,7 @@ impl Read {
     }
 
     /// One source for all contests, where a column has the identifier of each. With thousands of contests, a source each would take long.
-    fn by_contest(&self, parts: &[(&Contest, &Part)], each: &[Source]) -> Option<Source> {
+    fn by_contest(parts: &[(&Contest, &Part)], each: &[Source]) -> Option<Source> {
         let paper = parts.first()?.1.paper.filter(|_| parts.len() > 1)?;
         let mut all = Source { contest: None, only: BTreeMap::new(), ..each[0].clone() };
         for ((contest, _), source) in parts.iter().zip(each) {

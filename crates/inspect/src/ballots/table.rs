@@ -115,6 +115,8 @@ pub(super) struct Table {
     pub lowest: Vec<u64>,
     pub indexes: Vec<u32>,
     pub inputs: Vec<u32>,
+    /// How many ballots have an empty cell for their number.
+    pub unnumbered: u64,
     /// The cells by which totals, headers that stand again and empty rows are passed over.
     pub skip: BTreeMap<usize, BTreeSet<String>>,
 }
@@ -130,7 +132,7 @@ impl Table {
         let cells = files.headers.iter().enumerate().map(|(at, header)| Column::new(At::Cell(at), header));
         let columns = cells.chain([Column::new(At::File, ""), Column::new(At::Folder, "")]).collect();
         let (ballots, lowest, indexes, inputs, skip) = Default::default();
-        let mut table = Self { columns, ballots, lowest, indexes, inputs, skip };
+        let mut table = Self { columns, ballots, lowest, indexes, inputs, unnumbered: 0, skip };
         let is_kept = |at: &usize| Some(*at) != files.serial.number && !files.serial.left_out.contains(at);
         let kept: Vec<usize> = (0..width).filter(is_kept).collect();
         let mut known: Vec<FxHashMap<Vec<u8>, usize>> = vec![FxHashMap::default(); width + 2];
@@ -141,18 +143,23 @@ impl Table {
             let header = Sheet::open(&file.head, Shape { delimiter: file.grouping.delimiter, header_rows: 0 })?;
             let mut sheet = header.with_rows(&rows);
             let of_name = name_cells(&file.head.path);
+            let is_text = std::str::from_utf8(&rows).is_ok();
             for group in &groups {
                 let Some(row) = sheet.next_row()? else { break };
                 codes.clear();
                 codes.extend(kept.iter().map(|at| known[*at].get(row.cell(*at)).copied()));
-                let is_whole =
-                    row.cells.len() == width && std::str::from_utf8(&rows[row.place.start..row.place.end]).is_ok();
+                let is_whole = row.cells.len() == width
+                    && (is_text || std::str::from_utf8(&rows[row.place.start..row.place.end]).is_ok());
                 let has_number = files.serial.number.is_none_or(|at| row.cell(at) == b"0");
                 if !(is_whole && has_number && codes.iter().all(Option::is_some))
                     || kept.iter().all(|at| row.cell(*at).is_empty())
                 {
                     let cells: Vec<String> = (0..width).map(|at| text(row.cell(at)).to_owned()).collect();
-                    if files.is_stray(&cells, &kept, group.rows) {
+                    // Below the ballots, the sum of a candidate stands beside the name.
+                    let is_name =
+                        |cell: &str| !cell.is_empty() && kept.iter().any(|at| known[*at].contains_key(cell.as_bytes()));
+                    let is_sum = !has_number && files.serial.number.is_some_and(|at| is_name(&cells[at]));
+                    if files.is_stray(&cells, &kept, group.rows, is_sum) {
                         strays.insert(cells);
                         continue;
                     } else if !is_whole {
@@ -173,6 +180,8 @@ impl Table {
                     });
                     column.push(code, group.rows);
                 }
+                table.unnumbered +=
+                    if files.serial.number.is_some_and(|at| row.cell(at).is_empty()) { group.rows } else { 0 };
                 table.ballots.push(group.rows);
                 table.lowest.push(group.lowest);
                 table.indexes.push(group.index as u32);
@@ -185,11 +194,14 @@ impl Table {
         for (at, column) in table.columns.iter_mut().enumerate() {
             (column.hint, column.is_told) = (files.told[at].or(files.hints[at]), files.told[at].is_some());
             let is_read = |value: &str| {
-                column.values.len() <= MOST_WORDS && (value.is_empty() || value.contains(char::is_alphabetic))
+                column.values.len() <= MOST_WORDS && (value.contains(char::is_alphabetic) || !has_digit(value))
             };
-            let spoilt = |value: &String| match invalid.iter().any(|word| word.trim() == one_line(value)) {
-                true => Some(Spoilt::Invalid),
-                false => is_read(value).then(|| Spoilt::of(value)).flatten(),
+            let spoilt = |value: &String| {
+                if invalid.iter().any(|word| word.trim() == one_line(value)) {
+                    Some(Spoilt::Invalid)
+                } else {
+                    is_read(value).then(|| Spoilt::of(value)).flatten()
+                }
             };
             column.spoilt = column.values.iter().map(spoilt).collect();
         }
@@ -263,12 +275,12 @@ pub(super) const NEARLY_ALL: u64 = 900;
 
 impl Files {
     /// Whether rows are no ballots: empty ones, the header or a title again, a total, a signature.
-    fn is_stray(&self, cells: &[String], kept: &[usize], rows: u64) -> bool {
+    fn is_stray(&self, cells: &[String], kept: &[usize], rows: u64, is_sum: bool) -> bool {
         let is_numbered = self.serial.number.is_some_and(|at| cells[at] == "0");
         let mut filled = cells
             .iter()
             .enumerate()
-            .filter(|(at, cell)| !cell.is_empty() && !(is_numbered && Some(*at) == self.serial.number));
+            .filter(|(at, cell)| !(cell.is_empty() || (is_numbered && Some(*at) == self.serial.number)));
         let Some((_, first)) = filled.next() else {
             return !is_numbered && cells.len() > 1 + self.serial.left_out.len();
         };
@@ -277,8 +289,10 @@ impl Files {
             kept.iter().all(|at| !self.headers[*at].is_empty() && one_line(&cells[*at]) == self.headers[*at]);
         let are_figures =
             rest.iter().all(|cell| cell.chars().all(|letter| letter.is_ascii_digit() || letter.is_whitespace()));
-        let is_note =
-            || (begins_total(first) && are_figures) || (is_signature(first) && cells.iter().any(String::is_empty));
+        let is_note = || {
+            ((is_sum || begins_total(first)) && are_figures)
+                || (is_signature(first) && cells.iter().any(String::is_empty))
+        };
         is_header
             || (!is_numbered
                 && ((rest.is_empty() && self.titles.contains(first))

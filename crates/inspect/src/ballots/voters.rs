@@ -118,7 +118,7 @@ fn number(text: &str) -> Option<u64> {
 struct Voters {
     list: List,
     /// The column of their numbers.
-    voters: usize,
+    column: usize,
     has_header: bool,
 }
 
@@ -142,7 +142,7 @@ impl Voters {
                 say!("head that column, and no other, `voters`"),
             ));
         };
-        let table = Self { has_header: number(&list.rows[0][voters]).is_none(), voters, list };
+        let table = Self { has_header: number(&list.rows[0][voters]).is_none(), column: voters, list };
         let odd = table.rows().find(|row| number(&row[voters]).is_none()).cloned();
         match odd {
             Some(row) => Err(table.list.wrong(
@@ -167,7 +167,7 @@ impl Voters {
         let names: BTreeSet<String> = place.values.iter().map(|name| fold(name)).collect();
         let level = |hint: Option<Hint>| hint.filter(|hint| matches!(hint, Hint::Station | Hint::Constituency));
         let may_be = |at: &usize| {
-            *at != self.voters
+            *at != self.column
                 && level(self.list.hint(*at)).zip(level(place.hint)).is_none_or(|(one, other)| one == other)
         };
         let found = |at: &usize| self.by(*at).keys().filter(|name| names.contains(*name)).count();
@@ -183,7 +183,7 @@ impl Voters {
         let mut sums: BTreeMap<String, (&str, u64)> = BTreeMap::new();
         for row in self.rows() {
             let (_, sum) = sums.entry(fold(&row[column])).or_insert((&row[column], 0));
-            *sum = sum.saturating_add(number(&row[self.voters]).unwrap_or(0));
+            *sum = sum.saturating_add(number(&row[self.column]).unwrap_or(0));
         }
         sums
     }
@@ -198,8 +198,8 @@ impl Voters {
             lie: Lie { has_header: self.has_header, ..self.list.lie.clone() },
             station,
             constituency,
-            voters: self.voters,
-            has_spaces: self.rows().any(|row| row[self.voters].contains(char::is_whitespace)),
+            voters: self.column,
+            has_spaces: self.rows().any(|row| row[self.column].contains(char::is_whitespace)),
             skip,
         }
     }

@@ -161,7 +161,7 @@ impl Spoilt {
             _ if has(cell, "spoilt") => Some(Self::Invalid),
             (Some(Account::Blank), _) => Some(Self::Blank),
             // A number or a sign may be a candidate's.
-            (_, Some(_)) if cell.contains(char::is_alphabetic) && !cell.contains('/') => Some(Self::Blank),
+            (_, Some(_)) if cell.contains(char::is_alphabetic) => Some(Self::Blank),
             _ => None,
         }
     }

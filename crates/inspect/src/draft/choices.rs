@@ -205,8 +205,8 @@ impl DraftChoices {
             if role == "choice" && group.form.contests().iter().any(|contest| contest.name == columns.trim()) {
                 continue;
             }
-            let names: Vec<[&str; 2]> = group.columns.iter().map(|column| [&*column.name, &*column.header]).collect();
-            let positions = positions(&names, given, columns)?;
+            let called: Vec<[&str; 2]> = group.columns.iter().map(|column| [&*column.name, &*column.header]).collect();
+            let positions = positions(&called, given, columns)?;
             let account = Account::from_name(role);
             let named = ROLES.iter().find(|(name, _)| *name == role).map(|(_, role)| *role);
             // Rows that name their option do so in one column, and have no column for each.

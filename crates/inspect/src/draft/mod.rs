@@ -281,7 +281,7 @@ pub(crate) fn draft_of(prepared: &Prepared, choices: &DraftChoices) -> Result<Dr
         return Err(why_nothing(groups));
     }
     let contests = contests::of(prepared, choices)?;
-    if contests.contests.is_empty() || groups.iter().any(|group| group.roles.layout == Layout::Choice) {
+    if contests.contests.is_empty() {
         return Err(DraftError::NothingToCount);
     }
     Ok(write::draft(prepared, choices, &place::of(groups)?, &contests))

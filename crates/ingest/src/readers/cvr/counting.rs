@@ -373,7 +373,16 @@ impl Take for Counting<'_> {
         if let (Some((_, number)), Some((first, _))) = (number, entered.first()) {
             let (origin, contest) = (reading.origin(ballot.row.place), self.tallies[*first].located.contest);
             let (number, times) = (number.into(), ballot.times);
-            self.numbered.push(Numbered { number, within: Box::default(), origin, contest, entered, times, whole });
+            self.numbered.push(Numbered {
+                number,
+                within: Box::default(),
+                column: None,
+                origin,
+                contest,
+                entered,
+                times,
+                whole,
+            });
         }
         Ok(())
     }

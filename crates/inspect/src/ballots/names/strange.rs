@@ -141,7 +141,7 @@ impl Names<'_> {
             };
             own.saturating_mul(times) <= most
                 || (own <= 2 && 3 * own <= most)
-                || (own > 2 && self.never_meet(name, other))
+                || (own > 2 && times < 100 && self.never_meet(name, other))
         };
         let rivals = self.votes.keys().filter(|_| self.votes.len() <= MOST_COMPARED);
         let meant = rivals.filter(is_like).max_by_key(|other| self.ballots(other))?;
@@ -167,11 +167,15 @@ impl Names<'_> {
             || (self.votes[name].len() == constituencies && constituencies > 1);
         let why = match role(name) {
             Some("write-in") if is_by_law => say!("the law has no names written in"),
-            Some(_) => return None,
             None if words::has(name, "doubtful") && (is_by_law || words::is(name, "doubtful")) => {
                 say!("it sounds like a spoilt ballot")
             }
-            None if !has_letters(name) && most_are(&has_letters) => say!("it has no letters, unlike the other names"),
+            None if !has_letters(name)
+                && 2 * people().filter(|other| has_letters(other)).map(|other| self.ballots(other)).sum::<u64>()
+                    > self.votes.keys().map(|other| self.ballots(other)).sum() =>
+            {
+                say!("it has no letters, unlike the other names")
+            }
             None if name.contains(char::is_lowercase) && !is_capital(name) && most_are(&is_capital) => {
                 say!("it has no capital letter, unlike the other names")
             }
@@ -185,7 +189,7 @@ impl Names<'_> {
             {
                 say!("it is a single word, unlike the other names")
             }
-            None => return None,
+            _ => return None,
         };
         Some(Doubt { name, why, meant: None, may_stand: true })
     }

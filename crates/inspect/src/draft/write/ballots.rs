@@ -205,8 +205,12 @@ impl Writer {
                 // A ballot paper has each role once.
                 let role =
                     role.filter(|role| matches!(*role, "yes" | "no") == choices.answers() && roles.insert(*role));
-                role.iter().for_each(|role| self.key("role", &text(role)));
-                party.iter().for_each(|party| self.key("party", &text(&parties[party])));
+                if let Some(role) = role {
+                    self.key("role", &text(role));
+                }
+                if let Some(party) = party {
+                    self.key("party", &text(&parties[party]));
+                }
             }
         }
     }
@@ -260,6 +264,13 @@ impl Writer {
         self.lie(lie, choices);
         if source.options.is_empty() {
             self.line("trim = true");
+        }
+        if source.unnumbered > 0 {
+            let why = say!(
+                "ballots without a number are counted, and nothing shows whether they stand twice: {}",
+                source.unnumbered
+            );
+            self.check("number_optional = true", why);
         }
         self.skip(&source.skip, &cell);
         self.line("[source.columns]");

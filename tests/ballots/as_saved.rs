@@ -1,0 +1,110 @@
+//! Each election of the law, and each way to write down a ballot.
+
+use std::collections::BTreeSet;
+use std::fs;
+
+use super::{Desk, Outcome, numbered, outcome};
+
+const PRESIDENT: &str = "--kind president --date 1999-01-10";
+
+fn abenov_is_elected() -> BTreeSet<Outcome> {
+    [outcome(&[("Abenov", 31), ("Bekova", 20), ("Kim", 7)], "elected", &["Abenov"])].into()
+}
+
+#[test]
+fn a_column_of_marks_for_each_candidate() {
+    for mark in ["x", "+", "V", "✔", "за"] {
+        let rows = [("1,#,,", 31), ("1,,#,", 9), ("2,,#,", 11), ("2,,,#", 7), ("2,#,#,", 2)];
+        let desk = Desk::new();
+        desk.save("a.csv", numbered("ballot,station,Abenov,Bekova,Kim", &rows).replace('#', mark));
+        assert_eq!(desk.certify(&format!("a.csv {PRESIDENT}"), &[]), abenov_is_elected(), "{mark}");
+    }
+}
+
+#[test]
+fn the_party_beside_the_name_is_no_second_vote() {
+    let rows = [("1,Abenov,Unity", 31), ("1,Bekova,Harvest", 9), ("2,Bekova,Harvest", 11), ("2,Kim,Concord", 7)];
+    let desk = Desk::new();
+    desk.save("a.csv", numbered("ballot,station,candidate,party", &rows));
+    assert_eq!(desk.certify(&format!("a.csv {PRESIDENT}"), &[]), abenov_is_elected());
+}
+
+#[test]
+fn a_file_for_each_station_numbers_its_own_ballots() {
+    let desk = Desk::new();
+    for (station, votes) in [("101", [11, 5, 2]), ("102", [10, 9, 3]), ("103", [10, 6, 2])] {
+        let rows: Vec<_> = ["Abenov", "Bekova", "Kim"].into_iter().zip(votes).collect();
+        desk.save(&format!("stations/{station}.csv"), numbered("ballot,choice", &rows));
+    }
+    assert_eq!(desk.certify(&format!("stations {PRESIDENT}"), &[]), abenov_is_elected());
+}
+
+#[test]
+fn both_votes_for_the_majilis_in_rows_of_their_own_or_in_two_files() {
+    let candidates = [("1,101,Abenov", 30), ("1,101,Bekova", 20), ("2,201,Kim", 15), ("2,201,Ospanov", 35)];
+    let lists = [("1,101,Unity", 40), ("1,101,Harvest", 10), ("2,201,Unity", 30), ("2,201,Harvest", 20)];
+    let mut seats = outcome(&[("Unity", 70), ("Harvest", 30)], "seats", &[]);
+    seats.2 = [("Unity".to_owned(), 7), ("Harvest".to_owned(), 3)].into();
+    let expected = BTreeSet::from([
+        outcome(&[("Abenov", 30), ("Bekova", 20)], "elected", &["Abenov"]),
+        outcome(&[("Kim", 15), ("Ospanov", 35)], "elected", &["Ospanov"]),
+        seats,
+    ]);
+    let header = "ballot,constituency,station,choice";
+    let desk = Desk::new();
+    desk.save("a.csv", numbered(header, &candidates)).save("b.csv", numbered(header, &lists));
+    assert_eq!(desk.certify("a.csv b.csv --kind majilis --date 1999-10-10", &[]), expected);
+
+    let rows = [("deputy", candidates), ("party list", lists)]
+        .map(|(paper, rows)| rows.map(|(row, times)| (format!("{row},{paper}"), times)));
+    let rows: Vec<_> = rows.iter().flatten().map(|(row, times)| (row.as_str(), *times)).collect();
+    let desk = Desk::new();
+    desk.save("a.csv", numbered(&format!("{header},contest"), &rows));
+    assert_eq!(desk.certify("a.csv --kind majilis --date 1999-10-10", &[]), expected);
+}
+
+#[test]
+fn a_region_without_a_quorum_of_electors_has_no_senator() {
+    let rows = [("Akmola,Abenov", 30), ("Akmola,Bekova", 21), ("Aktobe,Kim", 29), ("Aktobe,Ospanov", 20)];
+    let desk = Desk::new();
+    desk.save("a.csv", numbered("ballot,region,candidate", &rows))
+        .save("v.csv", "region,electors\nAkmola,100\nAktobe,100\n");
+    let found = desk.certify("a.csv --kind senate --date 1999-09-17 --voters v.csv", &[]);
+    let elected: Vec<Vec<&String>> = found.iter().map(|(_, _, named)| named.keys().collect()).collect();
+    assert_eq!(elected, [vec!["Abenov"], vec![]]);
+}
+
+#[test]
+fn a_referendum_needs_more_than_half_of_the_voters() {
+    let kinds = [119, 120].map(|voters| {
+        let desk = Desk::new();
+        desk.save("a.csv", numbered("№,Участок,Ответ", &[("1,да", 25), ("1,нет", 10), ("2,да", 15), ("2,нет", 10)]));
+        let line = format!("a.csv --kind referendum --date 1999-10-10 --amends-constitution no --voters {voters}");
+        desk.certify(&line, &[]).pop_first().unwrap().1
+    });
+    assert_eq!(kinds, ["adopted", "not-valid"]);
+}
+
+#[test]
+fn a_maslikhat_is_elected_by_the_most_votes() {
+    let rows = [("1,Abenov", 21), ("1,Bekova", 20), ("1,Frolov", 19), ("2,Kim", 15), ("2,Ospanov", 35)];
+    let desk = Desk::new();
+    desk.save("a.csv", numbered("ballot,constituency,candidate", &rows));
+    let expected = [
+        outcome(&[("Abenov", 21), ("Bekova", 20), ("Frolov", 19)], "elected", &["Abenov"]),
+        outcome(&[("Kim", 15), ("Ospanov", 35)], "elected", &["Ospanov"]),
+    ];
+    assert_eq!(desk.certify("a.csv --kind maslikhat --date 2016-03-20", &[]), expected.into());
+}
+
+#[test]
+fn the_folder_that_is_left_verifies_and_gives_the_same_figures_row_by_row() {
+    let rows = [("1,Abenov", 31), ("1, Bekova", 9), ("2,Bekova", 11), ("2,Kim", 7), ("2,spoilt", 2)];
+    let desk = Desk::new();
+    desk.save("a.csv", numbered("ballot,station,choice", &rows));
+    assert_eq!(desk.certify(&format!("a.csv {PRESIDENT}"), &[]), abenov_is_elected());
+    assert_eq!(desk.run("verify out --inputs out-election", &[]).code, Some(0));
+    assert_eq!(desk.run("certify out-election --scanner csv --out again", &[]).code, Some(0));
+    let figures = |result: &str| fs::read_to_string(desk.path().join(result).join("results.csv")).unwrap();
+    assert_eq!(figures("out"), figures("again"));
+}

@@ -1,0 +1,90 @@
+//! Nothing in a file of ballots is dropped or believed in silence, and the option that a question names settles it.
+
+use super::{Desk, numbered, outcome};
+
+const LINE: &str = "a.csv --kind president --date 1999-01-10";
+
+/// Abenov has 100 of 199 ballots, and whatever the last one is decides whether that is more than half.
+fn with_one_more(row: &str) -> Desk {
+    let rows = [("1,Abenov Arman", 50), ("1,Bekova Dana", 60), ("2,Abenov Arman", 50), ("2,Kim Oleg", 39), (row, 1)];
+    let desk = Desk::new();
+    desk.save("a.csv", numbered("ballot,station,choice", &rows));
+    desk
+}
+
+#[test]
+fn an_unknown_word_is_asked_about() {
+    let desk = with_one_more("2,torn");
+    assert!(desk.refused(LINE, 2).contains("--invalid"));
+    let votes = [("Abenov Arman", 100), ("Bekova Dana", 60), ("Kim Oleg", 39)];
+    assert_eq!(
+        desk.certify(LINE, &["--invalid", "torn"]),
+        [outcome(&votes, "runoff", &["Abenov Arman", "Bekova Dana"])].into()
+    );
+}
+
+#[test]
+fn a_misspelt_name_is_asked_about() {
+    let desk = with_one_more("2,Abenov Armn");
+    assert!(desk.refused(LINE, 2).contains("--same"));
+    let votes = [("Abenov Arman", 101), ("Bekova Dana", 60), ("Kim Oleg", 39)];
+    assert_eq!(
+        desk.certify(LINE, &["--same", "Abenov Armn=Abenov Arman"]),
+        [outcome(&votes, "elected", &["Abenov Arman"])].into()
+    );
+}
+
+#[test]
+fn a_list_of_candidates_closes_the_ballot_paper() {
+    let desk = with_one_more("2,Ospanov Erlan");
+    desk.save("c.csv", "name\nAbenov Arman\nBekova Dana\nKim Oleg\nFrolov Ivan\n");
+    let line = format!("{LINE} --candidates c.csv");
+    assert!(desk.refused(&line, 2).contains("Ospanov Erlan"));
+    let votes = [("Abenov Arman", 100), ("Bekova Dana", 60), ("Kim Oleg", 39), ("Frolov Ivan", 0)];
+    let expected = outcome(&votes, "runoff", &["Abenov Arman", "Bekova Dana"]);
+    assert_eq!(desk.certify(&line, &["--invalid", "Ospanov Erlan"]), [expected].into());
+}
+
+#[test]
+fn a_number_that_stands_twice_stops_the_certification_under_any_header() {
+    for header in ["ballot", "№ бюллетеня", "Stub"] {
+        let rows = [("1,Abenov", 30), ("1,Bekova", 20), ("2,Abenov", 20), ("2,Bekova", 30)];
+        let desk = Desk::new();
+        desk.save("a.csv", numbered(&format!("{header},station,choice"), &rows) + " 7 ,1,Abenov\r\n");
+        let said = desk.refused(LINE, 3);
+        assert!(said.contains("a.csv:102"), "{said}");
+    }
+}
+
+#[test]
+fn a_column_that_is_named_is_obeyed_or_refused() {
+    let rows = [("Abenov,Kim", 30), ("Bekova,Kim", 10), ("Abenov,Ospanov", 5), ("Bekova,Ospanov", 6)];
+    let desk = Desk::new();
+    desk.save("a.csv", numbered("ballot,choice,clerk", &rows));
+    assert!(desk.refused(&format!("{LINE} --column choice=voted"), 2).contains("voted"));
+    let found = desk.certify(&format!("{LINE} --column choice=clerk --column none=choice"), &[]);
+    assert_eq!(found, [outcome(&[("Kim", 40), ("Ospanov", 11)], "elected", &["Kim"])].into());
+}
+
+#[test]
+fn a_second_round_is_certified_by_the_command_that_the_first_prints() {
+    let desk = with_one_more("2,spoilt");
+    let first = desk.run(&format!("certify {LINE} --out first"), &[]);
+    let said = first.stdout + &first.stderr;
+    assert!(said.contains(&format!("saylau certify {LINE} --out first --second-round ")), "{said}");
+    desk.save("b.csv", numbered("ballot,station,choice", &[("1,Abenov Arman", 70), ("2,Bekova Dana", 71)]));
+    assert!(desk.refused(&format!("{LINE} --second-round b.csv"), 2).contains("--second-date"));
+    let found = desk.certify(&format!("{LINE} --second-round b.csv --second-date 1999-01-24"), &[]);
+    assert!(found.contains(&outcome(&[("Abenov Arman", 70), ("Bekova Dana", 71)], "elected", &["Bekova Dana"])));
+}
+
+#[test]
+fn stations_under_a_header_that_sounds_like_the_choice_win_nothing() {
+    let rows = [("101,Abenov", 30), ("101,Bekova", 20), ("102,Abenov", 25), ("102,Bekova", 25)];
+    let expected = [outcome(&[("Abenov", 55), ("Bekova", 45)], "elected", &["Abenov"])].into();
+    let file = numbered("ballot,Vote cast at,Mark", &rows);
+    let desk = Desk::new();
+    assert!(desk.save("a.csv", &file).refused(LINE, 2).contains("--column choice=3"));
+    assert_eq!(desk.certify(LINE, &["--column", "choice=3"]), expected);
+    assert_eq!(Desk::new().save("a.csv", file + "101,102,spoilt\n").certify(LINE, &[]), expected);
+}
