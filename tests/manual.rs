@@ -88,6 +88,11 @@ fn a_whole_election_toml() {
 }
 
 #[test]
+fn from_ballots_to_a_certified_result() {
+    follow("docs/ballots.md");
+}
+
+#[test]
 fn certify_and_sign() {
     follow("docs/certify.md");
 }

@@ -69,6 +69,7 @@ fn a_region_without_a_quorum_of_electors_has_no_senator() {
     let desk = Desk::new();
     desk.save("a.csv", numbered("ballot,region,candidate", &rows))
         .save("v.csv", "region,electors\nAkmola,100\nAktobe,100\n");
+    assert!(desk.refused("a.csv --kind senate --date 1999-09-17", 2).contains("--voters"));
     let found = desk.certify("a.csv --kind senate --date 1999-09-17 --voters v.csv", &[]);
     let elected: Vec<Vec<&String>> = found.iter().map(|(_, _, named)| named.keys().collect()).collect();
     assert_eq!(elected, [vec!["Abenov"], vec![]]);

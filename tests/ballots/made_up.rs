@@ -51,8 +51,8 @@ fn race(names: &[&str], times: u64, dice: &mut Dice) -> Votes {
 fn majority(votes: Votes, ballots: u64) -> Outcome {
     let mut names: Vec<String> = votes.keys().cloned().collect();
     names.sort_by_key(|name| Reverse(votes[name]));
-    let (kind, named) = if 2 * votes[&names[0]] > ballots { ("elected", 1) } else { ("runoff", 2) };
-    (votes, kind.to_owned(), names.into_iter().take(named).map(|name| (name, 1)).collect())
+    let (kind, places) = if 2 * votes[&names[0]] > ballots { ("elected", 1) } else { ("runoff", 2) };
+    (votes, kind.to_owned(), names.into_iter().take(places).map(|name| (name, 1)).collect())
 }
 
 /// Ten seats by largest remainders for the lists with 7 % of all ballots. The fourth list has exactly that, or one vote fewer.

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
 use saylau_ballots::Scanner;
+use saylau_ingest::grouped::Digests;
 use saylau_inspect::{Draft, DraftKind};
 use saylau_record::certification::Certification;
 use saylau_record::disclosure::Disclosed;
@@ -147,7 +148,12 @@ impl Election {
             .into());
         }
         drafting.lacks()?;
-        let Drafted { mut draft, shown, said, loaded } = drafting.draft(files, scanner, arguments.lang)?;
+        let Drafted { mut draft, shown, said, loaded } =
+            drafting.draft(files, scanner, Digests::Wanted, arguments.lang)?;
+        let has_quorum = matches!(drafting.by.kind, DraftKind::Senate | DraftKind::Referendum);
+        if has_quorum && loaded.is_some() && drafting.ballots.hints().voters.is_none() && !arguments.provisional {
+            return Err(say!("the quorum depends on how many may vote; add --voters with their number, or with a table of regions and their voters").into());
+        }
         is_complete(&draft, language)?;
         let out = arguments.out.clone().unwrap_or_else(|| result_beside(&without_endings(&files[0])));
         let (folder, is_there) = folder_beside(&out, &draft)?;

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use jiff::civil::Date;
 use saylau_ballots::Scanner;
+use saylau_ingest::grouped::Digests;
 use saylau_ingest::{Loaded, Options};
 use saylau_inspect::{Assumed, Draft, DraftChoices, DraftKind, DraftRule, Open, Planned, planned_draft};
 use saylau_report::finding_messages;
@@ -163,14 +164,21 @@ impl Drafting {
     }
 
     /// Drafts the election of some files. Ballots are read once for that, and counted with it.
-    pub(crate) fn draft(&self, files: &[PathBuf], scanner: Scanner, lang: Lang) -> Result<Drafted, Failure> {
+    pub(crate) fn draft(
+        &self,
+        files: &[PathBuf],
+        scanner: Scanner,
+        digests: Digests,
+        lang: Lang,
+    ) -> Result<Drafted, Failure> {
         let progress = Progress::of_files(&self.ballots.with_second_round(files));
         let advance = |bytes| progress.advance(bytes);
         let options = Options { progress: Some(&advance), scanner, max_bytes: max_bytes(), ..Options::default() };
         if let Some((draft, said)) = self.by_profile(files, &options, lang)? {
             return Ok(Drafted { draft, said, ..Drafted::default() });
         }
-        let planned = planned_draft(files, &self.opening.look(), &self.choices(), &self.ballots.hints(), &options);
+        let planned =
+            planned_draft(files, &self.opening.look(), &self.choices(), &self.ballots.hints(), &options, digests);
         match planned.map_err(|error| uncounted(files, error))? {
             Planned::Ballots(plan) => {
                 has_every_day(&plan)?;

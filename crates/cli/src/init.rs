@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 
 use jiff::civil::Date;
 use saylau_ballots::Scanner;
+use saylau_ingest::grouped::Digests;
 use saylau_inspect::{Assumed, Beginning, Draft, DraftKind, DraftRule, NewContest, NewOption};
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::{Language, visible};
@@ -76,7 +77,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
         return begin(arguments, out, date);
     }
     let Drafted { mut draft, said, shown, .. } =
-        arguments.drafting.draft(&arguments.files, Scanner::Fastest, arguments.lang)?;
+        arguments.drafting.draft(&arguments.files, Scanner::Fastest, Digests::Unseen, arguments.lang)?;
     let written = election_folder::write(&mut draft, out, Large::Copied)?;
     Begun { draft, shown, said, written }.told(arguments, out)
 }

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use saylau_ballots::Scanner;
 use saylau_ingest::Loaded;
+use saylau_ingest::grouped::Digests;
 use saylau_inspect::{Draft, DraftKind};
 use saylau_report::{Documents, finding_messages, render_text};
 use saylau_tally::finding::{Code, Finding, Severity};
@@ -79,7 +80,7 @@ impl Wanted {
             let scratch =
                 tempfile::tempdir().map_err(|error| cannot(&say!("make"), Path::new("a temporary folder"), &error))?;
             let election = scratch.path().join("election");
-            let mut draft = self.drafting.draft(read.files, Scanner::Fastest, read.lang)?.draft;
+            let mut draft = self.drafting.draft(read.files, Scanner::Fastest, Digests::Unseen, read.lang)?.draft;
             check(&draft)?;
             election_folder::write(&mut draft, &election, Large::Linked)?;
             (draft, Decided::of_folder(&election, None, Scanner::Fastest, language)?)

@@ -7,6 +7,7 @@ use std::path::PathBuf;
 
 use clap::ValueEnum;
 use rayon::prelude::*;
+use saylau_ingest::grouped::Digests;
 use saylau_ingest::{Loaded, Options};
 use saylau_inspect::{Draft, DraftError, Planned, Profile, Tally, TallyError, planned_tally};
 use saylau_record::cell::defuse;
@@ -123,7 +124,7 @@ struct Added {
     reading: Option<Vec<String>>,
 }
 
-fn add_up(Arguments { files, wanted, lang, .. }: &Arguments) -> Result<Added, Failure> {
+fn add_up(Arguments { files, wanted, lang, format, json, .. }: &Arguments) -> Result<Added, Failure> {
     let drafting = &wanted.drafting;
     let progress = Progress::of_files(&drafting.ballots.with_second_round(files));
     let advance = |bytes| progress.advance(bytes);
@@ -133,8 +134,16 @@ fn add_up(Arguments { files, wanted, lang, .. }: &Arguments) -> Result<Added, Fa
         let tally = Tally { draft: Draft::default(), loaded, proven: None };
         return Ok(Added { tally, profile: Some(profile).filter(|_| drafting.profile.is_none()), reading: None });
     }
-    let planned =
-        planned_tally(files, &drafting.opening.look(), &drafting.choices(), &drafting.ballots.hints(), &options);
+    let digests =
+        if wanted.asks() || *json || matches!(format, Format::Json) { Digests::Wanted } else { Digests::Unseen };
+    let planned = planned_tally(
+        files,
+        &drafting.opening.look(),
+        &drafting.choices(),
+        &drafting.ballots.hints(),
+        &options,
+        digests,
+    );
     match planned.map_err(|error| uncounted(files, error))? {
         Planned::Other(tally) => Ok(Added { tally, profile: None, reading: None }),
         Planned::Ballots(plan) => {

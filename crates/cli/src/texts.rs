@@ -253,4 +253,7 @@ saylau_tally::message::texts! {
     "The election and its files are in {}."
         "Сайлау мен оның файлдары мына қалтада: {}."
         "Выборы и их файлы – в папке {}."
+    "the quorum depends on how many may vote; add --voters with their number, or with a table of regions and their voters"
+        "кворум сайлаушылар санына байланысты; --voters арқылы олардың санын немесе өңірлер мен олардың сайлаушылары көрсетілген кестені беріңіз"
+        "кворум зависит от числа избирателей; укажите в --voters их число или таблицу с регионами и числом избирателей в каждом"
 }

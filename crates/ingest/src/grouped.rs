@@ -29,6 +29,15 @@ pub struct BallotFile {
     pub grouping: Grouping,
 }
 
+/// Whether anybody will see the digests of the files. Taking them is a quarter of the work.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Digests {
+    /// They are a part of what is written.
+    Wanted,
+    /// That of a single file is left empty. Several files need theirs, which show whether one is the copy of another.
+    Unseen,
+}
+
 /// Files with their groups.
 pub struct Grouped {
     /// The files, each an input of the groups.
@@ -40,7 +49,7 @@ pub struct Grouped {
 
 impl Grouped {
     /// Reads the files once, on all threads.
-    pub fn of(files: Vec<BallotFile>, options: &Options) -> Result<Self, Error> {
+    pub fn of(files: Vec<BallotFile>, options: &Options, digests: Digests) -> Result<Self, Error> {
         let input = |BallotFile { path, opening, head, grouping }: &BallotFile| {
             let (again, unpacked) = if head.read_as.is_none() {
                 (Again::File(path.clone()), None)
@@ -55,6 +64,7 @@ impl Grouped {
         let settings = Settings {
             threads: options.threads.unwrap_or(0),
             scanner: options.scanner,
+            digest: digests == Digests::Wanted || files.len() > 1,
             memory_limit: NUMBERS_IN_MEMORY,
             set_aside_limit: SET_ASIDE_LIMIT,
             ..Settings::default()
@@ -74,7 +84,7 @@ impl Grouped {
         let file = match (&self.unpacked[input], self.groups.digest(input)) {
             (Some(unpacked), _) => unpacked.file(),
             (None, (sha256, length)) => {
-                sha256.map(|sha256| ReadFile { sha256: sha256.to_owned(), length, read_as: None, bytes: None })
+                Some(ReadFile { sha256: sha256.unwrap_or_default().to_owned(), length, read_as: None, bytes: None })
             }
         };
         file.ok_or_else(|| Error::internal("a file was counted without its digest"))

@@ -6,6 +6,7 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 use saylau_ingest::Options;
+use saylau_ingest::grouped::Digests;
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::opening::explain;
 use saylau_tally::message::say;
@@ -31,11 +32,12 @@ pub fn planned_tally(
     choices: &DraftChoices,
     hints: &Hints,
     options: &Options,
+    digests: Digests,
 ) -> Result<Planned<Tally>, TallyError> {
     let copies = tempfile::tempdir().map_err(|error| explain(&env::temp_dir().display().to_string(), error))?;
     let paths = alone(paths)?.iter().map(|path| kept(path, &copies)).collect::<Result<Vec<_>, _>>()?;
     if let Some(plan) =
-        plan(&paths, &InspectOptions { max_bytes: options.max_bytes, ..*look }, choices, hints, options)?
+        plan(&paths, &InspectOptions { max_bytes: options.max_bytes, ..*look }, choices, hints, options, digests)?
     {
         return Ok(Planned::Ballots(Box::new(plan.keeping(copies))));
     }
@@ -51,11 +53,12 @@ pub fn planned_draft(
     choices: &DraftChoices,
     hints: &Hints,
     options: &Options,
+    digests: Digests,
 ) -> Result<Planned<Settled>, TallyError> {
     if paths.iter().any(|path| path.as_os_str() == "-" || is_pipe(path)) {
         return Err(DraftError::StandardInput.into());
     }
-    match plan(paths, &InspectOptions { max_bytes: options.max_bytes, ..*look }, choices, hints, options)? {
+    match plan(paths, &InspectOptions { max_bytes: options.max_bytes, ..*look }, choices, hints, options, digests)? {
         Some(plan) => Ok(Planned::Ballots(Box::new(plan))),
         None => of_tables(paths, look, choices, options).map(Planned::Other),
     }

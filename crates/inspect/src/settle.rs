@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use jiff::civil::date;
+use saylau_ingest::grouped::Digests;
 use saylau_ingest::{Loaded, Options, load_files};
 use saylau_reading::laws::Misfit;
 use saylau_sheets::opening::is_workbook;
@@ -54,7 +55,7 @@ pub fn settled(
     choices: &DraftChoices,
     options: &Options,
 ) -> Result<Settled, TallyError> {
-    match planned_draft(paths, look, choices, &Hints::default(), options)? {
+    match planned_draft(paths, look, choices, &Hints::default(), options, Digests::Wanted)? {
         Planned::Ballots(plan) => {
             let loaded = plan.count(options).ok();
             Ok((plan.draft, loaded))

@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use jiff::civil::date;
+use saylau_ingest::grouped::Digests;
 use saylau_ingest::{Loaded, Options, load_files};
 use saylau_reading::told::Told;
 use saylau_sheets::error::Error;
@@ -63,7 +64,7 @@ pub fn tally(
     choices: &DraftChoices,
     options: &Options,
 ) -> Result<Tally, TallyError> {
-    match planned_tally(paths, look, choices, &Hints::default(), options)? {
+    match planned_tally(paths, look, choices, &Hints::default(), options, Digests::Wanted)? {
         Planned::Ballots(plan) => Ok(Tally { loaded: plan.count(options)?, draft: plan.draft, proven: None }),
         Planned::Other(tally) => Ok(tally),
     }

@@ -92,7 +92,7 @@ pub(super) struct Table {
     /// For each slot one more than the place of its entry; 0 where it is free. At most half are taken.
     slots: Vec<u32>,
     /// The places of the entries met last. The groups of one station follow each other, and are found here at the first try.
-    recent: Box<[u32; RECENT]>,
+    recent: Vec<u32>,
     entries: Vec<Entry>,
     text: Vec<u8>,
     seed: u64,
@@ -100,13 +100,7 @@ pub(super) struct Table {
 
 impl Default for Table {
     fn default() -> Self {
-        Self {
-            slots: vec![0; 1 << 10],
-            recent: Box::new([0; RECENT]),
-            entries: Vec::new(),
-            text: Vec::new(),
-            seed: *SEED,
-        }
+        Self { slots: vec![0; 1 << 10], recent: vec![0; RECENT], entries: Vec::new(), text: Vec::new(), seed: *SEED }
     }
 }
 
@@ -174,7 +168,7 @@ impl Table {
         self.entries.push(Entry { hash, tag, start, end, rows: 0, first: u64::MAX, lowest: u64::MAX });
         self.slots[slot] = self.entries.len() as u32;
         if 2 * self.entries.len() > self.slots.len() {
-            self.slots = vec![0; 4 * self.slots.len()];
+            self.slots = vec![0; 2 * self.slots.len()];
             let mask = self.slots.len() - 1;
             for (number, entry) in (1..).zip(&self.entries) {
                 let mut slot = entry.hash as usize & mask;

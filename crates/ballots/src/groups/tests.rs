@@ -47,7 +47,7 @@ proptest! {
         let mut expected: BTreeMap<Vec<String>, u64> = BTreeMap::new();
         for mut row in all.iter().cloned() {
             if row.len() == 4 {
-                for column in left_out { row[*column].clear(); }
+                for column in &left_out { row[*column].clear(); }
                 if row[number].contains(|letter: char| letter.is_ascii_digit()) {
                     row[number] = "0".to_owned();
                 }

@@ -15,7 +15,7 @@ use saylau_sheets::folder::{Bytes, Folder, ReadFile};
 use saylau_sheets::row_rules::{Cells, Fits};
 use saylau_sheets::sheet::Sheet;
 
-use crate::grouped::{BallotFile, Grouped};
+use crate::grouped::{BallotFile, Digests, Grouped};
 use crate::inputs::Inputs;
 use crate::load::Options;
 use crate::readers::ballot_rows::{Fate, InGroups};
@@ -66,7 +66,7 @@ pub(crate) fn count(
     let (grouped, found) = if let Some(at_hand) = at_hand.zip(found.into_iter().collect::<Option<Vec<_>>>()) {
         at_hand
     } else {
-        anew = Grouped::of(files, options)?;
+        anew = Grouped::of(files, options, Digests::Wanted)?;
         (&anew, (0..all.len()).collect())
     };
     let used: Vec<Used> = all.into_iter().zip(found).map(|(uses, input)| Used { uses, input }).collect();

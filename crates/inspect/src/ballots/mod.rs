@@ -25,7 +25,7 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use jiff::civil::{Date, date};
-use saylau_ingest::grouped::Grouped;
+use saylau_ingest::grouped::{Digests, Grouped};
 use saylau_ingest::{Loaded, Options};
 use saylau_sheets::error::Error;
 use saylau_tally::law::Edition;
@@ -173,9 +173,10 @@ pub(crate) fn plan(
     choices: &DraftChoices,
     hints: &Hints,
     options: &Options,
+    digests: Digests,
 ) -> Result<Option<Plan>, TallyError> {
     let is_said = *hints != Hints::default() || choices.columns.iter().any(|given| files::is_of_ballots_alone(given));
-    match drafted(paths, look, choices, hints, options) {
+    match drafted(paths, look, choices, hints, options, digests) {
         Ok(plan) => Ok(Some(plan)),
         Err(Stop::Error(error)) => Err(error),
         Err(Stop::NoBallots) if is_said || choices.kind == DraftKind::Majilis => Err(DraftError::NoBallots.into()),
@@ -189,6 +190,7 @@ fn drafted(
     choices: &DraftChoices,
     hints: &Hints,
     options: &Options,
+    digests: Digests,
 ) -> Result<Plan, Stop> {
     let candidates = hints.candidates.as_deref().map(|path| lists::List::read(path, look)).transpose()?;
     let listed = candidates.as_ref().map(lists::List::folded).unwrap_or_default();
@@ -197,7 +199,7 @@ fn drafted(
     let asking = Asking { choices, hints, insists, listed: &listed, file: String::new() };
     let Opened { files, ballots, others, mut assumed } = files::open(paths, look, &asking, options)?;
     let asking = Asking { file: files[0].called.clone(), ..asking };
-    let grouped = Grouped::of(ballots, options)?;
+    let grouped = Grouped::of(ballots, options, digests)?;
     files::no_file_twice(&grouped)?;
     let mut all = Vec::new();
     for files in files {

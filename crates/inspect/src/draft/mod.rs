@@ -17,6 +17,7 @@ use std::path::PathBuf;
 
 use jiff::civil::Date;
 use saylau_ingest::Options;
+use saylau_ingest::grouped::Digests;
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, ToMessage, say};
 
@@ -226,7 +227,7 @@ pub fn draft(inspected: &[Inspected], choices: &DraftChoices) -> Result<Draft, D
     let paths: Vec<PathBuf> = files.map(PathBuf::from).collect();
     let (encoding, member, sheet) = (choices.encoding.as_deref(), choices.member.as_deref(), choices.sheet.as_deref());
     let look = InspectOptions { encoding, member, sheet, ..InspectOptions::default() };
-    match ballots::plan(&paths, &look, choices, &Hints::default(), &Options::default()) {
+    match ballots::plan(&paths, &look, choices, &Hints::default(), &Options::default(), Digests::Unseen) {
         Ok(plan) => plan.map(|plan| plan.draft).ok_or(DraftError::NothingToCount),
         Err(TallyError::Draft(error)) => Err(error),
         Err(TallyError::File(error)) => Err(DraftError::File(error.to_message())),
