@@ -109,3 +109,17 @@ fn the_folder_that_is_left_verifies_and_gives_the_same_figures_row_by_row() {
     let figures = |result: &str| fs::read_to_string(desk.path().join(result).join("results.csv")).unwrap();
     assert_eq!(figures("out"), figures("again"));
 }
+
+#[test]
+fn constituencies_with_the_same_names_each_elect_their_own() {
+    let rows = [("1,101,Unity", 30), ("1,101,Harvest", 20), ("2,201,Unity", 15), ("2,201,Harvest", 35)];
+    let expected = BTreeSet::from([
+        outcome(&[("Unity", 30), ("Harvest", 20)], "elected", &["Unity"]),
+        outcome(&[("Unity", 15), ("Harvest", 35)], "elected", &["Harvest"]),
+    ]);
+    for header in ["Constituency", "Округ", "Сайлау округі"] {
+        let desk = Desk::new();
+        desk.save("a.csv", numbered(&format!("ballot,{header},station,choice"), &rows));
+        assert_eq!(desk.certify("a.csv --rule plurality --seats 1 --date 2024-06-09", &[]), expected, "{header}");
+    }
+}
