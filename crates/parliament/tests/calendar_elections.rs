@@ -126,12 +126,26 @@ fn the_majilis_election_of_19_september_2004_is_lawful() {
     // The second convocation met on 1 December 1999; two months before 1 December 2004 is 1 October.
     let election = ask(Matter::MajilisElection, &Facts::of([(Fact::MajilisTermBegan, date(1999, 12, 1))]));
     assert_eq!(election.check_day(date(2004, 9, 19)), Verdict::Lawful);
-    assert!(election.disputed.is_empty(), "counted back or forwards, it is 1 October");
     assert_eq!(election.check_day(date(2004, 10, 1)), Verdict::Lawful);
     assert_eq!(election.check_day(date(2004, 10, 2)), Verdict::NotLawful);
     assert_eq!(ask(Matter::MajilisElection, &Facts::default()).missing, [Fact::MajilisTermBegan]);
     let earlier = Facts::of([(Fact::MajilisTermBegan, date(1993, 12, 1))]);
     assert_eq!(ask(Matter::MajilisElection, &earlier).missing, [Fact::MajilisTermEnd]);
+}
+
+#[test]
+fn a_regular_election_long_before_the_term_ends_is_not_called_lawful() {
+    let facts = Facts::of([
+        (Fact::MajilisTermBegan, date(1999, 12, 1)),
+        (Fact::SenateTermEnd, date(2004, 12, 1)),
+        (Fact::ParliamentElection, date(1999, 10, 10)),
+    ]);
+    for matter in [Matter::MajilisElection, Matter::SenateElection] {
+        let election = ask(matter, &facts);
+        assert_eq!(election.check_day(date(2000, 2, 1)), Verdict::Disputed);
+        assert_eq!(election.check_day(date(2003, 12, 1)), Verdict::Disputed);
+        assert_eq!(election.check_day(date(2003, 12, 2)), Verdict::Lawful);
+    }
 }
 
 #[test]

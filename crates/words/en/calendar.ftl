@@ -71,6 +71,7 @@ step-last-six-months = The last six months of the President's term: { $from } to
 step-third-in-a-year = The third time in a year: { $first }, { $second }, { $third }.
 step-third-in-twelve-months = The third time in twelve months, though not in one calendar year: { $first }, { $second }, { $third }. The text does not say which year it means.
 step-end-of-month-disputed = In time counting forwards and not counting backwards: { $first } to { $last }.
+step-long-before-the-end = Until { $last } no deadline forbids it, but a regular election is held because a term ends, and this one runs to { $term_end }.
 step-did-not-happen = There was no such event: { $event }.
 step-not-a-regular-election = Not a regular election: { $day }. The day of the oath is that of regular ones.
 step-wording-begins = The provision is in force in this wording since { $from }.

@@ -50,6 +50,7 @@ step-last-six-months = Президент өкілеттігінің соңғы 
 step-third-in-a-year = Бір жыл ішінде үшінші рет: { $first }, { $second }, { $third }.
 step-third-in-twelve-months = Он екі ай ішінде үшінші рет, бірақ әр күнтізбелік жылда екі реттен аспайды: { $first }, { $second }, { $third }. Қай жыл айтылғанын мәтін көрсетпейді.
 step-end-of-month-disputed = Алға санағанда мерзім сақталады, кері санағанда сақталмайды: { $first } – { $last }.
+step-long-before-the-end = { $last } қоса алғанда бұған ешбір мерзім тыйым салмайды, бірақ кезекті сайлау өкілеттік аяқталуына байланысты өтеді, ал оның соңғы күні – { $term_end }.
 step-did-not-happen = Мұндай оқиға болған жоқ: { $event }.
 step-not-a-regular-election = Кезекті сайлау емес: { $day }. Бұл күн кезекті сайлауға арналған.
 step-wording-begins = Бұл норма { $from } бастап қолданылады.

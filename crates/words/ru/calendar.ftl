@@ -78,6 +78,7 @@ step-last-six-months = Последние шесть месяцев срока �
 step-third-in-a-year = В третий раз в течение года: { $first }, { $second }, { $third }.
 step-third-in-twelve-months = В третий раз за двенадцать месяцев, но не более двух раз в календарном году: { $first }, { $second }, { $third }. О каком годе речь, текст не говорит.
 step-end-of-month-disputed = При счёте вперёд срок соблюдён, при счёте назад – нет: { $first } – { $last }.
+step-long-before-the-end = До { $last } включительно никакой срок этого не запрещает, но очередные выборы проводят в связи с окончанием полномочий, а они длятся до { $term_end }.
 step-did-not-happen = Такого события не было: { $event }.
 step-not-a-regular-election = Это не очередные выборы: { $day }. День присяги назначен для очередных.
 step-wording-begins = Норма в этой редакции действует с даты: { $from }.

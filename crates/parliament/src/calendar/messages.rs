@@ -37,6 +37,7 @@ pub const STEPS: &[(&str, &[&str])] = &[
     // Times whose lawfulness depends on the reading.
     ("third-in-twelve-months", &["first", "second", "third"]),
     ("end-of-month-disputed", &["first", "last"]),
+    ("long-before-the-end", &["last", "term_end"]),
     // Why a provision does not apply.
     ("did-not-happen", &["event"]),
     ("not-a-regular-election", &["day"]),

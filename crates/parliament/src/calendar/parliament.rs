@@ -20,7 +20,8 @@ const NOT_WITH_THE_MAJILIS: Citation = Citation::elections("69");
 /// Law on Elections, Art. 99: nobody is elected in place of a deputy in the last year of the term.
 const NOT_IN_THE_LAST_YEAR: Citation = Citation::elections("99");
 
-/// Not later than so many months before the term of the Chamber ends; the law sets no earliest day.
+/// Not later than so many months before the term of the Chamber ends. The law sets no earliest day, but a regular election is held because a term
+/// ends: before its last year no deadline forbids one, and nothing allows it.
 pub(super) fn before_the_end(
     answer: &mut Answer,
     facts: &Facts,
@@ -36,6 +37,9 @@ pub(super) fn before_the_end(
             .with("last", last),
     );
     dispute(answer, last, last_disputed)?;
+    let (early, _) = last_day_before(end, 12)?;
+    let reason = Step::new(answer.citation.clone(), "long-before-the-end").with("last", early).with("term_end", end);
+    answer.disputed.push(Exception { range: Range::days(None, Some(early)), reason });
     answer.allowed = Some(Range::days(None, Some(last_disputed)));
     Ok(())
 }

@@ -109,7 +109,9 @@ mod tests {
              - Constitution, Art. 50(5): The term is 5 years (wording of 7 October 1998). It \
              began with the first session of the Majilis, 1 December 1999, and ends on 1 December 2004.\n  \
              - Constitution, Art. 51(1): The term ends on 1 December 2004; not later than 2 months before that. The last \
-             day is 1 October 2004.\n"
+             day is 1 October 2004.\n  \
+             - Disputed: Constitution, Art. 51(1): Until 1 December 2003 no deadline forbids it, but a regular election is held because a term \
+             ends, and this one runs to 1 December 2004.\n"
         );
     }
 
