@@ -269,7 +269,7 @@ fn each_ward_has_the_seats_that_its_title_says() {
     assert!(said.stdout.contains("Ian King is elected."), "{}", said.stdout);
     assert!(said.stdout.contains("Ian King is 14 votes ahead of Jo Lane; 7 ballots"), "{}", said.stdout);
     assert!(fs::read_to_string(&page).unwrap().contains("<title>5 seats in 3 contests are decided. Town Council"));
-    assert!(said.stderr.contains("The number of seats is taken from the title “Ward 3 (1 seat)”"), "{}", said.stderr);
+    assert!(said.stdout.contains("The number of seats is taken from the title “Ward 3 (1 seat)”"), "{}", said.stdout);
     assert!(run(&["--seats", "2"]).stderr.contains("add the day of voting"));
 }
 

@@ -66,7 +66,7 @@ fn a_correction_that_was_altered_is_refused() {
         fs::write(&path, serde_json::to_string(&altered).unwrap()).unwrap();
         let run = saylau([Path::new("verify"), &out]);
         assert_eq!(run.code, Some(1), "{place}: {}", run.stdout);
-        let refused = "✗ the corrections lead to the figures, and change what the record says they change: failed";
+        let refused = "✗ failed: the corrections do not lead to the figures and outcomes of the record";
         assert!(run.stdout.contains(refused), "{place}: {}", run.stdout);
     }
     fs::write(&path, whole).unwrap();

@@ -76,7 +76,7 @@ fn a_count_that_is_not_complete_says_so() {
 fn abstentions_are_neither_yes_nor_no() {
     let votes = "Вариант;Голосов\nЗа;50\nПротив;30\nВоздержался;20\n";
     let by = |base| tally(votes, &["--date=2024-06-09", "--rule=question", base]);
-    says(&by("--base=valid"), &["Adopted", "За: 50 (62.50%)", "counts as a blank ballot"]);
+    says(&by("--base=valid"), &["is adopted", "За: 50 (62.50%)", "counts as a blank ballot"]);
     says(&by("--base=ballots"), &["not adopted", "За: 50 (50.00%)"]);
 }
 
@@ -129,10 +129,15 @@ fn an_elected_secretary_signs_nothing_and_turnout_is_no_progress() {
 fn a_copy_keeps_empty_answers_and_ballots_that_do_not_add_up() {
     let question = |text: &str| tally(text, &["--date=2024-06-09", "--rule=question"]);
     let votes = "Precinct,Ballots,Invalid,Yes,No,Abstain\n1,517,3,300,200,14\n2,290,4,150,110,26\n3,603,2,280,290,31\n";
-    says(&question(votes), &["\nAdopted"]);
+    says(&question(votes), &["\nThe decision is adopted"]);
     for text in [votes.replace("517", "617").replace("603", "703"), votes.replace("290,4,150,110", "180,4,150,")] {
         let run = question(&text);
-        assert!(run.stderr.contains("warning") && !run.stdout.contains("\nAdopted"), "{}{}", run.stderr, run.stdout);
+        assert!(
+            run.stderr.contains("warning") && !run.stdout.contains("\nThe decision is adopted"),
+            "{}{}",
+            run.stderr,
+            run.stdout
+        );
     }
 }
 

@@ -1,7 +1,7 @@
 //! The manual's examples, done as a reader does them: files are written, commands run, and what they print is compared.
 //!
 //! In a page a block ```` ```toml town/election.toml ```` is a file, a block ```` ```sh ```` is run in the folder above it and must succeed
-//! (```` ```sh 3 ```` must end with that code), and the lines of a block ```` ```text ```` must be printed by the commands before it, in their order;
+//! (```` ```sh 3 ```` must end with that code, and ```` ```sh pdf ```` is run where the program has PDF), and the lines of a block ```` ```text ```` must be printed by the commands before it, in their order;
 //! `…` stands for anything. Blocks of another language, such as ```` ```bash ````, are only shown.
 
 use std::ffi::OsString;
@@ -27,6 +27,7 @@ fn follow(page: &str) {
                 eprintln!("NOT TESTED from here on: there is no ssh-keygen on this machine");
                 return;
             }
+            ("sh", "pdf") if !cfg!(feature = "pdf") => {}
             ("sh", code) => {
                 let told = Command::new("sh")
                     .args(["-e", "-c", &format!("exec 2>&1\n{body}")])
@@ -37,7 +38,7 @@ fn follow(page: &str) {
                     .unwrap();
                 // Spaces that do not break look the same in a page.
                 printed = String::from_utf8(told.stdout).unwrap().replace(['\u{a0}', '\u{202f}'], " ");
-                let expected = if code.is_empty() { 0 } else { code.parse().unwrap() };
+                let expected = code.parse().unwrap_or(0);
                 assert_eq!(told.status.code(), Some(expected), "{page}: {body}\n{printed}");
                 run += 1;
             }
@@ -93,7 +94,7 @@ fn from_ballots_to_a_certified_result() {
 }
 
 #[test]
-fn certify_and_sign() {
+fn certify_sign_and_print_as_pdf() {
     follow("docs/certify.md");
 }
 
@@ -161,6 +162,7 @@ fn election_toml_is_explained_to_the_last_key() {
         "[[source]]\nlayout = \"marks\"\n[source.marks]",
         "[[source]]\nlayout = \"wide\"\n[source.versions]",
         "[[below]]",
+        "[[assumption]]",
         "[calendar]",
         "[corrections]",
         "[commission]",

@@ -238,7 +238,11 @@ fn a_member_signs_what_was_looked_at_and_nothing_else() {
         digest.as_bytes().chunks(4).map(|four| String::from_utf8_lossy(four).to_uppercase()).collect();
     let signed = sign(&groups.join(" "));
     assert_eq!(signed.code, Some(0), "{}", signed.stderr);
-    assert!(signed.stdout.contains("Party lists: ") && signed.stdout.contains(&digest), "{}", signed.stdout);
+    assert!(
+        signed.stdout.contains("Party A wins 6 of the 10 seats") && signed.stdout.contains(&digest),
+        "{}",
+        signed.stdout
+    );
 }
 
 fn digest_of(out: &Path) -> String {
@@ -436,9 +440,17 @@ fn a_key_that_does_not_serve_is_refused_with_the_way_out() {
         assert_eq!(run.code, Some(2), "{}", file.display());
         assert!(run.stderr.starts_with("error: "), "{}", run.stderr);
     }
-    let locked = sign(&out, "--key", &key("locked"));
+    let mut without_openssh = Command::new(env!("CARGO_BIN_EXE_saylau"));
+    without_openssh
+        .env("LC_ALL", "C")
+        .env("PATH", scratch.path())
+        .arg("sign")
+        .arg(&out)
+        .arg("--key")
+        .arg(key("locked"));
+    let locked = Run::from(without_openssh.output().unwrap());
     assert_eq!(locked.code, Some(2));
-    assert!(locked.stderr.contains("passphrase: sign with `ssh-keygen -Y sign -n saylau -f "), "{}", locked.stderr);
+    assert!(locked.stderr.contains("install OpenSSH"), "{}", locked.stderr);
     assert!(locked.stderr.contains("--add"), "{}", locked.stderr);
     assert!(!out.join("signatures").exists(), "nothing was written");
 }

@@ -1,8 +1,10 @@
 //! From files of ballots to a certified result, with nothing but the command line.
 
 mod as_saved;
+mod commission;
 mod made_up;
 mod questions;
+mod reports;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -71,6 +73,17 @@ impl Desk {
             }
         }
         found
+    }
+
+    /// What a command prints that must succeed, with plain spaces.
+    fn said(&self, line: &str) -> String {
+        let run = self.run(line, &[]);
+        assert_eq!(run.code, Some(0), "{line}\n{}{}", run.stdout, run.stderr);
+        run.stdout.replace(['\u{a0}', '\u{202f}'], " ")
+    }
+
+    fn read(&self, name: &str) -> String {
+        fs::read_to_string(self.path().join(name)).unwrap()
     }
 
     /// What `certify` says when it ends with this code and writes no result.

@@ -2,7 +2,7 @@
 // search, addresses, light and dark, no network, and no script but its own. And verify.html, with the folder of a result dropped on it
 // (verified.mjs).
 //
-//   cargo build && node tests/browser/run.mjs [small|nation|names|accessible|kinds|verified]...
+//   cargo build && node tests/browser/run.mjs [first|small|nation|names|accessible|kinds|verified]...
 //
 // It needs Node 20 and Chromium, and no package. CHROMIUM names the browser and SAYLAU the program; PICTURES names a folder that gets
 // pictures of the pages, to be looked at. With AXE=path/to/axe.min.js (npm install axe-core, anywhere) the pages are also held to
@@ -90,6 +90,73 @@ const violations = async () => {
 
 const GROUPS = {
   verified: () => verified({ page, work, saylau, expect, same, until, quiet, picture, violations }),
+
+  /** What the first screen of a phone and of a desktop says of each election of the Constitution, certified from its ballots. */
+  async first() {
+    const file = (name, header, rows) => {
+      const lines = rows.flatMap(([row, times]) => Array(times).fill(row)).map((row, at) => `${at + 1},${row}`);
+      writeFileSync(join(work, name), `ballot,${header}\n${lines.join("\n")}\n`);
+      return join(work, name);
+    };
+    // 10,000 stations of ten ballots, with eight candidates in each of 67 constituencies. In every third nobody has more than half.
+    const parties = ["Unity", "Steppe", "Labour", "Agrarians"], names = ["Abenov", "Bekova", "Dosanov", "Ermekova", "Kim", "Nurlanov", "Omarova", "Serikov"];
+    const candidate = (constituency, place) => `${names[place]} ${String.fromCharCode(65 + constituency % 26, 46, 65 + Math.floor(constituency / 26))}.`;
+    const ballots = Array.from({ length: 100_000 }, (_, at) => {
+      const station = Math.floor(at / 10), constituency = station % 67 + 1, first = constituency % 3 ? 6 : 4;
+      const place = at % 10 < first ? 0 : at % 10 < 8 ? 1 : 2 + (station + at) % 6;
+      return [`${constituency},${station + 1},${candidate(constituency, place)},${parties[[0, 0, 0, 0, 0, 1, 1, 1, 2, 3][at % 10]]}`, 1];
+    });
+    const papers = Array.from({ length: 67 * 8 }, (_, at) => `${(at >> 3) + 1},${candidate((at >> 3) + 1, at % 8)},${parties[((at >> 3) % 2 + at % 8) % 4]}`);
+    writeFileSync(join(work, "candidates.csv"), `constituency,candidate,party\n${papers.join("\n")}\n`);
+    const examples = "fixtures/examples";
+    const elections = {
+      president: [[`${examples}/president/ballots.csv`, "--date", "1999-01-10", "--second-round", `${examples}/president/second.csv`, "--second-date", "1999-01-24"], {
+        en: ["Election of the President", "Berikova is elected President.", "Second round, 24 January 1999", "Berikova", "%", "Akhmetov", "%"],
+        ru: ["Выборы Президента", "Президентом избран кандидат Berikova", "Второй тур, 24 января 1999 года", "Berikova", "%", "Akhmetov", "%"],
+      }],
+      // Unity wins the odd constituencies that elect, 23, and Steppe the even ones, 22; the lists get 5, 3, 1 and 1 seats.
+      majilis: [[file("majilis.csv", "constituency,station,candidate,party list", ballots), "--date", "1999-10-10", "--candidates", join(work, "candidates.csv")], {
+        en: ["Election of the Majilis", "55 of the 77 seats are filled.", "Waiting for a second round: 22.", "28 Unity", "25 Steppe"],
+        ru: ["Выборы депутатов Мажилиса", "55 из 77", "Ожидают второго тура: 22.", "28 Unity", "25 Steppe"],
+      }],
+      senate: [[`${examples}/senate/ballots.csv`, "--date", "1999-09-17", "--voters", `${examples}/senate/electors.csv`], {
+        en: ["Election of the Senate", "of 3 regions.", "No quorum: Aktobe."],
+        ru: ["Выборы депутатов Сената", "из 3 регионов.", "Нет кворума: Aktobe."],
+      }],
+      referendum: [[file("referendum.csv", "answer", [["yes", 420], ["no", 180]]), "--date", "2004-09-19", "--voters", "1000"], {
+        en: ["Referendum", "The decision is adopted.", "60.00%", "600 of 1,000 voters took part, 501 needed.", "yes", "70.00%", "no", "30.00%"],
+        ru: ["Референдум", "Решение принято.", "60,00 %", "600 из 1 000, нужно 501.", "yes", "70,00 %", "no", "30,00 %"],
+      }],
+    };
+    const ON_SCREEN = `(() => {
+      const texts = document.createTreeWalker(${NOW}, NodeFilter.SHOW_TEXT), range = document.createRange(), seen = [];
+      while (texts.nextNode()) {
+        range.selectNodeContents(texts.currentNode);
+        const { height, bottom } = range.getBoundingClientRect();
+        if (height > 0 && bottom <= innerHeight && !texts.currentNode.parentElement.closest('caption, thead, details:not([open]) > div')) seen.push(texts.currentNode.data);
+      }
+      return seen.join(' ').replace(/\\s+/g, ' ');
+    })()`;
+    for (const [kind, [words, says]] of Object.entries(elections)) {
+      const out = join(work, `first-${kind}`), { status, stderr } = saylau("certify", ...words, "--kind", kind, "--out", out);
+      if (status !== 0) throw new Error(stderr);
+      const size = statSync(join(out, "report.html")).size;
+      expect(size < 2_000_000, `the page of the ${kind} has ${size} bytes`);
+      console.log(`  ${kind}: ${size} bytes`);
+      for (const [width, height] of [[360, 640], [1280, 900]]) for (const language of ["en", "ru"]) {
+        await page.size(width, height);
+        await page.go(address(out, `#${language}`));
+        const screen = await page.value(ON_SCREEN), what = `the first screen of the ${kind} in ${language} at ${width} pixels`;
+        let at = 0;
+        const lacks = says[language].find(part => (at = screen.indexOf(part, at)) < 0 || !(at += part.length));
+        expect(lacks === undefined, `${what} lacks “${lacks}”: ${screen}`);
+        expect(!/Nobody is elected yet|Пока никто не избран|contest/.test(screen), `${what}: ${screen}`);
+        same(await page.value("document.documentElement.scrollWidth"), width, what);
+        await picture(page, `first-${kind}-${language}-${width}`, { captureBeyondViewport: false });
+        quiet(page, what);
+      }
+    }
+  },
 
   async small() {
     const out = certified("fixtures/history/parliament-2004", "parliament");

@@ -10,7 +10,7 @@ import { makeKey, makeSignature } from "../second_program/sshsig.mjs";
 const { Saylau } = load();
 const ROLES = ["chairperson", "deputy", "secretary", "member", "member", "member", "member"];
 /** Which check of saylau a change breaks, by its title in English. */
-const TITLES = Object.fromEntries([...readFileSync(join(ROOT, "crates/words/en/checks.ftl"), "utf8").matchAll(/^check-([a-z-]+) = (.*)$/gm)].map(m => [m[1], m[2]]));
+const TITLES = Object.fromEntries([...readFileSync(join(ROOT, "crates/words/en/checks.ftl"), "utf8").matchAll(/^failed-([a-z-]+) = (.*)$/gm)].map(m => [m[1], m[2]]));
 const MOVED = ["a vote moved in the row of a station", "a vote moved in the row of a station and in every sum", "a station dropped", "a seat moved", "a figure of a step altered"];
 
 const write = (folder, files) => {
@@ -26,7 +26,7 @@ export async function verified({ page, work, saylau, expect, same, until, quiet,
     expect(await until(page, "!document.getElementById('report').hidden"), "the page answers");
     return page.value(`(() => {
       const text = (from, selector) => from.querySelector(selector)?.textContent;
-      const failed = [...document.querySelectorAll('ol.checks > li.bad')].map(li => ({ title: text(li, 'h3'), reason: text(li, '.reason') }));
+      const failed = [...document.querySelectorAll('ol.checks > li.bad')].map(li => text(li, 'h3'));
       return { verdict: text(document, '#verdict'), summary: text(document, '#summary'), checks: text(document, '#checks'), says: text(document, '#says'), failed };
     })()`);
   };
@@ -46,16 +46,21 @@ export async function verified({ page, work, saylau, expect, same, until, quiet,
     writeFileSync(signature, makeSignature(key, record));
     same(saylau("sign", out, "--add", signature).status, 0, "a signature is added");
   }
-  same(saylau("verify", out, "--require-signatures").status, 0, "saylau verifies the signed result");
+  same(saylau("verify", out, "--require-signatures", "--commission", join(election, "election.toml")).status, 0, "saylau verifies the signed result");
 
   // The folder dropped, chosen, and its files chosen.
   const words = Saylau.WORDS.en;
   const good = (found, how) => {
     same([found.verdict, found.failed], [words.verdict.held, []], `${how}: the verdict`);
-    expect(found.summary.includes("4, of 4 needed") && found.says.includes("Otan — 7"), `${how}: signatures and seats are said: ${found.summary}`);
+    expect(found.checks.includes("4, of 4 needed") && found.says.includes("Otan — 7"), `${how}: signatures and seats are said: ${found.summary}`);
     quiet(page, how);
   };
   good(await drop(out), "a folder that is dropped");
+  writeFileSync(join(out, ".DS_Store"), "");
+  const opened = await drop(out);
+  good(opened, "a folder that a file manager has shown");
+  expect(opened.summary.includes("and not read: signed/.DS_Store"), `what a file manager left is named: ${opened.summary}`);
+  rmSync(join(out, ".DS_Store"));
   same(await violations(), [], "verify.html: axe-core");
   await picture(page, "verify");
   await open("en");
@@ -86,21 +91,20 @@ export async function verified({ page, work, saylau, expect, same, until, quiet,
   const changes = CHANGES.filter(change => MOVED.includes(change.name));
   same(changes.length, MOVED.length, "the changes are there");
   const files = filesOf(out), unsigned = new Map([...files].filter(([name]) => !name.startsWith("signatures/")));
-  const wrong = changes.map(({ name, make, mine, reason, theirs }) => {
+  const wrong = changes.map(({ name, make, reason, theirs }) => {
     const result = new Result(unsigned);
     expect(make(result) !== false, `${name}: the change can be made`);
-    return { name, files: result.files, mine, reasons: [reason].flat(), theirs };
+    return { name, files: result.files, reasons: [reason].flat(), theirs };
   });
   const another = makeSignature(keys[5], Buffer.from(record.toString().replace("2004", "2005")));
-  wrong.push({ name: "a signature of another record", files: new Map([...files, ["signatures/m5.sig", another]]), mine: "signatures", reasons: ["signature-wrong"], theirs: "signatures" });
-  for (const { name, files: changed, mine, reasons, theirs } of wrong) {
+  wrong.push({ name: "a signature of another record", files: new Map([...files, ["signatures/m5.sig", another]]), reasons: ["signature-wrong"], theirs: "signatures" });
+  for (const { name, files: changed, reasons, theirs } of wrong) {
     const folder = write(join(work, "changed"), changed);
     const found = await drop(folder);
     same(found.verdict, words.verdict.failed, name);
-    const first = found.failed.find(({ title }) => title === words.checks[mine][0]);
-    expect(reasons.some(reason => first?.reason === words.reasons[reason]), `${name}: ${JSON.stringify(found.failed)}`);
+    expect(reasons.some(reason => found.failed.includes(words.reasons[reason])), `${name}: ${JSON.stringify(found.failed)}`);
     const { status, stdout } = saylau("verify", folder);
-    expect(status === 1 && stdout.includes(`✗ ${TITLES[theirs]}`), `${name}: saylau says ${stdout}`);
+    expect(status === 1 && stdout.includes(`✗ failed: ${TITLES[theirs]}`), `${name}: saylau says ${stdout}`);
     await picture(page, `verify-${name.replaceAll(" ", "-")}`);
   }
 

@@ -411,6 +411,10 @@ export const CHANGES = [
     make: r => { if (!r.record.commission) return false; change(r.record.commission); return r.seal(); },
   })),
   {
+    name: "a day that no calendar has", mine: "form", reason: "shape", theirs: "record",
+    make: r => { r.record.election.date = `${r.record.election.date.slice(0, 4)}-02-30`; return r.seal(); },
+  },
+  {
     name: "a file too many", mine: "folder", reason: "file-unknown", theirs: "files",
     make: r => { r.files.set("more.txt", utf8("more")); return r; },
   },

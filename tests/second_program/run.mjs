@@ -28,8 +28,8 @@ function mine(files, more = {}) {
   return { checks, failed: checks.filter(c => c.state === "failed").map(c => ({ id: c.id, reason: c.difference.reason, where: c.difference.where, expected: c.difference.expected, found: c.difference.found })) };
 }
 
-/** The titles of saylau's checks by their names, from its own words. */
-const TITLES = Object.fromEntries([...readFileSync(join(ROOT, "crates/words/en/checks.ftl"), "utf8").matchAll(/^check-([a-z-]+) = (.*)$/gm)].map(m => [m[1], m[2]]));
+/** What saylau says of each check that fails, by its name, from its own words. */
+const TITLES = Object.fromEntries([...readFileSync(join(ROOT, "crates/words/en/checks.ftl"), "utf8").matchAll(/^failed-([a-z-]+) = (.*)$/gm)].map(m => [m[1], m[2]]));
 
 /** What saylau says of the files: the names of the checks that failed. */
 function theirs(files) {
@@ -37,7 +37,7 @@ function theirs(files) {
   rmSync(folder, { recursive: true, force: true });
   for (const [name, bytes] of files) { mkdirSync(dirname(join(folder, name)), { recursive: true }); writeFileSync(join(folder, name), bytes); }
   const { status, stdout, stderr } = saylau("verify", folder);
-  const failed = Object.keys(TITLES).filter(name => stdout.includes(`✗ ${TITLES[name]}`));
+  const failed = Object.keys(TITLES).filter(name => stdout.includes(`✗ failed: ${TITLES[name]}`));
   return { status, failed, said: stdout + stderr };
 }
 
@@ -652,7 +652,8 @@ GROUPS.audits = () => {
   audit.set("signatures/aigul.sig", filesOf(folder).get("signatures/aigul.sig"));
   expect(look().difference?.reason === "signature-wrong", "the signature of a result is one of its audit");
   const dropped = new Map([...[...filesOf(folder)].map(([path, bytes]) => [`x/result/${path}`, bytes]), ...[...filesOf(out)].map(([path, bytes]) => [`x/audit/${path}`, bytes])]);
-  const sorted = Saylau.sortFiles(dropped);
+  const sorted = Saylau.sortFiles(new Map([...dropped, ...["x/result/.DS_Store", "x/result/signatures/._aigul.sig", "x/audit/Thumbs.db"].map(path => [path, new Uint8Array(1)])]));
+  expect(sorted.notRead.length === 3, "what a file manager leaves is not named");
   expect(sorted.audit.size === filesOf(out).size && !mine(sorted.files, { audit: sorted.audit }).failed.length && !sorted.rest.size, "two folders dropped together are not told apart");
   expect(checked > 30 && conclusions.size === 3, `${checked} audits checked, ${JSON.stringify([...conclusions])}`);
   console.log(`${checked} audits of ${[...kinds].join(", ")} agree: ${JSON.stringify([...conclusions])}; ${refused} changed ones are refused`);

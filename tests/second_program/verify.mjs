@@ -40,11 +40,10 @@ if (values.json) {
   const words = Saylau.WORDS[values.lang];
   for (const check of checks) {
     const told = Saylau.tell(check, values.lang, record);
-    say(`${{ held: "✓", failed: "✗", "not-made": "–" }[check.state]} ${told.title}: ${told.state}`);
+    say(`${{ held: "✓", failed: "✗", "not-made": "–" }[check.state]} ${told.difference?.reason ?? told.title}: ${told.state}`);
     for (const line of told.lines) say(`    ${line}`);
     if (told.difference) {
-      const { reason, where, expected, found } = told.difference;
-      say(`    ${reason}`);
+      const { where, expected, found } = told.difference;
       for (const [word, text] of [[words.page.where, where], [words.page.must, expected], [words.page.found, found]]) if (text !== undefined) say(`    ${word}: ${text}`);
     }
   }

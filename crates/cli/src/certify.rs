@@ -17,6 +17,7 @@ use saylau_tally::text::visible;
 use saylau_words::Phrases;
 
 use crate::arguments::{Lang, nameless, result_beside};
+use crate::commission::Commission;
 use crate::decided::{Decided, edition_named};
 use crate::drafting::{Drafted, Drafting, is_complete, to_check};
 use crate::election_folder::{self, Large};
@@ -33,7 +34,8 @@ Example, with the files that `saylau example president` and `saylau example` wri
   saylau certify majilis-2004 --out result
   saylau certify majilis-2004 --out what-if --law 1998
   saylau certify election --out result --merge-small
-  saylau certify election --out result --key chair --key secretary
+  saylau certify president/ballots.csv --kind president --date 1999-01-10 \\
+      --commission members.csv --key chair --key secretary
 
 From files, an election's folder is written beside the result: election.toml and the files that it names. A commission can edit it and certify the \
 folder. The result is a folder too: report.html in it is the page to read and publish. An interrupted run leaves the old result or none.";
@@ -74,6 +76,8 @@ pub(crate) struct Arguments {
     lang: Lang,
     #[command(flatten)]
     drafting: Drafting,
+    #[command(flatten)]
+    commission: Commission,
 }
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
@@ -118,28 +122,36 @@ struct Election {
     decided: Decided,
     folder: PathBuf,
     out: PathBuf,
-    /// Whether it was drafted just now, and then whether from ballots.
-    drafted: Option<bool>,
+    origin: Origin,
+}
+
+/// What an election was made of.
+enum Origin {
+    Folder,
+    /// Files, of which it was drafted just now. What the draft assumes stands in a result, and is said here where none is written.
+    Files {
+        are_ballots: bool,
+        to_check: Vec<String>,
+    },
 }
 
 impl Election {
     fn of(arguments: &Arguments, format: MessageFormat) -> Result<Self, Failure> {
-        let Arguments { files, drafting, .. } = arguments;
+        let Arguments { files, drafting, commission, .. } = arguments;
+        let is_said = drafting.is_said() || commission.is_said();
         let (language, scanner) = (arguments.lang.into(), arguments.scanner.into());
         let edition = arguments.law.as_deref().map(edition_named).transpose()?;
-        if let Some(folder) = files
-            .iter()
-            .find(|path| path.join("election.toml").exists())
-            .filter(|_| drafting.is_said() || files.len() > 1)
+        if let Some(folder) =
+            files.iter().find(|path| path.join("election.toml").exists()).filter(|_| is_said || files.len() > 1)
         {
             let folder = folder.display();
             return Err(say!("{folder} is an election's folder, and its election.toml says all about it; certify it by itself, or name the files in it").into());
         }
-        if let ([folder], false) = (&files[..], drafting.is_said() || files[0].is_file()) {
+        if let ([folder], false) = (&files[..], is_said || files[0].is_file()) {
             let decided =
                 Decided::of_folder(folder, edition, scanner, language).map_err(|failure| failure.in_folder(folder))?;
             let out = arguments.out.clone().unwrap_or_else(|| result_beside(folder));
-            return Ok(Self { decided, folder: folder.clone(), out, drafted: None });
+            return Ok(Self { decided, folder: folder.clone(), out, origin: Origin::Folder });
         }
         if drafting.by.kind == DraftKind::Custom && drafting.by.rule.is_none() {
             return Err(say!(
@@ -149,7 +161,7 @@ impl Election {
         }
         drafting.lacks()?;
         let Drafted { mut draft, shown, said, loaded } =
-            drafting.draft(files, scanner, Digests::Wanted, arguments.lang)?;
+            drafting.draft(files, &commission.toml()?, scanner, Digests::Wanted, arguments.lang)?;
         let has_quorum = matches!(drafting.by.kind, DraftKind::Senate | DraftKind::Referendum);
         if has_quorum && loaded.is_some() && drafting.ballots.hints().voters.is_none() && !arguments.provisional {
             return Err(say!("the quorum depends on how many may vote; add --voters with their number, or with a table of regions and their voters").into());
@@ -163,16 +175,15 @@ impl Election {
         if format == MessageFormat::Text && !quiet() {
             let copy = draft.copy.iter().map(|(file, _)| Phrases::of(language).say("init-copy", &[("file", file)]));
             let written = say!("The election and its files are in {}.", folder.display()).get(language).to_owned();
-            let lines: Vec<String> =
-                shown.into_iter().chain(to_check(&draft, language)).chain(copy).chain(said).chain([written]).collect();
+            let lines: Vec<String> = shown.into_iter().chain(copy).chain(said).chain([written]).collect();
             writeln!(io::stderr(), "{}\n", lines.iter().map(|line| visible(line)).collect::<Vec<_>>().join("\n"))?;
         }
-        let drafted = Some(loaded.is_some());
+        let origin = Origin::Files { are_ballots: loaded.is_some(), to_check: to_check(&draft, language) };
         let decided = match loaded {
             Some(loaded) => Decided::of_loaded(&folder, loaded, edition, language),
             None => Decided::of_folder(&folder, edition, scanner, language),
         };
-        Ok(Self { decided: decided.map_err(|failure| failure.in_folder(&folder))?, folder, out, drafted })
+        Ok(Self { decided: decided.map_err(|failure| failure.in_folder(&folder))?, folder, out, origin })
     }
 }
 
@@ -197,7 +208,7 @@ fn folder_beside(out: &Path, draft: &Draft) -> Result<(PathBuf, bool), Failure> 
 }
 
 pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageFormat) -> Result<Exit, Failure> {
-    let Election { decided, folder, out, drafted } = Election::of(arguments, format)?;
+    let Election { decided, folder, out, origin } = Election::of(arguments, format)?;
     let mut certification = decided.certification(arguments.provisional)?;
     if arguments.merge_small && certification.min_ballots.iter().all(|bound| *bound == 0) {
         return Err(say!(
@@ -206,6 +217,9 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
     }
     certification.merge_small = arguments.merge_small;
     if !arguments.provisional && !certification.can_be_certified() {
+        if let (Origin::Files { to_check, .. }, MessageFormat::Text) = (&origin, format) {
+            to_check.iter().try_for_each(|line| writeln!(io::stderr(), "{line}"))?;
+        }
         say_refusal(decided.files(&folder), &certification, arguments.lang.into(), format)?;
         return Ok(Exit::Undecided);
     }
@@ -243,9 +257,11 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
         text += &render_protocol_command(&written.folder, lang);
         text.push('\n');
     }
-    text.extend(match drafted {
-        Some(from_ballots) => runoff::after_files(documents.record(), typed, lang).filter(|_| from_ballots),
-        None => runoff::after_folder(documents.record(), &folder, &out, lang),
+    text.extend(match origin {
+        Origin::Files { are_ballots, .. } => {
+            runoff::after_files(documents.record(), typed, lang).filter(|_| are_ballots)
+        }
+        Origin::Folder => runoff::after_folder(documents.record(), &folder, &out, lang),
     });
     if let Some(signed) = &signed {
         text = format!("{text}\n{}", render_signed(signed, lang));

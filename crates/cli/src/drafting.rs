@@ -7,13 +7,12 @@ use jiff::civil::Date;
 use saylau_ballots::Scanner;
 use saylau_ingest::grouped::Digests;
 use saylau_ingest::{Loaded, Options};
-use saylau_inspect::{Assumed, Draft, DraftChoices, DraftKind, DraftRule, Open, Planned, planned_draft};
+use saylau_inspect::{Draft, DraftChoices, DraftKind, DraftRule, Open, Planned, planned_draft};
 use saylau_report::finding_messages;
 use saylau_tally::finding::Code;
 use saylau_tally::message::say;
-use saylau_tally::text::{Language, visible};
+use saylau_tally::text::Language;
 use saylau_words::Phrases;
-use saylau_words::wording::capital;
 
 use crate::arguments::{Lang, day, number};
 use crate::ballots::{Ballots, has_every_day, papers, reading};
@@ -35,7 +34,7 @@ pub(crate) struct Drafting {
     /// The election's identifier; else its kind and day, or the name of the first file
     #[arg(long)]
     pub(crate) id: Option<String>,
-    /// The election's title; else that of its kind, or its identifier
+    /// The election's title; else that of its kind
     #[arg(long)]
     pub(crate) title: Option<String>,
     #[command(flatten)]
@@ -163,10 +162,11 @@ impl Drafting {
             || self.ballots.is_said()
     }
 
-    /// Drafts the election of some files. Ballots are read once for that, and counted with it.
+    /// Drafts the election of some files, with the lines of its `commission` at the end. Ballots are read once for that, and counted with it.
     pub(crate) fn draft(
         &self,
         files: &[PathBuf],
+        commission: &str,
         scanner: Scanner,
         digests: Digests,
         lang: Lang,
@@ -174,19 +174,22 @@ impl Drafting {
         let progress = Progress::of_files(&self.ballots.with_second_round(files));
         let advance = |bytes| progress.advance(bytes);
         let options = Options { progress: Some(&advance), scanner, max_bytes: max_bytes(), ..Options::default() };
-        if let Some((draft, said)) = self.by_profile(files, &options, lang)? {
+        if let Some((mut draft, said)) = self.by_profile(files, &options, lang)? {
+            draft.toml.push_str(commission);
             return Ok(Drafted { draft, said, ..Drafted::default() });
         }
         let planned =
             planned_draft(files, &self.opening.look(), &self.choices(), &self.ballots.hints(), &options, digests);
         match planned.map_err(|error| uncounted(files, error))? {
-            Planned::Ballots(plan) => {
+            Planned::Ballots(mut plan) => {
+                plan.draft.toml.push_str(commission);
                 has_every_day(&plan)?;
                 let loaded = plan.count(&options)?;
                 let shown = [reading(&plan, lang.into()), papers(&plan, &loaded, lang.into())].concat();
                 Ok(Drafted { draft: plan.draft, shown, said: Vec::new(), loaded: Some(loaded) })
             }
-            Planned::Other((draft, loaded)) => {
+            Planned::Other((mut draft, loaded)) => {
+                draft.toml.push_str(commission);
                 let mut findings = loaded.map(|loaded| loaded.findings).unwrap_or_default();
                 findings.retain(|finding| finding.code == Code::ColumnsMayBeVotes);
                 let said = finding_messages(&findings, &[], None, lang.into()).into_iter().map(|one| one.message);
@@ -245,9 +248,5 @@ pub(crate) fn to_check(draft: &Draft, language: Language) -> Vec<String> {
 
 /// What a draft only assumes, a line each.
 pub(crate) fn assumptions(draft: &Draft, language: Language) -> Vec<String> {
-    let line = |assumed: &Assumed| {
-        let why = capital(assumed.why.get(language));
-        visible(&if assumed.about.is_empty() { why } else { format!("{why}: {}", assumed.about) }).into_owned()
-    };
-    draft.assumed.iter().map(line).collect()
+    draft.assumed.iter().map(|assumed| assumed.line(language)).collect()
 }

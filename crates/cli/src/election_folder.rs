@@ -6,6 +6,7 @@ use std::iter;
 use std::path::{Path, PathBuf};
 
 use saylau_inspect::Draft;
+use saylau_record::left_behind::is_left_behind;
 use saylau_record::staging::Staging;
 use saylau_tally::message::say;
 use tempfile::TempPath;
@@ -50,6 +51,7 @@ pub(crate) fn holds(folder: &Path, draft: &Draft) -> bool {
 fn files_below(folder: &Path) -> usize {
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();
     entries
+        .filter(|entry| !is_left_behind(entry))
         .map(|entry| if entry.file_type().is_ok_and(|kind| kind.is_dir()) { files_below(&entry.path()) } else { 1 })
         .sum()
 }

@@ -15,6 +15,7 @@ use saylau_words::Phrases;
 use serde_json::json;
 
 use crate::arguments::{Lang, certify_command, new_beside};
+use crate::commission::Commission;
 use crate::drafting::{Drafted, Drafting, to_check};
 use crate::election_folder::{self, Large, make};
 use crate::exit::{Exit, Failure, told_as};
@@ -22,7 +23,8 @@ use crate::exit::{Exit, Failure, told_as};
 const EXAMPLE: &str = "\
 Example:
   saylau init ballots.csv --kind president --date 1999-01-10
-  saylau init protocols.csv --date 2004-09-19 --kind majilis-list
+  saylau init protocols.csv --date 2004-09-19 --kind majilis-list \\
+      --commission members.csv
   saylau init results.csv --out election --date 2016-10-08 --rule majority \\
       --bar '>50'
   saylau init wide.csv --out election --date 2011-12-04 --rule party-list \\
@@ -59,6 +61,8 @@ pub(crate) struct Arguments {
     lang: Lang,
     #[command(flatten)]
     drafting: Drafting,
+    #[command(flatten)]
+    commission: Commission,
 }
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
@@ -73,11 +77,12 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     if toml.symlink_metadata().is_ok() {
         return Err(exists(&toml));
     }
+    let commission = arguments.commission.toml()?;
     if let Some(date) = arguments.drafting.date.filter(|_| arguments.files.is_empty()) {
-        return begin(arguments, out, date);
+        return begin(arguments, out, date, &commission);
     }
     let Drafted { mut draft, said, shown, .. } =
-        arguments.drafting.draft(&arguments.files, Scanner::Fastest, Digests::Unseen, arguments.lang)?;
+        arguments.drafting.draft(&arguments.files, &commission, Scanner::Fastest, Digests::Unseen, arguments.lang)?;
     let written = election_folder::write(&mut draft, out, Large::Copied)?;
     Begun { draft, shown, said, written }.told(arguments, out)
 }
@@ -126,7 +131,7 @@ impl Begun {
 }
 
 /// Begins an election of which there is no figure yet.
-fn begin(arguments: &Arguments, out: &Path, date: Date) -> Result<Exit, Failure> {
+fn begin(arguments: &Arguments, out: &Path, date: Date, commission: &str) -> Result<Exit, Failure> {
     if arguments.drafting.by.kind == DraftKind::Majilis {
         return Err(say!("--kind majilis is for files of ballots; without files, begin with --kind majilis-list or majilis-constituency").into());
     }
@@ -134,7 +139,11 @@ fn begin(arguments: &Arguments, out: &Path, date: Date) -> Result<Exit, Failure>
         let (constituency, name) = line.split_once('=').unwrap_or(("", line));
         NewOption { constituency: constituency.trim().to_owned(), name: name.trim().to_owned() }
     };
-    let title = arguments.drafting.title.clone().unwrap_or_else(|| arguments.drafting.by.kind.name().to_owned());
+    let title = arguments
+        .drafting
+        .title
+        .clone()
+        .unwrap_or_else(|| arguments.drafting.choices().called().get(arguments.lang.into()).to_owned());
     let options = arguments.ballot.iter().map(option).collect();
     let contests = vec![NewContest { kind: arguments.drafting.by.kind, title: title.clone(), options, seats: None }];
     let beginning = Beginning { title, date, contests, stations: Vec::new(), commission: Vec::new() };
@@ -148,13 +157,11 @@ fn begin(arguments: &Arguments, out: &Path, date: Date) -> Result<Exit, Failure>
     let fill_in = Phrases::of(arguments.lang.into()).say("init-fill-in", &[("files", &tables)]);
     let mut written = Vec::new();
     for (name, mut content) in files {
-        if let Some(rule) = arguments
-            .drafting
-            .by
-            .rule
-            .filter(|_| arguments.drafting.by.kind == DraftKind::Custom && name == "election.toml")
-        {
-            content = content.replacen("rule = { rule = \"count\" }", &asked(arguments, rule), 1);
+        if name == "election.toml" {
+            if let Some(rule) = arguments.drafting.by.rule.filter(|_| arguments.drafting.by.kind == DraftKind::Custom) {
+                content = content.replacen("rule = { rule = \"count\" }", &asked(arguments, rule), 1);
+            }
+            content.push_str(commission);
         }
         let path = out.join(name);
         make(&path, &mut content.as_bytes()).map_err(|error| match error.kind() {

@@ -14,6 +14,7 @@ mod calendar;
 mod certify;
 #[cfg(test)]
 mod commands_page;
+mod commission;
 mod completions;
 mod composition;
 mod decided;

@@ -16,11 +16,11 @@ use tempfile::NamedTempFile;
 
 use crate::arguments::Lang;
 use crate::decided::Decided;
-use crate::drafting::{By, Drafting, is_complete, to_check};
+use crate::drafting::{By, Drafting, is_complete};
 use crate::election_folder::{self, Large};
 use crate::exit::Failure;
 use crate::init::cannot;
-use crate::output::{quiet, with_headline};
+use crate::output::with_headline;
 use crate::tally::SHOWN;
 
 /// By which rule somebody is elected, and where the page goes.
@@ -63,15 +63,8 @@ impl Wanted {
     /// Decides by the rule, as `certify` does with the folder that `init` writes, and writes the page where one is asked for.
     pub(crate) fn decide(&self, read: &Read) -> Result<Documents, Failure> {
         let language = read.lang.into();
-        let check = |draft: &Draft| -> Result<(), Failure> {
-            is_complete(draft, language)?;
-            Ok(to_check(draft, language)
-                .iter()
-                .filter(|_| !quiet())
-                .try_for_each(|line| writeln!(io::stderr(), "{line}"))?)
-        };
         let (draft, decided) = if let Some((draft, loaded)) = read.counted {
-            check(draft)?;
+            is_complete(draft, language)?;
             (draft.clone(), Decided::of_loaded(Path::new(""), loaded.clone(), None, language)?)
         } else {
             if read.files.iter().any(|file| file.as_os_str() == "-") {
@@ -80,8 +73,8 @@ impl Wanted {
             let scratch =
                 tempfile::tempdir().map_err(|error| cannot(&say!("make"), Path::new("a temporary folder"), &error))?;
             let election = scratch.path().join("election");
-            let mut draft = self.drafting.draft(read.files, Scanner::Fastest, Digests::Unseen, read.lang)?.draft;
-            check(&draft)?;
+            let mut draft = self.drafting.draft(read.files, "", Scanner::Fastest, Digests::Unseen, read.lang)?.draft;
+            is_complete(&draft, language)?;
             election_folder::write(&mut draft, &election, Large::Linked)?;
             (draft, Decided::of_folder(&election, None, Scanner::Fastest, language)?)
         };

@@ -16,12 +16,12 @@ Example:
   saylau protocol result --out protocol.html --lang ru
   saylau protocol result --pdf protocol.pdf
 
-The page prints on a sheet or two from any browser: who is elected, the figures in digits and in words, and a line for each member to sign on. If \
+The page prints from any browser: who is elected, the votes of every constituency, what was assumed, and a line for each member to sign on. If \
 members sign with keys too (`saylau sign`), print after that. A result that does not verify is not printed.
 
 The PDF also has the outcome with its articles, and annexes by region and constituency (docs/protocol.md). It takes a program built with PDF, which \
 needs Rust 1.92 or later:
-  cargo install --git URL --locked --features pdf saylau";
+  cargo install --git URL --locked --features full saylau";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
@@ -81,5 +81,5 @@ fn pdf(arguments: &Arguments) -> Result<Vec<u8>, Failure> {
 #[cfg(not(feature = "pdf"))]
 fn pdf(_arguments: &Arguments) -> Result<Vec<u8>, Failure> {
     Err(say!("this program was built without PDF, and nothing was written; without --pdf it writes a page that any browser prints. To have the PDF, \
-         build it with `cargo install --git URL --locked --features pdf saylau`, which needs Rust 1.92 or later").into())
+         build it with `cargo install --git URL --locked --features full saylau`, which needs Rust 1.92 or later").into())
 }

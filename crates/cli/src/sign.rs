@@ -20,14 +20,14 @@ Example:
   saylau sign result --key ~/.ssh/id_ed25519 --dissent opinion.txt
   saylau verify result --require-signatures --commission election.toml
 
-With a passphrase, an agent or a hardware token, sign with OpenSSH and add the file:
-  ssh-keygen -Y sign -n saylau -f ~/.ssh/id_ed25519_sk result/record.json
+For a key with a passphrase, in an agent or in a hardware token, `ssh-keygen` is called and asks for what it needs. To sign where saylau is not installed:
+  ssh-keygen -Y sign -n saylau -f ~/.ssh/id_ed25519 result/record.json
   saylau sign result --add result/record.json.sig
-An opinion must have the SHA-256 digest of record.json in its text, and the namespace saylau-dissent:
-  ssh-keygen -Y sign -n saylau-dissent -f ~/.ssh/id_ed25519_sk opinion.txt
+An opinion must then have the SHA-256 digest of record.json in its text, and the namespace saylau-dissent:
+  ssh-keygen -Y sign -n saylau-dissent -f ~/.ssh/id_ed25519 opinion.txt
   saylau sign result --add opinion.txt.sig --dissent opinion.txt
 
-Verify the result with its inputs before you sign it. The members and their public keys stand in [commission] of election.toml. The signature goes \
+Verify the result with its inputs before you sign it. The members and their public keys are named with --commission when it is certified. The signature goes \
 into the folder `signatures` of the result, and the page says who has signed. The folder above the result must be writable. On a terminal you are \
 asked before anything is signed, in a script you are not.";
 
@@ -55,7 +55,7 @@ pub(crate) struct Arguments {
 #[derive(Debug, clap::Args)]
 #[group(required = true, multiple = false)]
 struct With {
-    /// Sign with this private key of OpenSSH, if it has no passphrase
+    /// Sign with this private key of OpenSSH, or with the public half of one that your agent holds
     #[arg(long, value_name = "FILE")]
     key: Option<PathBuf>,
     /// Add the signature that `ssh-keygen -Y sign` made

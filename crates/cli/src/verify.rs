@@ -6,7 +6,9 @@ use std::path::{Path, PathBuf};
 
 use saylau_ballots::Scanner;
 use saylau_definition::announced;
+use saylau_inspect::Members;
 use saylau_record::known::{AllowedSigners, Known};
+use saylau_record::left_behind::left_behind;
 use saylau_record::proof::Proof;
 use saylau_record::record::record_at;
 use saylau_record::result_file::result_file;
@@ -31,6 +33,7 @@ Example:
   saylau verify result
   saylau verify result --inputs majilis-2004
   saylau verify result --commission election.toml --require-signatures
+  saylau verify result --commission members.csv --require-signatures
   saylau verify result --commission allowed_signers --members 7
   saylau verify --commission election.toml
   saylau verify final --former morning --former night
@@ -41,7 +44,7 @@ Example:
 With --inputs everything is made again and compared. Without them, only what the result alone allows is checked, and the last line says so. For an \
 audit, the result must lie beside it.
 
-Anybody can write keys into a result. So take the commission from where it was published before the vote: its election.toml, the SHA-256 digest that \
+Anybody can write keys into a result. So take the commission from where it was published before the vote: its table of members, its election.toml, the SHA-256 digest that \
 `saylau verify --commission election.toml` shows, or a file allowed_signers of OpenSSH.";
 
 #[derive(Debug, clap::Args)]
@@ -59,7 +62,7 @@ pub(crate) struct Arguments {
     /// The folder that the result was made from
     #[arg(long, value_name = "FOLDER", requires = "result")]
     inputs: Option<PathBuf>,
-    /// The commission as it was published before the vote: an election.toml, its digest, or a file allowed_signers
+    /// The commission as it was published before the vote: a table of its members, an election.toml, its digest, or a file allowed_signers
     #[arg(long, value_name = "FILE|HEX", conflicts_with_all = ["root", "record"])]
     commission: Option<PathBuf>,
     /// How many members the commission has, which a file allowed_signers does not say
@@ -152,16 +155,21 @@ fn audit(folder: &Path, arguments: &Arguments, known: Option<&Known>) -> Result<
 /// Says what was found, `before` first; where the person asked for quiet, the exit code is the answer.
 fn say(verification: &Verification, arguments: &Arguments, before: &str) -> io::Result<()> {
     let mut out = io::stdout().lock();
+    let not_read = arguments.result.as_deref().map(left_behind).unwrap_or_default();
     if arguments.json {
-        return writeln!(out, "{}", as_json(verification));
+        return writeln!(out, "{}", as_json(verification, &not_read));
     }
     if quiet() {
         return Ok(());
     }
+    if !not_read.is_empty() {
+        let said = say!("Left behind by a file manager, and not read: {}", not_read.join(", "));
+        writeln!(out, "{}\n", said.get(arguments.lang.into()))?;
+    }
     write!(out, "{before}{}", render_verification(verification, arguments.lang.into()))
 }
 
-fn as_json(verification: &Verification) -> Value {
+fn as_json(verification: &Verification, not_read: &[String]) -> Value {
     let check = |check: &Check| {
         let difference = check
             .difference
@@ -179,6 +187,7 @@ fn as_json(verification: &Verification) -> Value {
         "provisional": verification.provisional,
         "record_sha256": verification.record_sha256,
         "checks": verification.checks.iter().map(check).collect::<Vec<_>>(),
+        "not_read": not_read,
     })
 }
 
@@ -202,14 +211,21 @@ fn known(from: &Path, arguments: &Arguments) -> Result<Known, Failure> {
         let announced = announced(&from.to_string_lossy(), &bytes)?;
         return announced.map(Known::Announced).ok_or_else(|| say!("{shown} names no commission").into());
     }
-    let Some(members) = arguments.members else {
-        return Err(say!(
+    let (text, members) = match arguments.members {
+        Some(members) => (text.into_owned(), members),
+        None if is_table(from) => Members::read(from)?.allowed_signers(),
+        None => return Err(say!(
             "{shown} has no [commission], and a list of keys does not say how many members there are: add their number, as in --members 7, those without a key included"
         )
-        .into());
+        .into()),
     };
     let signers = AllowedSigners::read(&text, members);
     signers.map(Known::Signers).map_err(|reason| say!("{shown} is no list of signers: {reason}").into())
+}
+
+fn is_table(file: &Path) -> bool {
+    file.extension()
+        .is_some_and(|ending| ["csv", "tsv", "xlsx", "xls", "ods"].iter().any(|one| ending.eq_ignore_ascii_case(one)))
 }
 
 /// Checks a proof. Against nothing it cannot be checked: everybody can make a tree of their own.

@@ -45,6 +45,8 @@ pub(crate) struct ElectionFormat {
     pub decision: Vec<DecisionFormat>,
     #[serde(default)]
     pub acceptance: Vec<AcceptanceFormat>,
+    #[serde(default)]
+    pub assumption: Vec<AssumptionFormat>,
     pub calendar: Option<CalendarFormat>,
     pub commission: Option<Spanned<CommissionFormat>>,
     pub corrections: Option<CorrectionsFormat>,
@@ -56,6 +58,12 @@ pub(crate) struct ElectionFormat {
 /// Makes sure that the sources are a list. Its tables are read one by one, each by its layout.
 fn read_apart<'de, D: Deserializer<'de>>(list: D) -> Result<Vec<SourceFormat>, D::Error> {
     Vec::<IgnoredAny>::deserialize(list).map(|_| Vec::new())
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct AssumptionFormat {
+    pub text: Spanned<Name>,
 }
 
 #[derive(Deserialize)]
@@ -184,6 +192,8 @@ pub enum Assumption {
     Constituencies,
     /// No ballot stands twice, although nothing numbers them.
     NoRepeats,
+    /// The stations are those that the files have, unless their number is stated.
+    Stations,
 }
 
 /// What the files name, and `election.toml` does not list.

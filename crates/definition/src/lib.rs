@@ -85,6 +85,8 @@ pub struct Settings {
     pub decisions: Vec<RecordedDecision>,
     /// The acceptances, and where each stands in the file.
     pub acceptances: Vec<(Range<usize>, Acceptance)>,
+    /// What was assumed in reading the files, in words.
+    pub assumptions: Vec<Text>,
     /// The dates around the election, where the file gives any.
     pub calendar: Option<CalendarSettings>,
     /// Who signs the result, where the file names anybody.
@@ -199,6 +201,7 @@ impl ElectionFile {
         let (register, sources) = sources::read(self, format.register, format.source, &election, &contest_settings)?;
         let decisions = decisions::decisions(self, &format.decision, &election, &contest_settings)?;
         let acceptances = decisions::acceptances(self, &format.acceptance, &election)?;
+        let assumptions = format.assumption.iter().map(|one| self.name(&one.text)).collect::<Result<_, _>>()?;
         let date = format.date.span();
         let calendar = format.calendar.map(|format| calendar::read(self, format, date)).transpose()?;
         let commission = format.commission.map(|format| commission::read(self, &format)).transpose()?;
@@ -220,6 +223,7 @@ impl ElectionFile {
             below: below.collect::<Result<_, Error>>()?,
             decisions,
             acceptances,
+            assumptions,
             calendar,
             commission,
             replaces,

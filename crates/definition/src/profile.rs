@@ -87,6 +87,7 @@ impl ElectionFile {
             below: Vec::new(),
             decisions: Vec::new(),
             acceptances: Vec::new(),
+            assumptions: Vec::new(),
             calendar: None,
             commission: None,
             replaces: None,

@@ -241,11 +241,13 @@ fn read_by(
     );
     findings.extend(incomplete);
     findings.extend(alike);
-    findings.extend(assumed::look(&scope, &election));
     findings.extend(day_of_the_election(file, &settings)?);
     findings.extend(settings.min_ballots.as_ref().and_then(|bound| bound_too_high(file, bound)));
     counts.iter().try_for_each(sums_exist)?;
     findings.extend(uncounted::findings(&unused, &settings, &election, &counts));
+    let acceptances = accepted(file, &settings.acceptances, &findings)?;
+    let expected = expected::expected(&scope, &election, &counts, &findings, &acceptances);
+    findings.extend(assumed::look(&scope, &election, &expected));
     cells::mark(&scope, &inputs, &files, &mut findings);
     sort(&mut findings);
     // A row that is malformed as such is found by every source that uses its file.
@@ -253,8 +255,6 @@ fn read_by(
     let lines = lines::of_findings(&inputs, &files, &findings);
     sources.sort();
     let mappings = mappings.in_order_of(&mut sources);
-    let acceptances = accepted(file, &settings.acceptances, &findings)?;
-    let expected = expected::expected(&scope, &election, &counts, &findings, &acceptances);
     let Settings { decisions, commission, min_ballots, together, replaces, .. } = settings;
     let min_ballots = min_ballots.map(Spanned::into_inner);
     let min_ballots = election.contests.iter().map(|contest| secrecy::bound(&contest.kind, min_ballots)).collect();

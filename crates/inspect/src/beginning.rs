@@ -4,9 +4,12 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 use jiff::civil::Date;
+use saylau_tally::commission::Role;
 use saylau_tally::count::Account;
 
 use crate::DraftKind;
+use crate::draft::text;
+use crate::members::{Member, Members};
 use saylau_columns::headers::{self, Says};
 
 /// An election before its day: what stands on the ballot papers, and which stations there are.
@@ -122,16 +125,12 @@ impl Beginning {
         if self.commission.is_empty() {
             return;
         }
-        let _ = write!(toml, "\n[commission]\nname = {}\n", text(&self.title));
-        for (at, member) in self.commission.iter().enumerate() {
-            // The first line of a commission's list is its chair.
-            let role = if at == 0 { "chairperson" } else { "member" };
-            let (id, name) = (at + 1, text(&member.name));
-            let _ = write!(toml, "\n[[commission.member]]\nid = \"member-{id}\"\nname = {name}\nrole = \"{role}\"\n");
-            if !member.key.is_empty() {
-                let _ = writeln!(toml, "key = {}", text(&member.key));
-            }
-        }
+        // The first line of a commission's list is its chair.
+        let roles = std::iter::once(Role::Chairperson).chain(std::iter::repeat(Role::Member));
+        let member =
+            |(NewMember { name, key }, role): (&NewMember, Role)| Member { name: name.clone(), role, key: key.clone() };
+        let members = Members { title: None, all: self.commission.iter().zip(roles).map(member).collect() };
+        toml.push_str(&members.toml(Some(&self.title)));
     }
 }
 
@@ -193,11 +192,6 @@ impl NewContest {
         columns.extend(self.options.iter().map(|option| option.name.as_str()).filter(|name| known.insert(*name)));
         table(&columns, [[""; 0]; 0])
     }
-}
-
-/// A text as TOML has it.
-fn text(text: &str) -> String {
-    toml::Value::String(text.to_owned()).to_string()
 }
 
 /// A table as CSV.

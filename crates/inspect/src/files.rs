@@ -9,6 +9,7 @@ use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::folder::cannot_read;
 use saylau_sheets::nearest::nearest;
 use saylau_tally::message::say;
+use saylau_tally::text::is_of_file_manager;
 
 /// How many files are looked at.
 const MOST: usize = 100_000;
@@ -75,7 +76,7 @@ fn in_folder(folder: &Path, found: &mut Vec<PathBuf>, deeper: usize) -> Result<(
         let entry = entry.map_err(|error| cannot_read(&name, &error))?;
         let name = entry.file_name();
         let name = name.to_string_lossy();
-        if !name.starts_with('.') && lock_of(&name).is_none() {
+        if !name.starts_with('.') && !is_of_file_manager(&name) && lock_of(&name).is_none() {
             entries.push(entry);
         }
     }

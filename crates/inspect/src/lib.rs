@@ -26,6 +26,7 @@ mod files;
 mod forms;
 mod headings;
 mod look;
+mod members;
 mod planned;
 mod profiles;
 mod proven;
@@ -54,6 +55,8 @@ pub use self::beginning::{Beginning, NewContest, NewMember, NewOption, NewStatio
 pub use self::draft::{Assumed, Draft, DraftChoices, DraftError, DraftKind, DraftRule, Open, draft};
 pub use self::forms::{Form, Turned};
 use self::look::By;
+#[doc(hidden)]
+pub use self::members::Members;
 #[doc(hidden)]
 pub use self::planned::{Planned, planned_draft, planned_tally};
 pub use self::profiles::Profile;

@@ -58,10 +58,13 @@ pub fn planned_draft(
     if paths.iter().any(|path| path.as_os_str() == "-" || is_pipe(path)) {
         return Err(DraftError::StandardInput.into());
     }
-    match plan(paths, &InspectOptions { max_bytes: options.max_bytes, ..*look }, choices, hints, options, digests)? {
-        Some(plan) => Ok(Planned::Ballots(Box::new(plan))),
-        None => of_tables(paths, look, choices, options).map(Planned::Other),
+    if let Some(plan) =
+        plan(paths, &InspectOptions { max_bytes: options.max_bytes, ..*look }, choices, hints, options, digests)?
+    {
+        return Ok(Planned::Ballots(Box::new(plan)));
     }
+    let (draft, loaded) = of_tables(paths, look, choices, options)?;
+    Ok(Planned::Other((draft.stating_assumptions(), loaded)))
 }
 
 /// A folder with one file is that file.

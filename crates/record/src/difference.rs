@@ -34,7 +34,7 @@ impl fmt::Display for Difference {
 impl Difference {
     /// The file, and the place in it.
     pub fn place(&self) -> Message {
-        if self.at == Message::default() { Message::same(&self.file) } else { say!("{}, {}", self.file, self.at) }
+        if self.at.to_string().is_empty() { Message::same(&self.file) } else { say!("{}, {}", self.file, self.at) }
     }
 
     /// The first line in which two texts differ, or `None` where they are the same.

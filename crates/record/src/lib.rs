@@ -30,7 +30,11 @@ mod earlier;
 pub mod error;
 pub mod fit;
 pub mod known;
+#[doc(hidden)]
+pub mod left_behind;
 pub mod mappings;
+#[doc(hidden)]
+pub mod openssh;
 pub mod previous;
 pub mod private_key;
 pub mod proof;

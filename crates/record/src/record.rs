@@ -13,7 +13,7 @@ use saylau_tally::commission::Commission;
 use saylau_tally::count::{ContestSums, Count};
 use saylau_tally::election::{ContestKind, Election};
 use saylau_tally::expected::Expected;
-use saylau_tally::finding::{Acceptance, Finding, Severity, Source};
+use saylau_tally::finding::{Acceptance, Code, Finding, Severity, Source};
 use saylau_tally::law::{self, Certainty, Closeness, ContestResult, Parameter};
 use saylau_tally::mapping::Mapping;
 use saylau_tally::outcome::RecordedDecision;
@@ -37,6 +37,19 @@ pub const FORMAT: &str = "saylau-record-1";
 
 /// How many findings a record holds word for word; `findings.csv` has all of them.
 pub const LISTED: usize = 100;
+
+/// The findings that a record holds word for word wherever they stand, for its readers are told them whatever else was found.
+#[doc(hidden)]
+pub const ALWAYS_LISTED: [Code; 8] = [
+    Code::BallotPaperAssumed,
+    Code::BallotsNotNumbered,
+    Code::ConstituenciesNotAll,
+    Code::LawNotAvailable,
+    Code::ReadingAssumed,
+    Code::RuleNotAvailable,
+    Code::SecondRoundDay,
+    Code::StationsNotStated,
+];
 
 /// What was counted, what the law makes of it, and why.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -163,7 +176,7 @@ impl Edition {
 pub struct FindingsRecord {
     /// How many findings of each code and severity, the gravest first, then by code.
     pub counts: Vec<FindingCount>,
-    /// The first findings of `findings.csv`, at most 100.
+    /// The first findings of `findings.csv`, at most 100, and behind them those that say what was assumed.
     pub listed: Vec<ListedFinding>,
     /// How many rows were set aside; `rejected.csv` holds them.
     pub rows_set_aside: u64,

@@ -16,6 +16,7 @@ use saylau_tally::text::Id;
 use crate::difference::{Difference, difference};
 use crate::digest;
 use crate::error::Error;
+use crate::left_behind::is_left_behind;
 use crate::signers::{Signers, fingerprint};
 use crate::sshsig::{self, Flaw};
 
@@ -198,6 +199,9 @@ impl SignatureFiles {
         let mut files = BTreeMap::new();
         for entry in fs::read_dir(&folder).map_err(unreadable)? {
             let entry = entry.map_err(unreadable)?;
+            if is_left_behind(&entry) {
+                continue;
+            }
             let metadata = entry.metadata().map_err(unreadable)?;
             let name = entry.file_name();
             let (name, shown) = (name.to_string_lossy(), shown(&name.to_string_lossy()));
@@ -214,7 +218,7 @@ impl SignatureFiles {
 }
 
 /// A name as it may be printed. Anybody can add a file, and one that is named with spaces and a sentence would look like a line of this program.
-fn shown(name: &str) -> String {
+pub(crate) fn shown(name: &str) -> String {
     const LONGEST: usize = 64;
     let is_plain = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_');
     let plain = name.chars().take(LONGEST).map(|c| if is_plain(c) { c } else { '\u{fffd}' });

@@ -352,4 +352,13 @@ saylau_tally::message::texts! {
     "{}: expected {}, found {}"
         "{}: болуы керек {}, тұрғаны {}"
         "{}: должно быть {}, есть {}"
+    "`ssh-keygen` could not be called: {error}"
+        "`ssh-keygen` іске қосылмады: {error}"
+        "не удалось вызвать `ssh-keygen`: {error}"
+    "`ssh-keygen` did not sign with it; check the passphrase, or that the agent or the token holds the key"
+        "`ssh-keygen` онымен қол қоймады; құпиясөзді немесе кілттің агентте не токенде тұрғанын тексеріңіз"
+        "`ssh-keygen` не подписал им; проверьте пароль или то, что ключ есть в агенте или в токене"
+    "it takes `ssh-keygen` to sign with it; install OpenSSH, or sign on another computer and give that file with --add"
+        "онымен қол қою үшін `ssh-keygen` керек; OpenSSH орнатыңыз немесе басқа компьютерде қол қойып, сол файлды --add арқылы беріңіз"
+        "чтобы подписать им, нужен `ssh-keygen`; установите OpenSSH или подпишите на другом компьютере и передайте тот файл через --add"
 }

@@ -11,6 +11,7 @@ use std::path::{Path, PathBuf};
 use crate::bundle::{Bundle, Form};
 use crate::digest;
 use crate::error::Error;
+use crate::left_behind::is_left_behind;
 use crate::result_file::result_file;
 use crate::signatures;
 use crate::staging::{Staging, failed, hold, overtaken, parent, put, sync_folder, write_file};
@@ -68,7 +69,11 @@ fn is_former_result(out: &Path, form: &Form) -> Result<bool, Error> {
     }
     let mut empty = true;
     for entry in fs::read_dir(out).map_err(|source| Error::Read { path: out.to_owned(), source })? {
-        let name = entry.map_err(|source| Error::Read { path: out.to_owned(), source })?.file_name();
+        let entry = entry.map_err(|source| Error::Read { path: out.to_owned(), source })?;
+        if is_left_behind(&entry) {
+            continue;
+        }
+        let name = entry.file_name();
         empty = false;
         if form.signed && name.to_str() == Some(signatures::FOLDER) {
             let sha256 =

@@ -13,7 +13,7 @@ use saylau_tally::text::{Id, Language};
 use crate::comparison::ComparedFinding;
 use saylau_record::cell;
 use saylau_record::error::Error;
-use saylau_record::record::{FindingCount, FindingsRecord, LISTED, ListedFinding};
+use saylau_record::record::{ALWAYS_LISTED, FindingCount, FindingsRecord, LISTED, ListedFinding};
 use saylau_record::secrecy::WITHHELD;
 use saylau_words::{Values, Words};
 
@@ -54,8 +54,28 @@ pub(crate) fn in_short(ordered: &[ListedFinding], rows_set_aside: u64) -> Findin
             count.accepted += u64::from(*accepted);
         }
     }
-    let listed = ordered.iter().take(LISTED).cloned().collect();
-    FindingsRecord { counts, listed, rows_set_aside }
+    let listed = ordered.iter().enumerate().filter(|(at, one)| is_listed(*at, &one.finding.code));
+    FindingsRecord { counts, listed: listed.map(|(_, one)| one.clone()).collect(), rows_set_aside }
+}
+
+/// Whether a record holds the finding of this code that stands in this place of the file, 0 for the first.
+fn is_listed(at: usize, code: &str) -> bool {
+    at < LISTED || ALWAYS_LISTED.iter().any(|always| always.name() == code)
+}
+
+/// The header of a `findings.csv` and the rows that a record holds, to the byte.
+pub(crate) fn listed_in(bytes: &[u8]) -> Result<Vec<u8>, String> {
+    let (mut reader, mut row) = (csv::Reader::from_reader(bytes), csv::StringRecord::new());
+    let end = |reader: &csv::Reader<&[u8]>| usize::try_from(reader.position().byte()).unwrap_or(bytes.len());
+    reader.headers().map_err(|error| error.to_string())?;
+    let (mut listed, mut from, mut at) = (bytes[..end(&reader)].to_vec(), end(&reader), 0);
+    while reader.read_record(&mut row).map_err(|error| error.to_string())? {
+        if is_listed(at, &row[0]) {
+            listed.extend_from_slice(&bytes[from..end(&reader)]);
+        }
+        (from, at) = (end(&reader), at + 1);
+    }
+    Ok(listed)
 }
 
 /// The bytes of `findings.csv`. A vote has no election, and its findings name no option of a ballot paper.
@@ -120,6 +140,11 @@ pub(crate) fn message(finding: &Finding, election: Option<&Election>, words: &Wo
     let values = match line {
         Some(account) => values.text("line", words.plain(&format!("account-{}", account.name()))),
         None => values,
+    };
+    // A sentence from election.toml stands among the values once for each language.
+    let values = match finding.values.get(words.language().code()) {
+        Some(Value::Text(text)) => values.text("text", text),
+        _ => values,
     };
     words.say(&format!("finding-{}", finding.code), &values)
 }
@@ -188,8 +213,8 @@ pub(crate) fn counts(bytes: &[u8], acceptances: &[Acceptance]) -> Result<Vec<Fin
     Ok(counts)
 }
 
-/// Whether a `findings.csv` begins with the rows of another one, whatever the sentences in them.
-pub(crate) fn begins_alike(bytes: &[u8], first: &[u8]) -> bool {
+/// Whether two files of findings have the same rows, whatever the sentences in them.
+pub(crate) fn are_alike(one: &[u8], other: &[u8]) -> bool {
     fn rows(bytes: &[u8]) -> impl Iterator<Item = Option<Vec<String>>> {
         let without_sentence = |row: csv::StringRecord| {
             let cells = row.iter().zip(HEADER).filter(|(_, column)| *column != "message");
@@ -197,8 +222,7 @@ pub(crate) fn begins_alike(bytes: &[u8], first: &[u8]) -> bool {
         };
         csv::Reader::from_reader(bytes).into_records().map(move |row| row.ok().map(without_sentence))
     }
-    let mut all = rows(bytes);
-    rows(first).all(|row| row.is_some() && all.next() == Some(row))
+    rows(one).all(|row| row.is_some()) && rows(one).eq(rows(other))
 }
 
 /// What a finding says of a station, apart from its place in the inputs: enough to compare findings made from the same figures.

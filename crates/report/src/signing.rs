@@ -23,6 +23,7 @@ use saylau_record::bundle::{Form, OUTPUTS, outputs};
 use saylau_record::difference::Difference;
 use saylau_record::digest;
 use saylau_record::error::Error;
+use saylau_record::openssh;
 use saylau_record::private_key::{PrivateKey, Unusable};
 use saylau_record::reading;
 use saylau_record::record::Record;
@@ -41,7 +42,7 @@ fn waiting(form: &Form) -> &'static str {
 /// Where a signature comes from.
 #[derive(Clone, Copy, Debug)]
 pub enum SignWith<'a> {
-    /// It is made now, with the private key in this file.
+    /// It is made now, with the private key in this file; `ssh-keygen` is called for one that has a passphrase or lies in an agent or a token.
     Key(&'a Path),
     /// It was made by `ssh-keygen -Y sign`, and is in this file.
     File(&'a Path),
@@ -108,7 +109,7 @@ impl ToSign {
         let commission = record.commission.clone().ok_or_else(|| Error::NotToSign {
             path: out.to_owned(),
             reason: say!(
-                "the record of the result names no commission; add `[commission]` to election.toml and certify again"
+                "the result names no commission; certify the files again with --commission FILE, or add `[commission]` to election.toml"
             ),
         })?;
         Ok(Self { out: out.to_owned(), form, bytes, record, commission, audit })
@@ -202,7 +203,7 @@ impl ToSign {
         of: &Path,
     ) -> Result<(Member, Vec<u8>), Error> {
         let (path, signature) = match with {
-            SignWith::Key(path) => (path, self.by_key(path, namespace, message, of)?),
+            SignWith::Key(path) => (path, self.by_key(path, namespace, message)?),
             SignWith::File(path) => (path, read_file(path)?.unwrap_or_default()),
         };
         let refuse = |reason: Message| Error::Signature { path: path.to_owned(), reason };
@@ -212,23 +213,18 @@ impl ToSign {
         Ok((member, signature))
     }
 
-    fn by_key(&self, path: &Path, namespace: &str, message: &[u8], of: &Path) -> Result<Vec<u8>, Error> {
+    fn by_key(&self, path: &Path, namespace: &str, message: &[u8]) -> Result<Vec<u8>, Error> {
         let refuse = |reason: Message| Error::PrivateKey { path: path.to_owned(), reason };
-        let by_hand = |why: Message| {
-            refuse(say!(
-                "{why}: sign with `ssh-keygen -Y sign -n {namespace} -f {} {}` and give the file it writes with --add",
-                path.display(),
-                of.display()
-            ))
-        };
         let damaged = || refuse(say!("it is no private key of OpenSSH"));
-        let key = PrivateKey::read(&read_file(path)?.ok_or_else(damaged)?).map_err(|unusable| match unusable {
-            Unusable::Form => damaged(),
-            Unusable::Public => refuse(say!("it is a public key; name the private one")),
-            Unusable::Passphrase => by_hand(say!("it is protected by a passphrase")),
-            Unusable::Token => by_hand(say!("it is kept in a hardware token")),
-            Unusable::Key(error) => refuse(error.to_message()),
-        })?;
+        let key = match PrivateKey::read(&read_file(path)?.ok_or_else(damaged)?) {
+            Ok(key) => key,
+            Err(Unusable::Form) => return Err(damaged()),
+            Err(Unusable::Key(error)) => return Err(refuse(error.to_message())),
+            // A public key stands for the private one in an agent.
+            Err(Unusable::Public | Unusable::Passphrase | Unusable::Token) => {
+                return openssh::sign(path, namespace, message).map_err(refuse);
+            }
+        };
         if self.member(key.public()).is_none() {
             return Err(refuse(self.stranger(key.public())));
         }

@@ -26,7 +26,7 @@ use crate::html;
 use crate::releases::SECOND_PROGRAMS;
 use crate::signing::signed_by;
 use crate::terminal::summary::who_won;
-use crate::view::contest::contest_title;
+use crate::view::titles;
 use saylau_record::bundle::{Bundle, Form, OUTPUTS, outputs};
 use saylau_record::canonical;
 use saylau_record::cell;
@@ -37,8 +37,9 @@ use saylau_record::digest;
 use saylau_record::disclosure::Disclosed;
 use saylau_record::error::Error;
 use saylau_record::known::{Backing, Known};
+use saylau_record::left_behind::is_left_behind;
 use saylau_record::reading::{self, PROGRAM, Stored, Unread};
-use saylau_record::record::{Edition, FindingsRecord, LISTED, Record};
+use saylau_record::record::{Edition, FindingsRecord, Record};
 use saylau_record::rejected_csv;
 use saylau_record::result_file::result_file;
 use saylau_record::results_csv;
@@ -481,7 +482,7 @@ impl Recorded for Record {
 
     fn own_rules(&self) -> Vec<Text> {
         let own = self.election.contests.iter().filter(|contest| matches!(contest.kind, ContestKind::Custom(_)));
-        own.map(|contest| contest_title(&self.election, contest).clone()).collect()
+        own.map(|contest| titles::in_all_languages(|words| titles::contest(&self.election, contest, words))).collect()
     }
 
     fn election(&self) -> Option<&Election> {
@@ -545,6 +546,7 @@ impl<R: Recorded> Held<R> {
                 Some(file) => {
                     files.insert(file, result_file(&out.join(file))?);
                 }
+                None if is_left_behind(&entry) => {}
                 None => strays.push(name.to_string_lossy().into_owned()),
             }
         }
@@ -862,23 +864,23 @@ pub(crate) fn findings(
     if let Some(difference) = cell::misfit("findings.csv", &findings_csv::HEADER, bytes) {
         return Some(difference);
     }
-    let counts = match findings_csv::counts(bytes, acceptances) {
-        Ok(counts) => counts,
+    let (counts, found) = match findings_csv::counts(bytes, acceptances)
+        .and_then(|counts| Ok((counts, findings_csv::listed_in(bytes)?)))
+    {
+        Ok(read) => read,
         Err(reason) => return Some(whole_file("findings.csv", say!("rows of findings"), &reason)),
     };
     if counts != recorded.counts {
         return json_difference("findings.counts", &counts, &recorded.counts);
     }
-    let all = counts.iter().fold(0_u64, |all, count| all.saturating_add(count.found));
-    let (listed, due) = (recorded.listed.len(), usize::try_from(all).unwrap_or(usize::MAX).min(LISTED));
+    let (listed, due) = (recorded.listed.len(), csv::Reader::from_reader(&found[..]).records().count());
     if listed != due {
         return Some(difference("record.json", "findings.listed", say!("{due} findings"), listed.to_string()));
     }
     match findings_csv::write(&recorded.listed, election) {
-        Ok(listed) if bytes.starts_with(&listed) => None,
         // Another release has other sentences for the same.
-        Ok(listed) if record.other_release().is_some() && findings_csv::begins_alike(bytes, &listed) => None,
-        Ok(listed) => Difference::of_lines("findings.csv", &listed, bytes.get(..listed.len()).unwrap_or(bytes)),
+        Ok(listed) if record.other_release().is_some() && findings_csv::are_alike(&found, &listed) => None,
+        Ok(listed) => Difference::of_lines("findings.csv", &listed, &found),
         Err(error) => Some(whole_file("findings.csv", say!("the record's findings"), error.to_string())),
     }
 }

@@ -123,15 +123,20 @@
 
 #let verdict(text-of) = block(width: 100%, stroke: (left: 2pt), inset: (left: 8pt, y: 4pt), above: 1em, below: 1em, text(10.5pt, strong(text-of)))
 
-// The outcome and the way to it.
-#let decision(decided) = {
-  verdict(decided.outcome)
+// The outcome of a constituency, unless the sheet begins with the same words, and its quorum.
+#let outcome(decided) = {
+  if decided.outcome != t.outcome { block(sticky: true, verdict(decided.outcome)) }
+  if decided.quorum != none { block(sticky: true, decided.quorum) }
+}
+
+// The way to it.
+#let way(decided, level: 3) = {
   if decided.flags.len() > 0 {
-    heading(level: 3, outlined: false, label("section-flags"))
+    heading(level: level, outlined: false, label("section-flags"))
     list(..decided.flags.map(((text-of, provision)) => [#text-of #cite(provision)]))
   }
   if decided.steps.len() > 0 {
-    heading(level: 3, outlined: false, label("section-how"))
+    heading(level: level, outlined: false, label("section-how"))
     enum(..decided.steps.map(step))
   }
 }
@@ -160,37 +165,50 @@
   #if t.reasons.len() > 0 { list(..t.reasons) }
 ]
 
+// The result.
+#block(above: 1.4em, text(14pt, strong(t.outcome)))
+#for line in t.beside { par(line) }
+#if t.chamber.len() > 0 {
+  table(
+    columns: (1fr, auto, auto),
+    align: right-aligned((2,)),
+    ..for (name, seats, from) in t.chamber { (name, text(8.5pt, from), [#in-words(seats) #h(0.6em) #strong(seats.number)]) },
+  )
+}
+
 // The contests.
 #for contest in t.contests {
-  heading(level: 1, contest.title)
-  block(sticky: true, text(fill: faint, contest.kind))
-  heading(level: 2, label("protocol-figures"))
+  if t.contests.len() > 1 { heading(level: 1, contest.title) }
+  block(sticky: true, contest.about.join(linebreak()))
+  // Without a heading for the contest, its parts are those of the sheet.
+  let part(name) = heading(level: if t.contests.len() > 1 { 2 } else { 1 }, label(name))
+  if contest.only != none {
+    outcome(contest.only)
+    votes(contest.only)
+  }
+  if contest.constituencies != none {
+    let outcomes(parts) = table(
+      columns: (1fr, 2.4fr),
+      head(label("column-constituency"), label("column-outcome")),
+      ..for decided in parts { (decided.name, [#decided.outcome #decided.quorum]) },
+    )
+    let parts = contest.constituencies.parts
+    let waiting = parts.position(decided => decided.begins_waiting)
+    par(contest.tally.map(((name, number)) => name + ": " + number).join(" · "))
+    if waiting != 0 { outcomes(parts.slice(0, waiting)) }
+    if waiting != none {
+      part("section-waiting")
+      outcomes(parts.slice(waiting))
+    }
+    par(contest.constituencies.pointer)
+  }
+  part("protocol-figures")
   figures(contest.accounts, contest.stations)
   if contest.turnout != none {
     let (name, share) = contest.turnout
     text(8.5pt, name + ": " + share)
   }
-  if contest.only != none {
-    heading(level: 2, label("column-votes"))
-    votes(contest.only)
-    heading(level: 2, label("column-result"))
-    decision(contest.only)
-  }
-  if contest.constituencies != none {
-    heading(level: 2, label("column-result"))
-    table(
-      columns: (1fr, auto),
-      align: right-aligned((1,)),
-      head(label("column-outcome"), label("column-number")),
-      ..contest.tally.flatten(),
-    )
-    table(
-      columns: (1fr, 2fr),
-      head(label("column-constituency"), label("column-outcome")),
-      ..for decided in contest.constituencies.parts { (decided.name, decided.outcome) },
-    )
-    par(contest.constituencies.pointer)
-  }
+  if contest.only != none { way(contest.only, level: 2) }
   if contest.regions != none { par(contest.regions.pointer) }
 }
 
@@ -222,8 +240,12 @@
     }
   }
 }
+#if t.assumed.len() > 0 {
+  heading(level: 1, label("section-assumed"))
+  list(..t.assumed)
+}
 #heading(level: 1, label("section-findings"))
-#if t.findings.len() == 0 { par(label("findings-none")) } else {
+#if t.findings.len() == 0 { par(t.no_findings) } else {
   table(
     columns: (1fr, auto, auto, auto),
     align: right-aligned((2, 3)),
@@ -288,9 +310,10 @@
         set text(8.5pt)
         set table(inset: (x: 4pt, y: 2pt))
         heading(level: 2, decided.name + if decided.region not in ("", decided.name) { ", " + decided.region })
-        figures(decided.accounts, decided.stations)
+        outcome(decided)
         votes(decided)
-        decision(decided)
+        figures(decided.accounts, decided.stations)
+        way(decided)
       }
       // A constituency is read on one page, where it has room on one: 170 mm by 255 mm.
       context block(above: 1.8em, breakable: measure(part, width: 170mm).height > 240mm, part)

@@ -30,10 +30,10 @@ const page = (() => {
       location.hash = here.id.replace(/^../, link.hreflang);
     }
   });
-  // Of many constituencies the first ten show, the others when they are asked for.
+  // Of more constituencies than the country has regions the first ten show, the others when they are asked for.
   for (const races of document.querySelectorAll('.races')) {
     const all = [...races.querySelectorAll(':scope > details')];
-    if (all.length <= 10) continue;
+    if (all.length <= 20) continue;
     const find = races.querySelector('.find');
     const more = document.createElement('button');
     let whole = false;

@@ -50,6 +50,7 @@ fn keyword_misfit(
         "maxItems" => value.as_array().is_none_or(|array| array.len() as u64 <= rule.as_u64().unwrap()),
         "minProperties" => value.as_object().is_none_or(|object| object.len() as u64 >= rule.as_u64().unwrap()),
         "maxProperties" => value.as_object().is_none_or(|object| object.len() as u64 <= rule.as_u64().unwrap()),
+        "format" => value.as_str().is_none_or(|text| text.parse::<jiff::civil::DateTime>().is_ok()),
         "pattern" => value.as_str().is_none_or(|text| matches(text, rule.as_str().unwrap())),
         "required" => {
             let missing = rule.as_array().unwrap().iter().find(|name| value.get(name.as_str().unwrap()).is_none());

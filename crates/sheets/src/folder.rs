@@ -11,6 +11,7 @@ use std::path::{Component, Path, PathBuf};
 use saylau_tally::digest::{hexadecimal, sha256};
 use saylau_tally::finding::ReadAs;
 use saylau_tally::message::say;
+use saylau_tally::text::is_of_file_manager;
 
 use crate::error::{Error, ErrorKind};
 use crate::nearest::did_you_mean;
@@ -216,7 +217,7 @@ impl Folder {
             let entry = entry.map_err(|error| cannot_read(pattern, &error))?;
             let name = entry.file_name();
             let text = name.to_string_lossy();
-            let hidden = text.starts_with('.') && !part.starts_with('.');
+            let hidden = (text.starts_with('.') && !part.starts_with('.')) || is_of_file_manager(&text);
             if hidden || !(any_folders || matches(part, &text)) {
                 continue;
             }

@@ -68,6 +68,8 @@ codes! {
     VotesDoNotAddUp = "votes-do-not-add-up", VotesAddedUp = "votes-added-up",
     BallotPaperAssumed = "ballot-paper-assumed", BallotsNotNumbered = "ballots-not-numbered",
     ConstituenciesNotAll = "constituencies-not-all", SecondRoundDay = "second-round-day",
+    StationsNotStated = "stations-not-stated", ReadingAssumed = "reading-assumed", EmptyTakenForZero = "empty-taken-for-zero",
+    LawNotAvailable = "law-not-available", RuleNotAvailable = "rule-not-available",
 }
 
 impl Code {

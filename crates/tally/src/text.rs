@@ -89,6 +89,12 @@ pub fn visible(text: &str) -> Cow<'_, str> {
     text.chars().map(show).collect::<String>().into()
 }
 
+/// Whether a file of this name is one that the file manager of macOS or Windows leaves in folders, where their owner does not see it.
+#[doc(hidden)]
+pub fn is_of_file_manager(name: &str) -> bool {
+    name.starts_with("._") || [".DS_Store", "Thumbs.db", "desktop.ini"].iter().any(|one| name.eq_ignore_ascii_case(one))
+}
+
 /// The identifier of an election, contest, option, constituency, region or station, as its file gives it.
 ///
 /// It is never empty and holds no [control characters](is_control); apart from that any script will do. Copies share their text, for

@@ -13,6 +13,8 @@ outcome-elected = { $options-plural ->
    *[other] Elected: { $options }.
 }
 outcome-runoff = Nobody is elected yet. Second round: { $options }.
+outcome-led-to-runoff = The first round led to a second: { $options }.
+outcome-led-to-runoff-on = The first round, on { $first }, led to a second on { $second }: { $options }.
 outcome-repeat-election = Nobody is elected: repeat elections are held.
 outcome-leads = { $options-plural ->
     [one] Most votes: { $options }. No rule is stated, so nobody is elected.
@@ -24,14 +26,16 @@ outcome-seats = Seats: { $list }.
 outcome-seats-vacant = Seats: { $list }; vacant seats: { $vacant }.
 outcome-not-distributed = No list cleared the bar: the seats are not distributed.
 outcome-not-valid = The vote is not valid.
-outcome-not-valid-for = The vote is not valid: { $reason }.
+outcome-not-valid-for = No quorum: { $reason }.
 outcome-adopted = The decision is adopted.
 outcome-not-adopted = The decision is not adopted.
 outcome-not-adopted-for = The decision is not adopted: { $reason }.
 reason-regions = a majority in { $part } of { $whole } regions, { $least } needed
 reason-votes = { $part } of { $whole } voted for, { $least } needed
-reason-took-part = { $part } of { $whole } took part, { $least } needed
-reason-present = { $part } of { $whole } are present, { $least } needed
+reason-took-part = { $part } of { $whole } voters took part, { $least } needed
+reason-electors = { $part } of { $whole } electors voted, { $least } needed
+reason-of-present = { $part } of the { $whole } present voted, { $least } needed
+reason-present = { $part } of { $whole } electors were present, { $least } needed
 outcome-unresolved = Not decided: { $question }.
 
 question-runoff-pair = who goes to the second round ({ $choose } of { $among })

@@ -192,6 +192,26 @@ finding-constituencies-not-all = Constituencies in the files: { $found }; the la
 finding-second-round-day = The second round was held on { $date }.
     .heading = Day of the second round
     .help = Nothing has to be done.
+
+finding-stations-not-stated = { expected-not-stated }
+    .heading = Number of stations not stated
+    .help = Write their number as stations = N at the top of election.toml, or list them with --voters.
+
+finding-reading-assumed = { $text }
+    .heading = Assumed in reading the files
+    .help = Check it against the files, then take its [[assumption]] out of election.toml.
+
+finding-empty-taken-for-zero = The cell for { $option } is empty and counts as no votes. Stations where that is so: { $stations }.
+    .heading = Empty cell counted as no votes
+    .help = Write the figure from the protocol into the cell, even if it is 0.
+
+finding-law-not-available = The Law on Elections of that day is available to the program only in part; the outcome follows the articles that its steps name.
+    .heading = Law on Elections not available in full
+    .help = Compare the steps with the wording that was in force on the day of voting.
+
+finding-rule-not-available = The program lacks the wording of Art. { $article } of the Law on Elections for that day. The rule that elects is inferred from other wordings.
+    .heading = Text of the rule not available
+    .help = Before signing, compare the steps with the wording that was in force on the day of voting.
 finding-columns-unused = Columns with numbers that are not counted: { $columns } (files: { $files }).
     .heading = Columns of numbers not used
     .help = Look whether one of them is an option or a line of the protocol; saylau inspect shows what they hold.

@@ -12,7 +12,7 @@ role-secretary = secretary
 role-member = member
 
 signatures-of = Signatures, { $commission }
-signatures-claimed = Signed by { $signed } of { $members } members; needed: { $must }. These keys come from the result itself, and anybody can write keys into one: to be sure, add --commission FILE with the election.toml that the commission published, or compare the fingerprints.
+signatures-claimed = Signed by { $signed } of { $members } members; needed: { $must }. These keys come from the result itself, and anybody can write keys into one: to be sure, add --commission FILE with the table of members or the election.toml that the commission published, or compare the fingerprints.
 signatures-enough = Signed by { $signed } of { $members } members of the commission that you named; needed: { $must }. Sufficient.
 signatures-short = Signed by { $signed } of { $members } members of the commission that you named; needed: { $must }. NOT SUFFICIENT.
 signatures-no-commission = The record names no commission: no signature counts.
@@ -27,6 +27,5 @@ signatures-wrong = NOT COUNTED: expected { $expected }, found { $found }
 signatures-written = Signed by { $name }, { $role }:
 signatures-dissent-written = Dissenting opinion of { $name }, { $role }, signed:
 signatures-to-sign = To be signed:
-signatures-constituencies = outcomes in { $number } constituencies
 signatures-aloud = to read aloud:
 signatures-ask = Sign this? Type yes:

@@ -13,6 +13,8 @@ outcome-elected = { $options-plural ->
    *[other] Сайланды деп есептеледі: { $options }.
 }
 outcome-runoff = Әзірге ешкім сайланбады. Дауыс берудің екінші туры: { $options }.
+outcome-led-to-runoff = Бірінші турдан кейін екінші тур өтті: { $options }.
+outcome-led-to-runoff-on = Бірінші турдан ({ $first }) кейін екінші тур ({ $second }) өтті: { $options }.
 outcome-repeat-election = Ешкім сайланбады: қайта сайлау өткізіледі.
 outcome-leads = { $options-plural ->
     [one] Ең көп дауыс: { $options }. Ереже көрсетілмеген, сондықтан ешкім сайланбайды.
@@ -24,14 +26,16 @@ outcome-seats = Мандаттар: { $list }.
 outcome-seats-vacant = Мандаттар: { $list }; бос қалғаны: { $vacant }.
 outcome-not-distributed = Бірде-бір партиялық тізім кедергіден өтпеді: мандаттар бөлінбейді.
 outcome-not-valid = Дауыс беру өткізілмеді деп танылады.
-outcome-not-valid-for = Дауыс беру өткізілмеді деп танылады: { $reason }.
+outcome-not-valid-for = Кворум жоқ: { $reason }.
 outcome-adopted = Шешім қабылданды деп есептеледі.
 outcome-not-adopted = Шешім қабылданбады.
 outcome-not-adopted-for = Шешім қабылданбады: { $reason }.
 reason-regions = көпшілік жиналған өңірлер – { $part }, барлығы { $whole }, керегі { $least }
 reason-votes = жақтап бергені – { $part }, барлығы { $whole }, керегі { $least }
-reason-took-part = қатысқаны – { $part }, барлығы { $whole }, керегі { $least }
-reason-present = келгені – { $part }, барлығы { $whole }, керегі { $least }
+reason-took-part = { $whole } сайлаушының қатысқаны – { $part }, керегі { $least }
+reason-electors = { $whole } таңдаушының дауыс бергені – { $part }, керегі { $least }
+reason-of-present = келген { $whole } таңдаушының дауыс бергені – { $part }, керегі { $least }
+reason-present = { $whole } таңдаушының келгені – { $part }, керегі { $least }
 outcome-unresolved = Шешілмеді: { $question }.
 
 question-runoff-pair = екінші турға кім шығатыны ({ $among } ішінен { $choose })

@@ -3,6 +3,16 @@
 protocol-heading = Хаттама
 protocol-subject = дауыс беру нәтижелері туралы
 protocol-day = Дауыс беру күні
+protocol-office = Сайланатын лауазым
+protocol-question = Сұрақ
+protocol-constituency = Сайлау округі
+protocol-constituencies = Сайлау округтерінің саны
+protocol-nation = бүкіл республика
+office-president = Қазақстан Республикасының Президенті
+office-majilis = Мәжіліс депутаттары
+office-kurultai = Құрылтай депутаттары
+office-senate = Сенат депутаттары
+office-maslikhat = мәслихат депутаттары
 protocol-figures = Комиссия анықтады
 protocol-words = сөзбен
 protocol-constituency-number = №

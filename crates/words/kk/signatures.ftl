@@ -27,6 +27,5 @@ signatures-wrong = ЕСЕПКЕ АЛЫНБАЙДЫ: болуы керек { $exp
 signatures-written = Қол қойылды: { $name }, { $role }:
 signatures-dissent-written = Ерекше пікірге қол қойылды: { $name }, { $role }:
 signatures-to-sign = Қол қойылатыны:
-signatures-constituencies = округтердегі нәтижелер, барлығы: { $number }
 signatures-aloud = дауыстап оқу үшін:
 signatures-ask = Қол қоясыз ба? «иә» деп жазыңыз:

@@ -13,6 +13,8 @@ outcome-elected = { $options-plural ->
    *[other] Считаются избранными кандидаты: { $options }.
 }
 outcome-runoff = Пока никто не избран. Второй тур голосования: { $options }.
+outcome-led-to-runoff = Первый тур привёл ко второму: { $options }.
+outcome-led-to-runoff-on = Первый тур ({ $first }) привёл ко второму ({ $second }): { $options }.
 outcome-repeat-election = Никто не избран: проводятся повторные выборы.
 outcome-leads = { $options-plural ->
     [one] Больше всего голосов: { $options }. Правило не указано, поэтому никто не избран.
@@ -24,14 +26,16 @@ outcome-seats = Мандаты: { $list }.
 outcome-seats-vacant = Мандаты: { $list }; вакантных: { $vacant }.
 outcome-not-distributed = Ни один партийный список не преодолел барьер: мандаты не распределяются.
 outcome-not-valid = Голосование признаётся несостоявшимся.
-outcome-not-valid-for = Голосование признаётся несостоявшимся: { $reason }.
+outcome-not-valid-for = Нет кворума: { $reason }.
 outcome-adopted = Решение считается принятым.
 outcome-not-adopted = Решение не принято.
 outcome-not-adopted-for = Решение не принято: { $reason }.
 reason-regions = большинство в регионах – { $part } из { $whole }, нужно { $least }
 reason-votes = за проголосовали { $part } из { $whole }, нужно { $least }
 reason-took-part = приняли участие { $part } из { $whole }, нужно { $least }
-reason-present = присутствуют { $part } из { $whole }, нужно { $least }
+reason-electors = выборщиков проголосовало { $part } из { $whole }, нужно { $least }
+reason-of-present = из { $whole } присутствовавших проголосовало { $part }, нужно { $least }
+reason-present = выборщиков присутствовало { $part } из { $whole }, нужно { $least }
 outcome-unresolved = Не решено: { $question }.
 
 question-runoff-pair = кто выходит во второй тур ({ $choose } из: { $among })

@@ -9,11 +9,21 @@ kind-majilis-constituency = Мандаты Мажилиса по одноман�
 kind-senate = Выборы депутатов Сената
 kind-maslikhat = Выборы депутатов маслихатов
 kind-referendum = Республиканский референдум
+kind-majilis = Выборы депутатов Мажилиса
+kind-several = Выборы
+round-first = первый тур
+rounds-days = { $first } и { $second }
+constituency-number = Округ № { $number }
+quorum-turnout = Явка и кворум
 round-second = второй тур
 
 section-votes = Голоса
 section-how = Как определён результат
 section-flags = Обратите внимание
+section-assumed = Допущения
+section-warnings = Предупреждения
+section-waiting = Ожидают второго тура
+findings-no-warnings = Предупреждений о цифрах нет.
 section-ballots = Бюллетени
 section-regions = По регионам
 section-constituencies = По округам
@@ -202,6 +212,16 @@ headline-seats = { $option } получает { $seats } { $seats-plural ->
 headline-no-first = Единоличного лидера нет: по { $seats } из { $all } мандатов.
 headline-majority = { $party } получает большинство: { $seats } из { $all } мандатов.
 headline-most-seats = { $party } получает больше всех мандатов: { $seats } из { $all }.
+headline-filled = Распределено мандатов: { $seats } из { $all }.
+headline-all-filled = Распределены все мандаты: { $all }.
+headline-senators = Сенаторы избраны в { $decided } из { $all } { $all-plural ->
+    [one] региона
+   *[other] регионов
+}.
+headline-deputies = Депутаты избраны в { $decided } из { $all } { $all-plural ->
+    [one] округа
+   *[other] округов
+}.
 headline-constituencies = Исход ясен в { $decided } из { $all } округов.
 headline-all-constituencies = Исход ясен во всех округах: { $all }.
 headline-contests = Голосований с известным исходом: { $decided } из { $all }.
@@ -211,6 +231,8 @@ headline-president = Президентом избран кандидат { $opt
 headline-elected = Избран кандидат { $option }.
 headline-runoff = Второй тур: { $options }.
 headline-adopted = Решение принято.
+headline-no-quorum = Нет кворума: голосование не состоялось.
+then-exactly = набирает ровно столько голосов, сколько нужно.
 then-in = проходит с запасом в { $votes } { $votes-plural ->
     [one] голос
     [few] голоса
@@ -240,13 +262,17 @@ then-short-so-far = пока ниже барьера: не хватает { $vot
 }.
 stand-counting = Пока никто не избран.
 stand-seats-open = Пока не распределено мандатов: { $seats }.
-stand-runoffs = Округов, где будет второй тур: { $runoffs }.
+stand-runoffs = Ожидают второго тура: { $runoffs }.
+stand-no-quorum = Нет кворума: { $list }.
 stand-others = Остальные мандаты: { $list }.
 stand-vacant = Вакантны, так как список короче: { $list }.
 stand-below = Списков ниже барьера: { $lists }.
 
 seats-of-constituencies = округа { $seats }
 seats-of-lists = списки { $seats }
+seats-no-party = Партия не указана
+seats-open = Пока не распределено
+chamber-of = из { $all }
 chamber-majority = большинство:
 chamber-key = Закрашено: от округа. Пустой круг: от списка.
 lens-note = Увеличенная шкала. Черта – барьер.

@@ -3,6 +3,16 @@
 protocol-heading = Протокол
 protocol-subject = о результатах голосования
 protocol-day = День голосования
+protocol-office = Выборная должность
+protocol-question = Вопрос
+protocol-constituency = Избирательный округ
+protocol-constituencies = Избирательных округов
+protocol-nation = вся республика
+office-president = Президент Республики Казахстан
+office-majilis = депутаты Мажилиса
+office-kurultai = депутаты Курултая
+office-senate = депутаты Сената
+office-maslikhat = депутаты маслихата
 protocol-figures = Комиссия установила
 protocol-words = прописью
 protocol-constituency-number = №

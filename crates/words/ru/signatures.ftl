@@ -27,6 +27,5 @@ signatures-wrong = НЕ ЗАСЧИТЫВАЕТСЯ: должно быть { $exp
 signatures-written = Подпись поставлена: { $name }, { $role }:
 signatures-dissent-written = Особое мнение подписано: { $name }, { $role }:
 signatures-to-sign = На подпись:
-signatures-constituencies = исходы в округах, всего: { $number }
 signatures-aloud = чтобы прочесть вслух:
 signatures-ask = Подписать? Напишите «да»:

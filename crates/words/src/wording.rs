@@ -1,6 +1,6 @@
 //! Outcomes, steps and comparisons in words: the sentences that the page and the terminal share.
 
-use saylau_tally::election::{Constituency, Contest, Election};
+use saylau_tally::election::{Constituency, Contest, ContestKind, Election};
 use saylau_tally::law::Act;
 use saylau_tally::outcome::{Comparison, Determination, ListSeats, Outcome, Question, QuestionKind, Step, Value};
 use saylau_tally::rules::{Base, Method, Rule};
@@ -21,6 +21,8 @@ pub struct Names<'a> {
     /// Whether a list is called by the name of its party, which is the shorter one.
     short: bool,
     of_lists: bool,
+    /// Whether electors vote, and not all citizens.
+    by_electors: bool,
 }
 
 impl<'a> Names<'a> {
@@ -28,8 +30,9 @@ impl<'a> Names<'a> {
     pub fn of(election: &'a Election, contest: &Id, constituency: &Id, words: &'a Words) -> Self {
         let contest = election.contest(contest);
         let of_lists = contest.is_some_and(Contest::is_of_lists);
+        let by_electors = contest.is_some_and(|contest| contest.kind == ContestKind::Senate);
         let constituency = contest.and_then(|contest| contest.constituency(constituency));
-        Self { words, election, constituency, of_lists, short: false }
+        Self { words, election, constituency, of_lists, by_electors, short: false }
     }
 
     /// The same names, with lists called by their parties.
@@ -73,26 +76,29 @@ pub fn outcome(determination: &Determination, names: &Names, words: &Words) -> S
         Outcome::NotAdopted => "outcome-not-adopted-for",
         _ => return outcome_of(&determination.outcome, names, words),
     };
-    match missed(&determination.steps, words) {
+    let missed =
+        determination.steps.iter().rev().filter(|step| step.comparison.is_some_and(|comparison| !comparison.met));
+    match missed.into_iter().find_map(|step| figures(step, names, words)) {
         Some(reason) => words.say(key, &Values::default().text("reason", reason)),
         None => outcome_of(&determination.outcome, names, words),
     }
 }
 
-/// The comparison that decided against a vote, in a few words.
-fn missed(steps: &[Step], words: &Words) -> Option<String> {
-    steps.iter().rev().find_map(|step| {
-        let comparison = step.comparison.filter(|comparison| !comparison.met)?;
-        let key = match step.key.as_str() {
-            "regions-missed" | "regions-announced-missed" => "reason-regions",
-            "question-not-adopted" => "reason-votes",
-            "quorum-missed" | "sitting-quorum-missed" => "reason-took-part",
-            "attendance-missed" => "reason-present",
-            _ => return None,
-        };
-        let values = Values::default().number("part", comparison.part, words).number("whole", comparison.whole, words);
-        Some(words.say(key, &values.number("least", comparison.bar.least(comparison.whole)?, words)))
-    })
+/// What a step holds against a quorum or the bar of a question, and how many are needed; nothing for other steps.
+#[doc(hidden)]
+pub fn figures(step: &Step, names: &Names, words: &Words) -> Option<String> {
+    let key = match step.key.as_str() {
+        "regions-missed" | "regions-announced-missed" => "reason-regions",
+        "question-not-adopted" => "reason-votes",
+        "quorum-reached" | "quorum-missed" if names.by_electors => "reason-electors",
+        "quorum-reached" | "quorum-missed" => "reason-took-part",
+        "sitting-quorum-reached" | "sitting-quorum-missed" => "reason-of-present",
+        "attendance-reached" | "attendance-missed" => "reason-present",
+        _ => return None,
+    };
+    let Comparison { part, whole, bar, .. } = step.comparison?;
+    let values = Values::default().number("part", part, words).number("whole", whole, words);
+    Some(words.say(key, &values.number("least", bar.least(whole)?, words)))
 }
 
 /// An outcome in one sentence.

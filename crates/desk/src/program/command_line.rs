@@ -1,6 +1,4 @@
-//! The program `saylau-desk`.
-
-mod manual;
+//! The command line of `saylau-desk`.
 
 use std::ffi::{OsStr, OsString};
 use std::io::Write as _;
@@ -8,6 +6,8 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Parser;
+
+use super::{manual, open};
 
 const EXAMPLE: &str = "\
 Example:
@@ -23,7 +23,7 @@ does the same where only the desk is installed.";
 /// The desk of a commission on the evening of an election: receives protocols, has them typed twice, and certifies the result.
 #[derive(Debug, Parser)]
 #[command(name = "saylau-desk", version, after_help = EXAMPLE)]
-struct Arguments {
+pub(super) struct Arguments {
     /// The folder of the election; a new one begins an election
     #[arg(required_unless_present = "manual")]
     folder: Option<PathBuf>,
@@ -38,7 +38,8 @@ struct Arguments {
     manual: Option<PathBuf>,
 }
 
-fn main() -> ExitCode {
+/// Runs the program with the arguments of this process.
+pub fn run() -> ExitCode {
     let mut given = std::env::args_os();
     let program = given.next().unwrap_or_default();
     let mut given = given.peekable();
@@ -67,7 +68,7 @@ fn serve(folder: PathBuf, copy: Option<PathBuf>, port: u16) -> Result<(), String
     for folder in [Some(&folder), copy.as_ref()].into_iter().flatten() {
         std::fs::create_dir_all(folder).map_err(|error| format!("cannot make {}: {error}", folder.display()))?;
     }
-    let desk = saylau_desk::program::open(folder, copy, port).map_err(|error| format!("{place}: {error}"))?;
+    let desk = open(folder, copy, port).map_err(|error| format!("{place}: {error}"))?;
     // Where nobody reads what is printed, nobody can come in; and whoever has a slip needs none of it.
     let _ = writeln!(std::io::stdout(), "{}\nCode of the chair: {}", desk.address, desk.code);
     desk.serve();

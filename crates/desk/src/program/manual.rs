@@ -7,10 +7,10 @@ use std::path::Path;
 use clap::CommandFactory as _;
 use clap_complete::Shell;
 
-use crate::Arguments;
+use super::command_line::Arguments;
 
 /// Writes the pages and completions of `saylau` and `saylau-desk` into a folder.
-pub fn write(folder: &Path) -> io::Result<()> {
+pub(super) fn write(folder: &Path) -> io::Result<()> {
     fs::create_dir_all(folder)?;
     for (name, command) in [("saylau", saylau_cli::command_line()), ("saylau-desk", Arguments::command())] {
         clap_mangen::generate_to(command.clone(), folder)?;

@@ -98,7 +98,11 @@ fn papers(
         }
         let written = texts.text(named.choice);
         let called = description.choices.get(written).map_or(written, String::as_str);
-        let place = if of_nation { Ok(Id::nation()) } else { Id::new(texts.text(constituency)) };
+        let place = match &settings.election.contests[contest].constituencies[..] {
+            // Where there is but one, no row has to name it.
+            [only] if constituency == 0 => Ok(only.id.clone()),
+            _ => Id::new(texts.text(constituency)),
+        };
         let (Ok(place), Ok(option), None) = (place, Id::new(called), Account::from_name(called)) else {
             continue;
         };

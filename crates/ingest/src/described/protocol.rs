@@ -72,6 +72,11 @@ impl<'a> Station<'a> {
         self.votes.iter().map(|taken| taken.map_or(0, |taken| taken.number)).collect()
     }
 
+    /// The places on the ballot paper of those who have no figure.
+    pub fn without_figure(&self) -> impl Iterator<Item = usize> {
+        self.votes.iter().enumerate().filter(|(_, taken)| taken.is_none()).map(|(option, _)| option)
+    }
+
     pub fn accounts(&self) -> Vec<(Account, u64)> {
         self.accounts.iter().map(|(account, taken)| (*account, taken.number)).collect()
     }

@@ -239,6 +239,8 @@ impl Stations<'_> {
         arrivals.sort_by_key(|arrival| arrival.station);
         let stations = || arrivals.chunk_by(|one, next| one.station == next.station);
         let mut entries = Vec::with_capacity(stations().count());
+        // Each option without a figure, by its ballot paper and its place there: the first such row, and how many there are.
+        let mut empty: BTreeMap<(usize, usize), (Origin, u64)> = BTreeMap::new();
         for arrivals in stations() {
             let Some(located) = self.take(arrivals) else { continue };
             self.station.rows.sort_unstable();
@@ -246,6 +248,13 @@ impl Stations<'_> {
             if let Some(reason) = self.station.fault(self.scope, &located) {
                 self.set_aside(origin, &located, &reason);
                 continue;
+            }
+            // Where rows name their choices, one without votes often has no row at all.
+            let description = self.all[arrivals[0].using as usize].description;
+            if description.choice.is_empty() || description.empty_is_zero {
+                self.station
+                    .without_figure()
+                    .for_each(|option| empty.entry((located.ballot, option)).or_insert((origin, 0)).1 += 1);
             }
             let (votes, accounts) = (self.station.votes(), self.station.accounts());
             if self.alone {
@@ -260,6 +269,14 @@ impl Stations<'_> {
                 let protocol = Protocol { origin, more, located, version: None, votes, accounts };
                 of_use(self.readings, origin.usage).protocols.push(protocol);
             }
+        }
+        for ((ballot, option), (first, stations)) in empty {
+            let finding = Finding::new(Code::EmptyTakenForZero, Severity::Warning)
+                .at(place(self.all[0].inputs, first))
+                .about(self.scope.contest_id(contest))
+                .with("option", self.scope.ballot(contest, ballot)[option].id.clone())
+                .with("stations", stations);
+            of_use(self.readings, first.usage).findings.push(finding);
         }
         if !entries.is_empty() {
             self.readings[arrivals[0].using as usize].stations.insert(contest, entries);

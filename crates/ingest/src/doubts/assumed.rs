@@ -1,28 +1,58 @@
-//! What `election.toml` says of a contest that the figures do not show, and that a reader of the result has to know.
+//! What the figures do not show, and a reader of the result has to know: what `election.toml` only assumes, and which law was not read.
 
 use saylau_definition::Assumption;
 use saylau_tally::election::{Contest, ContestKind, Election, Round};
+use saylau_tally::expected::Expected;
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::law::Edition;
 use saylau_tally::outcome::Value;
+use saylau_tally::text::{Language, Text};
 
 use crate::doubts::completeness::regions_on;
 use crate::scope::Scope;
 
 /// A note for each assumption, and for the day of a second round.
-pub(crate) fn look(scope: &Scope, election: &Election) -> Vec<Finding> {
-    let mut findings = Vec::new();
+pub(crate) fn look(scope: &Scope, election: &Election, expected: &[Expected]) -> Vec<Finding> {
+    let mut findings: Vec<Finding> = scope.settings.assumptions.iter().map(in_words).collect();
     for (contest, settings) in election.contests.iter().zip(&scope.settings.contests) {
-        let note = |code| Finding::new(code, Severity::Note);
         let day = settings.date.map(|date| note(Code::SecondRoundDay).with("date", Value::Date(date)));
+        let is_stated = || expected.iter().any(|of| of.contest == contest.id && of.stations.is_some());
+        // What holds of the whole election is said once, however many contests it has.
         let assumed = settings.assumed.iter().filter_map(|assumption| match assumption {
-            Assumption::BallotPaper => Some(note(Code::BallotPaperAssumed)),
-            Assumption::NoRepeats => Some(note(Code::BallotsNotNumbered)),
-            Assumption::Constituencies => not_all(contest, election),
+            Assumption::BallotPaper => Some(note(Code::BallotPaperAssumed).about(&contest.id)),
+            Assumption::NoRepeats => Some(note(Code::BallotsNotNumbered).about(&contest.id)),
+            Assumption::Constituencies => Some(not_all(contest, election)?.about(&contest.id)),
+            Assumption::Stations => (!is_stated()).then(|| note(Code::StationsNotStated)),
         });
-        findings.extend(day.into_iter().chain(assumed).map(|finding| finding.about(&contest.id)));
+        findings.extend(day.map(|day| day.about(&contest.id)).into_iter().chain(assumed));
+        findings.extend(unread_law(contest, election));
     }
     findings
+}
+
+fn note(code: Code) -> Finding {
+    Finding::new(code, Severity::Note)
+}
+
+/// The text stands among the values in each language, for no other program knows the sentence.
+fn in_words(text: &Text) -> Finding {
+    let with = |finding: Finding, language: Language| {
+        finding.with(language.code(), Value::Text(text.get(language).to_owned()))
+    };
+    Language::ALL.into_iter().fold(note(Code::ReadingAssumed), with)
+}
+
+/// The Law on Elections of the day was not read whole. For a maslikhat that is the very rule that elects, for the Constitution has none.
+fn unread_law(contest: &Contest, election: &Election) -> Option<Finding> {
+    let edition = Edition::on(election.date).filter(|edition| !edition.knows_law_on_elections())?;
+    match contest.kind {
+        ContestKind::Custom(_) | ContestKind::Referendum { .. } => None,
+        ContestKind::Maslikhat { .. } => {
+            let article = Value::Text(edition.maslikhat_seats().at.article.to_string());
+            Some(Finding::new(Code::RuleNotAvailable, Severity::Warning).with("article", article))
+        }
+        _ => Some(note(Code::LawNotAvailable)),
+    }
 }
 
 /// The files have another number of constituencies than the law.

@@ -1,4 +1,4 @@
-//! The small tables that a person gives beside the ballots: who stands, and how many may vote.
+//! The small tables that a person gives beside the ballots: who stands, how many may vote, and who signs.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -16,11 +16,15 @@ use crate::InspectOptions;
 use crate::draft::options::visible;
 
 /// Such a table.
-pub(super) struct List {
+pub(crate) struct List {
     pub path: PathBuf,
     pub lie: Lie,
     /// Its rows from the header on, if it has one; all are as wide as the first.
     pub rows: Vec<Vec<String>>,
+    /// The line on which each of them ends.
+    pub lines: Vec<usize>,
+    /// What stands above them.
+    pub title: Option<String>,
 }
 
 /// A line of the ballot paper.
@@ -32,24 +36,23 @@ pub(super) struct Candidate {
 }
 
 impl List {
-    pub(super) fn read(path: &Path, look: &InspectOptions) -> Result<Self, Error> {
+    pub(crate) fn read(path: &Path, look: &InspectOptions) -> Result<Self, Error> {
         let name = path.display().to_string();
         crate::files::of(&[path.to_owned()])?;
         let wanted =
             crate::table::wanted(&name, &InspectOptions { max_bytes: look.max_bytes, ..InspectOptions::default() })?;
         let empty = || Error::new(ErrorKind::Empty, name.as_str(), say!("the file holds nothing"));
-        let Head { opening, lie, headers, .. } = Head::of(path, &wanted)?.ok_or_else(empty)?;
+        let Head { opening, lie, headers, titles, .. } = Head::of(path, &wanted)?.ok_or_else(empty)?;
         let text = read_whole(&name, opening::stream(&name, path, &opening)?.text, &opening)?;
-        let rows = heads::rows(text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&text), lie.delimiter);
-        let rows = rows.skip(usize::try_from(lie.titles).unwrap_or(usize::MAX)).map(|(_, mut row)| {
+        let text = text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&text);
+        let ends: Vec<usize> = memchr::memchr_iter(b'\n', text).collect();
+        let rows = heads::rows(text, lie.delimiter).skip(usize::try_from(lie.titles).unwrap_or(usize::MAX));
+        let rows = rows.map(|(end, mut row)| {
             row.resize(headers.len(), String::new());
-            row
+            (1 + ends.partition_point(|at| at + 1 < end), row)
         });
-        Ok(Self {
-            path: path.to_owned(),
-            rows: rows.filter(|row| row.iter().any(|cell| !cell.is_empty())).collect(),
-            lie,
-        })
+        let (lines, rows) = rows.filter(|(_, row)| row.iter().any(|cell| !cell.is_empty())).unzip();
+        Ok(Self { path: path.to_owned(), lie, rows, lines, title: titles.into_iter().next() })
     }
 
     /// All cells, as names are compared.
@@ -57,7 +60,7 @@ impl List {
         self.rows.iter().flatten().map(|cell| fold(cell)).collect()
     }
 
-    pub(super) fn columns(&self) -> std::ops::Range<usize> {
+    pub(crate) fn columns(&self) -> std::ops::Range<usize> {
         0..self.rows[0].len()
     }
 
@@ -71,7 +74,7 @@ impl List {
         self.rows.iter().filter(|row| !row[column].is_empty() && values.contains(&fold(&row[column]))).count()
     }
 
-    pub(super) fn wrong(&self, why: Message, help: Message) -> Error {
+    pub(crate) fn wrong(&self, why: Message, help: Message) -> Error {
         Error::new(ErrorKind::Setting, self.path.display().to_string(), why).help(help)
     }
 

@@ -9,7 +9,7 @@ mod areas;
 pub(crate) mod contests;
 mod files;
 pub(crate) mod heads;
-mod lists;
+pub(crate) mod lists;
 mod marks;
 mod names;
 mod numbering;

@@ -30,7 +30,7 @@ fn meanings(text: &str) -> impl Iterator<Item = &'static str> {
 }
 
 /// Whether a phrase of this meaning stands in a text.
-pub(super) fn has(text: &str, meaning: &str) -> bool {
+pub(crate) fn has(text: &str, meaning: &str) -> bool {
     meanings(text).any(|found| found == meaning)
 }
 

@@ -137,7 +137,7 @@ pub struct DraftChoices {
     pub date: Option<Date>,
     /// The election's identifier; the name of the first file where absent.
     pub id: Option<String>,
-    /// Its title; the identifier where absent.
+    /// Its title; that of its kind where absent.
     pub title: Option<String>,
     /// The only contest that is meant, of several in the files, as they name it.
     pub contest: Option<String>,
@@ -173,6 +173,12 @@ impl DraftChoices {
     pub fn describe_votes(&self) -> bool {
         let role = |given: &String| given.split('=').next().unwrap_or_default().trim().to_owned();
         self.columns.iter().any(|given| matches!(role(given).as_str(), "choice" | "option" | "votes"))
+    }
+
+    /// What the election is called where nobody gives it a title.
+    #[doc(hidden)]
+    pub fn called(&self) -> Message {
+        self.kind.title().unwrap_or_else(|| if self.answers() { say!("Vote") } else { say!("Election") })
     }
 
     /// Whether a contest of this kind may be held in several constituencies.

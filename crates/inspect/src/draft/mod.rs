@@ -20,12 +20,13 @@ use saylau_ingest::Options;
 use saylau_ingest::grouped::Digests;
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, ToMessage, say};
+use saylau_tally::text::{Language, visible};
 
 pub(crate) use self::choices::positions;
 pub use self::choices::{DraftChoices, DraftKind, DraftRule};
 pub(crate) use self::described::{Cells, Described, says, totals};
 use self::place::Placed;
-pub(crate) use self::write::{Ballots, by_profile, copy, of_ballots};
+pub(crate) use self::write::{Ballots, by_profile, copy, in_three_languages, of_ballots, text};
 use super::ballots::{self, Hints};
 use super::{ColumnType, InspectOptions, Inspected, Layout, Role, TallyError, Why, headings, look, proven};
 
@@ -59,7 +60,31 @@ impl From<Message> for Assumed {
     }
 }
 
+impl Assumed {
+    /// The same as a sentence without its full stop.
+    #[doc(hidden)]
+    pub fn line(&self, language: Language) -> String {
+        let mut letters = self.why.get(language).chars();
+        let why: String = letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect();
+        visible(&if self.about.is_empty() { why } else { format!("{why}: {}", self.about) }).into_owned()
+    }
+}
+
 impl Draft {
+    /// The same with what it assumes in its text, so that a result repeats it.
+    pub(crate) fn stating_assumptions(mut self) -> Self {
+        for (at, assumed) in self.assumed.iter().enumerate() {
+            if at == 0 {
+                self.toml
+                    .push_str("\n# The result repeats these assumptions. Take out each one that you have checked.\n");
+            }
+            let text =
+                write::in_three_languages(|language| format!("{}.", assumed.line(language).trim_end_matches('.')));
+            self.toml.extend(["[[assumption]]\ntext = ", &text, "\n"]);
+        }
+        self
+    }
+
     /// Names a file of the folder otherwise, where it lies there already.
     pub fn rename(&mut self, name: &str, to: &str) {
         let quoted = |text: &str| toml::Value::String(text.to_owned()).to_string();

@@ -13,6 +13,7 @@ use std::path::PathBuf;
 use saylau_columns::words::Word;
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
+use saylau_tally::text::Language;
 
 pub(crate) use self::ballots::{Ballots, of_ballots};
 pub(crate) use self::copy::copy;
@@ -83,8 +84,8 @@ impl Writer {
         }
     }
 
-    /// The identifier, the day and the title. Where a person gives no title, it is the one that is `written` already, or what stands `above` the table.
-    fn opening(&mut self, id: &str, written: Option<String>, above: Option<&str>, choices: &DraftChoices) {
+    /// The identifier, the day and the title. Where a person gives no title, it is what stands `above` the table, or else what is elected.
+    fn opening(&mut self, id: &str, above: Option<&str>, choices: &DraftChoices) {
         self.line("# Drafted by `saylau init` from the files beside it. Lines marked CHECK are assumptions: look at each of them.");
         let id = choices.id.as_deref().unwrap_or(id);
         self.key("id", &text(&visible(id)));
@@ -92,19 +93,33 @@ impl Writer {
             Some(date) => self.key("date", &day(date)),
             None => self.open(Open::Date, "# date = YYYY-MM-DD  # OPEN: the day of voting"),
         }
-        match (&choices.title, written, above) {
-            (None, Some(written), _) => self.key("title", &written),
-            (None, None, Some(title)) => {
-                let why = say!("the title is the first line of the file");
-                self.check_about(&format!("title = {}", text(&visible(title))), why, visible(title));
+        match (&choices.title, above) {
+            (Some(title), _) => self.key("title", &text(&visible(title))),
+            // Whoever reads the result sees the title, so it needs no word of warning there.
+            (None, Some(title)) => {
+                self.line(&format!(
+                    "title = {}  # CHECK: the title is the first line of the file",
+                    text(&visible(title))
+                ));
             }
-            (title, ..) => self.key("title", &text(&visible(title.as_deref().unwrap_or(id)))),
+            (None, None) => {
+                self.key("title", &in_three_languages(|language| choices.called().get(language).to_owned()));
+            }
         }
+    }
+
+    /// What a contest takes from the files alone. That they have all stations is always among it.
+    fn assumed_of_contest<'n>(&mut self, names: impl Iterator<Item = &'n str>) {
+        let names: Vec<String> = names.chain(["stations"]).map(str::to_owned).collect();
+        self.line(&format!(
+            "assumed = {}  # CHECK: the result says so; take out what you have confirmed",
+            list(&names)
+        ));
     }
 
     fn head(&mut self, groups: &[Inspected], choices: &DraftChoices) {
         let file = groups.iter().flat_map(|group| &group.files).next().map_or("election", |file| file.path.as_str());
-        self.opening(&stem(file), None, groups.first().and_then(title_above), choices);
+        self.opening(&stem(file), groups.first().and_then(title_above), choices);
         if let Some(stated) = groups.iter().find_map(reported::stations) {
             let (stations, said) = (format!("stations = {}", stated.stations), visible(&stated.said));
             if stated.in_part {
@@ -125,6 +140,7 @@ impl Writer {
         self.line("\n[[contest]]");
         self.key("id", &text(id));
         self.key("kind", &text(choices.kind.name()));
+        self.assumed_of_contest(std::iter::empty());
     }
 
     fn contest(&mut self, contest: &Contest, several: bool, groups: &[Inspected], choices: &DraftChoices) {
@@ -577,8 +593,18 @@ fn stem(path: &str) -> String {
 }
 
 /// A text with the quotes and escapes of the format.
-fn text(text: &str) -> String {
+pub(crate) fn text(text: &str) -> String {
     toml::Value::String(text.to_owned()).to_string()
+}
+
+/// A name as the format has it: once, where all languages have the same.
+pub(crate) fn in_three_languages(name: impl Fn(Language) -> String) -> String {
+    let [kazakh, russian, english] = Language::ALL.map(|language| text(&name(language)));
+    if kazakh == english && russian == english {
+        english
+    } else {
+        format!("{{ kk = {kazakh}, ru = {russian}, en = {english} }}")
+    }
 }
 
 /// A list of such texts.

@@ -16,21 +16,23 @@ use std::borrow::Borrow;
 use askama::Template;
 
 use saylau_tally::count::ContestCount;
+use saylau_tally::election::{Contest, ContestKind, Round};
+use saylau_tally::finding::Severity;
 use saylau_tally::text::{Id, Language};
 
 use crate::terminal::summary;
 use crate::view::chamber::Chamber;
 use crate::view::closeness::{self, Certain, Near};
 use crate::view::commission::CommissionView;
-use crate::view::contest::{ContestView, Decided};
+use crate::view::contest::{self, ContestView, Decided};
 use crate::view::corrections::CorrectionsView;
 use crate::view::decided::LeftOut;
 use crate::view::headline::Headline;
 use crate::view::inputs::InputsView;
 use crate::view::near_bar::Lens;
-use crate::view::palette;
 use crate::view::since::Since;
 use crate::view::status::{self, banner, reasons};
+use crate::view::{palette, rounds, titles};
 use saylau_record::digest;
 use saylau_record::error::Error;
 use saylau_record::record::Record;
@@ -71,7 +73,7 @@ struct Page<'a> {
 struct Part<'a> {
     words: &'a Words,
     code: &'static str,
-    title: &'a str,
+    title: String,
     date: String,
     headline: &'a Headline,
     /// What the result is called, and how it is marked: `ok` where it is certified, `now` where it is not final.
@@ -79,10 +81,18 @@ struct Part<'a> {
     state_class: &'static str,
     /// What readers look for first: how many stations, the turnout.
     facts: Vec<(String, String)>,
+    /// How many assumptions and warnings there are, which lead to their section.
+    doubts: Vec<(String, String)>,
     /// How many of the stations are in, in thousandths, and what is known of the voters of the others.
     progress: Option<(u64, String)>,
     chamber: Option<Chamber>,
     contests: Vec<ContestView>,
+    /// Whether the first of them decides the whole election, as a second round does.
+    has_lead: bool,
+    /// What stands above its votes: its round, or its question.
+    caption: Option<String>,
+    /// The key of the heading above its constituencies, which for the Senate are regions.
+    places: &'static str,
     /// The changes that were nearest.
     nearest: Vec<Near>,
     /// What changed since an earlier result.
@@ -115,22 +125,22 @@ impl Part<'_> {
         self.contests.len() == 1
     }
 
-    /// The one ballot paper of the election.
-    fn single_decided(&self) -> Option<&Decided> {
-        self.contests.first().filter(|_| self.single()).and_then(ContestView::only)
+    /// The one ballot paper that decides the election.
+    fn lead(&self) -> Option<&Decided> {
+        self.contests.first().filter(|_| self.has_lead).and_then(ContestView::only)
     }
 
     fn certain(&self) -> Option<&Certain> {
-        self.single_decided()?.certain.as_ref()
+        self.lead()?.certain.as_ref()
     }
 
     fn lens(&self) -> Option<&(String, usize, Lens)> {
-        self.single_decided()?.lens.as_ref()
+        self.lead()?.lens.as_ref()
     }
 
     /// What the reader must know of each outcome: its place where there are several, the sentence, the article.
     fn flags(&self) -> Vec<(&str, &str, &str)> {
-        let several = self.single_decided().is_none();
+        let several = self.lead().is_none() || !self.single();
         let decided = self.contests.iter().flat_map(|contest| &contest.constituencies);
         let flags = decided.flat_map(|decided| decided.flags.iter().map(move |flag| (decided, flag)));
         flags
@@ -143,10 +153,10 @@ impl Part<'_> {
     /// The sections of the page: the end of their anchor, and the key of their name.
     fn contents(&self) -> Vec<(&'static str, &'static str)> {
         let one = self.contests.first().filter(|_| self.single());
-        let decided = self.single_decided();
+        let decided = one.and_then(ContestView::only);
         let sections = [
             ("certain", "section-certain", self.certain().is_some()),
-            ("1", "section-constituencies", one.is_some() && decided.is_none()),
+            ("1", self.places, one.is_some() && decided.is_none()),
             ("close", "section-close", !self.nearest.is_empty() || self.lens().is_some()),
             ("since", "section-since", self.since.is_some()),
             ("map", "section-regions", one.is_some_and(|one| one.map.is_some() || one.regions.is_some())),
@@ -184,10 +194,14 @@ fn whole(record: &Record, stations: Stations, signed: &[Id], alone: bool) -> Res
         let chamber = Chamber::of(record, &words);
         let headline = Headline::of(record, chamber.as_ref(), &words);
         if language == Language::English {
-            let title = record.election.title.get(language);
+            let title = titles::election(&record.election, &words);
             shared = (
                 format!("{} {title}", headline.first),
-                [title].into_iter().chain(headline.stand.iter().map(String::as_str)).collect::<Vec<_>>().join(". "),
+                [title.as_str()]
+                    .into_iter()
+                    .chain(headline.stand.iter().map(String::as_str))
+                    .collect::<Vec<_>>()
+                    .join(". "),
             );
         }
         parts.push(part(record, (signed, alone), (&headline, chamber), stations.number, &words, &sha256)?);
@@ -266,9 +280,9 @@ fn part(
     record_sha256: &str,
 ) -> Result<String, Error> {
     let language = words.language();
-    let contests = record.results.iter().zip(1..);
-    let contests: Vec<_> =
-        contests.filter_map(|(result, number)| ContestView::of(record, result, number, words)).collect();
+    let in_order = rounds::in_order(record);
+    let contests: Vec<_> = in_order.iter().filter_map(|one| ContestView::of(record, *one, words)).collect();
+    let lead = in_order.first().map(|(_, contest, _)| *contest);
     let state = State::of(record, None);
     let number = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
     let members = record.commission.as_ref().map_or(0, |commission| number(commission.members.len()));
@@ -293,7 +307,7 @@ fn part(
     let counted = first
         .filter(|_| progress.is_none())
         .and_then(|first| first.stations.clone())
-        .map(|stations| match record.election.contests.first().and_then(|first| LeftOut::of(record, first)) {
+        .map(|stations| match lead.and_then(|first| LeftOut::of(record, first)) {
             Some(left_out) => format!("{stations} / {}", numbers::whole(left_out.stations, language)),
             None => stations,
         })
@@ -301,10 +315,27 @@ fn part(
     let turnout = first.and_then(|first| first.turnout.clone()).map(|share| (words.plain("column-turnout"), share));
     let note = if alone { "stations-need-script" } else { "stations-without-script" };
     let note = || words.say(note, &Values::default().number("stations", stations, words));
+    let (title, inputs) = (titles::election(&record.election, words), InputsView::of(record, words));
+    let doubts = [
+        ("section-assumed", number(inputs.assumed.len())),
+        ("section-warnings", record.findings.of_severity(Severity::Warning).0),
+    ];
+    let doubts = doubts
+        .into_iter()
+        .filter(|(_, found)| *found > 0)
+        .map(|(key, found)| (words.plain(key), numbers::whole(found, language)));
     let part = Part {
         code: language.code(),
-        title: record.election.title.get(language),
-        date: numbers::date(record.election.date, language),
+        caption: lead.zip(first).and_then(|(lead, view)| caption(lead, view, contests.len(), &title)),
+        title,
+        date: rounds::days(record, words),
+        doubts: doubts.collect(),
+        has_lead: record.election.contests.iter().filter(|contest| contest.round == Round::First).count() == 1,
+        places: if lead.is_some_and(|lead| lead.kind == ContestKind::Senate) {
+            "section-regions"
+        } else {
+            "section-constituencies"
+        },
         headline,
         state,
         state_class,
@@ -317,7 +348,7 @@ fn part(
         reasons: reasons(record, words),
         commission: record.commission.as_ref().map(|commission| CommissionView::of(commission, signed, words)),
         corrections: record.corrections.as_ref().map(|corrections| CorrectionsView::of(corrections, record, words)),
-        inputs: InputsView::of(record, words),
+        inputs,
         record_sha256,
         law: summary::law(record, words),
         by_edition: !record.is_all_custom(),
@@ -328,6 +359,12 @@ fn part(
         words,
     };
     part.render().map_err(|error| cannot_make(&error))
+}
+
+/// The round with its day where there are two, and the question of a referendum unless the election is called by it.
+fn caption(lead: &Contest, view: &ContestView, contests: usize, election: &str) -> Option<String> {
+    let says_more = contests > 1 || (contest::is_question(lead) && view.title != election);
+    says_more.then(|| view.day.as_ref().map_or_else(|| view.title.clone(), |day| format!("{}, {day}", view.title)))
 }
 
 fn cannot_make(error: &askama::Error) -> Error {

@@ -3,6 +3,7 @@
 
 use askama::Template;
 
+use crate::view::chamber::Chamber;
 use crate::view::closeness::Certain;
 use crate::view::contest::{ContestView, Decided};
 use crate::view::map::MapView;
@@ -28,6 +29,7 @@ macro_rules! piece {
 
 piece!("pieces/ballots.html", BallotsPiece, ballots(contest: ContestView, words: Words));
 piece!("pieces/certain.html", CertainPiece, certain(certain: Certain));
+piece!("pieces/chamber.html", ChamberPiece, chamber(chamber: Chamber, words: Words));
 piece!("pieces/map.html", MapPiece, map(map: MapView, contest: ContestView, words: Words));
 piece!("pieces/races.html", RacesPiece, races(contest: ContestView, words: Words));
 piece!("pieces/regions.html", RegionsPiece, regions(contest: ContestView, words: Words));

@@ -6,8 +6,8 @@ use saylau_tally::count::Account;
 use saylau_tally::text::Language;
 
 use crate::html::{self, Extra};
-use crate::view::contest;
 use crate::view::status::banner;
+use crate::view::{contest, titles};
 use saylau_record::error::Error;
 use saylau_record::proof::{Proof, Subject};
 use saylau_record::record::Record;
@@ -40,7 +40,7 @@ pub(crate) fn render(proof: &Proof, record: &Record) -> Result<Vec<u8>, Error> {
         Language::ALL.into_iter().map(|language| part(proof, record, language)).collect::<Result<Vec<_>, _>>()?;
     let bytes = proof.to_bytes()?;
     let text = String::from_utf8_lossy(&bytes).into_owned();
-    let title = record.election.title.get(Language::English);
+    let title = &titles::election(&record.election, &Words::of(Language::English));
     let heading = heading(&proof.subject, &Words::of(Language::English));
     let frame = html::Frame { title, description: &heading, own_style: None };
     html::page(&frame, |words| banner(record, words), parts, Extra::Proof(text))
@@ -64,11 +64,11 @@ fn part(proof: &Proof, record: &Record, language: Language) -> Result<String, Er
     let votes = options.iter().zip(&count.votes);
     let part = Part {
         code: language.code(),
-        title: record.election.title.get(language),
+        title: &titles::election(&record.election, &words),
         date: numbers::date(record.election.date, language),
         heading: heading(subject, &words),
         places: contest
-            .map(|contest| contest::place(&record.election, contest, subject.constituency(), &words))
+            .map(|contest| titles::place(&record.election, contest, subject.constituency(), &words))
             .into_iter()
             .chain(subject.region().map(|region| contest::region_name(&record.election, region, &words)))
             .collect(),

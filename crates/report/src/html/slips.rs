@@ -40,7 +40,7 @@ pub fn audit_slips(record: &Record, audit: &Audit, language: Language) -> Result
     let slip = |(number, row)| Slip {
         number,
         station: name(row),
-        contest: shown.contest(&row.contest).into_owned(),
+        contest: shown.contest(&row.contest),
         together: shown.together(row),
         lines: shown.lines(&row.contest, &row.constituency),
     };

@@ -16,10 +16,10 @@ use saylau_tally::outcome::Determination;
 use saylau_tally::text::{Id, Language, Text};
 
 use super::packed::{self, Expected};
-use crate::view::contest::contest_title;
 use crate::view::near_bar::NearBar;
 use crate::view::regions::all_ballots;
-use crate::view::standing;
+use crate::view::titles::{self, in_all_languages};
+use crate::view::{rounds, standing};
 use saylau_record::error::Error;
 use saylau_record::record::Record;
 use saylau_words::{Values, Words};
@@ -122,8 +122,7 @@ pub(crate) fn stations(record: &Record, counts: &[impl Borrow<ContestCount>]) ->
     let regions = regions(record, counts);
     let numbers: BTreeMap<&Id, i64> = regions.iter().map(|(id, _)| *id).zip(1..).collect();
     let (mut contests, mut bytes) = (Vec::new(), Vec::new());
-    for result in &record.results {
-        let Some(contest) = record.election.contest(&result.contest) else { continue };
+    for (_, contest, result) in rounds::in_order(record) {
         let none = ContestCount { contest: contest.id.clone(), stations: Vec::new() };
         let count = counts.iter().map(Borrow::borrow).find(|count| count.contest == contest.id).unwrap_or(&none);
         contests.push(pack(record, contest, &result.determinations, count, &numbers, &mut bytes));
@@ -188,7 +187,7 @@ fn pack(
     let merged = merged.map(|row| (row.row.to_string(), row.stations.iter().map(Id::to_string).collect()));
     ContestNames {
         id: contest.id.to_string(),
-        title: Name::of(contest_title(&record.election, contest)),
+        title: Name::of(&in_all_languages(|words| titles::contest(&record.election, contest, words))),
         accounts: accounts.iter().map(|account| account.name()).collect(),
         constituencies: contest.constituencies.iter().map(|one| constituency(one, determinations)).collect(),
         stations: rows.len(),
@@ -242,7 +241,7 @@ fn constituency(constituency: &Constituency, determinations: &[Determination]) -
     let decided = determinations.iter().find(|determination| determination.constituency == constituency.id);
     ConstituencyNames {
         id: constituency.id.to_string(),
-        name: Name::of(&constituency.name),
+        name: Name::of(&in_all_languages(|words| titles::constituency(constituency, words))),
         ballots: decided.is_some_and(all_ballots),
         options: constituency.options.iter().map(|option| Name::of(&option.name)).collect(),
     }

@@ -5,15 +5,18 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use saylau_tally::count::{ContestSums, Count};
-use saylau_tally::election::{Constituency, Contest};
-use saylau_tally::law::ContestResult;
+use saylau_tally::election::{Constituency, Contest, ContestKind};
+use saylau_tally::law::{ContestResult, Edition};
 use saylau_tally::outcome::Determination;
 use saylau_tally::text::Id;
 
 use crate::protocol::Figure;
-use crate::view::contest::{ContestView, Decided, accounts, ballot_order, in_all, region_name, seats_of, stations};
+use crate::view::contest::{
+    ContestView, Decided, accounts, ballot_order, bar, in_all, is_question, region_name, seats_of, share, stations,
+};
 use crate::view::regions::{all_ballots, base};
 use crate::view::steps::Block;
+use crate::view::titles;
 use saylau_record::record::Record;
 use saylau_words::numbers;
 use saylau_words::{Values, Words};
@@ -22,8 +25,8 @@ use saylau_words::{Values, Words};
 #[derive(Serialize)]
 pub(crate) struct ContestPart {
     pub(super) title: String,
-    /// What is decided, and in which round.
-    pub(super) kind: String,
+    /// The office, the constituency and the day, a line each.
+    pub(super) about: Vec<String>,
     pub(super) stations: Option<Figure>,
     pub(super) accounts: Vec<Line>,
     /// The name of the turnout and the share.
@@ -63,6 +66,10 @@ pub(crate) struct DecidedPart {
     pub(super) name: String,
     pub(super) region: String,
     pub(super) outcome: String,
+    /// Whether it is the first of those that wait for a second round, which stand last.
+    pub(super) begins_waiting: bool,
+    /// The turnout against its quorum, unless the outcome says it.
+    pub(super) quorum: Option<String>,
     pub(super) base: Option<String>,
     pub(super) bar: Option<String>,
     /// Whether the outcome gives seats to lists.
@@ -100,17 +107,21 @@ pub(crate) struct RegionPart {
 impl ContestPart {
     pub(crate) fn of(
         record: &Record,
-        result: &ContestResult,
-        number: usize,
+        (number, contest, result): (usize, &Contest, &ContestResult),
         annexes: &mut u64,
         words: &Words,
     ) -> Option<Self> {
-        let view = ContestView::of(record, result, number, words)?;
-        let contest = record.election.contest(&result.contest)?;
+        let mut view = ContestView::of(record, (number, contest, result), words)?;
+        let about = about(record, contest, &view, words);
         let sums = record.sums.iter().find(|sums| sums.contest == contest.id)?;
         let nation = in_all(sums);
+        view.constituencies.sort_by_key(|decided| decided.waiting);
+        let settled = view.constituencies.partition_point(|decided| !decided.waiting);
         let decided = view.constituencies.into_iter();
         let mut parts: Vec<_> = decided.filter_map(|decided| part(decided, contest, sums, result, words)).collect();
+        if let Some(first) = parts.get_mut(settled).filter(|_| !view.tally.is_empty()) {
+            first.begins_waiting = true;
+        }
         let only = if view.tally.is_empty() { parts.pop() } else { None };
         let constituencies = (!parts.is_empty()).then(|| Annex::of(parts, "protocol-in-annex", annexes, words));
         let regions = match result.determinations.as_slice() {
@@ -119,7 +130,7 @@ impl ContestPart {
         };
         Some(Self {
             title: view.title,
-            kind: view.kind,
+            about,
             stations: stations(&nation).map(|stations| Figure::of(stations, words)),
             accounts: lines(&nation, words),
             turnout: view.turnout.map(|share| (words.plain("accounts-turnout"), share)),
@@ -147,6 +158,34 @@ impl<Part> Annex<Part> {
     }
 }
 
+/// Who is elected or what is asked, where, and on which day if there are two.
+fn about(record: &Record, contest: &Contest, view: &ContestView, words: &Words) -> Vec<String> {
+    let office = |key: &str| Some(("protocol-office", words.plain(key)));
+    let own = |key| titles::has_title(contest).then(|| (key, view.title.clone()));
+    let office = match &contest.kind {
+        ContestKind::President => office("office-president"),
+        ContestKind::MajilisList if Edition::has_kurultai(record.election.date) => office("office-kurultai"),
+        ContestKind::MajilisList | ContestKind::MajilisConstituency => office("office-majilis"),
+        ContestKind::Senate => office("office-senate"),
+        ContestKind::Maslikhat { .. } => office("office-maslikhat"),
+        _ if is_question(contest) => {
+            own("protocol-question").filter(|(_, title)| *title != titles::election(&record.election, words))
+        }
+        _ => own("protocol-office").filter(|_| view.day.is_none()),
+    };
+    let is_by_law = !matches!(contest.kind, ContestKind::Custom(_));
+    let place = match &view.constituencies[..] {
+        [only] if only.id == Id::nation().as_str() => {
+            is_by_law.then(|| ("protocol-constituency", words.plain("protocol-nation")))
+        }
+        [only] => Some(("protocol-constituency", only.name.clone())),
+        many => Some(("protocol-constituencies", numbers::whole(many.len() as u64, words.language()))),
+    };
+    let day = view.day.clone().map(|day| ("protocol-day", day));
+    let lines = [office, place, day].into_iter().flatten().map(|(key, text)| format!("{}: {text}", words.plain(key)));
+    lines.chain(view.kind.clone().filter(|_| !is_by_law && record.results.len() > 1)).collect()
+}
+
 fn part(
     decided: Decided,
     contest: &Contest,
@@ -163,6 +202,8 @@ fn part(
         name: decided.name,
         region: decided.region,
         outcome: decided.outcome,
+        begins_waiting: false,
+        quorum: decided.quorum.filter(|quorum| quorum.met).map(|quorum| quorum.said),
         base: decided.base,
         bar: decided.bar.map(|(bar, _)| words.say("caption-bar", &Values::default().text("bar", bar))),
         seats: decided.seats,
@@ -226,7 +267,7 @@ fn regions(
         let option = |index: usize| {
             let votes = count.votes[index];
             let name = constituency.options[index].name.get(language).to_owned();
-            (name, numbers::whole(votes, language), numbers::percent(votes, whole, language))
+            (name, numbers::whole(votes, language), share(votes, whole, bar(determination), words))
         };
         RegionPart {
             name: region_name(&record.election, id, words),

@@ -16,10 +16,12 @@ use serde::Serialize;
 use saylau_tally::text::Language;
 
 use crate::terminal::summary;
+use crate::view::chamber::Chamber;
 use crate::view::corrections::CorrectionsView;
-use crate::view::decided;
+use crate::view::headline::Headline;
 use crate::view::inputs::{AcceptanceRow, DecisionRow, FindingRow, InputsView};
 use crate::view::status::{self, reasons};
+use crate::view::{rounds, titles};
 use saylau_record::record::Record;
 use saylau_record::signatures::Signatures;
 use saylau_record::state::State;
@@ -71,7 +73,6 @@ const LABELS: &[&str] = &[
     "column-votes",
     "corrections-none",
     "corrections-outcomes-same",
-    "findings-none",
     "protocol-annex-constituencies",
     "protocol-annex-regions",
     "protocol-constituency-number",
@@ -81,10 +82,12 @@ const LABELS: &[&str] = &[
     "protocol-source",
     "protocol-subject",
     "section-acceptances",
+    "section-assumed",
     "section-decisions",
     "section-findings",
     "section-flags",
     "section-how",
+    "section-waiting",
 ];
 
 /// A protocol, worded.
@@ -99,6 +102,11 @@ pub(crate) struct Protocol {
     title: String,
     /// The day of voting.
     day: String,
+    /// Who won, and what is said beside that.
+    outcome: String,
+    beside: Vec<String>,
+    /// The seats of a chamber that several ballot papers fill: whose they are, how many, and from where.
+    chamber: Vec<(String, Figure, String)>,
     /// By which law the result is decided.
     law: Vec<String>,
     /// What the result is called.
@@ -110,7 +118,10 @@ pub(crate) struct Protocol {
     contests: Vec<ContestPart>,
     decisions: Vec<DecisionRow>,
     acceptances: Vec<AcceptanceRow>,
+    assumed: Vec<String>,
     findings: Vec<FindingRow>,
+    /// Said where there are none.
+    no_findings: String,
     rows_set_aside: Option<String>,
     corrections: Option<CorrectionsView>,
     signing: Signing,
@@ -144,28 +155,31 @@ impl Protocol {
         let state = State::of(record, Some(signatures));
         let status = status::label(record, &state, words);
         let mut annexes = 0;
-        let contests = record.results.iter().zip(1..);
         let contests =
-            contests.filter_map(|(result, number)| ContestPart::of(record, result, number, &mut annexes, words));
+            rounds::in_order(record).into_iter().filter_map(|one| ContestPart::of(record, one, &mut annexes, words));
+        let chamber = Chamber::of(record, words);
+        let Headline { first, stand, .. } = Headline::of(record, chamber.as_ref(), words);
+        let rows = chamber.iter().filter(|chamber| chamber.is_of_many).flat_map(Chamber::rows);
         let pages = Values::default().text("page", "{page}").text("pages", "{pages}");
         Self {
             language: language.code(),
             labels,
             commission: record.commission.as_ref().map(|commission| commission.name.get(language).to_owned()),
-            title: record.election.title.get(language).to_owned(),
-            day: format!("{}: {}", words.plain("protocol-day"), numbers::date(record.election.date, language)),
-            law: summary::law(record, words)
-                .into_iter()
-                .chain(status::stations(record, words))
-                .chain(decided::lines(record, words))
-                .collect(),
+            title: titles::election(&record.election, words),
+            day: format!("{}: {}", words.plain("protocol-day"), rounds::days(record, words)),
+            outcome: first,
+            beside: stand,
+            chamber: rows.map(|row| (row.name.clone(), Figure::of(row.seats, words), row.from.clone())).collect(),
+            law: summary::law(record, words).into_iter().chain(status::stations(record, words)).collect(),
             watermark: (!state.is_final()).then(|| status.clone()),
             status,
             reasons: if state.is_final() { Vec::new() } else { reasons(record, words) },
             contests: contests.collect(),
             decisions: inputs.decisions,
             acceptances: inputs.acceptances,
+            assumed: inputs.assumed,
             findings: inputs.counts,
+            no_findings: inputs.none,
             rows_set_aside: inputs.rows_set_aside,
             corrections: record.corrections.as_ref().map(|made| CorrectionsView::of(made, record, words)),
             signing: Signing::of(record.commission.as_ref(), signatures, words),

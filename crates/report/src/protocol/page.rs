@@ -1,4 +1,4 @@
-//! The protocol in short, as a page that any browser prints on a sheet or two: who is elected, the figures, and a line for each member to sign on.
+//! The protocol in short, as a page that any browser prints: who is elected, the figures, and a line for each member to sign on.
 
 use std::path::Path;
 

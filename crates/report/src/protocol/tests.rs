@@ -150,7 +150,7 @@ fn each_member_has_a_line_and_it_is_said_whose_digital_signature_holds() {
     assert_eq!(members[0]["digital"], "valid");
     assert!(members[1..].iter().all(|member| member["digital"] == "none"));
     let needed = commission.must_sign;
-    let short = format!("Valid digital signatures: 1 of {needed} needed.");
+    let short = format!("Valid digital signatures: 1; needed: {needed}.");
     assert_eq!(sheet["signing"]["digital"], short);
     let dissents = sheet["signing"]["dissents"].as_array().unwrap();
     assert_eq!(dissents.len(), 1);

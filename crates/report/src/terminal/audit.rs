@@ -1,6 +1,5 @@
 //! An audit in words, for a terminal.
 
-use std::borrow::Cow;
 use std::fmt::Write as _;
 
 use saylau_audit::assess::{Because, Conclusion};
@@ -14,9 +13,9 @@ use saylau_tally::law::Assertion;
 use saylau_tally::share::Ratio;
 use saylau_tally::text::{Id, Language, visible};
 
-use saylau_words::Phrases;
+use saylau_words::{Phrases, Words};
 
-use crate::view::contest::contest_title;
+use crate::view::titles;
 
 /// How many stations are named on a terminal; the sheet has all of them.
 const NAMED: usize = 20;
@@ -58,9 +57,15 @@ impl<'a> Shown<'a> {
     }
 
     /// The title of a contest.
-    pub(crate) fn contest(&self, id: &Id) -> Cow<'a, str> {
+    pub(crate) fn contest(&self, id: &Id) -> String {
         let election = &self.record.election;
-        visible(election.contest(id).map_or("", |contest| contest_title(election, contest).get(self.language)))
+        visible(
+            &election
+                .contest(id)
+                .map(|contest| titles::contest(election, contest, &Words::of(self.language)))
+                .unwrap_or_default(),
+        )
+        .into_owned()
     }
 
     /// The names of what is counted in a row: the lines of its ballot paper, and ballots without a valid vote.

@@ -7,6 +7,7 @@ use saylau_tally::text::{Id, Language, visible};
 
 use crate::comparison::{ComparedContest, ComparedFigures, ComparedFinding, ComparedResult, Comparison, Held};
 use crate::view::corrections::place_in;
+use crate::view::titles;
 use crate::view::{standing, status};
 use saylau_record::record::Record;
 use saylau_words::numbers;
@@ -63,7 +64,8 @@ fn put_contest(text: &mut String, comparison: &Comparison, contest: &ComparedCon
             let all = result.into_iter().flat_map(|result| &result.determinations);
             let found = all.into_iter().find(|one| one.constituency == outcome.constituency);
             let none = || words.plain("comparison-none");
-            found.map_or_else(none, |found| standing::outcome(record, &contest.contest, found, words))
+            let found = record.election.contest(&contest.contest).zip(found);
+            found.map_or_else(none, |(contest, found)| standing::outcome(record, contest, found, words))
         };
         let [first, second] = &comparison.records;
         let values = Values::default().text("place", place(&outcome.constituency));
@@ -78,7 +80,8 @@ fn put_contest(text: &mut String, comparison: &Comparison, contest: &ComparedCon
     if contest.stations.is_empty() {
         return;
     }
-    let title = election.contest(&contest.contest).map_or("", |contest| contest.title.get(words.language()));
+    let title =
+        election.contest(&contest.contest).map(|contest| titles::contest(election, contest, words)).unwrap_or_default();
     let values = Values::default().number("stations", number(contest.stations.len()), words).text("place", title);
     let _ = writeln!(text, "\n{}", words.say("comparison-stations", &values));
     for station in contest.stations.iter().take(IN_FULL) {

@@ -7,12 +7,11 @@ use saylau_tally::text::{Id, Language};
 
 use crate::signing::{Signed, ToSign};
 use crate::terminal::audit::render_audit;
-use crate::view::contest::contest_title;
+use crate::terminal::summary::who_won;
+use crate::view::{rounds, titles};
 use saylau_record::known::Backing;
 use saylau_record::signatures::{FOLDER, Signatures, Standing};
 use saylau_record::signers::{commission_sha256, fingerprint_of};
-use saylau_words::numbers;
-use saylau_words::wording::{self, Names};
 use saylau_words::{Values, Words};
 
 /// What a member is about to sign: what it decides, in a line a contest, and the digest to compare with the one that was looked at.
@@ -23,9 +22,8 @@ pub fn render_to_sign(to_sign: &ToSign, language: Language) -> String {
         let text = format!("{}\n{}", words.plain("signatures-to-sign"), render_audit(record, audit, language));
         return text + &digest(to_sign, &words);
     }
-    let date = numbers::date(record.election.date, language);
-    let mut text =
-        format!("{}\n  {}, {date}\n", words.plain("signatures-to-sign"), record.election.title.get(language));
+    let (title, days) = (titles::election(&record.election, &words), rounds::days(record, &words));
+    let mut text = format!("{}\n  {title}, {days}\n", words.plain("signatures-to-sign"));
     if record.provisional {
         let _ = writeln!(text, "  {}", words.plain("standing-provisional"));
     }
@@ -33,21 +31,8 @@ pub fn render_to_sign(to_sign: &ToSign, language: Language) -> String {
         let edition = Values::default().text("name", &record.edition.name);
         let _ = writeln!(text, "  {}", words.say("standing-what-if", &edition));
     }
-    for result in &record.results {
-        let election = &record.election;
-        let title =
-            election.contest(&result.contest).map_or("", |contest| contest_title(election, contest).get(language));
-        let outcome = match result.determinations.as_slice() {
-            [only] => {
-                let names = Names::of(&record.election, &result.contest, &only.constituency, &words);
-                wording::outcome(only, &names, &words)
-            }
-            many => {
-                let number = u64::try_from(many.len()).unwrap_or(u64::MAX);
-                words.say("signatures-constituencies", &Values::default().number("number", number, &words))
-            }
-        };
-        let _ = writeln!(text, "  {title}: {outcome}");
+    for line in who_won(record, &words) {
+        let _ = writeln!(text, "  {line}");
     }
     text + &digest(to_sign, &words)
 }

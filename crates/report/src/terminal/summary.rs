@@ -6,17 +6,17 @@ use std::path::Path;
 
 use saylau_tally::count::Count;
 use saylau_tally::election::{Constituency, Contest, ContestKind};
-use saylau_tally::finding::{Code, Severity};
+use saylau_tally::finding::Severity;
 use saylau_tally::law::{ContestResult, Edition};
 use saylau_tally::outcome::Determination;
 use saylau_tally::text::Language;
 
-use crate::findings_csv;
 use crate::shell::shell_word;
 use crate::view::chamber::Chamber;
 use crate::view::closeness::{self, Certain};
 use crate::view::headline::Headline;
-use crate::view::{contest, standing, status};
+use crate::view::quorum::Quorum;
+use crate::view::{assumed, contest, rounds, standing, status, titles};
 use saylau_record::record::Record;
 use saylau_record::signatures::Signatures;
 use saylau_record::state::State;
@@ -27,15 +27,6 @@ use saylau_words::{Values, Words};
 
 /// How many changes that were near are told.
 const NEAREST: usize = 3;
-
-/// The notes that are told in words.
-const TOLD: [Code; 5] = [
-    Code::ColumnsUnused,
-    Code::BallotPaperAssumed,
-    Code::BallotsNotNumbered,
-    Code::ConstituenciesNotAll,
-    Code::SecondRoundDay,
-];
 
 /// How many options of a ballot paper, or constituencies of a contest, are told without the steps.
 const LISTED: usize = 10;
@@ -50,21 +41,28 @@ pub fn render_text(record: &Record, language: Language, steps: bool) -> String {
 pub fn render_signed_text(record: &Record, signatures: Option<&Signatures>, language: Language, steps: bool) -> String {
     let words = Words::of(language);
     let mut text = String::new();
-    let (title, date) = (record.election.title.get(language), numbers::date(record.election.date, language));
+    let (title, date) = (titles::election(&record.election, &words), rounds::days(record, &words));
     // A title that was taken from a file often has the day in it.
-    put(&mut text, &if title.contains(&date) { title.to_owned() } else { format!("{title}, {date}") });
+    put(&mut text, &if title.contains(&date) { title } else { format!("{title}, {date}") });
     put(&mut text, &status::label(record, &State::of(record, signatures), &words));
-    let headline = Headline::of(record, Chamber::of(record, &words).as_ref(), &words);
+    let chamber = Chamber::of(record, &words);
+    let headline = Headline::of(record, chamber.as_ref(), &words);
     let then = headline.then.map(|(_, name, rest)| format!(" {name} {rest}")).unwrap_or_default();
     let _ = write!(text, "\n{}{then}\n", headline.first);
     headline.stand.iter().for_each(|line| put(&mut text, line));
-    for result in &record.results {
-        let Some(contest) = record.election.contest(&result.contest) else { continue };
+    for row in chamber.iter().filter(|chamber| chamber.is_of_many).flat_map(Chamber::rows) {
+        let from = if row.from.is_empty() { String::new() } else { format!(" ({})", row.from) };
+        put(&mut text, &format!("    {}: {}{from}", row.name, numbers::whole(row.seats, language)));
+    }
+    for (_, contest, result) in rounds::in_order(record) {
         if record.results.len() > 1 {
-            let _ = write!(text, "\n{}\n", contest.title.get(language));
+            let day = rounds::day(record, contest, &words).map(|day| format!(", {day}")).unwrap_or_default();
+            let _ = write!(text, "\n{}{day}\n", titles::contest(&record.election, contest, &words));
         }
-        if result.determinations.len() > LISTED && !steps {
+        // Every region of the Senate has its line, for each has a quorum of its own.
+        if result.determinations.len() > LISTED && !steps && contest.kind != ContestKind::Senate {
             put(&mut text, &format!("  {}", in_numbers(record, contest, result, &words)));
+            waiting(&mut text, record, contest, result, &words);
             continue;
         }
         for determination in &result.determinations {
@@ -82,25 +80,7 @@ pub fn render_signed_text(record: &Record, signatures: Option<&Signatures>, lang
     for line in status::stations(record, &words).into_iter().chain(law(record, &words)) {
         put(&mut text, &format!("  {line}"));
     }
-    // What nobody counts and what nobody confirmed is told where the answer stands, once for all contests.
-    let mut told = BTreeSet::new();
-    for listed in record.findings.listed.iter().filter(|listed| TOLD.iter().any(|code| listed.finding.code == *code)) {
-        let message = findings_csv::message(&listed.finding, Some(&record.election), &words);
-        if told.insert(message.clone()) {
-            put(&mut text, &format!("  {message}"));
-        }
-    }
-    let (blocking, accepted) = record.findings.of_severity(Severity::Blocking);
-    let values = Values::default()
-        .number("blocking", blocking, &words)
-        .number("accepted", accepted, &words)
-        .number("warnings", record.findings.of_severity(Severity::Warning).0, &words)
-        .number("notes", record.findings.of_severity(Severity::Note).0, &words)
-        .number("rows", record.findings.rows_set_aside, &words);
-    let none =
-        blocking == 0 && record.findings.of_severity(Severity::Warning).0 == 0 && record.findings.rows_set_aside == 0;
-    let said = if none { words.say("text-findings-none", &values) } else { words.say("text-findings", &values) };
-    put(&mut text, &format!("  {said}"));
+    doubts(&mut text, record, &words);
     if !steps {
         let _ = write!(text, "\n{}\n", words.plain("text-steps"));
     }
@@ -110,17 +90,56 @@ pub fn render_signed_text(record: &Record, signatures: Option<&Signatures>, lang
     text
 }
 
+/// What was assumed, and how much was found. That there are no problems is said only where nothing was assumed or warned of.
+fn doubts(text: &mut String, record: &Record, words: &Words) {
+    let assumed = assumed::lines(record, words);
+    if !assumed.is_empty() {
+        put(text, &format!("  {}:", words.plain("section-assumed")));
+    }
+    for line in &assumed {
+        put(text, &format!("    {line}"));
+    }
+    let (blocking, accepted) = record.findings.of_severity(Severity::Blocking);
+    let notes = record
+        .findings
+        .counts
+        .iter()
+        .filter(|count| count.severity == Severity::Note && !assumed::is_told(&count.code, count.severity));
+    let values = Values::default()
+        .number("blocking", blocking, words)
+        .number("accepted", accepted, words)
+        .number("warnings", record.findings.of_severity(Severity::Warning).0, words)
+        .number("notes", notes.fold(0, |all, count| count.found.saturating_add(all)), words)
+        .number("rows", record.findings.rows_set_aside, words);
+    let key = match (assumed::has_no_warnings(record), assumed.is_empty() && !assumed::has_flags(record)) {
+        (false, _) => "text-findings",
+        (true, false) => "findings-no-warnings",
+        (true, true) => "text-findings-none",
+    };
+    put(text, &format!("  {}", words.say(key, &values)));
+}
+
+/// The constituencies that wait for a second round, in one line.
+fn waiting(text: &mut String, record: &Record, contest: &Contest, result: &ContestResult, words: &Words) {
+    let waiting = result.determinations.iter().filter(|one| contest::is_waiting(record, contest, one));
+    let names: Vec<&str> =
+        waiting.filter_map(|one| Some(contest.constituency(&one.constituency)?.name.get(words.language()))).collect();
+    if !names.is_empty() {
+        put(text, &format!("  {}: {}", words.plain("section-waiting"), names.join(", ")));
+    }
+}
+
 /// Who won, in a line; where there are several contests, a line more for each.
 pub(crate) fn who_won(record: &Record, words: &Words) -> Vec<String> {
     let headline = Headline::of(record, Chamber::of(record, words).as_ref(), words);
-    let contests = record.results.iter().filter(|_| record.results.len() > 1).filter_map(|result| {
-        let contest = record.election.contest(&result.contest)?;
-        let outcome = match result.determinations.as_slice() {
-            [only] => standing::outcome(record, &contest.id, only, words),
-            _ => in_numbers(record, contest, result, words),
-        };
-        Some(format!("{}: {outcome}", contest.title.get(words.language())))
-    });
+    let contests =
+        rounds::in_order(record).into_iter().filter(|_| record.results.len() > 1).map(|(_, contest, result)| {
+            let outcome = match result.determinations.as_slice() {
+                [only] => standing::outcome(record, contest, only, words),
+                _ => in_numbers(record, contest, result, words),
+            };
+            format!("{}: {outcome}", titles::contest(&record.election, contest, words))
+        });
     [[headline.first].into_iter().chain(headline.stand).collect::<Vec<_>>().join(" ")]
         .into_iter()
         .chain(contests)
@@ -181,21 +200,26 @@ fn constituency(
     steps: bool,
     words: &Words,
 ) {
-    let language = words.language();
     let names = Names::of(&record.election, &contest.id, &determination.constituency, words).short();
     let Some(constituency) = contest.constituency(&determination.constituency) else { return };
-    let outcome = standing::outcome(record, &contest.id, determination, words);
+    let outcome = standing::outcome(record, contest, determination, words);
     // Where stations are missing, nothing follows from the law yet.
     let counting = record.progress_in(&contest.id, &determination.constituency).is_some();
-    if contest.constituencies.len() > 1 {
+    let quorum = Quorum::of(determination, &names, words).filter(|_| !counting);
+    if contest::is_in_constituencies(&record.election, contest) {
         // Many constituencies are read as a list, so each is one line and the steps stay in the report.
         let deciding = determination.steps.last().filter(|_| !counting);
         let deciding = deciding.map(|step| format!(" [{}]", citation::say(&step.citation, words))).unwrap_or_default();
-        put(text, &format!("  {}: {outcome}{deciding}", constituency.name.get(language)));
+        // A quorum that was missed is the outcome itself.
+        let quorum = quorum.filter(|quorum| quorum.met).map(|quorum| format!(" {}", quorum.said)).unwrap_or_default();
+        put(text, &format!("  {}: {outcome}{quorum}{deciding}", titles::constituency(constituency, words)));
     } else {
         // Of an election with nothing else the headline has said it in short.
         if steps || record.results.len() > 1 {
             put(text, &format!("  {outcome}"));
+        }
+        if let Some(Quorum { share, said, .. }) = quorum {
+            put(text, &format!("  {} {share}. {said}", words.plain("column-turnout")));
         }
         if let Some(count) = record.count_of(&contest.id, &constituency.id) {
             options(text, constituency, count, (determination, counting), &names, steps, words);
@@ -227,7 +251,6 @@ fn options(
     all: bool,
     words: &Words,
 ) {
-    let language = words.language();
     let whole = base(of).unwrap_or_else(|| count.votes_cast().unwrap_or(0));
     let order = contest::ballot_order(constituency, count);
     let more = if all { 0 } else { order.len().saturating_sub(LISTED) };
@@ -236,7 +259,7 @@ fn options(
         let values = Values::default()
             .text("name", names.option(&option.id))
             .number("votes", votes, words)
-            .text("share", numbers::percent(votes, whole, language));
+            .text("share", contest::share(votes, whole, contest::bar(of), words));
         let mut line = format!("    {}", words.say("text-option", &values));
         let won = contest::seats_of(&of.outcome, &option.id).filter(|list| !counting && list.seats > 0);
         if let Some(list) = won {

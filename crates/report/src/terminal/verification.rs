@@ -7,7 +7,8 @@ use saylau_tally::message::Message;
 use saylau_tally::text::{Language, visible};
 
 use crate::terminal::signatures;
-use crate::verify::{CheckKind, Status, Verification};
+use crate::verify::{Check, CheckKind, Status, Verification};
+use crate::view::titles;
 use saylau_words::{Values, Words, numbers};
 
 /// The verification in words: who won, where nothing differs; a line a check, with the first difference of each that failed; and on the last line the
@@ -22,17 +23,18 @@ pub fn render_verification(verification: &Verification, language: Language) -> S
     }
     let other_release = verification.other_release.as_ref();
     for check in &verification.checks {
-        let (mark, status) = match check.status {
-            Status::Passed => ('✓', "check-passed"),
-            Status::Failed => ('✗', "check-failed"),
-            Status::NotChecked => ('–', "check-not-checked"),
-        };
         let what = match check.kind {
             CheckKind::Outcomes if other_release.is_some() => words.plain("check-same-outcomes"),
             CheckKind::Inputs if other_release.is_some() => words.plain("check-same-figures"),
             kind => words.plain(&format!("check-{}", kind.name())),
         };
-        let _ = writeln!(text, "{mark} {what}: {}", words.plain(status));
+        let _ = match check.status {
+            Status::Passed => writeln!(text, "✓ {what}: {}", words.plain("check-passed")),
+            Status::NotChecked => writeln!(text, "– {what}: {}", words.plain("check-not-checked")),
+            Status::Failed => {
+                writeln!(text, "✗ {}: {}", words.plain("check-failed"), words.plain(&failure(check, verification)))
+            }
+        };
         if let Some(difference) = &check.difference {
             // What was found may be anybody's text, and whoever wrote it may want to steer this terminal.
             let said = |message: &Message| visible(message.get(words.language())).into_owned();
@@ -61,12 +63,15 @@ pub fn render_verification(verification: &Verification, language: Language) -> S
         (0, 0) if other_release.is_some() => "verdict-same-figures",
         (0, 0) => "verdict-passed",
         (0, _) => "verdict-passed-in-part",
+        (1, _) if verification.first_failure().is_some_and(|check| failure(check, verification) == TOO_FEW) => {
+            "verdict-too-few"
+        }
         _ => "verdict-failed",
     };
     text.push('\n');
     if let Some(election) = &verification.election {
         // Who signed one election may have signed others, too.
-        let (title, date) = (election.title.get(language), numbers::date(election.date, language));
+        let (title, date) = (titles::election(election, &words), numbers::date(election.date, language));
         let _ = writeln!(text, "{title}, {date} ({})", election.id);
     }
     if let Some(sha256) = &verification.record_sha256 {
@@ -93,4 +98,19 @@ pub fn render_verification(verification: &Verification, language: Language) -> S
     }
     let _ = writeln!(text, "{last}");
     text
+}
+
+const TOO_FEW: &str = "failed-too-few";
+
+/// The key of the words for what a check found. That signatures are too few, or of keys that nobody vouches for, makes none of them a false one.
+fn failure(check: &Check, verification: &Verification) -> String {
+    let are_true = verification.signatures.as_ref().is_none_or(|signatures| signatures.first_wrong().is_none());
+    let is_asked_for = check.difference.as_ref().is_some_and(|difference| difference.file == check.kind.name());
+    match check.kind {
+        CheckKind::Signatures if are_true && verification.backing.is_some() => TOO_FEW.to_owned(),
+        CheckKind::Signatures if are_true => "failed-commission".to_owned(),
+        // A check that was required and could not be made names itself in the place of a file.
+        _ if is_asked_for && check.kind != CheckKind::Signatures => "failed-not-made".to_owned(),
+        kind => format!("failed-{}", kind.name()),
+    }
 }

@@ -3,11 +3,14 @@
 use std::collections::BTreeMap;
 
 use saylau_tally::election::{BallotOption, Contest, ContestKind, Round};
+use saylau_tally::law::Edition;
 use saylau_tally::outcome::{Determination, Outcome};
-use saylau_tally::text::Id;
+use saylau_tally::text::{Id, Text};
 
-use crate::view::contest::colour_of;
+use crate::view::contest::{colour_of, is_waiting};
 use crate::view::hemicycle::{self, Hemicycle};
+use crate::view::rounds;
+use crate::view::titles::is_of_majilis;
 use saylau_record::record::Record;
 use saylau_record::state::State;
 use saylau_words::numbers;
@@ -16,25 +19,37 @@ use saylau_words::{Values, Words};
 /// Up to so many seats stand in a row of blocks; more are drawn as parliaments sit.
 const IN_A_ROW: u64 = 20;
 
+/// The class of a seat that nobody has.
+const OPEN: &str = "vacant";
+
 /// The seats of one body.
 pub(crate) struct Chamber {
-    /// The parties with a seat, the largest first.
+    /// The parties with a seat, the largest first; none while anything is open.
     pub(crate) parties: Vec<PartySeats>,
+    /// The seats of persons whose party is not stated, and those that nobody has yet.
+    others: Vec<PartySeats>,
     /// All seats, with those that nobody has yet.
     pub(crate) all: u64,
     /// Those that somebody has.
     pub(crate) filled: u64,
+    /// Those that wait for a second round.
+    pub(crate) runoffs: u64,
     pub(crate) drawing: Option<Drawing>,
     /// The parties with their seats, for those who do not see the drawing.
     pub(crate) label: String,
-    /// Whether more than one contest fills it.
+    /// Whether seats of both lists and constituencies are drawn.
     pub(crate) mixed: bool,
+    /// Whether more than one ballot paper fills it.
+    pub(crate) is_of_many: bool,
+    /// Whether the parties can be ranked: not where candidates were elected and nothing states the party of any.
+    pub(crate) is_by_parties: bool,
 }
 
 /// The seats of a party.
 pub(crate) struct PartySeats {
     pub(crate) name: String,
-    pub(crate) colour: usize,
+    /// The class of its colour in the style sheet.
+    pub(crate) class: String,
     pub(crate) seats: u64,
     /// How many come from constituencies and lists, where both fill the body.
     pub(crate) from: String,
@@ -45,7 +60,8 @@ pub(crate) struct Drawing {
     pub(crate) circle: Hemicycle,
     /// The colour and whether it is hollow, by group.
     groups: Vec<(usize, bool)>,
-    pub(crate) majority: u64,
+    /// The number in its middle, and the words below that.
+    pub(crate) middle: (u64, String),
 }
 
 impl Drawing {
@@ -54,7 +70,7 @@ impl Drawing {
         match group.checked_sub(1).and_then(|group| self.groups.get(group)) {
             Some((colour, false)) => format!("p{colour}"),
             Some((colour, true)) => format!("p{colour} hollow"),
-            None => "p0 hollow".to_owned(),
+            None => OPEN.to_owned(),
         }
     }
 }
@@ -64,6 +80,7 @@ impl Drawing {
 enum Holder {
     Party(Id),
     List(Id),
+    NotStated,
 }
 
 #[derive(Default)]
@@ -76,18 +93,17 @@ struct Won {
 
 /// Whether two contests fill seats of the same body.
 fn same_body(a: &Contest, b: &Contest) -> bool {
-    let majilis = |kind: &ContestKind| matches!(kind, ContestKind::MajilisList | ContestKind::MajilisConstituency);
     let maslikhat = |kind: &ContestKind| matches!(kind, ContestKind::Maslikhat { .. });
     let follows = |a: &Contest, b: &Contest| matches!(&a.round, Round::Second { follows, .. } if *follows == b.id);
     a.id == b.id
         || follows(a, b)
         || follows(b, a)
-        || (majilis(&a.kind) && majilis(&b.kind))
+        || (is_of_majilis(a) && is_of_majilis(b))
         || (maslikhat(&a.kind) && maslikhat(&b.kind))
 }
 
 impl Chamber {
-    /// The first body of an election that is decided and has several seats; nothing where the parties of those elected are not stated.
+    /// The first body of an election that has several seats; nothing where one contest fills it and no seat is known to be a party's.
     pub(crate) fn of(record: &Record, words: &Words) -> Option<Self> {
         let contests =
             || record.results.iter().filter_map(|result| Some((record.election.contest(&result.contest)?, result)));
@@ -103,57 +119,63 @@ impl Chamber {
                 && (several(contest) || lists(&result.determinations))
         })?;
         let of_body: Vec<_> = contests().filter(|(contest, _)| same_body(contest, first)).collect();
+        // A second round settles what the first one left open.
+        let mut settled: Vec<(&Contest, &Determination)> = Vec::new();
+        for (contest, result) in &of_body {
+            for determination in &result.determinations {
+                let id = &determination.constituency;
+                let is_last = match contest.round {
+                    Round::First => rounds::held_after(record, contest, id).is_none(),
+                    Round::Second { .. } => record.count_of(&contest.id, id).is_some(),
+                };
+                settled.extend(is_last.then_some((*contest, determination)));
+            }
+        }
+        let (mut won, open) = seats(record, &settled, words)?;
+        let filled: u64 = won.values().map(Won::seats).sum();
         // While anything is open, no seat is anybody's.
         if matches!(State::of(record, None), State::Counting(_) | State::Open) {
-            return None;
+            won.clear();
         }
-        // A second round settles what the first one left open.
-        let mut settled: BTreeMap<(&Id, &Id), (&Contest, &Determination)> = BTreeMap::new();
-        for (contest, result) in &of_body {
-            let root = if let Round::Second { follows, .. } = &contest.round { follows } else { &contest.id };
-            for determination in &result.determinations {
-                settled.insert((root, &determination.constituency), (contest, determination));
-            }
+        let not_stated = won.remove(&Holder::NotStated);
+        let contests = of_body.iter().filter(|(contest, _)| contest.round == Round::First).count();
+        let candidates = || {
+            of_body
+                .iter()
+                .filter(|(contest, _)| !contest.is_of_lists())
+                .flat_map(|(contest, _)| &contest.constituencies)
+        };
+        let is_by_parties =
+            not_stated.is_none() || candidates().flat_map(|one| &one.options).any(|option| option.party.is_some());
+        let waiting = settled.iter().filter(|(contest, one)| is_waiting(record, contest, one)).count();
+        let chamber = Self {
+            parties: Vec::new(),
+            others: Vec::new(),
+            all: filled + open,
+            filled,
+            runoffs: waiting as u64,
+            drawing: None,
+            label: String::new(),
+            mixed: false,
+            is_of_many: contests > 1 || first.constituencies.len() > 1,
+            is_by_parties,
+        };
+        if won.is_empty() {
+            (contests > 1).then_some(chamber)
+        } else {
+            Some(chamber.drawn(won.into_values().collect(), not_stated, words))
         }
-        let mut won: BTreeMap<Holder, Won> = BTreeMap::new();
-        let mut open = 0;
-        for (contest, determination) in settled.values() {
-            let constituency = contest.constituency(&determination.constituency)?;
-            let count = record.count_of(&contest.id, &constituency.id)?;
-            let ballot = |id: &Id| Some((constituency.option(id)?, colour_of(record, constituency, count, id)));
-            match &determination.outcome {
-                Outcome::Seats { seats, vacant } => {
-                    open += vacant;
-                    for list in seats.iter().filter(|list| list.taken() > 0) {
-                        let (option, colour) = ballot(&list.option)?;
-                        held(&mut won, record, (option, true), colour, words)?.lists += list.taken();
-                    }
-                }
-                Outcome::Elected { elected } | Outcome::Leads { leading: elected } => {
-                    for id in elected {
-                        let (option, colour) = ballot(id)?;
-                        held(&mut won, record, (option, false), colour, words)?.constituencies += 1;
-                    }
-                }
-                _ => open += constituency.seats.unwrap_or(1),
-            }
-        }
-        (!won.is_empty()).then(|| Self::drawn(won.into_values().collect(), open, words))
     }
 
-    fn drawn(mut won: Vec<Won>, open: u64, words: &Words) -> Self {
-        won.sort_by_key(|won| (std::cmp::Reverse(won.constituencies + won.lists), won.colour));
-        let filled: u64 = won.iter().map(|won| won.constituencies + won.lists).sum();
-        let all = filled + open;
+    fn drawn(self, mut won: Vec<Won>, not_stated: Option<Won>, words: &Words) -> Self {
+        won.sort_by_key(|won| (std::cmp::Reverse(won.seats()), won.colour));
+        let (named, open) = (won.len(), self.all - self.filled);
+        won.extend(not_stated);
         let mixed = won.iter().any(|won| won.constituencies > 0) && won.iter().any(|won| won.lists > 0);
-        let groups: Vec<(u64, usize, bool)> = won
-            .iter()
-            .flat_map(|won| [(won.constituencies, won.colour, false), (won.lists, won.colour, mixed)])
-            .filter(|(seats, ..)| *seats > 0)
-            .collect();
-        let counts: Vec<u64> = groups.iter().map(|(seats, ..)| *seats).collect();
-        let circle = if all > IN_A_ROW { hemicycle::draw(&counts, open) } else { None };
-        let groups = groups.into_iter().map(|(_, colour, hollow)| (colour, hollow)).collect();
+        let groups =
+            won.iter().flat_map(|won| [(won.constituencies, (won.colour, false)), (won.lists, (won.colour, mixed))]);
+        let (counts, groups): (Vec<u64>, Vec<_>) = groups.filter(|(seats, _)| *seats > 0).unzip();
+        let circle = if self.all > IN_A_ROW { hemicycle::draw(&counts, open) } else { None };
         let whole = |seats: u64| numbers::whole(seats, words.language());
         let party = |won: &Won| {
             let parts = [("seats-of-constituencies", won.constituencies), ("seats-of-lists", won.lists)];
@@ -162,31 +184,86 @@ impl Chamber {
                 parts.map(|(key, seats)| words.say(key, &Values::default().number("seats", seats, words))).collect();
             PartySeats {
                 name: won.name.clone(),
-                colour: won.colour,
-                seats: won.constituencies + won.lists,
+                class: format!("p{}", won.colour),
+                seats: won.seats(),
                 from: parts.join(" · "),
             }
         };
-        let parties: Vec<_> = won.iter().map(party).collect();
+        let mut parties: Vec<_> = won.iter().map(party).collect();
+        let vacant =
+            || PartySeats { name: words.plain("seats-open"), class: OPEN.to_owned(), seats: open, from: String::new() };
+        parties.extend((open > 0 && self.is_of_many).then(vacant));
         let label: Vec<_> = parties.iter().map(|party| format!("{} {}", party.name, whole(party.seats))).collect();
-        let drawing = circle.map(|circle| Drawing { circle, groups, majority: all / 2 + 1 });
-        Self { label: label.join(", "), parties, all, filled, drawing, mixed }
+        let middle = if self.is_by_parties && (open == 0 || !self.is_of_many) {
+            (won[0].seats(), format!("{} {}", words.plain("chamber-majority"), whole(self.all / 2 + 1)))
+        } else {
+            (self.filled, words.say("chamber-of", &Values::default().number("all", self.all, words)))
+        };
+        let drawing = circle.map(|circle| Drawing { circle, groups, middle });
+        Self { label: label.join(", "), others: parties.split_off(named), parties, drawing, mixed, ..self }
+    }
+
+    /// All its seats: of each party, of no stated party, and of nobody.
+    pub(crate) fn rows(&self) -> impl Iterator<Item = &PartySeats> {
+        self.parties.iter().chain(&self.others)
     }
 }
 
-/// The seats of a party, or of a list without one; nothing for a person whose party is not stated.
+impl Won {
+    fn seats(&self) -> u64 {
+        self.constituencies + self.lists
+    }
+}
+
+/// Who holds the seats of these outcomes, and how many nobody does.
+fn seats(
+    record: &Record,
+    settled: &[(&Contest, &Determination)],
+    words: &Words,
+) -> Option<(BTreeMap<Holder, Won>, u64)> {
+    let (mut won, mut open) = (BTreeMap::new(), 0);
+    for (contest, determination) in settled {
+        let constituency = contest.constituency(&determination.constituency)?;
+        let count = record
+            .count_of(&contest.id, &constituency.id)
+            .filter(|_| record.progress_in(&contest.id, &constituency.id).is_none());
+        let ballot = |id: &Id| Some((constituency.option(id)?, colour_of(record, constituency, count?, id)));
+        match &determination.outcome {
+            Outcome::Seats { seats, vacant } if count.is_some() => {
+                open += vacant;
+                for list in seats.iter().filter(|list| list.taken() > 0) {
+                    let (option, colour) = ballot(&list.option)?;
+                    held(&mut won, record, (option, true), colour, words).lists += list.taken();
+                }
+            }
+            Outcome::Elected { elected } | Outcome::Leads { leading: elected } if count.is_some() => {
+                for id in elected {
+                    let (option, colour) = ballot(id)?;
+                    held(&mut won, record, (option, false), colour, words).constituencies += 1;
+                }
+            }
+            _ => {
+                let edition = Edition::named(&record.edition.name).filter(|_| contest.kind == ContestKind::MajilisList);
+                open += constituency.seats.or(edition.map(|edition| edition.list_seats().value)).unwrap_or(1);
+            }
+        }
+    }
+    Some((won, open))
+}
+
+/// The seats of a party, of a list without one, or of all persons whose party is not stated.
 fn held<'a>(
     won: &'a mut BTreeMap<Holder, Won>,
     record: &Record,
     (option, is_list): (&BallotOption, bool),
     colour: usize,
     words: &Words,
-) -> Option<&'a mut Won> {
-    let (holder, name) = match record.election.party_of(option) {
-        Some(party) => (Holder::Party(party.id.clone()), &party.name),
-        None if is_list => (Holder::List(option.id.clone()), &option.name),
-        None => return None,
+) -> &'a mut Won {
+    let called = |name: &Text| name.get(words.language()).to_owned();
+    let (holder, name, colour) = match record.election.party_of(option) {
+        Some(party) => (Holder::Party(party.id.clone()), called(&party.name), colour),
+        None if is_list => (Holder::List(option.id.clone()), called(&option.name), colour),
+        None => (Holder::NotStated, words.plain("seats-no-party"), 0),
     };
-    let name = name.get(words.language()).to_owned();
-    Some(won.entry(holder).or_insert_with(|| Won { colour, name, ..Won::default() }))
+    won.entry(holder).or_insert_with(|| Won { colour, name, ..Won::default() })
 }

@@ -7,8 +7,8 @@ use saylau_tally::outcome::Determination;
 use saylau_tally::text::Id;
 
 use crate::terminal::summary;
-use crate::view::contest;
 use crate::view::margins::{Lead, closest};
+use crate::view::{contest, titles};
 use saylau_record::record::Record;
 use saylau_words::numbers;
 use saylau_words::wording::{self, Names};
@@ -82,7 +82,7 @@ impl Found<'_> {
                 (figure, words.say("close-after", &values.text("change", change(&margin.change, &names, words))))
             }
         };
-        let place = if outcomes > 1 { contest::place(&record.election, contest, id, words) } else { String::new() };
+        let place = if outcomes > 1 { titles::place(&record.election, contest, id, words) } else { String::new() };
         Some(Near { place, figure, said })
     }
 }

@@ -1,30 +1,26 @@
 //! One contest on the page: its outcome, its votes, and the way from the one to the other.
 
 use saylau_tally::count::{Account, ContestSums, Count};
-use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Election, Role, Round};
-use saylau_tally::law::{ContestResult, Edition};
+use saylau_tally::election::{BallotOption, Constituency, Contest, Election, Role, Round};
+use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{Comparison, Determination, ListSeats, Outcome};
-use saylau_tally::text::{Id, Language, Text};
+use saylau_tally::text::Id;
 
 use crate::terminal::summary;
 use crate::view::closeness::{self, Certain};
 use crate::view::map::MapView;
 use crate::view::near_bar::{Lens, NearBar};
 use crate::view::palette;
+use crate::view::quorum::Quorum;
 use crate::view::regions::RegionTable;
 use crate::view::standing;
 use crate::view::steps::{self, Block};
+use crate::view::{rounds, titles};
 use saylau_record::record::Record;
 use saylau_words::citation;
 use saylau_words::numbers;
 use saylau_words::wording::{self, Names};
 use saylau_words::{Values, Words};
-
-/// What a contest is called: where it is the only one and nobody gave it a title, as the election.
-pub(crate) fn contest_title<'e>(election: &'e Election, contest: &'e Contest) -> &'e Text {
-    let nameless = election.contests.len() == 1 && contest.title.get(Language::English) == contest.id.as_str();
-    if nameless { &election.title } else { &contest.title }
-}
 
 /// One contest on the page.
 pub(crate) struct ContestView {
@@ -33,8 +29,10 @@ pub(crate) struct ContestView {
     /// The contest's identifier.
     pub(crate) id: String,
     pub(crate) title: String,
-    /// What is decided, and in which round.
-    pub(crate) kind: String,
+    /// What is decided, unless the title says just that.
+    pub(crate) kind: Option<String>,
+    /// Its day, where it is one of two rounds.
+    pub(crate) day: Option<String>,
     /// The constituencies: one for a contest of the nation.
     pub(crate) constituencies: Vec<Decided>,
     /// How many constituencies have which outcome; empty for a contest of the nation.
@@ -48,6 +46,7 @@ pub(crate) struct ContestView {
 }
 
 /// One constituency, decided.
+#[expect(clippy::struct_excessive_bools, reason = "templates ask each of them by itself")]
 pub(crate) struct Decided {
     pub(crate) anchor: String,
     /// The constituency's identifier.
@@ -62,6 +61,11 @@ pub(crate) struct Decided {
     pub(crate) short: String,
     /// Whether the outcome is an open question.
     pub(crate) open: bool,
+    /// Whether it called a second round that is still to be held.
+    pub(crate) waiting: bool,
+    /// Whether the vote has no effect on anybody, so that nobody may look like a winner.
+    pub(crate) void: bool,
+    pub(crate) quorum: Option<Quorum>,
     /// What shares are taken of.
     pub(crate) base: Option<String>,
     pub(crate) options: Vec<OptionRow>,
@@ -108,8 +112,11 @@ pub(crate) struct AccountRow {
 }
 
 impl ContestView {
-    pub(crate) fn of(record: &Record, result: &ContestResult, number: usize, words: &Words) -> Option<Self> {
-        let contest = record.election.contest(&result.contest)?;
+    pub(crate) fn of(
+        record: &Record,
+        (number, contest, result): (usize, &Contest, &ContestResult),
+        words: &Words,
+    ) -> Option<Self> {
         let sums = record.sums.iter().find(|sums| sums.contest == contest.id)?;
         let anchor = format!("{}-{number}", words.language().code());
         let determinations = result.determinations.iter().zip(1..);
@@ -125,20 +132,24 @@ impl ContestView {
             _ => None,
         };
         let regions = only.and_then(|only| RegionTable::of(record, contest, sums, only, words));
-        let tally = if contest.constituencies.len() > 1 {
+        let tally = if is_in_constituencies(&record.election, contest) {
             tally(&constituencies.iter().map(|decided| decided.kind).collect::<Vec<_>>(), words)
         } else {
             Vec::new()
         };
+        let title = titles::contest(&record.election, contest, words);
+        // A turnout of its own beside that of the quorum would be a second figure of the same name.
+        let has_quorum = matches!(&constituencies[..], [only] if only.quorum.is_some());
         Some(Self {
             anchor,
             id: contest.id.to_string(),
-            title: contest_title(&record.election, contest).get(words.language()).to_owned(),
-            kind: kind(contest, Edition::has_kurultai(record.election.date), words),
+            kind: Some(titles::kind(&record.election, contest, words)).filter(|kind| !title.starts_with(kind)),
+            title,
+            day: rounds::day(record, contest, words),
             tally,
             accounts: accounts(&nation, words),
             stations: stations(&nation).map(|stations| numbers::whole(stations, words.language())),
-            turnout: turnout(&nation, words),
+            turnout: turnout(&nation, words).filter(|_| !has_quorum),
             constituencies,
             regions,
             map: MapView::of(record, contest, sums, only, words),
@@ -149,6 +160,29 @@ impl ContestView {
     pub(crate) fn only(&self) -> Option<&Decided> {
         if self.tally.is_empty() { self.constituencies.first() } else { None }
     }
+
+    /// The constituencies that are settled, then those that wait for a second round; each group that has any, with whether it waits.
+    pub(crate) fn groups(&self) -> Vec<(bool, Vec<&Decided>)> {
+        let group =
+            |waiting| (waiting, self.constituencies.iter().filter(|one| one.waiting == waiting).collect::<Vec<_>>());
+        [false, true].into_iter().map(group).filter(|(_, group)| !group.is_empty()).collect()
+    }
+}
+
+/// Whether a contest is shown constituency by constituency. The second round of a single one among many is, for its name must be seen.
+pub(crate) fn is_in_constituencies(election: &Election, contest: &Contest) -> bool {
+    rounds::first_of(election, contest).constituencies.len() > 1
+}
+
+/// Whether yes and no are voted for.
+pub(crate) fn is_question(contest: &Contest) -> bool {
+    contest.constituencies.iter().flat_map(|one| &one.options).any(|option| option.role == Role::Yes)
+}
+
+/// Whether a second round is called and nothing of it is counted.
+pub(crate) fn is_waiting(record: &Record, contest: &Contest, determination: &Determination) -> bool {
+    kind_of(record, contest, determination) == "runoff"
+        && rounds::held_after(record, contest, &determination.constituency).is_none()
 }
 
 impl Decided {
@@ -160,7 +194,7 @@ impl Decided {
         anchor: String,
         words: &Words,
     ) -> Option<Self> {
-        let (language, election) = (words.language(), &record.election);
+        let election = &record.election;
         let constituency = contest.constituency(&determination.constituency)?;
         // While stations are missing there are figures and somebody who leads, and no outcome.
         let counting = record.progress_in(&contest.id, &constituency.id).is_some();
@@ -171,6 +205,7 @@ impl Decided {
         let stated = summary::base(determination);
         let base_number = stated.unwrap_or_else(|| count.votes_cast().unwrap_or(u64::MAX));
         let bar = bar(determination);
+        let void = outcome.is_some_and(is_void);
         // Where no station is counted there are no figures, and not noughts.
         let reported = !counting || sums.constituencies.contains_key(&constituency.id);
         let near = NearBar::of(determination);
@@ -187,7 +222,10 @@ impl Decided {
             Some((names.short().option(&near.option), colour, near.lens(words)?))
         });
         let region = constituency.region.as_ref().map(|id| region_name(election, id, words)).unwrap_or_default();
-        let base = stated.map(|base| words.say("base-of", &Values::default().number("base", base, words)));
+        // A second round has no bar, and may take its shares of another whole than the first one beside it.
+        let base = stated
+            .or((contest.round != Round::First && reported).then_some(base_number))
+            .map(|base| words.say("base-of", &Values::default().number("base", base, words)));
         let bar = bar.map(|comparison| {
             let text = wording::bar(comparison.bar, words);
             let least = comparison.bar.least(comparison.whole);
@@ -202,17 +240,20 @@ impl Decided {
         let (steps, flags) =
             if counting { Default::default() } else { (&determination.steps[..], &determination.flags[..]) };
         let kind = kind_of(record, contest, determination);
-        let said = standing::outcome(record, &contest.id, determination, words);
+        let said = standing::outcome(record, contest, determination, words);
         Some(Self {
             anchor,
             id: constituency.id.to_string(),
-            name: constituency.name.get(language).to_owned(),
-            place: place(election, contest, &constituency.id, words),
+            name: titles::constituency(constituency, words),
+            place: titles::place(election, contest, &constituency.id, words),
             region,
             outcome: said,
             kind,
             short: words.plain(&format!("word-outcome-{kind}")),
             open: !counting && is_open(determination),
+            waiting: is_waiting(record, contest, determination),
+            void,
+            quorum: Quorum::of(determination, &names, words).filter(|_| !counting),
             base,
             seats: matches!(outcome, Some(Outcome::Seats { .. })),
             bar,
@@ -232,13 +273,13 @@ impl Decided {
         self.options.iter().any(|row| row.below_bar)
     }
 
-    /// Who won, else whoever has the most votes: what stands in a list of constituencies.
+    /// Who won, else whoever has the most votes: what stands in a list of constituencies. Nobody of a vote without effect.
     pub(crate) fn foremost(&self) -> impl Iterator<Item = &OptionRow> {
         let won = self.options.iter().any(|row| row.won);
         self.options
             .iter()
             .enumerate()
-            .filter(move |(place, row)| if won { row.won } else { *place == 0 })
+            .filter(move |(place, row)| if won { row.won } else { *place == 0 && !self.void })
             .map(|(_, row)| row)
     }
 }
@@ -248,16 +289,8 @@ pub(crate) fn is_open(determination: &Determination) -> bool {
     matches!(determination.outcome, Outcome::Unresolved { .. })
 }
 
-/// The name of a contest, with its constituency where it has several.
-pub(crate) fn place(election: &Election, contest: &Contest, constituency: &Id, words: &Words) -> String {
-    let title = contest_title(election, contest).get(words.language());
-    match contest.constituency(constituency) {
-        Some(constituency) if contest.constituencies.len() > 1 => {
-            let name = constituency.name.get(words.language());
-            if election.contests.len() > 1 { format!("{title}, {name}") } else { name.to_owned() }
-        }
-        _ => title.to_owned(),
-    }
+fn is_void(outcome: &Outcome) -> bool {
+    matches!(outcome, Outcome::NotValid | Outcome::RepeatElection | Outcome::NotElected)
 }
 
 /// The name of a region, or its identifier where the election does not name it.
@@ -307,27 +340,6 @@ fn outcome_name(outcome: &Outcome) -> &'static str {
     }
 }
 
-fn kind(contest: &Contest, kurultai: bool, words: &Words) -> String {
-    let kind = match &contest.kind {
-        ContestKind::President => "president",
-        ContestKind::MajilisList if kurultai => "kurultai-list",
-        ContestKind::MajilisList => "majilis-list",
-        ContestKind::MajilisConstituency => "majilis-constituency",
-        ContestKind::Senate => "senate",
-        ContestKind::Maslikhat { .. } => "maslikhat",
-        ContestKind::Referendum { .. } => "referendum",
-        ContestKind::Custom(_) => "custom",
-    };
-    let kind = match &contest.kind {
-        ContestKind::Custom(rule) => wording::capital(&wording::rule(rule, words)),
-        _ => words.plain(&format!("kind-{kind}")),
-    };
-    match contest.round {
-        Round::First => kind,
-        Round::Second { .. } => format!("{kind}, {}", words.plain("round-second")),
-    }
-}
-
 /// How many constituencies have which outcome, each with its name in a word or two.
 pub(crate) fn tally(kinds: &[&'static str], words: &Words) -> Vec<(String, String)> {
     let count = |kind: &&'static str| {
@@ -340,13 +352,21 @@ pub(crate) fn tally(kinds: &[&'static str], words: &Words) -> Vec<(String, Strin
 }
 
 /// The comparison of an option's votes with a bar: what the line through the bars stands for.
-fn bar(determination: &Determination) -> Option<Comparison> {
+pub(crate) fn bar(determination: &Determination) -> Option<Comparison> {
     let of_votes = |key: &str| ["list-", "majority-", "question-"].iter().any(|prefix| key.starts_with(prefix));
     determination.steps.iter().filter(|step| of_votes(&step.key)).find_map(|step| step.comparison)
 }
 
+/// A share that is never rounded onto the bar that votes are held against, or across it.
+pub(crate) fn share(votes: u64, base: u64, bar: Option<Comparison>, words: &Words) -> String {
+    match bar {
+        Some(Comparison { bar, .. }) => numbers::percent_beside(votes, base, bar, words.language()),
+        None => numbers::percent(votes, base, words.language()),
+    }
+}
+
 /// The votes at which a bar stands, rounded down; for the eye.
-fn bar_point(comparison: Comparison) -> u64 {
+pub(crate) fn bar_point(comparison: Comparison) -> u64 {
     let ratio = comparison.bar.ratio();
     let product = u128::from(comparison.whole) * u128::from(ratio.numerator()) / u128::from(ratio.denominator());
     u64::try_from(product).unwrap_or(u64::MAX)
@@ -403,15 +423,14 @@ fn options(
             name: name.to_owned(),
             beside: if name == beside { String::new() } else { beside.to_owned() },
             votes: numbers::whole(votes, language),
-            share: match standing.bar {
-                Some(bar) if bar.whole == standing.base => {
-                    numbers::percent_beside(votes, standing.base, bar.bar, language)
-                }
-                _ => numbers::percent(votes, standing.base, language),
-            },
+            share: share(votes, standing.base, standing.bar, words),
             // The track behind it is the whole that the share is taken of.
             fill: numbers::permille(votes, standing.base),
-            colour: if coloured { palette::colour(&record.election, option, place) } else { 0 },
+            colour: if coloured && !standing.outcome.is_some_and(is_void) {
+                palette::colour(&record.election, option, place)
+            } else {
+                0
+            },
             below_bar: below == Some(place),
             seats: seats.map(|list| numbers::whole(list.taken(), language)).unwrap_or_default(),
             mark,
@@ -428,12 +447,13 @@ pub(crate) fn colour_of(record: &Record, constituency: &Constituency, count: &Co
     place.map_or(0, |place| palette::colour(&record.election, &constituency.options[order[place]], place))
 }
 
-/// The options in the order in which they are shown, which also gives them their colours: by votes, and a question's answers as on
-/// the ballot paper.
+/// The options in the order in which they are shown, which also gives them their colours: by votes, and of a question yes before no.
 pub(crate) fn ballot_order(constituency: &Constituency, count: &Count) -> Vec<usize> {
     let mut order: Vec<usize> = (0..constituency.options.len().min(count.votes.len())).collect();
     let question = constituency.options.iter().any(|option| matches!(option.role, Role::Yes | Role::No));
-    if !question {
+    if question {
+        order.sort_by_key(|index| constituency.options[*index].role != Role::Yes);
+    } else {
         // Those against all come last whatever their number: they are no contender.
         let against = |index: usize| constituency.options[index].role == Role::AgainstAll;
         order.sort_by(|a, b| against(*a).cmp(&against(*b)).then(count.votes[*b].cmp(&count.votes[*a])));

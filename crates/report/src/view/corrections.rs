@@ -8,7 +8,7 @@ use saylau_tally::law::{ChangedOutcome, ContestResult};
 use saylau_tally::outcome::{Determination, Outcome};
 use saylau_tally::text::Id;
 
-use crate::view::contest::place;
+use crate::view::titles::place;
 use saylau_record::corrections::Corrections;
 use saylau_record::record::Record;
 use saylau_words::numbers;

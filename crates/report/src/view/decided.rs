@@ -13,6 +13,8 @@ use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 use saylau_words::{Values, Words};
 
+use crate::view::titles;
+
 /// The code of the finding about a station without a count.
 const MISSING: Code = Code::StationMissing;
 
@@ -116,7 +118,8 @@ pub(crate) fn lines(record: &Record, words: &Words) -> Vec<String> {
     let several = record.election.contests.len() > 1;
     for contest in &record.election.contests {
         let Some(left_out) = LeftOut::of(record, contest) else { continue };
-        let title = if several { format!("{}: ", contest.title.get(words.language())) } else { String::new() };
+        let title =
+            if several { format!("{}: ", titles::contest(&record.election, contest, words)) } else { String::new() };
         lines.push(format!("{title}{}", left_out.line(words)));
         if left_out.could_turn(record, &contest.id) {
             lines.push(words.plain("decided-could-turn"));

@@ -11,7 +11,7 @@ use crate::view::chamber::Chamber;
 use crate::view::contest::{colour_of, is_open};
 use crate::view::decided;
 use crate::view::near_bar::NearBar;
-use crate::view::standing;
+use crate::view::{standing, titles};
 use saylau_record::record::Record;
 use saylau_record::state::State;
 use saylau_words::numbers;
@@ -44,14 +44,15 @@ impl Headline {
         let Some(&(contest, _)) = contests.first() else {
             return Self::default();
         };
-        let one_body = chamber.is_some_and(|chamber| chamber.mixed || contest.constituencies.len() > 1);
-        let shown = if one_body { &contests[..1] } else { &contests[..] };
+        let body = chamber.filter(|chamber| chamber.is_of_many);
         let last: Vec<_> =
-            shown.iter().flat_map(|(contest, result)| last_rounds(record, contest, result, &seconds)).collect();
-        let said = if shown.len() > 1 {
-            of_contests(record, &last, shown.len(), words)
-        } else {
-            Self::of_outcomes(record, chamber, contest, &last, words)
+            contests.iter().flat_map(|(contest, result)| last_rounds(record, contest, result, &seconds)).collect();
+        let said = match (body, &last[..]) {
+            (Some(chamber), _) => of_chamber(record, chamber, words),
+            _ if contests.len() > 1 => of_contests(record, &last, contests.len(), words),
+            (_, [(contest, determination)]) => of_one(record, contest, determination, words),
+            _ if last.iter().any(|(contest, _)| record.progress(&contest.id).is_some()) => counting(words),
+            (_, many) => of_constituencies(contest, many, words),
         };
         // Where a finding is open, the figures may change, and with them who is elected.
         let decided = !last.iter().any(|(_, determination)| is_open(determination));
@@ -64,23 +65,6 @@ impl Headline {
             };
         }
         said
-    }
-
-    fn of_outcomes(
-        record: &Record,
-        chamber: Option<&Chamber>,
-        contest: &Contest,
-        last: &[(&Contest, &Determination)],
-        words: &Words,
-    ) -> Self {
-        if let Some(chamber) = chamber.filter(|chamber| chamber.mixed || contest.constituencies.len() > 1) {
-            return of_chamber(chamber, words);
-        }
-        match last {
-            [(contest, determination)] => of_one(record, contest, determination, words),
-            _ if last.iter().any(|(contest, _)| record.progress(&contest.id).is_some()) => counting(words),
-            many => of_constituencies(many, words),
-        }
     }
 }
 
@@ -101,19 +85,30 @@ fn last_rounds<'r>(
     result.determinations.iter().map(|one| second_of(&one.constituency).unwrap_or((first, one))).collect()
 }
 
-fn of_chamber(chamber: &Chamber, words: &Words) -> Headline {
+/// A chamber by its seats. While some are open, or nothing says whose they are, no party is called the first but one with a majority of all.
+fn of_chamber(record: &Record, chamber: &Chamber, words: &Words) -> Headline {
     let values = |seats: u64| Values::default().number("seats", seats, words).number("all", chamber.all, words);
+    let open = chamber.all - chamber.filled;
+    let filled = words.say(if open == 0 { "headline-all-filled" } else { "headline-filled" }, &values(chamber.filled));
+    if matches!(State::of(record, None), State::Counting(_)) {
+        return if chamber.filled == 0 { counting(words) } else { Headline { stand: vec![filled], ..counting(words) } };
+    }
     let first = match chamber.parties.as_slice() {
         [first, ..] if first.seats * 2 > chamber.all => {
             words.say("headline-majority", &values(first.seats).text("party", &first.name))
         }
+        _ if open > 0 || !chamber.is_by_parties => filled,
         [first, second, ..] if first.seats == second.seats => words.say("headline-no-first", &values(first.seats)),
         [first, ..] => words.say("headline-most-seats", &values(first.seats).text("party", &first.name)),
-        [] => String::new(),
+        [] => filled,
     };
-    let open = chamber.all - chamber.filled;
-    let stand = (open > 0).then(|| words.say("stand-seats-open", &Values::default().number("seats", open, words)));
-    Headline { first, then: None, stand: stand.into_iter().collect() }
+    let others = open.saturating_sub(chamber.runoffs);
+    let others = (others > 0).then(|| words.say("stand-seats-open", &Values::default().number("seats", others, words)));
+    Headline { first, then: None, stand: runoffs(chamber.runoffs, words).into_iter().chain(others).collect() }
+}
+
+fn runoffs(number: u64, words: &Words) -> Option<String> {
+    (number > 0).then(|| words.say("stand-runoffs", &Values::default().number("runoffs", number, words)))
 }
 
 /// Several contests, each for itself: how many seats and questions are decided.
@@ -150,7 +145,7 @@ fn counting(words: &Words) -> Headline {
 }
 
 /// Constituencies whose parties nobody states: how many have a winner.
-fn of_constituencies(last: &[(&Contest, &Determination)], words: &Words) -> Headline {
+fn of_constituencies(first: &Contest, last: &[(&Contest, &Determination)], words: &Words) -> Headline {
     let number = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
     let decided = |(_, one): &&(&Contest, &Determination)| {
         matches!(
@@ -160,11 +155,24 @@ fn of_constituencies(last: &[(&Contest, &Determination)], words: &Words) -> Head
     };
     let of_them = last.iter().filter(decided).count();
     let values = Values::default().number("decided", number(of_them), words).number("all", number(last.len()), words);
-    let key = if of_them == last.len() { "headline-all-constituencies" } else { "headline-constituencies" };
-    let open = last.iter().filter(|(_, one)| matches!(one.outcome, Outcome::Runoff { .. })).count();
-    let stand =
-        (open > 0).then(|| words.say("stand-runoffs", &Values::default().number("runoffs", number(open), words)));
-    Headline { first: words.say(key, &values), then: None, stand: stand.into_iter().collect() }
+    let key = match first.kind {
+        ContestKind::Senate => "headline-senators",
+        ContestKind::MajilisConstituency | ContestKind::Maslikhat { .. } => "headline-deputies",
+        _ if of_them == last.len() => "headline-all-constituencies",
+        _ => "headline-constituencies",
+    };
+    let waiting = last.iter().filter(|(_, one)| matches!(one.outcome, Outcome::Runoff { .. })).count();
+    let void = last.iter().filter(|(_, one)| one.outcome == Outcome::NotValid);
+    let void: Vec<String> = void
+        .filter_map(|(contest, one)| Some(titles::constituency(contest.constituency(&one.constituency)?, words)))
+        .collect();
+    let void =
+        (!void.is_empty()).then(|| words.say("stand-no-quorum", &Values::default().text("list", void.join(", "))));
+    Headline {
+        first: words.say(key, &values),
+        then: None,
+        stand: void.into_iter().chain(runoffs(number(waiting), words)).collect(),
+    }
 }
 
 /// One ballot paper for all voters.
@@ -176,9 +184,14 @@ fn of_one(record: &Record, contest: &Contest, determination: &Determination, wor
     let then = |in_key: &str, out_key: &str| {
         near.as_ref().map(|near| {
             let values = Values::default().number("votes", near.votes, words);
+            let key = match near.votes {
+                0 => "then-exactly",
+                _ if near.met => in_key,
+                _ => out_key,
+            };
             let colour = constituency.zip(count);
             let colour = colour.map_or(0, |(constituency, count)| colour_of(record, constituency, count, &near.option));
-            (colour, names.option(&near.option), words.say(if near.met { in_key } else { out_key }, &values))
+            (colour, names.option(&near.option), words.say(key, &values))
         })
     };
     if record.progress_in(&contest.id, &determination.constituency).is_some() {
@@ -247,6 +260,7 @@ fn of_one(record: &Record, contest: &Contest, determination: &Determination, wor
             Headline { first, then: then("then-over-half", "then-short-of-half"), stand: Vec::new() }
         }
         Outcome::Adopted => Headline { first: words.plain("headline-adopted"), ..Headline::default() },
+        Outcome::NotValid => Headline { first: words.plain("headline-no-quorum"), ..Headline::default() },
         _ => Headline { first: said(), ..Headline::default() },
     }
 }

@@ -8,8 +8,9 @@ use saylau_tally::outcome::{DecisionKind, RecordedDecision};
 use saylau_tally::text::Id;
 
 use crate::findings_csv;
-use crate::view::contest::place;
+use crate::view::assumed;
 use crate::view::mappings::MappingsView;
+use crate::view::titles::place;
 use saylau_record::record::{FindingsRecord, Record};
 use saylau_words::numbers;
 use saylau_words::wording::Names;
@@ -17,7 +18,11 @@ use saylau_words::{Values, Words};
 
 /// What the page says about its sources.
 pub(crate) struct InputsView {
+    /// What nobody stated or confirmed.
+    pub(crate) assumed: Vec<String>,
     pub(crate) counts: Vec<FindingRow>,
+    /// Said where no finding is to be listed.
+    pub(crate) none: String,
     pub(crate) listed: Vec<ListedRow>,
     /// Said where not all findings are listed.
     pub(crate) unlisted: Option<String>,
@@ -93,7 +98,11 @@ pub(crate) struct SourceRow {
 
 impl InputsView {
     pub(crate) fn of(record: &Record, words: &Words) -> Self {
+        let assumed = assumed::lines(record, words);
+        let is_clean = assumed.is_empty() && !assumed::has_flags(record);
         Self {
+            none: words.plain(if is_clean { "findings-none" } else { "findings-no-warnings" }),
+            assumed,
             acceptances: acceptances(record, words),
             decisions: record.decisions.iter().map(|decision| decided(&record.election, decision, words)).collect(),
             parameters: parameters(record, words),
@@ -120,7 +129,9 @@ impl InputsView {
         let rows = findings.rows_set_aside;
         let set_aside = Values::default().number("rows", rows, words);
         Self {
+            assumed: Vec::new(),
             counts: counts(findings, words),
+            none: words.plain("findings-none"),
             listed: listed_rows(findings, election, words),
             unlisted,
             rows_set_aside: (rows > 0).then(|| words.say("rows-set-aside", &set_aside)),
@@ -165,7 +176,7 @@ fn counts(findings: &FindingsRecord, words: &Words) -> Vec<FindingRow> {
             accepted: numbers::whole(count.accepted, words.language()),
         }
     };
-    findings.counts.iter().map(row).collect()
+    findings.counts.iter().filter(|count| !assumed::is_told(&count.code, count.severity)).map(row).collect()
 }
 
 fn listed_rows(findings: &FindingsRecord, election: Option<&Election>, words: &Words) -> Vec<ListedRow> {

@@ -5,10 +5,10 @@
 
 use saylau_tally::count::{Account, ContestSums, Count};
 use saylau_tally::election::{Contest, Role};
-use saylau_tally::outcome::{Determination, Outcome};
+use saylau_tally::outcome::{Comparison, Determination, Outcome};
 use saylau_tally::text::Id;
 
-use crate::view::contest::{ballot_order, colour_of, together};
+use crate::view::contest::{self, ballot_order, colour_of, together};
 use crate::view::near_bar::NearBar;
 use crate::view::regions::{all_ballots, base};
 use crate::view::standing;
@@ -70,7 +70,7 @@ impl MapView {
         words: &Words,
     ) -> Option<Self> {
         let places = tiles::tiles(&record.election)?;
-        let draw = |name: String, part: &dyn Fn(&Id) -> Part| Mode::shares(record, &places, name, part, words);
+        let draw = |name: String, part: &dyn Fn(&Id) -> Part| Mode::shares(record, &places, name, part, None, words);
         let reported = |region: &Id| reported(record, contest, sums, region);
         let turnout = |region: &Id| {
             let count = accounts(sums, region);
@@ -100,6 +100,7 @@ impl Mode {
         places: &[Tile],
         name: String,
         part: &dyn Fn(&Id) -> Part,
+        bar: Option<Comparison>,
         words: &Words,
     ) -> Option<Self> {
         let regions = record.election.regions.iter();
@@ -112,7 +113,7 @@ impl Mode {
             match part {
                 Some((part, whole)) => TileView {
                     class: format!("q{}", class(*part, *whole)),
-                    value: numbers::percent(*part, *whole, words.language()),
+                    value: contest::share(*part, *whole, bar, words),
                     fill: numbers::permille(*part, *whole),
                     ..empty
                 },
@@ -137,7 +138,7 @@ fn of_votes(
 ) -> Option<Vec<Mode>> {
     let constituency = contest.constituency(&only.constituency)?;
     let (nation, regions) = (sums.constituencies.get(&constituency.id)?, sums.regions.get(&constituency.id)?);
-    let all = all_ballots(only);
+    let (all, bar) = (all_ballots(only), contest::bar(only));
     let share = |index: usize| {
         move |region: &Id| {
             let count = regions.get(region)?;
@@ -152,7 +153,8 @@ fn of_votes(
     let called = |index: &usize| names.option(&constituency.options[*index].id);
     let mut shown: Vec<usize> = near.into_iter().chain(first).collect();
     shown.dedup();
-    let modes = shown.iter().filter_map(|index| Mode::shares(record, places, called(index), &share(*index), words));
+    let modes =
+        shown.iter().filter_map(|index| Mode::shares(record, places, called(index), &share(*index), bar, words));
     let mut modes: Vec<Mode> = modes.collect();
     let tiles = record.election.regions.iter().zip(places).map(|(region, place)| {
         let name = region.name.get(words.language()).to_owned();
@@ -168,7 +170,7 @@ fn of_votes(
         let base = base(count, all).unwrap_or(0);
         let tile = TileView {
             class: format!("tint p{colour}"),
-            value: numbers::percent(most, base, words.language()),
+            value: contest::share(most, base, bar, words),
             fill: numbers::permille(most, base),
             beside: called(leader),
             ..empty

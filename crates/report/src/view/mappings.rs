@@ -6,6 +6,7 @@ use saylau_tally::count::Account;
 use saylau_tally::mapping::{Column, Layout, Mapping};
 use saylau_tally::text::Id;
 
+use crate::view::titles;
 use saylau_record::record::Record;
 use saylau_words::numbers;
 use saylau_words::{Values, Words};
@@ -118,10 +119,13 @@ fn files(record: &Record, number: u64, words: &Words) -> String {
 fn notes(record: &Record, mapping: &Mapping, words: &Words) -> Vec<String> {
     let mut notes = Vec::new();
     if let Some(contest) = mapping.contest.as_ref().and_then(|contest| record.election.contest(contest)) {
-        notes.push(contest.title.get(words.language()).to_owned());
+        notes.push(titles::contest(&record.election, contest, words));
     }
     for (title, id) in &mapping.contests {
-        let contest = record.election.contest(id).map_or(id.as_str(), |contest| contest.title.get(words.language()));
+        let contest = record
+            .election
+            .contest(id)
+            .map_or_else(|| id.to_string(), |contest| titles::contest(&record.election, contest, words));
         let values = Values::default().text("contest", contest).text("called", title);
         notes.push(words.say("mapping-contest", &values));
     }

@@ -2,6 +2,7 @@
 //!
 //! The page and the documents on paper are made from these views alone. No format knows the law, and no view knows a format.
 
+pub(crate) mod assumed;
 pub(crate) mod chamber;
 pub(crate) mod closeness;
 pub(crate) mod commission;
@@ -16,9 +17,12 @@ pub(crate) mod mappings;
 pub(crate) mod margins;
 pub(crate) mod near_bar;
 pub(crate) mod palette;
+pub(crate) mod quorum;
 pub(crate) mod regions;
+pub(crate) mod rounds;
 pub(crate) mod since;
 pub(crate) mod standing;
 pub(crate) mod status;
 pub(crate) mod steps;
 pub(crate) mod tiles;
+pub(crate) mod titles;

@@ -5,7 +5,7 @@ use saylau_tally::election::Contest;
 use saylau_tally::outcome::Determination;
 use saylau_tally::text::Id;
 
-use crate::view::contest::region_name;
+use crate::view::contest::{bar, region_name, share};
 use saylau_record::record::Record;
 use saylau_words::numbers;
 use saylau_words::{Values, Words};
@@ -61,7 +61,7 @@ impl RegionTable {
         order.truncate(usize::try_from(COLUMNS).unwrap_or(usize::MAX));
         let named = record.election.regions.iter().map(|region| &region.id).filter(|id| regions.contains_key(*id));
         let unnamed = regions.keys().filter(|id| record.election.regions.iter().all(|region| &region.id != *id));
-        let all_ballots = all_ballots(determination);
+        let (all_ballots, bar) = (all_ballots(determination), bar(determination));
         let row = |id: &Id| {
             let count = &regions[id];
             let base = base(count, all_ballots).unwrap_or(0);
@@ -70,7 +70,7 @@ impl RegionTable {
                 let number = count.votes[*index];
                 RegionCell {
                     votes: numbers::whole(number, words.language()),
-                    share: numbers::percent(number, base, words.language()),
+                    share: share(number, base, bar, words),
                     leads: number == most && most > 0,
                 }
             };

@@ -3,7 +3,8 @@
 use saylau_tally::election::Role;
 use saylau_tally::text::Id;
 
-use crate::view::contest::{ballot_order, colour_of, seats_of};
+use crate::view::contest::{self, ballot_order, colour_of, seats_of};
+use crate::view::titles;
 use saylau_record::previous::{Previous, PreviousContest};
 use saylau_record::record::Record;
 use saylau_words::numbers;
@@ -58,15 +59,15 @@ fn of_contest(record: &Record, previous: &Previous, then: &PreviousContest, word
     let constituency = contest.constituencies.first()?;
     let count = record.count_of(&contest.id, &constituency.id)?;
     let result = record.results.iter().find(|result| result.contest == contest.id)?;
-    let outcome = &result.determinations.first()?.outcome;
+    let determination = result.determinations.first()?;
+    let outcome = &determination.outcome;
     let names = Names::of(&record.election, &contest.id, &constituency.id, words).short();
     let cast = count.votes_cast().ok()?;
-    let language = words.language();
     let row = |id: &Id, votes: u64| {
         let before = then.options.iter().find(|option| option.option == *id);
         let seats = seats_of(outcome, id).map(saylau_tally::outcome::ListSeats::taken);
         let share = |votes: u64, seats: Option<u64>, of: u64| {
-            let share = numbers::percent(votes, of, language);
+            let share = contest::share(votes, of, contest::bar(determination), words);
             match seats {
                 Some(seats) => {
                     format!("{share}, {}", words.say("text-seats", &Values::default().number("seats", seats, words)))
@@ -91,6 +92,7 @@ fn of_contest(record: &Record, previous: &Previous, then: &PreviousContest, word
         .into_iter()
         .filter(|index| constituency.options[*index].role != Role::AgainstAll);
     let rows = order.take(SHOWN).map(|index| row(&constituency.options[index].id, count.votes[index])).collect();
-    let title = if previous.contests.len() > 1 { contest.title.get(language).to_owned() } else { String::new() };
+    let title =
+        if previous.contests.len() > 1 { titles::contest(&record.election, contest, words) } else { String::new() };
     Some(SinceContest { title, rows })
 }

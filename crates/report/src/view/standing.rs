@@ -1,22 +1,24 @@
 //! The outcome of a constituency as far as its count allows to speak of one: who leads while stations are missing.
 
 use saylau_tally::count::Count;
-use saylau_tally::election::{Constituency, Role};
-use saylau_tally::outcome::Determination;
+use saylau_tally::election::{Constituency, Contest, Role};
+use saylau_tally::outcome::{Determination, Outcome};
 use saylau_tally::text::Id;
 
-use crate::view::status;
+use crate::view::{rounds, status};
 use saylau_record::record::Record;
 use saylau_words::wording::{self, Names};
 use saylau_words::{Values, Words};
 
 /// The outcome of a constituency in one sentence, or who leads.
-pub(crate) fn outcome(record: &Record, contest: &Id, determination: &Determination, words: &Words) -> String {
+pub(crate) fn outcome(record: &Record, of: &Contest, determination: &Determination, words: &Words) -> String {
+    let contest = &of.id;
     let id = &determination.constituency;
     let names = Names::of(&record.election, contest, id, words);
     match (record.progress_in(contest, id), record.count_of(contest, id)) {
         (None, count) => {
-            let outcome = wording::outcome(determination, &names, words);
+            let outcome = led_to_second(record, of, determination, &names, words)
+                .unwrap_or_else(|| wording::outcome(determination, &names, words));
             // Beside others that are still counted it must be seen that this one is not.
             match count.filter(|_| record.progress(contest).is_some()) {
                 Some(count) => {
@@ -29,11 +31,29 @@ pub(crate) fn outcome(record: &Record, contest: &Id, determination: &Determinati
         }
         (Some(_), None) => words.plain("leads-not-reported"),
         (Some(progress), Some(count)) => {
-            let constituency = record.election.contest(contest).and_then(|contest| contest.constituency(id));
-            let lead = constituency.map(|constituency| lead(constituency, count, words)).unwrap_or_default();
+            let lead = of.constituency(id).map(|constituency| lead(constituency, count, words)).unwrap_or_default();
             format!("{}. {lead}", status::progress(progress, words))
         }
     }
+}
+
+/// What is said of a first round whose second has been held.
+fn led_to_second(
+    record: &Record,
+    first: &Contest,
+    determination: &Determination,
+    names: &Names,
+    words: &Words,
+) -> Option<String> {
+    let Outcome::Runoff { between } = &determination.outcome else { return None };
+    let second = rounds::held_after(record, first, &determination.constituency)?;
+    let values = Values::default().text("options", names.options(between));
+    Some(match rounds::day(record, first, words).zip(rounds::day(record, second, words)) {
+        Some((first, second)) => {
+            words.say("outcome-led-to-runoff-on", &values.text("first", first).text("second", second))
+        }
+        None => words.say("outcome-led-to-runoff", &values),
+    })
 }
 
 /// Those who can win with the most votes so far.

@@ -3,8 +3,8 @@
 use saylau_tally::election::Contest;
 use saylau_tally::finding::Severity;
 
-use crate::view::contest;
 use crate::view::decided::LeftOut;
+use crate::view::{contest, titles};
 use saylau_record::record::Record;
 use saylau_record::state::{Progress, State};
 use saylau_words::wording::{self, Names};
@@ -45,26 +45,30 @@ pub(crate) fn banner(record: &Record, words: &Words) -> Option<String> {
     (!state.is_final()).then(|| label(record, &state, words))
 }
 
-/// Whether all stations are in, as far as anybody says; nothing where some are known to be missing, or a commission decided without them.
-pub(crate) fn stations(record: &Record, words: &Words) -> Option<String> {
-    let contests = &record.election.contests;
+/// Whether some stations are known to be missing, or a commission decided without them.
+fn lacks_stations(record: &Record) -> bool {
     let lacks = |contest: &Contest| record.progress(&contest.id).is_some() || LeftOut::of(record, contest).is_some();
-    if contests.iter().any(lacks) {
-        return None;
-    }
+    record.election.contests.iter().any(lacks)
+}
+
+/// How many stations there are, where that is stated for every contest.
+fn stated(record: &Record) -> Option<u64> {
     let stated = |contest: &Contest| record.expected.iter().find(|expected| expected.contest == contest.id)?.stations;
-    let all: Option<Vec<u64>> = contests.iter().map(stated).collect();
-    let stated = match all.and_then(|all| all.into_iter().max()) {
-        Some(stations) => words.say("expected-all-in", &Values::default().number("stations", stations, words)),
-        None => words.plain("expected-not-stated"),
-    };
-    Some(match &record.election.part {
-        Some(part) => {
-            let part = words.say("expected-part", &Values::default().text("part", part.get(words.language())));
-            format!("{part} {stated}")
-        }
-        None => stated,
-    })
+    record.election.contests.iter().map(stated).collect::<Option<Vec<u64>>>()?.into_iter().max()
+}
+
+/// Whether the count passes for complete only because nobody says how many stations there are.
+pub(crate) fn is_taken_for_complete(record: &Record) -> bool {
+    stated(record).is_none() && !lacks_stations(record)
+}
+
+/// Which stations are counted, and that all of them are in; nothing where that is not known.
+pub(crate) fn stations(record: &Record, words: &Words) -> Option<String> {
+    let part = record.election.part.as_ref();
+    let part = part.map(|part| words.say("expected-part", &Values::default().text("part", part.get(words.language()))));
+    let all_in = stated(record)
+        .map(|stations| words.say("expected-all-in", &Values::default().number("stations", stations, words)));
+    part.into_iter().chain(all_in).reduce(|part, all_in| format!("{part} {all_in}")).filter(|_| !lacks_stations(record))
 }
 
 /// What is open about the result; empty where nothing is.
@@ -82,7 +86,7 @@ pub(crate) fn reasons(record: &Record, words: &Words) -> Vec<String> {
         };
         for determination in result.determinations.iter().filter(counted) {
             let names = Names::of(&record.election, &contest.id, &determination.constituency, words);
-            let place = contest::place(&record.election, contest, &determination.constituency, words);
+            let place = titles::place(&record.election, contest, &determination.constituency, words);
             reasons.push(format!("{place}: {}", wording::outcome(determination, &names, words)));
         }
     }

@@ -11,6 +11,7 @@ use flate2::Crc;
 use flate2::bufread::DeflateDecoder;
 use saylau_tally::finding::ReadAs;
 use saylau_tally::message::{ToMessage, say};
+use saylau_tally::text::is_of_file_manager;
 use zip::{CompressionMethod, ZipArchive};
 
 use super::bounded::Bounded;
@@ -240,7 +241,7 @@ fn is_meant(member: &str, wanted: &Wanted) -> bool {
 /// Whether a member was put in by the program that packed the archive, beside what its user packed.
 fn beside(member: &str) -> bool {
     let file = member.rsplit('/').next().unwrap_or(member);
-    member.starts_with("__MACOSX/") || file == ".DS_Store" || file == "Thumbs.db"
+    member.starts_with("__MACOSX/") || is_of_file_manager(file)
 }
 
 /// The bytes of a member that are still packed.

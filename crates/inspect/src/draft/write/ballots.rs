@@ -9,7 +9,7 @@ use saylau_tally::text::Language;
 
 use super::super::options::{can_be_id, visible};
 use super::super::{Assumed, Draft, DraftChoices, DraftError, DraftKind, contests, place, prepare};
-use super::{LONGEST_NAME, Writer, list, stem, text};
+use super::{LONGEST_NAME, Writer, in_three_languages, list, stem, text};
 use crate::ballots::contests::{Contest, Vote};
 use crate::ballots::heads::Lie;
 use crate::ballots::sources::Source;
@@ -48,12 +48,12 @@ pub(crate) fn of_ballots(found: &Ballots, choices: &DraftChoices, hints: &Hints)
     let mut files = [found.files.clone(), placed.files.clone()].concat();
     let mut writer = Writer { has_ballots: true, ..Writer::default() };
     let above = found.titles.iter().find(|title| title.split_whitespace().count() > 1).map(String::as_str);
-    let by_kind = choices.kind.title().filter(|_| choices.title.is_none());
-    let id = match (choices.date, &by_kind) {
-        (Some(date), Some(_)) => format!("{}-{date}", choices.kind.name()),
+    let by_kind = choices.kind != DraftKind::Custom && choices.title.is_none();
+    let id = match choices.date {
+        Some(date) if by_kind => format!("{}-{date}", choices.kind.name()),
         _ => stem(&files[0].0.to_string_lossy()),
     };
-    writer.opening(&id, by_kind.as_ref().map(in_three_languages), above, choices);
+    writer.opening(&id, above.filter(|_| !by_kind), choices);
     for assumed in &found.assumed {
         writer.check_about("", assumed.why.clone(), assumed.about.clone());
     }
@@ -76,27 +76,21 @@ pub(crate) fn of_ballots(found: &Ballots, choices: &DraftChoices, hints: &Hints)
     }
     found.sources.iter().for_each(|source| writer.source_of_ballots(source, &found.files, choices));
     writer.sources(&others, &of_others, &placed, &checks);
-    Ok(writer.finish(files))
-}
-
-fn in_three_languages(message: &Message) -> String {
-    let [kazakh, russian, english] = Language::ALL.map(|language| text(message.get(language)));
-    if kazakh == english && russian == english {
-        english
-    } else {
-        format!("{{ kk = {kazakh}, ru = {russian}, en = {english} }}")
-    }
+    Ok(writer.finish(files).stating_assumptions())
 }
 
 impl Writer {
-    /// Lists the parties of the candidates, and gives the identifier of each.
+    /// Lists the parties of the candidates and of the lists beside them, and gives the identifier of each.
     fn parties(&mut self, contests: &[Contest]) -> BTreeMap<String, String> {
         let options = || {
             contests.iter().flat_map(|contest| {
                 contest.papers.iter().flat_map(|paper| &paper.options).map(move |one| (contest, one))
             })
         };
-        let names: BTreeSet<&String> = options().filter_map(|(_, one)| one.party.as_ref()).collect();
+        let lists =
+            options().filter(|(contest, one)| contest.vote == Vote::List && one.role.is_none() && contests.len() > 1);
+        let names: BTreeSet<&String> =
+            options().filter_map(|(_, one)| one.party.as_ref()).chain(lists.map(|(_, one)| &one.name)).collect();
         let mut parties = BTreeMap::new();
         for (name, number) in names.into_iter().zip(1..) {
             // A list is that of the party with its identifier.
@@ -132,7 +126,7 @@ impl Writer {
         self.key("id", &text(&contest.id));
         self.key("kind", &text(kind));
         if let Some(title) = contest.title.as_ref().filter(|title| title.get(Language::English) != contest.id) {
-            self.key("title", &in_three_languages(title));
+            self.key("title", &in_three_languages(|language| title.get(language).to_owned()));
         }
         if let Some(first) =
             contest.follows.as_ref().filter(|_| choices.kind != DraftKind::Custom || choices.rule.is_some())
@@ -152,13 +146,7 @@ impl Writer {
             (is_national, "constituencies"),
             (!contest.is_numbered, "no-repeats"),
         ];
-        let assumed: Vec<String> = assumed.iter().filter(|(is, _)| *is).map(|(_, name)| (*name).to_owned()).collect();
-        if !assumed.is_empty() {
-            self.line(&format!(
-                "assumed = {}  # CHECK: the result says so; take out what you have confirmed",
-                list(&assumed)
-            ));
-        }
+        self.assumed_of_contest(assumed.into_iter().filter_map(|(is, name)| is.then_some(name)));
         if choices.kind == DraftKind::Custom {
             let several = found.contests.len() > 1;
             let titles =

@@ -55,7 +55,7 @@ pub(crate) fn by_profile(
     writer.line("");
     let names: Vec<String> = files.iter().map(|(_, name)| text(name)).collect();
     writer.out.push_str(&with_files(profile, &format!("[{}]", names.join(", ")))?);
-    Some(writer.finish(files))
+    Some(writer.finish(files).stating_assumptions())
 }
 
 /// The options of a contest that are nobody.

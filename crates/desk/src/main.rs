@@ -1,0 +1,5 @@
+//! The program `saylau-desk`.
+
+fn main() -> std::process::ExitCode {
+    saylau_desk::program::run()
+}

@@ -1,0 +1,172 @@
+//! A commission as its secretary lists it: a row for each member, with the name, the role and perhaps a key.
+
+use std::fmt::Write as _;
+use std::fs;
+use std::path::Path;
+
+use saylau_sheets::error::{Error, Spot};
+use saylau_tally::commission::{Commission, Role};
+use saylau_tally::message::{Message, ToMessage, say};
+use saylau_tally::public_key::PublicKey;
+
+use crate::InspectOptions;
+use crate::ballots::lists::List;
+use crate::ballots::words;
+use crate::draft::options::visible;
+use crate::draft::{in_three_languages, text};
+
+/// The members of a commission.
+pub struct Members {
+    /// What stands above their table.
+    pub(crate) title: Option<String>,
+    pub(crate) all: Vec<Member>,
+}
+
+pub(crate) struct Member {
+    pub name: String,
+    pub role: Role,
+    /// The line of the public key; empty for one who signs on paper alone.
+    pub key: String,
+}
+
+/// Where the table has what.
+struct Columns {
+    /// A surname may have a column of its own.
+    names: Vec<usize>,
+    role: usize,
+    key: Option<usize>,
+    has_header: bool,
+}
+
+impl Members {
+    /// Reads their table. A key is the line of a `.pub` file, or the name of such a file beside the table.
+    pub fn read(path: &Path) -> Result<Self, Error> {
+        let list = List::read(path, &InspectOptions::default())?;
+        let columns = Columns::of(&list)?;
+        let mut all: Vec<Member> = Vec::new();
+        for (row, line) in list.rows.iter().zip(&list.lines).skip(usize::from(columns.has_header)) {
+            let member = columns.member(row, path, &all).map_err(|(why, help)| {
+                // The cell of the key is not shown: it may hold a private one.
+                let text = columns.name(row);
+                list.wrong(why, help).spot(Spot { line: *line, span: 0..text.len(), text, cell: None })
+            })?;
+            all.push(member);
+        }
+        let (members, keys) = (all.len() as u64, all.iter().filter(|member| !member.key.is_empty()).count() as u64);
+        let must_sign = Commission::majority(members);
+        if (1..must_sign).contains(&keys) {
+            let why = say!("{must_sign} members must sign, and only {keys} of {members} have a key");
+            return Err(list.wrong(why, say!("add the keys of other members, or leave all keys out and sign on paper")));
+        }
+        Ok(Self { title: list.title, all })
+    }
+
+    /// The commission as `election.toml` has it, under this name, else under the title of the table.
+    pub fn toml(&self, name: Option<&str>) -> String {
+        let name = name.or(self.title.as_deref()).map_or_else(|| say!("Election commission"), Message::same);
+        let mut toml =
+            format!("\n[commission]\nname = {}\n", in_three_languages(|language| visible(name.get(language))));
+        for (member, number) in self.all.iter().zip(1_u64..) {
+            let (name, role) = (text(&member.name), member.role.name());
+            let _ =
+                write!(toml, "\n[[commission.member]]\nid = \"member-{number}\"\nname = {name}\nrole = \"{role}\"\n");
+            if !member.key.is_empty() {
+                let _ = writeln!(toml, "key = {}", text(&member.key));
+            }
+        }
+        toml
+    }
+
+    /// The keys as OpenSSH lists those who may sign, and how many members there are.
+    pub fn allowed_signers(&self) -> (String, u64) {
+        let with_keys = self.all.iter().zip(1_u64..).filter(|(member, _)| !member.key.is_empty());
+        let lines: Vec<String> = with_keys.map(|(member, number)| format!("member-{number} {}", member.key)).collect();
+        (lines.join("\n"), self.all.len() as u64)
+    }
+}
+
+impl Columns {
+    fn of(list: &List) -> Result<Self, Error> {
+        let first = &list.rows[0];
+        let with = |at: usize, is: fn(&str) -> bool| list.rows.iter().filter(|row| is(&row[at])).count();
+        let roles = |at: &usize| with(*at, |cell| role(cell).is_some());
+        let help = || {
+            say!(
+                "write a row for each member: the name, the role (chairperson, deputy, secretary or member), and the key if any"
+            )
+        };
+        let role_at = list.columns().filter(|at| roles(at) > 0).max_by_key(roles);
+        let role_at = role_at.ok_or_else(|| list.wrong(say!("no column has the roles of the members"), help()))?;
+        let has_header = role(&first[role_at]).is_none()
+            && first.iter().any(|cell| words::has(cell, "name") || words::has(cell, "role"));
+        let headed = |at: &usize, meaning| has_header && words::has(&first[*at], meaning);
+        let others = || list.columns().filter(|at| *at != role_at);
+        let key = others().find(|at| with(*at, is_key) > 0).or_else(|| others().find(|at| headed(at, "key")));
+        let others = || others().filter(|at| Some(*at) != key);
+        let mut names: Vec<usize> = others().filter(|at| headed(at, "name")).collect();
+        if names.is_empty() {
+            names
+                .extend(others().find(|at| 2 * with(*at, |cell| cell.contains(char::is_alphabetic)) > list.rows.len()));
+        }
+        if names.is_empty() {
+            return Err(list.wrong(say!("no column has the names of the members"), help()));
+        }
+        Ok(Self { names, role: role_at, key, has_header })
+    }
+
+    fn name(&self, row: &[String]) -> String {
+        visible(&self.names.iter().map(|at| row[*at].as_str()).collect::<Vec<_>>().join(" "))
+    }
+
+    /// The member of a row, or what is wrong and what to do.
+    fn member(&self, row: &[String], table: &Path, before: &[Member]) -> Result<Member, (Message, Message)> {
+        let name = self.name(row);
+        if name.is_empty() {
+            return Err((say!("this member has no name"), say!("write the name, or take the row out")));
+        }
+        let written = visible(&row[self.role]);
+        let help = say!("write chairperson, deputy, secretary or member");
+        let role = role(&written).ok_or_else(|| (say!("“{written}” is no role in a commission"), help.clone()))?;
+        if role == Role::Chairperson && before.iter().any(|other| other.role == role) {
+            return Err((say!("a commission has one chairperson, and this is the second"), help));
+        }
+        let Some(cell) = self.key.map(|at| &row[at]).filter(|cell| cell.contains(char::is_alphanumeric)) else {
+            return Ok(Member { name, role, key: String::new() });
+        };
+        let help = say!(
+            "write the line of the member's file `….pub`, or the name of that file; `ssh-keygen -t ed25519` makes one"
+        );
+        let key = public_key(cell, table).map_err(|why| (why, help))?;
+        let holds_it =
+            |other: &&Member| PublicKey::read(&other.key).is_ok_and(|other| other.is_of_the_same_holder(&key));
+        match before.iter().find(holds_it) {
+            Some(other) => {
+                Err((say!("this is also the key of {}", other.name), say!("each member signs with a key of their own")))
+            }
+            None => Ok(Member { name, role, key: key.line() }),
+        }
+    }
+}
+
+/// A deputy chairperson is no chairperson, so the deputy is looked for first.
+fn role(cell: &str) -> Option<Role> {
+    [Role::Deputy, Role::Secretary, Role::Chairperson, Role::Member]
+        .into_iter()
+        .find(|role| words::has(cell, role.name()))
+}
+
+fn is_key(cell: &str) -> bool {
+    ["ssh-", "ecdsa-", "sk-", "-----"].iter().any(|begin| cell.starts_with(begin))
+        || cell.to_lowercase().ends_with(".pub")
+}
+
+fn public_key(cell: &str, table: &Path) -> Result<PublicKey, Message> {
+    let is_line = cell.contains(" AAAA") || cell.starts_with("-----");
+    let file = table.with_file_name("").join(cell);
+    let read = || fs::read_to_string(&file).map_err(|error| say!("cannot read the key {}: {error}", file.display()));
+    let line = if is_line { cell.to_owned() } else { read()? };
+    if line.contains("PRIVATE KEY") {
+        return Err(say!("this is a private key, which belongs to its owner alone"));
+    }
+    PublicKey::read(line.trim()).map_err(|error| error.to_message())
+}

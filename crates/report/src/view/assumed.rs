@@ -1,0 +1,61 @@
+//! What a result rests on that nobody stated or confirmed.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_record::record::{ALWAYS_LISTED, Record};
+use saylau_tally::election::Round;
+use saylau_tally::finding::{Code, Finding, Severity};
+use saylau_tally::text::Id;
+use saylau_words::Words;
+
+use crate::findings_csv;
+use crate::view::{status, titles};
+
+/// Findings that may be many, of which the first few are told beside the assumptions.
+const FIRST_FEW: [Code; 4] =
+    [Code::EmptyTakenForZero, Code::VotesEachAssumed, Code::FirstPreferences, Code::ColumnsUnused];
+
+const FEW: usize = 3;
+
+/// Whether a finding of this code is told in full wherever a result is shown, and needs no place in a list of findings.
+pub(crate) fn is_told(code: &str, severity: Severity) -> bool {
+    severity == Severity::Note && ALWAYS_LISTED.iter().any(|always| always.name() == code)
+}
+
+/// A sentence for each assumption. One that holds of a single contest among several names it.
+pub(crate) fn lines(record: &Record, words: &Words) -> Vec<String> {
+    let election = &record.election;
+    let of_code = |code: Code| {
+        record.findings.listed.iter().map(|listed| &listed.finding).filter(move |finding| finding.code == code)
+    };
+    // The day of a second round stands beside that round, and whether stations are stated shows in a record of any release.
+    let always =
+        ALWAYS_LISTED.into_iter().filter(|code| ![Code::SecondRoundDay, Code::StationsNotStated].contains(code));
+    let findings: Vec<&Finding> =
+        FIRST_FEW.into_iter().flat_map(|code| of_code(code).take(FEW)).chain(always.flat_map(of_code)).collect();
+    let said: Vec<String> =
+        findings.iter().map(|finding| findings_csv::message(finding, Some(election), words)).collect();
+    let mut contests: BTreeMap<&str, BTreeSet<Option<&Id>>> = BTreeMap::new();
+    for (said, finding) in said.iter().zip(&findings) {
+        contests.entry(said).or_default().insert(finding.contest.as_ref());
+    }
+    let several = election.contests.iter().filter(|contest| contest.round == Round::First).count() > 1;
+    let once = said.iter().zip(&findings).filter_map(|(said, finding)| {
+        let alone = contests.remove(said.as_str())?.len() == 1 && several;
+        let contest = finding.contest.as_ref().filter(|_| alone).and_then(|id| election.contest(id));
+        let place = finding.place.as_ref().filter(|_| finding.code == Code::EmptyTakenForZero).map(findings_csv::place);
+        let about = place.or_else(|| Some(titles::contest(election, contest?, words)));
+        Some(about.map_or_else(|| said.clone(), |about| format!("{about}: {said}")))
+    });
+    once.chain(status::is_taken_for_complete(record).then(|| words.plain("expected-not-stated"))).collect()
+}
+
+/// Whether there is nothing to warn of in the figures.
+pub(crate) fn has_no_warnings(record: &Record) -> bool {
+    record.findings.counts.iter().all(|count| count.severity == Severity::Note) && record.findings.rows_set_aside == 0
+}
+
+/// Whether the law leaves a doubt about any outcome.
+pub(crate) fn has_flags(record: &Record) -> bool {
+    record.results.iter().flat_map(|result| &result.determinations).any(|one| !one.flags.is_empty())
+}

@@ -1,0 +1,118 @@
+//! What an election, its contests and its constituencies are called.
+//!
+//! Where nobody gave a title, a record has the identifier in its place. Readers get what is elected instead.
+
+use saylau_tally::election::{Constituency, Contest, ContestKind, Election, Round};
+use saylau_tally::law::Edition;
+use saylau_tally::text::{Id, Language, Text};
+use saylau_words::{Values, Words, wording};
+
+use crate::view::rounds;
+
+fn is_nameless(title: &Text, id: &Id) -> bool {
+    Language::ALL.iter().all(|language| title.get(*language) == id.as_str())
+}
+
+/// A title in all three languages.
+pub(crate) fn in_all_languages(title: impl Fn(&Words) -> String) -> Text {
+    let [kk, ru, en] = Language::ALL.map(|language| Some(title(&Words::of(language))));
+    Text { kk, ru, en }
+}
+
+/// The title of an election.
+pub(crate) fn election(election: &Election, words: &Words) -> String {
+    let kinds = || election.contests.iter().map(|contest| kind_key(election, contest));
+    let first = kinds().next().flatten().filter(|_| is_nameless(&election.title, &election.id));
+    match first.filter(|_| kinds().all(|key| key.is_some())) {
+        None => election.title.get(words.language()).to_owned(),
+        Some(first) if kinds().all(|key| key == Some(first)) => words.plain(first),
+        Some(_) if election.contests.iter().all(is_of_majilis) => words.plain("kind-majilis"),
+        Some(_) => words.plain("kind-several"),
+    }
+}
+
+pub(crate) fn is_of_majilis(contest: &Contest) -> bool {
+    matches!(contest.kind, ContestKind::MajilisList | ContestKind::MajilisConstituency)
+}
+
+/// Whether somebody gave a contest a title.
+pub(crate) fn has_title(contest: &Contest) -> bool {
+    !is_nameless(&contest.title, &contest.id)
+}
+
+/// The title of a contest. An identifier stays only where nothing else tells contests apart, as when they are named by the cells of a file.
+pub(crate) fn contest(election: &Election, contest: &Contest, words: &Words) -> String {
+    let own = || contest.title.get(words.language()).to_owned();
+    if has_title(contest) {
+        return own();
+    }
+    if election.contests.len() == 1 {
+        return self::election(election, words);
+    }
+    let first = rounds::first_of(election, contest);
+    let round = round(election, contest, words);
+    let mut others =
+        election.contests.iter().filter(|other| other.round == Round::First && other.id != first.id).peekable();
+    if others.peek().is_none() {
+        return round.map_or_else(own, |round| wording::capital(&round));
+    }
+    let key = kind_key(election, first).filter(|_| !has_title(first));
+    let name = match key.filter(|key| others.all(|other| kind_key(election, other) != Some(key))) {
+        Some(key) => words.plain(key),
+        None => first.title.get(words.language()).to_owned(),
+    };
+    round.map_or(name.clone(), |round| format!("{name}, {round}"))
+}
+
+/// Which round a contest is; nothing where the election has no other.
+fn round(election: &Election, contest: &Contest, words: &Words) -> Option<String> {
+    match contest.round {
+        Round::First => rounds::second_of(election, contest).map(|_| words.plain("round-first")),
+        Round::Second { .. } => Some(words.plain("round-second")),
+    }
+}
+
+fn kind_key(election: &Election, contest: &Contest) -> Option<&'static str> {
+    Some(match &contest.kind {
+        ContestKind::President => "kind-president",
+        ContestKind::MajilisList if Edition::has_kurultai(election.date) => "kind-kurultai-list",
+        ContestKind::MajilisList => "kind-majilis-list",
+        ContestKind::MajilisConstituency => "kind-majilis-constituency",
+        ContestKind::Senate => "kind-senate",
+        ContestKind::Maslikhat { .. } => "kind-maslikhat",
+        ContestKind::Referendum { .. } => "kind-referendum",
+        ContestKind::Custom(_) => return None,
+    })
+}
+
+/// What a contest decides: by the law, or by its own rule.
+pub(crate) fn kind(election: &Election, contest: &Contest, words: &Words) -> String {
+    match &contest.kind {
+        ContestKind::Custom(rule) => wording::capital(&wording::rule(rule, words)),
+        _ => kind_key(election, contest).map(|key| words.plain(key)).unwrap_or_default(),
+    }
+}
+
+/// The name of a constituency. A bare number would say nothing.
+pub(crate) fn constituency(constituency: &Constituency, words: &Words) -> String {
+    let name = constituency.name.get(words.language());
+    if name.bytes().all(|byte| byte.is_ascii_digit()) {
+        return words.say("constituency-number", &Values::default().text("number", name));
+    }
+    name.to_owned()
+}
+
+/// Where an outcome is: its constituency, with as much of its contest as tells it from others.
+pub(crate) fn place(election: &Election, contest: &Contest, id: &Id, words: &Words) -> String {
+    let first = rounds::first_of(election, contest);
+    let Some(one) = contest.constituency(id).filter(|_| first.constituencies.len() > 1) else {
+        return self::contest(election, contest, words);
+    };
+    let name = constituency(one, words);
+    let has_them_too =
+        |other: &Contest| other.round == Round::First && other.id != first.id && other.constituencies.len() > 1;
+    if election.contests.iter().any(has_them_too) {
+        return format!("{}, {name}", self::contest(election, contest, words));
+    }
+    round(election, contest, words).map_or(name.clone(), |round| format!("{name}, {round}"))
+}

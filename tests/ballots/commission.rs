@@ -1,0 +1,151 @@
+//! A commission that is named by a table, signs, and is checked.
+
+use std::fs;
+
+use super::Desk;
+use crate::program::fixtures;
+
+const PRESIDENT: &str = "president/ballots.csv --kind president --date 1999-01-10 --commission members.csv";
+
+/// Ballots, and the private keys `aigul`, `bolat` and `dana` with their public halves.
+fn desk() -> Desk {
+    let (desk, folder) = (Desk::new(), fixtures().join("oddities/a-commission-of-seven"));
+    desk.said("example president");
+    let toml: toml::Table = fs::read_to_string(folder.join("election.toml")).unwrap().parse().unwrap();
+    for (member, name) in toml["commission"]["member"].as_array().unwrap().iter().zip(["aigul", "bolat", "dana"]) {
+        desk.save(name, fs::read(folder.join("keys").join(member["id"].as_str().unwrap())).unwrap());
+        desk.save(&format!("{name}.pub"), member["key"].as_str().unwrap());
+    }
+    desk
+}
+
+#[test]
+fn the_table_may_have_a_title_any_order_of_columns_and_roles_in_three_languages() {
+    let desk = desk();
+    let key = desk.read("bolat.pub");
+    let tables = [
+        format!(
+            "Избирательная комиссия\n№;Должность;Фамилия;Имя;Ключ\n1;Председатель;Абаева;А.;aigul.pub\n2;Заместитель председателя;Баев;Б.;{key}\n3;член комиссии;Даев;Д.;-\n"
+        ),
+        format!("Абаева А.,төрағасы,aigul.pub\nБаев Б.,төрағаның орынбасары,{key} bolat@laptop\nДаев Д.,мүшесі,\n"),
+    ];
+    for table in tables {
+        desk.save("members.csv", table);
+        let signed = desk.said(&format!("certify {PRESIDENT} --out out --key aigul --key bolat"));
+        for line in [
+            "Certified: signed by 2 of 3",
+            "Абаева А., chairperson: signed",
+            "Баев Б., deputy chairperson: signed",
+            "Даев Д., member: not",
+        ] {
+            assert!(signed.contains(line), "{line}\n{signed}");
+        }
+        desk.said("verify out --commission members.csv --require-signatures");
+        fs::remove_dir_all(desk.path().join("out")).unwrap();
+    }
+    assert!(desk.read("out-election/election.toml").contains("name = \"Избирательная комиссия\""));
+}
+
+#[test]
+fn init_names_the_commission_with_files_and_without() {
+    let desk = desk();
+    desk.save("members.csv", "name,role\nA. Abaeva,chair\nB. Baev,secretary\n");
+    let begun = "--ballot Akhmetov --ballot Berikova --kind president --date 1999-01-10 --commission members.csv";
+    for (line, out) in [(PRESIDENT, "drafted"), (begun, "begun")] {
+        desk.said(&format!("init {line} --commission-name Central --out {out}"));
+        let shown = desk.said(&format!("verify --commission {out}/election.toml"));
+        assert!(
+            shown.starts_with("Central\n  A. Abaeva, chairperson") && shown.contains("B. Baev, secretary"),
+            "{shown}"
+        );
+    }
+}
+
+#[test]
+fn a_mistake_in_the_table_is_named_with_its_line_before_anything_is_written() {
+    let desk = desk();
+    for (rows, said) in [
+        ("A,chair,aigul.pub\nB,janitor,bolat.pub\n", ["members.csv:3", "“janitor” is no role"]),
+        ("A,chair,aigul.pub\n\nB,chair,bolat.pub\n", ["members.csv:4", "one chairperson"]),
+        ("A,chair,aigul.pub\nB,member,aigul.pub\n", ["members.csv:3", "also the key of A"]),
+        ("A,chair,aigul\nB,member,bolat.pub\n", ["members.csv:2", "a private key"]),
+        ("A,chair,aigul.pub\nB,member,lost.pub\n", ["members.csv:3", "cannot read the key lost.pub"]),
+        ("A,chair,aigul.pub\nB,member,\nD,member,\n", ["members.csv", "2 members must sign, and only 1 of 3"]),
+        ("A,,\nB,,\n", ["members.csv", "no column has the roles"]),
+    ] {
+        desk.save("members.csv", format!("name,role,key\n{rows}"));
+        let refused = desk.refused(PRESIDENT, 2);
+        assert!(said.iter().all(|part| refused.contains(part)), "{said:?}\n{refused}");
+        assert!(!desk.path().join("out-election").exists());
+    }
+}
+
+#[test]
+fn too_few_signatures_are_called_too_few() {
+    let desk = desk();
+    desk.save("members.csv", "A,chair,aigul.pub\nB,member,bolat.pub\nD,member,dana.pub\n");
+    desk.said(&format!("certify {PRESIDENT} --out out --key aigul"));
+    let run = desk.run("verify out --commission members.csv --require-signatures", &[]);
+    assert_eq!(run.code, Some(1));
+    assert!(
+        run.stdout.contains("✗ failed: too few members of the commission have signed\n    signatures: expected 2"),
+        "{}",
+        run.stdout
+    );
+    assert!(run.stdout.ends_with("too few members have signed: the result is NOT certified.\n"), "{}", run.stdout);
+    assert!(!run.stdout.contains("true signature"), "{}", run.stdout);
+}
+
+#[test]
+fn what_a_file_manager_leaves_is_named_and_stands_in_nobodys_way() {
+    let desk = desk();
+    desk.save("members.csv", "A,chair,aigul.pub\nB,member,bolat.pub\n");
+    desk.save("files/ballots.csv", desk.read("president/ballots.csv")).save("files/Thumbs.db", [0, 1, 2]);
+    let certify = "certify files --kind president --date 1999-01-10 --commission members.csv --out out";
+    desk.said(certify);
+    desk.save("out/desktop.ini", "[.ShellClassInfo]").save("out-election/.DS_Store", [0]);
+    desk.said(&format!("{certify} --key aigul"));
+    desk.save("out/.DS_Store", [0]).save("out/signatures/._member-1.sig", [0]);
+    let verified = desk.said("verify out --inputs out-election");
+    assert!(
+        verified.starts_with("Left behind by a file manager, and not read: .DS_Store, signatures/._member-1.sig\n"),
+        "{verified}"
+    );
+    desk.said("sign out --key bolat");
+    desk.save("out/._folder/index.html", "Somebody else won.");
+    assert!(
+        desk.run("verify out", &[])
+            .stdout
+            .contains("✗ failed: a file is missing from the folder, or does not belong there")
+    );
+}
+
+#[test]
+#[cfg(unix)]
+fn a_key_with_a_passphrase_signs_with_one_command() {
+    use std::os::unix::fs::PermissionsExt;
+    use std::process::Command;
+
+    let desk = desk();
+    let made = Command::new("ssh-keygen")
+        .args(["-q", "-t", "ed25519", "-N", "open sesame", "-f", "locked"])
+        .current_dir(desk.path())
+        .status();
+    if made.is_err() {
+        return eprintln!("NOT TESTED: there is no ssh-keygen on this machine");
+    }
+    desk.save("members.csv", "A,chair,locked.pub\n");
+    desk.said(&format!("certify {PRESIDENT} --out out"));
+    for (typed, code) in [("wrong", 2), ("open sesame", 0)] {
+        let asks = desk.save("asks", format!("#!/bin/sh\necho {typed}\n")).path().join("asks");
+        fs::set_permissions(&asks, fs::Permissions::from_mode(0o700)).unwrap();
+        let mut sign = Command::new(env!("CARGO_BIN_EXE_saylau"));
+        sign.args(["sign", "out", "--key", "locked"])
+            .current_dir(desk.path())
+            .env("SSH_ASKPASS", asks)
+            .env("SSH_ASKPASS_REQUIRE", "force");
+        assert_eq!(sign.output().unwrap().status.code(), Some(code), "{typed}");
+        assert_eq!(desk.path().join("out/signatures").exists(), code == 0);
+    }
+    desk.said("verify out --commission members.csv --require-signatures");
+}

@@ -1,0 +1,183 @@
+//! What the terminal, the page and the protocol say of each kind of election.
+
+use super::{Desk, numbered};
+
+impl Desk {
+    /// Certifies files, and gives the result as the terminal, the English page and the protocol show it.
+    fn shown(&self, line: &str) -> [String; 3] {
+        let terminal = self.said(&format!("certify {line} --out out"));
+        self.said("protocol out --lang en --out protocol.html");
+        let page = self.read("out/report.html");
+        let english = page.split("<article id=\"en\"").nth(1).unwrap().split("</article>").next().unwrap();
+        [terminal, english.to_owned(), self.read("protocol.html").split("<body>").nth(1).unwrap().to_owned()]
+    }
+}
+
+#[track_caller]
+fn in_this_order(text: &str, parts: &[&str]) {
+    parts.iter().fold(text, |rest, part| {
+        rest.split_once(part).unwrap_or_else(|| panic!("`{part}` is not in its place in\n{text}")).1
+    });
+}
+
+#[test]
+fn the_deciding_round_comes_first_and_the_first_says_what_it_led_to() {
+    let desk = Desk::new();
+    desk.said("example president");
+    let rounds = "--second-round president/second.csv --second-date 1999-01-24";
+    for text in desk.shown(&format!("president/ballots.csv --kind president --date 1999-01-10 {rounds}")) {
+        let led = "The first round, on 10 January 1999, led to a second on 24 January 1999: Akhmetov, Berikova.";
+        in_this_order(
+            &text,
+            &["Election of the President", "Berikova is elected President.", "Second round", "First round", led],
+        );
+        assert!(!text.contains("Nobody is elected yet"), "{text}");
+    }
+    in_this_order(
+        &desk.read("protocol.html"),
+        &["Office: President of the Republic of Kazakhstan", "Constituency: the whole Republic"],
+    );
+}
+
+/// In every third of 67 constituencies nobody has more than half of the 10 ballots; in each, 8 are for one list and 2 for another.
+fn majilis(desk: &Desk) {
+    let ballot = |at: usize| {
+        let (number, first) = (at / 10 + 1, if (at / 10 + 1).is_multiple_of(3) { 5 } else { 6 });
+        let name = ["Abenov", "Bekova", "Kim"][usize::from(at % 10 >= first) + usize::from(at % 10 == 9)];
+        let initials = [number / 26, number % 26].map(|letter| char::from(b'A' + u8::try_from(letter).unwrap()));
+        format!(
+            "{number},{name} {}.{}.,{}",
+            initials[0],
+            initials[1],
+            if (at + number).is_multiple_of(5) { "Steppe" } else { "Unity" }
+        )
+    };
+    let rows: Vec<String> = (0..670).map(ballot).collect();
+    let rows: Vec<(&str, usize)> = rows.iter().map(|row| (row.as_str(), 1)).collect();
+    desk.save("ballots.csv", numbered("ballot,constituency,candidate,party list", &rows));
+}
+
+#[test]
+fn the_majilis_is_told_in_seats_then_lists_then_constituencies_with_those_that_wait_apart() {
+    let desk = Desk::new();
+    majilis(&desk);
+    // 45 constituencies elect; the lists have 536 and 134 votes, so 8 and 2 seats.
+    let [terminal, page, protocol] = desk.shown("ballots.csv --kind majilis --date 1999-10-10");
+    for text in [&terminal, &page, &protocol] {
+        in_this_order(
+            text,
+            &["55 of the 77 seats are filled.", "Unity", "Steppe", "Party not stated", "Party lists", "Constituencies"],
+        );
+        assert!(!text.contains("68 contests"), "{text}");
+    }
+    in_this_order(
+        &terminal,
+        &["Unity: 8", "Steppe: 2", "Party not stated: 45", "Not filled yet: 22", "second round: 3, 6, 9,"],
+    );
+    in_this_order(&page, &["Constituency 67</small>", "Waiting for a second round: 22</h3>", "Constituency 3</small>"]);
+    in_this_order(
+        &protocol,
+        &["Constituency 67</h2>", "Kim C.P.", "Waiting for a second round</h2>", "Constituency 66</h2>", "Kim C.O."],
+    );
+}
+
+#[test]
+fn nobody_looks_elected_in_a_region_without_a_quorum() {
+    let desk = Desk::new();
+    desk.said("example senate");
+    let [terminal, page, protocol] =
+        desk.shown("senate/ballots.csv --kind senate --date 1999-09-17 --voters senate/electors.csv");
+    for text in [&terminal, &page, &protocol] {
+        in_this_order(
+            text,
+            &[
+                "of 3 regions.",
+                "Akmola",
+                "of 150 electors voted, 76 needed",
+                "No quorum: 100 of 200 electors voted, 101 needed.",
+            ],
+        );
+    }
+    let region = page.split("data-constituency=\"Aktobe\"").nth(1).unwrap().split("</table>").next().unwrap();
+    let (row, opened) = region.split_once("</summary>").unwrap();
+    assert!(!row.contains('%') && !opened.contains("class=\"won\"") && !opened.contains("class=\"dot"), "{region}");
+}
+
+#[test]
+fn a_referendum_has_its_turnout_before_its_answers_and_no_share_is_rounded_onto_a_threshold() {
+    let desk = Desk::new();
+    desk.save("ballots.csv", numbered("ballot,answer", &[("yes", 5_001), ("no", 5_000)]));
+    for text in desk.shown("ballots.csv --kind referendum --date 2004-09-19 --voters 20001") {
+        in_this_order(
+            &text,
+            &["The decision is adopted.", "10,001 of 20,001 voters took part, 10,001 needed.", "50.005%"],
+        );
+    }
+    let void = desk.said("tally ballots.csv --kind referendum --date 2004-09-19 --voters 20003");
+    in_this_order(&void, &["No quorum", "Turnout 49.998%. 10,001 of 20,003 voters took part, 10,002 needed."]);
+}
+
+#[test]
+fn a_list_with_just_the_votes_it_needs_has_none_to_spare_and_one_a_vote_short_is_below() {
+    let desk = Desk::new();
+    desk.save("akmola.csv", "station,Otan,Asar,Auyl\n1,43000,3500,3499\n2,43001,3500,3500\n");
+    for text in desk.shown("akmola.csv --kind majilis-list --date 2004-09-19") {
+        in_this_order(&text, &["Election of the Majilis by party lists", "7.00%", "6.999%"]);
+        assert!(!text.contains(" 0 votes") && !text.contains(">akmola<") && !text.contains(">contest<"), "{text}");
+    }
+}
+
+#[test]
+fn a_title_that_is_only_an_identifier_gives_way_to_what_is_elected() {
+    let desk = Desk::new();
+    desk.save("votes.csv", "station,Akhmetov,Berikova\n1,60,40\n2,50,45\n");
+    desk.said("init votes.csv --kind president --date 2005-12-04 --id akmola --title akmola --out election");
+    assert!(desk.said("certify election --out out").starts_with("Election of the President, 4 December 2005\n"));
+    assert!(
+        desk.said("tally votes.csv --rule plurality --seats 1 --date 2024-06-09")
+            .starts_with("Election, 9 June 2024\n")
+    );
+}
+
+#[test]
+fn what_was_assumed_stands_in_the_result_until_it_is_taken_out() {
+    let desk = Desk::new();
+    desk.save("votes.csv", "Polling place,Ann Alder,Ben Birch\nTown hall,,950\nSchool,1240,1130\nLibrary,1402,777\n");
+    let said = ["The cell for Ann Alder is empty", "Each row is a place", "taken to be complete"];
+    for text in desk.shown("votes.csv --rule plurality --seats 1 --date 2024-06-09") {
+        in_this_order(&text, &said);
+        assert!(!text.contains("No problems found") && !text.contains("Nothing was found"), "{text}");
+    }
+    let findings = desk.read("out/findings.csv");
+    in_this_order(&findings, &["empty-taken-for-zero,warning,no,votes.csv,2,", said[0], said[1], said[2]]);
+    assert!(desk.read("out/report.html").contains("Каждая строка"));
+
+    let toml = desk.read("out-election/election.toml");
+    desk.save("out-election/election.toml", format!("stations = 3\n{}", toml.split("[[assumption]]").next().unwrap()));
+    desk.save("out-election/votes.csv", desk.read("votes.csv").replace(",,", ",0,"));
+    assert!(desk.said("certify out-election --out checked").contains("No problems found"));
+}
+
+#[test]
+fn a_hundred_warnings_hide_neither_an_assumption_nor_the_day_of_the_second_round() {
+    let desk = Desk::new();
+    let round = |names: [&str; 3]| {
+        let rows: Vec<String> = (0..150).map(|station| format!("{station},{}", names[station % 3])).collect();
+        numbered(
+            "ballot,station,choice",
+            &rows
+                .iter()
+                .zip([2, 2, 1].into_iter().cycle())
+                .map(|(row, times)| (row.as_str(), times))
+                .collect::<Vec<_>>(),
+        )
+    };
+    desk.save("first.csv", round(["Akhmetov", "Berikova", "Valiev"]))
+        .save("second.csv", round(["Akhmetov", "Berikova", "Berikova"]));
+    let line = "first.csv --kind president --date 1999-01-10 --second-round second.csv --second-date 1999-01-24";
+    for text in desk.shown(&format!("{line} --column station=station --column choice=choice")) {
+        in_this_order(&text, &["led to a second on 24 January 1999", "The ballot paper is assumed"]);
+    }
+    assert!(desk.read("out/findings.csv").lines().count() > 300);
+    desk.said("verify out --inputs out-election");
+}
