@@ -68,6 +68,17 @@ fn every_dependency_is_explained_and_every_explained_one_is_used() {
     assert_eq!(used, explained);
 }
 
+/// `cargo install` knows no dev-dependencies, so it fails on a feature that names one while every other build passes.
+#[test]
+fn the_features_of_the_program_name_only_what_an_install_builds() {
+    let manifest = settings("Cargo.toml");
+    let features = manifest["features"].as_table().expect("the features are a table");
+    let enabled = features.values().filter_map(toml::Value::as_array).flatten().filter_map(toml::Value::as_str);
+    for (dependency, _) in enabled.filter_map(|feature| feature.split_once('/')) {
+        assert!(manifest["dependencies"].get(dependency).is_some(), "{dependency} is not among the dependencies");
+    }
+}
+
 #[test]
 fn no_crate_takes_a_dependency_past_the_list_of_the_workspace() {
     for member in crates().iter().map(|name| format!("crates/{name}")).chain([".".to_owned()]) {
