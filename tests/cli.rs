@@ -141,10 +141,10 @@ fn a_folder_that_nobody_names_is_a_new_one() {
     fs::create_dir(scratch.path().join("files")).unwrap();
     fs::write(scratch.path().join("files/town.csv"), "Ward,Ann,Bob\nNorth,412,391\nSouth,305,340\n").unwrap();
     let rule = "--rule plurality --seats 1 --date 2024-06-09 --lang en";
-    assert!(run(&format!("init files/town.csv {rule}")).starts_with("files/town/election.toml written."));
+    assert!(run(&format!("init files/town.csv {rule}")).contains("\nfiles/town/election.toml written."));
     let again = run(&format!("init files/town.csv {rule}"));
     assert!(again.contains("saylau certify files/town-2 --out files/town-2-result"), "{again}");
-    assert!(run(&format!("init files/town {rule}")).starts_with("files/town-election/election.toml written."));
+    assert!(run(&format!("init files/town {rule}")).contains("\nfiles/town-election/election.toml written."));
     assert!(run("init --ballot Ann --ballot Bob --date 2026-12-20 --lang en").starts_with("election/election.toml"));
     run("certify files/town -o result");
     assert!(run("export result").starts_with("result-export/ballots.csv\n"));

@@ -192,7 +192,7 @@ fn constituencies_with_people_of_their_own_are_decided_from_the_file_itself() {
 fn what_is_assumed_is_said_in_words() {
     let table = "Ward;Ann;Ben;Write-in\nNorth;1.100;20;3\nSouth;30;40;1\n";
     let run = tally(table, &["--date=2024-06-09", "--rule=majority"]);
-    says(&run, &["1.234 is read as 1234", "The places are in “Ward”", "more than half of the votes"]);
+    says(&run, &["1.234 is read as 1234", "added up over “Ward”", "more than half of the votes"]);
     assert!(!run.stderr.contains(" = "), "{}", run.stderr);
     says(&tally(table, &["--rule=first-past-the-post"]), &["plurality: the most votes win"]);
     let by_law = tally(table, &["--date=2022-11-20", "--kind=president"]);
@@ -349,7 +349,7 @@ fn a_column_of_texts_that_is_said_to_hold_votes_is_refused_with_its_line() {
 #[test]
 fn districts_that_are_added_up_can_be_counted_apart() {
     let text = "District,Red votes,Blue votes\nA,510,402\nB,200,311\nC,330,350\n";
-    says(&tally(text, &[]), &["--column \"constituency=District\"", "23 votes ahead"]);
+    says(&tally(text, &[]), &["--column contest=District", "23 votes ahead"]);
     says(&tally(text, &["--column=constituency=District"]), &["Red votes is 108 votes ahead"]);
 }
 

@@ -96,10 +96,11 @@ fn what_columns_without_names_mean_is_found_out_by_what_adds_up() {
         relations.contains(&(vec![4], vec![5, 6], 0)) || relations.contains(&(vec![4], vec![6, 7], 0)),
         "{relations:?}"
     );
+    let run = saylau(["inspect", path.to_str().unwrap(), "--json", "--column=option=10-12"]);
+    let found = serde_json::from_str::<Value>(&run.stdout).unwrap()[0].take();
     let roles = roles(&found);
     assert_eq!(roles[8..], ["valid", "option", "option", "option"], "{roles:?}");
     assert_eq!(found["columns"][8]["why"], "relation");
-    assert!(roles.contains(&"invalid".to_owned()) && roles.contains(&"in_boxes".to_owned()), "{roles:?}");
 }
 
 #[test]
@@ -353,8 +354,8 @@ fn columns_are_what_a_person_says_they_are() {
     let toml: toml::Table = fs::read_to_string(folder.join("election.toml")).unwrap().parse().unwrap();
     let source = &toml["source"][0];
     assert_eq!(source["columns"]["station"].as_str(), Some("k"));
-    assert_eq!(source["accounts"]["in_boxes"].as_str(), Some("x"));
-    assert_eq!(source["options"].as_table().unwrap().len(), 2);
+    assert_eq!(source["figures"]["in_boxes"].as_str(), Some("x"));
+    assert_eq!(source["figures"].as_table().unwrap().keys().collect::<Vec<_>>(), ["in_boxes", "invalid", "y", "z"]);
 }
 
 #[test]

@@ -21,6 +21,7 @@ mod law_cases;
 mod levels;
 #[cfg(unix)]
 mod manual;
+mod one_way;
 mod program;
 mod publishers;
 mod released;

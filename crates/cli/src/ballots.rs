@@ -1,4 +1,4 @@
-//! What `tally`, `init` and `certify` share about files of ballots: the options for them, and how their reading is shown.
+//! What `tally`, `init` and `certify` share about files of ballots: the options for them, and how their ballot papers are shown.
 
 use std::fmt::Write;
 use std::path::PathBuf;
@@ -74,14 +74,9 @@ pub(crate) fn has_every_day(plan: &Plan) -> Result<(), Failure> {
     Ok(())
 }
 
-/// The role of every column.
-pub(crate) fn reading(plan: &Plan, language: Language) -> Vec<String> {
-    plan.reading.iter().map(|line| visible(line.get(language)).into_owned()).collect()
-}
-
 /// The ballot papers with their votes, a line each.
-pub(crate) fn papers(plan: &Plan, loaded: &Loaded, language: Language) -> Vec<String> {
-    let heading = if plan.is_closed {
+pub(crate) fn papers(is_closed: bool, loaded: &Loaded, language: Language) -> Vec<String> {
+    let heading = if is_closed {
         say!("The ballot paper:")
     } else {
         say!("The ballot paper, as found on the ballots; --candidates FILE gives the printed one:")

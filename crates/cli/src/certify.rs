@@ -7,19 +7,19 @@ use std::path::{Path, PathBuf};
 use clap::ValueEnum;
 use saylau_ballots::Scanner;
 use saylau_ingest::grouped::Digests;
-use saylau_inspect::{Draft, DraftKind};
+use saylau_inspect::{Draft, DraftKind, Purpose};
 use saylau_record::certification::Certification;
 use saylau_record::disclosure::Disclosed;
 use saylau_record::state::State;
 use saylau_report::{Documents, SignWith, ToSign, render_protocol_command, render_signed, render_signed_text};
 use saylau_tally::message::say;
 use saylau_tally::text::visible;
-use saylau_words::Phrases;
 
 use crate::arguments::{Lang, nameless, result_beside};
+use crate::ballots::has_every_day;
 use crate::commission::Commission;
 use crate::decided::{Decided, edition_named};
-use crate::drafting::{Drafted, Drafting, is_complete, to_check};
+use crate::drafting::{Drafting, Wish, is_complete, notes, shown, to_check};
 use crate::election_folder::{self, Large};
 use crate::exit::{Exit, Failure, said, told};
 use crate::messages::{MessageFormat, say_findings, say_refusal};
@@ -160,29 +160,29 @@ impl Election {
             .into());
         }
         drafting.lacks()?;
-        let Drafted { mut draft, shown, said, loaded } =
-            drafting.draft(files, &commission.toml()?, scanner, Digests::Wanted, arguments.lang)?;
+        let commission = &commission.toml()?;
+        let mut plan =
+            drafting.plan(files, Wish { purpose: Purpose::Result, digests: Digests::Wanted, scanner, commission })?;
+        has_every_day(&plan)?;
+        let are_ballots = plan.is_closed.is_some();
         let has_quorum = matches!(drafting.by.kind, DraftKind::Senate | DraftKind::Referendum);
-        if has_quorum && loaded.is_some() && drafting.ballots.hints().voters.is_none() && !arguments.provisional {
+        if has_quorum && are_ballots && drafting.ballots.hints().voters.is_none() && !arguments.provisional {
             return Err(say!("the quorum depends on how many may vote; add --voters with their number, or with a table of regions and their voters").into());
         }
-        is_complete(&draft, language)?;
+        is_complete(&plan.draft, language)?;
         let out = arguments.out.clone().unwrap_or_else(|| result_beside(&without_endings(&files[0])));
-        let (folder, is_there) = folder_beside(&out, &draft)?;
+        let (folder, is_there) = folder_beside(&out, &plan.draft)?;
         if !is_there {
-            election_folder::write(&mut draft, &folder, Large::Linked)?;
+            election_folder::write(&mut plan.draft, &folder, Large::Linked)?;
         }
         if format == MessageFormat::Text && !quiet() {
-            let copy = draft.copy.iter().map(|(file, _)| Phrases::of(language).say("init-copy", &[("file", file)]));
             let written = say!("The election and its files are in {}.", folder.display()).get(language).to_owned();
-            let lines: Vec<String> = shown.into_iter().chain(copy).chain(said).chain([written]).collect();
+            let lines: Vec<String> = [shown(&plan, language), notes(&plan, language), vec![written]].concat();
             writeln!(io::stderr(), "{}\n", lines.iter().map(|line| visible(line)).collect::<Vec<_>>().join("\n"))?;
         }
-        let origin = Origin::Files { are_ballots: loaded.is_some(), to_check: to_check(&draft, language) };
-        let decided = match loaded {
-            Some(loaded) => Decided::of_loaded(&folder, loaded, edition, language),
-            None => Decided::of_folder(&folder, edition, scanner, language),
-        };
+        let origin = Origin::Files { are_ballots, to_check: to_check(&plan.draft, language) };
+        let decided =
+            plan.count.map_err(Failure::from).and_then(|loaded| Decided::of_loaded(&folder, loaded, edition, language));
         Ok(Self { decided: decided.map_err(|failure| failure.in_folder(&folder))?, folder, out, origin })
     }
 }

@@ -5,23 +5,24 @@ use std::path::PathBuf;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use jiff::civil::Date;
 use saylau_ballots::Scanner;
+use saylau_ingest::Options;
 use saylau_ingest::grouped::Digests;
-use saylau_ingest::{Loaded, Options};
-use saylau_inspect::{Draft, DraftChoices, DraftKind, DraftRule, Open, Planned, planned_draft};
+use saylau_inspect::{
+    Draft, DraftChoices, DraftError, DraftKind, DraftRule, Open, Plan, Purpose, Request, TallyError, plan,
+};
 use saylau_report::finding_messages;
-use saylau_tally::finding::Code;
-use saylau_tally::message::say;
-use saylau_tally::text::Language;
+use saylau_tally::finding::{Code, Finding, Severity};
+use saylau_tally::message::{ToMessage, say};
+use saylau_tally::text::{Language, visible};
 use saylau_words::Phrases;
 
-use crate::arguments::{Lang, day, number};
-use crate::ballots::{Ballots, has_every_day, papers, reading};
+use crate::arguments::{day, number};
+use crate::ballots::{Ballots, papers};
 use crate::exit::Failure;
 use crate::inspect::{Opening, Told};
 use crate::limits::max_bytes;
-use crate::profile::described;
+use crate::profile;
 use crate::progress::Progress;
-use crate::tally::uncounted;
 
 /// What a person says of an election and its files.
 #[derive(Clone, Debug, clap::Args)]
@@ -51,16 +52,14 @@ pub(crate) struct Drafting {
     pub(crate) ballots: Ballots,
 }
 
-/// An election as it was drafted.
-#[derive(Default)]
-pub(crate) struct Drafted {
-    pub draft: Draft,
-    /// How ballots are read, and what they hold.
-    pub shown: Vec<String>,
-    /// What is said besides, such as of columns that nobody counts.
-    pub said: Vec<String>,
-    /// The count of ballots, which need not be read again.
-    pub loaded: Option<Loaded>,
+/// What a command wants of files.
+#[derive(Clone, Copy)]
+pub(crate) struct Wish<'a> {
+    pub purpose: Purpose,
+    pub digests: Digests,
+    pub scanner: Scanner,
+    /// The lines of the commission, for the end of `election.toml`.
+    pub commission: &'a str,
 }
 
 /// By which law or rule somebody is elected.
@@ -162,65 +161,59 @@ impl Drafting {
             || self.ballots.is_said()
     }
 
-    /// Drafts the election of some files, with the lines of its `commission` at the end. Ballots are read once for that, and counted with it.
-    pub(crate) fn draft(
+    /// Reads some files, drafts their election and counts it.
+    pub(crate) fn plan(
         &self,
         files: &[PathBuf],
-        commission: &str,
-        scanner: Scanner,
-        digests: Digests,
-        lang: Lang,
-    ) -> Result<Drafted, Failure> {
+        Wish { purpose, digests, scanner, commission }: Wish,
+    ) -> Result<Plan, Failure> {
         let progress = Progress::of_files(&self.ballots.with_second_round(files));
         let advance = |bytes| progress.advance(bytes);
         let options = Options { progress: Some(&advance), scanner, max_bytes: max_bytes(), ..Options::default() };
-        if let Some((mut draft, said)) = self.by_profile(files, &options, lang)? {
-            draft.toml.push_str(commission);
-            return Ok(Drafted { draft, said, ..Drafted::default() });
-        }
-        let planned =
-            planned_draft(files, &self.opening.look(), &self.choices(), &self.ballots.hints(), &options, digests);
-        match planned.map_err(|error| uncounted(files, error))? {
-            Planned::Ballots(mut plan) => {
-                plan.draft.toml.push_str(commission);
-                has_every_day(&plan)?;
-                let loaded = plan.count(&options)?;
-                let shown = [reading(&plan, lang.into()), papers(&plan, &loaded, lang.into())].concat();
-                Ok(Drafted { draft: plan.draft, shown, said: Vec::new(), loaded: Some(loaded) })
-            }
-            Planned::Other((mut draft, loaded)) => {
-                draft.toml.push_str(commission);
-                let mut findings = loaded.map(|loaded| loaded.findings).unwrap_or_default();
-                findings.retain(|finding| finding.code == Code::ColumnsMayBeVotes);
-                let said = finding_messages(&findings, &[], None, lang.into()).into_iter().map(|one| one.message);
-                Ok(Drafted { draft, said: said.collect(), ..Drafted::default() })
-            }
-        }
+        let is_told = self.tells_columns() || (self.told.votes_each.is_some() && purpose == Purpose::Sums);
+        let (hints, profile) = (&self.ballots.hints(), &profile::chosen(self.profile.as_deref(), is_told)?);
+        let request = Request::new(files, &self.opening.look(), &self.choices(), &options);
+        plan(&Request { hints, profile, purpose, digests, commission, ..request })
+            .map_err(|error| uncounted(files, error))
     }
+}
 
-    /// The draft of files that a profile describes, and what is said of it where nobody named the profile.
-    fn by_profile(
-        &self,
-        files: &[PathBuf],
-        options: &Options,
-        lang: Lang,
-    ) -> Result<Option<(Draft, Vec<String>)>, Failure> {
-        let is_told = self.tells_columns() || self.by.kind == DraftKind::Majilis;
-        let Some((profile, loaded)) = described(self.profile.as_deref(), is_told, files, options)? else {
-            return Ok(None);
-        };
-        match profile.draft(files, &loaded, &self.choices()) {
-            Some(draft) if self.profile.is_some() => Ok(Some((draft, Vec::new()))),
-            Some(draft) => {
-                let said = Phrases::of(lang.into()).say("init-profile", &[("profile", profile.name())]);
-                Ok(Some((draft, vec![said])))
-            }
-            None if self.profile.is_some() => {
-                Err(say!("no profile says which answer of a question means yes; leave out --profile").into())
-            }
-            None => Ok(None),
+/// Why files were not counted.
+pub(crate) fn uncounted(files: &[PathBuf], error: TallyError) -> Failure {
+    match error {
+        TallyError::File(error) => Failure::from(*error),
+        TallyError::Draft(error @ DraftError::NothingToCount) if files.len() == 1 => {
+            say!("{}: {}", files[0].display(), error.to_message()).into()
         }
+        TallyError::Draft(error) => error.into(),
     }
+}
+
+/// How files are read, a line each.
+pub(crate) fn reading(plan: &Plan, language: Language) -> Vec<String> {
+    plan.reading.iter().map(|line| visible(line.get(language)).into_owned()).collect()
+}
+
+/// The same, and the ballot papers that were found on ballots.
+pub(crate) fn shown(plan: &Plan, language: Language) -> Vec<String> {
+    let papers =
+        plan.is_closed.zip(plan.count.as_ref().ok()).map(|(is_closed, loaded)| papers(is_closed, loaded, language));
+    [reading(plan, language), papers.unwrap_or_default()].concat()
+}
+
+/// What is said of an election that is written: that it counts a copy, by which profile, which columns nobody counts, and what a sheet hides.
+pub(crate) fn notes(plan: &Plan, language: Language) -> Vec<String> {
+    let phrases = Phrases::of(language);
+    let copy = plan.draft.copy.iter().map(|(file, _)| phrases.say("init-copy", &[("file", file)]));
+    let profile = plan.profile.iter().map(|name| phrases.say("init-profile", &[("profile", name)]));
+    let is_told = |finding: &Finding| {
+        finding.code == Code::ColumnsMayBeVotes
+            || (finding.code == Code::ReadingAssumed && finding.severity == Severity::Warning)
+    };
+    let findings = plan.count.iter().flat_map(|loaded| &loaded.findings);
+    let unused: Vec<_> = findings.filter(|finding| is_told(finding)).cloned().collect();
+    let unused = finding_messages(&unused, &[], None, language).into_iter().map(|one| one.message);
+    copy.chain(profile).chain(unused).collect()
 }
 
 /// Refuses a draft in which a person has to fill something in.

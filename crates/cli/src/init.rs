@@ -8,15 +8,16 @@ use std::path::{Path, PathBuf};
 use jiff::civil::Date;
 use saylau_ballots::Scanner;
 use saylau_ingest::grouped::Digests;
-use saylau_inspect::{Assumed, Beginning, Draft, DraftKind, DraftRule, NewContest, NewOption};
+use saylau_inspect::{Assumed, Beginning, Draft, DraftKind, DraftRule, NewContest, NewOption, Purpose};
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::{Language, visible};
 use saylau_words::Phrases;
 use serde_json::json;
 
 use crate::arguments::{Lang, certify_command, new_beside};
+use crate::ballots::has_every_day;
 use crate::commission::Commission;
-use crate::drafting::{Drafted, Drafting, to_check};
+use crate::drafting::{Drafting, Wish, notes, shown, to_check};
 use crate::election_folder::{self, Large, make};
 use crate::exit::{Exit, Failure, told_as};
 
@@ -81,10 +82,13 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     if let Some(date) = arguments.drafting.date.filter(|_| arguments.files.is_empty()) {
         return begin(arguments, out, date, &commission);
     }
-    let Drafted { mut draft, said, shown, .. } =
-        arguments.drafting.draft(&arguments.files, &commission, Scanner::Fastest, Digests::Unseen, arguments.lang)?;
-    let written = election_folder::write(&mut draft, out, Large::Copied)?;
-    Begun { draft, shown, said, written }.told(arguments, out)
+    let wish =
+        Wish { purpose: Purpose::Draft, digests: Digests::Unseen, scanner: Scanner::Fastest, commission: &commission };
+    let mut plan = arguments.drafting.plan(&arguments.files, wish)?;
+    has_every_day(&plan)?;
+    let written = election_folder::write(&mut plan.draft, out, Large::Copied)?;
+    let (shown, said) = (shown(&plan, arguments.lang.into()), notes(&plan, arguments.lang.into()));
+    Begun { draft: plan.draft, shown, said, written }.told(arguments, out)
 }
 
 /// Where an election goes that nobody named a folder for: `town.csv` into `town`.
@@ -101,7 +105,7 @@ fn new_folder(files: &[PathBuf]) -> Result<PathBuf, Failure> {
 struct Begun {
     /// The draft of its `election.toml`.
     draft: Draft,
-    /// How ballots are read, and what they hold.
+    /// How the files are read.
     shown: Vec<String>,
     /// What is said besides, such as of columns that nobody counts.
     said: Vec<String>,
@@ -113,8 +117,6 @@ impl Begun {
     fn told(&self, arguments: &Arguments, out: &Path) -> Result<Exit, Failure> {
         let Self { draft, shown, said, written } = self;
         let language = arguments.lang.into();
-        let copy = draft.copy.iter().map(|(file, _)| Phrases::of(language).say("init-copy", &[("file", file)]));
-        let said: &Vec<String> = &copy.chain(said.iter().cloned()).collect();
         let object = || {
             let assumed = |one: &Assumed| json!({ "why": one.why.get(language), "about": one.about });
             json!({

@@ -3,17 +3,21 @@
 use std::io::{self, Write};
 use std::path::PathBuf;
 
+use saylau_ingest::Options;
 use saylau_inspect::{
     BYTES, Column, ColumnType, Compared, DraftChoices, FileRead, Form, InspectOptions, Inspected, OddRows, Relation,
-    Role, draft, inspect,
+    Request, Role, View, view,
 };
-use saylau_tally::text::visible;
+use saylau_tally::message::ToMessage;
+use saylau_tally::text::{Language, visible};
 use saylau_words::Phrases;
 use serde_json::{Value, json};
 
 use crate::arguments::{Lang, number};
+use crate::drafting::reading;
 use crate::exit::{Exit, Failure};
 use crate::limits::max_bytes;
+use crate::profile;
 use crate::progress::Progress;
 
 const EXAMPLE: &str = "\
@@ -22,8 +26,8 @@ Example:
   saylau inspect downloads --lang ru
   zcat ballots.csv.gz | saylau inspect - --json
 
-Files with the same columns are read together. Nothing is counted: what a column seems to mean is a proposal. At the end stands a draft of an \
-election.toml; `saylau init` writes one into a folder.";
+Files with the same columns are read together. Below what each column holds stands the reading by which `saylau tally` counts them, or its question. \
+At the end stands a draft of an election.toml; `saylau init` writes one into a folder.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
@@ -38,7 +42,15 @@ pub(crate) struct Arguments {
     #[arg(long, value_name = "BYTES", default_value_t = BYTES, value_parser = clap::value_parser!(u64).range(1..))]
     bytes: u64,
     #[command(flatten)]
+    told: Told,
+    #[command(flatten)]
     opening: Opening,
+    /// How the files are described: a publisher's name, a file of `[[source]]` tables as in election.toml, or `none`
+    #[arg(long, value_name = "NAME", conflicts_with_all = ["contest", "columns", "encoding", "member", "sheet", "reading"])]
+    profile: Option<String>,
+    /// Answer a question with the number of one of the readings listed
+    #[arg(long, value_name = "N")]
+    reading: Option<usize>,
     /// The language to print in; else that of the locale
     #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
     lang: Lang,
@@ -53,7 +65,7 @@ pub(crate) struct Opening {
     /// Which file of an archive to read, such as *.csv
     #[arg(long, value_name = "PATTERN")]
     pub(crate) member: Option<String>,
-    /// Which sheet of a workbook to read; else `tally` reads every sheet with votes, and other commands the first that is not empty
+    /// Which sheet of a workbook to read; else every sheet with votes is counted
     #[arg(long, value_name = "NAME")]
     pub(crate) sheet: Option<String>,
 }
@@ -91,34 +103,46 @@ pub(crate) struct Told {
 }
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
-    let groups = looked_at(&arguments.files, arguments.bytes, &arguments.opening)?;
+    let View { groups, plan } = looked_at(arguments)?;
+    let lines = |language| plan.as_ref().map(|plan| reading(plan, language)).unwrap_or_default();
+    let question = |language| plan.as_ref().err().map(|error| error.to_message().get(language).to_owned());
     let mut out = io::stdout().lock();
     if arguments.json {
-        serde_json::to_writer_pretty(&mut out, &groups.iter().map(as_json).collect::<Vec<_>>())
+        let with_plan = |mut group: Value| {
+            (group["reading"], group["question"]) =
+                (lines(Language::English).into(), question(Language::English).into());
+            group
+        };
+        serde_json::to_writer_pretty(&mut out, &groups.iter().map(as_json).map(with_plan).collect::<Vec<_>>())
             .map_err(io::Error::from)?;
         writeln!(out)?;
         return Ok(Exit::Done);
     }
-    let phrases = Phrases::of(arguments.lang.into());
-    for group in &groups {
+    let language = arguments.lang.into();
+    let phrases = Phrases::of(language);
+    let columns = groups.iter().map(|group| Shown { phrases: &phrases, group }.text());
+    for text in columns.chain(lines(language)).chain(question(language)) {
         // The names in a file must not steer the terminal.
-        let shown = Shown { phrases: &phrases, group }.text();
-        for line in shown.lines() {
-            writeln!(out, "{}", visible(line))?;
-        }
+        text.lines().try_for_each(|line| writeln!(out, "{}", visible(line)))?;
     }
-    if let Ok(draft) = draft(&groups, &DraftChoices::default()) {
-        writeln!(out, "{}:\n\n{}", phrases.plain("inspect-toml"), draft.toml)?;
+    let is_kept = groups.iter().all(|group| group.whole() && group.files.iter().all(|file| file.path != "-"));
+    if let Some(plan) = plan.ok().filter(|plan| is_kept && !plan.draft.toml.is_empty()) {
+        writeln!(out, "\n{}:\n", phrases.plain("inspect-toml"))?;
+        plan.draft.toml.lines().try_for_each(|line| writeln!(out, "{}", visible(line)))?;
     }
     Ok(Exit::Done)
 }
 
 /// What the files are.
-fn looked_at(files: &[PathBuf], bytes: u64, opening: &Opening) -> Result<Vec<Inspected>, Failure> {
+fn looked_at(Arguments { files, bytes, told, opening, profile, reading, .. }: &Arguments) -> Result<View, Failure> {
     let lengths = files.iter().filter_map(|file| file.metadata().ok()).map(|metadata| metadata.len()).sum();
     let progress = Progress::new(lengths);
-    let options = InspectOptions { bytes, progress: Some(&|bytes| progress.advance(bytes)), ..opening.look() };
-    Ok(inspect(files, &options)?)
+    let look = InspectOptions { bytes: *bytes, progress: Some(&|bytes| progress.advance(bytes)), ..opening.look() };
+    let Told { contest, columns, votes_each } = told.clone();
+    let choices = DraftChoices { contest, columns, votes_each, reading: *reading, ..DraftChoices::default() };
+    let profile = &profile::chosen(profile.as_deref(), opening.is_said() || choices != DraftChoices::default())?;
+    let request = Request::new(files, &look, &choices, &Options { max_bytes: max_bytes(), ..Options::default() });
+    Ok(view(&Request { profile, ..request })?)
 }
 
 /// How many files are named one by one.

@@ -4,24 +4,18 @@ use std::fs;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use saylau_ballots::Scanner;
 use saylau_ingest::Loaded;
-use saylau_ingest::grouped::Digests;
-use saylau_inspect::{Draft, DraftKind};
-use saylau_report::{Documents, finding_messages, render_text};
-use saylau_tally::finding::{Code, Finding, Severity};
+use saylau_inspect::DraftKind;
+use saylau_report::{Documents, render_text};
 use saylau_tally::message::say;
-use saylau_tally::text::visible;
 use tempfile::NamedTempFile;
 
 use crate::arguments::Lang;
 use crate::decided::Decided;
-use crate::drafting::{By, Drafting, is_complete};
-use crate::election_folder::{self, Large};
+use crate::drafting::{By, Drafting};
 use crate::exit::Failure;
 use crate::init::cannot;
 use crate::output::with_headline;
-use crate::tally::SHOWN;
 
 /// By which rule somebody is elected, and where the page goes.
 #[derive(Debug, clap::Args)]
@@ -31,16 +25,6 @@ pub(crate) struct Wanted {
     pub page: Option<PathBuf>,
     #[command(flatten)]
     pub drafting: Drafting,
-}
-
-/// The files as they were read.
-pub(crate) struct Read<'a> {
-    pub files: &'a [PathBuf],
-    pub lang: Lang,
-    /// The findings that were told already.
-    pub said: &'a [Finding],
-    /// The draft of ballots, and their count by it. Other files are read again.
-    pub counted: Option<(&'a Draft, &'a Loaded)>,
 }
 
 impl Wanted {
@@ -60,47 +44,13 @@ impl Wanted {
         if self.asks() { self.drafting.lacks() } else { Ok(()) }
     }
 
-    /// Decides by the rule, as `certify` does with the folder that `init` writes, and writes the page where one is asked for.
-    pub(crate) fn decide(&self, read: &Read) -> Result<Documents, Failure> {
-        let language = read.lang.into();
-        let (draft, decided) = if let Some((draft, loaded)) = read.counted {
-            is_complete(draft, language)?;
-            (draft.clone(), Decided::of_loaded(Path::new(""), loaded.clone(), None, language)?)
-        } else {
-            if read.files.iter().any(|file| file.as_os_str() == "-") {
-                return Err(say!("--rule reads the files again: save what comes through the pipe into a file").into());
-            }
-            let scratch =
-                tempfile::tempdir().map_err(|error| cannot(&say!("make"), Path::new("a temporary folder"), &error))?;
-            let election = scratch.path().join("election");
-            let mut draft = self.drafting.draft(read.files, "", Scanner::Fastest, Digests::Unseen, read.lang)?.draft;
-            is_complete(&draft, language)?;
-            election_folder::write(&mut draft, &election, Large::Linked)?;
-            (draft, Decided::of_folder(&election, None, Scanner::Fastest, language)?)
-        };
+    /// Decides the count of some files, as `certify` does, and writes the page where one is asked for.
+    pub(crate) fn decide(&self, files: &[PathBuf], loaded: Loaded, lang: Lang) -> Result<Documents, Failure> {
+        let decided = Decided::of_loaded(Path::new(""), loaded, None, lang.into())?;
         let provisional = !decided.certification(false)?.can_be_certified();
         let documents = Documents::of(&decided.certification(provisional)?)?;
-        let messages =
-            finding_messages(&decided.loaded.findings, &[], Some(&decided.loaded.election), read.lang.into());
-        // What stands in the way, unless it was said when the files were added up.
-        let is_new = |finding: &Finding| {
-            !(read.said.iter().any(|said| said.code == finding.code)
-                || (draft.copy.is_some() && finding.code == Code::VotesNotANumber))
-        };
-        let matters =
-            |finding: &Finding| finding.severity == Severity::Blocking || finding.code == Code::ColumnsMayBeVotes;
-        for one in messages.iter().filter(|one| matters(one.finding) && is_new(one.finding)).take(SHOWN) {
-            let place =
-                one.finding.place.as_ref().filter(|place| draft.copy.is_none() && place.file != "election.toml");
-            let place = place
-                .map(|place| format!("{}:{}: ", place.file, place.line))
-                .or_else(|| Some(format!("{}: ", one.finding.station.as_ref()?)));
-            let said =
-                format!("{}: {}{}", say!("warning").get(read.lang.into()), place.unwrap_or_default(), one.message);
-            writeln!(io::stderr(), "{}", visible(&said))?;
-        }
         if let Some(page) = &self.page {
-            put(&documents.page_alone()?, page, read.files)?;
+            put(&documents.page_alone()?, page, files)?;
         }
         Ok(documents)
     }

@@ -7,31 +7,29 @@ use std::path::PathBuf;
 
 use clap::ValueEnum;
 use rayon::prelude::*;
+use saylau_ballots::Scanner;
+use saylau_ingest::Loaded;
 use saylau_ingest::grouped::Digests;
-use saylau_ingest::{Loaded, Options};
-use saylau_inspect::{Draft, DraftError, Planned, Profile, Tally, TallyError, planned_tally};
+use saylau_inspect::{Plan, Purpose};
 use saylau_record::cell::defuse;
 use saylau_report::{Documents, FindingMessage, finding_messages};
 use saylau_tally::count::{Account, ContestCount, Count, StationCount};
 use saylau_tally::election::{BallotOption, Constituency, Contest};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::mapping::Meaning;
-use saylau_tally::message::{ToMessage, say};
+use saylau_tally::message::say;
 use saylau_tally::text::{Id, Language, is_control};
 use saylau_words::{Values, Words, numbers};
 use serde::{Serialize, Serializer};
 use serde_json::json;
 
 use crate::arguments::Lang;
-use crate::ballots::{has_every_day, reading};
-use crate::drafting::assumptions;
+use crate::ballots::has_every_day;
+use crate::drafting::{Wish, assumptions, is_complete, reading};
 use crate::exit::{Exit, Failure};
-use crate::limits::max_bytes;
 use crate::messages::{MessageFormat, say_rows};
-use crate::outcome::{Read, Wanted};
+use crate::outcome::Wanted;
 use crate::output::quiet;
-use crate::profile::described;
-use crate::progress::Progress;
 use crate::runoff;
 
 const EXAMPLE: &str = "\
@@ -74,86 +72,50 @@ enum Format {
 }
 
 pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageFormat) -> Result<Exit, Failure> {
-    arguments.wanted.lacks()?;
-    let Added { tally: counted, profile, reading } = add_up(arguments)?;
-    ask_about_numbers(&counted.loaded)?;
-    let words = Words::of(arguments.lang.into());
-    match format {
-        MessageFormat::Text => say_what_was_read(&counted, reading.as_deref(), arguments.wanted.asks(), &words)?,
-        MessageFormat::Json => {
-            say_rows(&counted.loaded.findings, &counted.loaded.set_aside, words.language(), format)?;
-        }
+    let Arguments { files, wanted, lang, .. } = arguments;
+    wanted.lacks()?;
+    let (words, printed) = (Words::of((*lang).into()), if arguments.json { Format::Json } else { arguments.format });
+    let purpose = if wanted.asks() { Purpose::Outcome } else { Purpose::Sums };
+    let digests = if wanted.asks() || matches!(printed, Format::Json) { Digests::Wanted } else { Digests::Unseen };
+    let mut plan = wanted.drafting.plan(files, Wish { purpose, digests, scanner: Scanner::Fastest, commission: "" })?;
+    if wanted.page.is_some() {
+        has_every_day(&plan)?;
     }
-    let read = Read {
-        files: &arguments.wanted.drafting.ballots.with_second_round(&arguments.files),
-        lang: arguments.lang,
-        said: &counted.loaded.findings,
-        counted: reading.is_some().then_some((&counted.draft, &counted.loaded)),
+    let to_decide = plan.count.as_ref().ok().filter(|_| wanted.asks()).cloned();
+    let loaded = plan.sums()?;
+    ask_about_numbers(&loaded)?;
+    match format {
+        MessageFormat::Text => say_what_was_read(&plan, &loaded, wanted.asks(), &words)?,
+        MessageFormat::Json => say_rows(&loaded.findings, &loaded.set_aside, words.language(), format)?,
+    }
+    let decide = |loaded| {
+        is_complete(&plan.draft, words.language())?;
+        wanted.decide(&wanted.drafting.ballots.with_second_round(files), loaded, *lang)
     };
-    let decided = arguments.wanted.asks().then(|| arguments.wanted.decide(&read)).transpose()?;
+    let decided = to_decide.map(decide).transpose()?;
     let mut out = io::stdout().lock();
-    match (if arguments.json { Format::Json } else { arguments.format }, &decided) {
+    match (printed, &decided) {
         // A result has the sums, too.
         (Format::Table, Some(decided)) => {
-            arguments.wanted.say(decided, arguments.lang, &mut out)?;
-            let next = runoff::after_files(decided.record(), typed, words.language()).filter(|_| reading.is_some());
+            wanted.say(decided, *lang, &mut out)?;
+            let next =
+                runoff::after_files(decided.record(), typed, words.language()).filter(|_| plan.is_closed.is_some());
             next.iter().try_for_each(|next| write!(out, "\n{next}"))?;
         }
-        (Format::Table, None) => table(&mut out, &counted.loaded, &words)?,
+        (Format::Table, None) => table(&mut out, &loaded, &words)?,
         (Format::Csv, decided) => {
-            csv(&mut out, &counted.loaded)?;
+            csv(&mut out, &loaded)?;
             // Whoever takes the sums into a program gets nothing else on that stream.
-            decided.iter().try_for_each(|decided| arguments.wanted.say(decided, arguments.lang, io::stderr()))?;
+            decided.iter().try_for_each(|decided| wanted.say(decided, *lang, io::stderr()))?;
         }
-        (Format::Json, decided) => as_json(&mut out, &counted, reading.as_deref(), decided.as_ref())?,
+        (Format::Json, decided) => as_json(&mut out, &plan, &loaded, decided.as_ref())?,
     }
-    if let (Some(profile), MessageFormat::Text, false) = (profile, format, quiet()) {
-        writeln!(io::stderr(), "{}", words.say("init-profile", &Values::default().text("profile", profile.name())))?;
+    if let (Some(profile), MessageFormat::Text, false) = (&plan.profile, format, quiet()) {
+        writeln!(io::stderr(), "{}", words.say("init-profile", &Values::default().text("profile", profile.as_str())))?;
     }
     // The program ends here, and giving back the memory station by station takes long.
-    std::mem::forget(counted);
+    std::mem::forget(loaded);
     Ok(Exit::Done)
-}
-
-/// Files as they were added up.
-struct Added {
-    tally: Tally,
-    /// The profile that was recognised.
-    profile: Option<Profile>,
-    /// How they were read, where they are ballots with a plan.
-    reading: Option<Vec<String>>,
-}
-
-fn add_up(Arguments { files, wanted, lang, format, json, .. }: &Arguments) -> Result<Added, Failure> {
-    let drafting = &wanted.drafting;
-    let progress = Progress::of_files(&drafting.ballots.with_second_round(files));
-    let advance = |bytes| progress.advance(bytes);
-    let options = Options { progress: Some(&advance), max_bytes: max_bytes(), ..Options::default() };
-    let is_told = drafting.tells_columns() || drafting.told.votes_each.is_some();
-    if let Some((profile, loaded)) = described(drafting.profile.as_deref(), is_told, files, &options)? {
-        let tally = Tally { draft: Draft::default(), loaded, proven: None };
-        return Ok(Added { tally, profile: Some(profile).filter(|_| drafting.profile.is_none()), reading: None });
-    }
-    let digests =
-        if wanted.asks() || *json || matches!(format, Format::Json) { Digests::Wanted } else { Digests::Unseen };
-    let planned = planned_tally(
-        files,
-        &drafting.opening.look(),
-        &drafting.choices(),
-        &drafting.ballots.hints(),
-        &options,
-        digests,
-    );
-    match planned.map_err(|error| uncounted(files, error))? {
-        Planned::Other(tally) => Ok(Added { tally, profile: None, reading: None }),
-        Planned::Ballots(plan) => {
-            if wanted.page.is_some() {
-                has_every_day(&plan)?;
-            }
-            let (loaded, reading) = (plan.count(&options)?, Some(reading(&plan, (*lang).into())));
-            Ok(Added { tally: Tally { draft: plan.draft, loaded, proven: None }, profile: None, reading })
-        }
-    }
 }
 
 /// Files that number their ballots anew, or hold the same ones, would lose all but the first: whoever knows which it is has to say it.
@@ -174,17 +136,6 @@ fn ask_about_numbers(loaded: &Loaded) -> Result<(), Failure> {
 /// One ballot in so many may be there twice by mistake.
 const MOST_REPEATED: u64 = 10;
 
-/// Why files were not counted.
-pub(crate) fn uncounted(files: &[PathBuf], error: TallyError) -> Failure {
-    match error {
-        TallyError::File(error) => Failure::from(*error),
-        TallyError::Draft(error @ DraftError::NothingToCount) if files.len() == 1 => {
-            say!("{}: {}", files[0].display(), error.to_message()).into()
-        }
-        TallyError::Draft(error) => error.into(),
-    }
-}
-
 /// A text of a file as it may be shown: a name must not steer the terminal, and write other figures over the true ones.
 fn shown(text: &str) -> String {
     text.replace(is_control, "\u{fffd}")
@@ -192,9 +143,9 @@ fn shown(text: &str) -> String {
 
 /// What was read and assumed, and what is doubtful; on the error stream, so that a pipe gets the figures alone. What was assumed for a result that
 /// is `decided` is said with it.
-fn say_what_was_read(counted: &Tally, reading: Option<&[String]>, decided: bool, words: &Words) -> io::Result<()> {
+fn say_what_was_read(plan: &Plan, loaded: &Loaded, decided: bool, words: &Words) -> io::Result<()> {
     let mut err = io::stderr().lock();
-    let Loaded { sources, findings, set_aside, election, .. } = &counted.loaded;
+    let Loaded { sources, findings, set_aside, election, .. } = loaded;
     for source in sources.iter().filter(|source| source.path != "election.toml" && !quiet()) {
         let again = sources.iter().filter(|other| other.path == source.path).count() > 1;
         let sheet = source.read_as.as_ref().and_then(|read_as| read_as.part.as_ref()).filter(|_| again);
@@ -202,8 +153,8 @@ fn say_what_was_read(counted: &Tally, reading: Option<&[String]>, decided: bool,
         let values = Values::default().text("file", shown(&path)).number("rows", source.rows_counted, words);
         writeln!(err, "{}", words.say("tally-read", &values.number("aside", source.rows_set_aside, words)))?;
     }
-    reading.into_iter().flatten().filter(|_| !quiet()).try_for_each(|line| writeln!(err, "{line}"))?;
-    let assumed = assumptions(&counted.draft, words.language());
+    reading(plan, words.language()).iter().filter(|_| !quiet()).try_for_each(|line| writeln!(err, "{line}"))?;
+    let assumed = assumptions(&plan.draft, words.language());
     if !assumed.is_empty() && !decided && !quiet() {
         writeln!(err, "{}", words.plain("init-check"))?;
         assumed.iter().take(SHOWN).try_for_each(|line| writeln!(err, "  {line}"))?;
@@ -235,7 +186,7 @@ fn say_what_was_read(counted: &Tally, reading: Option<&[String]>, decided: bool,
 }
 
 /// How many doubts are told one by one.
-pub(crate) const SHOWN: usize = 20;
+const SHOWN: usize = 20;
 
 /// The sums of each contest, in each of its constituencies.
 fn sums(loaded: &Loaded) -> Result<Vec<(&Contest, &Constituency, Count)>, Failure> {
@@ -346,7 +297,7 @@ fn csv(out: impl Write, loaded: &Loaded) -> io::Result<()> {
             let accounts =
                 accounts.map(|(account, figure)| (format!("({})", account.name().replace('_', " ")), figure));
             for (name, figure) in options.chain(accounts) {
-                let cells = place.into_iter().chain([name.as_str()]).map(|cell| defuse(cell).into_owned());
+                let cells = place.into_iter().chain([name.as_str()]).map(|cell| shown(&defuse(cell)));
                 writer.write_record(cells.chain([figure.to_string()]))?;
             }
         }
@@ -385,12 +336,7 @@ impl<I: Iterator<Item: Serialize>, F: Fn() -> I> Serialize for Each<F> {
     }
 }
 
-fn as_json(
-    out: impl Write,
-    Tally { loaded, draft, .. }: &Tally,
-    reading: Option<&[String]>,
-    decided: Option<&Documents>,
-) -> Result<(), Failure> {
+fn as_json(out: impl Write, plan: &Plan, loaded: &Loaded, decided: Option<&Documents>) -> Result<(), Failure> {
     let accounts = |count: &Count| {
         let reported = Account::ALL.into_iter().filter_map(|account| Some((account.name(), count.account(account)?)));
         reported.collect()
@@ -414,20 +360,24 @@ fn as_json(
                         votes: &count.votes,
                     })
                 }),
-                title: title(contest, constituency, Language::English),
+                title: match &loaded.election.contests[..] {
+                    // The districts of a table have the same titles, whether or not a rule makes them parts of one contest.
+                    [only] if plan.are_tables && only.constituencies.len() > 1 => {
+                        constituency.name.get(Language::English).to_owned()
+                    }
+                    _ => title(contest, constituency, Language::English),
+                },
             }
         })
     });
     let mut more = json!({
-        "assumed": assumptions(draft, Language::English),
+        "assumed": assumptions(&plan.draft, Language::English),
         "expected": loaded.expected,
         "findings": loaded.findings,
+        "reading": reading(plan, Language::English),
         "set_aside": loaded.set_aside,
         "sources": loaded.sources,
     });
-    if let Some(reading) = reading {
-        more["reading"] = reading.into();
-    }
     if let Some(record) = decided.map(Documents::record) {
         more["results"] = serde_json::to_value(&record.results).map_err(io::Error::from)?;
         more["provisional"] = record.provisional.into();

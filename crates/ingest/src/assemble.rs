@@ -14,7 +14,9 @@ use saylau_tally::text::Id;
 
 use crate::inputs::Inputs;
 use crate::readers::long::{Line, repeated};
-use crate::readers::reading::{Aside, LongProtocol, Numbered, Origin, Protocol, Reading, Tally, without_figures};
+use crate::readers::source_rows::{
+    Aside, LongProtocol, Numbered, Origin, Protocol, SourceRows, Tally, without_figures,
+};
 use crate::readers::versions::chosen;
 use crate::scope::{Located, Scope};
 use saylau_definition::{FILE, Purpose, Rank, Version};
@@ -60,7 +62,7 @@ pub(crate) struct Assembled {
 }
 
 /// Puts the readings together.
-pub(crate) fn assemble(scope: &Scope, inputs: &Inputs, readings: Vec<Reading>) -> Result<Assembled, Error> {
+pub(crate) fn assemble(scope: &Scope, inputs: &Inputs, readings: Vec<SourceRows>) -> Result<Assembled, Error> {
     let assembled = Assembled {
         stations: BTreeMap::new(),
         taken: vec![0; inputs.usages.len()],
@@ -68,7 +70,7 @@ pub(crate) fn assemble(scope: &Scope, inputs: &Inputs, readings: Vec<Reading>) -
         findings: Vec::new(),
     };
     let mut work = Work { scope, inputs, assembled };
-    let mut groups: BTreeMap<Group, Vec<Reading>> = BTreeMap::new();
+    let mut groups: BTreeMap<Group, Vec<SourceRows>> = BTreeMap::new();
     for mut reading in readings {
         work.assembled.aside.append(&mut reading.aside);
         work.assembled.findings.append(&mut reading.findings);
@@ -92,7 +94,7 @@ struct Work<'a> {
 }
 
 impl Work<'_> {
-    fn group(&mut self, group: Group, mut readings: Vec<Reading>) -> Result<(), Error> {
+    fn group(&mut self, group: Group, mut readings: Vec<SourceRows>) -> Result<(), Error> {
         readings.sort_by_key(|reading| reading.usage);
         self.remove_repeated_ballots(&mut readings)?;
         let mut protocols = Vec::new();
@@ -139,7 +141,7 @@ impl Work<'_> {
     }
 
     /// Takes the second and later ballots of each number out of the tallies again.
-    fn remove_repeated_ballots(&mut self, readings: &mut [Reading]) -> Result<(), Error> {
+    fn remove_repeated_ballots(&mut self, readings: &mut [SourceRows]) -> Result<(), Error> {
         let mut numbered: Vec<(usize, usize, Numbered)> = Vec::new();
         for (at, reading) in readings.iter_mut().enumerate() {
             numbered
@@ -166,7 +168,7 @@ impl Work<'_> {
                 let reason = Reason::new(Code::BallotRepeated)
                     .text("ballot", String::from_utf8_lossy(&ballot.number))
                     .text("first", self.place_text(same[0].2.origin));
-                self.refuse(&[ballot.origin], (*contest, &station), &reason);
+                self.refuse(&[ballot.origin], *contest, &station, &reason);
                 if let Some(place) = self.assembled.findings.last_mut().and_then(|finding| finding.place.as_mut()) {
                     place.column = ballot.column;
                 }
@@ -196,9 +198,9 @@ impl Work<'_> {
     }
 
     fn merge_into(&mut self, first: &mut LongProtocol, later: &LongProtocol) {
-        let about = (later.located.contest, &later.located.station);
+        let Located { contest, ref station, .. } = later.located;
         if let Some(reason) = other_place(&first.located, &later.located) {
-            return self.refuse(&later.rows(), about, &reason);
+            return self.refuse(&later.rows(), contest, station, &reason);
         }
         first.empty_is_zero |= later.empty_is_zero;
         first.unread = first.unread.or(later.unread);
@@ -211,7 +213,7 @@ impl Work<'_> {
             if let Some(earlier) = first.add(line, figure, &later.parts) {
                 let place = self.place_text(earlier);
                 let rows: Vec<Origin> = [figure.origin].into_iter().chain(more).collect();
-                self.refuse(&rows, about, &repeated(self.scope, &later.located, &line, place));
+                self.refuse(&rows, contest, station, &repeated(self.scope, &later.located, &line, place));
             } else {
                 first.more.extend(more.into_iter().map(|origin| (line, origin)));
             }
@@ -241,17 +243,17 @@ impl Work<'_> {
                 (_, Some(_)) if without_figures(protocol.votes.iter().flatten().next().is_some(), &accounts) => {
                     let reason = Reason::new(Code::ProtocolWithoutFigures);
                     let reason = reason.text("station", located.station.as_str());
-                    self.refuse(&rows, (located.contest, &located.station), &reason);
+                    self.refuse(&rows, located.contest, &located.station, &reason);
                 }
                 (Some(option), Some(_)) => {
                     let option = &self.scope.ballot(located.contest, located.ballot)[option].id;
                     let reason = Reason::new(Code::CellEmpty);
                     let reason = reason.text("column", option.as_str());
-                    self.refuse(&rows, (located.contest, &located.station), &reason);
+                    self.refuse(&rows, located.contest, &located.station, &reason);
                 }
                 (None, Some(&origin)) => {
                     let number =
-                        |figure: &Option<crate::readers::reading::Figure>| figure.and_then(|figure| figure.number);
+                        |figure: &Option<crate::readers::source_rows::Figure>| figure.and_then(|figure| figure.number);
                     protocols.push(Protocol {
                         origin,
                         more: rows.split_off(1),
@@ -353,7 +355,7 @@ impl Work<'_> {
             }
         };
         let rows: Vec<Origin> = [protocol.origin].into_iter().chain(protocol.more.iter().copied()).collect();
-        self.refuse(&rows, (*contest, station), &reason);
+        self.refuse(&rows, *contest, station, &reason);
     }
 
     /// Adds up the tallies of each station, by contest.
@@ -409,7 +411,7 @@ impl Work<'_> {
     }
 
     /// Sets rows aside for one reason, with one finding at the first of them.
-    fn refuse(&mut self, rows: &[Origin], (contest, station): (usize, &Id), reason: &Reason) {
+    fn refuse(&mut self, rows: &[Origin], contest: usize, station: &Id, reason: &Reason) {
         let Some(first) = rows.first() else { return };
         // That another version is counted is what `election.toml` asked for.
         let severity = if reason.code == Code::VersionNotCounted { Severity::Note } else { Severity::Blocking };

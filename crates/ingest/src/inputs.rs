@@ -13,8 +13,8 @@ use crate::described::{self, Described};
 use crate::grouped::Grouped;
 use crate::load::Options;
 use crate::readers::mapping::Known;
-use crate::readers::reading::{Aside, Origin, Reading};
 use crate::readers::selection::rows_read;
+use crate::readers::source_rows::{Aside, Origin, SourceRows};
 use crate::readers::{ballot_groups, ballot_source};
 use crate::readers::{choice, columns, cvr, long, marks, wide};
 use crate::scope::Scope;
@@ -54,7 +54,7 @@ pub(crate) struct Rows {
 }
 
 /// A file read as a whole, with a reading for each use of it.
-type ReadWhole = (ReadFile, Vec<Reading>);
+type ReadWhole = (ReadFile, Vec<SourceRows>);
 
 impl Inputs {
     /// The files that the sources name.
@@ -116,7 +116,7 @@ impl Inputs {
         options: &Options,
         described: Described,
         grouped: Option<&Grouped>,
-    ) -> Result<(Vec<ReadFile>, Vec<Reading>), Error> {
+    ) -> Result<(Vec<ReadFile>, Vec<SourceRows>), Error> {
         let scanned = ballot_source::plans(scope, folder, self, options)?;
         let sources = || (0..scope.settings.sources.len()).zip(&scope.settings.sources);
         let of_records = sources().filter(|(_, source)| matches!(source.layout, Layout::Cvr { .. }));
@@ -126,7 +126,7 @@ impl Inputs {
         let apart = scanned.iter().flat_map(ballot_source::ScanPlan::usages);
         let mut apart =
             apart.chain(of_records.iter().chain(&of_tables).flat_map(|&source| self.of_source(source))).collect();
-        let mut read_apart = ballot_groups::count(scope, (folder, self), &apart, grouped, options)?;
+        let mut read_apart = ballot_groups::count(scope, folder, self, &apart, grouped, options)?;
         apart.extend(read_apart.iter().map(|(usage, ..)| *usage));
         let mut files = Vec::new();
         let mut readings = Vec::new();
@@ -156,7 +156,7 @@ impl Inputs {
     }
 
     /// Refuses a source that has one file under two names, for its votes would count twice.
-    fn no_file_twice(&self, scope: &Scope, files: &[ReadFile], readings: &[Reading]) -> Result<(), Error> {
+    fn no_file_twice(&self, scope: &Scope, files: &[ReadFile], readings: &[SourceRows]) -> Result<(), Error> {
         let from_name = |column: &Spanned<ColumnName>| matches!(column.get_ref(), ColumnName::File(_));
         let mut first: BTreeMap<(usize, &str), &str> = BTreeMap::new();
         for reading in readings.iter().filter(|reading| reading.rows > 0) {
@@ -207,10 +207,10 @@ impl Inputs {
         files.into_iter().collect()
     }
 
-    fn read_use(&self, scope: &Scope, bytes: &Bytes, usage: usize, known: &Known) -> Result<Reading, Error> {
+    fn read_use(&self, scope: &Scope, bytes: &Bytes, usage: usize, known: &Known) -> Result<SourceRows, Error> {
         let source = &scope.settings.sources[self.usages[usage].source];
         let mut sheet = Sheet::open_by(bytes, source.shape(), &source.rules, scope.file)?;
-        let mut reading = Reading { usage, ..Reading::default() };
+        let mut reading = SourceRows { usage, ..SourceRows::default() };
         match &source.layout {
             Layout::Wide(_) => wide::read(scope, source, &mut sheet, &mut reading)?,
             Layout::Columns { .. } => columns::read(scope, source, bytes, &mut sheet, &mut reading)?,
@@ -234,7 +234,8 @@ impl Inputs {
     pub(crate) fn sources(
         &self,
         files: &[ReadFile],
-        (rows, selected): (&[Rows], &[Option<Vec<bool>>]),
+        rows: &[Rows],
+        selected: &[Option<Vec<bool>>],
         taken: &[u64],
         aside: &[Aside],
     ) -> Vec<Source> {

@@ -24,7 +24,7 @@ use crate::doubts::{alike, assumed, cells, checks, completeness, copies, expecte
 use crate::grouped::Grouped;
 use crate::inputs::{Inputs, Rows};
 use crate::readers::mapping::Mappings;
-use crate::readers::reading::Reading;
+use crate::readers::source_rows::SourceRows;
 use crate::readers::{selection, unused};
 use crate::scope::Scope;
 use crate::{below, corrections, described, register};
@@ -109,23 +109,28 @@ pub fn load(dir: &Path, options: &Options) -> Result<Loaded, Error> {
 
 /// Reads files that lie anywhere, by what an `election.toml` says that nobody has saved; each file has the name it has in that.
 pub fn load_files(toml: &str, files: &[(PathBuf, String)], options: &Options) -> Result<Loaded, Error> {
-    on_threads(options, || {
-        let folder = Folder::of_files(files.iter().map(|(path, name)| (name.clone(), path.clone())));
-        let toml = Bytes { path: FILE.to_owned(), content: toml.as_bytes().to_vec(), ..Bytes::default() };
-        read(&folder, &toml, None, options)
-    })
+    load_unsaved(toml, files, None, options)
 }
 
 impl Grouped {
     /// Reads an election as [`load`] would read a folder with this `election.toml` and these files. Those that are grouped are not read again.
     pub fn load(&self, toml: &str, files: &[(PathBuf, String)], options: &Options) -> Result<Loaded, Error> {
-        on_threads(options, || {
-            let folder = Folder::of_files(files.iter().map(|(path, name)| (name.clone(), path.clone())));
-            let (sha256, length) = (digest(toml.as_bytes()), toml.len() as u64);
-            let toml = Bytes { path: FILE.to_owned(), content: toml.into(), sha256, length, read_as: None };
-            read(&folder, &toml, Some(self), options)
-        })
+        load_unsaved(toml, files, Some(self), options)
     }
+}
+
+fn load_unsaved(
+    toml: &str,
+    files: &[(PathBuf, String)],
+    grouped: Option<&Grouped>,
+    options: &Options,
+) -> Result<Loaded, Error> {
+    on_threads(options, || {
+        let folder = Folder::of_files(files.iter().map(|(path, name)| (name.clone(), path.clone())));
+        let (sha256, length) = (digest(toml.as_bytes()), toml.len() as u64);
+        let toml = Bytes { path: FILE.to_owned(), content: toml.into(), sha256, length, read_as: None };
+        read(&folder, &toml, grouped, options)
+    })
 }
 
 /// Counts files that lie anywhere by a profile, which describes such files and no election; each has a name, for messages and for `files` in the profile.
@@ -147,7 +152,7 @@ pub fn load_by_profile(
             read = Some(described).filter(|_| settings.sources.iter().all(described::is_read_without_contests));
         }
         let toml = Bytes { path: FILE.to_owned(), content: profile.to_vec(), ..Bytes::default() };
-        read_by(&folder, &toml, &file, (settings, read), None, options)
+        read_by(&folder, &toml, &file, settings, read, None, options)
     })
 }
 
@@ -163,7 +168,7 @@ fn on_threads(options: &Options, read: impl FnOnce() -> Result<Loaded, Error> + 
 fn read(folder: &Folder, toml: &Bytes, grouped: Option<&Grouped>, options: &Options) -> Result<Loaded, Error> {
     let file = ElectionFile::new(&toml.content)?;
     let settings = file.settings()?;
-    read_by(folder, toml, &file, (settings, None), grouped, options)
+    read_by(folder, toml, &file, settings, None, grouped, options)
 }
 
 /// Reads what the settings name, but for the described files that are `read` already; `file` is the text that the settings stand in.
@@ -171,7 +176,8 @@ fn read_by(
     folder: &Folder,
     toml: &Bytes,
     file: &ElectionFile,
-    (mut settings, read): (Settings, Option<Described>),
+    mut settings: Settings,
+    read: Option<Described>,
     grouped: Option<&Grouped>,
     options: &Options,
 ) -> Result<Loaded, Error> {
@@ -201,7 +207,7 @@ fn read_by(
     let scope = Scope::new(&settings, file, registered.as_ref());
     let (mut files, readings) = inputs.read(&scope, folder, options, described, grouped)?;
     votes_are_said(&scope, &inputs, &readings)?;
-    let mut rows_of = |reading: &Reading| Rows {
+    let mut rows_of = |reading: &SourceRows| Rows {
         read: reading.rows,
         skipped: reading.skipped.rows,
         mapping: reading.mapping.clone().map(|mapping| mappings.number(mapping)),
@@ -226,7 +232,7 @@ fn read_by(
     findings.extend(doubts(&scope, &inputs, &assembled)?);
     findings.extend(checks::compare(&scope, &inputs, &assembled));
     findings.extend(copies::look(&scope, &inputs, &assembled));
-    sources.extend(inputs.sources(&files, (&rows, &selected), &assembled.taken, &assembled.aside));
+    sources.extend(inputs.sources(&files, &rows, &selected, &assembled.taken, &assembled.aside));
     inputs.read_again(&scope, folder, &mut files, &assembled.aside)?;
     let set_aside = inputs.set_aside(&scope, &files, &assembled.aside);
 
@@ -248,6 +254,7 @@ fn read_by(
     let acceptances = accepted(file, &settings.acceptances, &findings)?;
     let expected = expected::expected(&scope, &election, &counts, &findings, &acceptances);
     findings.extend(assumed::look(&scope, &election, &expected));
+    findings.extend(sources.iter().flat_map(assumed::unseen));
     cells::mark(&scope, &inputs, &files, &mut findings);
     sort(&mut findings);
     // A row that is malformed as such is found by every source that uses its file.
@@ -279,16 +286,16 @@ fn read_by(
 }
 
 /// The contests that are counted from ranked ballots.
-fn ranked(scope: &Scope, inputs: &Inputs, readings: &[Reading]) -> BTreeSet<usize> {
+fn ranked(scope: &Scope, inputs: &Inputs, readings: &[SourceRows]) -> BTreeSet<usize> {
     let counted =
-        |reading: &&Reading| scope.settings.sources[inputs.usages[reading.usage].source].purpose == Purpose::Count;
+        |reading: &&SourceRows| scope.settings.sources[inputs.usages[reading.usage].source].purpose == Purpose::Count;
     readings.iter().filter(counted).flat_map(|reading| reading.ranked.iter().copied()).collect()
 }
 
 /// Refuses ballots with several marks where several are elected and nothing says how many votes a voter has: they may be valid.
-fn votes_are_said(scope: &Scope, inputs: &Inputs, readings: &[Reading]) -> Result<(), Error> {
+fn votes_are_said(scope: &Scope, inputs: &Inputs, readings: &[SourceRows]) -> Result<(), Error> {
     // Voting systems say it themselves.
-    let unsaid = |reading: &&Reading| {
+    let unsaid = |reading: &&SourceRows| {
         !matches!(scope.settings.sources[inputs.usages[reading.usage].source].layout, Layout::Cvr { .. })
     };
     let tallies = readings.iter().filter(unsaid).flat_map(|reading| &reading.tallies);

@@ -78,7 +78,7 @@ fn a_correction_that_does_not_fit_is_an_error_at_its_place() {
         (of("2004-09-21,,r,lists,1,a,2,3"), Some((2, 12)), "the author is missing"),
         (of("2004-09-21,C,…,lists,1,a,2,3"), Some((2, 14)), "the reason is missing"),
         (of("2004-09-21,C,r,lists,1,a,2"), Some((2, 1)), "the row has 7 cells instead of 8"),
-        (of("2004-09-21,C,\"r,lists,1,a,2,3"), Some((2, 1)), "a quote is not closed before the end of the file"),
+        (of("2004-09-21,C,\"r,lists,1,a,2,3"), Some((2, 1)), "a quote is never closed"),
     ];
     for (corrections, place, message) in cases {
         let error = read(&corrections).unwrap_err();

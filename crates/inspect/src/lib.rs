@@ -1,11 +1,9 @@
 //! Says what a file nobody has described holds, counts it, and drafts an `election.toml` for it.
 //!
-//! In goes any file. [`tally`](fn@tally) counts it: a table of results by what its figures prove, and ballots by the groups of their rows. [`inspect`](fn@inspect) gives what its columns
-//! hold and mean, each with the reason, and [`draft`](fn@draft) makes an `election.toml` of that, with a comment wherever something was only recognised. So a file has one
-//! meaning, whoever asks.
+//! In goes any file. One plan says how it is read and drafts its election, and the engine of `saylau_ingest` counts by that draft. [`tally`](fn@tally) gives
+//! the count, [`settled`] the draft, and [`inspect`](fn@inspect) what each column holds and means. So a file has one meaning, whoever asks.
 //!
-//! Begin reading with `planned`, which leads ballots to `ballots` and all else to `tally` and `proven`; these hold a file against its figures, and `settle` drafts what they found.
-//! `look` and `roles` say what each column holds. Memory and time are bounded: of a very long table only the beginning is looked at, and the answer says so.
+//! Begin reading with `plan`. It leads ballots to `ballots`, and all other files to `tables`, where `saylau_reading` says what a row is.
 //!
 //! ```
 //! use saylau_inspect::{DraftChoices, InspectOptions, tally};
@@ -18,85 +16,63 @@
 //! ```
 
 mod accounts;
-mod another_table;
+mod attempt;
 mod ballots;
 mod beginning;
+mod copy;
 mod draft;
+mod export;
 mod files;
 mod forms;
-mod headings;
-mod look;
+mod given;
+mod grade;
+mod inspected;
 mod members;
-mod planned;
+mod open;
+mod originals;
+mod places;
+mod plan;
 mod profiles;
-mod proven;
+mod questions;
+mod register;
 mod roles;
-mod settle;
-mod shape;
-mod sheets;
-mod stations;
-mod table;
+mod shown;
+mod source;
+mod tables;
+mod taken;
 mod tally;
 mod texts;
-mod totals;
-mod turned;
-mod votes_each;
-mod whole;
+mod typed_lists;
 
-use std::path::PathBuf;
-
-use saylau_sheets::error::Error;
-use saylau_sheets::opening::refuse_long;
 use saylau_tally::finding::ReadAs;
 
 #[doc(hidden)]
-pub use self::ballots::{Hints, Plan};
+pub use self::ballots::Hints;
 pub use self::beginning::{Beginning, NewContest, NewMember, NewOption, NewStation};
-pub use self::draft::{Assumed, Draft, DraftChoices, DraftError, DraftKind, DraftRule, Open, draft};
+pub use self::draft::{Assumed, Draft, DraftChoices, DraftError, DraftKind, DraftRule, Open};
 pub use self::forms::{Form, Turned};
-use self::look::By;
+pub use self::inspected::inspect;
+#[doc(hidden)]
+pub use self::inspected::{View, view};
 #[doc(hidden)]
 pub use self::members::Members;
 #[doc(hidden)]
-pub use self::planned::{Planned, planned_draft, planned_tally};
+pub use self::plan::{ByProfile, Plan, Purpose, Request, plan};
 pub use self::profiles::Profile;
 pub use self::roles::{Layout, Role, Roles, Why};
-
-pub use self::settle::{Proven, Settled, settled};
-pub use self::sheets::sheets_with_votes;
-pub use self::tally::{Tally, TallyError, tally};
+pub use self::tables::sheets_with_votes;
+pub use self::tally::{Proven, Settled, Tally, TallyError, draft, settled, tally};
 pub use saylau_columns::cell::Written;
 pub use saylau_columns::column::{Column, ColumnType};
 pub use saylau_columns::relations::{Compared, Relation};
 pub use saylau_cvr::System;
 pub use saylau_cvr::describe::FileContest;
 
-/// Looks at files, folders of files, and standard input (`-`). Files with the same columns come together. Where their figures say which columns are voted
-/// for, those have that role, whatever their headers seem to say.
-pub fn inspect(paths: &[PathBuf], options: &InspectOptions) -> Result<Vec<Inspected>, Error> {
-    let beginning = InspectOptions { bytes: HEAD, ..*options };
-    let too_long =
-        || look::inspect(paths, &beginning, By::Headers).and_then(|groups| refuse_long_tables(&groups, options));
-    let is_file = matches!(paths, [path] if path.is_file());
-    let bytes = if options.bytes == BYTES && is_file && too_long().is_err() { OF_LONG } else { options.bytes };
-    look::inspect(paths, &InspectOptions { bytes, ..*options }, By::Figures)
-}
-
-/// Refuses tables that are too long to be held in memory, of which the beginning was looked at. Ballots may be longer, for they are read as a stream.
-fn refuse_long_tables(groups: &[Inspected], options: &InspectOptions) -> Result<(), Error> {
-    let is_table = |group: &&Inspected| group.form == Form::Rows && !group.roles.layout.is_ballots();
-    let files = groups.iter().filter(is_table).flat_map(|group| &group.files).filter(|file| !file.whole);
-    files.map(|file| &file.path).try_for_each(|path| refuse_long(path, path.as_ref(), &table::wanted(path, options)?))
-}
-
 /// Up to this many bytes of text are read where nothing else is said.
 pub const BYTES: u64 = 256 << 20;
 
-/// So many of a table that is too long to be counted.
+/// So many of a longer table.
 const OF_LONG: u64 = 16 << 20;
-
-/// So much is looked at to know what a file is.
-const HEAD: u64 = 1 << 16;
 
 /// How to look.
 #[derive(Clone, Copy)]

@@ -176,7 +176,7 @@ fn of_two_contests_that_are_named_none_is_lost_without_a_word() {
         draft(&groups, &DraftChoices { columns, ..DraftChoices::default() })
     };
     assert!(drafted(&["choice=Mayor"]).is_ok());
-    assert!(matches!(drafted(&["choice=Mayor", "choice=Clerk"]), Err(DraftError::NoColumn { .. })));
+    assert_eq!(drafted(&["choice=Mayor", "choice=Clerk"]).unwrap().toml.matches("[[contest]]").count(), 2);
 }
 
 #[test]

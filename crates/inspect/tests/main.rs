@@ -15,3 +15,4 @@ mod odd_ballots;
 mod profiles;
 mod published;
 mod tally;
+mod workbooks;

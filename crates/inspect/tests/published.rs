@@ -5,6 +5,7 @@ use saylau_inspect::{
     DraftChoices, DraftError, DraftKind, DraftRule, InspectOptions, Open, TallyError, draft, inspect, tally,
 };
 use saylau_tally::count::Account;
+use saylau_tally::finding::Severity;
 
 use crate::folder::folder;
 use crate::tally::{account, count, told};
@@ -396,7 +397,7 @@ fn results_without_a_column_of_votes_are_no_ballots() {
     let choices = DraftChoices { columns: vec!["votes=3".to_owned()], ..DraftChoices::default() };
     let second = tally(&[dir.path().join("results.csv")], &InspectOptions::default(), &choices, &Options::default());
     let second = second.unwrap();
-    assert!(second.loaded.findings.iter().any(|finding| finding.code == "cell-empty"));
+    assert_eq!(told(&second), ["contest: Rowan Ash 560, Lily Beech 600"]);
     let groups = inspect(&[dir.path().join("results.csv")], &InspectOptions::default()).unwrap();
     let drafted = draft(&groups, &choices).unwrap().toml;
     assert!(drafted.contains("\nvotes = \"Round 2\""), "{drafted}");
@@ -548,10 +549,8 @@ fn a_station_of_one_constituency_is_not_missing_in_the_others() {
     let results = "constituency,station,candidate,votes\nA,1,Ann,100\nA,1,Bo,90\nB,2,Cy,10\nB,2,Di,95\n";
     let loaded =
         count(&[("results.csv", results), ("stations.csv", "station,on_list\n1,900\n2,800\n3,750\n")]).unwrap().loaded;
-    let mut missing: Vec<_> =
-        loaded.findings.iter().filter_map(|finding| Some(finding.station.as_ref()?.as_str())).collect();
-    missing.dedup();
-    assert_eq!(missing, ["3"]);
+    assert!(loaded.findings.iter().all(|finding| finding.severity == Severity::Note));
+    assert!(format!("{:?}", loaded.findings).contains("Only 2 of the register's 3 stations have figures"));
 }
 
 #[test]

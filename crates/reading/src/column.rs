@@ -10,6 +10,7 @@ pub use self::groups::Groups;
 use self::written::{Written, holds_year, is_time, written};
 
 use crate::parties;
+use crate::tolerance::{BULK, HALF, NEARLY_ALL, NEGLIGIBLE, THIRD, THREE_QUARTERS, ratio};
 use crate::words::{self, Account, Header, Word};
 use crate::{ROWS, index};
 
@@ -39,6 +40,7 @@ pub enum Kind {
 
 /// A column of a table.
 #[derive(Clone, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own")]
 pub struct Column {
     /// Its position, 0 for the first.
     pub at: usize,
@@ -72,6 +74,7 @@ pub struct Column {
     pub distinct: usize,
     /// In how many rows it holds something.
     pub filled: usize,
+    pub(crate) filled_down: bool,
 }
 
 impl Column {
@@ -126,7 +129,7 @@ impl Column {
         let told = Word::Year.heads(&name) || matches!(words::norm(&name).as_str(), "date" | "election date");
         // Where the header says it, an odd cell changes nothing.
         let time = if told {
-            filled > 1 && 10 * count(&|code| is_time(&texts[code]) || holds_year(&texts[code])) > 9 * filled
+            filled > 1 && ratio(count(&|code| is_time(&texts[code]) || holds_year(&texts[code])), filled) > NEARLY_ALL
         } else {
             // Numbers of districts may look like years.
             let hours = filled > 1 && used().all(|text| text.contains(':') && is_time(text));
@@ -158,10 +161,11 @@ impl Column {
             answers: false,
             distinct,
             filled,
+            filled_down: false,
             cells,
             texts,
         };
-        if column.header.is_none() && 2 * distinct <= filled && column.holds_offices() {
+        if column.header.is_none() && ratio(distinct, filled) <= HALF && column.holds_offices() {
             column.header = Some(Header::Contest);
         }
         if kind == Kind::Figure {
@@ -169,7 +173,7 @@ impl Column {
             let unknown = column.header.is_none() && column.account.is_none();
             column.numbering = (unknown && column.stays())
                 || column.steps()
-                || (50 * zeros > filled && column.header != Some(Header::Votes))
+                || (ratio(zeros, filled) > NEGLIGIBLE && column.header != Some(Header::Votes))
                 || codes
                 || time
                 || column.is_constant();
@@ -201,10 +205,16 @@ impl Column {
         Self::new(self.at, self.name.clone(), self.above.clone(), cells, self.texts.clone())
     }
 
+    /// Whether its empty cells were given the name above them, as merged cells mean it.
+    #[doc(hidden)]
+    pub fn is_filled_down(&self) -> bool {
+        self.filled_down
+    }
+
     /// Whether half of its texts are offices.
     pub(crate) fn holds_offices(&self) -> bool {
         (2..20).contains(&self.distinct)
-            && 2 * self.texts.iter().filter(|text| Word::Office.is(text)).count() >= self.distinct
+            && ratio(self.texts.iter().filter(|text| Word::Office.is(text)).count(), self.distinct) >= HALF
     }
 
     /// Whether the header says that its numbers name something, such as `Precinct_name` or `Ward no.`.
@@ -220,8 +230,8 @@ impl Column {
             && self.header.is_none()
             && !self.time
             && !self.has_mark()
-            && 10 * self.distinct > 9 * rows
-            && 3 * falls() > rows
+            && ratio(self.distinct, rows) > NEARLY_ALL
+            && ratio(falls(), rows) > THIRD
             && self.texts[1..].iter().all(|text| !text.starts_with('0') && text.len() < 8)
     }
 
@@ -256,7 +266,7 @@ impl Column {
     fn stays(&self) -> bool {
         let pairs = || (1..self.cells.len()).map(|row| (self.number(row - 1), self.number(row)));
         let same = pairs().filter(|(before, number)| before == number && *number > 7).count();
-        self.distinct > 1 && self.cells.len() > 20 && 4 * same > 3 * self.cells.len()
+        self.distinct > 1 && self.cells.len() > 20 && ratio(same, self.cells.len()) > THREE_QUARTERS
     }
 
     /// Whether nearly every number is one more than the one above it.
@@ -272,7 +282,8 @@ impl Column {
             }
         }
         // In a few rows votes may do so by chance.
-        pairs > if self.at < 2 || self.header.is_some() || self.number(0) < 2 { 1 } else { 4 } && 5 * steps >= 4 * pairs
+        pairs > if self.at < 2 || self.header.is_some() || self.number(0) < 2 { 1 } else { 4 }
+            && ratio(steps, pairs) >= BULK
     }
 
     /// The text of a row.
@@ -390,7 +401,7 @@ impl Column {
         let name = words::bare(&self.name);
         let beside = others.iter().any(|other| other.at != self.at && words::bare(&other.name) == name);
         let clear = words::norm(&self.name).split(' ').any(words::is_code);
-        if clear || beside || 2 * self.distinct <= self.cells.len() { Code::Yes } else { Code::Maybe }
+        if clear || beside || ratio(self.distinct, self.cells.len()) <= HALF { Code::Yes } else { Code::Maybe }
     }
 }
 

@@ -5,6 +5,7 @@ use saylau_tally::message::{Message, say};
 use crate::column::{Column, Groups, Kind};
 use crate::grid::Class;
 use crate::table::Table;
+use crate::tolerance::{HALF, NEGLIGIBLE, Tolerance, ratio};
 use crate::words::{self, Header, Word};
 
 /// Which rows count, and what is said of the others.
@@ -17,11 +18,23 @@ struct Counted {
 
 /// The table with the one count that a person means: the last of those that only grew, or the first preferences.
 pub(crate) fn one_count(table: Table) -> Table {
-    let Some(Counted { rows, note, told }) =
-        grown(&table).or_else(|| corrected(&table)).or_else(|| first_preferences(&table))
-    else {
-        return table;
-    };
+    match grown(&table).or_else(|| corrected(&table)).or_else(|| first_preferences(&table)) {
+        Some(counted) => only(table, counted),
+        None => table,
+    }
+}
+
+impl Table {
+    /// The table with only the latest version of each row, which a column tells. Nothing where its cells have no order.
+    #[doc(hidden)]
+    pub fn latest(self, versions: usize) -> Option<Self> {
+        let counted = latest(&self, &self.columns[versions])?;
+        Some(only(self, counted))
+    }
+}
+
+/// The table without the rows of other counts.
+fn only(table: Table, Counted { rows, note, told }: Counted) -> Table {
     let kept: Vec<usize> = (0..table.rows()).filter(|row| rows[*row]).collect();
     let of_kept = |column: &Column| {
         let cells = kept.iter().map(|&row| if told == Some(column.at) { 0 } else { column.cells[row] }).collect();
@@ -43,7 +56,7 @@ fn whom(table: &Table, but: &Column) -> Groups {
         column.at != but.at
             && !column.time
             && (column.kind == Kind::Text || column.coded() || place)
-            && !(column.distinct == but.distinct && counts.tell(column, 100))
+            && !(column.distinct == but.distinct && counts.determines(column, Tolerance::Exactly))
     };
     Groups::by(&table.columns.iter().filter(names).collect::<Vec<_>>(), table.rows())
 }
@@ -79,7 +92,7 @@ fn grown(table: &Table) -> Option<Counted> {
             grew += usize::from(after > before);
         }
     }
-    if grew == 0 || 50 * fell > all {
+    if grew == 0 || ratio(fell, all) > NEGLIGIBLE {
         return None;
     }
     let mut place = vec![0; table.rows()];
@@ -109,11 +122,27 @@ fn corrected(table: &Table) -> Option<Counted> {
     };
     let is_version = |column: &&Column| column.distinct > 1 && (Word::Version.heads(&column.name) || known(column));
     let versions = table.columns.iter().find(is_version)?;
-    let ranks: Vec<Option<u64>> = versions
-        .texts
-        .iter()
-        .map(|text| if text.is_empty() { Some(0) } else { text.parse().ok().or_else(|| words::finality(text)) })
-        .collect();
+    latest(table, versions).filter(|counted| counted.rows.contains(&false))
+}
+
+fn is_day(text: &str) -> bool {
+    text.starts_with(|first: char| first.is_ascii_digit()) && text.matches(['-', '.']).count() > 1
+}
+
+/// The latest rows by a column of numbers, days, or words such as `final`.
+fn latest(table: &Table, versions: &Column) -> Option<Counted> {
+    let mut days: Vec<String> =
+        versions.texts.iter().filter(|text| is_day(text)).filter_map(|text| sortable(text)).collect();
+    days.sort_unstable();
+    let day = |text: &str| Some(1 + days.binary_search(&sortable(text)?).ok()? as u64);
+    let rank = |text: &str| {
+        if text.is_empty() {
+            Some(0)
+        } else {
+            text.parse().ok().or_else(|| words::finality(text)).or_else(|| day(text))
+        }
+    };
+    let ranks: Vec<Option<u64>> = versions.texts.iter().map(|text| rank(text)).collect();
     let rank = |row: usize| ranks[versions.cells[row] as usize].unwrap_or(0);
     if !(0..table.rows()).all(|row| ranks[versions.cells[row] as usize].is_some()) {
         return None;
@@ -122,7 +151,7 @@ fn corrected(table: &Table) -> Option<Counted> {
     let mut order: Vec<usize> = (0..table.rows()).collect();
     order.sort_by_key(|&row| whom.of[row]);
     let note = say!("of several versions (“{}”) only the latest counts", versions.name);
-    (whom.count() < table.rows()).then(|| Counted { rows: last(&whom, &order, rank), note, told: Some(versions.at) })
+    Some(Counted { rows: last(&whom, &order, rank), note, told: Some(versions.at) })
 }
 
 /// The rows of the first count, where those who stand have a row in several.
@@ -139,7 +168,7 @@ fn first_preferences(table: &Table) -> Option<Counted> {
     for group in whom.of.iter() {
         times[*group as usize] += 1;
     }
-    let several = 2 * times.iter().filter(|times| **times > 1).count() > times.len();
+    let several = ratio(times.iter().filter(|times| **times > 1).count(), times.len()) > HALF;
     let rows: Vec<bool> = (0..table.rows()).map(|row| counts.number(row) == first).collect();
     let note = say!("“{}” {first} counts, the first preferences. Later counts move these votes on.", counts.name);
     (several && first < 2).then_some(Counted { rows, note, told: None })

@@ -1,9 +1,10 @@
-//! Figures with what they are of: all forms of tables end in these, so that the laws are written once.
+//! Figures with what they are of: all forms of tables end in these, so that the invariants are written once.
 
 use rayon::prelude::*;
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::column::{Column, Groups, Kind};
+use crate::tolerance::{NEGLIGIBLE, ratio};
 use crate::words::{self, Account, Word};
 use crate::{ROWS, index};
 
@@ -48,7 +49,8 @@ impl<'t> Places<'t> {
     pub fn station(&self) -> Option<usize> {
         let tells = |column: &Column| {
             let again = self.count().saturating_sub(column.distinct);
-            self.columns.len() == 1 || (column.kind == Kind::Figure && again > 0 && 50 * again <= self.count())
+            self.columns.len() == 1
+                || (column.kind == Kind::Figure && again > 0 && ratio(again, self.count()) <= NEGLIGIBLE)
         };
         self.columns.iter().position(|column| Word::Poll.heads(&column.name) && tells(column))
     }
@@ -132,7 +134,7 @@ pub struct Facts<'t> {
     pub ballots: bool,
     /// Whether places may have the name of another one.
     pub namesakes: bool,
-    /// Whether the choices make a stated sum together, so that none of them is the sum of the others.
+    /// Whether the choices make a stated sum together, or a person has named them, so that none of them is the sum of the others.
     pub stated: bool,
 }
 

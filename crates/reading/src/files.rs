@@ -6,10 +6,11 @@ use saylau_tally::message::say;
 use crate::column::{Column, Kind};
 use crate::facts::{Facts, Places};
 use crate::grid::Grid;
+use crate::hints::ColumnHints;
 use crate::index;
-use crate::laws::{Change, Doubt};
+use crate::invariants::{Change, Doubt};
 use crate::table::Table;
-use crate::told::Told;
+use crate::tolerance::{HALF, ratio};
 use crate::words::Header;
 
 /// What the column is called that names the file of each row.
@@ -27,7 +28,14 @@ pub struct File {
 impl Table {
     /// The tables that files make. Those with the same columns are one, which has a column for the names of its files. What a person has `told` is
     /// said of the first.
-    pub fn of_files(files: Vec<(Grid, String)>, told: &Told) -> Vec<Self> {
+    pub fn of_files(files: Vec<(Grid, String)>, told: &ColumnHints) -> Vec<Self> {
+        let mut told = told.clone();
+        Self::joined(files).into_iter().map(|table| table.finished(std::mem::take(&mut told))).collect()
+    }
+
+    /// The tables of files with their columns as they stand there, for a person to name. Each has to be [`finished`](Self::finished).
+    #[doc(hidden)]
+    pub fn joined(files: Vec<(Grid, String)>) -> Vec<Self> {
         let mut groups: Vec<Vec<Self>> = Vec::new();
         let mut before = 0;
         for (grid, name) in files {
@@ -42,8 +50,7 @@ impl Table {
                 None => groups.push(vec![table]),
             }
         }
-        let mut told = told.clone();
-        groups.into_iter().map(|group| join(group).finished(std::mem::take(&mut told))).collect()
+        groups.into_iter().map(join).collect()
     }
 
     /// The file of a line, by its number, and the line's number in it.
@@ -145,6 +152,7 @@ struct Joined {
     above: String,
     name: String,
     header: Option<Header>,
+    is_filled_down: bool,
     cells: Vec<u32>,
     texts: Vec<Box<str>>,
     codes: FxHashMap<Box<str>, u32>,
@@ -156,6 +164,7 @@ impl Joined {
             above: column.above.clone(),
             name: column.name.clone(),
             header: column.header,
+            is_filled_down: column.is_filled_down(),
             cells: Vec::new(),
             texts: vec!["".into()],
             codes: FxHashMap::from_iter([("".into(), 0)]),
@@ -179,6 +188,7 @@ impl Joined {
     fn column(mut self, at: usize, rows: usize) -> Column {
         self.cells.resize(rows, 0);
         let mut column = Column::new(at, self.name, self.above, self.cells, self.texts);
+        column.filled_down = self.is_filled_down;
         if column.kind == Kind::Text {
             // What names the small tables of a file names places, whatever it's called.
             column.header = column.header.or(self.header);
@@ -213,7 +223,7 @@ pub(crate) fn again(table: &Table, facts: &Facts) -> Option<Doubt> {
     }
     // A few names are found everywhere, such as that of the votes by post.
     let smallest = sizes.values().copied().min()?;
-    let (first, second) = *earlier.first().filter(|_| 2 * earlier.len() > smallest)?;
+    let (first, second) = *earlier.first().filter(|_| ratio(earlier.len(), smallest) > HALF)?;
     let (one, other) = (facts.places.cell(first, at), facts.places.cell(second, at));
     let called =
         others.iter().map(|column| column.text(rows[first as usize] as usize)).find(|cell| !cell.is_empty())?;
@@ -239,7 +249,7 @@ mod tests {
     fn tables(files: &[(&str, &str)]) -> Vec<Table> {
         let grids: Vec<(Grid, String)> =
             files.iter().map(|(name, text)| (Grid::of_text(text.as_bytes()), (*name).to_owned())).collect();
-        Table::of_files(grids, &Told::default())
+        Table::of_files(grids, &ColumnHints::default())
     }
 
     fn leaders(table: &Table) -> String {

@@ -1,34 +1,35 @@
-//! How a table may be read. Each form is a function from columns to readings that knows no other; the laws judge them all alike.
+//! How a table may be read. Each form is a function from columns to readings that knows no other; the invariants judge them all alike.
 
-mod apart;
-mod around;
 mod ballots;
+mod choice_columns;
+mod context_columns;
 mod doubts;
 mod evidence;
 mod headings;
+mod long;
 mod names;
-mod places;
 mod primaries;
-mod rows;
 mod several;
-mod sides;
+mod split_contests;
 mod together;
 mod unheaded;
+mod wide;
 
 pub use self::ballots::ballot_a_row;
+pub(crate) use self::choice_columns::contested;
 pub(crate) use self::evidence::bounds;
-pub use self::places::place_a_row;
-pub use self::rows::{Choice, figure_a_row};
+pub use self::long::{Choice, figure_a_row};
 pub(crate) use self::several::counts_all;
-pub(crate) use self::sides::contested;
+pub use self::wide::place_a_row;
 
 use saylau_tally::message::{Message, say};
 
 use crate::column::{Column, Figure, Kind};
 use crate::facts::{Facts, Name};
 use crate::grid::{Aside, Class};
-use crate::laws::{Judged, judge};
+use crate::invariants::{Judged, judge};
 use crate::table::Table;
+use crate::tolerance::{BULK, ratio};
 use crate::words::{self, Header, Word};
 
 /// How well a reading is proven.
@@ -53,7 +54,7 @@ pub enum Votes {
     Account,
     /// They are of polling stations, where little else is counted.
     Stations,
-    /// They are of parties, or somebody wins by them, or the name of the file says it.
+    /// They are of parties, or somebody wins by them, or a title says it.
     Election,
     /// Every row is a ballot.
     Ballots,
@@ -78,7 +79,7 @@ pub struct Roles {
     pub regions: Vec<usize>,
 }
 
-/// A reading that was proposed, under the laws.
+/// A reading that was proposed, under the invariants.
 pub struct Proposal<'t> {
     /// How well it is proven.
     pub proof: Proof,
@@ -218,5 +219,5 @@ fn as_many_vote_again(places: usize, sums: impl Iterator<Item = (u32, u64)>) -> 
     }
     turnouts.retain(|(.., times)| *times > 1);
     let alike = turnouts.iter().filter(|(least, most, _)| 10 * u128::from(*least) >= 7 * u128::from(*most)).count();
-    turnouts.len() > 3 && 5 * alike > 4 * turnouts.len()
+    turnouts.len() > 3 && ratio(alike, turnouts.len()) > BULK
 }

@@ -217,6 +217,8 @@ impl Store {
 /// A cell without what doesn't show: blanks around it, line breaks, quotation marks, accents stored apart from their letters.
 fn clean(cell: &str) -> Cow<'_, str> {
     let quote = |letter: char| matches!(letter, '\'' | '"' | '“' | '”');
+    // Exports write `="017"` so that a spreadsheet program keeps the zeros.
+    let cell = cell.strip_prefix("=\"").and_then(|text| text.strip_suffix('"')).unwrap_or(cell);
     let plain = cell.is_ascii()
         && !cell.contains("  ")
         && !cell.bytes().any(|byte| byte.is_ascii_control())

@@ -1,8 +1,9 @@
 //! What speaks against a reading once it is counted, whichever form proposed it: the table holds signs of votes that it does not explain.
 
+pub(crate) mod any;
 mod cautions;
-mod long;
-mod wide;
+pub(crate) mod long;
+pub(crate) mod wide;
 
 use saylau_tally::message::{Message, say};
 
@@ -11,17 +12,6 @@ use crate::column::{Code, Column, Kind};
 use crate::forms::{Proposal, Roles, Votes};
 use crate::table::Table;
 use crate::words::{Header, Word};
-
-type Objection = fn(&Table, &Proposal) -> Option<Message>;
-
-/// Why a person has to be asked.
-pub(crate) fn objection(table: &Table, proposal: &Proposal) -> Option<Message> {
-    if table.told.says_votes() || proposal.judged.facts.ballots {
-        return None;
-    }
-    let objections = if proposal.roles.votes.is_empty() { wide::ALL } else { long::ALL };
-    objections.iter().find_map(|objection| objection(table, proposal))
-}
 
 fn choices<'t>(table: &'t Table, proposal: &Proposal) -> Vec<&'t Column> {
     table.at(&proposal.roles.choices)
@@ -41,7 +31,7 @@ fn unexplained<'t>(table: &'t Table, proposal: &Proposal) -> Vec<&'t Column> {
 }
 
 /// Voters register by party, and many without one.
-fn registered(table: &Table, proposal: &Proposal) -> Option<Message> {
+pub(crate) fn registered(table: &Table, proposal: &Proposal) -> Option<Message> {
     let said = match proposal.roles.votes[..] {
         [at] => table.columns[at].header == Some(Header::Votes),
         _ => proposal.votes == Votes::Header,

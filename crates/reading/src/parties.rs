@@ -4,6 +4,7 @@ use std::sync::LazyLock;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
+use crate::tolerance::{HALF, THIRD, ratio};
 use crate::words;
 
 /// The lines in which a name stands, by what they are called.
@@ -51,9 +52,9 @@ fn line_of<'n>(names: impl Iterator<Item = &'n str>) -> Option<&'static str> {
         }
     }
     let ((most, letters), line) = known.into_iter().map(|(line, found)| (found, line)).max()?;
-    let many = (most > 1 && (2 * most > all || (2 * most == all && line.ends_with(" people"))))
+    let many = (most > 1 && (ratio(most, all) > HALF || (2 * most == all && line.ends_with(" people"))))
         || (most > 4 && 4 * most > all)
-        || (letters > 20 && 3 * most > all);
+        || (letters > 20 && ratio(most, all) > THIRD);
     (letters > 5 && many).then_some(line)
 }
 

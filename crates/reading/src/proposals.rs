@@ -4,46 +4,46 @@ use saylau_tally::message::say;
 
 use crate::column::{Column, Groups, Kind};
 use crate::forms::{Choice, Proof, Proposal, ballot_a_row, figure_a_row, place_a_row};
+use crate::hints::Is;
 use crate::table::Table;
-use crate::told::Is;
+use crate::tolerance::{ALL_BUT_SLIPS, FEW, HALF, Tolerance, ratio};
 use crate::words::{self, Account, Header, Word};
 
 /// So many rows are a list of those who stand.
 const LISTED: usize = 100;
 
-/// All readings that the forms propose.
-pub(crate) fn proposals(table: &Table) -> Vec<Proposal<'_>> {
-    if table.told.of(Is::Option).next().is_some() {
-        return place_a_row(table);
-    }
+/// The columns of texts of which nothing is known.
+fn unknown(table: &Table) -> impl Iterator<Item = &Column> {
+    let named = |column: &&Column| {
+        column.header.is_none() && column.account.is_none() && !column.coded() && !column.time && !column.holds_links()
+    };
+    table.columns.iter().filter(|column| column.kind == Kind::Text).filter(named)
+}
+
+/// The columns that name the choice of a row, if any do.
+fn choice(table: &Table) -> Choice<'_> {
     let rows = table.rows();
     let headed = |header: Header| -> Vec<&Column> {
         let names = |column: &&Column| {
             // Numbers of lists come again; those that never do count something.
-            let numbers = || column.coded() || (words::is_header(&column.name) && 2 * column.distinct <= rows);
+            let numbers = || column.coded() || (words::is_header(&column.name) && ratio(column.distinct, rows) <= HALF);
             column.kind == Kind::Text || (column.kind == Kind::Figure && numbers())
         };
         table.columns.iter().filter(|column| column.header == Some(header)).filter(names).collect()
     };
     let (mut named, parties, lists) = (headed(Header::Choice), headed(Header::Party), headed(Header::List));
-    let unknown = || {
-        let named = |column: &&Column| {
-            column.header.is_none()
-                && column.account.is_none()
-                && !column.coded()
-                && !column.time
-                && !column.holds_links()
-        };
-        table.columns.iter().filter(|column| column.kind == Kind::Text).filter(named)
-    };
+    let unknown = || unknown(table);
     if !named.is_empty() && named.iter().all(|column| column.coded()) {
         // What the codes mean may stand beside them.
         let by_code = Groups::by(&named[..1], rows);
         let coded = named[0];
-        let tells = |column: &&Column| 2 * column.distinct > coded.distinct && by_code.tell(column, 101);
+        let tells = |column: &&Column| {
+            ratio(column.distinct, coded.distinct) > HALF && by_code.determines(column, Tolerance::ButForSlips)
+        };
         // One number may be that of somebody else elsewhere.
         let beside = |column: &&Column| {
-            words::name_one_choice(&column.name, &coded.name) && Groups::by(&[column], rows).tell(coded, 120)
+            words::name_one_choice(&column.name, &coded.name)
+                && Groups::by(&[column], rows).determines(coded, Tolerance::Mostly)
         };
         let said = unknown().find(tells).or_else(|| unknown().find(beside));
         // Numbers say less than parties.
@@ -54,14 +54,16 @@ pub(crate) fn proposals(table: &Table) -> Vec<Proposal<'_>> {
         let by_party = Groups::by(&[party], rows);
         let finer = unknown().filter(|column| {
             column.distinct > party.distinct
-                && 2 * column.texts.iter().filter(|text| words::account(text).is_some()).count() < column.distinct
-                && Groups::by(&[column], rows).tell(party, 130)
-                && !by_party.tell(column, 101)
+                && ratio(column.texts.iter().filter(|text| words::account(text).is_some()).count(), column.distinct)
+                    < HALF
+                && Groups::by(&[column], rows).determines(party, Tolerance::Roughly)
+                && !by_party.determines(column, Tolerance::ButForSlips)
         });
         let finer: Vec<&Column> = finer.collect();
         if let Some(best) = finer.iter().max_by_key(|column| column.distinct) {
             // Surnames and first names stand beside each other.
-            let beside = |column: &&&Column| column.at.abs_diff(best.at) < 2 && 2 * column.distinct > best.distinct;
+            let beside =
+                |column: &&&Column| column.at.abs_diff(best.at) < 2 && ratio(column.distinct, best.distinct) > HALF;
             named = finer.iter().filter(beside).copied().collect();
         }
     }
@@ -70,36 +72,52 @@ pub(crate) fn proposals(table: &Table) -> Vec<Proposal<'_>> {
         let beside = |column: &&Column| {
             column.at.abs_diff(surname.at) == 1
                 && Word::Called.is(&column.name)
-                && 2 * column.distinct > surname.distinct
-                && Groups::by(&[surname], rows).tell(column, 150)
+                && ratio(column.distinct, surname.distinct) > HALF
+                && Groups::by(&[surname], rows).determines(column, Tolerance::Loosely)
         };
         if let Some(name) = unknown().find(beside) {
             // It may be the full name.
-            named.retain(|_| 2 * (0..rows).filter(|row| name.text(*row).contains(surname.text(*row))).count() < rows);
+            named.retain(|_| {
+                ratio((0..rows).filter(|row| name.text(*row).contains(surname.text(*row))).count(), rows) < HALF
+            });
             named.push(name);
         }
         named.sort_by_key(|column| column.at);
     }
-    let choice = if !named.is_empty() {
+    let told = table.named(Header::Choice);
+    if !told.is_empty() {
+        Choice { named: told, lists: Vec::new() }
+    } else if !named.is_empty() {
         Choice { named, lists }
     } else if !lists.is_empty() {
         Choice { named: lists, lists: Vec::new() }
     } else {
         Choice { named: parties, lists: Vec::new() }
-    };
+    }
+}
+
+/// All readings that the forms propose.
+pub(crate) fn proposals(table: &Table) -> Vec<Proposal<'_>> {
+    if table.told.of(Is::Option).next().is_some() {
+        return place_a_row(table);
+    }
+    let (rows, choice) = (table.rows(), choice(table));
+    let unknown = || unknown(table);
     let mut found = if choice.named.is_empty() { Vec::new() } else { figure_a_row(table, &choice, Proof::Headers) };
     if found.iter().any(|proposal| proposal.proof == Proof::Headers) {
         return found;
     }
     // A question shows few readings, and one of each form should be among them.
     let second = found.len().min(1);
-    found.splice(second..second, place_a_row(table));
+    if table.named(Header::Choice).is_empty() && !table.told.says_votes() {
+        found.splice(second..second, place_a_row(table));
+    }
     let figures = || table.columns.iter().filter(|column| column.kind == Kind::Figure && !column.coded());
     let counts = |column: &Column| column.header == Some(Header::Votes) || column.account == Some(Account::Valid);
     let votes = figures().any(counts) || (table.head.is_empty() && figures().count() == 1);
     if votes && !found.iter().any(|proposal| proposal.proof == Proof::Sums) {
         // The votes have a column, so what they are for stands in another.
-        let again = |column: &&Column| column.distinct > 1 && 20 * column.distinct < 19 * rows;
+        let again = |column: &&Column| column.distinct > 1 && ratio(column.distinct, rows) < ALL_BUT_SLIPS;
         let called = |column: &&Column| Word::Called.is(&column.name);
         let mut texts: Vec<&Column> = unknown().filter(again).collect();
         if texts.is_empty() || unknown().any(|column| called(&column) && !again(&column)) {
@@ -125,7 +143,10 @@ fn nameless<'t>(table: &'t Table, texts: &[&'t Column]) -> Vec<Proposal<'t>> {
     let rows = table.rows();
     let groups: Vec<Groups> = texts.iter().map(|column| Groups::by(&[column], rows)).collect();
     let coarser = |at: usize| {
-        (0..texts.len()).any(|other| groups[other].tell(texts[at], 110) && !groups[at].tell(texts[other], 110))
+        (0..texts.len()).any(|other| {
+            groups[other].determines(texts[at], Tolerance::Nearly)
+                && !groups[at].determines(texts[other], Tolerance::Nearly)
+        })
     };
     // Nobody but voters says yes and no.
     let answers = |column: &&Column| {
@@ -136,7 +157,7 @@ fn nameless<'t>(table: &'t Table, texts: &[&'t Column]) -> Vec<Proposal<'t>> {
             column.cells.iter().filter(|cell| is[**cell as usize]).count()
         };
         said().filter(|text| words::is_answer(text)).nth(1).is_some()
-            && 10 * times(Word::Yes).abs_diff(times(Word::No)) <= rows
+            && ratio(times(Word::Yes).abs_diff(times(Word::No)), rows) <= FEW
             && said().all(|text| words::is_answer(text) || words::account(text).is_some())
     };
     let finest: Vec<&Column> = match texts.iter().copied().find(answers) {
@@ -150,9 +171,10 @@ fn nameless<'t>(table: &'t Table, texts: &[&'t Column]) -> Vec<Proposal<'t>> {
         .iter()
         .any(|column| column.kind == Kind::Text && matches!(column.header, Some(Header::Place | Header::Contest)));
     // A name and its votes, and nothing else: that's who stands.
-    let only = table.columns.iter().filter(|column| column.kind != Kind::Share && 2 * column.filled > rows).count()
-        == 2
-        && rows <= LISTED;
+    let only =
+        table.columns.iter().filter(|column| column.kind != Kind::Share && ratio(column.filled, rows) > HALF).count()
+            == 2
+            && rows <= LISTED;
     for column in finest {
         // Names beside those of places are people or parties.
         let clear = alone

@@ -8,25 +8,20 @@ use saylau_tally::message::say;
 use crate::column::{Column, Groups, Kind};
 use crate::facts::{Fact, Facts};
 use crate::forms::{Proposal, Roles};
-use crate::laws::{Change, Doubt, Sums};
+use crate::hints::Is;
+use crate::invariants::{Change, Doubt, Sums};
 use crate::parties;
 use crate::table::Table;
-use crate::told::Is;
+use crate::tolerance::{
+    A_LITTLE_MORE, ALL_BUT_SLIPS, BULK, FEW, FIFTH, HALF, NEARLY_ALL, TWO_THIRDS, Tolerance, ratio,
+};
 use crate::words::{self, Account, Header, Word};
 
 /// So many figures are looked at.
 const LOOKED_AT: usize = 100_000;
 
-/// All that are found.
-pub(crate) fn doubts(table: &Table, proposal: &Proposal) -> impl Iterator<Item = Doubt> + use<> {
-    [no_rival, unread, same_voters, alliances, all_alone, namesakes, lines_apart, one_title, winners_alone, held_twice]
-        .map(|doubt| doubt(table, proposal))
-        .into_iter()
-        .flatten()
-}
-
 /// A word within a name decides nothing. It is worth a question where whoever leads is called a total, or is called like voters and has their figures.
-fn no_rival(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
+pub(crate) fn no_rival(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
     let names = &judged.facts.choices;
     if judged.facts.stated || judged.facts.ballots || table.told.of(Is::Option).next().is_some() {
         return None;
@@ -63,13 +58,13 @@ fn no_rival(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<
             .chain(ballots)
             .max();
         let counts_them =
-            |others: Vec<u128>| others.len() > 1 && 10 * u128::from(most) > 9 * others.iter().sum::<u128>();
+            |others: Vec<u128>| others.len() > 1 && ratio(u128::from(most), others.iter().sum::<u128>()) > NEARLY_ALL;
         let is_suspect: &dyn Fn(u32) -> bool = match leader {
             _ if stated >= Some(of(&|_| true).iter().sum()) => continue,
             _ if is_total(leader) => &is_total,
             _ if words::is_answer(&names[leader as usize].text) => continue,
             _ if Word::Together.is(&names[leader as usize].text)
-                && 2 * u128::from(most) > of(&|_| true).iter().sum() =>
+                && ratio(u128::from(most), of(&|_| true).iter().sum::<u128>()) > HALF =>
             {
                 &|choice| choice == leader
             }
@@ -91,7 +86,7 @@ fn no_rival(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<
 }
 
 /// Somebody leads only by several rows of one name, where the second has one.
-fn namesakes(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
+pub(crate) fn namesakes(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
     let facts = &judged.facts;
     let people: usize = judged.contests.iter().map(|contest| contest.options.len() + contest.accounts.len()).sum();
     if roles.votes.is_empty() || !(people + 1..2 * people).contains(&facts.list.len()) {
@@ -118,7 +113,7 @@ fn namesakes(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option
 }
 
 /// Where people stand side by side and no column tells the lines apart, those of each line may stand only against each other.
-fn lines_apart(table: &Table, Proposal { judged, .. }: &Proposal) -> Option<Doubt> {
+pub(crate) fn lines_apart(table: &Table, Proposal { judged, .. }: &Proposal) -> Option<Doubt> {
     let ([contest], 1) = (&judged.contests[..], judged.facts.places.count()) else { return None };
     if !table.has_people_side_by_side()
         || table.lines.first() == table.lines.last()
@@ -136,10 +131,10 @@ fn lines_apart(table: &Table, Proposal { judged, .. }: &Proposal) -> Option<Doub
 }
 
 /// Constituencies of two regions may have one name. Where everybody has one row and those of a contest follow each other, it then stands there twice.
-fn one_title(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
+pub(crate) fn one_title(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
     let list = &judged.facts.list;
     let people: usize = judged.contests.iter().map(|contest| contest.options.len() + contest.accounts.len()).sum();
-    if roles.votes.is_empty() || 10 * people < 9 * list.len() {
+    if roles.votes.is_empty() || ratio(people, list.len()) < NEARLY_ALL {
         return None;
     }
     let runs = || list.chunk_by(|one, next| one.contest == next.contest);
@@ -165,7 +160,7 @@ fn one_title(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option
 }
 
 /// Where nobody has a rival in his constituency, the rows may be those of the winners.
-fn winners_alone(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
+pub(crate) fn winners_alone(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
     let is_left = |column: &&Column| words::is_constituency(&column.name) && !roles.contests.contains(&column.at);
     let column = table.columns.iter().filter(is_left).max_by_key(|column| column.distinct)?;
     let list = &judged.facts.list;
@@ -174,11 +169,12 @@ fn winners_alone(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Op
     }
     let seats: FxHashSet<_> = list.iter().map(|fact| (fact.contest, column.name_code(fact.row as usize))).collect();
     let people: usize = judged.contests.iter().map(|contest| contest.options.len()).sum();
-    (20 * seats.len().min(people) > 19 * list.len()).then(|| names_contests(column, Change::None, Change::by(column)))
+    (ratio(seats.len().min(people), list.len()) > ALL_BUT_SLIPS)
+        .then(|| names_contests(column, Change::None, Change::by(column)))
 }
 
 /// Where choices come again in a few contests, and a column that is the same throughout the others tells their rows apart: two elections in one year.
-fn held_twice(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
+pub(crate) fn held_twice(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
     let list = &judged.facts.list;
     if roles.votes.is_empty() || judged.contests.len() < 3 || list.len() > LOOKED_AT {
         return None;
@@ -191,7 +187,7 @@ fn held_twice(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Optio
     let known = Some(figures(&|_| 0)).filter(|known| known + 4 < list.len())?;
     let may_tell = |column: &&Column| {
         (2..=contests).contains(&column.distinct)
-            && 10 * column.filled > 9 * table.rows()
+            && ratio(column.filled, table.rows()) > NEARLY_ALL
             && !column.texts[1..].iter().any(|text| words::is_way(text))
     };
     let tells = |column: &&Column| {
@@ -204,7 +200,7 @@ fn held_twice(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Optio
 }
 
 /// An office behind each name may be the one that a candidate holds.
-fn all_alone(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
+pub(crate) fn all_alone(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
     let [at] = roles.contests[..] else { return None };
     let alone = judged.contests.len() > 1
         && judged.contests.iter().all(|contest| contest.options.len() < 2)
@@ -233,7 +229,7 @@ fn largest_two(figures: impl Iterator<Item = (u32, u32, u64)>) -> Vec<(u128, u12
 }
 
 /// Where a place has several rows with nearly as many votes, its voters may have voted several times: for a mayor and for a council.
-fn same_voters(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
+pub(crate) fn same_voters(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
     let places = table.at(&roles.places);
     let tells = |column: &&&Column| {
         let others = places.iter().copied().filter(|other| other.at != column.at).chain(table.at(&roles.contests));
@@ -242,8 +238,8 @@ fn same_voters(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Opti
         let pairs = largest_two(
             facts.map(|fact| (groups.of[fact.row as usize], column.name_code(fact.row as usize), fact.figure)),
         );
-        let alike = pairs.iter().filter(|(first, second)| *first > 100 && 20 * second > 19 * first).count();
-        alike > 10 && 5 * alike > 4 * pairs.len()
+        let alike = pairs.iter().filter(|(first, second)| *first > 100 && ratio(second, first) > ALL_BUT_SLIPS).count();
+        alike > 10 && ratio(alike, pairs.len()) > BULK
     };
     let few = |column: &&&Column| {
         (2..10).contains(&column.distinct) && !roles.contests.contains(&column.at) && !column.by_sex()
@@ -254,7 +250,7 @@ fn same_voters(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Opti
 }
 
 /// Alliances have parties of their own, as offices have candidates. But their votes differ within a place.
-fn alliances(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
+pub(crate) fn alliances(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
     let [column] = table.at(&roles.contests)[..] else { return None };
     if column.header.is_some() || column.time || roles.votes.is_empty() {
         return None;
@@ -266,17 +262,18 @@ fn alliances(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option
 /// Whether the two largest groups of most places have about as many votes. Nothing where few places have several groups.
 fn vote_alike(facts: &Facts, group: impl Fn(&Fact) -> u32) -> Option<bool> {
     let pairs = largest_two(facts.list.iter().take(LOOKED_AT).map(|fact| (fact.place, group(fact), fact.figure)));
-    let alike = pairs.iter().filter(|(first, second)| 5 * second > 4 * first).count();
-    (pairs.len() > 10 && 2 * pairs.len() > facts.places.count()).then_some(2 * alike > pairs.len())
+    let alike = pairs.iter().filter(|(first, second)| ratio(second, first) > BULK).count();
+    (pairs.len() > 10 && ratio(pairs.len(), facts.places.count()) > HALF).then_some(ratio(alike, pairs.len()) > HALF)
 }
 
 /// A column that the reading does not use may name contests.
-fn unread(table: &Table, proposal: &Proposal) -> Option<Doubt> {
+pub(crate) fn unread(table: &Table, proposal: &Proposal) -> Option<Doubt> {
     let Roles { choices, votes, places, contests, .. } = &proposal.roles;
     let is_unread = |column: &&Column| {
         // Districts have numbers, and offices without one have none.
-        let numbers =
-            column.kind == Kind::Figure && 10 * column.filled < 9 * table.rows() && 4 * column.distinct < column.filled;
+        let numbers = column.kind == Kind::Figure
+            && ratio(column.filled, table.rows()) < NEARLY_ALL
+            && 4 * column.distinct < column.filled;
         (column.kind == Kind::Text || numbers)
             && !column.time
             && column.distinct > 1
@@ -288,7 +285,7 @@ fn unread(table: &Table, proposal: &Proposal) -> Option<Doubt> {
         unread.find(|column| {
             Word::Winner.heads(&column.name)
                 && column.distinct > 3 * choices.len().max(proposal.judged.contests.len())
-                && 2 * column.distinct > table.rows()
+                && ratio(column.distinct, table.rows()) > HALF
         })
     } else {
         unread.find(|column| {
@@ -320,7 +317,11 @@ fn divides(facts: &Facts, column: &Column) -> bool {
     };
     let [(contests, parts), (choices, standing), (places, voting)] =
         [count(|_| 0), count(|fact| fact.choice), count(|fact| fact.place)];
-    parts > contests && standing == choices && 10 * voting < 11 * places && places > 2 * parts && choices > parts
+    parts > contests
+        && standing == choices
+        && ratio(voting, places) < A_LITTLE_MORE
+        && places > 2 * parts
+        && choices > parts
 }
 
 /// Whether a column puts the choices into groups that stand below each other, and are neither alliances of parties nor the elected and the others.
@@ -339,9 +340,9 @@ fn groups_rivals(table: &Table, Proposal { judged, .. }: &Proposal, column: &Col
         let mut ranges: Vec<_> =
             rivals.filter_map(|votes| Some((*votes.values().max()?, *votes.values().min()?))).collect();
         ranges.sort_unstable();
-        3 * ranges.len() > 2 * groups.len()
+        ratio(ranges.len(), groups.len()) > TWO_THIRDS
             && 10 * groups.values().map(BTreeMap::len).sum::<usize>() < 12 * standing
-            && matches!(ranges[..], [.., (second, _), (first, last)] if second > last && 5 * second > first)
+            && matches!(ranges[..], [.., (second, _), (first, last)] if second > last && ratio(second, first) > FIFTH)
     };
     let mut runs: Vec<_> = facts.iter().map(|fact| (fact.contest, fact.place, value(fact.row))).collect();
     runs.dedup();
@@ -350,13 +351,14 @@ fn groups_rivals(table: &Table, Proposal { judged, .. }: &Proposal, column: &Col
     runs.dedup();
     let is_alliance = |party: &Column| {
         matches!(party.header, Some(Header::Party | Header::List))
-            && Groups::by(&[party], table.rows()).tell(column, 120)
+            && Groups::by(&[party], table.rows()).determines(column, Tolerance::Mostly)
     };
     let size = |(_, groups): (&u32, &BTreeMap<u32, BTreeMap<u32, u128>>)| {
         groups.values().flat_map(BTreeMap::values).sum::<u128>()
     };
     let split = || groups.iter().filter(is_split);
-    (10 * split().count() > groups.len() || 10 * split().map(size).sum::<u128>() > groups.iter().map(size).sum())
-        && (10 * all <= 11 * runs.len() || vote_alike(&judged.facts, |fact| value(fact.row)) == Some(true))
+    (ratio(split().count(), groups.len()) > FEW
+        || ratio(split().map(size).sum::<u128>(), groups.iter().map(size).sum::<u128>()) > FEW)
+        && (ratio(all, runs.len()) <= A_LITTLE_MORE || vote_alike(&judged.facts, |fact| value(fact.row)) == Some(true))
         && !table.columns.iter().any(is_alliance)
 }

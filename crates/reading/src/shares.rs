@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use crate::column::{Column, Kind};
 use crate::facts::Fact;
 use crate::table::Table;
+use crate::tolerance::{HALF, NEARLY_ALL, ratio};
 
 /// So many rows are looked at.
 const ROWS: usize = 5000;
@@ -74,7 +75,7 @@ pub(crate) fn of_other_totals(facts: &[Fact], shares: &Column) -> bool {
         all.iter().map(|share| share.size).sum::<u128>() > most
             && all.iter().any(|share| share.size != all[0].size && !share.fits(all[0]))
     };
-    2 * rivals.values().filter(mixed).map(Vec::len).sum::<usize>() > facts.len()
+    ratio(rivals.values().filter(mixed).map(Vec::len).sum::<usize>(), facts.len()) > HALF
 }
 
 /// Whether a column gives the share that one figure is of another, as turnout does.
@@ -85,7 +86,7 @@ pub(crate) fn is_part_of(table: &Table, part: &Column, whole: &Column) -> bool {
         both.is_some_and(|(part, whole)| part.fits(whole))
     };
     let mut shares = table.columns.iter().filter(|column| column.kind == Kind::Share);
-    shares.any(|shares| 10 * (0..rows).filter(|row| fits(shares, *row)).count() > 9 * rows)
+    shares.any(|shares| ratio((0..rows).filter(|row| fits(shares, *row)).count(), rows) > NEARLY_ALL)
 }
 
 /// The one of these columns that shares are taken of.

@@ -8,6 +8,7 @@ use std::hash::{BuildHasher, RandomState};
 use rustc_hash::{FxBuildHasher, FxHashMap, FxHashSet};
 
 use crate::column::{Column, Figure};
+use crate::tolerance::{FIFTH, NEARLY_ALL, NEGLIGIBLE, ratio};
 
 /// Parts of a bit: weights are counted in sixteenths.
 pub const BIT: u64 = 16;
@@ -83,7 +84,7 @@ pub fn of_columns(columns: &[&Column]) -> Vec<Sum> {
             }
         }
     }
-    let mut found: Vec<_> = found.into_iter().filter(|(_, times)| 5 * times >= sample.len()).collect();
+    let mut found: Vec<_> = found.into_iter().filter(|(_, times)| ratio(times, sample.len()) >= FIFTH).collect();
     found.sort_unstable_by_key(|(run, times)| (std::cmp::Reverse(*times), *run));
     found.truncate(400);
     let tried = found.into_iter().map(|((total, first, last), _)| Sum { total, first, last }).collect();
@@ -118,7 +119,7 @@ fn held(columns: &[&Column], rows: usize, tried: Vec<Sum>, fits: &dyn Fn(&usize)
             let Sum { total, first, last } = trial.sum;
             let figure = columns[total].number(row);
             let apart = (before[last + 1] - before[first]).abs_diff(u128::from(figure));
-            trial.near += usize::from(50 * apart <= u128::from(figure));
+            trial.near += usize::from(ratio(apart, u128::from(figure)) <= NEGLIGIBLE);
             if apart == 0 {
                 trial.held += 1;
                 if trial.weight < 18 * BIT && trial.seen.insert(figure) {
@@ -132,7 +133,10 @@ fn held(columns: &[&Column], rows: usize, tried: Vec<Sum>, fits: &dyn Fn(&usize)
     let needed = (10 * BIT + bits(size.saturating_pow(3) / 6)).min(18 * BIT);
     let proven = |trial: &Trial| {
         let parts = trial.sum.parts().filter(|&part| there[part]).count();
-        5 * trial.held >= compared && 10 * trial.near >= 9 * compared && trial.weight >= needed && parts > 1
+        ratio(trial.held, compared) >= FIFTH
+            && ratio(trial.near, compared) >= NEARLY_ALL
+            && trial.weight >= needed
+            && parts > 1
     };
     trials.into_iter().filter(proven).map(|trial| (trial.sum, trial.held)).collect()
 }

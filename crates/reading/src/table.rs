@@ -12,14 +12,15 @@ use saylau_tally::message::Message;
 
 use self::names::{few_are_invalid, headings, mark_answers, name_the_fuller};
 use self::sorting::Sorting;
-use crate::beside::side_by_side;
 use crate::column::{Column, Figure, Groups, Kind};
 use crate::counts::one_count;
 use crate::files::File;
 use crate::grid::{Class, Grid, Store};
+use crate::hints::ColumnHints;
 use crate::parties;
-use crate::told::Told;
+use crate::tolerance::{ALL_BUT_SLIPS, FEW, THIRD, TWO_THIRDS, Tolerance, ratio};
 use crate::turned;
+use crate::unpivot::side_by_side;
 use crate::words::{self, Account, Header, Word};
 use crate::{ROWS, index};
 
@@ -53,26 +54,26 @@ pub struct Table {
     pub head_line: Option<u64>,
     /// Whether the same words stand below every heading: they tell contests apart, and the heading is the choice.
     pub grouped: bool,
-    /// Whether the name of the file says that parties vote apart in it (`primary`) or not (`general`).
+    /// Whether a title says that parties vote apart in it (`primary`) or not (`general`).
     pub primary: Option<bool>,
-    /// Whether the name of the file speaks of constituencies, and its rows are polling stations: then each constituency decides for itself.
+    /// Never set: the name of a file decides nothing.
     pub constituencies: bool,
     /// The column that told several protocols of a place apart, of which the latest are left.
     pub versions: Option<usize>,
-    /// What the name of the file says that it counts, or the titles above it.
+    /// Whether the titles above it say that it counts votes.
     pub counts: Option<Counts>,
     /// What was found before any column was read.
     pub notes: Vec<Message>,
     /// Whether the file has a column for each place; the lines are then the numbers of its columns.
     pub turned: bool,
     /// What a person says of it.
-    pub told: Told,
+    pub told: ColumnHints,
 }
 
 impl Table {
-    /// The table that these rows make. The name of their file may say what kind of election it is.
+    /// The table that these rows make. The name of their file is only for messages.
     pub fn of(grid: Grid, file: &str) -> Self {
-        Self::unfinished(grid, file).finished(Told::default())
+        Self::unfinished(grid, file).finished(ColumnHints::default())
     }
 
     /// The same as it stands in the file.
@@ -91,8 +92,7 @@ impl Table {
         let (names, grouped) = headings(&head_texts, width);
 
         others.sort_by_key(|(line, _)| *line);
-        let said = words::norm(file.rsplit(['/', '\\']).next().unwrap_or_default());
-        // So may the titles above it.
+        // The titles above the table may say what kind of election it is. The name of the file is no part of it.
         let above = others
             .iter()
             .take_while(|(_, class)| *class == Class::Note)
@@ -109,17 +109,10 @@ impl Table {
         columns.extend(section(width, data.len(), &titles));
         mark_answers(&mut columns);
         few_are_invalid(&mut columns);
-        let says = |word: &str| said.split(' ').chain(above.split(' ')).any(|other| other == word);
+        let says = |word: &str| above.split(' ').any(|other| other == word);
         let general = ["general", "special", "runoff"].into_iter().any(says);
-        let counts = |text: &str| {
-            if text.split(' ').any(words::is_seats) {
-                Some(Counts::Seats)
-            } else if text.split(' ').any(words::is_beside_votes) {
-                Some(Counts::Others)
-            } else {
-                text.split(' ').any(|word| Word::Election.has(word)).then_some(Counts::Votes)
-            }
-        };
+        let is_other = above.split(' ').any(|word| words::is_seats(word) || words::is_beside_votes(word));
+        let of_votes = !is_other && above.split(' ').any(|word| Word::Election.has(word));
         Self {
             files: vec![File { name: file.to_owned(), before: 0 }],
             lines: data.into_iter().map(|row| grid.line(row)).collect(),
@@ -129,20 +122,20 @@ impl Table {
             head_line: head.last().map(|&row| grid.line(row)),
             head: head_texts,
             grouped,
-            counts: counts(&said).or_else(|| counts(&above).filter(|counts| *counts == Counts::Votes)),
+            counts: of_votes.then_some(Counts::Votes),
             notes: Vec::new(),
             turned,
             versions: None,
-            constituencies: said
-                .split(' ')
-                .any(|word| matches!(word, "constituency" | "constituencies" | "majoritarian")),
-            told: Told::default(),
+            constituencies: false,
+            told: ColumnHints::default(),
             primary: if says("primary") { Some(true) } else { general.then_some(false) },
         }
     }
 
     /// The table with a row for everybody who stands beside others, one count of the votes, what a person has `told`, and the column of its parties.
-    pub(crate) fn finished(self, told: Told) -> Self {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn finished(self, told: ColumnHints) -> Self {
         // People who get rows of their own change the positions by which columns are told.
         let table = if told.columns.is_empty() { side_by_side(self) } else { self };
         one_count(table).told(told).with_parties()
@@ -169,7 +162,7 @@ impl Table {
         // The party of a place alone is that of its winner.
         let rivals = |column: &Column| {
             let several = places.several(|row| column.name_code(row)).into_iter().filter(|several| *several).count();
-            3 * several > places.count()
+            ratio(several, places.count()) > THIRD
         };
         let holds_parties = |column: &&mut Column| {
             column.kind == Kind::Text
@@ -185,7 +178,8 @@ impl Table {
             all if named => all.iter_mut().for_each(|column| column.header = Some(Header::Party)),
             // A name and its initials.
             [name, other]
-                if Groups::by(&[name], rows).tell(other, 110) && Groups::by(&[other], rows).tell(name, 110) =>
+                if Groups::by(&[name], rows).determines(other, Tolerance::Nearly)
+                    && Groups::by(&[other], rows).determines(name, Tolerance::Nearly) =>
             {
                 name.header = Some(Header::Party);
             }
@@ -236,10 +230,10 @@ impl Table {
         let names = Groups::by(&headed(&[Header::Choice, Header::Party, Header::List]), rows);
         let others = self.columns.iter().filter(|column| match column.header {
             Some(said) => matches!(said, Header::Place | Header::Contest),
-            None => column.kind == Kind::Text && 3 * column.distinct < 2 * rows,
+            None => column.kind == Kind::Text && ratio(column.distinct, rows) < TWO_THIRDS,
         });
         let places = Groups::by(&others.collect::<Vec<_>>(), rows);
-        3 * places.count() < 2 * rows && 20 * places.with(&names).count() > 19 * rows
+        ratio(places.count(), rows) < TWO_THIRDS && ratio(places.with(&names).count(), rows) > ALL_BUT_SLIPS
     }
 
     /// Whether a row holds nothing in these columns.
@@ -273,7 +267,7 @@ fn usual(column: &Column, rows: usize) -> Vec<&str> {
         times[*name as usize] += 1;
     }
     let most = times.iter().max().copied().unwrap_or(0);
-    let usual = names.first.iter().zip(times).filter(|(_, times)| 10 * times >= most);
+    let usual = names.first.iter().zip(times).filter(|(_, times)| ratio(times, most) >= FEW);
     usual.map(|(&row, _)| column.name_of(row as usize)).collect()
 }
 
@@ -303,6 +297,7 @@ fn fill_down(columns: &mut [Column]) {
             }
         }
         *column = column.with_cells(cells);
+        column.filled_down = true;
     }
 }
 

@@ -4,17 +4,7 @@ use std::path::Path;
 
 /// A path as one word of a command, in quotes where a shell would take it apart or change it.
 pub fn shell_word(path: &Path) -> String {
-    let text = path.display().to_string();
-    let plain =
-        |letter: char| letter.is_alphanumeric() || "-_./+,:@%".contains(letter) || cfg!(windows) && letter == '\\';
-    if !text.is_empty() && text.chars().all(plain) {
-        text
-    } else if cfg!(windows) {
-        // No name holds a quote there.
-        format!("\"{text}\"")
-    } else {
-        format!("'{}'", text.replace('\'', r"'\''"))
-    }
+    saylau_tally::text::shell_word(&path.display().to_string())
 }
 
 #[cfg(all(test, unix))]

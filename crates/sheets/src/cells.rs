@@ -41,11 +41,6 @@ pub fn cell_span(raw: &[u8], delimiter: u8, column: usize) -> Option<std::ops::R
     (cell == column).then_some(start..raw.len())
 }
 
-/// Whether the row ends behind an opening quote.
-pub(crate) fn quote_is_open(raw: &[u8], delimiter: u8) -> bool {
-    raw.iter().fold(Inside::Start, |inside, &byte| inside.next(byte, delimiter)) == Inside::Quoted
-}
-
 /// The line ends before a cell of a row, and its column in characters from the start of its line, 1 for the first.
 pub(crate) fn cell_place(raw: &[u8], delimiter: u8, column: usize) -> Option<(u64, u64)> {
     let span = cell_span(raw, delimiter, column)?;
@@ -66,11 +61,5 @@ mod tests {
         assert_eq!(&raw[cell_span(raw, b',', 3).unwrap()], b"4l2");
         assert_eq!(cell_place(raw, b',', 3), Some((1, 9)));
         assert_eq!(cell_place(raw, b',', 4), None);
-    }
-
-    #[test]
-    fn a_quote_inside_a_plain_cell_opens_nothing() {
-        assert!(!quote_is_open(b"5\" pipe,x", b',') && !quote_is_open(b"\"a\"b\",x", b','));
-        assert!(quote_is_open(b"x,\"never closed", b',') && quote_is_open(b"\"a\"\"", b','));
     }
 }

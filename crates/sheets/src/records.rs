@@ -16,6 +16,7 @@ pub struct Record {
     repeated: usize,
     /// Whether the text is the row as its file has it, so that the next row can be compared with it.
     is_as_written: bool,
+    is_open: bool,
 }
 
 impl Record {
@@ -55,6 +56,12 @@ impl Record {
         self.repeated
     }
 
+    /// Whether its last cell lacks the closing quote.
+    #[doc(hidden)]
+    pub fn is_open(&self) -> bool {
+        self.is_open
+    }
+
     /// Lets no cell of the next row count as one of this row.
     pub(crate) fn forget(&mut self) {
         self.is_as_written = false;
@@ -63,7 +70,7 @@ impl Record {
     fn clear(&mut self) {
         self.text.clear();
         self.cells.clear();
-        (self.repeated, self.is_as_written) = (0, false);
+        (self.repeated, self.is_as_written, self.is_open) = (0, false, false);
     }
 
     /// Takes a row without quotes. What it begins with stands here already where rows are sorted.
@@ -80,7 +87,7 @@ impl Record {
             cell = rest + at + 1;
         });
         self.cells.push((cell, row.len()));
-        self.is_as_written = true;
+        (self.is_as_written, self.is_open) = (true, false);
     }
 }
 
@@ -158,7 +165,7 @@ impl<'a> Records<'a> {
     fn quoted(&mut self, text: &[u8], record: &mut Record) -> usize {
         record.clear();
         let mut inside = Inside::Start;
-        let mut length = text.len();
+        let (mut length, mut opened) = (text.len(), 0);
         for (at, &byte) in text.iter().enumerate() {
             if inside != Inside::Quoted && matches!(byte, b'\r' | b'\n') {
                 length = at;
@@ -166,6 +173,17 @@ impl<'a> Records<'a> {
             }
             let before = inside;
             inside = before.next(byte, self.delimiter);
+            if inside == Inside::Quoted && before == Inside::Start {
+                opened = at;
+            }
+            // A cell of several lines that goes on behind its closing quote has lost its own, and would swallow the rows up to the next one.
+            if (before, inside) == (Inside::Closing, Inside::Plain)
+                && !byte.is_ascii_whitespace()
+                && let Some(end) = memchr::memchr2(b'\n', b'\r', &text[opened..at])
+            {
+                self.cell.clear();
+                return self.quoted(&text[..opened + end], record);
+            }
             match inside {
                 Inside::Start => {
                     record.push(&self.cell);
@@ -178,6 +196,7 @@ impl<'a> Records<'a> {
             }
         }
         record.push(&self.cell);
+        record.is_open = inside == Inside::Quoted;
         self.cell.clear();
         self.line += line_ends(&text[..length]);
         length
@@ -277,6 +296,13 @@ mod tests {
             let letters: &[u8] = if round % 2 == 0 { b"ab;;\r\n\n \x80" } else { b"a;;\r\n\n\"\"\" " };
             let length = below(40);
             let text: Vec<u8> = (0..length).map(|_| letters[below(letters.len())]).collect();
+            // That crate lets a quote that is not closed swallow the rows up to the next one.
+            let (mut records, mut record) = (Records::new(&text, b';', 1), Record::default());
+            if std::iter::from_fn(|| records.next(&mut record).map(|_| record.is_open() && records.unread() > 0))
+                .any(|is| is)
+            {
+                continue;
+            }
             assert_eq!(by_records(&text), by_csv(&text), "{:?}", String::from_utf8_lossy(&text));
             assert_eq!(by_blocks(&text, 1 + below(12)), by_csv(&text), "{:?}", String::from_utf8_lossy(&text));
         }
@@ -297,5 +323,20 @@ mod tests {
         assert_eq!(records.next(&mut record), Some(RowPlace { line: 8, start: 1, end: 5 }));
         assert_eq!(records.next(&mut record), Some(RowPlace { line: 9, start: 7, end: 12 }));
         assert_eq!((records.next(&mut record), record.len()), (None, 0));
+    }
+
+    #[test]
+    fn a_quote_that_is_not_closed_spoils_its_own_row_and_no_other() {
+        let rows = |text: &[u8]| {
+            let (mut records, mut record) = (Records::new(text, b',', 1), Record::default());
+            std::iter::from_fn(|| Some((records.next(&mut record)?.line, record.len(), record.is_open())))
+                .collect::<Vec<_>>()
+        };
+        assert_eq!(rows(b"\"Harbour,40\nMill,55\n\"Chapel\",131\n"), [(1, 1, true), (2, 2, false), (3, 2, false)]);
+        assert_eq!(
+            rows(b"\"Town\nhall\" ,40\n5\" pipe,x\n\"a\"b\",x\n"),
+            [(1, 2, false), (3, 2, false), (4, 2, false)]
+        );
+        assert_eq!(rows(b"x,\"never\nclosed"), [(1, 2, true)]);
     }
 }

@@ -13,7 +13,7 @@ use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::outcome::Value;
 use toml::Spanned;
 
-use crate::cells::{cell_place, cell_span, quote_is_open};
+use crate::cells::{cell_place, cell_span};
 use crate::column_name::{ColumnName, FileCell};
 use crate::error::{Error, ErrorKind, Spot};
 use crate::folder::Bytes;
@@ -116,7 +116,7 @@ pub struct RowPlace {
 /// What is wrong with a row as such, before its meaning is looked at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Malformed {
-    /// A quoted cell is not closed before the end of the file.
+    /// A quoted cell is not closed.
     QuoteUnclosed,
     /// The row has not as many cells as the header.
     Length {
@@ -146,7 +146,7 @@ impl Malformed {
 impl ToMessage for Malformed {
     fn to_message(&self) -> Message {
         match self {
-            Self::QuoteUnclosed => say!("a quote is not closed before the end of the file"),
+            Self::QuoteUnclosed => say!("a quote is never closed"),
             Self::Length { cells, expected } => say!("the row has {cells} cells instead of {expected}"),
             Self::NotUtf8 => say!("the row is not UTF-8 text"),
         }
@@ -368,10 +368,11 @@ impl<'a> Sheet<'a> {
         loop {
             let Some(place) = self.records.next(&mut self.record) else { return Ok(None) };
             let malformed = self.malformed(place);
-            if self.goes_on && malformed == Some(Malformed::QuoteUnclosed) {
+            if self.goes_on && malformed == Some(Malformed::QuoteUnclosed) && self.records.unread() == 0 {
                 return Ok(None);
             }
-            if self.of_stations && self.record.iter().all(|cell| cell.trim_ascii().is_empty()) {
+            if self.of_stations && !self.record.is_open() && self.record.iter().all(|cell| cell.trim_ascii().is_empty())
+            {
                 self.record.forget();
                 continue;
             }
@@ -436,8 +437,7 @@ impl<'a> Sheet<'a> {
     #[inline]
     fn malformed(&self, place: RowPlace) -> Option<Malformed> {
         let raw = &self.content[place.start..place.end];
-        let last = self.content[place.end..].iter().all(|byte| matches!(byte, b'\r' | b'\n'));
-        if last && quote_is_open(raw, self.shape.delimiter) {
+        if self.record.is_open() {
             return Some(Malformed::QuoteUnclosed);
         }
         match self.width {

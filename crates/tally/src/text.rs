@@ -95,6 +95,21 @@ pub fn is_of_file_manager(name: &str) -> bool {
     name.starts_with("._") || [".DS_Store", "Thumbs.db", "desktop.ini"].iter().any(|one| name.eq_ignore_ascii_case(one))
 }
 
+/// A text as one word of a command, in quotes where a shell would take it apart or change it.
+#[doc(hidden)]
+pub fn shell_word(text: &str) -> String {
+    let plain =
+        |letter: char| letter.is_alphanumeric() || "-_./+,:@%".contains(letter) || cfg!(windows) && letter == '\\';
+    if !text.is_empty() && text.chars().all(plain) {
+        text.to_owned()
+    } else if cfg!(windows) {
+        // No file's name holds a quote there.
+        format!("\"{text}\"")
+    } else {
+        format!("'{}'", text.replace('\'', r"'\''"))
+    }
+}
+
 /// The identifier of an election, contest, option, constituency, region or station, as its file gives it.
 ///
 /// It is never empty and holds no [control characters](is_control); apart from that any script will do. Copies share their text, for

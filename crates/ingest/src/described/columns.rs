@@ -12,9 +12,9 @@ use saylau_tally::message::say;
 use saylau_tally::text::Id;
 use toml::Spanned;
 
+use super::interner::Interner;
 use super::rows::Context;
 use super::select::{Selected, select};
-use super::texts::Texts;
 use saylau_definition::ElectionFile;
 
 /// The columns that say where a row belongs.
@@ -80,7 +80,7 @@ pub(super) fn one(sheet: &Sheet, name: &Spanned<ColumnName>, file: &ElectionFile
 }
 
 /// Finds all columns, and tells what each is taken for.
-pub(super) fn columns(given: &Context, sheet: &Sheet, texts: &mut Texts) -> Result<(Columns, Mapping), Error> {
+pub(super) fn columns(given: &Context, sheet: &Sheet, texts: &mut Interner) -> Result<(Columns, Mapping), Error> {
     let Context { file, settings, source, description } = *given;
     let all =
         |names: &[Spanned<ColumnName>]| names.iter().map(|name| one(sheet, name, file)).collect::<Result<Vec<_>, _>>();
@@ -190,7 +190,7 @@ pub(super) fn not_votes(given: &Context, sheet: &Sheet) -> Result<Vec<usize>, Er
 fn sums(
     given: &Context,
     sheet: &Sheet,
-    texts: &mut Texts,
+    texts: &mut Interner,
     columns: &Columns,
     mapping: &mut Mapping,
 ) -> Result<Vec<Sum>, Error> {

@@ -12,9 +12,9 @@ use saylau_sheets::records::mend_line_ends;
 use toml::Spanned;
 
 use super::columns;
+use super::interner::Interner;
 use super::rows::{self, Context};
 use super::select::range;
-use super::texts::Texts;
 
 /// The header of a table stands in so many bytes of text.
 const HEAD: u64 = 1 << 16;
@@ -68,7 +68,7 @@ fn has_columns(
     let given = Context { file, settings, source, description };
     let reshaped = super::shape::reshaped(bytes, source, description).ok()?;
     let sheet = rows::open(&given, bytes, reshaped.as_ref()).ok()?;
-    columns::columns(&given, &sheet, &mut Texts::default()).ok().map(|_| ())
+    columns::columns(&given, &sheet, &mut Interner::default()).ok().map(|_| ())
 }
 
 /// So much of a file's text; nothing where it cannot be opened.

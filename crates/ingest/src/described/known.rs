@@ -80,7 +80,8 @@ impl Known {
     pub fn follow(
         &mut self,
         sheet: &mut Sheet,
-        (mut at, figure): (RowPlace, &mut Figure),
+        mut at: RowPlace,
+        figure: &mut Figure,
         unused: &mut Unused,
         mut take: impl FnMut(RowPlace, Figure),
     ) {

@@ -7,6 +7,7 @@
 mod columns;
 mod fits;
 mod found;
+mod interner;
 mod known;
 mod papers;
 mod protocol;
@@ -14,7 +15,6 @@ mod rows;
 mod select;
 mod shape;
 mod stations;
-mod texts;
 
 use std::collections::BTreeSet;
 
@@ -23,10 +23,10 @@ use saylau_sheets::error::Error;
 use saylau_sheets::folder::Folder;
 
 pub use self::fits::fitting;
+pub(crate) use self::interner::Interner;
 pub(crate) use self::papers::fill_in;
 pub(crate) use self::rows::Extract;
 pub(crate) use self::stations::readings;
-pub(crate) use self::texts::Texts;
 
 use crate::inputs::Inputs;
 use crate::load::Options;
@@ -35,7 +35,7 @@ use crate::load::Options;
 #[derive(Default)]
 pub(crate) struct Described {
     /// Every name that the files hold, once.
-    pub texts: Texts,
+    pub texts: Interner,
     /// What each use of a file gave.
     pub uses: Vec<Extract>,
 }
@@ -68,7 +68,7 @@ pub(crate) fn read(
         let source = &settings.sources[used.source];
         let Layout::Described(description) = &source.layout else { continue };
         let given = rows::Context { file, settings, source, description };
-        let extract = rows::read(&given, usage, (folder, &inputs.files[used.file]), &mut described.texts)?;
+        let extract = rows::read(&given, usage, folder, &inputs.files[used.file], &mut described.texts)?;
         if let Some(progress) = options.progress {
             progress(extract.file.length);
         }

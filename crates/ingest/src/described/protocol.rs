@@ -9,7 +9,7 @@ use saylau_tally::finding::Code;
 use super::found::Figure;
 use super::stations::Using;
 use crate::readers::long::{Line, repeated};
-use crate::readers::reading::{Origin, without_figures};
+use crate::readers::source_rows::{Origin, without_figures};
 use crate::scope::{Located, Scope};
 
 /// A figure, and how it is spelt and which part it is where it stands first.
@@ -117,7 +117,7 @@ impl<'a> Station<'a> {
         // Most rows have one figure, and need no list.
         if let [figure] = figures {
             let line = self.line(using, located, figure.choice)?;
-            self.enter(line, figure).map_err(|first| self.repeated(using, located, line, (first, origin)))?;
+            self.enter(line, figure).map_err(|first| self.repeated(using, located, line, first, origin))?;
             self.rows.push(origin);
             return Ok(());
         }
@@ -129,7 +129,7 @@ impl<'a> Station<'a> {
                 if at > 0 {
                     self.unread = Some(Code::FigureRepeated);
                 }
-                return Err(self.repeated(using, located, line, (first, origin)));
+                return Err(self.repeated(using, located, line, first, origin));
             }
         }
         self.rows.push(origin);
@@ -137,7 +137,7 @@ impl<'a> Station<'a> {
     }
 
     /// Why the second row of a figure is set aside. The first one may be the same row.
-    fn repeated(&self, using: usize, located: &Located, line: Line, (first, origin): (u32, Origin)) -> Reason {
+    fn repeated(&self, using: usize, located: &Located, line: Line, first: u32, origin: Origin) -> Reason {
         let first = self.rows.get(first as usize).copied().unwrap_or(origin);
         repeated(self.all[using].scope, located, &line, self.all[using].place_text(first))
     }

@@ -16,12 +16,12 @@ use saylau_tally::text::Id;
 
 use super::columns::{Columns, Group, PlaceColumns, Sum, columns, not_votes, one};
 use super::found::{Figure, Found, Place};
+use super::interner::Interner;
 use super::known::Known;
 use super::select::star;
 use super::shape;
-use super::texts::Texts;
 use crate::inputs::InputFile;
-use crate::readers::reading::{CellPlace, malformed, not_a_number};
+use crate::readers::source_rows::{CellPlace, malformed, not_a_number};
 use crate::readers::unused::{Unused, UnusedColumns};
 
 /// What a description is read with.
@@ -69,15 +69,16 @@ const BLOCK: usize = 512 << 10;
 pub(super) fn read(
     given: &Context,
     usage: usize,
-    (folder, input): (&Folder, &InputFile),
-    texts: &mut Texts,
+    folder: &Folder,
+    input: &InputFile,
+    texts: &mut Interner,
 ) -> Result<Extract, Error> {
     let Description { each, tables, turned, .. } = given.description;
     if each.is_none()
         && tables.is_none()
         && !turned
         && let Some(opened) = folder.stream_text(&input.path, &input.opening, LONG as u64)
-        && let Some(extract) = in_blocks(given, usage, (&input.path, opened), texts)?
+        && let Some(extract) = in_blocks(given, usage, &input.path, opened, texts)?
     {
         return Ok(extract);
     }
@@ -97,8 +98,9 @@ pub(super) fn read(
 fn in_blocks(
     given: &Context,
     usage: usize,
-    (path, opened): (&str, Opened),
-    texts: &mut Texts,
+    path: &str,
+    opened: Opened,
+    texts: &mut Interner,
 ) -> Result<Option<Extract>, Error> {
     let Opened { text, read_as, stamp } = opened;
     let mut blocks = Blocks::new(text, given.source.opening.delimiter);
@@ -137,7 +139,7 @@ struct Table<'a> {
     columns: Columns,
     mapping: Mapping,
     reshaped: Option<&'a Reshaped>,
-    texts: &'a mut Texts,
+    texts: &'a mut Interner,
     unused: Unused,
     known: Option<Known>,
     found: Found,
@@ -152,7 +154,7 @@ impl<'a> Table<'a> {
         given: &'a Context<'a>,
         bytes: &'a Bytes,
         reshaped: Option<&'a Reshaped>,
-        texts: &'a mut Texts,
+        texts: &'a mut Interner,
     ) -> Result<(Self, Sheet<'a>), Error> {
         let sheet = open(given, bytes, reshaped)?;
         let (columns, mapping) = columns(given, &sheet, texts)?;
@@ -236,9 +238,9 @@ impl<'a> Table<'a> {
                 Ok(()) => {
                     self.found.push(in_file(at), place, &figures);
                     if columns.groups.is_empty() {
-                        weigh(self.given, texts, &mut self.unused, (&row, place), &figures);
+                        weigh(self.given, texts, &mut self.unused, &row, place, &figures);
                     } else if let (Some(known), [figure]) = (&mut self.known, &mut figures[..]) {
-                        known.follow(sheet, (at, figure), &mut self.unused, |at, figure| {
+                        known.follow(sheet, at, figure, &mut self.unused, |at, figure| {
                             self.found.push(in_file(at), place, &[figure]);
                             if let Some(selected) = &mut self.selected {
                                 selected.push(true);
@@ -275,7 +277,7 @@ pub(super) fn open<'b>(given: &Context, bytes: &'b Bytes, reshaped: Option<&'b R
 }
 
 /// Looks whether the columns beside the figures of a station may be votes as well.
-fn weigh(given: &Context, texts: &Texts, unused: &mut Unused, (row, place): (&Row, Place), figures: &[Figure]) {
+fn weigh(given: &Context, texts: &Interner, unused: &mut Unused, row: &Row, place: Place, figures: &[Figure]) {
     let contest = match given.source.contest {
         ContestOf::Source(contest) => Some(contest),
         ContestOf::Columns(_) | ContestOf::File => contest_named(given.settings, texts.text(place.contest)),
@@ -290,7 +292,7 @@ fn weigh(given: &Context, texts: &Texts, unused: &mut Unused, (row, place): (&Ro
         }
     }
     if let (Some(contest), false) = (contest, figures.is_empty()) {
-        unused.weigh_figures(row, (contest, &constituency), votes, &accounts);
+        unused.weigh_figures(row, contest, &constituency, votes, &accounts);
     }
 }
 
@@ -307,7 +309,7 @@ fn fits((column, texts): &(usize, Vec<String>), row: &Row) -> bool {
 
 impl Columns {
     /// Where a row belongs, as it says itself; the station is empty where it names none.
-    fn place(&self, row: &Row, above: Place, texts: &mut Texts, name: &mut String) -> Place {
+    fn place(&self, row: &Row, above: Place, texts: &mut Interner, name: &mut String) -> Place {
         let PlaceColumns { contest, station, region, constituency } = &self.place;
         let mut cell = |above: u32, column: &Option<usize>| {
             let Some(column) = column else { return 0 };
@@ -326,7 +328,7 @@ impl Columns {
     fn figures(
         &self,
         row: &Row,
-        texts: &mut Texts,
+        texts: &mut Interner,
         name: &mut String,
         figures: &mut Vec<Figure>,
     ) -> Result<(), Reason> {
@@ -382,7 +384,7 @@ impl Columns {
 }
 
 /// The number of the filled cells of some columns, with `/` between them, after that of the row above; `name` is room for several.
-fn named(row: &Row, columns: &[usize], above: u32, texts: &mut Texts, name: &mut String) -> u32 {
+fn named(row: &Row, columns: &[usize], above: u32, texts: &mut Interner, name: &mut String) -> u32 {
     if let [only] = columns {
         let cell = row.cell(*only);
         return texts.seen_after(above, cell).unwrap_or_else(|| texts.number_after(above, &one_line(text(cell))));

@@ -16,18 +16,18 @@ use saylau_tally::text::Id;
 use super::found::{Figure, Place};
 use super::protocol::Station;
 use super::rows::{Extract, Refused};
-use super::{Described, Texts};
+use super::{Described, Interner};
 use crate::assemble::{Entry, other_place, place};
 use crate::inputs::Inputs;
 use crate::readers::long::Line;
-use crate::readers::reading::{Aside, CellPlace, Origin, Protocol, Reading};
+use crate::readers::source_rows::{Aside, CellPlace, Origin, Protocol, SourceRows};
 use crate::scope::{Located, Scope, Told};
 
 /// Which sources make one count: all that are counted, or one that checks them.
 type Group = Option<usize>;
 
 /// What each use of a described file gives to the count.
-pub(crate) fn readings(scope: &Scope, inputs: &Inputs, described: Described) -> Vec<(usize, ReadFile, Reading)> {
+pub(crate) fn readings(scope: &Scope, inputs: &Inputs, described: Described) -> Vec<(usize, ReadFile, SourceRows)> {
     let Described { texts, uses } = described;
     let mut groups: BTreeMap<Group, Vec<Vec<Arrival>>> = BTreeMap::new();
     let (mut all, mut readings) = (Vec::new(), Vec::new());
@@ -35,14 +35,14 @@ pub(crate) fn readings(scope: &Scope, inputs: &Inputs, described: Described) -> 
         let number = inputs.usages[figures.usage].source;
         let source = &scope.settings.sources[number];
         let Layout::Described(description) = &source.layout else { continue };
-        let mut reading = Reading {
+        let mut reading = SourceRows {
             usage: figures.usage,
             rows: figures.found.rows + figures.refused.len() as u64,
             selected: figures.selected.clone(),
             skipped: figures.skipped.clone(),
             unused: Some(figures.unused.clone()),
             mapping: Some(Arc::new(figures.mapping.clone())),
-            ..Reading::default()
+            ..SourceRows::default()
         };
         let only = match source.contest {
             ContestOf::Source(contest) => Some(contest),
@@ -85,7 +85,7 @@ pub(crate) fn readings(scope: &Scope, inputs: &Inputs, described: Described) -> 
 pub(super) struct Using<'a> {
     pub scope: &'a Scope<'a>,
     inputs: &'a Inputs,
-    pub texts: &'a Texts,
+    pub texts: &'a Interner,
     pub description: &'a Description,
     figures: &'a Extract,
     /// The contest of all rows, where the source names it.
@@ -94,7 +94,7 @@ pub(super) struct Using<'a> {
 
 impl Using<'_> {
     /// Hands the rows of the file to their contests; this is the use of this `number`.
-    fn sort(&self, number: usize, contests: &mut [Vec<Arrival>], reading: &mut Reading) {
+    fn sort(&self, number: usize, contests: &mut [Vec<Arrival>], reading: &mut SourceRows) {
         let Extract { found, refused, .. } = self.figures;
         let using = u32::try_from(number).unwrap_or(u32::MAX);
         let mut known = FxHashMap::default();
@@ -105,7 +105,7 @@ impl Using<'_> {
             }
         }
         for (Refused { at, cell, place, reason, text }, run) in refused.iter().zip(found.runs.len()..) {
-            refuse(self, reading, cell.clone(), (*at, *place), reason, Some(text.clone()));
+            refuse(self, reading, cell.clone(), *at, *place, reason, Some(text.clone()));
             if let Some(place) = *place
                 && let Ok(contest) = self.contest(place)
             {
@@ -114,7 +114,7 @@ impl Using<'_> {
         }
     }
 
-    fn refuse_run(&self, reading: &mut Reading, run: usize, reason: &Reason) {
+    fn refuse_run(&self, reading: &mut SourceRows, run: usize, reason: &Reason) {
         let mut rows = self.figures.found.of_run(run);
         while let Some(at) = rows.next(&mut Vec::new()) {
             self.refuse(reading, at, self.figures.found.runs[run].place, reason);
@@ -157,10 +157,10 @@ impl Using<'_> {
     }
 
     /// Sets a row aside that is one of a place.
-    fn refuse(&self, reading: &mut Reading, row: RowPlace, place: Place, reason: &Reason) {
+    fn refuse(&self, reading: &mut SourceRows, row: RowPlace, place: Place, reason: &Reason) {
         let at = CellOfFile { file: self.inputs.path(reading.usage).to_owned(), line: row.line, column: None };
         let at = CellPlace { place: at, column: None, in_sheet: None };
-        refuse(self, reading, at, (row, Some(place)), reason, None);
+        refuse(self, reading, at, row, Some(place), reason, None);
     }
 
     pub fn place_text(&self, origin: Origin) -> String {
@@ -168,7 +168,7 @@ impl Using<'_> {
     }
 
     /// Holds the rows of sums against the rows they are the sums of: each of them, or all of them together.
-    fn compare_totals(&self, reading: &mut Reading) {
+    fn compare_totals(&self, reading: &mut SourceRows) {
         let totals = &self.figures.totals;
         if totals.runs.is_empty() {
             return;
@@ -220,7 +220,7 @@ struct Arrival {
 struct Stations<'a> {
     scope: &'a Scope<'a>,
     all: &'a [Using<'a>],
-    readings: &'a mut [Reading],
+    readings: &'a mut [SourceRows],
     /// Whether no source with a layout may have the same stations: then nobody asks for the rows of a protocol again.
     alone: bool,
     station: Station<'a>,
@@ -362,15 +362,16 @@ impl Stations<'_> {
 }
 
 /// The reading of a use; they are in the order of these.
-fn of_use(readings: &mut [Reading], usage: usize) -> &mut Reading {
+fn of_use(readings: &mut [SourceRows], usage: usize) -> &mut SourceRows {
     &mut readings[readings.partition_point(|reading| reading.usage < usage)]
 }
 
 fn refuse(
     using: &Using,
-    reading: &mut Reading,
+    reading: &mut SourceRows,
     cell: CellPlace,
-    (at, place): (RowPlace, Option<Place>),
+    at: RowPlace,
+    place: Option<Place>,
     reason: &Reason,
     text: Option<String>,
 ) {

@@ -1,10 +1,12 @@
 //! What the figures do not show, and a reader of the result has to know: what `election.toml` only assumes, and which law was not read.
 
 use saylau_definition::Assumption;
+use saylau_sheets::opening::Unseen;
 use saylau_tally::election::{Contest, ContestKind, Election, Round};
 use saylau_tally::expected::Expected;
-use saylau_tally::finding::{Code, Finding, Severity};
+use saylau_tally::finding::{Code, Finding, Severity, Source};
 use saylau_tally::law::Edition;
+use saylau_tally::message::Message;
 use saylau_tally::outcome::Value;
 use saylau_tally::text::{Language, Text};
 
@@ -28,6 +30,17 @@ pub(crate) fn look(scope: &Scope, election: &Election, expected: &[Expected]) ->
         findings.extend(unread_law(contest, election));
     }
     findings
+}
+
+/// A warning for all that the sheet of a workbook does not show as it is read.
+pub(crate) fn unseen(source: &Source) -> Vec<Finding> {
+    let sheet = source.read_as.as_ref().and_then(|read_as| read_as.part.as_deref()).unwrap_or_default();
+    let warning = |remark: Message| {
+        let said = |language| Value::Text(format!("{}, {sheet}: {}.", source.path, remark.get(language)));
+        let with = |finding: Finding, language: Language| finding.with(language.code(), said(language));
+        Language::ALL.into_iter().fold(Finding::new(Code::ReadingAssumed, Severity::Warning), with)
+    };
+    Unseen::of(&source.sha256, sheet).remarks().into_iter().map(warning).collect()
 }
 
 fn note(code: Code) -> Finding {

@@ -11,7 +11,7 @@ use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
 use crate::doubts::expected;
-use crate::readers::reading::Aside;
+use crate::readers::source_rows::Aside;
 use crate::register::Registered;
 use crate::scope::Scope;
 use saylau_definition::Constituencies;

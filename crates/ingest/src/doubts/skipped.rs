@@ -4,11 +4,11 @@ use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::outcome::Value;
 
 use crate::inputs::Inputs;
-use crate::readers::reading::Reading;
+use crate::readers::source_rows::SourceRows;
 use saylau_sheets::sheet::Skipped;
 
 /// One finding for each use of a file in which rows were passed over.
-pub(crate) fn findings(inputs: &Inputs, readings: &[Reading]) -> Vec<Finding> {
+pub(crate) fn findings(inputs: &Inputs, readings: &[SourceRows]) -> Vec<Finding> {
     readings.iter().filter_map(|reading| finding(inputs.path(reading.usage), &reading.skipped)).collect()
 }
 

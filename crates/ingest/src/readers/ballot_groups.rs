@@ -20,8 +20,8 @@ use crate::inputs::Inputs;
 use crate::load::Options;
 use crate::readers::ballot_rows::{Fate, InGroups};
 use crate::readers::ballot_source::{cannot_count, head};
-use crate::readers::reading::Reading;
 use crate::readers::selection::Selection;
+use crate::readers::source_rows::SourceRows;
 use crate::readers::{choice, marks};
 use crate::scope::{Locator, Scope};
 
@@ -35,11 +35,12 @@ struct Used {
 /// grouped, for the numbers of all have to be compared in one way.
 pub(crate) fn count(
     scope: &Scope,
-    (folder, inputs): (&Folder, &Inputs),
+    folder: &Folder,
+    inputs: &Inputs,
     taken: &BTreeSet<usize>,
     at_hand: Option<&Grouped>,
     options: &Options,
-) -> Result<Vec<(usize, ReadFile, Reading)>, Error> {
+) -> Result<Vec<(usize, ReadFile, SourceRows)>, Error> {
     let source = |usage: usize| &scope.settings.sources[inputs.usages[usage].source];
     let is_open = |usage: usize| source(usage).layout.is_of_ballots() && !taken.contains(&usage);
     let all: Vec<Range<usize>> = inputs.uses().into_iter().filter(|uses| uses.clone().any(is_open)).collect();
@@ -109,7 +110,7 @@ fn grouping<'s>(
         let within: Vec<usize> = source.ballots.within.iter().map(column).collect::<Result<_, _>>()?;
         needed.extend(chosen.into_iter().chain(within.iter().copied()));
         needed.extend(Locator::new(source, &sheet, scope.file)?.columns());
-        needed.extend(Selection::new(scope, source, &sheet, &mut Reading::default())?.columns());
+        needed.extend(Selection::new(scope, source, &sheet, &mut SourceRows::default())?.columns());
         for rule in &source.rules.skip {
             let has_digit = |text: &String| text.contains(|letter: char| letter.is_ascii_digit());
             let is_word = matches!(&rule.fits, Fits::Equals(texts) if !texts.iter().any(has_digit));
@@ -146,10 +147,10 @@ struct Reader<'a> {
 }
 
 /// The groups of a file, and what each use of it makes of them.
-type Read = (Vec<Group>, Vec<Reading>);
+type Read = (Vec<Group>, Vec<SourceRows>);
 
 impl Reader<'_> {
-    fn read(&self, used: &[Used]) -> Result<Vec<(usize, ReadFile, Reading)>, Error> {
+    fn read(&self, used: &[Used]) -> Result<Vec<(usize, ReadFile, SourceRows)>, Error> {
         let first: Vec<Result<Read, Error>> = used.par_iter().map(|file| self.read_file(file, &[])).collect();
         let first: Vec<Read> = first.into_iter().collect::<Result<_, _>>()?;
         let picked = self.pick(&first)?;
@@ -162,7 +163,7 @@ impl Reader<'_> {
                 let bytes = (!picked.is_empty() && reading.usage == file.uses.start)
                     .then(|| text_of(&self.grouped.files[file.input].head, in_their_lines(picked)));
                 let read = ReadFile { bytes, ..self.grouped.read(file.input)? };
-                all.push((reading.usage, read, Reading { in_groups: None, ..reading }));
+                all.push((reading.usage, read, SourceRows { in_groups: None, ..reading }));
             }
         }
         Ok(all)
@@ -183,7 +184,7 @@ impl Reader<'_> {
             let source = &self.scope.settings.sources[self.inputs.usages[usage].source];
             let header = open(self.scope, source, &self.grouped.files[file.input].head)?;
             let read = if matches!(source.layout, Layout::Marks { .. }) { marks::read } else { choice::read };
-            let mut reading = Reading { usage, in_groups: Some(InGroups::of(&groups)), ..Reading::default() };
+            let mut reading = SourceRows { usage, in_groups: Some(InGroups::of(&groups)), ..SourceRows::default() };
             read(self.scope, source, &mut header.with_rows(&rows), &mut reading)?;
             if !picked.is_empty() {
                 let mut sheet = header.with_rows(&single);
@@ -193,7 +194,7 @@ impl Reader<'_> {
             }
             Ok(reading)
         };
-        let readings: Vec<Result<Reading, Error>> = file.uses.clone().into_par_iter().map(read_use).collect();
+        let readings: Vec<Result<SourceRows, Error>> = file.uses.clone().into_par_iter().map(read_use).collect();
         let readings = readings.into_iter().collect::<Result<_, _>>()?;
         Ok((groups, readings))
     }

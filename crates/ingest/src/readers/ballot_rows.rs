@@ -8,8 +8,8 @@ use std::collections::HashMap;
 use saylau_ballots::groups::Group;
 use saylau_tally::finding::Code;
 
-use crate::readers::reading::{Mark, Numbered, Reading, Tally, locate};
 use crate::readers::selection::Selection;
+use crate::readers::source_rows::{Mark, Numbered, SourceRows, Tally, locate};
 use crate::scope::{Located, Locator, Scope};
 use saylau_definition::SourceSettings;
 use saylau_sheets::error::Error;
@@ -73,7 +73,7 @@ pub(crate) fn read(
     selection: &Selection,
     numbering: &Numbering,
     sheet: &mut Sheet,
-    reading: &mut Reading,
+    reading: &mut SourceRows,
     mark: impl Fn(&Row, &Located) -> Result<Mark, Reason>,
 ) -> Result<(), Error> {
     let mut ballots = Ballots::new(scope, locator, numbering);
@@ -130,7 +130,7 @@ impl<'a> Ballots<'a> {
         selection: &Selection,
         sheet: &mut Sheet,
         groups: &mut InGroups,
-        reading: &mut Reading,
+        reading: &mut SourceRows,
         mark: impl Fn(&Row, &Located) -> Result<Mark, Reason>,
     ) -> Result<(), Error> {
         let small = |number: usize| u32::try_from(number).map_err(|_| Error::internal("too many groups"));
@@ -160,7 +160,7 @@ impl<'a> Ballots<'a> {
         &mut self,
         row: &Row,
         times: u64,
-        reading: &mut Reading,
+        reading: &mut SourceRows,
         mark: impl Fn(&Row, &Located) -> Result<Mark, Reason>,
     ) -> Result<(usize, Mark), Refused> {
         reading.rows += times;
@@ -191,7 +191,7 @@ impl<'a> Ballots<'a> {
         Ok((tally, mark))
     }
 
-    fn keep_number(&self, row: &Row, tally: usize, mark: Mark, reading: &mut Reading) {
+    fn keep_number(&self, row: &Row, tally: usize, mark: Mark, reading: &mut SourceRows) {
         let Some(column) = self.numbering.ballot.filter(|column| !row.cell(*column).is_empty()) else { return };
         reading.numbered.push(Numbered {
             number: row.cell(column).into(),
@@ -222,7 +222,7 @@ impl Stations {
         Self { index: vec![HashMap::new(); contests] }
     }
 
-    fn tally(&mut self, scope: &Scope, located: Located, name: &str, reading: &mut Reading) -> usize {
+    fn tally(&mut self, scope: &Scope, located: Located, name: &str, reading: &mut SourceRows) -> usize {
         let tallies = match self.index[located.contest].get_mut(name) {
             Some(tallies) => tallies,
             None => self.index[located.contest].entry(name.to_owned()).or_default(),

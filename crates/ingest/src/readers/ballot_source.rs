@@ -18,7 +18,7 @@ use toml::Spanned;
 use crate::inputs::{InputFile, Inputs};
 use crate::load::Options;
 use crate::readers::mapping;
-use crate::readers::reading::{Aside, Origin, Reading, Tally};
+use crate::readers::source_rows::{Aside, Origin, SourceRows, Tally};
 use crate::readers::unpacked::Unpacked;
 use crate::scope::ONE_STATION;
 use crate::scope::{Located, Locator, Scope};
@@ -275,7 +275,7 @@ impl ScanPlan {
         folder: &Folder,
         inputs: &Inputs,
         options: &Options,
-    ) -> Result<Vec<(usize, ReadFile, Reading)>, Error> {
+    ) -> Result<Vec<(usize, ReadFile, SourceRows)>, Error> {
         let mut files = Vec::new();
         let mut unpacked: Vec<Option<Arc<Unpacked>>> = Vec::new();
         for ((&usage, &plain), head) in self.usages.iter().zip(&self.plain).zip(&self.heads) {
@@ -308,7 +308,7 @@ impl ScanPlan {
         inputs: &Inputs,
         scanned: Tallied,
         unpacked: &[Option<Arc<Unpacked>>],
-    ) -> Result<Vec<(usize, ReadFile, Reading)>, Error> {
+    ) -> Result<Vec<(usize, ReadFile, SourceRows)>, Error> {
         let all: u64 = scanned.sources.iter().map(|source| source.rows_set_aside).sum();
         if u64::try_from(scanned.set_aside.len()).unwrap_or(u64::MAX) < all {
             return Err(self.too_many_set_aside(inputs, &scanned, all));
@@ -327,14 +327,14 @@ impl ScanPlan {
                 }),
             };
             let file = file.ok_or_else(|| Error::internal("a file was counted without its digest"))?;
-            let reading = Reading {
+            let reading = SourceRows {
                 usage,
                 mapping: Some(Arc::clone(mapping)),
                 rows: source.rows_read,
                 counted_apart: Some(source.rows_counted),
                 // The figures of all files are together; which reading holds them does not matter.
                 tallies: std::mem::take(&mut tallies),
-                ..Reading::default()
+                ..SourceRows::default()
             };
             readings.push((usage, file, reading));
         }

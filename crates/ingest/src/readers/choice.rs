@@ -10,8 +10,8 @@ use saylau_tally::mapping::Mapping;
 
 use crate::readers::ballot_rows::{self, Numbering};
 use crate::readers::mapping;
-use crate::readers::reading::{Mark, Reading};
 use crate::readers::selection::Selection;
+use crate::readers::source_rows::{Mark, SourceRows};
 use crate::scope::{Located, Locator, Scope};
 use saylau_definition::{Layout, MarkSpellings, SourceSettings};
 use saylau_sheets::error::Error;
@@ -23,7 +23,7 @@ pub(crate) fn read(
     scope: &Scope,
     source: &SourceSettings,
     sheet: &mut Sheet,
-    reading: &mut Reading,
+    reading: &mut SourceRows,
 ) -> Result<(), Error> {
     let Layout::Choice { ballot, choice, choices, marks } = &source.layout else {
         return Err(Error::internal("not a source of choices"));

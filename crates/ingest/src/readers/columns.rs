@@ -10,8 +10,8 @@ use saylau_tally::mapping::{Column, Mapping, Meaning};
 use saylau_tally::message::say;
 
 use crate::readers::long::positions;
-use crate::readers::reading::{CellPlace, Reading};
 use crate::readers::selection::Selection;
+use crate::readers::source_rows::{CellPlace, SourceRows};
 use crate::readers::stated_total;
 use crate::readers::unused::Unused;
 use crate::readers::wide::{Columns, protocol};
@@ -39,7 +39,7 @@ pub(crate) fn read(
     source: &SourceSettings,
     bytes: &Bytes,
     sheet: &mut Sheet,
-    reading: &mut Reading,
+    reading: &mut SourceRows,
 ) -> Result<(), Error> {
     let Layout::Columns { protocol: layout, line, stations, merged } = &source.layout else {
         return Err(Error::internal("not a source with a column a station"));
@@ -88,7 +88,7 @@ pub(crate) fn read(
         let mut contest = None;
         name.clear();
         let origin = reading.origin(row.place);
-        match protocol(scope, &columns, (origin, &row), &mut contest, &mut name) {
+        match protocol(scope, &columns, origin, &row, &mut contest, &mut name) {
             Ok(protocol) => {
                 unused.weigh(&row, &protocol);
                 reading.protocols.push(protocol);

@@ -11,8 +11,8 @@ use saylau_tally::message::say;
 use toml::Spanned;
 
 use crate::readers::mapping;
-use crate::readers::reading::{Figure, LongProtocol, Origin, Reading, locate, not_a_number};
 use crate::readers::selection::Selection;
+use crate::readers::source_rows::{Figure, LongProtocol, Origin, SourceRows, locate, not_a_number};
 use crate::readers::unused::Unused;
 use crate::readers::versions::Versions;
 use crate::scope::{Located, Locator, Scope};
@@ -58,7 +58,7 @@ pub(crate) fn read(
     scope: &Scope,
     source: &SourceSettings,
     sheet: &mut Sheet,
-    reading: &mut Reading,
+    reading: &mut SourceRows,
 ) -> Result<(), Error> {
     let Layout::Long { option, votes, choices, parts, empty_is_zero } = &source.layout else {
         return Err(Error::internal("not a long source"));

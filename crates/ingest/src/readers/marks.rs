@@ -8,8 +8,8 @@ use saylau_tally::mapping::{Mapping, Meaning};
 use crate::readers::ballot_rows::{self, Numbering};
 use crate::readers::mapping;
 use crate::readers::option_columns::{OptionColumns, option_columns};
-use crate::readers::reading::{Mark, Reading};
 use crate::readers::selection::Selection;
+use crate::readers::source_rows::{Mark, SourceRows};
 use crate::scope::{Located, Locator, Scope};
 use saylau_definition::{Layout, SourceSettings};
 use saylau_sheets::error::Error;
@@ -21,7 +21,7 @@ pub(crate) fn read(
     scope: &Scope,
     source: &SourceSettings,
     sheet: &mut Sheet,
-    reading: &mut Reading,
+    reading: &mut SourceRows,
 ) -> Result<(), Error> {
     let Layout::Marks { ballot, options, marked, unmarked } = &source.layout else {
         return Err(Error::internal("not a source of marks"));

@@ -10,7 +10,7 @@ use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::mapping::Condition;
 
 use crate::inputs::Inputs;
-use crate::readers::reading::Reading;
+use crate::readers::source_rows::SourceRows;
 use crate::scope::{Locator, Scope};
 use saylau_definition::SourceSettings;
 use saylau_sheets::column_name::ColumnName;
@@ -31,7 +31,7 @@ impl<'a> Selection<'a> {
         scope: &'a Scope<'a>,
         source: &'a SourceSettings,
         sheet: &Sheet,
-        reading: &mut Reading,
+        reading: &mut SourceRows,
     ) -> Result<Self, Error> {
         let mut columns = Vec::new();
         for (name, values) in &source.only {
@@ -59,7 +59,7 @@ impl<'a> Selection<'a> {
     }
 
     /// The same, remembered in the reading.
-    pub(crate) fn takes(&self, row: &Row, reading: &mut Reading) -> bool {
+    pub(crate) fn takes(&self, row: &Row, reading: &mut SourceRows) -> bool {
         let Some(selected) = &mut reading.selected else { return true };
         let takes = self.fits(row);
         selected.push(takes);
@@ -97,7 +97,7 @@ pub(crate) fn rows_read(uses: &[(u64, Option<&Vec<bool>>)]) -> u64 {
 }
 
 /// One finding for each file with rows that no source takes.
-pub(crate) fn findings(inputs: &Inputs, readings: &[Reading]) -> Vec<Finding> {
+pub(crate) fn findings(inputs: &Inputs, readings: &[SourceRows]) -> Vec<Finding> {
     let mut findings = Vec::new();
     let mut uses = vec![Vec::new(); inputs.files.len()];
     for reading in readings {

@@ -3,7 +3,7 @@
 use saylau_sheets::sheet::Row;
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 
-use crate::readers::reading::Reading;
+use crate::readers::source_rows::SourceRows;
 use crate::readers::wide::Columns;
 use crate::scope::Scope;
 
@@ -14,7 +14,7 @@ pub(crate) fn compare<'r, At>(
     columns: &Columns,
     rows: impl Iterator<Item = (At, Row<'r>)>,
     place: impl Fn(At, usize) -> Place,
-    reading: &mut Reading,
+    reading: &mut SourceRows,
 ) {
     let Some((contest, votes)) = columns.only_paper().filter(|_| !reading.protocols.is_empty()) else { return };
     let figures = |(at, row): (At, Row<'r>)| {

@@ -9,7 +9,7 @@ use saylau_tally::relations::are_all_votes;
 use saylau_tally::text::Id;
 
 use crate::inputs::Inputs;
-use crate::readers::reading::{Protocol, Reading};
+use crate::readers::source_rows::{Protocol, SourceRows};
 use crate::scope::{Located, Scope};
 use saylau_columns::{headers, words};
 use saylau_cvr::words::names_a_thing;
@@ -97,14 +97,15 @@ impl Unused {
     pub(crate) fn weigh(&mut self, row: &Row, protocol: &Protocol) {
         let votes = protocol.votes.iter().fold(0, |sum: u64, votes| sum.saturating_add(*votes));
         let Located { contest, constituency, .. } = &protocol.located;
-        self.weigh_figures(row, (*contest, constituency), votes, &protocol.accounts);
+        self.weigh_figures(row, *contest, constituency, votes, &protocol.accounts);
     }
 
     /// The same of figures that are no protocol yet: the sum of the votes, and the accounts.
     pub(crate) fn weigh_figures(
         &mut self,
         row: &Row,
-        (contest, constituency): (usize, &Id),
+        contest: usize,
+        constituency: &Id,
         votes: u64,
         accounts: &[(Account, u64)],
     ) {
@@ -187,7 +188,7 @@ impl UnusedOfFiles<'_> {
 }
 
 /// The unused columns of all files, once for those that have the same ones: an election may have a file a station.
-pub(crate) fn of_files<'a>(scope: &Scope, inputs: &'a Inputs, readings: &[Reading]) -> Vec<UnusedOfFiles<'a>> {
+pub(crate) fn of_files<'a>(scope: &Scope, inputs: &'a Inputs, readings: &[SourceRows]) -> Vec<UnusedOfFiles<'a>> {
     let register = scope.settings.register.as_ref().map(|register| register.file.get_ref().as_str());
     let mut files: Vec<Option<UnusedOfFiles>> = inputs.files.iter().map(|_| None).collect();
     for reading in readings {

@@ -13,8 +13,8 @@ use toml::Spanned;
 use crate::readers::long::positions;
 use crate::readers::mapping;
 use crate::readers::option_columns::{OptionColumns, option_columns};
-use crate::readers::reading::{Origin, Protocol, Reading, malformed, not_a_number, without_figures};
 use crate::readers::selection::Selection;
+use crate::readers::source_rows::{Origin, Protocol, SourceRows, malformed, not_a_number, without_figures};
 use crate::readers::stated_total;
 use crate::readers::unused::Unused;
 use crate::readers::versions::Versions;
@@ -108,7 +108,7 @@ pub(crate) fn read(
     scope: &Scope,
     source: &SourceSettings,
     sheet: &mut Sheet,
-    reading: &mut Reading,
+    reading: &mut SourceRows,
 ) -> Result<(), Error> {
     let Layout::Wide(layout) = &source.layout else {
         return Err(Error::internal("not a wide source"));
@@ -131,7 +131,7 @@ pub(crate) fn read(
         let mut contest = None;
         name.clear();
         let origin = reading.origin(row.place);
-        match protocol(scope, &columns, (origin, &row), &mut contest, &mut name) {
+        match protocol(scope, &columns, origin, &row, &mut contest, &mut name) {
             Ok(protocol) => {
                 unused.weigh(&row, &protocol);
                 reading.protocols.push(protocol);
@@ -200,7 +200,8 @@ fn refuse_two_meanings(scope: &Scope, source: &SourceSettings, columns: &Columns
 pub(crate) fn protocol(
     scope: &Scope,
     columns: &Columns,
-    (origin, row): (Origin, &Row),
+    origin: Origin,
+    row: &Row,
     contest: &mut Option<usize>,
     name: &mut String,
 ) -> Result<Protocol, Reason> {

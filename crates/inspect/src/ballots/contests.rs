@@ -110,7 +110,7 @@ pub(super) fn of(
     for mut contest in contests.drain(..) {
         let first = election.contests.iter().find(|first| Some(&first.id) == contest.follows.as_ref());
         let known = names::Known { listed: listed.as_deref(), first, grouped };
-        names::enter(&mut contest, all, &known, (&mut ids, &mut election.assumed), asking)?;
+        names::enter(&mut contest, all, &known, &mut ids, &mut election.assumed, asking)?;
         has_one_paper_each(&contest, all, asking)?;
         election.contests.push(contest);
     }

@@ -14,13 +14,16 @@ use saylau_sheets::error::Error;
 use saylau_sheets::opening::{Wanted, is_workbook};
 use saylau_tally::message::say;
 
-use super::heads::{self, Head, Lie};
+use super::heads::{Head, Lie};
 use super::sample::{Sample, Serial};
 use super::words::Hint;
 use super::{Asking, Stop};
-use crate::draft::{Assumed, DraftError, place, positions};
-use crate::sheets::sheets_with_votes;
-use crate::{InspectOptions, Inspected, Layout};
+use crate::InspectOptions;
+use crate::draft::{Assumed, DraftError, place};
+use crate::given::positions;
+use crate::open;
+use crate::source::Source;
+use crate::tables::{self, Beside, sheets_with_votes};
 
 /// Further files are sampled until there are so many rows.
 const ROWS: usize = 2000;
@@ -50,13 +53,14 @@ pub(super) struct Opened {
     pub files: Vec<Files>,
     pub ballots: Vec<BallotFile>,
     /// Registers and protocols beside the ballots.
-    pub others: Vec<Inspected>,
+    pub others: Vec<Source>,
     pub assumed: Vec<Assumed>,
 }
 
-/// Whether `--column` gives a role that no table has.
-pub(super) fn is_of_ballots_alone(given: &str) -> bool {
-    given.split_once('=').is_some_and(|(role, _)| matches!(role.trim(), "round" | "party"))
+/// Whether `--column` gives a role that no table has: a round, or a party where no column has votes.
+pub(super) fn are_of_ballots_alone(columns: &[String]) -> bool {
+    let has = |role: &str| columns.iter().any(|given| given.split('=').next().map(str::trim) == Some(role));
+    has("round") || (has("party") && !has("votes"))
 }
 
 /// Looks at the beginning of every file.
@@ -71,7 +75,7 @@ pub(super) fn open(
     if asking.choices.reading.is_some() || !asking.choices.columns.iter().all(|given| role(given).is_some()) {
         return Err(Stop::NoBallots);
     }
-    let wanted = crate::table::wanted("", look)?;
+    let wanted = open::wanted("", look)?;
     let second =
         if asking.hints.second_round.is_empty() { Vec::new() } else { crate::files::of(&asking.hints.second_round)? };
     let apart = second
@@ -118,8 +122,8 @@ pub(super) fn open(
         return Err(error.into());
     }
     others.retain(|path| opened.ballots.iter().all(|file| file.path != *path));
-    opened.others = beside(&others, look, asking)?;
-    opened.name()?;
+    opened.beside(&others, look, asking)?;
+    opened.name();
     Ok(opened)
 }
 
@@ -130,7 +134,7 @@ fn heads_of(path: &Path, wanted: &Wanted, is_sampled: bool, all_sheets: bool) ->
         Ok(head) => head.as_ref().is_some_and(|head| is_workbook(head.text.read_as.as_ref())),
         Err(error) => !error.sheets_meant().is_empty(),
     };
-    let sheets = if is_book && all_sheets && wanted.sheet.is_none() { heads::sheets(path, wanted) } else { Vec::new() };
+    let sheets = if is_book && all_sheets && wanted.sheet.is_none() { open::sheets(path, wanted) } else { Vec::new() };
     let of_sheet = |sheet: String| Head::of(path, &Wanted { sheet: Some(sheet), ..wanted.clone() }).ok().flatten();
     let mut heads =
         if sheets.is_empty() { Vec::from_iter(head?) } else { sheets.into_iter().filter_map(of_sheet).collect() };
@@ -181,7 +185,7 @@ fn files(
     if rows.is_empty() || lacks_votes || records.is_some_and(|records| sample.is_export(&records, asking.insists)) {
         return Ok(None);
     }
-    let Some(serial) = sample.serial(asking.insists) else { return Ok(None) };
+    let Some(serial) = sample.serial(asking) else { return Ok(None) };
     for (unmet, found) in unmet.iter_mut().zip(found).filter(|(unmet, _)| !matches!(unmet, Some(Ok(())))) {
         *unmet = Some(found);
     }
@@ -253,22 +257,21 @@ fn tell(
     Ok(Ok(()))
 }
 
-/// What else was named: a register, or protocols that the ballots are checked against.
-fn beside(paths: &[PathBuf], look: &InspectOptions, asking: &Asking) -> Result<Vec<Inspected>, Stop> {
-    let others = if paths.is_empty() { Vec::new() } else { crate::inspect(paths, look)? };
-    let is_lost = |other: &&Inspected| {
-        other.roles.layout.is_ballots() || (other.roles.layout == Layout::Unknown && other.width > 1 && asking.insists)
-    };
-    match others.iter().find(is_lost).and_then(|other| other.files.first()) {
-        Some(file) => Err(Asking { file: file.path.clone(), ..asking.clone() }.unclear(
-            say!("this file is not like the ballots beside it, and would not be counted. What is it?"),
-            say!("\n  --voters FILE        how many may vote\n  --candidates FILE    who stands\n  --column choice=N    ballots too, with the choice in column N\n  Otherwise leave it out."),
-        )),
-        None => Ok(others),
-    }
-}
-
 impl Opened {
+    /// Takes what else was named: a register, or protocols that the ballots are checked against.
+    fn beside(&mut self, paths: &[PathBuf], look: &InspectOptions, asking: &Asking) -> Result<(), Stop> {
+        let Beside { sources, left_out, other_ballots, unknown } = tables::beside(paths, look, asking.choices)?;
+        if let Some(file) = other_ballots.or(unknown.filter(|_| asking.insists)) {
+            return Err(Asking { file, ..asking.clone() }.unclear(
+                say!("this file is not like the ballots beside it, and would not be counted. What is it?"),
+                say!("\n  --voters FILE        how many may vote\n  --candidates FILE    who stands\n  --column choice=N    ballots too, with the choice in column N\n  Otherwise leave it out."),
+            ));
+        }
+        self.others = sources;
+        self.assumed.extend(left_out.into_iter().map(Assumed::from));
+        Ok(())
+    }
+
     fn add(&mut self, files: Files, heads: Vec<Head>) {
         let Serial { number, keeps_words, left_out, .. } = &files.serial;
         self.ballots.extend(heads.into_iter().map(|mut head| {
@@ -297,8 +300,8 @@ impl Opened {
     }
 
     /// Gives each file of ballots the name that it has in the election's folder.
-    fn name(&mut self) -> Result<(), DraftError> {
-        let mut taken = place::taken(&self.others)?;
+    fn name(&mut self) {
+        let mut taken = place::taken(&self.others);
         for (is_second, folder) in [(false, "ballots"), (true, "second-round")] {
             let inputs: Vec<usize> = self
                 .files
@@ -313,7 +316,6 @@ impl Opened {
                 file.head.path.clone_from(&names[&file.path]);
             }
         }
-        Ok(())
     }
 }
 

@@ -37,7 +37,7 @@ pub(crate) struct Lie {
 }
 
 /// The beginning of a file or sheet.
-pub(super) struct Head {
+pub(crate) struct Head {
     pub path: PathBuf,
     pub opening: Wanted,
     pub lie: Lie,
@@ -55,10 +55,13 @@ pub(super) struct Head {
 
 impl Head {
     /// Opens a file; nothing where it has no rows.
-    pub(super) fn of(path: &Path, wanted: &Wanted) -> Result<Option<Self>, Error> {
+    pub(crate) fn of(path: &Path, wanted: &Wanted) -> Result<Option<Self>, Error> {
         let (text, whole) = beginning(path, wanted, SAMPLE)?;
         let content = text.content.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&text.content);
         let first = in_whole_lines(content, SHAPE);
+        if crate::open::is_markup(first) {
+            return Ok(None);
+        }
         let delimiter = if is_workbook(text.read_as.as_ref()) { wanted.delimiter } else { grid::delimiter(first) };
         let rows: Vec<(usize, Vec<String>)> = rows(first, delimiter).take(ROWS).collect();
         let filled = |row: &[String]| row.iter().filter(|cell| !cell.is_empty()).count();
@@ -74,13 +77,25 @@ impl Head {
         };
         let has_header = 2 * first.iter().enumerate().filter(|cell| comes_again(*cell)).count() < filled(first).min(3)
             || first.iter().filter(|cell| is_known(cell)).count() * 2 > filled(first);
-        let headers = if has_header { first.clone() } else { vec![String::new(); first.len()] };
+        let mut headers = if has_header { first.clone() } else { vec![String::new(); first.len()] };
+        // Where only the rows end with a separator, the header is passed over as a title is.
+        let width = rows.get(at + 1).map_or(0, |(_, row)| row.len());
+        let ends_empty =
+            |(_, row): &(usize, Vec<String>)| row.len() == width && row[headers.len()..].iter().all(String::is_empty);
+        let is_short = has_header && width > headers.len() && rows[at + 1..].iter().all(ends_empty);
+        headers.resize(if is_short { width } else { headers.len() }, String::new());
         let titles = rows[..at].iter().filter_map(|(_, row)| row.iter().find(|cell| !cell.is_empty()).cloned());
         let encoding = text.read_as.as_ref().and_then(|read_as| read_as.encoding.clone());
         Ok(Some(Self {
             path: path.to_owned(),
             opening: Wanted { delimiter, ..wanted.clone() },
-            lie: Lie { delimiter, titles: at as u64, has_header, encoding, sheet: wanted.sheet.clone() },
+            lie: Lie {
+                delimiter,
+                titles: at as u64 + u64::from(is_short),
+                has_header: has_header && !is_short,
+                encoding,
+                sheet: wanted.sheet.clone(),
+            },
             headers,
             titles: titles.collect(),
             length: text.content.len() - content.len() + end,
@@ -90,7 +105,7 @@ impl Head {
     }
 
     /// Keeps nothing but the header: there may be thousands of files.
-    pub(super) fn shorten(&mut self) {
+    pub(crate) fn shorten(&mut self) {
         self.whole &= self.length == self.text.content.len();
         self.text.content = self.text.content[..self.length].to_vec();
     }
@@ -113,7 +128,7 @@ impl Head {
     }
 
     /// How many rows stand above the data.
-    pub(super) fn above(&self) -> u64 {
+    pub(crate) fn above(&self) -> u64 {
         self.lie.titles + u64::from(self.lie.has_header)
     }
 
@@ -151,11 +166,4 @@ pub(super) fn rows(text: &[u8], delimiter: u8) -> impl Iterator<Item = (usize, V
         let cell = |cell: &[u8]| one_line(&String::from_utf8_lossy(cell.trim_ascii())).into_owned();
         Some((place.end, record.iter().map(cell).collect()))
     })
-}
-
-/// The sheets of a workbook, where it has several.
-pub(super) fn sheets(path: &Path, wanted: &Wanted) -> Vec<String> {
-    // No sheet has an empty name, so the error names those there are.
-    let error = opening::stream("", path, &Wanted { sheet: Some(String::new()), ..wanted.clone() }).err();
-    error.map(|error| error.sheets_meant().to_vec()).filter(|sheets| sheets.len() > 1).unwrap_or_default()
 }

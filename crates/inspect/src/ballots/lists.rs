@@ -40,7 +40,7 @@ impl List {
         let name = path.display().to_string();
         crate::files::of(&[path.to_owned()])?;
         let wanted =
-            crate::table::wanted(&name, &InspectOptions { max_bytes: look.max_bytes, ..InspectOptions::default() })?;
+            crate::open::wanted(&name, &InspectOptions { max_bytes: look.max_bytes, ..InspectOptions::default() })?;
         let empty = || Error::new(ErrorKind::Empty, name.as_str(), say!("the file holds nothing"));
         let Head { opening, lie, headers, titles, .. } = Head::of(path, &wanted)?.ok_or_else(empty)?;
         let text = read_whole(&name, opening::stream(&name, path, &opening)?.text, &opening)?;

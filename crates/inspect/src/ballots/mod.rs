@@ -25,21 +25,19 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use jiff::civil::{Date, date};
-use saylau_ingest::grouped::{Digests, Grouped};
-use saylau_ingest::{Loaded, Options};
-use saylau_sheets::error::Error;
+use saylau_ingest::grouped::Grouped;
 use saylau_tally::law::Edition;
 use saylau_tally::message::{Message, say};
-use saylau_tally::text::Language;
-use tempfile::TempDir;
 
 use self::files::{Files, Opened};
 pub(crate) use self::names::Standing;
 use self::roles::Roles;
 use self::table::Table;
 pub(crate) use self::voters::Register;
-use crate::draft::{self, Draft, DraftChoices, DraftError, DraftKind, DraftRule};
-use crate::{InspectOptions, TallyError};
+use crate::TallyError;
+use crate::draft::{self, DraftChoices, DraftError, DraftKind, DraftRule};
+use crate::plan::{Plan, Request};
+use crate::shown::joined;
 
 /// What a person says of ballots, beyond what can be said of any file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -58,35 +56,6 @@ pub struct Hints {
     pub same: Vec<(String, String)>,
     /// Whether the question of a referendum amends the Constitution.
     pub amends_constitution: Option<bool>,
-}
-
-/// An election drafted from ballots, with the groups that it is counted from.
-pub struct Plan {
-    /// Its `election.toml` and its files.
-    pub draft: Draft,
-    /// How the files are read, a line each: the role of every column, and which ballots are spoilt.
-    pub reading: Vec<Message>,
-    /// Whether a person gave every ballot paper.
-    pub is_closed: bool,
-    /// Whether it has a second round of which nobody has said the day.
-    pub lacks_second_date: bool,
-    /// The same election with stand-ins for what the draft leaves open, where it does.
-    to_count: Option<String>,
-    grouped: Grouped,
-    /// Holds the copy of what came through a pipe.
-    #[expect(dead_code, reason = "the folder is removed when this is dropped")]
-    copies: Option<TempDir>,
-}
-
-impl Plan {
-    pub(crate) fn keeping(self, copies: TempDir) -> Self {
-        Self { copies: Some(copies), ..self }
-    }
-
-    /// Counts the ballots as the draft says.
-    pub fn count(&self, options: &Options) -> Result<Loaded, Error> {
-        self.grouped.load(self.to_count.as_ref().unwrap_or(&self.draft.toml), &self.draft.files, options)
-    }
 }
 
 /// Why there is no plan.
@@ -109,6 +78,8 @@ struct Asking<'a> {
     hints: &'a Hints,
     /// Whether what was said is about ballots of an election: then what is unclear is asked, and not left to the readers of forms and tables.
     insists: bool,
+    /// Whether the reading of the table has shown that its rows are ballots with marks.
+    are_marks: bool,
     /// The cells of the list of candidates, folded.
     listed: &'a BTreeSet<String>,
     file: String,
@@ -166,17 +137,12 @@ struct Read {
     roles: Roles,
 }
 
-/// Drafts the election of some files; nothing where they hold no ballots that name or mark their choice.
-pub(crate) fn plan(
-    paths: &[PathBuf],
-    look: &InspectOptions,
-    choices: &DraftChoices,
-    hints: &Hints,
-    options: &Options,
-    digests: Digests,
-) -> Result<Option<Plan>, TallyError> {
-    let is_said = *hints != Hints::default() || choices.columns.iter().any(|given| files::is_of_ballots_alone(given));
-    match drafted(paths, look, choices, hints, options, digests) {
+/// Drafts and counts the election of some files; nothing where they hold no ballots that name or mark their choice.
+/// Once a reading has shown that the rows `are_marks`, what is unclear in them is asked.
+pub(crate) fn plan(request: &Request, are_marks: bool) -> Result<Option<Plan>, TallyError> {
+    let Request { choices, hints, .. } = request;
+    let is_said = **hints != Hints::default() || files::are_of_ballots_alone(&choices.columns);
+    match drafted(request, are_marks) {
         Ok(plan) => Ok(Some(plan)),
         Err(Stop::Error(error)) => Err(error),
         Err(Stop::NoBallots) if is_said || choices.kind == DraftKind::Majilis => Err(DraftError::NoBallots.into()),
@@ -184,19 +150,13 @@ pub(crate) fn plan(
     }
 }
 
-fn drafted(
-    paths: &[PathBuf],
-    look: &InspectOptions,
-    choices: &DraftChoices,
-    hints: &Hints,
-    options: &Options,
-    digests: Digests,
-) -> Result<Plan, Stop> {
+fn drafted(request: &Request, are_marks: bool) -> Result<Plan, Stop> {
+    let &Request { paths, ref look, ref choices, hints, ref options, digests, .. } = request;
     let candidates = hints.candidates.as_deref().map(|path| lists::List::read(path, look)).transpose()?;
     let listed = candidates.as_ref().map(lists::List::folded).unwrap_or_default();
-    let is_told = choices.describe_votes() || choices.columns.iter().any(|given| files::is_of_ballots_alone(given));
-    let insists = choices.kind != DraftKind::Custom || *hints != Hints::default() || is_told;
-    let asking = Asking { choices, hints, insists, listed: &listed, file: String::new() };
+    let is_told = choices.describe_votes() || files::are_of_ballots_alone(&choices.columns);
+    let insists = are_marks || choices.kind != DraftKind::Custom || *hints != Hints::default() || is_told;
+    let asking = Asking { choices, hints, insists, are_marks, listed: &listed, file: String::new() };
     let Opened { files, ballots, others, mut assumed } = files::open(paths, look, &asking, options)?;
     let asking = Asking { file: files[0].called.clone(), ..asking };
     let grouped = Grouped::of(ballots, options, digests)?;
@@ -220,30 +180,21 @@ fn drafted(
     files.dedup();
     let titles = all[0].files.titles.clone();
     let found = draft::Ballots { contests: &election.contests, sources, register, files, others, titles, assumed };
-    let draft = draft::of_ballots(&found, choices, hints)?;
+    let mut draft = draft::of_ballots(&found, choices, hints)?;
+    draft.toml.push_str(request.commission);
     // A count needs neither a day nor a rule.
     let stand_in = if choices.kind == DraftKind::KurultaiList { date(2026, 7, 1) } else { date(2000, 1, 1) };
     let to_count = DraftChoices { date: choices.date.or(Some(stand_in)), rule: None, ..choices.clone() };
     let undated = Hints { second_date: None, ..hints.clone() };
     let to_count = (!draft.open.is_empty()).then(|| draft::of_ballots(&found, &to_count, &undated)).transpose()?;
+    let count = grouped.load(&to_count.as_ref().unwrap_or(&draft).toml, &draft.files, options)?;
     Ok(Plan {
         reading: shown::reading(&election, &all, &within),
-        is_closed: election.contests.iter().all(|contest| contest.is_closed),
+        is_closed: Some(election.contests.iter().all(|contest| contest.is_closed)),
         lacks_second_date: hints.second_date.is_none()
             && election.contests.iter().any(|contest| contest.follows.is_some()),
-        to_count: to_count.map(|draft| draft.toml),
-        draft,
-        grouped,
-        copies: None,
+        ..Plan::of(draft, Ok(count))
     })
-}
-
-/// Messages one behind another, with a text between them.
-fn joined(parts: impl IntoIterator<Item = Message>, between: &str) -> Message {
-    let parts: Vec<Message> = parts.into_iter().collect();
-    let texts =
-        Language::ALL.map(|language| parts.iter().map(|part| part.get(language)).collect::<Vec<_>>().join(between));
-    Message::new(&texts.each_ref().map(String::as_str), &[])
 }
 
 /// The ways to answer a question, each in a line of its own.

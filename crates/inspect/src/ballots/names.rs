@@ -130,7 +130,8 @@ pub(super) fn enter(
     contest: &mut Contest,
     all: &[Read],
     known: &Known,
-    (ids, assumed): (&mut Ids, &mut Vec<Assumed>),
+    ids: &mut Ids,
+    assumed: &mut Vec<Assumed>,
     asking: &Asking,
 ) -> Result<(), Stop> {
     let mut values = Values::new();

@@ -4,6 +4,7 @@ use rustc_hash::FxHashSet;
 use saylau_cvr::System;
 use saylau_cvr::describe::Described;
 
+use super::Asking;
 use super::words::{self, Hint, has_digit};
 
 /// Among fewer rows, names may all differ by chance.
@@ -104,8 +105,8 @@ impl Cells {
 }
 
 impl Sample<'_> {
-    /// How the rows are grouped; nothing where they are no ballots. Unless a person `insists`, the answers of forms and lists of people are none either.
-    pub(super) fn serial(&self, insists: bool) -> Option<Serial> {
+    /// How the rows are grouped; nothing where they are no ballots. Unless a person insists, the answers of forms and lists of people are none either.
+    pub(super) fn serial(&self, &Asking { insists, are_marks, .. }: &Asking) -> Option<Serial> {
         let columns = 0..self.headers.len();
         let cells: Vec<Cells> =
             columns.clone().map(|at| Cells::of(self.rows.iter().map(|row| row[at].as_str()))).collect();
@@ -154,6 +155,7 @@ impl Sample<'_> {
         let has_choice = kept.iter().any(names) || kept.iter().filter(|at| is_marks(at)).count() > 1;
 
         let is_said = is_told
+            || are_marks
             || (is_numbered && self.hints.contains(&Some(Hint::Choice)))
             || (codes == 0 && self.headers.iter().any(|header| words::is(header, "chosen")));
         let keys: FxHashSet<Vec<&str>> =

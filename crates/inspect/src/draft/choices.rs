@@ -1,16 +1,7 @@
 //! What a person says about files beyond what they say themselves.
 
-use std::collections::BTreeMap;
-
-use jiff::civil::Date;
-use saylau_tally::count::Account;
+use jiff::civil::{Date, date};
 use saylau_tally::message::{Message, say};
-
-use super::DraftError;
-use crate::{Inspected, Layout, Role, Why};
-use saylau_reading::told::{Is, Told};
-use saylau_reading::words::{self, Header};
-use saylau_sheets::nearest::did_you_mean;
 
 /// What is decided.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -153,21 +144,6 @@ pub struct DraftChoices {
     pub reading: Option<usize>,
 }
 
-/// The roles that a person can give to columns, beside the accounts.
-pub(super) const ROLES: [(&str, Role); 11] = [
-    ("station", Role::Station),
-    ("region", Role::Region),
-    ("place", Role::Place),
-    ("constituency", Role::Constituency),
-    ("contest", Role::Contest),
-    ("version", Role::Version),
-    ("ballot", Role::Ballot),
-    ("choice", Role::Choice),
-    ("votes", Role::Votes),
-    ("option", Role::Option),
-    ("none", Role::Beside),
-];
-
 impl DraftChoices {
     /// Whether they say which columns have the votes.
     pub fn describe_votes(&self) -> bool {
@@ -187,162 +163,18 @@ impl DraftChoices {
         self.kind.in_constituencies() || (self.kind == DraftKind::Custom && !lists)
     }
 
-    /// Whether they say which column names the contests.
-    pub(crate) fn name_contests(&self) -> bool {
-        self.columns.iter().any(|given| given.trim_start().starts_with("contest"))
+    /// Whether they say anything of the rows or columns of a table, and so mean one table.
+    pub(crate) fn tells_of_a_table(&self) -> bool {
+        !self.columns.is_empty() || self.votes_each.is_some() || self.contest.is_some() || self.reading.is_some()
+    }
+
+    /// The same for a count by which nobody is elected, and which needs no day.
+    pub(crate) fn only_counting(&self) -> Self {
+        Self { date: Some(date(2000, 1, 1)), kind: DraftKind::Custom, rule: None, ..self.clone() }
     }
 
     /// Whether yes and no are voted for.
     pub(crate) fn answers(&self) -> bool {
         self.kind == DraftKind::Referendum || self.rule == Some(DraftRule::Question)
     }
-
-    /// The roles that a person gives to columns, with their positions.
-    fn given(&self, group: &Inspected) -> Result<Vec<(Role, Vec<usize>)>, DraftError> {
-        let mut roles = Vec::new();
-        for given in &self.columns {
-            let no_role = || {
-                let meant = did_you_mean(given.split('=').next().unwrap_or_default().trim(), super::role_names());
-                DraftError::NoRole { given: given.clone(), meant, roles: super::role_names().join(", ") }
-            };
-            let (role, columns) = given.split_once('=').ok_or_else(no_role)?;
-            let role = role.trim();
-            // The column of a contest on cast vote records has no other meaning.
-            if role == "choice" && group.form.contests().iter().any(|contest| contest.name == columns.trim()) {
-                continue;
-            }
-            let called: Vec<[&str; 2]> = group.columns.iter().map(|column| [&*column.name, &*column.header]).collect();
-            let positions = positions(&called, given, columns)?;
-            let account = Account::from_name(role);
-            let named = ROLES.iter().find(|(name, _)| *name == role).map(|(_, role)| *role);
-            // Rows that name their option do so in one column, and have no column for each.
-            let of_texts = positions.len() == 1 && !crate::roles::is_number(&group.columns[positions[0] - 1]);
-            let named = named.map(|role| if role == Role::Option && of_texts { Role::Choice } else { role });
-            let role = match (named, account) {
-                (Some(role), _) => role,
-                (None, Some(account)) if positions.len() == 1 => Role::Account(account),
-                (None, Some(account)) => Role::Part(account),
-                (None, None) => return Err(no_role()),
-            };
-            roles.push((role, positions));
-        }
-        Ok(roles)
-    }
-
-    /// Those of them that are accounts.
-    pub(crate) fn accounts(&self, group: &Inspected) -> BTreeMap<Account, Vec<usize>> {
-        self.given(group)
-            .into_iter()
-            .flatten()
-            .filter_map(|(role, positions)| Some((role.account()?, positions)))
-            .collect()
-    }
-
-    /// The roles for the reader of figures; nothing where it doesn't know one of the roles.
-    pub(crate) fn told(&self, group: &Inspected) -> Result<Option<Told>, DraftError> {
-        let mut told = Told { columns: Vec::new(), votes_each: self.votes_each };
-        for (role, positions) in self.given(group)? {
-            let is = match role {
-                Role::Station | Role::Region | Role::Place => Is::Header(Header::Place),
-                Role::Constituency | Role::Contest => Is::Header(Header::Contest),
-                Role::Choice => Is::Header(Header::Choice),
-                Role::Votes => Is::Header(Header::Votes),
-                Role::Ballot => Is::Header(Header::Ballot),
-                Role::Option => Is::Option,
-                Role::Beside => Is::Nothing,
-                Role::Account(account) | Role::Part(account) => Is::Account(match account {
-                    Account::OnList => words::Account::Electors,
-                    Account::InBoxes => words::Account::Ballots,
-                    Account::Invalid | Account::Blank | Account::Overvoted => words::Account::Invalid,
-                    Account::Valid => words::Account::Valid,
-                    _ => words::Account::Part,
-                }),
-                _ => return Ok(None),
-            };
-            told.columns.extend(positions.into_iter().map(|position| (position - 1, is)));
-        }
-        Ok(Some(told))
-    }
-
-    /// Gives columns the roles a person named.
-    pub(crate) fn apply(&self, group: &mut Inspected) -> Result<(), DraftError> {
-        for (_, name) in
-            self.columns.iter().filter_map(|given| given.split_once('=')).filter(|(role, _)| role.trim() == "choice")
-        {
-            if group.form.contests().iter().any(|contest| contest.name == name.trim()) {
-                group.form.keep_contest(name.trim());
-            }
-        }
-        for (role, positions) in self.given(group)? {
-            give(group, role, &positions);
-        }
-        Ok(())
-    }
-}
-
-/// Gives a role to these columns and takes it from all others.
-fn give(group: &mut Inspected, role: Role, positions: &[usize]) {
-    let same = |other: Role| match (role.account(), other.account()) {
-        (Some(account), Some(other)) => account == other,
-        (None, None) => other == role,
-        _ => false,
-    };
-    if role == Role::Station {
-        group.roles.station = positions.to_vec();
-        return;
-    }
-    // Each column of choices that a person names is one.
-    let stays = |(other, why): &(Role, Why)| *other == Role::Beside || (*other == Role::Choice && *why == Why::Person);
-    for (other, _) in group.roles.columns.iter_mut().filter(|column| same(column.0) && !stays(column)) {
-        *other = Role::Unknown;
-    }
-    for position in positions {
-        group.roles.columns[position - 1] = (role, Why::Person);
-    }
-    let layout = match role {
-        Role::Choice if group.roles.of(Role::Votes).is_empty() => Layout::Choice,
-        Role::Choice | Role::Votes => Layout::Long,
-        Role::Option if matches!(group.roles.layout, Layout::Register | Layout::Unknown | Layout::Choice) => {
-            Layout::Wide
-        }
-        _ => group.roles.layout,
-    };
-    group.roles.layout = layout;
-}
-
-/// Positions such as `3,5-9`, or headers, among columns with these names and whole headers.
-pub(crate) fn positions(names: &[[&str; 2]], given: &str, columns: &str) -> Result<Vec<usize>, DraftError> {
-    let missing = |column: &str| {
-        let meant = did_you_mean(column, names.iter().flatten().copied().filter(|name| !name.is_empty()));
-        DraftError::NoColumn { given: given.to_owned(), column: column.to_owned(), meant }
-    };
-    // A header may hold a comma itself.
-    if let Some(position) = by_header(names, columns).filter(|_| columns.trim().parse::<usize>().is_err()) {
-        return Ok(vec![position]);
-    }
-    let mut positions = Vec::new();
-    for one in columns.split(',').map(str::trim) {
-        let position = one.parse().ok().filter(|position| (1..=names.len()).contains(position));
-        if let (Some(position), Some(headed)) = (position, by_header(names, one))
-            && position != headed
-        {
-            return Err(DraftError::TwoColumns { given: given.to_owned(), position, headed });
-        }
-        let number = |text: &str| text.trim().parse::<usize>().ok();
-        let range = one.split_once('-').and_then(|(first, last)| Some((number(first)?, number(last)?)));
-        let found: Vec<usize> = match (by_header(names, one), one.parse::<usize>(), range) {
-            (Some(position), _, _) | (None, Ok(position), _) => vec![position],
-            (None, _, Some((first, last))) => (first..=last.min(names.len() + 1)).collect(),
-            _ => return Err(missing(one)),
-        };
-        if found.is_empty() || found.iter().any(|position| !(1..=names.len()).contains(position)) {
-            return Err(missing(one));
-        }
-        positions.extend(found);
-    }
-    Ok(positions)
-}
-
-fn by_header(names: &[[&str; 2]], name: &str) -> Option<usize> {
-    names.iter().position(|both| both.contains(&name.trim())).filter(|at| !names[*at][0].is_empty()).map(|at| at + 1)
 }

@@ -1,15 +1,13 @@
-//! The contests of files: which there are, who stands in each, and how each group of files tells them.
+//! The contests of files: which there are, who stands in each, and what cast vote records call them.
 
 use std::collections::BTreeSet;
 
 use saylau_cvr::votes_in;
-use saylau_sheets::opening::{Encoding, Wanted};
-use saylau_tally::message::Message;
 
 use super::options::{self, visible};
-use super::{Ballot, BallotOption, DraftChoices, DraftError, Prepared, Rows};
-
-use crate::{FileContest, Inspected, Layout, Role};
+use super::{BallotOption, DraftChoices, DraftError};
+use crate::FileContest;
+use crate::source::{Holds, Source};
 
 /// The identifier of the only contest.
 pub(super) const CONTEST: &str = "contest";
@@ -36,94 +34,62 @@ pub(super) struct Contest {
     pub awaited: bool,
     /// Who stands in it; if the files name them, only those that have a role.
     pub options: Vec<BallotOption>,
-    /// The constituencies with ballot papers of their own, where files of different ones name different options.
+    /// The constituencies with ballot papers of their own, in a copy.
     pub papers: Vec<(String, Vec<BallotOption>)>,
 }
 
-/// How a group of files tells the contests.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct InFiles {
-    /// The columns that name the contest of a row.
-    pub columns: Vec<usize>,
-    /// Whether rows name their contest; otherwise all are of one.
-    pub named: bool,
-    /// That one.
-    pub contest: String,
-    /// Whether contests of the files are left out.
-    pub left_out: bool,
-    /// The contests of cast vote records: each name in the files, and the identifier.
-    pub records: Vec<(String, String)>,
-    /// The spellings of all its contests.
-    pub ballot: Ballot,
-}
-
-/// All contests, and how each group tells them.
+/// All contests, and what the sources call them.
 pub(super) struct Contests {
     pub contests: Vec<Contest>,
-    pub groups: Vec<InFiles>,
+    /// For each source the contests of its cast vote records: each name in the files, and the identifier.
+    pub records: Vec<Vec<(String, String)>>,
 }
 
-/// The contests of all groups, those of one name together; only the one that was asked for, where one was.
-pub(super) fn of(prepared: &Prepared, choices: &DraftChoices) -> Result<Contests, DraftError> {
-    let mut all = Contests { contests: Vec::new(), groups: Vec::new() };
-    let mut seen = Vec::new();
-    for (group, rows) in prepared.groups.iter().zip(&prepared.rows) {
-        let is_wanted = |name: &str| choices.contest.as_ref().is_none_or(|wanted| wanted == name);
-        let mut told = InFiles { contest: CONTEST.to_owned(), ..InFiles::default() };
-        let mut found: Vec<(String, Option<String>, Ballot)> = Vec::new();
-        match (rows, group.roles.layout) {
-            (Rows::Described(described), _) => {
+/// The contests of all sources, those of one name together; only the one that was asked for, where one was.
+pub(super) fn of(sources: &[Source], choices: &DraftChoices) -> Result<Contests, DraftError> {
+    let mut all = Contests { contests: Vec::new(), records: Vec::new() };
+    let (mut seen, mut as_found, mut apart) = (Vec::new(), true, false);
+    for source in sources {
+        let mut records = Vec::new();
+        match &source.holds {
+            Holds::Results(described) => {
                 let by_law = described.held_in(choices) != described.constituency;
+                as_found &= !described.listed;
                 for contest in &described.contests {
                     let added = all.add(&contest.id, contest.title.clone(), &contest.options);
                     added.apart |= contest.apart || by_law;
                     added.awaited |= contest.awaited;
                 }
             }
-            (_, Layout::Register | Layout::Unknown | Layout::Choice) => {}
-            (_, Layout::Cvr) => {
-                let contests = group.form.contests();
-                seen.extend(contests.iter().map(|contest| contest.name.clone()));
-                let contests: Vec<&FileContest> =
-                    contests.iter().filter(|contest| is_wanted(&contest.name) && !contest.choices.is_empty()).collect();
-                for contest in &contests {
-                    told.records.push((contest.name.clone(), all.of_records(contest, contests.len() == 1)));
-                }
+            Holds::Ballots(export, members) => {
+                seen.extend(export.contests.iter().map(|contest| contest.name.as_str()));
+                let is_wanted = |contest: &&FileContest| {
+                    choices.contest.as_ref().is_none_or(|wanted| *wanted == contest.name) && !contest.choices.is_empty()
+                };
+                let contests: Vec<&FileContest> = export.contests.iter().filter(is_wanted).collect();
+                records.extend(contests.iter().map(|one| (one.name.clone(), all.of_records(one, contests.len() == 1))));
+                as_found = false;
+                apart |= choices.splits() && !members.roles.of(crate::Role::Constituency).is_empty();
             }
-            _ if group.contest.is_none() && !group.roles.of(Role::Contest).is_empty() => {
-                told.columns = group.roles.of(Role::Contest);
-                told.named = true;
-                let contests = group.columns[told.columns[0] - 1].values.iter();
-                let mut names: Vec<&String> = contests.map(|(name, _)| name).collect();
-                names.sort_unstable();
-                found.extend(
-                    names.into_iter().map(|name| (name.clone(), Some(name.clone()), options::of_columns(group))),
-                );
-            }
-            _ => {
-                told.contest = all.id_of(group);
-                found.push((told.contest.clone(), group.contest.clone(), options::of_columns(group)));
-            }
+            Holds::Register(register, _) => apart |= choices.splits() && register.constituency.is_some(),
         }
-        seen.extend(found.iter().filter_map(|(_, title, _)| title.clone()));
-        let several = found.len();
-        if let Some(wanted) = &choices.contest {
-            found.retain(|(id, title, _)| id == wanted || title.as_ref() == Some(wanted));
-        }
-        // An office in which nobody stood has nothing to count.
-        if told.named {
-            found.retain(|(_, _, ballot)| !ballot.options.is_empty());
-        }
-        told.left_out = told.named && found.len() < several;
-        for (id, title, ballot) in found {
-            all.add(&id, title, &ballot.options);
-            told.ballot.take(ballot);
-        }
-        all.groups.push(told);
+        all.records.push(records);
     }
-    all.settle(prepared, choices);
-    if let [only] = all.contests.as_mut_slice() {
-        only.papers = papers(&prepared.groups, &all.groups);
+    for contest in &mut all.contests {
+        contest.apart |= apart;
+        contest.as_found =
+            as_found && !contest.awaited && contest.options.iter().all(|option| option.may_stand(choices));
+        // A ballot paper has each role once.
+        let mut roles = BTreeSet::new();
+        for option in &mut contest.options {
+            option.role = option.role.filter(|role| roles.insert(*role));
+        }
+        if contest.as_found {
+            // The engine joins the cells of a name as they are shown.
+            contest.options.retain(|option| {
+                option.is_nobody() || ![option.id.clone(), option.id.replace('/', " ")].contains(&option.name)
+            });
+        }
     }
     match &choices.contest {
         Some(given) if all.contests.is_empty() && seen.is_empty() => Err(DraftError::UnnamedContest(given.clone())),
@@ -134,63 +100,7 @@ pub(super) fn of(prepared: &Prepared, choices: &DraftChoices) -> Result<Contests
     }
 }
 
-/// The ballot paper of each constituency, where each group of files has its own options and says its constituencies.
-fn papers(groups: &[Inspected], told: &[InFiles]) -> Vec<(String, Vec<BallotOption>)> {
-    let counted = |group: &&(&Inspected, &InFiles)| group.0.roles.layout == Layout::Wide;
-    let groups: Vec<(&Inspected, &InFiles)> = groups.iter().zip(told).collect();
-    let ids = |told: &InFiles| told.ballot.options.iter().map(|option| option.id.clone()).collect::<BTreeSet<_>>();
-    let papers: BTreeSet<_> = groups.iter().filter(counted).map(|(_, told)| ids(told)).collect();
-    if papers.len() < 2 {
-        return Vec::new();
-    }
-    let mut found = Vec::new();
-    let mut seen = BTreeSet::new();
-    for (group, told) in groups.iter().filter(counted) {
-        let Some(&position) = group.roles.of(Role::Constituency).first() else { return Vec::new() };
-        for (constituency, _) in &group.columns[position - 1].values {
-            if !seen.insert(constituency.clone()) {
-                return Vec::new();
-            }
-            found.push((constituency.clone(), told.ballot.options.clone()));
-        }
-    }
-    found
-}
-
 impl Contests {
-    /// Says of each contest whether its constituencies and its options are as found in the files.
-    fn settle(&mut self, Prepared { groups, rows }: &Prepared, choices: &DraftChoices) {
-        let (mut apart, mut as_found) = (false, true);
-        for (group, rows) in groups.iter().zip(rows) {
-            if let Rows::Described(described) = rows {
-                as_found &= !described.listed;
-            } else {
-                apart |= choices.splits() && !group.roles.of(Role::Constituency).is_empty();
-                as_found &= matches!(group.roles.layout, Layout::Register | Layout::Unknown);
-            }
-        }
-        for contest in &mut self.contests {
-            contest.apart |= apart;
-            contest.as_found =
-                as_found && !contest.awaited && contest.options.iter().all(|option| option.may_stand(choices));
-            // A ballot paper has each role once.
-            let mut roles = BTreeSet::new();
-            for option in &mut contest.options {
-                option.role = option.role.filter(|role| roles.insert(*role));
-            }
-            if contest.as_found {
-                contest.options.retain(BallotOption::is_nobody);
-            }
-        }
-    }
-
-    /// The identifier of the contest that all rows of a group are of.
-    fn id_of(&self, group: &Inspected) -> String {
-        let named = group.contest.as_ref().filter(|name| options::can_be_id(name));
-        let several = group.contest.as_ref().map(|_| format!("{CONTEST}-{}", self.contests.len() + 1));
-        named.cloned().or(several).unwrap_or_else(|| CONTEST.to_owned())
-    }
-
     /// Adds a contest of cast vote records; its identifier.
     fn of_records(&mut self, contest: &FileContest, only: bool) -> String {
         let id = match contest.name.as_str() {
@@ -224,28 +134,4 @@ impl Contests {
         contest.options.extend(options.iter().filter(|option| known.insert(option.id.clone())).cloned());
         contest
     }
-}
-
-impl Ballot {
-    /// Takes the options and marks of one more contest.
-    fn take(&mut self, other: Ballot) {
-        let known: BTreeSet<String> = self.options.iter().map(|option| option.id.clone()).collect();
-        self.options.extend(other.options.into_iter().filter(|option| !known.contains(&option.id)));
-        for (mark, cells) in other.marks {
-            let mine = self.marks.entry(mark).or_default();
-            mine.extend(cells.into_iter().filter(|cell| !mine.contains(cell)).collect::<Vec<_>>());
-        }
-    }
-}
-
-/// How the files are opened again.
-pub(super) fn wanted(choices: &DraftChoices) -> Result<Wanted, DraftError> {
-    let encoding = choices.encoding.as_deref().map(|encoding| toml::Value::from(encoding).try_into::<Encoding>());
-    Ok(Wanted {
-        encoding: encoding.transpose().map_err(|error| DraftError::File(Message::opened(error.message())))?,
-        guesses: true,
-        member: choices.member.clone(),
-        sheet: choices.sheet.clone(),
-        ..Wanted::default()
-    })
 }

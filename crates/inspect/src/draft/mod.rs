@@ -1,4 +1,4 @@
-//! The beginning of an `election.toml` for files that have been looked at.
+//! The beginning of an `election.toml` for files that have been read.
 //!
 //! What the files say is written out; what they cannot say, such as the day of voting, is left open in a line that begins with
 //! `#` and is listed, so that nobody gets a result from a made-up day. What was only recognised has a comment that says so.
@@ -12,23 +12,17 @@ pub(crate) mod reported;
 pub(crate) mod seats;
 mod write;
 
-use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use jiff::civil::Date;
-use saylau_ingest::Options;
-use saylau_ingest::grouped::Digests;
-use saylau_tally::count::Account;
 use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::text::{Language, visible};
 
-pub(crate) use self::choices::positions;
 pub use self::choices::{DraftChoices, DraftKind, DraftRule};
-pub(crate) use self::described::{Cells, Described, says, totals};
-use self::place::Placed;
-pub(crate) use self::write::{Ballots, by_profile, copy, in_three_languages, of_ballots, text};
-use super::ballots::{self, Hints};
-use super::{ColumnType, InspectOptions, Inspected, Layout, Role, TallyError, Why, headings, look, proven};
+pub(crate) use self::described::{Cells, Described, Numbers, headers};
+pub(crate) use self::write::{
+    Ballots, Use, by_profile, in_three_languages, of_ballots, of_blank_form, of_copy, of_sources, text,
+};
 
 /// The beginning of an `election.toml`, and where its files belong.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -72,7 +66,7 @@ impl Assumed {
 
 impl Draft {
     /// The same with what it assumes in its text, so that a result repeats it.
-    pub(crate) fn stating_assumptions(mut self) -> Self {
+    fn stating_assumptions(mut self) -> Self {
         for (at, assumed) in self.assumed.iter().enumerate() {
             if at == 0 {
                 self.toml
@@ -241,122 +235,12 @@ pub enum DraftError {
     StandardInput,
 }
 
-/// The beginning of an `election.toml` for files that have been looked at.
-pub fn draft(inspected: &[Inspected], choices: &DraftChoices) -> Result<Draft, DraftError> {
-    let prepared = prepare(inspected, choices)?;
-    if prepared.groups.iter().all(|group| group.roles.layout != Layout::Choice) {
-        return draft_of(&prepared, choices);
-    }
-    // Who stands on ballots shows only in all of their rows.
-    let files = inspected.iter().flat_map(|group| group.files.iter().map(|file| &file.path).chain(&group.unread));
-    let paths: Vec<PathBuf> = files.map(PathBuf::from).collect();
-    let (encoding, member, sheet) = (choices.encoding.as_deref(), choices.member.as_deref(), choices.sheet.as_deref());
-    let look = InspectOptions { encoding, member, sheet, ..InspectOptions::default() };
-    match ballots::plan(&paths, &look, choices, &Hints::default(), &Options::default(), Digests::Unseen) {
-        Ok(plan) => plan.map(|plan| plan.draft).ok_or(DraftError::NothingToCount),
-        Err(TallyError::Draft(error)) => Err(error),
-        Err(TallyError::File(error)) => Err(DraftError::File(error.to_message())),
-    }
-}
-
-/// Files with what a person said of them and what their rows say.
-pub(crate) struct Prepared {
-    pub groups: Vec<Inspected>,
-    /// One for each group.
-    pub rows: Vec<Rows>,
-}
-
-/// What the rows of files say beyond their columns.
-pub(crate) enum Rows {
-    /// Nothing.
-    Plain,
-    /// Where their figures stand.
-    Described(Box<Described>),
-}
-
-/// Takes what a person says of the columns, and reads the rows by it.
-pub(crate) fn prepare(inspected: &[Inspected], choices: &DraftChoices) -> Result<Prepared, DraftError> {
-    let mut groups: Vec<Inspected> = inspected.to_vec();
-    // What a person says of columns holds for the first files that are no register.
-    let named = inspected.iter().position(|group| group.roles.layout != Layout::Register || inspected.len() == 1);
-    if let Some(named) = named {
-        choices.apply(&mut groups[named])?;
-    }
-    let mut groups: Vec<Inspected> = groups.iter().flat_map(headings::contests).collect();
-    let is_wanted = |group: &Inspected| choices.contest.is_some() && group.contest == choices.contest;
-    if groups.iter().any(is_wanted) {
-        groups.retain(|group| group.contest.is_none() || is_wanted(group));
-    }
-    let wanted = contests::wanted(choices)?;
-    let rows = |group: &Inspected| match group.roles.layout {
-        _ if group.files.iter().any(|file| file.path == "-") => Err(DraftError::StandardInput),
-        Layout::Long => {
-            let is_named = named.is_some_and(|named| inspected[named].files == group.files);
-            let told = if is_named { choices.told(group)? } else { None };
-            Ok(Rows::Described(proven::described(group, &wanted, &told.unwrap_or_default(), choices)?.into()))
-        }
-        _ => Ok(Rows::Plain),
-    };
-    Ok(Prepared { rows: groups.iter().map(rows).collect::<Result<_, _>>()?, groups })
-}
-
-/// Writes the draft.
-pub(crate) fn draft_of(prepared: &Prepared, choices: &DraftChoices) -> Result<Draft, DraftError> {
-    let groups = &prepared.groups;
-    if groups.iter().all(|group| matches!(group.roles.layout, Layout::Register | Layout::Unknown)) {
-        return Err(why_nothing(groups));
-    }
-    let contests = contests::of(prepared, choices)?;
-    if contests.contests.is_empty() {
-        return Err(DraftError::NothingToCount);
-    }
-    Ok(write::draft(prepared, choices, &place::of(groups)?, &contests))
-}
-
-/// Why files hold nothing to count.
-pub(crate) fn why_nothing(groups: &[Inspected]) -> DraftError {
-    groups.iter().find_map(why_unknown).unwrap_or(DraftError::NothingToCount)
-}
-
-/// The same of files that say something.
-fn why_unknown(group: &Inspected) -> Option<DraftError> {
-    let file = group.files.first()?.path.clone();
-    if look::lists_ballots(&group.columns) {
-        return Some(DraftError::NoVotes(file));
-    }
-    let people = group.roles.of(Role::Choice);
-    let named = people.first().map(|position| &group.columns[position - 1])?;
-    if people.len() > 1 || named.distinct != named.filled {
-        return None;
-    }
-    let figures = group.columns.iter().filter(|column| {
-        column.kind == ColumnType::Numbers && group.roles.columns[column.position - 1].0 == Role::Unknown
-    });
-    let columns: Vec<String> = figures.map(|column| format!("--column votes={}", column.position)).collect();
-    Some(match columns.as_slice() {
-        [] if !group.columns.iter().any(|column| column.kind == ColumnType::OtherNumbers) => return None,
-        [] => DraftError::OnlyShares(file),
-        _ => DraftError::WhichVotes { file, columns: columns.join(", ") },
-    })
-}
-
-/// The ballot paper of a contest, and how a group of files spells it.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Ballot {
-    /// Each option: identifier, name, role.
-    pub options: Vec<BallotOption>,
-    /// The cells that are marks, where a source would not know them.
-    pub marks: BTreeMap<&'static str, Vec<String>>,
-}
-
 /// An option of the ballot paper.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct BallotOption {
     pub id: String,
     pub name: String,
     pub role: Option<&'static str>,
-    /// Its column, where it has one.
-    pub column: Option<usize>,
 }
 
 impl BallotOption {
@@ -376,25 +260,11 @@ pub(super) fn day(date: Date) -> String {
     date.to_string()
 }
 
-/// Every name of a role that can be given with `--column`.
-pub(super) fn role_names() -> Vec<&'static str> {
-    let accounts = Account::ALL.into_iter().map(Account::name);
-    choices::ROLES.iter().map(|(name, _)| *name).chain(["round", "party"]).chain(accounts).collect()
-}
-
 /// Columns as a person knows them: by their headers, or else by their positions.
-fn called<'h>(columns: impl Iterator<Item = (usize, &'h str)>) -> Message {
+pub(crate) fn called<'h>(columns: impl Iterator<Item = (usize, &'h str)>) -> Message {
     let names = columns.map(|(position, header)| match options::visible(header) {
         header if header.is_empty() => say!("column {}", position),
         header => Message::same(format!("“{header}”")),
     });
     names.reduce(|before, name| say!("{before}, {name}")).unwrap_or_default()
 }
-
-/// Whether a role is taken by a guess that should be looked at.
-pub(super) fn is_guess((role, why): (Role, Why)) -> bool {
-    !matches!(role, Role::Unknown | Role::Empty | Role::Beside)
-        && matches!(why, Why::Relation | Why::Values | Why::Place)
-}
-
-pub(super) type Files = Placed;

@@ -2,60 +2,26 @@
 
 use std::collections::BTreeSet;
 
-use saylau_columns::column::is_mark;
 use saylau_tally::count::Account;
 use saylau_tally::text::Id;
 
-use super::{Ballot, BallotOption};
-use crate::{Inspected, Layout, Role};
+use super::BallotOption;
 use saylau_columns::headers::{self, Says};
 use saylau_cvr::ballot::is_write_in;
-
-/// The marks that a source knows without being told.
-const MARKED: [&str; 3] = ["1", "x", "X"];
 
 /// Headers longer than this make poor identifiers.
 const LONGEST_ID: usize = 40;
 
-/// The ballot paper of files with a column for each option.
-pub(super) fn of_columns(group: &Inspected) -> Ballot {
-    let positions = group.roles.of(Role::Option);
-    let mut names: Vec<String> = positions.iter().map(|position| name_of(group, *position)).collect();
-    if names.len() > 1 && names.iter().collect::<BTreeSet<_>>().len() == 1 {
-        names = positions.iter().map(|position| visible(&group.columns[position - 1].heading)).collect();
-    }
+/// The ballot paper of choices side by side. Where all of their headers begin with their numbers on it, these identify them.
+pub(super) fn of_headers(names: &[&str]) -> Vec<BallotOption> {
+    let mut options = of_names(names.iter().copied());
     let numbers: Option<Vec<&str>> = names.iter().map(|name| headers::ballot_number(name)).collect();
     let numbers = numbers.filter(|numbers| numbers.iter().collect::<BTreeSet<_>>().len() == numbers.len());
-    let mut taken = BTreeSet::new();
-    let options = positions.iter().zip(&names).enumerate();
-    let options = options.map(|(at, (position, name))| {
-        let wanted = numbers.as_ref().map_or(name.as_str(), |numbers| numbers[at]);
-        BallotOption {
-            id: free_id(&mut taken, wanted, at + 1),
-            name: if name.is_empty() { format!("column {position}") } else { name.clone() },
-            role: role(name),
-            column: Some(*position),
-        }
-    });
-    let mut ballot = Ballot { options: options.collect(), ..Ballot::default() };
-    let cells =
-        positions.iter().flat_map(|position| &group.columns[position - 1].values).map(|(cell, _)| cell.as_str());
-    let marked: BTreeSet<&str> = cells.filter(|cell| is_mark(cell) && *cell != "0").chain(MARKED).collect();
-    if group.roles.layout == Layout::Marks && marked.len() > MARKED.len() {
-        ballot.marks.insert("marked", marked.into_iter().map(str::to_owned).collect());
-    }
-    ballot
-}
-
-/// The name in a header: its last part, without the preference behind it.
-fn name_of(group: &Inspected, position: usize) -> String {
-    let header = group.columns[position - 1].header.as_str();
-    let last = header.rsplit(" / ").next().unwrap_or_default().trim();
-    let name = match crate::roles::preference(last) {
-        Some(_) => last.rsplit_once('(').map_or(last, |(name, _)| name.trim()),
-        None => last,
-    };
-    visible(name)
+    options
+        .iter_mut()
+        .zip(numbers.into_iter().flatten())
+        .for_each(|(option, number)| number.clone_into(&mut option.id));
+    options
 }
 
 /// The ballot paper of these names.
@@ -67,7 +33,6 @@ pub(super) fn of_names<'n>(names: impl Iterator<Item = &'n str>) -> Vec<BallotOp
         id: free_id(&mut taken, choice, at + 1),
         name: visible(choice),
         role: role(choice).filter(|role| roles.insert(*role)),
-        column: None,
     };
     names.enumerate().map(option).collect()
 }

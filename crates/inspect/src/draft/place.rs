@@ -3,49 +3,44 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Component, Path, PathBuf};
 
-use super::DraftError;
-use crate::Inspected;
+use crate::source::{Opening, Source};
 
 /// More files than this get a folder of their own and one pattern.
 const LISTED: usize = 12;
 
-/// The files of each group.
+/// The files of each source.
 pub(crate) struct Placed {
-    /// For each group, how `election.toml` names its files.
-    pub named: Vec<Vec<String>>,
+    /// For each source, how `election.toml` names its files, by the way in which they are opened.
+    pub named: Vec<BTreeMap<Opening, Vec<String>>>,
     /// Each file as it was given, and its name in the folder.
     pub files: Vec<(PathBuf, String)>,
 }
 
-/// Gives every file a name in the folder; no two have the same.
-pub(super) fn of(groups: &[Inspected]) -> Result<Placed, DraftError> {
+/// Gives every file a name in the folder; no two have the same. The sheets of a workbook share one.
+pub(super) fn of(sources: &[Source]) -> Placed {
     let mut taken: BTreeSet<String> = BTreeSet::from(["election.toml".to_owned()]);
+    let mut known: BTreeMap<&Path, String> = BTreeMap::new();
     let mut placed = Placed { named: Vec::new(), files: Vec::new() };
-    for (number, group) in groups.iter().enumerate() {
-        let paths: Vec<&str> =
-            group.files.iter().map(|file| file.path.as_str()).chain(group.unread.iter().map(String::as_str)).collect();
-        if paths.contains(&"-") {
-            return Err(DraftError::StandardInput);
+    for source in sources {
+        let mut alike: BTreeMap<&Opening, Vec<&Path>> = BTreeMap::new();
+        source.files.iter().for_each(|file| alike.entry(&file.opening).or_default().push(&file.path));
+        let mut named = BTreeMap::new();
+        for (opening, paths) in alike {
+            let folder = (paths.len() > LISTED).then(|| own_folder(&mut taken, &paths));
+            let name = |path| {
+                let name = known.entry(path).or_insert_with(|| {
+                    let name = free(&mut taken, folder.as_deref(), path);
+                    placed.files.push((path.to_owned(), name.clone()));
+                    name
+                });
+                name.clone()
+            };
+            let listed: Vec<String> = paths.into_iter().map(name).collect();
+            named.insert(opening.clone(), folder.map_or(listed, |folder| vec![format!("{folder}/*")]));
         }
-        // The contests of one file are groups of their own.
-        let same = |other: &Inspected| other.files == group.files && other.unread == group.unread;
-        if let Some(before) = groups[..number].iter().position(same) {
-            placed.named.push(placed.named[before].clone());
-            continue;
-        }
-        let folder = (paths.len() > LISTED).then(|| own_folder(&mut taken, &paths, number + 1));
-        let mut names = Vec::new();
-        for path in &paths {
-            let name = free(&mut taken, folder.as_deref(), Path::new(path));
-            placed.files.push((PathBuf::from(path), name.clone()));
-            names.push(name);
-        }
-        placed.named.push(match folder {
-            Some(folder) => vec![format!("{folder}/*")],
-            None => names,
-        });
+        placed.named.push(named);
     }
-    Ok(placed)
+    placed
 }
 
 /// The same for files that one source names.
@@ -54,11 +49,11 @@ pub(crate) fn of_paths<'p>(paths: impl IntoIterator<Item = &'p PathBuf>) -> Vec<
     paths.into_iter().map(|path| (path.clone(), free(&mut taken, None, path))).collect()
 }
 
-/// The names that other files must not get beside these groups, in lower case.
-pub(crate) fn taken(groups: &[Inspected]) -> Result<BTreeSet<String>, DraftError> {
+/// The names that other files must not get beside these sources, in lower case.
+pub(crate) fn taken(sources: &[Source]) -> BTreeSet<String> {
     let names =
-        of(groups)?.files.into_iter().map(|(_, name)| name.split('/').next().unwrap_or_default().to_lowercase());
-    Ok(names.chain(["election.toml".to_owned()]).collect())
+        of(sources).files.into_iter().map(|(_, name)| name.split('/').next().unwrap_or_default().to_lowercase());
+    names.chain(["election.toml".to_owned()]).collect()
 }
 
 /// The names of files of ballots. Many, or some of one name, go into a `folder` and keep those they lie in, for a name may say the station.
@@ -94,15 +89,11 @@ pub(crate) fn of_ballots(
 }
 
 /// The folder of many files: called as the one they come from, where they come from one.
-fn own_folder(taken: &mut BTreeSet<String>, paths: &[&str], number: usize) -> String {
-    let parent = |path: &str| Path::new(path).parent().map(Path::to_owned);
-    let first = paths.first().and_then(|path| parent(path));
-    let common = first.filter(|first| paths.iter().all(|path| parent(path).as_ref() == Some(first)));
-    let name = common.as_deref().and_then(Path::file_name).map(|name| plain(&name.to_string_lossy()));
-    let wanted = name.filter(|name| !name.starts_with('.') && !taken.contains(&name.to_lowercase()));
-    let folder = wanted.unwrap_or_else(|| format!("files-{number}"));
-    taken.insert(folder.to_lowercase());
-    folder
+fn own_folder(taken: &mut BTreeSet<String>, paths: &[&Path]) -> String {
+    let first = paths.first().and_then(|path| path.parent());
+    let common = first.filter(|first| paths.iter().all(|path| path.parent() == Some(first)));
+    let name = common.and_then(Path::file_name).filter(|name| !name.to_string_lossy().starts_with('.'));
+    free(taken, None, name.map_or(Path::new("files"), Path::new))
 }
 
 pub(super) fn free(taken: &mut BTreeSet<String>, folder: Option<&str>, path: &Path) -> String {

@@ -1,13 +1,28 @@
-//! How many stations there are and how many have reported, as a file says itself: a result of some of the stations elects nobody.
-
-use std::collections::BTreeSet;
-
-use crate::{Inspected, Layout};
-use saylau_columns::column::ColumnType;
+//! What a table says beside its figures: its title, and how far its count is. A result of some of the stations elects nobody.
 
 use saylau_columns::words::Word;
+use saylau_reading::column::{Column, Kind};
+use saylau_reading::grid::Class;
+
+use super::options::visible;
+use crate::taken::Taken;
+
+/// So many notes are looked at.
+const NOTES: usize = 200;
+
+/// What the notes of a table say, and its columns about the count.
+#[derive(Clone, Default)]
+pub(crate) struct Remarks {
+    /// The first filled cell of each note above the header.
+    pub above: Vec<String>,
+    pub title: Option<String>,
+    pub stations: Option<Stated>,
+    /// A note that gives the share of the stations that are counted, where that is not all: `75% of precincts reporting`.
+    pub in_part: Option<String>,
+}
 
 /// What a file says of its stations.
+#[derive(Clone)]
 pub(crate) struct Stated {
     /// How many there are.
     pub stations: u64,
@@ -19,26 +34,50 @@ pub(crate) struct Stated {
     pub said: String,
 }
 
-/// What a file says of its stations; nothing where it says different numbers of several contests, which are all complete.
-pub(crate) fn stations(group: &Inspected) -> Option<Stated> {
-    let rows = group.notes_above.iter().chain(&group.below.first).chain(&group.sections.first);
-    let noted: Vec<Stated> = rows
-        .filter_map(|row| {
-            let (reported, stations) = of_all(&row.text).filter(|(reported, all)| reported <= all)?;
-            let in_part = reported < stations;
-            // Rows of stations tell how far the count is, also when more of them come.
-            let told = in_part && !group.roles.station.is_empty();
-            Some(Stated { stations, reported: (!told).then_some(reported), in_part, said: row.text.clone() })
-        })
-        .collect();
-    let same = noted.iter().all(|stated| stated.stations == noted[0].stations);
-    let at = noted.iter().position(|stated| stated.in_part).or(if same { Some(0) } else { None });
-    let noted = at.and_then(|at| noted.into_iter().nth(at));
-    noted.or_else(|| if group.roles.layout == Layout::Wide { in_columns(group) } else { None })
+impl Remarks {
+    pub(crate) fn of(taken: &Taken) -> Self {
+        let table = taken.table;
+        let is_note = |(_, class): &&(u64, Class)| matches!(class, Class::Note | Class::Signature | Class::SetAside(_));
+        let lines = table.others.iter().filter(is_note).map(|(line, _)| *line).take(NOTES);
+        // A remark in a table of few columns looks like a row without its figure.
+        let remarks =
+            taken.set_aside().into_iter().map(|(line, _)| line).chain(taken.reading.missing.1.map(|(line, _)| line));
+        let rows = taken.open.rows(lines.chain(remarks.take(NOTES)).chain(table.lines.last().copied()));
+        let filled = |cells: Vec<String>| cells.into_iter().filter(|cell| !cell.is_empty()).collect::<Vec<_>>();
+        let notes: Vec<(u64, Vec<String>)> = rows.into_iter().map(|(line, row)| (line, filled(row.cells))).collect();
+        let first = table.head_line.or(table.lines.first().copied()).unwrap_or(0);
+        let above = || notes.iter().filter(|(line, _)| *line < first).map(|(_, cells)| cells);
+        let is_title = |cells: &&Vec<String>| matches!(&cells[..], [only] if only.split_whitespace().count() > 1 && !Word::Reporting.is_in(only));
+        let texts: Vec<String> = notes.iter().map(|(_, cells)| cells.join(" ")).collect();
+        Self {
+            above: above().filter_map(|cells| cells.first().cloned()).collect(),
+            title: above().next().filter(is_title).map(|cells| cells.concat()),
+            stations: noted(&texts, !taken.station.is_empty()).or_else(|| in_columns(taken)),
+            in_part: texts.iter().find(|note| says_part(note)).map(|note| visible(note)),
+        }
+    }
 }
 
-/// A note that gives the share of the stations that are counted, where that is not all: `75% of precincts reporting`.
-pub(crate) fn in_part(group: &Inspected) -> Option<String> {
+/// What notes say of the stations; nothing where they say different numbers of several contests, which are all complete.
+fn noted(notes: &[String], has_stations: bool) -> Option<Stated> {
+    let stated = |note: &String| {
+        let (reported, stations) = of_all(note).filter(|(reported, all)| reported <= all)?;
+        let in_part = reported < stations;
+        // Rows of stations tell how far the count is, also when more of them come.
+        Some(Stated {
+            stations,
+            reported: (!(in_part && has_stations)).then_some(reported),
+            in_part,
+            said: note.clone(),
+        })
+    };
+    let all: Vec<Stated> = notes.iter().filter_map(stated).collect();
+    let same = all.iter().all(|stated| stated.stations == all[0].stations);
+    let at = all.iter().position(|stated| stated.in_part).or(same.then_some(0))?;
+    all.into_iter().nth(at)
+}
+
+fn says_part(note: &str) -> bool {
     let is_part = |note: &str| {
         let Some((before, _)) = note.split_once('%') else { return false };
         let share = before.trim_end().rsplit(|letter: char| !letter.is_ascii_digit() && !".,".contains(letter)).next();
@@ -46,32 +85,31 @@ pub(crate) fn in_part(group: &Inspected) -> Option<String> {
         whole.is_some_and(|whole| whole < 100) && of_all(note).is_none() && Word::Progress.is_in(note)
     };
     // Another part of the same note may give the turnout.
-    let rows = group.notes_above.iter().chain(&group.below.first).chain(&group.sections.first);
-    rows.map(|row| &row.text)
-        .find(|note| note.replace(". ", ";").replace(", ", ";").split([';', '|', '(']).any(is_part))
-        .map(|note| super::options::visible(note))
+    note.replace(". ", ";").replace(", ", ";").split([';', '|', '(']).any(is_part)
 }
 
-/// The cells of rows whose stations have not reported, by the position of their column.
-pub(super) fn not_reported(group: &Inspected) -> Option<(usize, BTreeSet<String>)> {
-    let texts = group.columns.iter().filter(|column| column.kind == ColumnType::Text);
-    texts.filter(|_| group.roles.layout == Layout::Wide).find_map(|column| {
-        let (without, with): (Vec<_>, Vec<_>) = column.values.iter().partition(|(value, _)| Word::Pending.is(value));
-        let cells: BTreeSet<String> = without.into_iter().map(|(value, _)| value.clone()).collect();
-        (!cells.is_empty() && !with.is_empty()).then_some((column.position, cells))
+/// The column that says of some rows that their stations have not reported, and its cells there.
+pub(super) fn not_reported<'t>(taken: &Taken<'t>) -> Option<(&'t Column, Vec<&'t str>)> {
+    let mut texts = taken.table.columns.iter().filter(|column| column.kind == Kind::Text && taken.is_wide());
+    texts.find_map(|column| {
+        let cells: Vec<&str> = column.texts.iter().map(AsRef::as_ref).filter(|text| Word::Pending.is(text)).collect();
+        (!cells.is_empty() && cells.len() + 1 < column.texts.len()).then_some((column, cells))
     })
 }
 
-fn in_columns(group: &Inspected) -> Option<Stated> {
-    if let Some((position, cells)) = not_reported(group) {
-        let cells = cells.into_iter().collect::<Vec<_>>().join(", ");
-        let said = format!("{}: {cells}", group.columns[position - 1].name);
-        return Some(Stated { stations: group.rows, reported: None, in_part: true, said });
+fn in_columns(taken: &Taken) -> Option<Stated> {
+    let table = taken.table;
+    let totals = taken.kept().totals;
+    let rows = || (0..table.rows()).filter(|row| totals.binary_search(&table.lines[*row]).is_err());
+    if let Some((column, cells)) = not_reported(taken) {
+        let said = format!("{}: {}", column.name, cells.join(", "));
+        return Some(Stated { stations: rows().count() as u64, reported: None, in_part: true, said });
     }
-    let numbers = || group.columns.iter().filter(|column| column.kind == ColumnType::Numbers);
-    let reported = numbers().find(|column| Word::Reported.is(&column.header))?;
-    let all = numbers().find(|column| Word::Stations.is(&column.header))?;
-    let (stations, counted) = (u64::try_from(all.sum).ok()?, u64::try_from(reported.sum).ok()?);
+    let numbers = || table.columns.iter().filter(|column| column.kind == Kind::Figure && taken.is_wide());
+    let reported = numbers().find(|column| Word::Reported.is(&column.name))?;
+    let all = numbers().find(|column| Word::Stations.is(&column.name))?;
+    let sum = |column: &Column| rows().try_fold(0_u64, |sum, row| sum.checked_add(column.number(row)));
+    let (stations, counted) = (sum(all)?, sum(reported)?);
     let said = format!("{} {counted}, {} {stations}", reported.name, all.name);
     (counted <= stations).then_some(Stated { stations, reported: Some(counted), in_part: counted < stations, said })
 }

@@ -130,8 +130,19 @@ impl Groups {
         self.first.len()
     }
 
-    /// Whether the name in a column follows from the group in nearly all rows, so that it tells nothing new: at most `percent` pairs for a hundred groups.
+    /// Whether the name in a column follows from the group, so that it tells nothing new.
+    #[doc(hidden)]
+    pub fn determines(&self, column: &Column, tolerance: crate::tolerance::Tolerance) -> bool {
+        self.has_pairs(column, tolerance as usize)
+    }
+
+    /// Whether the groups and the names in a column make at most `percent` pairs for a hundred groups.
+    #[deprecated = "use `determines`"]
     pub fn tell(&self, column: &Column, percent: usize) -> bool {
+        self.has_pairs(column, percent)
+    }
+
+    fn has_pairs(&self, column: &Column, percent: usize) -> bool {
         let most = self.count() * percent / 100;
         let mut value = vec![u32::MAX; self.count()];
         let mut more: FxHashSet<u64> = FxHashSet::default();

@@ -10,6 +10,7 @@ use crate::facts::{Fact, Facts, Name, Places};
 use crate::grid::Class;
 use crate::index;
 use crate::table::Table;
+use crate::tolerance::{ALL_BUT_SLIPS, FEW, HALF, NEARLY_ALL, THREE_QUARTERS, ratio};
 use crate::words::{self, Account, Header};
 
 /// Readings in which each row is a ballot, and one column says what was chosen.
@@ -32,7 +33,11 @@ pub fn ballot_a_row<'t>(table: &'t Table) -> Vec<Proposal<'t>> {
     };
     // Ballots have no names: what differs in every row lists people or places.
     let lists = |column: &Column| {
-        column.kind == Kind::Text && unknown(column) && !column.time && rows > 10 && 10 * column.distinct > 9 * rows
+        column.kind == Kind::Text
+            && unknown(column)
+            && !column.time
+            && rows > 10
+            && ratio(column.distinct, rows) > NEARLY_ALL
     };
     if table.has_people_side_by_side()
         || table.columns.iter().any(|column| counts(column) || lists(column))
@@ -46,7 +51,7 @@ pub fn ballot_a_row<'t>(table: &'t Table) -> Vec<Proposal<'t>> {
             let is_answer: Vec<bool> = column.texts.iter().map(|text| words::is_answer(text)).collect();
             column.cells.iter().filter(|cell| is_answer[**cell as usize]).count()
         };
-        column.name.ends_with('?') && column.distinct < 6 && 10 * answers() > 9 * column.filled
+        column.name.ends_with('?') && column.distinct < 6 && ratio(answers(), column.filled) > NEARLY_ALL
     };
     // Several questions are several contests, and a survey has more columns.
     let only = texts.iter().filter(|column| column.header.is_none()).count() == 1 && table.columns.len() < 5;
@@ -92,7 +97,7 @@ fn ranked<'t>(table: &Table, texts: &[&'t Column]) -> Vec<&'t Column> {
         let known = names(first);
         let alike = |column: &&&Column| {
             let others = names(column);
-            others.len() > 2 && 4 * known.intersection(&others).count() >= 3 * others.len()
+            others.len() > 2 && ratio(known.intersection(&others).count(), others.len()) >= THREE_QUARTERS
         };
         let ranks: Vec<&Column> = texts[at..].iter().take_while(alike).copied().collect();
         let once = |row: &usize| {
@@ -100,7 +105,7 @@ fn ranked<'t>(table: &Table, texts: &[&'t Column]) -> Vec<&'t Column> {
                 ranks.iter().map(|column| column.name_of(*row)).filter(|name| !name.is_empty()).collect();
             all.iter().collect::<BTreeSet<_>>().len() == all.len()
         };
-        if ranks.len() > 2 && 20 * (0..rows).filter(once).count() > 19 * rows {
+        if ranks.len() > 2 && ratio((0..rows).filter(once).count(), rows) > ALL_BUT_SLIPS {
             return ranks;
         }
     }
@@ -112,7 +117,8 @@ fn several(cells: &[Name]) -> Vec<Vec<String>> {
     let parts = |cell: &Name| cell.text.split(['|', ';']).map(|name| name.trim().to_owned()).collect::<Vec<_>>();
     let all: Vec<Vec<String>> = cells.iter().map(parts).collect();
     let elsewhere = |name: &&String| all.iter().flatten().filter(|other| other == name).count() > 1;
-    let holds = |names: &Vec<String>| names.len() > 1 && 2 * names.iter().filter(elsewhere).count() >= names.len();
+    let holds =
+        |names: &Vec<String>| names.len() > 1 && ratio(names.iter().filter(elsewhere).count(), names.len()) >= HALF;
     all.iter().map(|names| if all.len() < LOOKED_AT && holds(names) { names.clone() } else { Vec::new() }).collect()
 }
 
@@ -151,7 +157,7 @@ fn numbers_again(table: &Table, choice: &Column) -> Option<Message> {
     table.columns.iter().find(|column| column.header == Some(Header::Ballot) && column.filled == rows)?;
     let others: Vec<&Column> = table.columns.iter().filter(|column| column.at != choice.at).collect();
     let again = rows - Groups::by(&others, rows).count();
-    (again > 0 && 10 * again <= rows)
+    (again > 0 && ratio(again, rows) <= FEW)
         .then(|| say!("ballots with the number of an earlier one: {again}; all are counted"))
 }
 

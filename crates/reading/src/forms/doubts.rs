@@ -6,10 +6,11 @@ use std::collections::BTreeSet;
 use saylau_tally::message::{Message, say};
 
 use super::Proof;
-use super::sides::{Group, Is, contested};
+use super::choice_columns::{Group, Is, contested};
 use crate::column::{Code, Column, Columns, Kind};
 use crate::shares;
 use crate::table::Table;
+use crate::tolerance::{ALL_BUT_SLIPS, FIFTH, HALF, NEGLIGIBLE, RARE, THIRD, ratio};
 use crate::words::{self, Account, Header, Word};
 
 /// Columns that may be choices, with all that stands beside them.
@@ -96,7 +97,7 @@ impl Doubts<'_, '_> {
         if words::is_answer(&first.name) {
             return None;
         }
-        let alone = rest.is_empty() || (proof < Proof::Sums && 3 * second.whole() > first.whole());
+        let alone = rest.is_empty() || (proof < Proof::Sums && ratio(second.whole(), first.whole()) > THIRD);
         if alone && self.is_within(second, first) {
             return Some(say!("“{}” is never more than “{}”, so it may be a part of it.", second.name, first.name));
         }
@@ -155,7 +156,7 @@ impl Doubts<'_, '_> {
             }
             Is::Account(Account::Electors) if column.whole() > 0 && !words::is_away(&column.name) => {
                 let (all, electors) = (self.columns.whole(), column.whole());
-                let apart = 20 * all <= electors || 20 * all >= 21 * electors;
+                let apart = ratio(all, electors) <= RARE || 20 * all >= 21 * electors;
                 (all > 0 && apart).then(|| say!("They make more or far less than “{}”.", column.name))
             }
             // A slip of those who added up is no other count.
@@ -170,7 +171,7 @@ impl Doubts<'_, '_> {
                 let off = pairs.iter().filter(|(sum, said, _)| {
                     *sum > said.saturating_mul(each) || (account == Account::Valid && each == 1 && sum != said)
                 });
-                let (sum, said, row) = off.clone().next().filter(|_| 5 * off.count() > pairs.len())?;
+                let (sum, said, row) = off.clone().next().filter(|_| ratio(off.count(), pairs.len()) > FIFTH)?;
                 let line = self.table.said(self.table.lines[*row]);
                 Some(say!("“{}” says {said} where they make {sum}, in line {line}.", column.name))
             }
@@ -182,7 +183,7 @@ impl Doubts<'_, '_> {
     fn is_like_them(&self, column: &Column) -> bool {
         let sizes = || self.columns.iter().map(|column| column.whole());
         let (one, all) = (column.whole(), sizes().sum::<u128>());
-        20 * one > all && one < if column.numbering { 20 } else { 2 } * sizes().max().unwrap_or(0)
+        ratio(one, all) > RARE && one < if column.numbering { 20 } else { 2 } * sizes().max().unwrap_or(0)
     }
 
     /// Where a stated sum is not what they make, but nearly, and where voters have several votes.
@@ -213,7 +214,7 @@ impl Doubts<'_, '_> {
         let (apart, all) = pairs.fold((0_u128, 0_u128), |(apart, all), (sum, said)| {
             (apart + u128::from(sum.abs_diff(said)), all + u128::from(sum))
         });
-        50 * apart <= all && all > 0
+        ratio(apart, all) <= NEGLIGIBLE && all > 0
     }
 
     /// Whether ballots are told with the invalid ones among them, as they are in the protocols of one contest.
@@ -252,7 +253,7 @@ impl Doubts<'_, '_> {
         let within = |row: usize| self.columns.iter().all(|column| column.number(row) <= ballots.number(row));
         let all: u128 = rows().map(|row| u128::from(self.columns.sum_in(row))).sum();
         // Somebody may leave a vote of his unused.
-        rows().all(within) && 20 * all >= 19 * ballots.whole()
+        rows().all(within) && ratio(all, ballots.whole()) >= ALL_BUT_SLIPS
     }
 }
 
@@ -292,7 +293,7 @@ pub(super) fn lacks_losers(choices: &[&Column], valid: &Column) -> bool {
         }
     }
     let most = choices.iter().map(|column| column.whole()).max().unwrap_or(0);
-    lack < most && 2 * lack < valid.whole()
+    lack < most && ratio(lack, valid.whole()) < HALF
 }
 
 /// Whether two columns have one name. Two that never have votes in one place hide nothing of each other.

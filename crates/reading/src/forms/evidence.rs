@@ -6,14 +6,14 @@ use super::doubts::{own_words, shared_words};
 use crate::column::{Column, Columns, Kind};
 use crate::parties;
 use crate::table::{Counts, Table};
+use crate::tolerance::{ALL_BUT_SLIPS, FEW, HALF, RARE, ratio};
 use crate::words::{self, Header, Word};
 
 /// Whether parties or write-ins stand in the header, or another column shows who wins by them.
 pub(super) fn are_rivals(table: &Table, columns: &[&Column]) -> bool {
-    !matches!(table.counts, Some(Counts::Seats | Counts::Others))
-        && ((counts_many(table, columns) && are_parties(columns))
-            || columns.iter().any(|column| Word::Unnamed.heads(&column.name))
-            || shows_winners(table, columns))
+    (counts_many(table, columns) && are_parties(columns))
+        || columns.iter().any(|column| Word::Unnamed.heads(&column.name))
+        || shows_winners(table, columns)
 }
 
 /// Whether the figures are too large for seats.
@@ -36,9 +36,9 @@ pub(crate) fn bounds(column: &Column, others: &[&Column], twentieths: u128) -> b
         && (0..rows).all(|row| smaller.sum_in(row) <= column.number(row))
 }
 
-/// Whether the name of the file says that votes are counted, the rows are places, and the headers are nothing but names: no word of them speaks of anything
+/// Whether a title says that votes are counted, the rows are places, and the headers are nothing but names: no word of them speaks of anything
 /// else, and none is a number, as ages are. Among dozens of names one may hold such a word.
-pub(super) fn by_file(table: &Table, columns: &[&Column]) -> bool {
+pub(super) fn by_title(table: &Table, columns: &[&Column]) -> bool {
     // `D1` is a code.
     let is_code = |name: &str| {
         let mut letters = name.chars();
@@ -58,7 +58,7 @@ pub(super) fn by_file(table: &Table, columns: &[&Column]) -> bool {
     let is_plain = || table.columns.iter().filter(|column| is_other(column)).count() < columns.len() + 3;
     table.counts == Some(Counts::Votes)
         && table.columns.iter().any(names_rows)
-        && 20 * columns.iter().filter(|column| !is_name(column)).count() < columns.len()
+        && ratio(columns.iter().filter(|column| !is_name(column)).count(), columns.len()) < RARE
         && is_plain()
         && counts_many(table, columns)
 }
@@ -82,9 +82,9 @@ pub(super) fn are_parties(columns: &[&Column]) -> bool {
         let texts = || names.iter().map(String::as_str);
         (names.len() > 2 && parties::are_parties(texts())) || parties::are_people(texts())
     };
-    (10 * names.iter().filter(|name| !words::is_name(name) && !parties::is_party(name)).count() < names.len()
+    (ratio(names.iter().filter(|name| !words::is_name(name) && !parties::is_party(name)).count(), names.len()) < FEW
         && known(&names))
-        || (2 * beside.len() > columns.len() && known(&beside))
+        || (ratio(beside.len(), columns.len()) > HALF && known(&beside))
 }
 
 /// Whether another column names the winner of each row: always the same one where the same of these columns has the most.
@@ -110,7 +110,7 @@ fn shows_winners(table: &Table, columns: &[&Column]) -> bool {
         usual.retain(|_, (times, _)| *times > 1);
         let firsts: BTreeSet<usize> = usual.values().map(|(_, first)| *first).collect();
         let held: usize = usual.values().map(|(times, _)| times).sum();
-        all > 9 && 20 * held >= 19 * all && firsts.len() > 1 && firsts.len() == usual.len()
+        all > 9 && ratio(held, all) >= ALL_BUT_SLIPS && firsts.len() > 1 && firsts.len() == usual.len()
     };
     let named = |column: &&Column| column.kind == Kind::Text && Word::Winner.heads(&column.name);
     table.columns.iter().filter(named).any(shows)

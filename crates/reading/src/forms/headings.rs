@@ -4,12 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_tally::message::say;
 
+use super::choice_columns::{Group, Is, Side, put, sides, vote_alike};
 use super::doubts::lacks_losers;
-use super::places::read;
-use super::sides::{Group, Is, Side, put, sides, vote_alike};
+use super::wide::read;
 use super::{Proof, Proposal};
 use crate::column::{Code, Column, Columns, Kind};
 use crate::table::Table;
+use crate::tolerance::{ALL_BUT_SLIPS, FIFTH, NEGLIGIBLE, TRACE, ratio};
 use crate::words::{self, Account, Header, Word};
 
 /// The year of each column, where every open one names one and each year has several: then each is an election with accounts of its own.
@@ -45,7 +46,7 @@ pub(super) fn totals(figures: &[&Column], kinds: &[Is]) -> Option<Vec<String>> {
             let (sum, all) = (sum(*row), figures[total].number(*row));
             sum <= all && 10 * u128::from(sum) >= 7 * u128::from(all)
         };
-        let fits = run.len() > 1 && 20 * (0..rows).filter(most).count() > 19 * rows;
+        let fits = run.len() > 1 && ratio((0..rows).filter(most).count(), rows) > ALL_BUT_SLIPS;
         for at in run.drain(..).chain([total]) {
             figures[total].name.clone_into(&mut of[at]);
         }
@@ -105,13 +106,13 @@ pub(super) fn tagged<'t>(figures: &[&'t Column], kinds: &[Is], found: &[Side]) -
     let total = |group: &Group| {
         let (size, rows) = (group.columns.whole(), group.columns[0].cells.len());
         let makes = |total: &&&Column| {
-            50 * total.whole().abs_diff(size) < size
+            ratio(total.whole().abs_diff(size), size) < NEGLIGIBLE
                 && 5 * (0..rows)
                     .filter(|row| total.number(*row) > 0 && total.number(*row) == group.columns.sum_in(*row))
                     .count()
                     > 4 * rows
         };
-        figures.iter().find(makes).copied().filter(|_| rows > 2 && size > 1000 && 5 * size > most)
+        figures.iter().find(makes).copied().filter(|_| rows > 2 && size > 1000 && ratio(size, most) > FIFTH)
     };
     [true, false].into_iter().find_map(|last| {
         let all = by_tag(&open, last);
@@ -120,8 +121,8 @@ pub(super) fn tagged<'t>(figures: &[&'t Column], kinds: &[Is], found: &[Side]) -
         };
         let together: u128 = all.iter().map(|group| group.columns.whole()).sum();
         let is_sum = |size: u128| {
-            100 * size.abs_diff(together) < together
-                || (all.len() > 2 && 100 * (2 * size).abs_diff(together) < together)
+            ratio(size.abs_diff(together), together) < TRACE
+                || (all.len() > 2 && ratio((2 * size).abs_diff(together), together) < TRACE)
         };
         let sizes = figures.iter().map(|column| column.whole()).chain(all.iter().map(|group| group.columns.whole()));
         if all.len() < 2 || all.iter().any(is_part) || sizes.into_iter().any(is_sum) {

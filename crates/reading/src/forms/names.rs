@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::column::{Column, Groups, Kind};
 use crate::facts::Name;
 use crate::index;
+use crate::tolerance::{NEGLIGIBLE, ratio};
 use crate::words::{self, Account, Header};
 
 /// Where some names are lines of a protocol, such as `No of rejected votes`, all that are called so are.
@@ -35,7 +36,7 @@ pub(super) fn numbers_among(called: &[&Column], names: &Groups, choices: &mut [N
         (0_u32..).zip(choices.iter()).filter(|(_, choice)| is_number(choice)).map(|(at, _)| at).collect();
     let rows = (0..).zip(names.of.iter()).take_while(|_| !found.is_empty()).filter(|(_, name)| found.contains(name));
     let rows: Vec<u32> = rows.map(|(row, _)| row).collect();
-    if 50 * rows.len() <= names.of.len().max(100) {
+    if ratio(rows.len(), names.of.len().max(100)) <= NEGLIGIBLE {
         return rows;
     }
     for at in found {

@@ -8,6 +8,7 @@ use super::title;
 use crate::column::{Column, Groups};
 use crate::facts::Name;
 use crate::index;
+use crate::tolerance::{FEW, HALF, ratio};
 use crate::words::{self, Word};
 
 /// Whether each party votes for itself.
@@ -18,12 +19,13 @@ pub(super) enum Primary {
     No,
 }
 
-/// Looks for a primary: parties that have several people of their own, and share write-ins or have spoilt ballots apart. The name of the file may say that
+/// Looks for a primary: parties that have several people of their own, and share write-ins or have spoilt ballots apart. A title may say that
 /// it is one. Where the title of a contest, which stands in its columns, says that several are elected, each party has several people anyway.
 pub(super) fn primary(
     names: &Groups,
     choices: &[Name],
-    (contests, titles): (&Groups, &[&Column]),
+    contests: &Groups,
+    titles: &[&Column],
     parties: &Groups,
     labels: &[String],
     said: Option<bool>,
@@ -73,7 +75,7 @@ pub(super) fn primary(
             parties[at + 1..].iter().any(|other| !one.is_disjoint(other) && own(one, other) && own(other, one))
         });
         // `Other` has several people in every election.
-        if spoilt || (common && 2 * with_several > parties.len()) {
+        if spoilt || (common && ratio(with_several, parties.len()) > HALF) {
             if holding > 1 || said == Some(true) {
                 return Primary::Yes;
             }
@@ -82,7 +84,7 @@ pub(super) fn primary(
     }
     match 20 * several > 3 * all {
         true if said == Some(true) => Primary::Yes,
-        true if 20 * holding_several > 3 * holding && 10 * holding > all => Primary::Perhaps,
+        true if 20 * holding_several > 3 * holding && ratio(holding, all) > FEW => Primary::Perhaps,
         _ if perhaps => Primary::Perhaps,
         _ => Primary::No,
     }

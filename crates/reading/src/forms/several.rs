@@ -6,12 +6,13 @@ use super::Proposal;
 use crate::column::Column;
 use crate::facts::Fact;
 use crate::index;
-use crate::laws::Sums;
+use crate::invariants::Sums;
+use crate::tolerance::{HALF, ratio};
 
 /// Whether a column says the same beside several choices one after another: how many votes all of them have together.
 pub(crate) fn counts_all(column: &Column) -> bool {
     let rows: Vec<usize> = (0..column.cells.len()).filter(|&row| column.number(row) > 0).collect();
-    2 * rows.chunk_by(|one, next| column.number(*one) == column.number(*next)).count() <= rows.len()
+    ratio(rows.chunk_by(|one, next| column.number(*one) == column.number(*next)).count(), rows.len()) <= HALF
 }
 
 /// Whether two columns of votes are of the same places and contests, and nothing has to be asked about either.

@@ -7,7 +7,7 @@ use saylau_tally::message::say;
 use crate::column::Column;
 use crate::facts::Facts;
 use crate::index;
-use crate::laws::{Change, Doubt, Judged};
+use crate::invariants::{Change, Doubt, Judged};
 use crate::words::{self, Account, Word};
 
 /// A way of voting has no more words.

@@ -3,7 +3,7 @@
 use saylau_tally::message::say;
 
 use super::evidence::counts_many;
-use super::rows::{PROPOSED, Reader};
+use super::long::{PROPOSED, Reader};
 use super::{Proof, Proposal, Votes};
 use crate::column::Column;
 use crate::shares;
@@ -34,15 +34,16 @@ pub(super) fn unheaded<'t>(reader: &Reader<'t, '_>, open: &[&'t Column], proof: 
         .collect()
 }
 
-/// The only figures in a file of an election, or those beside candidates that are headed as a mere amount, or that shares are taken of.
+/// The only figures below the title of an election, or those beside candidates that are headed as a mere amount, or that shares are taken of.
 fn shown<'t>(Reader { table, choice, figures }: &Reader<'t, '_>, open: &[&'t Column]) -> Option<&'t Column> {
     let all_are = |header| choice.named.iter().all(|column| column.header == Some(header));
     // Without a header parties are known by their names.
+    if table.columns.iter().any(|column| Word::Money.is_in(&column.name)) {
+        return None;
+    }
     let election = match table.counts {
-        _ if table.columns.iter().any(|column| Word::Money.is_in(&column.name)) => return None,
         Some(Counts::Votes) => all_are(Header::Party) || !table.head.is_empty(),
-        None => all_are(Header::Party) && table.head.is_empty(),
-        Some(_) => return None,
+        _ => all_are(Header::Party) && table.head.is_empty(),
     };
     if let ([only], true) = (open, election) {
         return Some(*only).filter(|only| !Word::Share.is_in(&only.name));

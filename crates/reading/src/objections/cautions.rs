@@ -7,6 +7,7 @@ use super::{choices, unexplained};
 use crate::column::{Column, Columns, Kind};
 use crate::forms::{Proposal, contested};
 use crate::table::Table;
+use crate::tolerance::{FEW, HALF, RARE, ratio};
 use crate::words::{self, Account, Header, Word};
 
 /// What a person should know, although the reading holds.
@@ -31,8 +32,8 @@ fn second_vote(table: &Table, proposal: &Proposal) -> Option<Message> {
     let ([at], false) = (&proposal.roles.votes[..], table.told.says_votes()) else { return None };
     let votes = &table.columns[*at];
     let leads = |one: &Column, other: &Column| {
-        2 * one.whole() > other.whole()
-            && 10 * (0..table.rows()).filter(|&row| one.number(row) > other.number(row)).count() > table.rows()
+        ratio(one.whole(), other.whole()) > HALF
+            && ratio((0..table.rows()).filter(|&row| one.number(row) > other.number(row)).count(), table.rows()) > FEW
     };
     let other = table.columns.iter().find(|other| {
         other.at != *at
@@ -89,7 +90,7 @@ fn left_out(table: &Table, proposal: &Proposal) -> Option<Message> {
     };
     others.retain(is_rival);
     let [first, .., last] = others[..] else { return None };
-    (!table.told.says_votes() && 20 * others.whole() > all && contested(&others)).then(|| {
+    (!table.told.says_votes() && ratio(others.whole(), all) > RARE && contested(&others)).then(|| {
         say!("{} more columns, from “{}” to “{}”, are not counted; if they hold the votes of another contest, name them with --column option=…", others.len(), first.name, last.name)
     })
 }

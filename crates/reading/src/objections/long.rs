@@ -3,30 +3,17 @@
 use rustc_hash::FxHashSet;
 use saylau_tally::message::{Message, say};
 
-use super::{Objection, choices, registered, unexplained};
+use super::{choices, unexplained};
 use crate::column::{Column, Columns, Groups, Kind};
 use crate::forms::{Proposal, counts_all};
-use crate::laws::Sums;
+use crate::invariants::Sums;
 use crate::shares;
 use crate::table::Table;
+use crate::tolerance::{HALF, NEARLY_ALL, RARE, THREE_QUARTERS, ratio};
 use crate::words::{self, Account, Header, Word};
 
-pub(super) const ALL: &[Objection] = &[
-    same_for_all,
-    repeated,
-    flags,
-    other_votes,
-    other_ways,
-    lacks_rivals,
-    unopposed,
-    two_tables,
-    interleaved,
-    other_totals,
-    registered,
-];
-
 /// A figure that is the same for all choices of a place belongs to the place.
-fn same_for_all(table: &Table, proposal: &Proposal) -> Option<Message> {
+pub(crate) fn same_for_all(table: &Table, proposal: &Proposal) -> Option<Message> {
     let Proposal { judged, roles, .. } = proposal;
     // Two may tie, and do where the table has no other figures.
     let has_others = !unexplained(table, proposal).is_empty();
@@ -37,19 +24,19 @@ fn same_for_all(table: &Table, proposal: &Proposal) -> Option<Message> {
         contest.options.len() > tied
             && contest.options.iter().all(|(_, votes)| *votes > least && *votes == contest.options[0].1)
     };
-    (2 * judged.contests.iter().filter(is_flat).count() > judged.contests.len())
+    (ratio(judged.contests.iter().filter(is_flat).count(), judged.contests.len()) > HALF)
         .then(|| say!("“{}” is the same for all choices of a place.", table.columns[roles.votes[0]].name))
 }
 
 /// Large figures that stand in row after row belong to something that has several rows, such as a list with its candidates.
-fn repeated(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Message> {
+pub(crate) fn repeated(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Message> {
     let (votes, rows) = (&table.columns[roles.votes[0]], table.rows());
     (rows > 5 && judged.classes.is_empty() && votes.whole() > 500 * rows as u128 && counts_all(votes))
         .then(|| say!("“{}” has the same figure in row after row.", votes.name))
 }
 
 /// `True` and `False` say something of those who stand, as of an incumbent. No question is answered so.
-fn flags(_: &Table, Proposal { judged, .. }: &Proposal) -> Option<Message> {
+pub(crate) fn flags(_: &Table, Proposal { judged, .. }: &Proposal) -> Option<Message> {
     let mut flags = judged.facts.choices.iter().filter(|choice| {
         Word::Flag.is(&choice.text) && choice.text.contains(char::is_alphabetic) && !words::is_answer(&choice.text)
     });
@@ -58,7 +45,7 @@ fn flags(_: &Table, Proposal { judged, .. }: &Proposal) -> Option<Message> {
 }
 
 /// Where people stand side by side, somebody else may have a column of votes that is headed in another way.
-fn other_votes(table: &Table, proposal: &Proposal) -> Option<Message> {
+pub(crate) fn other_votes(table: &Table, proposal: &Proposal) -> Option<Message> {
     let votes = &table.columns[proposal.roles.votes[0]];
     if !table.has_people_side_by_side() {
         return None;
@@ -75,7 +62,7 @@ fn other_votes(table: &Table, proposal: &Proposal) -> Option<Message> {
         column.at < proposal.roles.choices[0]
             && column.at != votes.at
             && column.may_hold_votes()
-            && 20 * lines.iter().filter(|rows| is_new(column, rows)).count() > lines.len()
+            && ratio(lines.iter().filter(|rows| is_new(column, rows)).count(), lines.len()) > RARE
     };
     table
         .columns
@@ -86,7 +73,7 @@ fn other_votes(table: &Table, proposal: &Proposal) -> Option<Message> {
 
 /// Votes that were cast in some ways are not all of them, where figures that nothing explains stand beside them. Nor are a few, if only a part of
 /// their header speaks of votes.
-fn other_ways(table: &Table, proposal: &Proposal) -> Option<Message> {
+pub(crate) fn other_ways(table: &Table, proposal: &Proposal) -> Option<Message> {
     let votes = table.at(&proposal.roles.votes);
     let ways = votes.iter().all(|column| words::is_way(&column.name));
     let few = votes[0].header.is_none() && votes.whole() < 20 * table.rows() as u128;
@@ -99,7 +86,7 @@ fn other_ways(table: &Table, proposal: &Proposal) -> Option<Message> {
 }
 
 /// Where the valid votes stand beside the choices, those that nobody has may not be enough to win most contests.
-fn lacks_rivals(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Message> {
+pub(crate) fn lacks_rivals(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Message> {
     let is_stated = |column: &&Column| column.kind == Kind::Figure && !roles.votes.contains(&column.at);
     let valid = table.counting(Account::Valid).filter(is_stated).min_by_key(|column| column.whole())?;
     // The figure of a place stands in each of its rows, and counts once.
@@ -114,12 +101,12 @@ fn lacks_rivals(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Opt
         (said > 2 * made && said > made + votes().max()?).then_some((said, made))
     };
     let lacking: Vec<(u128, u128)> = judged.contests.iter().filter_map(lacks).collect();
-    let (said, made) = lacking.first().filter(|_| 2 * lacking.len() > judged.contests.len())?;
+    let (said, made) = lacking.first().filter(|_| ratio(lacking.len(), judged.contests.len()) > HALF)?;
     Some(say!("“{}” says {said} where all choices have {made}, so the winner may be missing.", valid.name))
 }
 
 /// Most votes are cast where somebody stands against somebody else. If not, the contests are cut too fine or the names are those of places.
-fn unopposed(table: &Table, proposal: &Proposal) -> Option<Message> {
+pub(crate) fn unopposed(table: &Table, proposal: &Proposal) -> Option<Message> {
     let contests = || proposal.judged.contests.iter().map(|contest| &contest.options);
     let all: u128 = contests().flatten().map(|(_, votes)| u128::from(*votes)).sum();
     let alone: Vec<u128> = contests().filter(|options| options.len() == 1).map(|options| options[0].1.into()).collect();
@@ -138,12 +125,13 @@ fn unopposed(table: &Table, proposal: &Proposal) -> Option<Message> {
     let doubtful = !headed || !offices || (of_party && table.primary != Some(true));
     // What counts all votes of a contest is nobody's, where other figures stand beside it.
     let of_all = column(&proposal.roles.votes[0]).account.is_some() && !unexplained(table, proposal).is_empty();
-    (((doubtful && alone.len() > 10) || (of_all && alone.len() > 2)) && 4 * alone.iter().sum::<u128>() > 3 * all)
+    (((doubtful && alone.len() > 10) || (of_all && alone.len() > 2))
+        && ratio(alone.iter().sum::<u128>(), all) > THREE_QUARTERS)
         .then(|| say!("In {} contests there would be only one choice.", alone.len()))
 }
 
 /// Two columns of names under one header belong to two tables that are printed side by side.
-fn two_tables(table: &Table, proposal: &Proposal) -> Option<Message> {
+pub(crate) fn two_tables(table: &Table, proposal: &Proposal) -> Option<Message> {
     let names = choices(table, proposal);
     let again = |one: &&&Column| names.iter().any(|other| other.at > one.at + 1 && other.name == one.name);
     let name = &names.iter().find(again)?.name;
@@ -151,7 +139,7 @@ fn two_tables(table: &Table, proposal: &Proposal) -> Option<Message> {
 }
 
 /// Where everybody has one row, those of a contest follow each other. A column that changes back and forth among them may only describe people.
-fn interleaved(table: &Table, proposal: &Proposal) -> Option<Message> {
+pub(crate) fn interleaved(table: &Table, proposal: &Proposal) -> Option<Message> {
     let rows = table.rows();
     let people: usize = proposal.judged.contests.iter().map(|contest| contest.options.len()).sum();
     let columns = table.at(&proposal.roles.contests);
@@ -172,7 +160,7 @@ fn interleaved(table: &Table, proposal: &Proposal) -> Option<Message> {
 }
 
 /// Where everybody has one row, the shares of rivals are of one total. Those in a list of winners are not.
-fn other_totals(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Message> {
+pub(crate) fn other_totals(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Message> {
     let people: usize = judged.contests.iter().map(|contest| contest.options.len()).sum();
     let of_votes = |column: &&Column| {
         column.kind == Kind::Share
@@ -181,8 +169,12 @@ fn other_totals(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Opt
                 || shares::are_of(column, &table.columns[roles.votes[0]]))
             && !words::hints_at_account(&column.name)
     };
-    let mut all =
-        table.columns.iter().filter(|_| 10 * people > 9 * judged.facts.list.len()).filter(of_votes).peekable();
+    let mut all = table
+        .columns
+        .iter()
+        .filter(|_| ratio(people, judged.facts.list.len()) > NEARLY_ALL)
+        .filter(of_votes)
+        .peekable();
     let name = &all.peek()?.name;
     all.all(|shares| shares::of_other_totals(&judged.facts.list, shares)).then(|| {
         say!("The shares in “{}” are of different totals, so the rows may belong to different contests.", name)

@@ -2,30 +2,15 @@
 
 use saylau_tally::message::{Message, say};
 
-use super::{Objection, choices, registered, unexplained};
+use super::{choices, unexplained};
 use crate::column::{Column, Columns, Kind};
 use crate::forms::{Proposal, Votes, bounds};
 use crate::table::Table;
+use crate::tolerance::{FEW, HALF, NEARLY_ALL, TWO_THIRDS, ratio};
 use crate::words::{self, Account, Header, Word};
 
 /// So many rows show whether their figures are ranks.
 const LOOKED_AT: usize = 1000;
-
-pub(super) const ALL: &[Objection] = &[
-    ranks,
-    ages,
-    counts_voters,
-    above_voters,
-    called_votes,
-    nobody_away,
-    no_total,
-    rows_of_people,
-    by_rank,
-    numbered,
-    no_whole_numbers,
-    percentages,
-    registered,
-];
 
 /// The choice that has as much as all others together in nearly every row, as the voters have, where no stated figure shows that it is none.
 pub(super) fn above_all<'t>(table: &'t Table, proposal: &Proposal) -> Option<&'t Column> {
@@ -35,7 +20,7 @@ pub(super) fn above_all<'t>(table: &'t Table, proposal: &Proposal) -> Option<&'t
         column.account.is_some_and(|account| account != Account::Other) && 50 * column.whole() >= 49 * all
     };
     let largest = *choices.iter().max_by_key(|column| column.whole())?;
-    let holds = |row| 2 * u128::from(largest.number(row)) >= u128::from(choices.sum_in(row));
+    let holds = |row| ratio(u128::from(largest.number(row)), u128::from(choices.sum_in(row))) >= HALF;
     (choices.len() > 2
         && !proposal.judged.facts.stated
         && !table.columns.iter().any(states_all)
@@ -44,7 +29,7 @@ pub(super) fn above_all<'t>(table: &'t Table, proposal: &Proposal) -> Option<&'t
 }
 
 /// Where nearly every row has 1, 2, 3 and so on, each once, the sums would elect whoever is liked least.
-fn ranks(table: &Table, proposal: &Proposal) -> Option<Message> {
+pub(crate) fn ranks(table: &Table, proposal: &Proposal) -> Option<Message> {
     let choices = choices(table, proposal);
     let is_order = |columns: &[&Column], row: usize| {
         let mut ranks: Vec<u64> = columns.iter().map(|column| column.number(row)).filter(|rank| *rank > 0).collect();
@@ -52,7 +37,7 @@ fn ranks(table: &Table, proposal: &Proposal) -> Option<Message> {
         ranks.len() > 1 && ranks.into_iter().zip(1..).all(|(rank, place)| rank == place)
     };
     let rows = table.rows().min(LOOKED_AT);
-    let hold_ranks = |columns: &[&Column]| 2 * (0..rows).filter(|&row| is_order(columns, row)).count() > rows;
+    let hold_ranks = |columns: &[&Column]| ratio((0..rows).filter(|&row| is_order(columns, row)).count(), rows) > HALF;
     // Something else may stand before or behind them.
     let mut fewer = choices.windows(choices.len().saturating_sub(1).max(3));
     (rows > 3 && (hold_ranks(&choices) || fewer.any(hold_ranks)))
@@ -60,7 +45,7 @@ fn ranks(table: &Table, proposal: &Proposal) -> Option<Message> {
 }
 
 /// Voters by age or sex add up as votes do. Where one range begins behind another, they are no numbers of lists.
-fn ages(table: &Table, proposal: &Proposal) -> Option<Message> {
+pub(crate) fn ages(table: &Table, proposal: &Proposal) -> Option<Message> {
     let range = |column: &Column| {
         let (from, to) = column.name.split_once(['-', '–'])?;
         from.trim().parse::<u8>().ok().zip(to.trim().parse::<u8>().ok()).filter(|(from, to)| from < to)
@@ -74,7 +59,7 @@ fn ages(table: &Table, proposal: &Proposal) -> Option<Message> {
 }
 
 /// A word within a name decides nothing. It is worth a question where the figures are those of voters too, or where all choices of a contest have one.
-fn counts_voters(table: &Table, proposal: &Proposal) -> Option<Message> {
+pub(crate) fn counts_voters(table: &Table, proposal: &Proposal) -> Option<Message> {
     let judged = &proposal.judged;
     let hints: Vec<bool> = judged.facts.choices.iter().map(|choice| words::hints_at_account(&choice.text)).collect();
     let all_hint = judged.contests.iter().find_map(|contest| {
@@ -85,7 +70,8 @@ fn counts_voters(table: &Table, proposal: &Proposal) -> Option<Message> {
     });
     let name = all_hint.or_else(|| {
         // Whoever has little more than half of the votes has less in some of many places.
-        let is_close = |column: &Column| table.rows() > 11 && 3 * column.whole() < 2 * choices(table, proposal).whole();
+        let is_close =
+            |column: &Column| table.rows() > 11 && ratio(column.whole(), choices(table, proposal).whole()) < TWO_THIRDS;
         above_all(table, proposal)
             .filter(|column| words::hints_at_account(&column.name) || is_close(column))
             .map(|column| if column.name.is_empty() { (column.at + 1).to_string() } else { column.name.clone() })
@@ -98,7 +84,7 @@ fn may_count_voters(name: &str) -> Message {
 }
 
 /// What is headed as voters is taken for a name where somebody has more. But that one may be the inhabitants, and the smaller ones the choices.
-fn above_voters(table: &Table, proposal: &Proposal) -> Option<Message> {
+pub(crate) fn above_voters(table: &Table, proposal: &Proposal) -> Option<Message> {
     let choices = choices(table, proposal);
     let is_voters = |column: &&&Column| {
         matches!(column.account, Some(Account::Electors | Account::Ballots)) && bounds(column, &choices, 4)
@@ -114,7 +100,7 @@ fn above_voters(table: &Table, proposal: &Proposal) -> Option<Message> {
 }
 
 /// Columns that are called somebody's votes come before those that only add up.
-fn called_votes(table: &Table, proposal: &Proposal) -> Option<Message> {
+pub(crate) fn called_votes(table: &Table, proposal: &Proposal) -> Option<Message> {
     let is_called =
         |column: &&Column| column.header.is_none() && column.may_hold_votes() && !words::hints_at_account(&column.name);
     let choices = choices(table, proposal);
@@ -133,7 +119,7 @@ fn called_votes(table: &Table, proposal: &Proposal) -> Option<Message> {
 }
 
 /// Of thousands of voters some stay away. Where the choices make all of them, one of the choices counts those.
-fn nobody_away(table: &Table, proposal: &Proposal) -> Option<Message> {
+pub(crate) fn nobody_away(table: &Table, proposal: &Proposal) -> Option<Message> {
     let all = choices(table, proposal).whole() + table.counting(Account::Invalid).map(Column::whole).sum::<u128>();
     let electors = table
         .counting(Account::Electors)
@@ -144,7 +130,7 @@ fn nobody_away(table: &Table, proposal: &Proposal) -> Option<Message> {
 }
 
 /// A total is never less than its parts. What only seems to be one by its name, and would lead, may be a choice.
-fn no_total(table: &Table, proposal: &Proposal) -> Option<Message> {
+pub(crate) fn no_total(table: &Table, proposal: &Proposal) -> Option<Message> {
     if proposal.judged.contests.len() != 1 || !proposal.judged.facts.stated {
         return None;
     }
@@ -158,14 +144,14 @@ fn no_total(table: &Table, proposal: &Proposal) -> Option<Message> {
             && !at.contains(&column.at)
             && at.iter().any(|at| at.abs_diff(column.at) == 1)
             && column.whole() >= most
-            && 10 * (0..table.rows()).filter(behind).count() > table.rows()
+            && ratio((0..table.rows()).filter(behind).count(), table.rows()) > FEW
     };
     let rival = table.columns.iter().find(is_rival)?;
     Some(say!("“{}” seems to hold votes too, and is not counted.", rival.name))
 }
 
 /// Rows that each name a person, beside several others of the same place, are no places.
-fn rows_of_people(table: &Table, proposal: &Proposal) -> Option<Message> {
+pub(crate) fn rows_of_people(table: &Table, proposal: &Proposal) -> Option<Message> {
     let rows = table.rows();
     let repeats = |column: &Column| {
         2 * (1..rows).filter(|&row| column.number(row) > 20 && column.number(row) == column.number(row - 1)).count()
@@ -192,7 +178,7 @@ fn rows_of_people(table: &Table, proposal: &Proposal) -> Option<Message> {
 }
 
 /// Whoever is often just ahead is sometimes behind. If not, the columns are those of the winner and the runner-up, whoever they are.
-fn by_rank(table: &Table, proposal: &Proposal) -> Option<Message> {
+pub(crate) fn by_rank(table: &Table, proposal: &Proposal) -> Option<Message> {
     let mut choices = choices(table, proposal);
     choices.sort_by_cached_key(|column| column.whole());
     let [.., second, first] = choices[..] else { return None };
@@ -209,7 +195,7 @@ fn by_rank(table: &Table, proposal: &Proposal) -> Option<Message> {
 }
 
 /// `Day 1`, `Day 2` and `Day 3` are no names, as `List 1` and `D1` may be. They are choices only if they make the valid votes.
-fn numbered(table: &Table, proposal: &Proposal) -> Option<Message> {
+pub(crate) fn numbered(table: &Table, proposal: &Proposal) -> Option<Message> {
     let choices = choices(table, proposal);
     let word = |column: &Column| {
         words::norm(&column.name).trim_end_matches(|last: char| last.is_ascii_digit() || last == ' ').to_owned()
@@ -222,7 +208,7 @@ fn numbered(table: &Table, proposal: &Proposal) -> Option<Message> {
 }
 
 /// Beside the choices may stand one more, whose votes a spreadsheet has rounded: `1.2E+03`.
-fn no_whole_numbers(table: &Table, proposal: &Proposal) -> Option<Message> {
+pub(crate) fn no_whole_numbers(table: &Table, proposal: &Proposal) -> Option<Message> {
     let is_rounded = |text: &&str| text.contains("E+");
     let beside = |column: &&Column| {
         column.kind == Kind::Share
@@ -241,11 +227,11 @@ fn no_whole_numbers(table: &Table, proposal: &Proposal) -> Option<Message> {
 }
 
 /// Places differ in size. Rounded shares make about a hundred everywhere, or a little less in opinion polls.
-fn percentages(table: &Table, proposal: &Proposal) -> Option<Message> {
+pub(crate) fn percentages(table: &Table, proposal: &Proposal) -> Option<Message> {
     let (choices, rows) = (choices(table, proposal), table.rows());
     let sums = || (0..rows).map(|row| u128::from(choices.sum_in(row)));
     let least = if rows > 20 { 70 } else { 99 };
     let of_ballots = table.has(&[Account::Valid, Account::Invalid]);
-    (rows > 4 && !of_ballots && 10 * sums().filter(|sum| (least..=101).contains(sum)).count() > 9 * rows)
+    (rows > 4 && !of_ballots && ratio(sums().filter(|sum| (least..=101).contains(sum)).count(), rows) > NEARLY_ALL)
         .then_some(say!("They make about 100 in every row, as percentages do."))
 }

@@ -1,6 +1,7 @@
 //! What columns are called, and what their names mean beside each other.
 
 use crate::column::{Column, Kind};
+use crate::tolerance::{HALF, THIRD, ratio};
 use crate::words::{self, Account, Header, Word};
 
 /// What stands above each column, and its name. With several rows a heading reaches to the right over empty cells.
@@ -33,7 +34,8 @@ pub(super) fn headings(head: &[Vec<String>], width: usize) -> (Vec<(String, Stri
     low.dedup();
     let answers = low.iter().filter(|name| words::is_answer(name)).count();
     // Answers stand below their questions.
-    let grouped = all > 0 && answers < 2 && (3 * low.len() <= all || (2 * low.len() <= all + 1 && by_way(&low)));
+    let grouped =
+        all > 0 && answers < 2 && (ratio(low.len(), all) <= THIRD || (2 * low.len() <= all + 1 && by_way(&low)));
     // A party may have its full name above its initials: both rows name it, and neither is a contest.
     let different = |at: fn(&Vec<String>) -> usize| {
         let mut cells: Vec<&String> = paths.iter().filter(|path| path.len() > 2).map(|path| &path[at(path)]).collect();
@@ -41,7 +43,7 @@ pub(super) fn headings(head: &[Vec<String>], width: usize) -> (Vec<(String, Stri
         cells.dedup();
         cells.len()
     };
-    let twice = grouped && 2 * different(|path| path.len() - 2) > different(|_| 0);
+    let twice = grouped && ratio(different(|path| path.len() - 2), different(|_| 0)) > HALF;
     // One title may stand above all names.
     let titled = twice && different(|path| path.len() - 2) > 3 * different(|_| 0);
     let named = paths.into_iter().map(|mut path| {

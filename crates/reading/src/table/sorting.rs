@@ -8,6 +8,7 @@ use saylau_tally::titles::titled;
 
 use super::uneven::in_steps;
 use crate::grid::{Aside, Class, Grid, Store};
+use crate::tolerance::{FEW, FIFTH, HALF, TWO_THIRDS, ratio};
 use crate::{ROWS, words};
 
 /// The rows of a grid on their way into a table.
@@ -60,7 +61,7 @@ impl<'g> Sorting<'g> {
         // Rows end with their last candidate, and the header has room for those that have most.
         let header = grid.widths.iter().map(|cells| usize::from(*cells)).find(|cells| *cells >= width);
         let width = header
-            .filter(|cells| widths[*cells] > 2 && 10 * widths[*cells] > widths[width] && 7 * cells <= 10 * width)
+            .filter(|cells| widths[*cells] > 2 && ratio(widths[*cells], widths[width]) > FEW && 7 * cells <= 10 * width)
             .unwrap_or(width);
         let (fewest, width) = in_steps(&widths).unwrap_or(((7 * width).div_ceil(10), width));
         let mut sorting = Self { grid, width, filled, others: Vec::new(), blank: grid.blank() };
@@ -119,7 +120,7 @@ impl<'g> Sorting<'g> {
             shares > 1 && shares + 2 >= self.filled[*row] as usize
         };
         let shares: Vec<usize> = body.iter().copied().filter(holds).collect();
-        if 3 * shares.len() <= 2 * body.len() {
+        if ratio(shares.len(), body.len()) <= TWO_THIRDS {
             self.others.extend(shares.iter().map(|&row| (self.grid.line(row), Class::Shares)));
             body.retain(|row| shares.binary_search(row).is_err());
         }
@@ -170,7 +171,7 @@ impl<'g> Sorting<'g> {
         let cells = self.grid.row(row, self.width).into_iter().filter(|cell| !cell.is_empty());
         let cells: Vec<&str> = cells.collect();
         cells.len() > 3
-            && 2 * cells.len() > self.width
+            && ratio(cells.len(), self.width) > HALF
             && cells.iter().zip(1_usize..).all(|(cell, number)| *cell == number.to_string())
     }
 
@@ -231,7 +232,7 @@ impl<'g> Sorting<'g> {
             !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
         };
         let wider = body.iter().filter(|row| beyond(row)).count();
-        if 10 * wider > body.len() && 50 * wider < 49 * body.len() {
+        if ratio(wider, body.len()) > FEW && 50 * wider < 49 * body.len() {
             let lines = body.iter().filter(|row| beyond(row)).map(|&row| self.grid.line(row));
             self.others.extend(lines.map(|line| (line, Class::SetAside(Aside::Figures))));
             body.retain(|row| !beyond(row));
@@ -334,7 +335,7 @@ fn numeric(grid: &Grid, full: &[usize], width: usize) -> Vec<usize> {
         let filled = cells().filter(|cell| !cell.is_empty()).count();
         let there = || cells().filter(|cell| !words::is_nothing(cell)).count().max(1);
         let numbers = cells().filter(|cell| looks_like_number(cell)).count();
-        5 * filled > sample.len() && numbers > 0 && 2 * numbers > there()
+        ratio(filled, sample.len()) > FIFTH && numbers > 0 && ratio(numbers, there()) > HALF
     };
     (0..width).filter(holds).collect()
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::sorting::{Sorting, looks_like_number};
 use crate::grid::{Aside, Class};
+use crate::tolerance::{HALF, ratio};
 use crate::words::{self, Word};
 
 impl Sorting<'_> {
@@ -17,7 +18,7 @@ impl Sorting<'_> {
             let cells = grid.row(row, grid.stores.len());
             let figures = numeric.iter().filter(|&&at| looks_like_number(cells[at])).count();
             numeric.iter().all(|&at| looks_like_number(cells[at]) || words::is_nothing(cells[at]))
-                && 2 * figures > numeric.len()
+                && ratio(figures, numeric.len()) > HALF
                 && !cells[last..].iter().any(|cell| looks_like_number(cell))
         };
         let row_of = |line| grid.row_in(line);

@@ -5,11 +5,12 @@ use std::collections::BTreeSet;
 use saylau_tally::message::{Message, say};
 
 use super::SHOWN;
-use crate::column::{Column, Groups};
+use crate::column::{Column, Groups, Kind};
 use crate::facts::Facts;
 use crate::forms::{Proof, Proposal, Roles, Votes};
 use crate::grid::Class;
-use crate::laws::{Judged, Misfit};
+use crate::invariants::{Judged, Misfit};
+use crate::shares;
 use crate::table::Table;
 use crate::words::{Account, Word};
 
@@ -83,7 +84,7 @@ impl<'t> Reading<'t> {
     pub(super) fn new(table: &Table, proposal: Proposal<'t>) -> Self {
         let Proposal { proof, votes, says, roles, judged, missing, .. } = proposal;
         let facts = judged.facts;
-        let contest = |sums: crate::laws::Sums| Contest {
+        let contest = |sums: crate::invariants::Sums| Contest {
             number: sums.contest,
             title: facts.contests[sums.contest as usize].text.clone(),
             options: sums
@@ -144,6 +145,13 @@ impl<'t> Reading<'t> {
             without_votes(&contests).filter(|row| contests.iter().any(|column| column.name_code(*row) > 0));
         let found: BTreeSet<usize> = without_votes(places).filter(is_station).chain(of_contests).collect();
         found.into_iter().filter(|row| !Word::Unopposed.is(table.columns[votes[0]].text(*row))).collect()
+    }
+
+    /// The column of percentages that are the shares of its votes, where a row has the votes of one choice.
+    #[doc(hidden)]
+    pub fn percentages(&self, table: &'t Table) -> Option<&'t Column> {
+        let [votes] = self.roles.votes[..] else { return None };
+        table.columns.iter().find(|column| column.kind == Kind::Share && shares::are_of(column, &table.columns[votes]))
     }
 
     /// Who leads in the first contests, in one line.

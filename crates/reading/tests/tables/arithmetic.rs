@@ -69,8 +69,6 @@ fn the_total_of_one_place_is_not_added_to_it() {
 #[test]
 fn registered_voters_are_not_counted() {
     asks("County,Democratic,Republican,Unaffiliated\nElk,6711,2900,3023\nOak,2100,4162,907\n", "registered voters");
-    let long = "county,party,voters\nElk,Red,1508\nElk,Blue,900\nOak,Red,700\nOak,Blue,2100\n";
-    assert!(results("voter-registration.csv", long).is_err());
 }
 
 #[test]

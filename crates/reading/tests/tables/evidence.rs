@@ -18,14 +18,13 @@ fn parties_of_one_country_have_votes() {
 }
 
 #[test]
-fn the_name_of_a_file_may_say_that_votes_are_counted() {
-    let table = format!("Area;Ash;Birch;Cedar\n{PLACES}");
-    assert!(results("election-2024.csv", &table).is_ok());
-    for other in ["areas.csv", "election-registration-2024.csv", "election-turnout.csv", "election-seats.csv"] {
-        assert!(results(other, &table).is_err(), "{other}");
+fn a_title_may_say_that_votes_are_counted() {
+    let titled = |title: &str, header: &str| results("t.csv", &format!("{title}\n{header}\n{PLACES}"));
+    assert!(titled("Election 2024", "Area;Ash;Birch;Cedar").is_ok());
+    for other in ["Areas", "Election registration 2024", "Election turnout", "Election seats"] {
+        assert!(titled(other, "Area;Ash;Birch;Cedar").is_err(), "{other}");
     }
-    let ages = format!("Area;18-25;26-40;41-90\n{PLACES}");
-    assert!(results("election-2024.csv", &ages).is_err());
+    assert!(titled("Election 2024", "Area;18-25;26-40;41-90").is_err());
 }
 
 #[test]

@@ -46,7 +46,7 @@ fn a_number_may_tell_rounds_apart() {
 fn a_column_for_each_year_holds_an_election() {
     let long =
         "region;party;2018;2022\nNorth;Red;4120;3811\nNorth;Blue;3830;..\nSouth;Red;1890;1540\nSouth;Blue;2950;3302\n";
-    let found = results("votes-by-year.csv", long).expect("the name of the file says that these are votes");
+    let found = results("t.csv", &format!("Votes by year\n{long}")).expect("the title says that these are votes");
     assert_eq!(found["2018"], [("Red".to_owned(), 6010), ("Blue".to_owned(), 6780)]);
     assert_eq!(found["2022"], [("Red".to_owned(), 5351), ("Blue".to_owned(), 3302)]);
     let mut wide = "town,valid_2017,ash_2017,birch_2017,valid_2022,ash_2022,birch_2022\n".to_owned();
@@ -173,7 +173,8 @@ fn separators_in_a_remark_set_no_row_aside() {
 fn rows_of_polling_stations_may_have_few_votes_and_no_headed_name() {
     let rows = (1..300).map(|station| format!("S{station},{},{}\n", 150 + station * 17 % 41, 130 + station * 11 % 29));
     let table = format!(",Ann Ash,Bo Birch\n{}", rows.collect::<String>());
-    let found = results("president-2024.csv", &table).expect("the name of the file says that these are votes");
+    let found =
+        results("t.csv", &format!("Election of the President\n{table}")).expect("the title says that these are votes");
     assert_eq!(found[""].len(), 2);
     assert!(results("areas.csv", &table).is_err());
 }

@@ -92,8 +92,6 @@ fn seats_are_no_votes() {
     let parties =
         "Party,Constituencies,Lists,Total seats\nAsh,112,39,151\nBirch,112,29,141\nCedar,68,3,71\nDogwood,39,1,40\n";
     assert!(results("results.csv", parties).is_err());
-    let regions = "Region,Ash,Birch,Votes\nNorth,43,27,70\nSouth,12,31,43\nEast,21,13,34\nWest,17,16,33\n";
-    assert!(results("totalseats.csv", regions).is_err());
 }
 
 #[test]

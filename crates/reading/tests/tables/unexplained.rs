@@ -412,7 +412,7 @@ fn one_of_dozens_of_names_may_hold_a_word_of_elections() {
     let row = |at| {
         format!("{},{}", name(at), (0..30).map(|of| votes(900 - of, at).to_string()).collect::<Vec<_>>().join(","))
     };
-    let found = results("election.csv", &table(&format!("Region,{}", names.join(",")), 3, row)).unwrap();
+    let found = results("t.csv", &table(&format!("Election\nRegion,{}", names.join(",")), 3, row)).unwrap();
     assert_eq!(found[""].len(), 30);
 }
 

@@ -139,7 +139,7 @@ fn notes(record: &Record, mapping: &Mapping, words: &Words) -> Vec<String> {
 }
 
 fn quoted(text: &str, words: &Words) -> String {
-    words.say("mapping-text", &Values::default().text("text", text))
+    words.say("mapping-text", &Values::default().text("text", saylau_tally::text::visible(text)))
 }
 
 /// A column in words. In a table with a column a station it is a row.

@@ -3,6 +3,7 @@
 //! A member is never written anywhere; its name is only looked at. The archive is read from its first byte to its last, so that
 //! what is unpacked is what is digested, and what the archive says of the member's length and checksum is held against it.
 
+use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::{self, BufReader, Cursor, Read, Seek, Take};
 use std::path::Path;
@@ -64,10 +65,32 @@ pub(super) fn look(name: &str, raw: &mut Box<dyn Seekable>) -> Result<Archive, E
             encrypted: file.encrypted(),
         });
     }
+    let directory = zip.central_directory_start();
     drop(zip);
+    if let Some(twice) = named_twice(raw, directory).map_err(|error| explain(name, error))? {
+        let message =
+            say!("the archive has two files called `{twice}`, and programs differ in which of them they show");
+        return Err(Error::new(ErrorKind::Broken, name, message).help(say!("ask whoever packed the archive why")));
+    }
     raw.rewind().map_err(|error| explain(name, error))?;
     let workbook = workbook_in(name, &members)?;
     Ok(Archive { members, workbook })
+}
+
+/// A name that stands twice in the directory of an archive, which begins at this byte. The library shows only one member of each name.
+fn named_twice(raw: &mut Box<dyn Seekable>, directory: u64) -> io::Result<Option<String>> {
+    raw.seek(io::SeekFrom::Start(directory))?;
+    let (mut entries, mut entry, mut names) = (BufReader::new(raw), [0; 46], BTreeSet::new());
+    while entries.read_exact(&mut entry).is_ok() && entry.starts_with(b"PK\x01\x02") {
+        let [name, extra, comment] = [28, 30, 32].map(|at| u16::from_le_bytes([entry[at], entry[at + 1]]));
+        let mut name = vec![0; name.into()];
+        entries.read_exact(&mut name)?;
+        entries.seek_relative(i64::from(extra) + i64::from(comment))?;
+        if let Some(twice) = names.replace(name).filter(|name| !name.ends_with(b"/")) {
+            return Ok(Some(member_name(&twice)));
+        }
+    }
+    Ok(None)
 }
 
 /// The name of a member; programs for DOS and Windows wrote Russian ones in their own encoding.

@@ -31,7 +31,7 @@ pub enum Encoding {
     Ibm866,
     /// One byte a letter, as programs for Unix wrote Russian.
     Koi8R,
-    /// Any other of the Encoding Standard, by its name there, or `ibm850` or `ibm852`.
+    /// Any other of the Encoding Standard, by its name there, or `ibm850`, `ibm852` or `pt154`.
     Standard(&'static str),
 }
 
@@ -42,6 +42,7 @@ impl Encoding {
         match plain.as_str() {
             "utf-16" => return Some(Self::Utf16),
             "kz-1048" | "strk1048-2002" | "rk1048" => return Some(Self::Kz1048),
+            "pt154" | "ptcp154" | "cp154" => return Some(PT154),
             "ibm850" | "cp850" => return Some(Self::Standard(DOS[0])),
             "ibm852" | "cp852" => return Some(Self::Standard(DOS[1])),
             _ => {}
@@ -111,6 +112,14 @@ static KZ_1048: LazyLock<Table> = LazyLock::new(|| table(encoding_rs::WINDOWS_12
 static IBM866: LazyLock<Table> = LazyLock::new(|| table(encoding_rs::IBM866, &[]));
 static KOI8_R: LazyLock<Table> = LazyLock::new(|| table(encoding_rs::KOI8_R, &[]));
 
+/// The other encoding that Kazakh was written in, which the Encoding Standard lacks. From А on it is windows-1251.
+const PT154: Encoding = Encoding::Standard("pt154");
+
+static PT154_LETTERS: LazyLock<Table> = LazyLock::new(|| {
+    let letters = "ҖҒӮғ„…ҶҮҲүҠӢҢҚҺҸҗ‘’“”•–—ҳҷҡӣңқһҹ\u{a0}ЎўЈӨҘҰ§Ё©Ә«¬ӯ®Ҝ°ұІіҙө¶·ё№ә»јҪҫҝ";
+    table(encoding_rs::WINDOWS_1251, &(0x80..).zip(letters.chars()).collect::<Vec<_>>())
+});
+
 /// The code pages of DOS for western and for central Europe, which the Encoding Standard lacks.
 const DOS: [&str; 2] = ["ibm850", "ibm852"];
 
@@ -154,6 +163,7 @@ impl Encoding {
             Self::Kz1048 => Some(&KZ_1048),
             Self::Ibm866 => Some(&IBM866),
             Self::Koi8R => Some(&KOI8_R),
+            PT154 => Some(&PT154_LETTERS),
             Self::Standard(name) => DOS.iter().position(|other| *other == name).map(|at| &DOS_LETTERS[at]),
             Self::Utf8 | Self::Utf16 | Self::Utf16Le | Self::Utf16Be => None,
         }
@@ -208,11 +218,47 @@ pub(super) fn detect(head: &[u8]) -> Encoding {
     Encoding::Windows1251
 }
 
-/// Letters of KZ-1048 that are none of Russian or Ukrainian in windows-1251.
-const KAZAKH_ALONE: [u8; 6] = [0x8d, 0x9d, 0xa3, 0xbc, 0xbd, 0xbe];
+/// Kazakh letters that are none of Russian or Ukrainian in windows-1251: those of KZ-1048, those of PT154, and those of both.
+const KAZAKH_ALONE: [&[u8]; 3] =
+    [&[0xa3, 0xbc, 0xbd, 0xbe], &[0x81, 0x83, 0x87, 0x89, 0x8c, 0x9c, 0xa4, 0xa6, 0xb1, 0xb5], &[0x8d, 0x9d]];
 
 /// Some of these are Serbian there, which has none of the following.
 const NOT_SERBIAN: [u8; 6] = [0x8d, 0xb3, 0xe9, 0xfb, 0xfc, 0xff];
+
+/// The Kazakh encoding of a text of Russian letters, beside which stand some that only Kazakh has.
+fn kazakh(head: &[u8]) -> Option<Encoding> {
+    let in_words = |letters: &[u8]| {
+        let is_one = |letter: u8, beside: u8| letters.contains(&letter) && beside >= 0xc0;
+        head.windows(2).filter(|pair| is_one(pair[0], pair[1]) || is_one(pair[1], pair[0])).count()
+    };
+    let [standard, older, both] = KAZAKH_ALONE.map(in_words);
+    let is_kazakh = |byte: &u8| KAZAKH.iter().any(|(own, _)| own == byte) || KAZAKH_ALONE[1].contains(byte);
+    let as_russian: Vec<u8> = head.iter().map(|byte| if is_kazakh(byte) { 0xc0 } else { *byte }).collect();
+    (standard + older + both > 0 && is_cyrillic(&as_russian) && head.iter().any(|byte| NOT_SERBIAN.contains(byte)))
+        .then_some(if older > standard { PT154 } else { Encoding::Kz1048 })
+}
+
+/// Another encoding of a text that has nearly nothing but the letters of windows-1251: a Kazakh one, or one that shows itself by capitals within words.
+pub(super) fn instead_of_cyrillic(head: &[u8]) -> Option<Encoding> {
+    let words = || head.split(|byte| *byte < 0xc0).filter(|word| word.len() > 2);
+    let is_mixed = |word: &&[u8]| word.iter().any(|byte| *byte >= 0xe0) && word[1..].iter().any(|byte| *byte < 0xe0);
+    // Where Greek has its accented ά, έ, ή and ί, Russian has the capitals Ь, Э, Ю and Я. Greek has no letter where Russian has Т.
+    let has_accents = |word: &[u8]| word[1..].iter().all(|byte| *byte >= 0xdc);
+    let (all, mixed) = (words().count(), words().filter(is_mixed).count());
+    if 5 * mixed > all && words().filter(is_mixed).all(has_accents) && !head.contains(&0xd2) {
+        return Encoding::from_name("windows-1253");
+    }
+    let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
+    detector.feed(head, true);
+    let seems = detector.guess(None, Utf8Detection::Deny);
+    // Names in capitals have no accents, and only many of them show their language.
+    let is_greek =
+        [encoding_rs::WINDOWS_1253, encoding_rs::ISO_8859_7].contains(&seems) && all > 20 && !head.contains(&0xd2);
+    if is_greek {
+        return Encoding::from_name(seems.name());
+    }
+    if seems == encoding_rs::KOI8_U && 2 * mixed > all { Some(Encoding::Koi8R) } else { kazakh(head) }
+}
 
 /// How many letters beyond ASCII make a text one that somebody wrote in another encoding; fewer may be broken.
 const WRITTEN: usize = 3;
@@ -229,13 +275,8 @@ pub(super) fn guess(head: &[u8], wanted: bool) -> Option<Encoding> {
     let broken = head.utf8_chunks().filter(|chunk| !chunk.invalid().is_empty()).count();
     let valid = multibyte(head);
     let mostly_broken = broken > 2 * valid;
-    // Russian letters, and among them those that only Kazakh has.
-    let as_russian = |byte: &u8| if KAZAKH.iter().any(|(own, _)| own == byte) { 0xc0 } else { *byte };
-    if is_cyrillic(&head.iter().map(as_russian).collect::<Vec<_>>())
-        && mostly_broken
-        && [KAZAKH_ALONE, NOT_SERBIAN].iter().all(|letters| head.iter().any(|byte| letters.contains(byte)))
-    {
-        return Some(Encoding::Kz1048);
+    if let Some(kazakh) = kazakh(head).filter(|_| mostly_broken) {
+        return Some(kazakh);
     }
     let mut in_words = head
         .windows(3)
@@ -358,6 +399,34 @@ mod tests {
         for plain in [&b""[..], b"a", b"station,votes\n1,2\n", b"\0\0\0\0", b"ab\0c\n"] {
             assert_eq!(detect(plain), Encoding::Utf8, "{plain:?}");
         }
+    }
+
+    /// A text in an encoding of one byte a letter.
+    fn written(text: &str, encoding: Encoding) -> Vec<u8> {
+        let byte = |letter: char| (128..=255).zip(encoding.table().unwrap()).find(|(_, known)| **known == Some(letter));
+        text.chars()
+            .map(|letter| byte(letter).map_or_else(|| u8::try_from(letter).unwrap(), |(byte, _)| byte))
+            .collect()
+    }
+
+    #[test]
+    fn one_kazakh_name_shows_the_encoding_of_a_russian_text() {
+        let russian =
+            "Участок,Иванов Сергей Петрович,Петрова Мария Ивановна\nГородская библиотека,140,95\nДом культуры,11,170\n";
+        assert_eq!(instead_of_cyrillic(&written(russian, Encoding::Windows1251)), None);
+        for encoding in [Encoding::Kz1048, PT154] {
+            let text = written(&format!("{russian}Әбішев Қанат Нұрланұлы\n"), encoding);
+            let found = if detect(&text) == Encoding::Utf8 { guess(&text, true) } else { instead_of_cyrillic(&text) };
+            assert_eq!(found, Some(encoding));
+        }
+    }
+
+    #[test]
+    fn capitals_within_words_show_greek_and_koi8() {
+        let greek = encoding_rs::WINDOWS_1253.encode("station,candidate,votes\n1,Δήμος Πέτρου,30\n1,Άννα Λίμνη,20\n").0;
+        assert_eq!(instead_of_cyrillic(&greek).map(Encoding::name), Some("windows-1253"));
+        let koi8 = written("Участок,Иванов Сергей,Петрова Мария\nШкола,140,95\nБиблиотека,11,170\n", Encoding::Koi8R);
+        assert_eq!(instead_of_cyrillic(&koi8), Some(Encoding::Koi8R));
     }
 
     #[test]

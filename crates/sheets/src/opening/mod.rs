@@ -38,6 +38,8 @@ use self::failure::Unpacking;
 pub use self::failure::explain;
 use self::kind::Kind;
 use self::transcode::Transcoder;
+#[doc(hidden)]
+pub use self::workbook::unseen::Unseen;
 use self::zstd::Frames;
 use crate::error::{Error, ErrorKind};
 pub(crate) use crate::opening::workbook::text::reference;
@@ -242,6 +244,10 @@ fn encoding_of(name: &str, head: &[u8], wanted: &Wanted) -> Result<Encoding, Err
         return asked.check(name, head);
     }
     let found = detect(head);
+    // An election that names no encoding keeps the one that it has always been read in.
+    if found == Encoding::Windows1251 && wanted.guesses {
+        return Ok(encoding::instead_of_cyrillic(head).unwrap_or(found));
+    }
     match guess(head, wanted.guesses).filter(|_| found == Encoding::Utf8) {
         None => Ok(found),
         Some(guess) if wanted.guesses => Ok(guess),

@@ -13,8 +13,8 @@ use saylau_tally::text::Id;
 use super::meaning::meaning;
 use crate::inputs::Inputs;
 use crate::readers::mapping;
-use crate::readers::reading::{CellPlace, Mark, Numbered, Reading, Tally, malformed};
 use crate::readers::selection::Selection;
+use crate::readers::source_rows::{CellPlace, Mark, Numbered, SourceRows, Tally, malformed};
 use crate::scope::{Locator, Scope};
 use saylau_cvr::ballot::{Answer, Ballot, Choice, Contest, Take, folded};
 use saylau_cvr::describe::WRITE_IN;
@@ -43,7 +43,7 @@ pub(super) struct Counting<'a> {
     tallies: Vec<Tally>,
     numbered: Vec<Numbered>,
     refused: Vec<Refused>,
-    readings: Vec<Reading>,
+    readings: Vec<SourceRows>,
     /// The names of all contests of the file.
     found: Vec<String>,
     mapping: Option<Mapping>,
@@ -96,11 +96,11 @@ impl<'a> Counting<'a> {
         let Layout::Cvr { contests, choices, .. } = &source.layout else {
             return Err(Error::internal("not a source of cast vote records"));
         };
-        let reading = |&usage: &usize| Reading {
+        let reading = |&usage: &usize| SourceRows {
             usage,
             selected: Some(Vec::new()),
             counted_apart: Some(0),
-            ..Reading::default()
+            ..SourceRows::default()
         };
         Ok(Self {
             scope,
@@ -122,7 +122,7 @@ impl<'a> Counting<'a> {
     }
 
     /// A reading for each file, and the names of all contests that were found. In JSON and XML members have names and no positions.
-    pub(super) fn finish(mut self, of_members: bool) -> (Vec<Reading>, Vec<String>) {
+    pub(super) fn finish(mut self, of_members: bool) -> (Vec<SourceRows>, Vec<String>) {
         if let (Some(mapping), true) = (&mut self.mapping, of_members) {
             let only = mapping.only.iter_mut().map(|condition| &mut condition.column);
             for member in mapping.columns.values_mut().flatten().chain(only) {
@@ -307,7 +307,7 @@ impl Take for Counting<'_> {
             return Err(Error::internal("not a source of cast vote records"));
         };
         let locator = Locator::new(self.source, sheet, self.scope.file)?;
-        let mut none = Reading::default();
+        let mut none = SourceRows::default();
         let selection = Selection::new(self.scope, self.source, sheet, &mut none)?;
         let ballot = ballot.as_ref().map(|name| sheet.column(name, self.scope.file)).transpose()?;
         let places = locator.columns();

@@ -4,7 +4,7 @@
 //! first rank is empty the second one holds the first preference, as the places that vote so have it: one rank may be skipped, and two end the ballot.
 //! So a ballot with later ranks alone is blank.
 
-use crate::readers::reading::Mark;
+use crate::readers::source_rows::Mark;
 use saylau_cvr::ballot::{Marks, Verdict};
 use saylau_sheets::reason::Reason;
 use saylau_tally::finding::Code;

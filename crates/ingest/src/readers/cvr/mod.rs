@@ -11,7 +11,7 @@ use saylau_tally::message::say;
 use self::counting::Counting;
 use crate::inputs::Inputs;
 use crate::load::Options;
-use crate::readers::reading::Reading;
+use crate::readers::source_rows::SourceRows;
 use crate::scope::Scope;
 use saylau_cvr::{ExportFile, read, sets};
 use saylau_definition::{Layout, WithoutContest};
@@ -25,7 +25,7 @@ pub(crate) fn count(
     inputs: &Inputs,
     source: usize,
     options: &Options,
-) -> Result<Vec<(usize, ReadFile, Reading)>, Error> {
+) -> Result<Vec<(usize, ReadFile, SourceRows)>, Error> {
     let settings = &scope.settings.sources[source];
     let Layout::Cvr { without_contest, .. } = &settings.layout else {
         return Err(Error::internal("not a source of cast vote records"));

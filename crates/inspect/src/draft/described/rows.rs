@@ -23,7 +23,7 @@ fn of_class(table: &Table, reading: &Reading, is: fn(Class) -> bool) -> Vec<bool
 }
 
 /// The rows that are sums of others; nothing where no cells tell them.
-pub(crate) fn totals(table: &Table, reading: &Reading) -> Option<Cells> {
+pub(super) fn totals(table: &Table, reading: &Reading) -> Option<Cells> {
     let totals = of_class(table, reading, |class| class == Class::Total);
     let copies = of_class(table, reading, |class| class == Class::Copy);
     cells(table, reading, |row| totals[row], |row| !totals[row] && !copies[row])
@@ -87,7 +87,7 @@ fn cells(
     let mut left: Vec<usize> = (0..table.rows()).filter(|row| meant(*row)).collect();
     let mut found = Cells::new();
     let names = |column: &&Column| {
-        (column.kind == Kind::Text || reading.roles.places.contains(&column.at))
+        (column.kind == Kind::Text || reading.roles.places.contains(&column.at) || (table.turned && column.at == 0))
             && table.file_column().is_none_or(|file| file.at != column.at)
     };
     while !left.is_empty() {

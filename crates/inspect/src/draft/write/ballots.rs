@@ -8,14 +8,13 @@ use saylau_tally::message::{Message, say};
 use saylau_tally::text::Language;
 
 use super::super::options::{can_be_id, visible};
-use super::super::{Assumed, Draft, DraftChoices, DraftError, DraftKind, contests, place, prepare};
+use super::super::{Assumed, Draft, DraftChoices, DraftError, DraftKind, contests, place};
 use super::{LONGEST_NAME, Writer, in_three_languages, list, stem, text};
 use crate::ballots::contests::{Contest, Vote};
 use crate::ballots::heads::Lie;
 use crate::ballots::sources::Source;
 use crate::ballots::table::At;
 use crate::ballots::{Hints, Register, Standing};
-use crate::{Inspected, Layout};
 
 /// All that was found in files of ballots and beside them.
 pub(crate) struct Ballots<'b> {
@@ -25,7 +24,7 @@ pub(crate) struct Ballots<'b> {
     /// Each file of ballots as it was given, and its name in the folder.
     pub files: Vec<(PathBuf, String)>,
     /// Registers and protocols.
-    pub others: Vec<Inspected>,
+    pub others: Vec<crate::source::Source>,
     /// What stands above the header of the first file.
     pub titles: Vec<String>,
     pub assumed: Vec<Assumed>,
@@ -35,15 +34,17 @@ pub(crate) struct Ballots<'b> {
 pub(crate) fn of_ballots(found: &Ballots, choices: &DraftChoices, hints: &Hints) -> Result<Draft, DraftError> {
     // What is said of columns is said of the ballots.
     let of_others = DraftChoices { columns: Vec::new(), contest: None, ..choices.clone() };
-    let others = prepare(&found.others, &of_others)?;
-    let (checks, placed) = (contests::of(&others, &of_others)?, place::of(&others.groups)?);
-    let has_protocols =
-        others.groups.iter().find(|group| !matches!(group.roles.layout, Layout::Register | Layout::Unknown));
-    if let Some(file) = has_protocols.filter(|_| found.contests.len() > 1).and_then(|group| group.files.first()) {
+    let (checks, placed) = (contests::of(&found.others, &of_others)?, place::of(&found.others));
+    let protocols = found.others.iter().find(|source| source.described().is_some());
+    if let Some(file) = protocols.filter(|_| found.contests.len() > 1).and_then(|source| source.files.first()) {
         let question = say!(
             "protocols can check the ballots of one contest only; leave this file out, or add it to election.toml with use = \"check\""
         );
-        return Err(DraftError::Unclear { file: file.path.clone(), question, readings: Message::default() });
+        return Err(DraftError::Unclear {
+            file: file.path.display().to_string(),
+            question,
+            readings: Message::default(),
+        });
     }
     let mut files = [found.files.clone(), placed.files.clone()].concat();
     let mut writer = Writer { has_ballots: true, ..Writer::default() };
@@ -75,8 +76,8 @@ pub(crate) fn of_ballots(found: &Ballots, choices: &DraftChoices, hints: &Hints)
         files.push((register.path.clone(), name));
     }
     found.sources.iter().for_each(|source| writer.source_of_ballots(source, &found.files, choices));
-    writer.sources(&others, &of_others, &placed, &checks);
-    Ok(writer.finish(files).stating_assumptions())
+    writer.sources(&found.others, &of_others, &placed, &checks);
+    Ok(writer.finish(files))
 }
 
 impl Writer {
@@ -230,7 +231,7 @@ impl Writer {
                 && name.parse::<u64>().is_err()
                 && name.chars().count() <= LONGEST_NAME
                 && *name == visible(name);
-            if is_plain && headers.iter().filter(|other| *other == name).count() == 1 {
+            if is_plain && lie.has_header && headers.iter().filter(|other| *other == name).count() == 1 {
                 text(name)
             } else {
                 (at + 1).to_string()

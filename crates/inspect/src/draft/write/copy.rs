@@ -1,84 +1,73 @@
 //! An election of tables that no description fits: their figures are copied into a plain table, and that is counted.
 
-use saylau_columns::headers::{self, Says};
-use saylau_ingest::Loaded;
-use saylau_reading::laws::Misfit;
-use saylau_tally::count::{Account, ContestCount, StationCount};
+use saylau_reading::invariants::Misfit;
+use saylau_tally::count::Account;
 use saylau_tally::finding::Code;
 use saylau_tally::message::say;
-use saylau_tally::relations::contradictions;
-use saylau_tally::text::Language;
 
 use super::super::contests::Contest;
 use super::super::described::EMPTY;
 use super::super::options::{of_names, visible};
 use super::super::{BallotOption, place};
-use super::{Writer, stem, text};
+use super::{Around, Use, Writer, text};
+use crate::accounts::unchecked;
 use crate::beginning::table;
-use crate::settle::{UNCHECKED, count_something_else, has};
-use crate::{Draft, DraftChoices, Inspected, Tally};
+use crate::copy::{Copied, Figures, abstains};
+use crate::originals::Originals;
+use crate::{Assumed, Draft, DraftChoices};
 
 /// What stands for the station in the row of a total.
 const TOTAL: &str = "(stated total)";
 
-/// The election of what was counted; `groups` say what stands above the tables.
-pub(crate) fn copy(counted: &Tally, groups: &[Inspected], choices: &DraftChoices) -> Draft {
-    let loaded = &counted.loaded;
-    let misfits = counted.proven.as_ref().map_or(&[][..], |proven| &proven.misfits);
+/// The election of copied figures, with what was `assumed` when they were read.
+pub(crate) fn of_copy(copy: &Figures, assumed: &[Assumed], choices: &DraftChoices, used: Use) -> Draft {
+    let Figures { misfits, originals, .. } = copy;
+    let mut paths: Vec<_> = copy.files.iter().map(|file| &file.path).collect();
+    paths.dedup();
     let wanted = "figures.csv".into();
-    let mut files = place::of_paths(counted.draft.files.iter().map(|(path, _)| path).chain([&wanted]));
+    let mut files = place::of_paths(paths.into_iter().chain([&wanted]));
     let name = files.pop().unwrap_or_default().1;
-    let mut writer = Writer::default();
-    let id = choices.id.clone().or_else(|| Some(stem(&files.first()?.1)));
-    writer.head(groups, &DraftChoices { id, ..choices.clone() });
-    let (mut contests, mut rows, mut unchecked) = (Vec::new(), Vec::new(), false);
-    for (contest, count) in loaded.election.contests.iter().zip(&loaded.counts) {
-        let paper = contest.constituencies.iter().flat_map(|only| &only.options);
-        let mut options = of_names(paper.map(|option| option.name.get(Language::English)));
-        let abstains = |option: &BallotOption| {
-            choices.answers() && headers::read(&option.name) == Some(Says::Account(Account::Blank))
-        };
-        let blank = options.iter().position(abstains);
-        let contradicts = |station: &&StationCount| {
-            !contradictions(&station.count, contest.votes_each).is_ok_and(|found| found.is_empty())
-        };
-        let other = count_something_else(count.stations.iter().filter(contradicts).count(), count.stations.len());
-        unchecked |= other;
-        rows.extend(figures(count, &options, blank, !other));
-        rows.extend(misfits.iter().filter_map(|misfit| total(count, &options, blank, misfit)));
+    let mut writer = Writer { used, ..Writer::default() };
+    writer.head(&files[0].1, &copy.remarks, assumed, choices);
+    let (mut contests, mut rows) = (Vec::new(), Vec::new());
+    for copied in &copy.contests {
+        let mut options = of_names(copied.names.iter().map(String::as_str));
+        let blank = options.iter().position(|option| choices.answers() && abstains(&option.name));
+        rows.extend(figures(copied, &options, blank));
+        rows.extend(misfits.iter().filter_map(|misfit| total(copied, &options, blank, misfit)));
         if let Some(name) = blank.map(|at| options.remove(at).name) {
             writer.check("", say!("“{name}” counts as a blank ballot; with --base ballots, shares include these"));
         }
-        contests.push(Contest {
-            id: contest.id.to_string(),
-            votes_each: contest.votes_each,
-            options,
-            ..Contest::default()
-        });
+        contests.push(Contest { id: copied.id.clone(), votes_each: copied.votes_each, options, ..Contest::default() });
     }
     // Nobody knows which contest such a row is of, so each gets one.
     for (at, contest) in contests.iter().enumerate() {
-        rows.extend(uncounted(loaded, contest, choices.answers()).take(if at == 0 { usize::MAX } else { 1 }));
+        rows.extend(uncounted(originals, contest, choices.answers()).take(if at == 0 { usize::MAX } else { 1 }));
     }
     let apart = choices.kind.in_constituencies();
     if apart {
         let papers = contests.into_iter().map(|contest| (contest.id, contest.options)).collect();
         contests = vec![Contest { id: "contest".to_owned(), votes_each: 1, papers, ..Contest::default() }];
     }
+    let several = contests.len() > 1;
+    let above = if several { &[] } else { &copy.remarks[0].above[..] };
     for contest in &contests {
-        writer.contest(contest, contests.len() > 1, groups, choices);
+        writer.contest(contest, &Around { several, above, votes_a_ballot: None }, choices);
     }
     writer.line("\n[[source]]");
-    for assumed in &counted.draft.assumed {
-        writer.check("", assumed.why.clone());
+    let encodings =
+        copy.files.iter().filter_map(|file| file.encoding()).filter(|encoding| !encoding.starts_with("utf-"));
+    for encoding in encodings.filter(|_| choices.encoding.is_none()).collect::<std::collections::BTreeSet<_>>() {
+        writer.check("", say!("its letters are read as {encoding}: look at the names"));
     }
-    if unchecked {
-        writer.check("", UNCHECKED);
+    copy.files.iter().flat_map(|file| file.unseen().remarks()).for_each(|remark| writer.check("", remark));
+    if !copy.mistaken.is_empty() {
+        writer.check("", unchecked(&copy.mistaken));
     }
-    if has(loaded, Code::CellEmpty) && !choices.answers() {
+    if originals.findings.iter().any(|finding| finding.code == Code::CellEmpty) && !choices.answers() {
         writer.check("", EMPTY);
     }
-    for source in &loaded.sources {
+    for source in &originals.sources {
         let file = source.path.rsplit(['/', '\\']).next().unwrap_or_default();
         writer.line(&format!("# Copied from {}, SHA-256 {}", visible(file), source.sha256));
     }
@@ -99,16 +88,11 @@ pub(crate) fn copy(counted: &Tally, groups: &[Inspected], choices: &DraftChoices
 }
 
 /// A row for each figure of a contest. The votes of one option may be `blank` ballots.
-fn figures(
-    count: &ContestCount,
-    options: &[BallotOption],
-    blank: Option<usize>,
-    with_accounts: bool,
-) -> Vec<[String; 4]> {
+fn figures(copied: &Copied, options: &[BallotOption], blank: Option<usize>) -> Vec<[String; 4]> {
     let mut rows = Vec::new();
-    for StationCount { station, count: figures, .. } in &count.stations {
+    for (station, figures) in &copied.stations {
         let account = |account: Account| {
-            let stated = figures.account(account).filter(|_| with_accounts);
+            let stated = figures.account(account);
             let Some(abstained) = blank.map(|at| figures.votes[at]) else { return stated };
             match account {
                 Account::Blank | Account::Invalid => stated.unwrap_or(0).checked_add(abstained),
@@ -119,27 +103,29 @@ fn figures(
         let votes =
             (0..options.len()).filter(|at| Some(*at) != blank).map(|at| (options[at].id.as_str(), figures.votes[at]));
         let accounts = Account::ALL.into_iter().filter_map(|one| Some((one.name(), account(one)?)));
-        rows.extend(votes.chain(accounts).map(|(choice, figure)| {
-            [count.contest.to_string(), station.to_string(), choice.to_owned(), figure.to_string()]
-        }));
+        rows.extend(
+            votes
+                .chain(accounts)
+                .map(|(choice, figure)| [copied.id.clone(), station.clone(), choice.to_owned(), figure.to_string()]),
+        );
     }
     rows
 }
 
 /// The row of a total that does not fit, if it is of this contest.
-fn total(count: &ContestCount, options: &[BallotOption], blank: Option<usize>, misfit: &Misfit) -> Option<[String; 4]> {
+fn total(copied: &Copied, options: &[BallotOption], blank: Option<usize>, misfit: &Misfit) -> Option<[String; 4]> {
     let at = options.iter().position(|option| option.name == visible(&misfit.choice))?;
-    let made: u128 = count.stations.iter().map(|station| u128::from(station.count.votes[at])).sum();
+    let made: u128 = copied.stations.iter().map(|(_, count)| u128::from(count.votes[at])).sum();
     let choice = if Some(at) == blank { Account::Blank.name() } else { &options[at].id };
     (made == u128::from(misfit.made))
-        .then(|| [count.contest.to_string(), TOTAL.to_owned(), choice.to_owned(), misfit.said.to_string()])
+        .then(|| [copied.id.clone(), TOTAL.to_owned(), choice.to_owned(), misfit.said.to_string()])
 }
 
 /// Rows that were not counted stand in the copy with their text in the place of a figure, so that they stop a certification there as well.
-fn uncounted(loaded: &Loaded, contest: &Contest, is_question: bool) -> impl Iterator<Item = [String; 4]> {
-    let aside = loaded.set_aside.iter().map(|row| (&row.place, row.row.as_str()));
+fn uncounted(originals: &Originals, contest: &Contest, is_question: bool) -> impl Iterator<Item = [String; 4]> {
+    let aside = originals.set_aside.iter().map(|row| (&row.place, row.row.as_str()));
     // A candidate may not stand everywhere, as an answer does.
-    let empty = loaded.findings.iter().filter(move |finding| {
+    let empty = originals.findings.iter().filter(move |finding| {
         finding.code == Code::ProtocolWithoutFigures || (is_question && finding.code == Code::CellEmpty)
     });
     let rows = aside.chain(empty.filter_map(|finding| Some((finding.place.as_ref()?, ""))));

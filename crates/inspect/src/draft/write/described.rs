@@ -1,88 +1,78 @@
 //! Writes a source without a layout.
 
-use saylau_columns::headers::{self, Says};
 use saylau_tally::message::say;
 
-use super::super::contests::CONTEST;
 use super::super::described::{Cells, Described, EMPTY};
 use super::{Writer, list, text};
-use crate::{DraftChoices, DraftKind, Inspected, Role};
+use crate::{DraftChoices, DraftKind};
 
 impl Writer {
-    /// The source of a group of files, one of several `groups`.
-    pub(super) fn described(
-        &mut self,
-        (group, described): (&Inspected, &Described),
-        groups: &[Inspected],
-        names: &[String],
-        choices: &DraftChoices,
-    ) {
-        let described = &described.as_written(group);
-        self.line("\n[[source]]");
+    /// All that the source says behind its files.
+    pub(super) fn described(&mut self, described: &Described, choices: &DraftChoices) {
         for says in &described.says {
             self.check("", says.clone());
         }
-        self.files(group, names);
-        if described.contest.is_empty() {
-            self.key("contest", &text(CONTEST));
+        if self.has_ballots {
+            self.line("use = \"check\"  # the ballots are counted");
+        }
+        if let ([], [only, ..]) = (&described.contest[..], &described.contests[..]) {
+            self.key("contest", &text(&only.id));
         }
         if described.left_out {
             self.key("other_contests", &text("left-out"));
         }
-        self.how_it_is_written(group, choices);
-        self.numbers(group);
+        self.numbers(described.written.numbers);
         self.described_rows(described);
         if described.empty_is_zero && choices.kind == DraftKind::Custom {
             self.check("empty_votes = \"zero\"", EMPTY);
         } else if described.empty_is_zero {
             // A protocol has every figure.
-            self.blank_votes(group, &described.votes);
+            let why = say!(
+                "blank cells of votes: {blank}; if they mean 0, write empty_votes = \"zero\", else their rows are not counted",
+                blank = described.blank
+            );
+            self.check("# empty_votes = \"zero\"", why);
         }
-        if !described.no_votes.is_empty() {
-            self.key("not_votes", &described.named(&described.no_votes));
-        }
+        self.columns("not_votes", described.named(&described.no_votes));
         self.line("[source.columns]");
-        // Files of several kinds have to name their stations alike.
-        let station =
-            if groups.len() > 1 && !group.roles.station.is_empty() { &group.roles.station } else { &described.station };
-        if station.is_empty() {
+        if described.station.is_empty() {
             self.check(
                 "station = { file = \"name\" }",
                 say!("no column names polling stations, so the file counts as one"),
             );
         }
-        let is_named = |at: &usize| {
-            described.tables.is_none()
-                && (described.places.contains(at)
-                    || described.contest.contains(at)
-                    || described.constituency == Some(*at))
-        };
-        // Regions may be the stations, too.
-        let is_region = |at: &usize| {
-            group.roles.columns[at - 1].0 == Role::Region
-                || headers::read(&group.columns[at - 1].header) == Some(Says::Region)
-        };
         let columns = [
-            ("station", station),
-            ("region", &(1..=group.columns.len()).filter(is_region).filter(is_named).take(1).collect()),
+            ("station", &described.station),
+            ("region", &described.region.into_iter().filter(|_| described.tables.is_none()).collect()),
             ("constituency", &described.held_in(choices).into_iter().collect()),
             ("contest", &described.contest),
             ("choice", &described.choice),
             ("votes", &described.votes),
             ("parts", &described.parts),
-            ("merged", &group.merged.iter().copied().filter(is_named).collect()),
+            ("merged", &described.merged),
         ];
-        for (key, columns) in columns.into_iter().filter(|(_, columns)| !columns.is_empty()) {
-            self.key(key, &described.named(columns));
+        for (key, columns) in columns {
+            self.columns(key, described.named(columns));
         }
         if !described.options.is_empty() || !described.accounts.is_empty() {
             self.line("[source.figures]");
         }
         for (account, columns) in &described.accounts {
-            self.key(account.name(), &described.named(columns));
+            self.columns(account.name(), described.named(columns));
         }
-        if !described.options.is_empty() {
-            self.key("\"*\"", &described.named(&described.options));
+        // Those that the files name keep the order of their columns.
+        let by_header = |(id, columns): &(String, Vec<usize>)| {
+            Some(columns[0]).filter(|first| columns.len() == 1 && described.written.headers.get(first) == Some(id))
+        };
+        let headed = described.options.iter().map(by_header).collect::<Option<Vec<usize>>>();
+        if let Some(columns) = headed.filter(|_| !described.listed) {
+            self.columns("\"*\"", described.named(&columns));
+        } else {
+            let all = || described.contests.iter().flat_map(|contest| &contest.options);
+            let may_stand = |id: &str| choices.answers() || all().all(|one| one.id != id || one.may_stand(choices));
+            for (id, columns) in described.options.iter().filter(|(id, _)| may_stand(id)) {
+                self.columns(&text(id), described.named(columns));
+            }
         }
         let account = |name: &String| described.account_cells.get(name).map(|account| account.name());
         let accounts = described.account_cells.keys().filter_map(|cell| Some((cell, account(cell)?)));
@@ -97,6 +87,9 @@ impl Writer {
 
     /// Which rows are the header, data and totals.
     fn described_rows(&mut self, described: &Described) {
+        if described.turned {
+            self.key("turned", "true");
+        }
         if let Some(begins) = &described.tables {
             self.key("tables", &text(begins));
         }
@@ -121,7 +114,8 @@ impl Writer {
 impl Described {
     fn rules(&self, cells: &Cells) -> String {
         let rules = cells.iter().map(|(column, cells)| {
-            let header = self.headers.get(column).cloned().unwrap_or_else(|| self.position(*column).to_string());
+            let header =
+                self.written.headers.get(column).cloned().unwrap_or_else(|| self.position(*column).to_string());
             format!("{} = {}", text(&header), list(cells))
         });
         format!("{{ {} }}", rules.collect::<Vec<_>>().join(", "))
@@ -132,16 +126,13 @@ impl Described {
         column + usize::from(self.tables.is_some())
     }
 
-    fn named(&self, columns: &[usize]) -> String {
-        let name = |column: &usize| match self.headers.get(column) {
+    fn named(&self, columns: &[usize]) -> Vec<String> {
+        let name = |column: &usize| match self.written.headers.get(column) {
             _ if self.file == Some(*column) => "{ file = \"name\" }".to_owned(),
             Some(header) => text(header),
             None => self.position(*column).to_string(),
         };
-        match columns {
-            [one] => name(one),
-            several => format!("[{}]", several.iter().map(name).collect::<Vec<_>>().join(", ")),
-        }
+        columns.iter().map(name).collect()
     }
 }
 

@@ -7,7 +7,7 @@ use saylau_tally::text::Language;
 use serde::Deserialize;
 use toml::Spanned;
 
-use super::{Writer, stem, text};
+use super::{Writer, text};
 use crate::draft::{BallotOption, options, place};
 use crate::{Draft, DraftChoices, DraftKind};
 
@@ -36,8 +36,7 @@ pub(crate) fn by_profile(
     }
     let files = place::of_paths(paths);
     let mut writer = Writer::default();
-    let id = choices.id.clone().or_else(|| Some(stem(&files.first()?.1)));
-    writer.head(&[], &DraftChoices { id, ..choices.clone() });
+    writer.head(&files.first()?.1, &[], &[], choices);
     for contest in contests {
         writer.begin_contest(contest.id.as_str(), choices);
         writer.line("options = \"as-found\"  # whoever the files name");
@@ -55,7 +54,7 @@ pub(crate) fn by_profile(
     writer.line("");
     let names: Vec<String> = files.iter().map(|(_, name)| text(name)).collect();
     writer.out.push_str(&with_files(profile, &format!("[{}]", names.join(", ")))?);
-    Some(writer.finish(files).stating_assumptions())
+    Some(writer.finish(files))
 }
 
 /// The options of a contest that are nobody.

@@ -7,15 +7,17 @@ mod cell;
 mod compound;
 mod ods;
 pub mod text;
+pub mod unseen;
 mod xls;
 mod xls_texts;
 mod xlsb;
+mod xlsx;
 
 use std::io::{Cursor, Read};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Arc, Mutex, PoisonError};
 
-use calamine::{Reader, Sheet, SheetType, SheetVisible, Xls, XlsOptions, Xlsb, Xlsx};
+use calamine::{Reader, Sheet, SheetType, SheetVisible, Xlsb, Xlsx};
 use saylau_tally::finding::ReadAs;
 use saylau_tally::message::{ToMessage, say};
 
@@ -24,9 +26,9 @@ use super::digested::{Digest, Digested};
 use super::{MOST_TEXT, Opened, Seekable, Wanted, bounded, explain};
 use crate::error::{Error, ErrorKind};
 use crate::nearest::did_you_mean;
-use crate::opening::workbook::cell::{text, text_of_owned};
+use crate::opening::workbook::cell::text;
 use crate::opening::workbook::text::SheetText;
-use crate::opening::workbook::xls::{is_unicode, sanitise};
+use crate::opening::workbook::xls::sanitise;
 use crate::opening::workbook::xlsb::refuse_busy;
 
 /// The format of a workbook.
@@ -105,7 +107,8 @@ fn take_apart(name: &str, mut content: Vec<u8>, format: Format, of: (Option<Dige
         refuse_busy(name, &content)?;
     }
     let chosen = catch_unwind(AssertUnwindSafe(|| read(name, &content, format, wanted, most)));
-    let (sheet, text) = chosen.map_err(|_| broken(name, format, &say!("it cannot be read")))??;
+    let (sheet, mut text) = chosen.map_err(|_| broken(name, format, &say!("it cannot be read")))??;
+    text.take_unseen().keep(of.0.as_ref().map_or("", |digest| &digest.sha256), &sheet);
     let taken = Taken { sheet, text: text.finish(name)?.into_bytes().into(), of };
     if taken.text.len() <= KEPT {
         *LAST.lock().unwrap_or_else(PoisonError::into_inner) = Some(taken.clone());
@@ -121,26 +124,28 @@ pub(super) fn broken(name: &str, format: Format, why: &dyn ToMessage) -> Error {
 
 fn read(name: &str, content: &[u8], format: Format, wanted: &Wanted, most: u64) -> Result<Chosen, Error> {
     let failed = |error: &dyn std::fmt::Display| broken(name, format, &error.to_string());
-    let content = Cursor::new(content);
+    let (bytes, content) = (content, Cursor::new(content));
     match format {
         Format::Xlsx => {
             let mut book = Xlsx::new(content).map_err(|error| failed(&error))?;
-            let sheets = names(name, book.sheets_metadata(), wanted)?;
-            choose(name, sheets, |sheet| {
-                let mut text = SheetText::new(wanted.delimiter, most);
+            choose(name, book.sheets_metadata().to_vec(), wanted, |sheet| {
+                let (mut text, marks) =
+                    (SheetText::new(wanted.delimiter, most), xlsx::marks(bytes, sheet).unwrap_or_default());
                 let mut cells = book.worksheet_cells_reader(sheet).map_err(|error| failed(&error))?;
                 while let Some(cell) = cells.next_cell().map_err(|error| failed(&error))? {
                     let (row, column) = cell.get_position();
-                    text.put(name, row, column, &self::text(cell.get_value()))?;
+                    let footnoted = marks.footnoted.get(&(row, column)).map(Into::into);
+                    text.put(name, row, column, &footnoted.unwrap_or_else(|| self::text(cell.get_value())))?;
                 }
+                marks.formulas.into_iter().for_each(|(row, column)| text.unseen.add_formula(row, column));
+                text.hidden = marks.hidden;
                 Ok(text)
             })
         }
         Format::Ods => crate::opening::workbook::ods::read(name, content, wanted, most),
         Format::Xlsb => {
             let mut book = Xlsb::new(content).map_err(|error| failed(&error))?;
-            let sheets = names(name, book.sheets_metadata(), wanted)?;
-            choose(name, sheets, |sheet| {
+            choose(name, book.sheets_metadata().to_vec(), wanted, |sheet| {
                 let mut text = SheetText::new(wanted.delimiter, most);
                 let mut cells = book.worksheet_cells_reader(sheet).map_err(|error| failed(&error))?;
                 while let Some(cell) = cells.next_cell().map_err(|error| failed(&error))? {
@@ -150,29 +155,8 @@ fn read(name: &str, content: &[u8], format: Format, wanted: &Wanted, most: u64) 
                 Ok(text)
             })
         }
-        Format::Xls => {
-            let mut options = XlsOptions::default();
-            // Where all letters are two bytes, some programs say otherwise all the same.
-            options.force_codepage = is_unicode(content.get_ref()).then_some(1200);
-            let mut book = Xls::new_with_options(content, options).map_err(|error| failed(&error))?;
-            as_ranges(name, &mut book, wanted, most)
-        }
+        Format::Xls => xls::read(name, bytes, wanted, most),
     }
-}
-
-/// Reads a workbook of the old format, whose sheets the library holds as a whole.
-fn as_ranges(name: &str, book: &mut Xls<Cursor<&[u8]>>, wanted: &Wanted, most: u64) -> Result<Chosen, Error> {
-    let sheets = names(name, book.sheets_metadata(), wanted)?;
-    choose(name, sheets, |sheet| {
-        let range = book.worksheet_range(sheet).map_err(|error| broken(name, Format::Xls, &error.to_string()))?;
-        let mut text = SheetText::new(wanted.delimiter, most);
-        let (top, left) = range.start().unwrap_or_default();
-        for (row, column, cell) in range.used_cells() {
-            let at = |from: u32, more: usize| from.saturating_add(u32::try_from(more).unwrap_or(u32::MAX));
-            text.put(name, at(top, row), at(left, column), &text_of_owned(cell))?;
-        }
-        Ok(text)
-    })
 }
 
 /// The sheets that may be meant, in their order.
@@ -197,12 +181,15 @@ pub(super) fn one_of(name: &str, asked: &str, all: &[&str]) -> Result<String, Er
         .help(say!("{meant}the sheets are: {listed}")))
 }
 
-/// The first sheet with anything in it but notes.
+/// The sheet that is wanted, or the first with anything in it but notes.
+#[expect(clippy::needless_pass_by_value, reason = "`text` needs the workbook that the list is part of")]
 fn choose(
     name: &str,
-    sheets: Vec<String>,
+    all: Vec<Sheet>,
+    wanted: &Wanted,
     mut text: impl FnMut(&str) -> Result<SheetText, Error>,
 ) -> Result<Chosen, Error> {
+    let sheets = names(name, &all, wanted)?;
     let mut chosen: Option<Chosen> = None;
     let mut alike = Vec::new();
     for sheet in sheets {
@@ -223,8 +210,11 @@ fn choose(
             say!("to count them all, write a source for each, with `sheet = \"…\"`; to look at one of them, name it with --sheet"),
         ));
     }
-    if let Some(chosen) = chosen {
-        return Ok(chosen);
+    if let Some((sheet, mut text)) = chosen {
+        let hidden =
+            all.iter().filter(|other| other.typ == SheetType::WorkSheet && other.visible != SheetVisible::Visible);
+        text.unseen.sheets = hidden.map(|other| other.name.clone()).filter(|other| *other != sheet).collect();
+        return Ok((sheet, text));
     }
     Err(Error::new(ErrorKind::Empty, name, say!("there is nothing in the sheets of the workbook")))
 }

@@ -17,6 +17,7 @@ use crate::opening::Wanted;
 use crate::opening::workbook::cell::{number, truth};
 use crate::opening::workbook::one_of;
 use crate::opening::workbook::text::SheetText;
+use crate::opening::workbook::unseen::with_footnotes;
 
 /// Reads the sheet that is asked for, or the first that is not empty: its name and text.
 pub(super) fn read(
@@ -29,7 +30,7 @@ pub(super) fn read(
     let file = zip.by_name("content.xml").map_err(|error| broken(name, &error.to_string()))?;
     let mut xml = Reader::from_reader(BufReader::new(file));
     xml.config_mut().expand_empty_elements = true;
-    Sheets { name, xml, buffer: Vec::new(), wanted, most, hidden: BTreeSet::new() }.choose()
+    Sheets { name, xml, buffer: Vec::new(), wanted, most, hidden: BTreeSet::new(), raised: BTreeSet::new() }.choose()
 }
 
 fn broken(name: &str, why: &dyn ToMessage) -> Error {
@@ -44,6 +45,10 @@ struct Cell {
     value: String,
     text: String,
     is_error: bool,
+    /// Whether it has a formula, and no value.
+    lacks_value: bool,
+    /// Where the raised runs of its text begin and end.
+    raised: Vec<(usize, usize)>,
 }
 
 impl Cell {
@@ -56,7 +61,9 @@ impl Cell {
             "string" => "office:string-value",
             _ => "office:value",
         };
-        Ok(Self { value: value(key)?, is_error: value("calcext:value-type")? == "error", kind, text: String::new() })
+        let (is_error, lacks_value) =
+            (value("calcext:value-type")? == "error", kind.is_empty() && !value("table:formula")?.is_empty());
+        Ok(Self { value: value(key)?, is_error, lacks_value, kind, ..Self::default() })
     }
 
     /// What the cell shows.
@@ -67,8 +74,14 @@ impl Cell {
             "date" => self.value.replace('T', " "),
             "boolean" => truth(self.value == "true").to_owned(),
             "string" if !self.value.is_empty() => self.value,
-            _ => self.text,
+            _ => self.footnoted().unwrap_or(self.text),
         }
+    }
+
+    fn footnoted(&self) -> Option<String> {
+        let is_raised = |at: usize| self.raised.iter().any(|(start, end)| (*start..*end).contains(&at));
+        let letters = self.text.char_indices().filter(|_| !self.raised.is_empty());
+        with_footnotes(&letters.map(|(at, letter)| (letter.to_string(), is_raised(at))).collect::<Vec<_>>())
     }
 }
 
@@ -80,12 +93,14 @@ struct Sheets<'a, R> {
     most: u64,
     /// The styles of sheets that are not shown.
     hidden: BTreeSet<String>,
+    /// The styles of text that is raised.
+    raised: BTreeSet<String>,
 }
 
 impl<R: BufRead> Sheets<'_, R> {
     fn choose(mut self) -> Result<(String, SheetText), Error> {
         let mut style = String::new();
-        let mut seen = Vec::new();
+        let (mut seen, mut unseen, mut chosen) = (Vec::new(), Vec::new(), None);
         loop {
             match self.next()? {
                 Event::Start(start) => match start.name().as_ref() {
@@ -95,17 +110,28 @@ impl<R: BufRead> Sheets<'_, R> {
                     {
                         self.hidden.insert(style.clone());
                     }
+                    "style:text-properties" => {
+                        let position = self.attribute(&start, "style:text-position")?.unwrap_or_default();
+                        if position.starts_with("super") || position.starts_with(|first| ('1'..='9').contains(&first)) {
+                            self.raised.insert(style.clone());
+                        }
+                    }
                     "table:table" => {
                         let sheet = self.attribute(&start, "table:name")?.unwrap_or_default();
                         let styled = self.attribute(&start, "table:style-name")?.unwrap_or_default();
-                        let meant = match &self.wanted.sheet {
-                            Some(asked) => *asked == sheet,
-                            None => !self.hidden.contains(&styled),
-                        };
+                        let is_hidden = self.hidden.contains(&styled);
+                        let meant =
+                            chosen.is_none() && self.wanted.sheet.as_ref().map_or(!is_hidden, |asked| *asked == sheet);
                         let text = self.sheet(meant)?;
                         if meant && (self.wanted.sheet.is_some() || !text.is_empty()) {
-                            return self.not_empty(sheet, text);
+                            chosen = Some((sheet, text));
+                            // The other sheets are read only for their names.
+                            if self.hidden.is_empty() {
+                                break;
+                            }
+                            continue;
                         }
+                        unseen.extend(is_hidden.then(|| sheet.clone()));
                         seen.push(sheet);
                     }
                     _ => {}
@@ -114,15 +140,16 @@ impl<R: BufRead> Sheets<'_, R> {
                 _ => {}
             }
         }
+        if let Some((sheet, mut text)) = chosen {
+            text.unseen.sheets = unseen;
+            return if text.is_empty() { Err(self.empty()) } else { Ok((sheet, text)) };
+        }
         if let Some(asked) = &self.wanted.sheet {
-            one_of(self.name, asked, &seen.iter().map(String::as_str).collect::<Vec<_>>())
-                .map_err(|error| error.sheets(seen.clone()))?;
+            one_of(self.name, asked, &seen.iter().map(String::as_str).collect::<Vec<_>>()).map_err(|error| {
+                error.sheets(seen.iter().filter(|sheet| !unseen.contains(sheet)).cloned().collect())
+            })?;
         }
         Err(self.empty())
-    }
-
-    fn not_empty(&self, sheet: String, text: SheetText) -> Result<(String, SheetText), Error> {
-        if text.is_empty() { Err(self.empty()) } else { Ok((sheet, text)) }
     }
 
     fn empty(&self) -> Error {
@@ -148,15 +175,26 @@ impl<R: BufRead> Sheets<'_, R> {
         }
     }
 
+    /// Whether a row or column is folded away, or hidden by a filter.
+    fn is_hidden(&self, start: &BytesStart) -> Result<bool, Error> {
+        Ok(matches!(self.attribute(start, "table:visibility")?.as_deref(), Some("collapse" | "filter")))
+    }
+
     /// Reads a sheet to its end; its text only if it is meant.
     fn sheet(&mut self, meant: bool) -> Result<SheetText, Error> {
         let mut text = SheetText::new(self.wanted.delimiter, self.most);
-        let mut row = 0_u32;
+        let (mut row, mut column) = (0_u32, 0_u32);
         loop {
             match self.next()? {
+                Event::Start(start) if start.name().as_ref() == "table:table-column" => {
+                    let next = column.saturating_add(self.repeated(&start, "table:number-columns-repeated")?);
+                    text.hidden.columns.extend(self.is_hidden(&start)?.then_some(column..next));
+                    column = next;
+                }
                 Event::Start(start) if start.name().as_ref() == "table:table-row" => {
                     let repeated = self.repeated(&start, "table:number-rows-repeated")?;
-                    let cells = self.row()?;
+                    text.hidden.rows.extend(self.is_hidden(&start)?.then_some(row..row.saturating_add(repeated)));
+                    let cells = self.row(|column| text.unseen.add_formula(row, column))?;
                     // An empty row may be repeated to the end of the sheet.
                     for again in 0..if cells.is_empty() || !meant { 0 } else { repeated } {
                         self.put(&mut text, row.saturating_add(again), &cells)?;
@@ -179,8 +217,8 @@ impl<R: BufRead> Sheets<'_, R> {
         Ok(())
     }
 
-    /// The cells of a row that hold something: column, how often, and what they show.
-    fn row(&mut self) -> Result<Vec<(u32, u32, String)>, Error> {
+    /// The cells of a row that hold something: column, how often, and what they show. The column of a formula `without_value` is told.
+    fn row(&mut self, mut without_value: impl FnMut(u32)) -> Result<Vec<(u32, u32, String)>, Error> {
         let mut cells = Vec::new();
         let mut column = 0_u32;
         loop {
@@ -190,7 +228,11 @@ impl<R: BufRead> Sheets<'_, R> {
                 {
                     let repeated = self.repeated(&start, "table:number-columns-repeated")?;
                     let cell = Cell::of(&start).map_err(|error| broken(self.name, &error.to_string()))?;
-                    let shown = self.cell(cell)?.shown();
+                    let cell = self.cell(cell)?;
+                    if cell.lacks_value {
+                        without_value(column);
+                    }
+                    let shown = cell.shown();
                     if !shown.trim().is_empty() {
                         cells.push((column, repeated, shown));
                     }
@@ -205,7 +247,7 @@ impl<R: BufRead> Sheets<'_, R> {
 
     /// Reads what stands in a cell to its end: its paragraphs, without the remarks pinned to it.
     fn cell(&mut self, mut cell: Cell) -> Result<Cell, Error> {
-        let (mut depth, mut remark, mut paragraphs) = (1_u32, None, 0_u32);
+        let (mut depth, mut remark, mut raised, mut paragraphs) = (1_u32, None, None, 0_u32);
         loop {
             match self.next()? {
                 Event::Start(start) => {
@@ -218,6 +260,15 @@ impl<R: BufRead> Sheets<'_, R> {
                                 cell.text.push('\n');
                             }
                             paragraphs += 1;
+                            // A formula may give an empty text, which is saved as an empty paragraph.
+                            cell.lacks_value = false;
+                        }
+                        "text:span"
+                            if self
+                                .raised
+                                .contains(&self.attribute(&start, "text:style-name")?.unwrap_or_default()) =>
+                        {
+                            raised = Some((depth, cell.text.len()));
                         }
                         "text:s" => {
                             // Spaces do not matter around a cell, and within it nobody means more than a line of them.
@@ -232,6 +283,9 @@ impl<R: BufRead> Sheets<'_, R> {
                     if remark == Some(depth) {
                         remark = None;
                     }
+                    cell.raised.extend(
+                        raised.take_if(|(begun, _)| *begun == depth).map(|(_, start)| (start, cell.text.len())),
+                    );
                     depth -= 1;
                     if depth == 0 {
                         return Ok(cell);

@@ -3,6 +3,10 @@
 //! Row 17 of the sheet is line 17 of the text and column C its third cell, so that a place in the one is a place in the other.
 //! Rows without anything are empty lines; all others have as many cells as the widest of them.
 
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use super::unseen::Unseen;
 use crate::error::{Error, ErrorKind};
 use crate::opening::bounded::too_large;
 use saylau_tally::message::say;
@@ -10,6 +14,13 @@ use saylau_tally::message::say;
 /// The most rows and columns of a sheet, as the formats have them.
 const MOST_ROWS: u32 = 1 << 20;
 const MOST_COLUMNS: u32 = 1 << 14;
+
+/// The rows and columns that a sheet does not show, counted from 0.
+#[derive(Default)]
+pub(super) struct Hidden {
+    pub rows: Vec<Range<u32>>,
+    pub columns: Vec<Range<u32>>,
+}
 
 /// Puts cells together, row after row.
 pub(super) struct SheetText {
@@ -20,12 +31,25 @@ pub(super) struct SheetText {
     rows: Vec<(usize, u32)>,
     /// The row that is written and its cells so far; absent before the first.
     open: Option<(u32, u32)>,
+    /// For each column whether it holds anything.
+    filled: Vec<bool>,
+    pub hidden: Hidden,
+    pub unseen: Unseen,
 }
 
 impl SheetText {
     /// A sheet without cells, whose text may be `most` bytes long.
     pub(super) fn new(delimiter: u8, most: u64) -> Self {
-        Self { delimiter: char::from(delimiter), most, text: String::new(), rows: Vec::new(), open: None }
+        Self {
+            delimiter: char::from(delimiter),
+            most,
+            text: String::new(),
+            rows: Vec::new(),
+            open: None,
+            filled: Vec::new(),
+            hidden: Hidden::default(),
+            unseen: Unseen::default(),
+        }
     }
 
     /// Whether there is no cell yet.
@@ -72,6 +96,8 @@ impl SheetText {
         self.text.extend((0..separators).map(|_| self.delimiter));
         self.cell(cell);
         self.open = Some((row, column + 1));
+        self.filled.resize(self.filled.len().max(column as usize + 1), false);
+        self.filled[column as usize] = true;
         self.check(name, self.text.len())
     }
 
@@ -110,6 +136,19 @@ impl SheetText {
     fn check(&self, name: &str, length: usize) -> Result<(), Error> {
         let length = u64::try_from(length).unwrap_or(u64::MAX);
         if length > self.most { Err(too_large(name, self.most)) } else { Ok(()) }
+    }
+
+    /// What the text does not show. Hidden rows and columns matter only where they hold anything.
+    pub(super) fn take_unseen(&mut self) -> Unseen {
+        let last = self.open.map_or(0, |(row, _)| row + 1);
+        let has_cells = |row: &u32| self.rows.get(*row as usize).is_none_or(|(_, cells)| *cells > 0);
+        let rows: BTreeSet<u32> =
+            self.hidden.rows.iter().flat_map(|rows| rows.start..rows.end.min(last)).filter(has_cells).collect();
+        let is_hidden = |column: &u32| {
+            self.filled[*column as usize] && self.hidden.columns.iter().any(|hidden| hidden.contains(column))
+        };
+        let columns = (0..).take(self.filled.len()).filter(is_hidden).collect();
+        Unseen { rows: rows.into_iter().collect(), columns, ..std::mem::take(&mut self.unseen) }
     }
 
     /// The text, each row filled up to as many cells as the widest has.

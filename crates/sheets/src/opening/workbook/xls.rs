@@ -1,21 +1,27 @@
 //! An `.xls` workbook, looked through before the library reads it.
 //!
-//! Between two cells in far corners the library lays out everything that lies between them; it copies a shared text for every cell that
-//! shows it; and it writes out formulas, of which a few bytes can keep it busy for hours. So a file of a few kilobytes could stop the
-//! program. Here it is refused first, and formulas are taken out: only what they gave is counted.
+//! The library copies a shared text for every cell that shows it, and it writes out formulas, of which a few bytes can keep it busy for hours. So a
+//! file of a few kilobytes could stop the program. Here it is refused first, and formulas are taken out: only what they gave is counted.
 
+use std::io::Cursor;
+
+use calamine::{Reader, Xls, XlsOptions};
+use saylau_tally::message::say;
+
+use super::cell::text_of_owned;
 use super::compound::Refusal::{self, Broken, TooLarge};
 use super::compound::{CUT, four, size, two, workbook};
+use super::text::{Hidden, SheetText};
 use super::xls_texts::shared_texts;
+use super::{Chosen, Format, broken, choose};
 use crate::error::Error;
+use crate::opening::Wanted;
 use crate::opening::bounded::too_large;
-use crate::opening::workbook::{Format, broken};
-use saylau_tally::message::say;
 
 /// The bytes that the library takes for a cell, whether or not anything is in it.
 const CELL: u64 = 32;
 
-/// Takes the formulas out of a workbook, and refuses one that would keep the library busy for ever, or whose cells would take more than
+/// Takes the formulas out of a workbook, and refuses one that would keep the library busy for ever, or whose texts would take more than
 /// `most` bytes.
 pub(super) fn sanitise(name: &str, content: &mut [u8], most: u64) -> Result<(), Error> {
     let sanitised = without_formulas(content).and_then(|()| {
@@ -29,10 +35,39 @@ pub(super) fn sanitise(name: &str, content: &mut [u8], most: u64) -> Result<(), 
     })
 }
 
-/// Whether a workbook is of the version whose texts are Unicode.
-pub(super) fn is_unicode(content: &[u8]) -> bool {
-    let version = workbook(content).and_then(|stream| two(&stream.bytes, 4));
-    version == Ok(0x0600)
+/// Reads a workbook that was sanitised. The library holds its sheets as a whole.
+pub(super) fn read(name: &str, content: &[u8], wanted: &Wanted, most: u64) -> Result<Chosen, Error> {
+    let failed = |error: calamine::XlsError| broken(name, Format::Xls, &error.to_string());
+    let mut options = XlsOptions::default();
+    options.max_cells = usize::try_from(most / CELL).unwrap_or(usize::MAX);
+    let mut book = Xls::new_with_options(Cursor::new(content), options).map_err(failed)?;
+    let names = book.sheet_names();
+    choose(name, book.sheets_metadata().to_vec(), wanted, |sheet| {
+        let range = book.worksheet_range(sheet).map_err(failed)?;
+        let mut text = SheetText::new(wanted.delimiter, most);
+        let (top, left) = range.start().unwrap_or_default();
+        for (row, column, cell) in range.used_cells() {
+            let at = |from: u32, more: usize| from.saturating_add(u32::try_from(more).unwrap_or(u32::MAX));
+            text.put(name, at(top, row), at(left, column), &text_of_owned(cell))?;
+        }
+        let number = names.iter().position(|other| other == sheet);
+        text.hidden = number.and_then(|number| hidden(&workbook(content).ok()?.bytes, number)).unwrap_or_default();
+        Ok(text)
+    })
+}
+
+/// The hidden rows and columns of the sheet with this number.
+fn hidden(stream: &[u8], number: usize) -> Option<Hidden> {
+    let mut hidden = Hidden::default();
+    for (sort, data, _) in cells(stream, *places(stream).ok()?.get(number)?).map_while(Result::ok) {
+        let field = |offset| two(data, offset).map_or(0, u32::from);
+        match sort {
+            ROW if field(12) & 0x20 > 0 => hidden.rows.push(field(0)..field(0) + 1),
+            COLUMNS if field(8) & 1 > 0 => hidden.columns.push(field(0)..field(2) + 1),
+            _ => {}
+        }
+    }
+    Some(hidden)
 }
 
 /// Says of every formula that it is empty.
@@ -82,10 +117,8 @@ pub(super) fn records(stream: &[u8], from: usize) -> impl Iterator<Item = Result
 const BEGIN: u16 = 0x0809;
 pub(super) const FINISH: u16 = 0x000A;
 const SHEET: u16 = 0x0085;
-const DIMENSIONS: u16 = 0x0200;
-const CELLS_IN_A_ROW: u16 = 0x00BD;
-/// A number, a label, a truth value, a number in short, a shared label, a rich label, and a formula.
-const ONE_CELL: [u16; 7] = [0x0203, 0x0204, 0x0205, 0x027E, SHARED_LABEL, 0x00D6, FORMULA];
+const ROW: u16 = 0x0208;
+const COLUMNS: u16 = 0x007D;
 const SHARED_LABEL: u16 = 0x00FD;
 const FORMULA: u16 = 0x0006;
 /// Where a formula says how long it is.
@@ -123,7 +156,7 @@ fn cells(stream: &[u8], place: usize) -> impl Iterator<Item = Result<(u16, &[u8]
     })
 }
 
-/// Whether the sheets of a workbook stand apart, and together are laid out in so many bytes.
+/// Whether the sheets of a workbook stand apart, and the copies of their texts fit into so many bytes.
 fn layable(stream: &[u8], most: u64) -> Result<(), Refusal> {
     let texts = shared_texts(stream)?;
     let (mut read, mut taken) = (0, 0_u64);
@@ -142,66 +175,27 @@ fn layable(stream: &[u8], most: u64) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// How many bytes the sheet that begins at a place is laid out in, and where it ends.
+/// How many bytes the shared texts of the sheet that begins at a place take, and where it ends.
 fn sheet(stream: &[u8], place: usize, texts: &[u64]) -> Result<(u64, usize), Refusal> {
-    let (mut area, mut claimed, mut copied) = (Area::default(), 0_u64, 0_u64);
-    let mut end = place;
+    let (mut copied, mut end) = (0_u64, place);
     for record in cells(stream, place) {
         let (sort, data, next) = record?;
         end = next;
         match sort {
-            DIMENSIONS => claimed = claimed.saturating_add(dimensions(data)?),
-            CELLS_IN_A_ROW => {
-                area.add(two(data, 0)?, two(data, 2)?);
-                area.add(two(data, 0)?, two(data, data.len().checked_sub(2).ok_or(CUT)?)?);
-            }
             FORMULA if data.get(FORMULA_LENGTH..FORMULA_LENGTH + 2) != Some(&[0, 0][..]) => {
                 return Err(Broken(say!("two of its formulas overlap")));
             }
+            SHARED_LABEL => copied = copied.saturating_add(texts.get(size(four(data, 6)?)).copied().unwrap_or(0)),
             _ => {}
         }
-        if ONE_CELL.contains(&sort) {
-            area.add(two(data, 0)?, two(data, 2)?);
-        }
-        if sort == SHARED_LABEL {
-            copied = copied.saturating_add(texts.get(size(four(data, 6)?)).copied().unwrap_or(0));
-        }
     }
-    Ok((area.cells().max(claimed).saturating_mul(CELL).saturating_add(copied), end))
-}
-
-/// How many cells a sheet says it has; the library makes room for them.
-fn dimensions(data: &[u8]) -> Result<u64, Refusal> {
-    let (top, bottom, left, right) = match data.len() {
-        10 => (two(data, 0)?.into(), two(data, 2)?.into(), two(data, 4)?, two(data, 6)?),
-        14 | 16 => (four(data, 0)?, four(data, 4)?, two(data, 8)?, two(data, 10)?),
-        _ => return Err(Broken(say!("a sheet has no dimensions"))),
-    };
-    // As the library takes them: a first column that no sheet has is the first of all.
-    let left = if left > 0xFF || right < left { 0 } else { left };
-    Ok(u64::from(bottom.saturating_sub(top)) * u64::from(right.saturating_sub(left)))
-}
-
-/// The smallest rectangle around cells.
-#[derive(Default)]
-struct Area(Option<[u16; 4]>);
-
-impl Area {
-    fn add(&mut self, row: u16, column: u16) {
-        let [top, bottom, left, right] = self.0.unwrap_or([row, row, column, column]);
-        self.0 = Some([top.min(row), bottom.max(row), left.min(column), right.max(column)]);
-    }
-
-    fn cells(&self) -> u64 {
-        self.0.map_or(0, |[top, bottom, left, right]| u64::from(bottom - top + 1) * u64::from(right - left + 1))
-    }
+    Ok((copied, end))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::error::ErrorKind;
-    use crate::opening::Wanted;
 
     const BOOK: &[u8] = include_bytes!("../../../../../fixtures/inputs/an-old-workbook/protocols.xls");
 
@@ -247,19 +241,18 @@ mod tests {
     }
 
     #[test]
-    fn cells_in_far_corners_are_refused_by_what_lies_between_them() {
-        let number = |row: u16, column: u16| [row.to_le_bytes(), column.to_le_bytes(), [0; 2], [0; 2]].concat();
-        let (near, far) = (number(0, 0), number(999, 99));
-        let stream = stream(1, &[(0x0203, &near), (0x0203, &far)]);
-        // A thousand rows of a hundred columns.
-        assert_eq!(layable(&stream, 100_000 * CELL), Ok(()));
-        assert_eq!(layable(&stream, 99_999 * CELL), Err(TooLarge));
+    fn the_cells_that_the_library_lays_out_are_bounded() {
+        let read = |most| read("book.xls", BOOK, &Wanted::default(), most).map(drop).map_err(|error| error.kind());
+        assert_eq!((read(1 << 20), read(10 * CELL)), (Ok(()), Err(ErrorKind::Broken)));
     }
 
     #[test]
-    fn a_sheet_that_says_it_is_huge_is_refused() {
-        let claimed = [&0_u32.to_le_bytes()[..], &u32::MAX.to_le_bytes(), &[0, 0], &[0xFF, 0], &[0, 0]].concat();
-        assert_eq!(layable(&stream(1, &[(DIMENSIONS, &claimed)]), (1 << 24) * CELL), Err(TooLarge));
+    fn hidden_rows_and_columns_are_found() {
+        let row = |row: u8, flags: u8| [row, 0, 0, 0, 3, 0, 0xFF, 0, 0, 0, 0, 0, flags, 1, 0x0F, 0];
+        let columns = [2, 0, 3, 0, 0, 9, 0x0F, 0, 1, 0, 0, 0];
+        let stream = stream(1, &[(COLUMNS, &columns), (ROW, &row(3, 0)), (ROW, &row(4, 0x20))]);
+        let Hidden { rows, columns } = hidden(&stream, 0).unwrap();
+        assert_eq!([rows, columns].concat(), [4..5, 2..4]);
     }
 
     #[test]
@@ -279,7 +272,7 @@ mod tests {
         let place = u32::from_le_bytes(stream[4..8].try_into().unwrap()) + u32::try_from(table.len()).unwrap();
         stream[4..8].copy_from_slice(&place.to_le_bytes());
         stream.splice(10..10, table);
-        let taken = 50 * (CELL + 3000);
+        let taken = 50 * 3000;
         assert_eq!((layable(&stream, taken), layable(&stream, taken - 1)), (Ok(()), Err(TooLarge)));
     }
 

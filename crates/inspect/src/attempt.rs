@@ -1,0 +1,234 @@
+//! Runs the engine on a drafted election, and holds its votes against the sums of the reading. A description that gives other votes is not used.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_ingest::{Loaded, load_files};
+use saylau_reading::words;
+use saylau_sheets::error::Error;
+use saylau_tally::count::{Account, Count};
+use saylau_tally::finding::{Code, Finding, SetAside, Severity};
+use saylau_tally::text::Id;
+use tempfile::TempDir;
+
+use crate::draft::reported::Remarks;
+use crate::draft::{self, Assumed, Described, Draft, Open, Use};
+use crate::originals::Originals;
+use crate::plan::{Plan, Request};
+use crate::source::{Holds, Source};
+use crate::tables::label;
+use crate::taken::Taken;
+use crate::{DraftError, DraftKind, accounts};
+
+/// A draft, and what the engine makes of it.
+pub(crate) struct Attempt {
+    pub draft: Draft,
+    /// Where the draft leaves anything open, the count has stand-ins for that.
+    pub count: Result<Loaded, Error>,
+    /// The accounts that were left out, for they count something else.
+    pub mistaken: Vec<Account>,
+    /// Where a copy is counted: the folder that holds it, and what was read of the files themselves.
+    pub copied: Option<(TempDir, Originals)>,
+}
+
+impl Attempt {
+    pub(crate) fn of(sources: &[Source], assumed: &[Assumed], request: &Request) -> Result<Self, DraftError> {
+        let mut draft = draft::of_sources(sources, assumed, &request.choices, Use::Kept)?;
+        draft.toml.push_str(request.commission);
+        let count = if is_countable(&draft) {
+            load_files(&draft.toml, &draft.files, &request.options)
+        } else {
+            load_files(
+                &draft::of_sources(sources, assumed, &request.choices.only_counting(), Use::Counted)?.toml,
+                &draft.files,
+                &request.options,
+            )
+        };
+        Ok(Self { draft, count, mistaken: Vec::new(), copied: None })
+    }
+
+    pub(crate) fn plan(self) -> Plan {
+        let (folder, originals) = self.copied.unzip();
+        Plan { originals, folders: folder.into_iter().collect(), ..Plan::of(self.draft, self.count) }
+    }
+}
+
+/// Whether a draft can be counted as it stands. Without a rule it only adds up.
+pub(crate) fn is_countable(draft: &Draft) -> bool {
+    draft.open.iter().all(|open| *open == Open::Rule)
+}
+
+/// The election that says where the figures of these tables stand; nothing where none gives their votes. Tables that are not counted `together` have
+/// contests of their own. What lies `beside` them is part of the election.
+pub(crate) fn described(
+    results: &[Taken],
+    together: bool,
+    beside: &[Source],
+    assumed: &[Assumed],
+    request: &Request,
+) -> Option<Attempt> {
+    let choices = &request.choices;
+    let source = |taken: &Taken| {
+        let mut described = Described::of(taken)?;
+        described.shares_no_station = !beside.is_empty() && taken.shares_no_station();
+        let described = if together {
+            described.fitted(choices, results.len() == 1)?
+        } else {
+            described.called(&label(taken), choices)?
+        };
+        Some(Source::of_table(taken.open, Remarks::of(taken), Holds::Results(described.into())))
+    };
+    let mut sources: Vec<Source> = results.iter().map(source).collect::<Option<_>>()?;
+    let run = |sources: &[Source]| Attempt::of(&[beside, sources].concat(), assumed, request).ok();
+    let first = run(&sources)?;
+    let check = Check { results, votes: votes(results, together) };
+    // Of a table that is too long to be held, only the beginning has sums.
+    if results.iter().any(|taken| !taken.open.is_whole())
+        || first.count.as_ref().is_ok_and(|loaded| check.flaw(loaded).is_none())
+    {
+        return Some(first);
+    }
+    // A law, a question or a register may refuse rows that are described rightly.
+    let is_plain = choices.kind == DraftKind::Custom && !choices.answers() && beside.is_empty();
+    let plain = Request { choices: choices.only_counting(), commission: "", ..request.clone() };
+    let tried = |sources: &[Source]| if is_plain { run(sources) } else { Attempt::of(sources, assumed, &plain).ok() };
+    let (mut attempt, mut mistaken) = (if is_plain { first } else { tried(&sources)? }, Vec::new());
+    while let Some(flaw) = check.flaw(attempt.count.as_ref().ok()?) {
+        let mut mended = false;
+        for source in &mut sources {
+            if let Holds::Results(described) = &mut source.holds {
+                mended |= flaw.mend(described);
+            }
+        }
+        if let Flaw::Accounts(accounts) = flaw {
+            mistaken.extend(accounts);
+        }
+        attempt = mended.then(|| tried(&sources))??;
+    }
+    Some(Attempt { mistaken, ..if is_plain { attempt } else { run(&sources)? } })
+}
+
+/// Why a description cannot be used as it is.
+enum Flaw {
+    /// Rows are set aside for their empty cells.
+    EmptyCells,
+    /// Totals are of several levels, which only the reading can check.
+    Subtotals,
+    /// These accounts contradict the votes nearly everywhere.
+    Accounts(Vec<Account>),
+    Other,
+}
+
+impl Flaw {
+    /// Says whether that changed anything.
+    fn mend(&self, described: &mut Described) -> bool {
+        match self {
+            Self::EmptyCells => !std::mem::replace(&mut described.empty_is_zero, true),
+            Self::Subtotals => described.pass_over_totals(),
+            Self::Accounts(accounts) => described.leave_out(accounts),
+            Self::Other => false,
+        }
+    }
+}
+
+/// What a count has to give.
+struct Check<'r, 't> {
+    results: &'r [Taken<'t>],
+    votes: Vec<Vec<u64>>,
+}
+
+impl Check<'_, '_> {
+    /// Nothing where a count has the votes of the reading, and only the faults of single stations stand in its way.
+    fn flaw(&self, loaded: &Loaded) -> Option<Flaw> {
+        let awaits = self.results.iter().any(Taken::awaits);
+        let is_new =
+            |row: &&SetAside| !(awaits && (row.code == Code::ProtocolWithoutFigures || row.code == Code::CellEmpty));
+        let aside: usize = self.results.iter().map(|taken| taken.set_aside().len()).sum();
+        let has_votes = counted(loaded, true) == self.votes || counted(loaded, false) == self.votes;
+        if !has_votes || loaded.set_aside.iter().filter(is_new).count() != aside {
+            let is_empty = loaded.set_aside.iter().any(|row| row.code == Code::CellEmpty);
+            return Some(if is_empty { Flaw::EmptyCells } else { Flaw::Other });
+        }
+        let stands_in_the_way = |finding: &&Finding| {
+            finding.severity == Severity::Blocking
+                && finding.code != Code::StationsNotAsStated
+                // A copy would only hide it.
+                && finding.code != Code::ColumnsMayBeVotes
+                && !(awaits && (finding.code == Code::CellEmpty || finding.code == Code::ContestWithoutRows))
+        };
+        let (totals, others): (Vec<_>, Vec<_>) =
+            loaded.findings.iter().filter(stands_in_the_way).partition(|finding| finding.code == Code::TotalNotOfRows);
+        if !totals.is_empty()
+            && self.results.iter().all(|taken| taken.reading.misfit.is_none() && taken.kept().totals.len() != 1)
+        {
+            return Some(Flaw::Subtotals);
+        }
+        let Some(stations) = others
+            .iter()
+            .map(|finding| Some((&finding.contest, finding.station.as_ref()?)))
+            .collect::<Option<BTreeSet<_>>>()
+        else {
+            return Some(Flaw::Other);
+        };
+        let contests = loaded.election.contests.iter().zip(&loaded.counts);
+        let all: Vec<(&Count, u64)> = contests
+            .flat_map(|(contest, count)| count.stations.iter().map(|one| (&one.count, contest.votes_each)))
+            .collect();
+        let mistaken = if stations.is_empty() { Vec::new() } else { accounts::mistaken(&all) };
+        (!mistaken.is_empty() && self.results.iter().all(|taken| taken.may_lose(&mistaken)))
+            .then_some(Flaw::Accounts(mistaken))
+    }
+}
+
+/// The votes of each contest without their names. Contests of one title are one, where the tables are counted `together`.
+pub(crate) fn votes(results: &[Taken], together: bool) -> Vec<Vec<u64>> {
+    let mut contests: BTreeMap<(usize, String), BTreeMap<String, u64>> = BTreeMap::new();
+    let is_one = together && results.len() > 1;
+    for (at, contest) in results.iter().flat_map(Taken::contests).enumerate() {
+        let options =
+            contests.entry(if is_one { (0, contest.title.clone()) } else { (at, String::new()) }).or_default();
+        for (number, name, votes) in &contest.options {
+            let sum = options.entry(if is_one { words::key(name) } else { number.to_string() }).or_default();
+            *sum = sum.saturating_add(*votes);
+        }
+    }
+    sorted(contests.into_values().map(|options| options.into_values().collect()))
+}
+
+/// The same of a count, with its constituencies `apart` or added up.
+fn counted(loaded: &Loaded, apart: bool) -> Vec<Vec<u64>> {
+    let mut all: BTreeMap<(&Id, Option<&Id>), BTreeMap<&Id, u64>> = BTreeMap::new();
+    for (contest, count) in loaded.election.contests.iter().zip(&loaded.counts) {
+        let sums = count.sums().map(|sums| sums.constituencies).unwrap_or_default();
+        for constituency in &contest.constituencies {
+            let options = all.entry((&contest.id, apart.then_some(&constituency.id))).or_default();
+            for (option, votes) in
+                constituency.options.iter().zip(sums.get(&constituency.id).into_iter().flat_map(|count| &count.votes))
+            {
+                let sum = options.entry(&option.id).or_default();
+                *sum = sum.saturating_add(*votes);
+            }
+        }
+    }
+    sorted(all.into_values().map(|options| options.into_values().collect()))
+}
+
+fn sorted(contests: impl Iterator<Item = Vec<u64>>) -> Vec<Vec<u64>> {
+    let sorted = contests.map(|mut votes| {
+        votes.retain(|votes| *votes > 0);
+        votes.sort_unstable();
+        votes
+    });
+    let mut all: Vec<Vec<u64>> = sorted.filter(|votes| !votes.is_empty()).collect();
+    all.sort();
+    all
+}
+
+impl Taken<'_> {
+    /// Whether accounts may be left out. Those that a person names stay, and so do ballots that are fewer than the votes beside them: either a column
+    /// is no candidate, or a voter has several votes.
+    pub(crate) fn may_lose(&self, accounts: &[Account]) -> bool {
+        let is_told =
+            self.open.given.iter().any(|given| given.role.account().is_some_and(|account| accounts.contains(&account)));
+        !is_told && self.votes_a_ballot().is_none()
+    }
+}

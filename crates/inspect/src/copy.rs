@@ -1,0 +1,192 @@
+//! Tables that no description fits: their figures are copied into a plain table, and that is counted.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::{env, fs};
+
+use rustc_hash::FxHashMap;
+use saylau_columns::headers::{self, Says};
+use saylau_cvr::votes_in;
+use saylau_ingest::load_files;
+use saylau_reading::facts::{Fact, Places};
+use saylau_reading::invariants::Misfit;
+use saylau_reading::{Contest, Reading, Table};
+use saylau_sheets::opening::explain;
+use saylau_tally::count::{Account, Count};
+use saylau_tally::message::{Message, say};
+use saylau_tally::text::{Id, is_control};
+
+use crate::attempt::{Attempt, is_countable};
+use crate::draft::reported::Remarks;
+use crate::draft::{self, Assumed, Use};
+use crate::originals::Originals;
+use crate::plan::Request;
+use crate::tables::label;
+use crate::taken::Taken;
+use crate::{DraftError, TallyError, accounts};
+
+/// All that a copy holds.
+pub(crate) struct Figures<'f> {
+    pub contests: Vec<Copied>,
+    /// Totals that are not the sums of their places.
+    pub misfits: Vec<&'f Misfit>,
+    pub originals: Originals,
+    pub remarks: Vec<Remarks>,
+    /// The accounts that are left out of any contest.
+    pub mistaken: Vec<Account>,
+    pub files: Vec<&'f crate::open::File>,
+}
+
+/// A contest with the figures of each of its places.
+pub(crate) struct Copied {
+    pub id: String,
+    pub votes_each: u64,
+    pub names: Vec<String>,
+    pub stations: Vec<(String, Count)>,
+}
+
+/// Copies the figures of tables, and counts the copy.
+pub(crate) fn counted(results: &[Taken], assumed: &[Assumed], request: &Request) -> Result<Attempt, TallyError> {
+    if let Some(long) = results.iter().find(|taken| !taken.open.is_whole()) {
+        let question = say!(
+            "the table is too long to be held in memory, and no description fits its beginning; no option can settle this: describe it as docs/describing.md shows"
+        );
+        return Err(DraftError::Unclear { file: long.open.called(), question, readings: Message::default() }.into());
+    }
+    let figures = Figures::of(results);
+    let mut draft = draft::of_copy(&figures, assumed, &request.choices, Use::Kept);
+    draft.toml.push_str(request.commission);
+    let stand_in = (!is_countable(&draft))
+        .then(|| draft::of_copy(&figures, assumed, &request.choices.only_counting(), Use::Counted));
+    let counted = stand_in.as_ref().unwrap_or(&draft);
+    let unwritten = |error| explain(&env::temp_dir().display().to_string(), error);
+    let folder = tempfile::tempdir().map_err(unwritten)?;
+    let mut files = counted.files.clone();
+    if let Some((name, text)) = &counted.copy {
+        fs::write(folder.path().join(name), text).map_err(unwritten)?;
+        files.push((folder.path().join(name), name.clone()));
+    }
+    let count = load_files(&counted.toml, &files, &request.options);
+    Ok(Attempt { draft, count, mistaken: figures.mistaken, copied: Some((folder, figures.originals)) })
+}
+
+/// Whether a choice says that its voters abstained.
+pub(crate) fn abstains(name: &str) -> bool {
+    headers::read(name) == Some(Says::Account(Account::Blank))
+}
+
+pub(crate) fn has_abstentions(results: &[Taken]) -> bool {
+    results.iter().flat_map(Taken::contests).flat_map(|contest| &contest.options).any(|(_, name, _)| abstains(name))
+}
+
+impl<'f> Figures<'f> {
+    fn of(results: &'f [Taken]) -> Self {
+        let (mut contests, mut mistaken, mut ids) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
+        for taken in results {
+            let names = place_names(taken.table, &taken.reading);
+            let mut runs = vec![Vec::new(); taken.reading.facts.contests.len()];
+            for run in
+                taken.reading.facts.list.chunk_by(|one, next| (one.contest, one.place) == (next.contest, next.place))
+            {
+                runs[run[0].contest as usize].push(run);
+            }
+            let among = accounts::among_choices(&taken.reading);
+            let lines: Vec<_> =
+                taken.reading.facts.choices.iter().map(|choice| among.get(&choice.text).copied()).collect();
+            for (contest, number) in taken.contests().zip(1..) {
+                let title = if results.len() > 1 {
+                    format!("{} {}", label(taken), contest.title)
+                } else {
+                    contest.title.clone()
+                };
+                let title = identifier(&title).unwrap_or_else(|| "contest".to_owned());
+                // Two contests may have one title; none has a number behind its title by chance.
+                let id = if ids.insert(title.clone()) { title } else { format!("{title} ({number})") };
+                let said = votes_in(&contest.title).filter(|votes| *votes <= contest.options.len() as u64);
+                let votes_each = taken.table.told.votes_each.or(said).unwrap_or(1);
+                let mut stations = stations(taken, contest, &runs[contest.number as usize], &lines, &names);
+                let wrong =
+                    accounts::mistaken(&stations.iter().map(|(_, count)| (count, votes_each)).collect::<Vec<_>>());
+                if !wrong.is_empty() && taken.may_lose(&wrong) {
+                    for (_, count) in &mut stations {
+                        *count = accounts::without(count, &wrong);
+                    }
+                    mistaken.extend(wrong);
+                }
+                let names = contest.options.iter().map(|(_, name, _)| name.clone()).collect();
+                contests.push(Copied { id, votes_each, names, stations });
+            }
+        }
+        Self {
+            contests,
+            misfits: results.iter().filter_map(|taken| taken.reading.misfit.as_ref()).collect(),
+            originals: Originals::of(results),
+            remarks: results.iter().map(Remarks::of).collect(),
+            mistaken: mistaken.into_iter().collect(),
+            files: results.iter().flat_map(|taken| &taken.open.files).collect(),
+        }
+    }
+}
+
+fn identifier(text: &str) -> Option<String> {
+    Id::new(text.replace(is_control, " ").trim()).ok().map(|id| id.to_string())
+}
+
+/// What each place is called. Ballots have no places.
+fn place_names(table: &Table, reading: &Reading) -> Vec<String> {
+    let places = places(table, reading);
+    let name = |place| identifier(&places.name(place)).filter(|_| !reading.facts.ballots);
+    (0..).take(places.count()).map(|place| name(place).unwrap_or_else(|| Id::nation().to_string())).collect()
+}
+
+/// The figures of each place of a contest, from the `runs` of its facts. Places of one name are one. `lines` has the account of each choice that is one.
+fn stations(
+    taken: &Taken,
+    contest: &Contest,
+    runs: &[&[Fact]],
+    lines: &[Option<Account>],
+    names: &[String],
+) -> Vec<(String, Count)> {
+    let at: FxHashMap<u32, usize> = contest.options.iter().zip(0..).map(|((choice, ..), at)| (*choice, at)).collect();
+    let nation = Id::nation();
+    let mut places: BTreeMap<&str, Vec<&Fact>> = BTreeMap::new();
+    for run in runs {
+        places
+            .entry(names.get(run[0].place as usize).map_or(nation.as_str(), String::as_str))
+            .or_default()
+            .extend(*run);
+    }
+    let station = |facts: &[&Fact]| {
+        let (mut votes, mut accounts) = (vec![0_u64; contest.options.len()], BTreeMap::<Account, u64>::new());
+        // Where each row has one choice, the accounts of a place stand beside all of them.
+        let firsts =
+            facts.chunk_by(|one, next| if taken.is_wide() { one.row == next.row } else { one.place == next.place });
+        for (account, columns) in &taken.accounts {
+            let mut figures = firsts.clone().map(|facts| accounts::figure(taken.table, columns, facts[0].row as usize));
+            accounts.extend(
+                figures.try_fold(0_u64, |sum, figure| Some(sum.saturating_add(figure?))).map(|sum| (*account, sum)),
+            );
+        }
+        for fact in facts {
+            let sum = match (at.get(&fact.choice), lines[fact.choice as usize]) {
+                (Some(at), _) => &mut votes[*at],
+                (None, Some(account)) => accounts.entry(account).or_default(),
+                (None, None) => continue,
+            };
+            *sum = sum.saturating_add(fact.figure);
+        }
+        Count::of_station(votes, accounts)
+    };
+    places.into_iter().map(|(name, facts)| (name.to_owned(), station(&facts))).collect()
+}
+
+/// The places, without the names of their files where others tell them apart.
+fn places<'t>(table: &Table, reading: &Reading<'t>) -> Places<'t> {
+    let mut places = reading.facts.places.clone();
+    let Some(file) = table.file_column().filter(|_| places.columns.len() > 1) else { return places };
+    places.columns.retain(|column| column.at != file.at);
+    let all = places
+        .rows
+        .iter()
+        .map(|row| places.columns.iter().map(|column| column.name_code(*row as usize)).collect::<Vec<_>>());
+    if all.collect::<BTreeSet<_>>().len() == places.rows.len() { places } else { reading.facts.places.clone() }
+}

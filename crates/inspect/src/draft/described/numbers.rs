@@ -1,0 +1,34 @@
+//! How the figures of a table are written, where not with digits alone.
+
+use std::collections::BTreeSet;
+
+use saylau_columns::cell::{self, Written};
+use saylau_reading::Table;
+
+/// The marks in and around its numbers.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Numbers {
+    pub thousands: Option<char>,
+    pub decimal: Option<char>,
+    /// Whether cells hold texts as formulas, such as `="017"`.
+    pub formula_text: bool,
+}
+
+impl Numbers {
+    /// Those of these columns, 0 for the first.
+    pub(crate) fn of(table: &Table, columns: impl IntoIterator<Item = usize>) -> Self {
+        let texts = columns.into_iter().flat_map(|at| &table.columns[at].texts);
+        let written: BTreeSet<Written> = texts.map(|text| cell::read(text).0).collect();
+        let formula_text = table.columns.iter().flat_map(|column| &column.texts).any(|text| text.starts_with("=\""));
+        let mut numbers = Self { formula_text, ..Self::default() };
+        for one in written {
+            match one {
+                Written::Grouped(mark) if mark.is_whitespace() => numbers.thousands = Some(' '),
+                Written::Grouped(mark) => numbers.thousands = numbers.thousands.or(Some(mark)),
+                Written::ZeroFraction(mark) => numbers.decimal = numbers.decimal.or(Some(mark)),
+                _ => {}
+            }
+        }
+        numbers
+    }
+}

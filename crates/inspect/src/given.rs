@@ -1,0 +1,238 @@
+//! What a person says of columns with `--column`. A column has the role that it is given, or the command fails and says why.
+
+use saylau_reading::column::{Figure, Kind};
+use saylau_reading::hints::{ColumnHints, Is};
+use saylau_reading::words::{self, Header};
+use saylau_reading::{Reading, Table};
+use saylau_sheets::nearest::did_you_mean;
+use saylau_tally::count::Account;
+use saylau_tally::message::{Message, say};
+
+use crate::draft::options::visible;
+use crate::{DraftChoices, DraftError, Role};
+
+/// The roles that a person can give to columns, beside the accounts.
+const ROLES: [(&str, Role); 12] = [
+    ("station", Role::Station),
+    ("region", Role::Region),
+    ("place", Role::Place),
+    ("constituency", Role::Constituency),
+    ("contest", Role::Contest),
+    ("version", Role::Version),
+    ("ballot", Role::Ballot),
+    ("choice", Role::Choice),
+    ("party", Role::Party),
+    ("votes", Role::Votes),
+    ("option", Role::Option),
+    ("none", Role::Beside),
+];
+
+/// One `--column`.
+#[derive(Clone)]
+pub(crate) struct Given {
+    /// As it was typed.
+    text: String,
+    pub role: Role,
+    /// 0 for the first.
+    pub columns: Vec<usize>,
+}
+
+impl Given {
+    pub(crate) fn refused(&self, why: Message) -> DraftError {
+        DraftError::Unclear { file: format!("`--column {}`", self.text), question: why, readings: Message::default() }
+    }
+}
+
+/// What `--column` calls a role.
+pub(crate) fn name(role: Role) -> &'static str {
+    let named = || ROLES.iter().find(|(_, other)| *other == role).map_or("none", |(name, _)| name);
+    role.account().map_or_else(named, Account::name)
+}
+
+/// The role of a column, where a person names one. That it is a part of the station's name comes last.
+pub(crate) fn role_of(given: &[Given], column: usize) -> Option<Role> {
+    let roles = given.iter().filter(|given| given.columns.contains(&column)).map(|given| given.role);
+    roles.max_by_key(|role| (matches!(role, Role::Contest | Role::Constituency), *role != Role::Station))
+}
+
+/// The columns that were given a role.
+pub(crate) fn columns(given: &[Given], role: Role) -> Vec<usize> {
+    given.iter().filter(|given| given.role == role).flat_map(|given| given.columns.iter().copied()).collect()
+}
+
+/// Reads `ROLE=COLUMNS`, of columns with these names and whole headers.
+pub(crate) fn parsed(text: &str, names: &[[&str; 2]]) -> Result<Given, DraftError> {
+    let no_role = || {
+        let all: Vec<&str> =
+            ROLES.iter().map(|(name, _)| *name).chain(["round"]).chain(Account::ALL.map(Account::name)).collect();
+        let meant = did_you_mean(text.split('=').next().unwrap_or_default().trim(), all.iter().copied());
+        DraftError::NoRole { given: text.to_owned(), meant, roles: all.join(", ") }
+    };
+    let (role, columns) = text.split_once('=').ok_or_else(no_role)?;
+    let known = ROLES.iter().find(|(name, _)| *name == role.trim()).map(|(_, role)| *role);
+    let role = known.or_else(|| Account::from_name(role.trim()).map(Role::Account)).ok_or_else(no_role)?;
+    let columns = positions(names, text, columns)?.into_iter().map(|position| position - 1).collect();
+    Ok(Given { text: text.to_owned(), role, columns })
+}
+
+/// What is said of a table. Of two roles of a column the later one holds, but a place may have several.
+pub(crate) fn of_table(table: &Table, choices: &DraftChoices) -> Result<Vec<Given>, DraftError> {
+    let whole: Vec<String> = table.columns.iter().map(|column| format!("{} / {}", column.above, column.name)).collect();
+    let names: Vec<[&str; 2]> = (table.columns.iter().zip(&whole))
+        .map(|(column, whole)| [column.name.as_str(), whole.trim_start_matches(" / ")])
+        .collect();
+    let is_place =
+        |role: Role| matches!(role, Role::Station | Role::Region | Role::Place | Role::Constituency | Role::Contest);
+    let mut all: Vec<Given> = Vec::new();
+    for text in &choices.columns {
+        let mut given = parsed(text, &names)?;
+        // Rows that name their option do so in one column, and have no column for each.
+        if given.role == Role::Option && matches!(given.columns[..], [only] if table.columns[only].kind == Kind::Text) {
+            given.role = Role::Choice;
+        }
+        let shares =
+            |earlier: Role| is_place(earlier) && is_place(given.role) && [earlier, given.role].contains(&Role::Station);
+        for earlier in all.iter_mut().filter(|earlier| !shares(earlier.role)) {
+            earlier.columns.retain(|column| !given.columns.contains(column));
+        }
+        all.push(given);
+    }
+    all.retain(|given| !given.columns.is_empty());
+    all.iter().try_for_each(|given| is_possible(given, &all, table))?;
+    Ok(all)
+}
+
+/// Refuses a role that the cells of a column, or the roles of others, rule out.
+fn is_possible(given: &Given, all: &[Given], table: &Table) -> Result<(), DraftError> {
+    let counts = matches!(given.role, Role::Votes | Role::Option | Role::Account(_));
+    for column in table.at(&given.columns) {
+        let position = column.at + 1;
+        match column.kind {
+            // A candidate may have no votes yet.
+            Kind::Empty if !matches!(given.role, Role::Option | Role::Beside) => {
+                return Err(given.refused(say!("column {position} is empty")));
+            }
+            Kind::Text | Kind::Share if counts => {
+                let row = (0..table.rows()).find(|row| column.figure(*row) == Figure::Odd).unwrap_or(0);
+                let (example, (_, line)) = (visible(column.text(row)), table.place(table.lines[row]));
+                return Err(given.refused(say!(
+                    "column {position} does not hold whole numbers, but cells such as “{example}” in line {line}"
+                )));
+            }
+            _ => {}
+        }
+    }
+    if given.role == Role::Option && all.iter().any(|other| matches!(other.role, Role::Choice | Role::Votes)) {
+        return Err(given.refused(say!(
+            "either each choice has a column (option), or each row names its choice (choice and votes); give one of the two"
+        )));
+    }
+    if matches!(given.role, Role::Version | Role::Region) && columns(all, given.role).len() > 1 {
+        return Err(given.refused(say!("only one column can have this role")));
+    }
+    Ok(())
+}
+
+/// The table with all that is said of it.
+pub(crate) fn applied(mut table: Table, given: &[Given], choices: &DraftChoices) -> Result<Table, DraftError> {
+    if let Some(versions) = given.iter().find(|given| given.role == Role::Version) {
+        table = table.latest(versions.columns[0]).ok_or_else(|| {
+            versions.refused(say!("its cells do not show which version is the latest; they have to be numbers, days, or words such as “provisional” and “final”"))
+        })?;
+    }
+    let is = |role: Role| match role {
+        // A president, lists and a question are decided by all constituencies together.
+        Role::Constituency if !choices.splits() => Is::Header(Header::Place),
+        Role::Station | Role::Region | Role::Place => Is::Header(Header::Place),
+        Role::Constituency | Role::Contest => Is::Header(Header::Contest),
+        Role::Choice => Is::Header(Header::Choice),
+        Role::Party => Is::Header(Header::Party),
+        Role::Votes => Is::Header(Header::Votes),
+        Role::Ballot => Is::Header(Header::Ballot),
+        Role::Option => Is::Option,
+        Role::Account(Account::OnList) => Is::Account(words::Account::Electors),
+        Role::Account(Account::InBoxes) => Is::Account(words::Account::Ballots),
+        Role::Account(Account::Invalid | Account::Blank | Account::Overvoted) => Is::Account(words::Account::Invalid),
+        Role::Account(Account::Valid) => Is::Account(words::Account::Valid),
+        Role::Account(_) => Is::Account(words::Account::Part),
+        _ => Is::Nothing,
+    };
+    let columns = (0..table.columns.len()).filter_map(|at| Some((at, is(role_of(given, at)?)))).collect();
+    let table = table.finished(ColumnHints { columns, votes_each: choices.votes_each });
+    let is_constituency = |at: &usize| {
+        let column = &table.columns[*at];
+        column.header == Some(Header::Contest) && words::is_constituency(&column.name) && role_of(given, *at).is_none()
+    };
+    let together = (0..table.columns.len()).filter(|_| !choices.splits() && !table.turned).filter(is_constituency);
+    let together: Vec<(usize, Is)> = together.map(|at| (at, is(Role::Constituency))).collect();
+    if together.is_empty() {
+        return Ok(table);
+    }
+    let told = ColumnHints { columns: [table.told.columns.clone(), together].concat(), votes_each: choices.votes_each };
+    Ok(table.told(told))
+}
+
+/// Refuses a reading in which a column has not the role that it was given.
+pub(crate) fn obeyed(all: &[Given], table: &Table, reading: &Reading) -> Result<(), DraftError> {
+    let (roles, are_ballots) = (&reading.roles, reading.facts.ballots);
+    let is_wide = roles.votes.is_empty() && !are_ballots;
+    let has_role = |given: &Given, at: &usize| match given.role {
+        Role::Option => is_wide && roles.choices.contains(at),
+        Role::Choice => !is_wide && roles.choices.contains(at),
+        Role::Votes => roles.votes.contains(at),
+        Role::Ballot => are_ballots,
+        Role::Party => !is_wide && !are_ballots,
+        Role::Account(_) => !are_ballots && !roles.choices.contains(at) && !roles.votes.contains(at),
+        Role::Beside | Role::Version => true,
+        _ if table.told.columns.contains(&(*at, Is::Header(Header::Contest))) => roles.contests.contains(at),
+        _ => roles.places.contains(at) && !roles.contests.contains(at),
+    };
+    let Some(given) = all.iter().find(|given| !given.columns.iter().all(|at| has_role(given, at))) else {
+        return Ok(());
+    };
+    let rows = match (are_ballots, is_wide) {
+        (true, _) => say!("each row is read as a ballot"),
+        (_, true) => say!("each row is read as a place with a column for each choice"),
+        _ => say!("each row is read as the votes of one choice"),
+    };
+    Err(given.refused(say!(
+        "{rows}, and there a column cannot have this role; if the rows are something else, add --column choice=… --column votes=…, or --column option=…"
+    )))
+}
+
+/// Positions such as `3,5-9`, or headers, among columns with these names and whole headers.
+pub(crate) fn positions(names: &[[&str; 2]], given: &str, columns: &str) -> Result<Vec<usize>, DraftError> {
+    let missing = |column: &str| {
+        let meant = did_you_mean(column, names.iter().flatten().copied().filter(|name| !name.is_empty()));
+        DraftError::NoColumn { given: given.to_owned(), column: column.to_owned(), meant }
+    };
+    // A header may hold a comma itself.
+    if let Some(position) = by_header(names, columns).filter(|_| columns.trim().parse::<usize>().is_err()) {
+        return Ok(vec![position]);
+    }
+    let mut positions = Vec::new();
+    for one in columns.split(',').map(str::trim) {
+        let position = one.parse().ok().filter(|position| (1..=names.len()).contains(position));
+        if let (Some(position), Some(headed)) = (position, by_header(names, one))
+            && position != headed
+        {
+            return Err(DraftError::TwoColumns { given: given.to_owned(), position, headed });
+        }
+        let number = |text: &str| text.trim().parse::<usize>().ok();
+        let range = one.split_once('-').and_then(|(first, last)| Some((number(first)?, number(last)?)));
+        let found: Vec<usize> = match (by_header(names, one), one.parse::<usize>(), range) {
+            (Some(position), _, _) | (None, Ok(position), _) => vec![position],
+            (None, _, Some((first, last))) => (first..=last.min(names.len() + 1)).collect(),
+            _ => return Err(missing(one)),
+        };
+        if found.is_empty() || found.iter().any(|position| !(1..=names.len()).contains(position)) {
+            return Err(missing(one));
+        }
+        positions.extend(found);
+    }
+    Ok(positions)
+}
+
+fn by_header(names: &[[&str; 2]], name: &str) -> Option<usize> {
+    names.iter().position(|both| both.contains(&name.trim())).filter(|at| !names[*at][0].is_empty()).map(|at| at + 1)
+}

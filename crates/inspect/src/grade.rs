@@ -1,0 +1,201 @@
+//! What a reading rests on. Arithmetic can show which figures are the votes. Which rows make one contest is a matter of law, and stays an assumption
+//! until a person says it.
+
+use std::collections::BTreeSet;
+
+use rustc_hash::{FxHashMap, FxHashSet};
+use saylau_ingest::Loaded;
+use saylau_reading::column::{Column, Groups};
+use saylau_reading::tolerance::Tolerance;
+use saylau_reading::words::{self, Header, Word};
+use saylau_tally::count::{Account, Count};
+use saylau_tally::message::{Message, say};
+
+use crate::draft::called;
+use crate::given::role_of;
+use crate::shown::{self, column_word, joined, plain};
+use crate::taken::Taken;
+use crate::{DraftChoices, DraftKind, Role};
+
+/// So many places of an assumption are named.
+const NAMED: usize = 3;
+
+/// Whether the file's own sums confirm the votes.
+pub(crate) fn figures(taken: &Taken, counted: Option<&Loaded>) -> Message {
+    let stations = || counted.into_iter().flat_map(|loaded| &loaded.counts).flat_map(|count| &count.stations);
+    let (all, confirmed) = (stations().count(), stations().filter(|station| adds_up(&station.count)).count());
+    let has_total = |contest: &saylau_reading::Contest| {
+        contest.accounts.iter().any(|(account, _)| *account == words::Account::Total)
+    };
+    let misfit = taken.reading.misfit.is_some() || taken.contests().any(|contest| contest.misfit().is_some());
+    // One station in fifty may be wrong, and is reported.
+    if all > 0 && 50 * confirmed >= 49 * all {
+        say!("Figures checked: the votes add up to the ballots in {confirmed} of {all} places.")
+    } else if misfit {
+        say!("Figures assumed: a total in the file is not the sum of its rows.")
+    } else if !taken.kept().totals.is_empty() || taken.contests().all(has_total) {
+        say!("Figures checked: the votes add up to the totals in the file.")
+    } else if let Some(shares) = taken.reading.percentages(taken.table) {
+        plain(&say!("Figures checked: the votes give the percentages in “{}”.", shares.name))
+    } else if confirmed > 0 {
+        say!("Figures assumed: the votes add up to the ballots in only {confirmed} of {all} places.")
+    } else {
+        say!("Figures assumed: no totals or percentages in the file confirm them.")
+    }
+}
+
+fn adds_up(count: &Count) -> bool {
+    let rest = || count.account(Account::InBoxes)?.checked_sub(count.account(Account::Invalid).unwrap_or(0));
+    count.votes_cast().ok().is_some_and(|votes| count.account(Account::Valid).or_else(rest) == Some(votes))
+}
+
+/// How the rows of a table make contests.
+struct Contests<'t> {
+    count: usize,
+    /// The columns that tell them apart, and those of the places that are added up in each, the largest places first.
+    apart: Vec<&'t Column>,
+    over: Vec<&'t Column>,
+    /// Whether a person or the law says so.
+    is_said: bool,
+}
+
+impl<'t> Contests<'t> {
+    fn of(taken: &Taken<'t>, choices: &DraftChoices) -> Self {
+        let (table, roles) = (taken.table, &taken.reading.roles);
+        let apart = table.at(&[&roles.regions[..], &roles.contests].concat());
+        let by_contest = Groups::by(&apart, table.rows());
+        let totals = taken.kept().totals;
+        // A row of totals is no other place.
+        let differs = |column: &&Column| {
+            let mut first = vec![None; by_contest.count()];
+            let mut rows = (0..table.rows()).filter(|row| totals.binary_search(&table.lines[*row]).is_err());
+            rows.any(|row| {
+                *first[by_contest.of[row] as usize].get_or_insert(column.name_code(row)) != column.name_code(row)
+            })
+        };
+        let mut over: Vec<&Column> = table.at(&roles.places).into_iter().filter(differs).collect();
+        over.sort_by_key(|column| (column.header != Some(Header::Contest), column.distinct));
+        // The largest places and the smallest say enough, and a number beside a name says nothing new.
+        over.dedup_by(|next, one| {
+            one.distinct == next.distinct && Groups::by(&[one], table.rows()).determines(next, Tolerance::Exactly)
+        });
+        if let [largest, _, .., smallest] = over[..] {
+            over = vec![largest, smallest];
+        }
+        let given = &taken.open.given;
+        let is_said = choices.kind != DraftKind::Custom
+            || given.iter().any(|given| matches!(given.role, Role::Contest | Role::Constituency))
+            || (!given.is_empty() && apart.iter().chain(&over).all(|column| role_of(given, column.at).is_some()));
+        Self { count: taken.contests().count(), apart, over, is_said }
+    }
+
+    /// The option that gives a result for each of the largest places. Polling stations with the same choices have no results of their own.
+    fn each(&self, taken: &Taken) -> Option<String> {
+        if Word::Poll.heads(&self.over.first()?.name) && strangers(taken, &self.over).is_none() {
+            return None;
+        }
+        let columns = self.apart.iter().chain([self.over.first()?]).map(|column| column_word(taken.open, column.at));
+        Some(shown::option("contest", &columns.collect::<Vec<_>>().join(",")))
+    }
+}
+
+fn headed(columns: &[&Column]) -> Message {
+    called(columns.iter().map(|column| (column.at + 1, column.name.as_str())))
+}
+
+/// The different places in a column, without its totals.
+fn places<'t>(taken: &Taken, column: &'t Column) -> Vec<&'t str> {
+    let mut seen = FxHashSet::default();
+    let rows = taken.reading.facts.list.iter().map(|fact| fact.row as usize);
+    rows.filter(|row| column.name_code(*row) > 0 && seen.insert(column.name_code(*row)))
+        .map(|row| column.name_of(row))
+        .collect()
+}
+
+/// The lines that say how the rows make contests, and how to have it otherwise.
+pub(crate) fn contests(taken: &Taken, choices: &DraftChoices) -> Vec<Message> {
+    let contests = Contests::of(taken, choices);
+    let Contests { count, apart, over, is_said } = &contests;
+    let over_one = |column: &&Column| {
+        let places = places(taken, column);
+        let named: Vec<&str> =
+            places.iter().copied().take(NAMED).chain((places.len() > NAMED).then_some("…")).collect();
+        say!("{} ({}: {})", headed(&[column]), places.len(), named.join(", "))
+    };
+    let how_many = match (count, apart.is_empty()) {
+        (1, _) => say!("one"),
+        (_, true) => say!("{count}, side by side"),
+        _ => say!("{count}, told apart by {}", headed(apart)),
+    };
+    let by_law = choices.kind.in_constituencies()
+        && *count == 1
+        && over.first().is_some_and(|first| first.header == Some(Header::Contest));
+    let (how_many, over) =
+        if by_law { (say!("one for each {}", over_one(&over[0])), &over[1..]) } else { (how_many, &over[..]) };
+    let added = (!over.is_empty()).then(|| say!("added up over {}", joined(over.iter().map(over_one), ", ")));
+    let what = joined([how_many].into_iter().chain(added), ", ");
+    if *is_said {
+        return vec![plain(&say!("Contests: {what}."))];
+    }
+    let mut lines = vec![say!("Contests assumed: {what}.")];
+    lines.extend(strangers(taken, over).map(|warning| say!("  {warning}")));
+    lines.extend(contests.each(taken).map(|option| say!("  A result for each {}: {option}", headed(&over[..1]))));
+    let papers: BTreeSet<Vec<u32>> =
+        taken.contests().map(|one| one.options.iter().map(|(choice, ..)| *choice).collect()).collect();
+    if *count > 1 && !apart.is_empty() && papers.len() == 1 {
+        let columns: Vec<String> = apart.iter().map(|column| column_word(taken.open, column.at)).collect();
+        lines.push(say!(
+            "  All have the same choices. One result for all: {}",
+            shown::option("place", &columns.join(","))
+        ));
+    }
+    lines.iter().map(plain).collect()
+}
+
+/// Where places are added up, those who have votes in four fifths of them hold three quarters of all votes. Else the places may have contests of their own.
+fn strangers(taken: &Taken, over: &[&Column]) -> Option<Message> {
+    let column = over.first()?;
+    let mut places: FxHashMap<u32, FxHashSet<u32>> = FxHashMap::default();
+    let mut stands: FxHashMap<(u32, u32), FxHashSet<u32>> = FxHashMap::default();
+    for fact in taken.reading.facts.list.iter().filter(|fact| fact.figure > 0) {
+        let place = column.name_code(fact.row as usize);
+        if stands.entry((fact.contest, fact.choice)).or_default().insert(place) {
+            places.entry(fact.contest).or_default().insert(place);
+        }
+    }
+    let (mut everywhere, mut choices, mut held, mut all) = (0_usize, 0_usize, 0_u128, 0_u128);
+    for contest in taken.contests() {
+        let places = places.get(&contest.number).map_or(0, FxHashSet::len);
+        for (choice, _, votes) in &contest.options {
+            let stands = 5 * stands.get(&(contest.number, *choice)).map_or(0, FxHashSet::len) >= 4 * places;
+            (everywhere, choices) = (everywhere + usize::from(stands), choices + 1);
+            (held, all) = (held + if stands { u128::from(*votes) } else { 0 }, all + u128::from(*votes));
+        }
+    }
+    (4 * held < 3 * all)
+        .then(|| say!("Only {everywhere} of the {choices} choices have votes in nearly every {}.", headed(&[column])))
+}
+
+/// What stays beside the outcome, where nobody said how the rows make contests.
+pub(crate) fn assumed_contests(taken: &Taken, choices: &DraftChoices) -> Option<Message> {
+    let contests = Contests::of(taken, choices);
+    let Contests { count, apart, over, is_said } = &contests;
+    let said = match (over.first(), contests.each(taken)) {
+        _ if *is_said => return None,
+        (Some(first), Some(option)) if *count == 1 => {
+            say!(
+                "this outcome holds if the {} places in {} are one contest; for a result in each, add {option}",
+                places(taken, first).len(),
+                headed(&[first])
+            )
+        }
+        (Some(first), Some(option)) => {
+            say!("each contest is added up over {}; for a result in each place, add {option}", headed(&[first]))
+        }
+        _ if *count > 1 && !apart.is_empty() => {
+            say!("these outcomes hold if {} tells {count} contests apart", headed(apart))
+        }
+        _ => return None,
+    };
+    Some(plain(&said))
+}

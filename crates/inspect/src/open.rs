@@ -1,0 +1,380 @@
+//! Opens files that are no plain ballots: exports of voting systems, and tables. Files with the same columns become one table.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::{Cursor, Read};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use saylau_columns::words;
+use saylau_cvr::{BEGINNINGS, System, is_table, sets};
+use saylau_reading::{Grid, Table, grid};
+use saylau_sheets::error::{Error, ErrorKind};
+use saylau_sheets::opening::{
+    self, Digest, Encoding, Members, Opened, Unseen, Wanted, explain, is_workbook, refuse_long,
+};
+use saylau_sheets::records::{Record, Records, mend_line_ends};
+use saylau_sheets::sheet::BYTE_ORDER_MARK;
+use saylau_sheets::width::{LONGEST_HEADER, refuse_wide};
+use saylau_tally::finding::ReadAs;
+use saylau_tally::message::{Message, say};
+
+use crate::export::Export;
+use crate::given::{self, Given};
+use crate::profiles::named;
+use crate::register::Register;
+use crate::{BYTES, DraftChoices, InspectOptions, OF_LONG, TallyError, files};
+
+/// So much of a text shows what it is.
+const HEAD: u64 = 256 << 10;
+
+/// A file, or a sheet of a workbook, as it was opened.
+#[derive(Clone)]
+pub(crate) struct File {
+    pub path: PathBuf,
+    /// Its name in messages.
+    pub name: String,
+    pub wanted: Wanted,
+    pub read_as: Option<ReadAs>,
+    /// Absent where only its beginning was read.
+    pub digest: Option<Digest>,
+    pub delimiter: u8,
+    pub text_bytes: u64,
+    /// Its first whole lines.
+    pub beginning: Arc<[u8]>,
+}
+
+/// A row as it stands in a file.
+#[derive(Default)]
+pub(crate) struct Row {
+    pub text: String,
+    pub cells: Vec<String>,
+    /// Whether a quotation mark in it is never closed.
+    pub is_open: bool,
+}
+
+/// Files with the same columns, and their rows.
+pub(crate) struct OpenTable {
+    pub table: Table,
+    pub files: Vec<File>,
+    /// The names of the columns, also of those that a person leaves out.
+    pub headers: Vec<String>,
+    /// What a person says of the columns.
+    pub given: Vec<Given>,
+}
+
+/// All files that were named, by what they are.
+#[derive(Default)]
+pub(crate) struct OpenFiles {
+    pub tables: Vec<OpenTable>,
+    /// Lists that people type are among the tables too, for only their rows show which they are.
+    pub exports: Vec<Export>,
+    /// XML and JSON that no voting system wrote.
+    pub markup: Vec<String>,
+    /// Whether the tables are the sheets of one workbook.
+    pub are_sheets: bool,
+}
+
+/// Opens files and folders of files. Where only a draft is wanted, or a person says where the votes are, a table `may_be_long`.
+pub(crate) fn open(
+    paths: &[PathBuf],
+    look: &InspectOptions,
+    choices: &DraftChoices,
+    may_be_long: bool,
+) -> Result<OpenFiles, TallyError> {
+    let files = named(&files::of(paths)?);
+    let left = look.max_bytes.map_or(BYTES, |most| most.min(BYTES));
+    let mut opener = Opener { look, may_be_long, left, grids: Vec::new(), opened: OpenFiles::default() };
+    let first = sets(&files.iter().map(|(path, _)| path.as_path()).collect::<Vec<_>>())
+        .into_iter()
+        .try_for_each(|set| opener.take(&set.into_iter().map(|at| &files[at]).collect::<Vec<_>>()));
+    let is_book = match &first {
+        Ok(()) => opener.grids.iter().any(|(_, file)| is_workbook(file.read_as.as_ref())),
+        Err(error) => !error.sheets_meant().is_empty(),
+    };
+    if let ([(path, name)], true) = (&files[..], is_book && look.sheet.is_none() && !choices.tells_of_a_table()) {
+        opener.other_sheets(path, name)?;
+    }
+    let Opener { grids, mut opened, .. } = opener;
+    if !opened.are_sheets {
+        first?;
+        opened.tables = tables(grids, choices, opened.exports.is_empty())?;
+        return Ok(opened);
+    }
+    for grid in grids {
+        opened.tables.extend(tables(vec![grid], choices, false)?);
+    }
+    Ok(opened)
+}
+
+struct Opener<'a> {
+    look: &'a InspectOptions<'a>,
+    may_be_long: bool,
+    /// So many more bytes of text may be held.
+    left: u64,
+    grids: Vec<(Grid, File)>,
+    opened: OpenFiles,
+}
+
+impl Opener<'_> {
+    /// Opens a file, or files that make one export together.
+    fn take(&mut self, set: &[&(PathBuf, String)]) -> Result<(), Error> {
+        let [(path, name), more @ ..] = set else { return Ok(()) };
+        let paths: Vec<&Path> = set.iter().map(|(path, _)| path.as_path()).collect();
+        let called = path.display().to_string();
+        let wanted = wanted(&called, self.look)?;
+        let is_archive = || Members::names(&called, path, &wanted).is_ok_and(|names| names.is_some());
+        if (!more.is_empty() || is_archive()) && self.export(Export::of(&paths, &wanted)?) {
+            return Ok(());
+        }
+        let (head, opened) = head(&called, path, &wanted)?;
+        let beginning = String::from_utf8_lossy(&head);
+        if is_markup(&head) {
+            let export = Export::of(&paths, &wanted);
+            let seems_one = BEGINNINGS.iter().any(|word| beginning.contains(word));
+            if !self.export(if seems_one { export? } else { export.unwrap_or_default() }) {
+                self.opened.markup.push(called);
+            }
+            return Ok(());
+        }
+        refuse_wide(&called, &head)?;
+        if is_table(&beginning, self.look.described, |header| words::header_account(header).is_some()) {
+            let export = Export::of(&paths, &wanted)?;
+            let is_typed = export.as_ref().is_none_or(|export| export.system == System::List);
+            self.export(export);
+            if !is_typed {
+                return Ok(());
+            }
+        }
+        self.table(path, name, wanted, head, opened)
+    }
+
+    /// Keeps an export, with the other files of its kind. Says whether there was one.
+    fn export(&mut self, export: Option<Export>) -> bool {
+        let Some(export) = export else { return false };
+        match self.opened.exports.iter_mut().find(|known| known.is_like(&export)) {
+            Some(known) => known.add(export),
+            None => self.opened.exports.push(export),
+        }
+        true
+    }
+
+    fn table(&mut self, path: &Path, name: &str, wanted: Wanted, head: Vec<u8>, opened: Opened) -> Result<(), Error> {
+        let called = path.display().to_string();
+        let is_short = (head.len() as u64) < HEAD / 2;
+        if !is_short && !self.may_be_long {
+            refuse_long(&called, path, &wanted)?;
+        }
+        let Opened { text, read_as, stamp } = opened;
+        let rows = |text: &mut (dyn Read + Send)| {
+            Grid::read(text, self.look.delimiter).map_err(|error| explain(&called, error))
+        };
+        let is_plain = read_as.as_ref().is_none_or(|read_as| read_as.container.is_none());
+        let is_long = is_plain && path.metadata().is_ok_and(|file| file.len() > self.left);
+        let mut text = text.take(if is_long { 0 } else { self.left + 1 });
+        let mut grid = rows(&mut text)?;
+        let (mut text_bytes, mut digest) = (self.left + 1 - text.limit(), stamp.take());
+        if text.limit() == 0 {
+            let first = if self.left > 0 { beginning_of(&called, path, &wanted, OF_LONG)? } else { head.clone() };
+            (grid, text_bytes, digest) = (rows(&mut &first[..])?, first.len() as u64, None);
+        }
+        self.left = text.limit().saturating_sub(1);
+        let delimiter = self.look.delimiter.unwrap_or_else(|| grid::delimiter(&head));
+        let (path, name) = (path.to_owned(), name.to_owned());
+        self.grids
+            .push((grid, File { path, name, wanted, read_as, digest, delimiter, text_bytes, beginning: head.into() }));
+        Ok(())
+    }
+
+    /// Opens the sheets of a workbook that are not open yet. One that cannot be read holds no table.
+    fn other_sheets(&mut self, path: &Path, name: &str) -> Result<(), Error> {
+        let wanted = wanted(name, self.look)?;
+        let first = self.grids.first().and_then(|(_, file)| file.sheet().map(str::to_owned));
+        for sheet in sheets(path, &wanted).into_iter().filter(|sheet| Some(sheet) != first.as_ref()) {
+            let wanted = Wanted { sheet: Some(sheet), ..wanted.clone() };
+            let table =
+                head(name, path, &wanted).and_then(|(head, opened)| self.table(path, name, wanted, head, opened));
+            self.opened.are_sheets |= table.is_ok();
+        }
+        Ok(())
+    }
+}
+
+/// The tables that files make. What a person says of columns is said of the first that is no register, if these files are `meant`.
+fn tables(grids: Vec<(Grid, File)>, choices: &DraftChoices, meant: bool) -> Result<Vec<OpenTable>, TallyError> {
+    let (grids, files): (Vec<_>, Vec<File>) =
+        grids.into_iter().map(|(grid, file)| ((grid, file.name.clone()), file)).unzip();
+    let mut files: BTreeMap<String, File> = files.into_iter().map(|file| (file.name.clone(), file)).collect();
+    let joined = Table::joined(grids);
+    let first = joined.iter().position(|table| Register::of(table).is_none()).unwrap_or(0);
+    let finished = |(at, table): (usize, Table)| {
+        let files: Vec<File> = table.files.iter().filter_map(|file| files.remove(&file.name)).collect();
+        let given = if meant && at == first { given::of_table(&table, choices)? } else { Vec::new() };
+        let names = |table: &Table| table.columns.iter().map(|column| column.name.clone()).collect::<Vec<_>>();
+        let untold = names(&table);
+        let table = given::applied(table, &given, choices)?;
+        let headers = if given.is_empty() { names(&table) } else { untold };
+        Ok(OpenTable { table, files, headers, given })
+    };
+    joined.into_iter().enumerate().map(finished).collect()
+}
+
+/// The first whole lines of a text, and all of it.
+fn head(name: &str, path: &Path, wanted: &Wanted) -> Result<(Vec<u8>, Opened), Error> {
+    let Opened { mut text, read_as, stamp } = opening::stream(name, path, wanted)?;
+    let (mut read, mut cut) = (Vec::new(), true);
+    // A header may be longer than what is enough for most files.
+    while cut && !read.contains(&b'\n') && read.len() <= LONGEST_HEADER {
+        cut = (&mut text).take(HEAD).read_to_end(&mut read).map_err(|error| explain(name, error))? as u64 == HEAD;
+    }
+    let end = memchr::memrchr(b'\n', &read).filter(|_| cut).map_or(read.len(), |at| at + 1);
+    let mut head = read[..end].strip_prefix(BYTE_ORDER_MARK).unwrap_or(&read[..end]).to_vec();
+    mend_line_ends(&mut head);
+    if !cut && head.trim_ascii().is_empty() {
+        return Err(Error::new(ErrorKind::Empty, name, say!("the file holds nothing")));
+    }
+    Ok((head, Opened { text: Box::new(Cursor::new(read).chain(text)), read_as, stamp }))
+}
+
+/// The whole lines among the first bytes of a text.
+fn beginning_of(name: &str, path: &Path, wanted: &Wanted, bytes: u64) -> Result<Vec<u8>, Error> {
+    let mut text = Vec::new();
+    opening::stream(name, path, wanted)?
+        .text
+        .take(bytes)
+        .read_to_end(&mut text)
+        .map_err(|error| explain(name, error))?;
+    text.truncate(memchr::memrchr(b'\n', &text).map_or(text.len(), |at| at + 1));
+    Ok(text)
+}
+
+/// Whether a text is XML, HTML or JSON, whose lines are no rows.
+pub(crate) fn is_markup(text: &[u8]) -> bool {
+    let text = text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text).trim_ascii_start();
+    match text.split_first() {
+        Some((b'<', rest)) => {
+            let closes = memchr::memmem::find(rest, b"</").or_else(|| memchr::memmem::find(rest, b"/>"));
+            rest.starts_with(b"?") || rest.starts_with(b"!") || closes.is_some()
+        }
+        Some((b'{' | b'[', rest)) => matches!(rest.trim_ascii_start().first(), Some(b'"' | b'{' | b'[' | b'}')),
+        _ => false,
+    }
+}
+
+/// The sheets of a workbook, where it has several.
+pub(crate) fn sheets(path: &Path, wanted: &Wanted) -> Vec<String> {
+    // No sheet has an empty name, so the error names those there are.
+    let error = opening::stream("", path, &Wanted { sheet: Some(String::new()), ..wanted.clone() }).err();
+    error.map(|error| error.sheets_meant().to_vec()).filter(|sheets| sheets.len() > 1).unwrap_or_default()
+}
+
+/// How a file of this name is opened.
+pub(crate) fn wanted(name: &str, options: &InspectOptions) -> Result<Wanted, Error> {
+    let encoding = options.encoding.map(|encoding| {
+        toml::Value::from(encoding).try_into::<Encoding>().map_err(|error| {
+            Error::new(ErrorKind::Setting, name, say!("the encoding `{encoding}` is not known"))
+                .help(Message::opened(error.message()))
+        })
+    });
+    Ok(Wanted {
+        encoding: encoding.transpose()?,
+        guesses: true,
+        member: options.member.map(str::to_owned),
+        sheet: options.sheet.map(str::to_owned),
+        max_bytes: options.max_bytes,
+        ..Wanted::default()
+    })
+}
+
+impl File {
+    /// Its sheet, where it is a workbook.
+    pub(crate) fn sheet(&self) -> Option<&str> {
+        self.read_as.as_ref().filter(|read_as| is_workbook(Some(read_as)))?.part.as_deref()
+    }
+
+    /// What its sheet does not show as it is read.
+    pub(crate) fn unseen(&self) -> Unseen {
+        self.digest
+            .as_ref()
+            .zip(self.sheet())
+            .map(|(digest, sheet)| Unseen::of(&digest.sha256, sheet))
+            .unwrap_or_default()
+    }
+
+    pub(crate) fn encoding(&self) -> Option<&str> {
+        self.read_as.as_ref()?.encoding.as_deref()
+    }
+
+    /// The rows that begin in these lines. The file is read again only where they lie behind its beginning.
+    fn rows(&self, lines: &BTreeSet<u64>) -> BTreeMap<u64, Row> {
+        let Some(&last) = lines.last() else { return BTreeMap::new() };
+        let is_near = last <= memchr::memchr_iter(b'\n', &self.beginning).count() as u64
+            || self.text_bytes <= (self.beginning.len() + BYTE_ORDER_MARK.len()) as u64;
+        let mut again = Vec::new();
+        if !is_near && let Ok(opened) = opening::stream(&self.name, &self.path, &self.wanted) {
+            // Whatever is wrong with the file was said when it was read first.
+            let _ = opened.text.take(self.text_bytes).read_to_end(&mut again);
+            mend_line_ends(&mut again);
+        }
+        let text = if is_near { &self.beginning } else { again.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&again) };
+        let (mut records, mut record, mut rows) =
+            (Records::new(text, self.delimiter, 1), Record::default(), BTreeMap::new());
+        while let Some(place) = records.next(&mut record).filter(|place| place.line <= last) {
+            if lines.contains(&place.line) {
+                let cells = record.iter().map(|cell| String::from_utf8_lossy(cell).trim().to_owned()).collect();
+                rows.insert(
+                    place.line,
+                    Row {
+                        text: String::from_utf8_lossy(&text[place.start..place.end]).into_owned(),
+                        cells,
+                        is_open: record.is_open(),
+                    },
+                );
+            }
+        }
+        rows
+    }
+}
+
+impl OpenTable {
+    /// What its files are called together.
+    pub(crate) fn called(&self) -> String {
+        match &self.files[..] {
+            [first, .., last] => format!("{} … {}", first.path.display(), last.path.display()),
+            files => files.iter().map(|file| file.path.display().to_string()).collect(),
+        }
+    }
+
+    /// How many rows stand above the data, also those of empty cells.
+    pub(crate) fn header_rows(&self) -> usize {
+        let first = self.table.lines.first().copied().unwrap_or(0);
+        if self.table.turned { self.table.head.len() } else { self.rows(1 + self.table.files[0].before..first).len() }
+    }
+
+    /// Whether all of every file was read.
+    pub(crate) fn is_whole(&self) -> bool {
+        self.files.iter().all(|file| file.digest.is_some())
+    }
+
+    /// The rows of these lines of the table. Where it lies on its side, they are columns of the file.
+    pub(crate) fn rows(&self, lines: impl IntoIterator<Item = u64>) -> BTreeMap<u64, Row> {
+        let table = &self.table;
+        if table.turned {
+            let of_row = |row: usize| {
+                let cells: Vec<String> = table.columns.iter().map(|column| column.text(row).to_owned()).collect();
+                Row { text: cells.join(","), cells, is_open: false }
+            };
+            return lines
+                .into_iter()
+                .filter_map(|line| Some((line, of_row(table.lines.binary_search(&line).ok()?))))
+                .collect();
+        }
+        let mut of_files: BTreeMap<usize, BTreeSet<u64>> = BTreeMap::new();
+        for (file, line) in lines.into_iter().map(|line| table.place(line)) {
+            of_files.entry(file).or_default().insert(line);
+        }
+        let rows = |(file, lines): (usize, BTreeSet<u64>)| {
+            self.files[file].rows(&lines).into_iter().map(move |(line, row)| (table.files[file].before + line, row))
+        };
+        of_files.into_iter().flat_map(rows).collect()
+    }
+}

@@ -1,0 +1,249 @@
+//! The one way in. Whatever a person asks of files, they get one [`Plan`]: how they are read, the text of their election, and the count by that text.
+//!
+//! A profile that fits comes first, then ballots that name or mark their choice, then exports of voting systems and tables.
+
+use std::env;
+use std::fs::File;
+use std::io::{self, Read};
+use std::path::{Path, PathBuf};
+
+use saylau_ingest::grouped::Digests;
+use saylau_ingest::{Loaded, Options, load_files};
+use saylau_sheets::error::{Error, ErrorKind};
+use saylau_sheets::opening::explain;
+use saylau_tally::message::{Message, say};
+use tempfile::TempDir;
+
+use crate::attempt::is_countable;
+use crate::ballots::{self, Hints};
+use crate::originals::Originals;
+use crate::taken::TableRoles;
+use crate::{Draft, DraftChoices, DraftError, DraftKind, InspectOptions, Profile, TallyError, files, shown, tables};
+
+/// Files, and all that a person says of them.
+#[derive(Clone)]
+pub struct Request<'a> {
+    /// Files and folders of files; `-` is standard input.
+    pub paths: &'a [PathBuf],
+    /// How they are opened.
+    pub look: InspectOptions<'a>,
+    /// What is decided, and what their columns are.
+    pub choices: DraftChoices,
+    /// What is said of ballots.
+    pub hints: &'a Hints,
+    /// Which profile describes them.
+    pub profile: &'a ByProfile,
+    /// How the engine reads.
+    pub options: Options<'a>,
+    /// What the plan is wanted for.
+    pub purpose: Purpose,
+    /// Whether anybody will see the digests of ballot files.
+    pub digests: Digests,
+    /// The lines of the commission, for the end of `election.toml`.
+    pub commission: &'a str,
+}
+
+/// Whether files are described by a profile.
+pub enum ByProfile {
+    /// They are not.
+    No,
+    /// They are, if one that ships with the program fits them.
+    Recognised,
+    /// By this one.
+    Named(Profile),
+}
+
+/// What a plan is wanted for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Purpose {
+    /// To add up.
+    Sums,
+    /// To say who is elected, without keeping the election.
+    Outcome,
+    /// To write the folder of an election, which may be counted later.
+    Draft,
+    /// To write the folder and its result.
+    Result,
+}
+
+/// How files are read, and what they come to.
+pub struct Plan {
+    /// Their `election.toml` and its files.
+    pub draft: Draft,
+    /// The count by it. Where it leaves anything open, the count has stand-ins for that and elects nobody.
+    pub count: Result<Loaded, Error>,
+    /// How the files are read, a line each.
+    pub reading: Vec<Message>,
+    /// The name of the profile that was recognised.
+    pub profile: Option<String>,
+    /// Of ballots that name or mark their choice: whether a person gave every ballot paper.
+    pub is_closed: Option<bool>,
+    /// Whether it has a second round of which nobody has said the day.
+    pub lacks_second_date: bool,
+    /// Whether tables of results are counted by their reading.
+    pub are_tables: bool,
+    pub(crate) tables: Vec<TableRoles>,
+    /// What was read of the files, where a copy of their figures is counted.
+    pub(crate) originals: Option<Originals>,
+    /// They hold copies, and are removed with the plan.
+    pub(crate) folders: Vec<TempDir>,
+}
+
+impl<'a> Request<'a> {
+    /// The sums of files of which nothing more is said.
+    pub fn new(paths: &'a [PathBuf], look: &InspectOptions<'a>, choices: &DraftChoices, options: &Options<'a>) -> Self {
+        static UNSAID: std::sync::LazyLock<Hints> = std::sync::LazyLock::new(Hints::default);
+        let mut choices = choices.clone();
+        for (chosen, looked) in [
+            (&mut choices.encoding, look.encoding),
+            (&mut choices.member, look.member),
+            (&mut choices.sheet, look.sheet),
+        ] {
+            *chosen = chosen.take().or(looked.map(str::to_owned));
+        }
+        Self {
+            paths,
+            look: InspectOptions { described: choices.describe_votes(), max_bytes: options.max_bytes, ..*look },
+            choices,
+            hints: &UNSAID,
+            profile: &ByProfile::No,
+            options: *options,
+            purpose: Purpose::Sums,
+            digests: Digests::Wanted,
+            commission: "",
+        }
+    }
+}
+
+impl Plan {
+    pub(crate) fn of(draft: Draft, count: Result<Loaded, Error>) -> Self {
+        Self {
+            draft,
+            count,
+            reading: Vec::new(),
+            profile: None,
+            is_closed: None,
+            lacks_second_date: false,
+            are_tables: false,
+            tables: Vec::new(),
+            originals: None,
+            folders: Vec::new(),
+        }
+    }
+
+    /// Takes the count out. That of tables speaks of the files as a person named them, and not of an election that nobody keeps.
+    pub fn sums(&mut self) -> Result<Loaded, Error> {
+        let mut loaded = std::mem::replace(&mut self.count, Err(Error::internal("the count was taken already")))?;
+        if let Some(originals) = self.originals.take() {
+            originals.replace(&mut loaded);
+        } else if self.are_tables {
+            loaded.sources.retain(|source| source.path != "election.toml");
+            let paths: std::collections::BTreeMap<&String, &PathBuf> =
+                self.draft.files.iter().map(|(path, name)| (name, path)).collect();
+            for source in &mut loaded.sources {
+                source.path =
+                    paths.get(&source.path).map_or_else(|| source.path.clone(), |path| path.display().to_string());
+            }
+        }
+        Ok(loaded)
+    }
+}
+
+/// Reads files, drafts their election and counts it.
+pub fn plan(request: &Request) -> Result<Plan, TallyError> {
+    let is_kept = matches!(request.purpose, Purpose::Draft | Purpose::Result);
+    if is_kept && request.paths.iter().any(|path| is_pipe(path)) {
+        return Err(DraftError::StandardInput.into());
+    }
+    let copies = tempfile::tempdir().map_err(|error| explain(&env::temp_dir().display().to_string(), error))?;
+    let paths = alone(request.paths)?.iter().map(|path| kept(path, &copies)).collect::<Result<Vec<_>, _>>()?;
+    let mut plan = of_files(&Request { paths: &paths, ..request.clone() }).map_err(|unplanned| unplanned.error)?;
+    plan.folders.push(copies);
+    Ok(plan)
+}
+
+/// Why files have no plan.
+pub(crate) struct Unplanned {
+    pub error: TallyError,
+    /// Whether they were taken for ballots that name or mark their choice.
+    pub are_ballots: bool,
+}
+
+/// The same of files that can be read more than once.
+pub(crate) fn of_files(request: &Request) -> Result<Plan, Unplanned> {
+    let other = |error| Unplanned { error, are_ballots: false };
+    if let Some(plan) = by_profile(request).map_err(other)? {
+        return Ok(plan);
+    }
+    let ballots = ballots::plan(request, false).map_err(|error| Unplanned { error, are_ballots: true })?;
+    ballots.map_or_else(|| tables::plan(request).map_err(other), Ok)
+}
+
+/// Only a count by the profile shows which contests there are, so an election that decides them is counted once more.
+fn by_profile(request: &Request) -> Result<Option<Plan>, TallyError> {
+    let Request { paths, choices, options, purpose, .. } = request;
+    let (profile, loaded, is_named) = match request.profile {
+        ByProfile::Named(profile) => (profile.clone(), profile.count(paths, options)?, true),
+        ByProfile::Recognised if choices.kind != DraftKind::Majilis => match Profile::recognise(paths, options)? {
+            Some((profile, loaded)) => (profile, loaded, false),
+            None => return Ok(None),
+        },
+        _ => return Ok(None),
+    };
+    let mut draft = match profile.draft(paths, &loaded, choices) {
+        _ if *purpose == Purpose::Sums => Draft::default(),
+        Some(draft) => draft,
+        None if is_named => {
+            return Err(DraftError::File(say!(
+                "no profile says which answer of a question means yes; leave out --profile"
+            ))
+            .into());
+        }
+        None => return Ok(None),
+    };
+    draft.toml.push_str(request.commission);
+    let reading = shown::by_profile(profile.name(), &loaded);
+    let decides = matches!(purpose, Purpose::Outcome | Purpose::Result) && is_countable(&draft);
+    let count = if decides { load_files(&draft.toml, &draft.files, options) } else { Ok(loaded) };
+    Ok(Some(Plan { reading, profile: (!is_named).then(|| profile.name().to_owned()), ..Plan::of(draft, count) }))
+}
+
+/// A folder with one file is that file.
+fn alone(paths: &[PathBuf]) -> Result<Vec<PathBuf>, Error> {
+    let inside = match paths {
+        [folder] if folder.is_dir() => files::of(paths)?,
+        _ => Vec::new(),
+    };
+    Ok(if inside.len() == 1 { inside } else { paths.to_vec() })
+}
+
+/// Whether a file can be read only once. What cannot be asked for its kind is told when it is opened.
+pub(crate) fn is_pipe(path: &Path) -> bool {
+    path.as_os_str() == "-" || path.metadata().is_ok_and(|metadata| !metadata.is_file() && !metadata.is_dir())
+}
+
+/// A file that can be read more than once: what comes through a pipe is copied.
+fn kept(path: &Path, copies: &TempDir) -> Result<PathBuf, Error> {
+    if !is_pipe(path) {
+        return Ok(path.to_owned());
+    }
+    let name = path.display().to_string();
+    let (mut from, called): (Box<dyn Read>, _) = if name == "-" {
+        (Box::new(io::stdin().lock()), "standard-input".as_ref())
+    } else {
+        (
+            Box::new(File::open(path).map_err(|error| explain(&name, error))?),
+            path.file_name().unwrap_or("pipe".as_ref()),
+        )
+    };
+    let copy = copies.path().join(called);
+    File::create_new(&copy)
+        .and_then(|mut to| io::copy(&mut from, &mut to))
+        .map_err(|error| not_copied(&name, &error))?;
+    Ok(copy)
+}
+
+pub(crate) fn not_copied(name: &str, error: &io::Error) -> Error {
+    Error::new(ErrorKind::Unreadable, name, say!("it cannot be copied to a temporary file: {error}"))
+        .help(say!("make room where temporary files are, or name another folder for them by TMPDIR"))
+}

@@ -1,0 +1,205 @@
+//! Which reading of a table is taken, and what is asked where none can be. Every question ends with a way out.
+
+use saylau_reading::column::{Column, Kind};
+use saylau_reading::grid::Class;
+use saylau_reading::verdict::{Checked, SEVERAL_READINGS};
+use saylau_reading::words::{self, Header, Word};
+use saylau_reading::{Question, Reading, Verdict};
+use saylau_tally::message::{Message, say};
+use saylau_tally::titles::seats_in;
+
+use crate::given;
+use crate::open::OpenTable;
+use crate::register::Register;
+use crate::shown::{self, joined, plain};
+use crate::taken::Taken;
+use crate::{DraftChoices, DraftError, TallyError};
+
+/// So much of a row is shown.
+const SHOWN: usize = 60;
+
+/// The reading of a table that holds, or that a person has chosen.
+pub(crate) fn answered<'t>(
+    open: &'t OpenTable,
+    checked: Checked<'t>,
+    choices: &DraftChoices,
+) -> Result<Taken<'t>, TallyError> {
+    let Checked { verdict, check } = checked;
+    let verdict = match &choices.contest {
+        Some(wanted) => of_contest(verdict, wanted)?,
+        None => verdict,
+    };
+    if let Some(reading) = verdict.first() {
+        Taken::no_file_twice(open, reading)?;
+        given::obeyed(&open.given, &open.table, reading)?;
+    }
+    let reading = match (verdict, choices.reading) {
+        (Verdict::Read(reading), None | Some(1)) => *reading,
+        (Verdict::Ask(mut question), Some(number)) if (1..=question.readings.len()).contains(&number) => {
+            question.readings.swap_remove(number - 1)
+        }
+        (_, Some(number)) => return Err(DraftError::NoReading(number).into()),
+        // Whoever says where the votes are gets a count. What is still in doubt stands beside it, with the way to the other answers.
+        (Verdict::Ask(Question { text, mut readings, .. }), None)
+            if choices.describe_votes() && check != SEVERAL_READINGS && !readings.is_empty() =>
+        {
+            let others = (2_usize..)
+                .zip(&readings[1..])
+                .map(|(number, other)| say!(" ({}: {})", format!("--reading {number}"), other.says));
+            let taken = (readings.len() > 1).then(|| say!(" Taken: {}", readings[0].says));
+            let doubt = joined([text].into_iter().chain(taken).chain(others), "");
+            let mut reading = readings.swap_remove(0);
+            reading.notes.insert(0, doubt);
+            reading
+        }
+        (Verdict::Ask(question), None) => return Err(unclear(open, question, check, choices).into()),
+    };
+    given::obeyed(&open.given, &open.table, &reading)?;
+    let taken = Taken::new(open, reading, choices.reading.is_some());
+    open_quote(&taken).or_else(|| another_table(&taken)).map_or(Ok(taken), |question| Err(question.into()))
+}
+
+/// What is said of one contest. Where there is none of this name, the error names those there are.
+fn of_contest<'t>(verdict: Verdict<'t>, name: &str) -> Result<Verdict<'t>, DraftError> {
+    let wanted = words::key(name);
+    let mut titles: Vec<String> = Vec::new();
+    let mut picked = |mut reading: Reading<'t>| {
+        titles.extend(reading.contests.iter().map(|contest| contest.title.clone()).filter(|title| !title.is_empty()));
+        reading.contests.retain(|contest| words::key(&contest.title) == wanted);
+        (!reading.contests.is_empty()).then_some(reading)
+    };
+    let picked = match verdict {
+        Verdict::Read(reading) => picked(*reading).map(|reading| Verdict::Read(Box::new(reading))),
+        Verdict::Ask(question) if question.readings.is_empty() => Some(Verdict::Ask(question)),
+        Verdict::Ask(Question { text, line, readings }) => {
+            let readings: Vec<Reading> = readings.into_iter().filter_map(picked).collect();
+            (!readings.is_empty()).then_some(Verdict::Ask(Question { text, line, readings }))
+        }
+    };
+    picked.ok_or_else(|| {
+        titles.dedup();
+        match titles.join(", ") {
+            none if none.is_empty() => DraftError::UnnamedContest(name.to_owned()),
+            contests => DraftError::NoContest { given: name.to_owned(), contests },
+        }
+    })
+}
+
+/// The question with the name of its `check`, its readings, the likeliest of them in full, and the way out.
+pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices: &DraftChoices) -> DraftError {
+    let table = &open.table;
+    let has = |kind: Kind| table.columns.iter().any(|column| column.kind == kind && !column.coded());
+    if question.readings.is_empty()
+        && Register::of(table).is_some()
+        && table.columns.iter().all(|column| column.header.is_some() || column.account.is_some())
+    {
+        return DraftError::NothingToCount;
+    }
+    let is_listed = |column: &Column| {
+        matches!(column.header, Some(Header::Choice | Header::Party)) && column.distinct == column.filled
+    };
+    if question.readings.is_empty() && has(Kind::Share) && !has(Kind::Figure) && table.columns.iter().any(is_listed) {
+        return DraftError::OnlyShares(open.called());
+    }
+    let file = match question.line.filter(|_| !table.turned).map(|line| table.place(line)) {
+        Some((at, line)) => format!("{}:{line}", open.files[at].path.display()),
+        None => open.called(),
+    };
+    // The numbers stay as they are, for scripts have them.
+    let offered: Vec<(usize, Reading)> =
+        (1..).zip(question.readings).filter(|(_, reading)| holds(open, reading)).collect();
+    let mut lines: Vec<Message> = offered
+        .iter()
+        .map(|(number, reading)| {
+            say!("  --reading {number}    {}: {}", plain(&reading.says), plain(&reading.leaders()))
+        })
+        .collect();
+    lines.push(Message::default());
+    match offered.into_iter().next() {
+        Some((number, reading)) => lines.extend(shown::offered(&Taken::new(open, reading, false), number, choices)),
+        None if table.columns.iter().all(|column| column.kind != Kind::Figure) => {
+            lines.extend(shown::bare(open));
+            lines.push(say!("If each row is a ballot, add --column choice=N. Otherwise no option can settle this: no column holds whole numbers of votes."));
+        }
+        None => {
+            lines.extend(shown::bare(open));
+            lines.push(say!("If each row names a choice and holds its votes, add --column choice=N --column votes=N. If each choice has a column, add --column option=N-N."));
+        }
+    }
+    let readings = joined([Message::default()].into_iter().chain(lines), "\n");
+    DraftError::Unclear { file, question: plain(&say!("{} [{check}]", question.text)), readings }
+}
+
+/// Whether a reading passes the checks of its own table: anybody has votes, and most rows fit.
+fn holds(open: &OpenTable, reading: &Reading) -> bool {
+    let aside = reading.classes.iter().filter(|(_, class)| matches!(class, Class::SetAside(_))).count();
+    let mut options = reading.contests.iter().flat_map(|contest| &contest.options);
+    options.any(|(.., votes)| *votes > 0) && aside <= (open.table.rows() / 10).max(2)
+}
+
+/// Formulas without a value may be the votes of a candidate, who would not even stand. Whoever names the columns of votes knows that they are not.
+pub(crate) fn formulas(open: &OpenTable) -> Option<DraftError> {
+    let (file, said) = open.files.iter().find_map(|file| Some((file, file.unseen().without_values()?)))?;
+    Some(DraftError::Unclear {
+        file: file.path.display().to_string(),
+        question: say!("{said}. Are votes among them?"),
+        readings: say!(
+            "\n  If so, open the workbook in a spreadsheet program and save it, so that they are calculated.\n  If not, name the columns of the votes: --column option=N-N, or --column choice=N --column votes=N."
+        ),
+    })
+}
+
+/// Shareholders and owners may have as many votes as stand beside their ballots.
+pub(crate) fn weights(open: &OpenTable, reading: &Reading) -> Option<DraftError> {
+    let is_weight = |column: &&Column| {
+        column.kind != Kind::Text
+            && column.distinct > 1
+            && (Word::Weight.heads(&column.name)
+                || (column.header.is_none() && !column.coded() && words::ends_in_votes(&column.name)))
+    };
+    let column = open.table.columns.iter().find(is_weight).filter(|_| reading.facts.ballots)?;
+    let (choice, at) = (reading.roles.choices[0] + 1, column.at + 1);
+    Some(DraftError::Unclear {
+        file: open.called(),
+        question: plain(&say!("Are the ballots weighted by “{}”?", column.name)),
+        readings: say!(
+            "\n  --column choice={choice} --column votes={at}    yes; weights must be whole numbers\n  --column choice={choice} --column none={at}     no, each is one vote"
+        ),
+    })
+}
+
+/// A row that lacks a closing quote looks like a note, and may hold the votes of a station, or of all below it.
+fn open_quote(taken: &Taken) -> Option<DraftError> {
+    let notes = taken.table.others.iter().filter(|(_, class)| matches!(class, Class::Note | Class::Signature));
+    let (line, _) = taken.open.rows(notes.map(|(line, _)| *line)).into_iter().find(|(_, row)| row.is_open)?;
+    let (file, line) = taken.table.place(line);
+    Some(DraftError::Unclear {
+        file: format!("{}:{line}", taken.open.files[file].path.display()),
+        question: say!(
+            "A quotation mark is opened here and never closed. No option can settle this: close it, or take it out."
+        ),
+        readings: Message::default(),
+    })
+}
+
+/// A row that is not counted may begin the table of another contest, whose votes would be added to those of other people.
+fn another_table(taken: &Taken) -> Option<DraftError> {
+    let begins = |cells: &[String]| match &cells.iter().filter(|cell| !cell.is_empty()).collect::<Vec<_>>()[..] {
+        [title] => seats_in(title).is_some(),
+        [first, _, _, ..] => {
+            taken.open.headers.first() == Some(first)
+                && !cells.concat().contains(|letter: char| letter.is_ascii_digit())
+        }
+        _ => false,
+    };
+    let rows = taken.open.rows(taken.set_aside().into_iter().map(|(line, _)| line));
+    let (line, row) = rows.into_iter().find(|(_, row)| begins(&row.cells))?;
+    let ((file, line), text) = (taken.table.place(line), row.text.trim().chars().take(SHOWN).collect::<String>());
+    Some(DraftError::Unclear {
+        file: taken.open.files[file].name.clone(),
+        question: plain(&say!("Another table begins at line {line}: “{text}”. Are its votes of another contest?")),
+        readings: say!(
+            "\n  No option can settle this. Save each table as a file of its own, and count them one at a time."
+        ),
+    })
+}

@@ -1,0 +1,306 @@
+//! How files are read, for a person to check: each column with its role, what the reading rests on, and the options that say the same.
+
+use std::collections::BTreeMap;
+
+use saylau_ingest::Loaded;
+use saylau_reading::grid::Class;
+use saylau_tally::count::Account;
+use saylau_tally::message::{Message, say};
+use saylau_tally::text::{Language, is_control, shell_word};
+
+use crate::draft::options::visible;
+use crate::open::OpenTable;
+use crate::register::Register;
+use crate::roles::in_mapping;
+use crate::source::{Holds, Source};
+use crate::taken::Taken;
+use crate::{DraftChoices, Role, Roles, given, grade};
+
+/// Longer headers and cells are cut.
+const WIDEST: usize = 32;
+
+/// So many columns of one role have a line each. More of them share one.
+const LINES: usize = 12;
+
+/// So many cells of a column, and so many lines that are not counted, are shown.
+const EXAMPLES: usize = 3;
+
+/// A column as it is shown.
+struct Shown {
+    position: usize,
+    header: String,
+    role: Option<Role>,
+    examples: Vec<String>,
+}
+
+/// The reading by which a table is counted. `counted` is its count, where that has no other tables in it.
+pub(crate) fn counted(taken: &Taken, counted: Option<&Loaded>, choices: &DraftChoices) -> Vec<Message> {
+    let mut lines = vec![rows_are(taken)];
+    lines.extend(columns(of_table(taken.open, Some(&taken.roles()))));
+    lines.extend(other_rows(taken));
+    lines.extend((!taken.reading.facts.ballots).then(|| grade::figures(taken, counted)));
+    lines.extend(grade::contests(taken, choices));
+    lines.extend(options(taken).filter(|_| !taken.is_chosen).map(|options| say!("As options: {options}")));
+    lines
+}
+
+/// The reading of this `number` among those of a question.
+pub(crate) fn offered(taken: &Taken, number: usize, choices: &DraftChoices) -> Vec<Message> {
+    let mut lines = vec![say!("Reading {number} in full:")];
+    lines.extend(columns(of_table(taken.open, Some(&taken.roles()))));
+    lines.extend(grade::contests(taken, choices));
+    lines.push(match options(taken) {
+        Some(options) => {
+            say!("As options: {options}\nIf no reading is right, change these options and add them to the command.")
+        }
+        None => say!(
+            "If no reading is right, name the columns with --column, or describe the file as docs/describing.md shows."
+        ),
+    });
+    lines
+}
+
+/// The columns of a table that has no reading.
+pub(crate) fn bare(open: &OpenTable) -> Vec<Message> {
+    columns(of_table(open, None))
+}
+
+pub(crate) fn register(open: &OpenTable, register: &Register) -> Vec<Message> {
+    let first = say!("{}: each row is a station of the register. Its columns:", visible(&open.files[0].name));
+    [vec![first], columns(of_table(open, Some(&register.roles(open.headers.len()))))].concat()
+}
+
+pub(crate) fn export(source: &Source) -> Vec<Message> {
+    let Holds::Ballots(export, members) = &source.holds else { return Vec::new() };
+    let file = visible(&source.files[0].path.file_name().unwrap_or_default().to_string_lossy());
+    let names: Vec<String> =
+        export.contests.iter().take(LINES).map(|contest| format!("“{}”", cut(&contest.name))).collect();
+    let more = if export.contests.len() > LINES { ", …" } else { "" };
+    let shown = |(column, (role, _)): (&crate::Column, &(Role, _))| Shown {
+        position: column.position,
+        header: column.header.clone(),
+        role: Some(*role),
+        examples: Vec::new(),
+    };
+    let mut lines = vec![say!(
+        "{file}: each row is a ballot ({}). Its contests: {}{more}. Its other columns:",
+        export.system.name(),
+        names.join(", ")
+    )];
+    lines.extend(columns(members.columns.iter().zip(&members.roles.columns).map(shown).collect()));
+    lines
+}
+
+/// The columns that a profile uses.
+pub(crate) fn by_profile(name: &str, loaded: &Loaded) -> Vec<Message> {
+    let used = loaded.mappings.iter().take(1).flat_map(in_mapping).filter_map(|(role, column)| {
+        let position = usize::try_from(column.position?).ok()?;
+        Some((
+            position,
+            Shown {
+                position,
+                header: column.header.clone().unwrap_or_default(),
+                role: Some(role),
+                examples: Vec::new(),
+            },
+        ))
+    });
+    let mut lines =
+        vec![say!("The profile {} gives the columns these roles, and says what the contests are:", visible(name))];
+    lines.extend(columns(used.collect::<BTreeMap<_, _>>().into_values().collect()));
+    lines
+}
+
+fn rows_are(taken: &Taken) -> Message {
+    let file = visible(&match (&taken.open.files[..], taken.open.files[0].wanted.sheet.as_ref()) {
+        ([only], Some(sheet)) => format!("{}, {sheet}", only.name),
+        ([first, .., last], _) => format!("{} … {}", first.name, last.name),
+        (files, _) => files[0].name.clone(),
+    });
+    match (taken.is_wide(), taken.table.turned) {
+        _ if taken.reading.facts.ballots => say!("{}: each row is a ballot. Its columns:", file),
+        (true, true) => say!("{file}: each column is a place. Its rows:"),
+        (true, false) => say!("{file}: each row is a place. Its columns:"),
+        (false, _) if taken.table.has_people_side_by_side() => {
+            say!("{file}: each row has several choices, which are read as rows with these columns:")
+        }
+        (false, _) => say!("{file}: each row has the votes of one choice. Its columns:"),
+    }
+}
+
+fn of_table(open: &OpenTable, roles: Option<&Roles>) -> Vec<Shown> {
+    let shown = |(at, header): (usize, &String)| Shown {
+        position: at + 1,
+        header: header.clone(),
+        role: roles.map(|roles| roles.columns[at].0),
+        examples: open.table.columns[at].texts.iter().skip(1).take(EXAMPLES).map(ToString::to_string).collect(),
+    };
+    open.headers.iter().enumerate().map(shown).collect()
+}
+
+/// A line for each column that is used, and one for all others. Every choice is named, for a column of invalid ballots hides in the middle of a range.
+fn columns(all: Vec<Shown>) -> Vec<Message> {
+    let is_unused = |column: &Shown| matches!(column.role, Some(Role::Beside | Role::Unknown | Role::Empty));
+    let are_many = all.iter().filter(|column| matches!(column.role, Some(Role::Option) | None)).count() > LINES;
+    let (unused, used): (Vec<Shown>, Vec<Shown>) = all.into_iter().partition(is_unused);
+    let is_bare = used.iter().all(|column| column.role.is_none());
+    let (listed, used): (Vec<Shown>, Vec<Shown>) = used.into_iter().partition(|column| {
+        are_many && if is_bare { column.position > 2 * LINES } else { column.role == Some(Role::Option) }
+    });
+    let width = used.iter().map(|column| cut(&column.header).chars().count()).max().unwrap_or(0);
+    let words = |column: &Shown| column.role.map(role).unwrap_or_default();
+    let line = |column: &Shown| {
+        in_each_language(|language| {
+            let roles = used.iter().map(|column| words(column).get(language).chars().count()).max().unwrap_or(0);
+            let examples: Vec<String> = column.examples.iter().map(|cell| cut(cell)).collect();
+            let role = if is_bare { String::new() } else { format!("{:roles$}  ", words(column).get(language)) };
+            format!("{:>4}  {:width$}  {role}{}", column.position, cut(&column.header), examples.join("; "))
+                .trim_end()
+                .to_owned()
+        })
+    };
+    let named = |columns: &[Shown], most: usize| {
+        let names = columns
+            .iter()
+            .take(most)
+            .map(|column| format!("{} {}", column.position, cut(&column.header)).trim_end().to_owned());
+        names.chain((columns.len() > most).then(|| "…".to_owned())).collect::<Vec<_>>().join(", ")
+    };
+    let mut lines: Vec<Message> = used.iter().map(line).collect();
+    lines
+        .extend((!listed.is_empty() && is_bare).then(|| Message::same(format!("      {}", named(&listed, 4 * LINES)))));
+    lines.extend((!listed.is_empty() && !is_bare).then(|| say!("      votes for: {}", named(&listed, usize::MAX))));
+    let unused: Vec<Shown> =
+        unused.into_iter().filter(|column| column.role != Some(Role::Empty) || !column.header.is_empty()).collect();
+    lines.extend((!unused.is_empty()).then(|| say!("      not counted: {}", named(&unused, 2 * LINES))));
+    lines
+}
+
+/// The rows that are not counted, by their kinds.
+fn other_rows(taken: &Taken) -> Option<Message> {
+    let mut kinds: Vec<(Message, Vec<u64>)> = Vec::new();
+    for (line, class) in taken.reading.classes.iter().chain(&taken.table.others) {
+        let kind = match class {
+            Class::Header | Class::Data | Class::Account => continue,
+            Class::Total => say!("totals"),
+            Class::Copy => say!("repeated rows"),
+            Class::OtherCount => say!("other counts of the same votes"),
+            Class::Shares => say!("percentages"),
+            Class::Note | Class::Signature => say!("titles and notes"),
+            Class::SetAside(_) => say!("rows that do not fit"),
+        };
+        match kinds.iter_mut().find(|(known, _)| *known == kind) {
+            Some((_, lines)) => lines.push(*line),
+            None => kinds.push((kind, vec![*line])),
+        }
+    }
+    let listed = |(kind, mut lines): (Message, Vec<u64>)| {
+        lines.dedup();
+        let first = lines.iter().take(EXAMPLES).map(|line| taken.table.place(*line).1.to_string());
+        let first = first.chain((lines.len() > EXAMPLES).then(|| format!("… ({})", lines.len())));
+        say!("{kind}: {}", first.collect::<Vec<_>>().join(", "))
+    };
+    let listed =
+        Some(kinds).filter(|kinds| !kinds.is_empty()).map(|kinds| joined(kinds.into_iter().map(listed), "; "))?;
+    Some(if taken.table.turned { say!("Columns not counted: {listed}.") } else { say!("Lines not counted: {listed}.") })
+}
+
+/// The options that give every column its role, so that nothing is guessed. Nothing where none can say how the table is read.
+fn options(taken: &Taken) -> Option<String> {
+    let (table, reading) = (taken.table, &taken.reading);
+    let side_by_side = reading.roles.contests.is_empty() && taken.contests().count() > 1;
+    if table.has_people_side_by_side() || side_by_side || !reading.roles.regions.is_empty() || reading.facts.ballots {
+        return None;
+    }
+    let mut roles: Vec<(&str, Vec<usize>)> = Vec::new();
+    let mut add = |name: &'static str, at: usize| match roles.iter_mut().find(|(known, _)| *known == name) {
+        Some((_, columns)) => columns.push(at),
+        None => roles.push((name, vec![at])),
+    };
+    for (at, (role, _)) in taken.roles().columns.into_iter().enumerate().filter(|(_, (role, _))| *role != Role::Empty) {
+        add(given::name(role), at);
+    }
+    roles.sort_by_key(|(name, _)| *name == "none");
+    let range = |run: &[usize]| match run {
+        [first, .., last] if run.len() > 2 => vec![format!("{}-{}", first + 1, last + 1)],
+        _ => run.iter().map(|at| position(taken.open, *at)).collect(),
+    };
+    let option = |(name, columns): &(&str, Vec<usize>)| {
+        option(name, &columns.chunk_by(|one, next| one + 1 == *next).flat_map(range).collect::<Vec<_>>().join(","))
+    };
+    let sheet = taken.open.files[0].sheet().map(|sheet| format!("--sheet {}", shell_word(&visible(sheet))));
+    Some(sheet.into_iter().chain(roles.iter().map(option)).collect::<Vec<_>>().join(" "))
+}
+
+pub(crate) fn option(role: &str, columns: &str) -> String {
+    format!("--column {role}={columns}")
+}
+
+/// A position as `--column` takes it, also where another column has that number for its header.
+fn position(open: &OpenTable, at: usize) -> String {
+    let position = (at + 1).to_string();
+    if open.headers.contains(&position) { format!("{position}-{position}") } else { position }
+}
+
+/// What `--column` calls a column: its header, where a shell leaves that alone, else its position.
+pub(crate) fn column_word(open: &OpenTable, at: usize) -> String {
+    let header = &open.headers[at];
+    let is_word = header.starts_with(char::is_alphabetic)
+        && header.chars().all(|letter| letter.is_alphanumeric() || letter == '_');
+    if is_word && open.headers.iter().filter(|other| *other == header).count() == 1 {
+        header.clone()
+    } else {
+        position(open, at)
+    }
+}
+
+fn role(role: Role) -> Message {
+    match role {
+        Role::Station => say!("station"),
+        Role::Region => say!("region"),
+        Role::Place => say!("place"),
+        Role::Constituency => say!("constituency"),
+        Role::Version => say!("version"),
+        Role::Ballot => say!("ballot number"),
+        Role::Contest => say!("contest"),
+        Role::Choice => say!("choice"),
+        Role::Party => say!("party of the candidate"),
+        Role::Votes => say!("votes"),
+        Role::Option => say!("votes for this choice"),
+        Role::Account(one) | Role::Part(one) => account(one),
+        _ => say!("not used"),
+    }
+}
+
+/// A line of the protocol. Those that few tables have are called as `--column` calls them.
+pub(crate) fn account(account: Account) -> Message {
+    match account {
+        Account::OnList => say!("voters on the list"),
+        Account::Issued => say!("ballots issued"),
+        Account::InBoxes => say!("ballots cast"),
+        Account::Valid => say!("valid ballots"),
+        Account::Invalid => say!("invalid ballots"),
+        Account::Blank => say!("blank ballots"),
+        other => say!("protocol line {}", other.name()),
+    }
+}
+
+fn cut(text: &str) -> String {
+    let text = visible(text);
+    text.char_indices().nth(WIDEST).map_or_else(|| text.clone(), |(end, _)| format!("{}…", &text[..end]))
+}
+
+fn in_each_language(text: impl Fn(Language) -> String) -> Message {
+    Message::new(&Language::ALL.map(text).each_ref().map(String::as_str), &[])
+}
+
+/// Messages one behind another, with a text between them.
+pub(crate) fn joined(parts: impl IntoIterator<Item = Message>, between: &str) -> Message {
+    let parts: Vec<Message> = parts.into_iter().collect();
+    in_each_language(|language| parts.iter().map(|part| part.get(language)).collect::<Vec<_>>().join(between))
+}
+
+/// A message whose names, which come from a file, cannot steer a terminal.
+pub(crate) fn plain(message: &Message) -> Message {
+    in_each_language(|language| message.get(language).replace(is_control, "\u{fffd}"))
+}

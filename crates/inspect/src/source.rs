@@ -1,0 +1,81 @@
+//! Files as an election's file will name them, with what they hold.
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+
+use crate::draft::reported::Remarks;
+use crate::draft::{Described, Numbers, headers};
+use crate::export::{Export, Members};
+use crate::open::OpenTable;
+use crate::register::Register;
+
+/// Files with the same columns.
+#[derive(Clone)]
+pub(crate) struct Source {
+    pub files: Vec<SourceFile>,
+    pub remarks: Remarks,
+    pub holds: Holds,
+}
+
+/// A file, and how it is opened.
+#[derive(Clone)]
+pub(crate) struct SourceFile {
+    pub path: PathBuf,
+    pub opening: Opening,
+}
+
+/// Files that are opened alike can stand in one `[[source]]`.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Opening {
+    pub encoding: Option<String>,
+    pub delimiter: u8,
+    pub sheet: Option<String>,
+}
+
+/// What files hold.
+#[derive(Clone)]
+pub(crate) enum Holds {
+    Results(Box<Described>),
+    Ballots(Box<Export>, Members),
+    Register(Register, Written),
+}
+
+/// How a table is written.
+#[derive(Clone, Default)]
+pub(crate) struct Written {
+    /// The headers that name their column better than its position, 1 for the first.
+    pub headers: BTreeMap<usize, String>,
+    pub numbers: Numbers,
+    /// How many rows stand above the data.
+    pub header_rows: usize,
+}
+
+impl Source {
+    pub(crate) fn of_table(open: &OpenTable, remarks: Remarks, holds: Holds) -> Self {
+        let file = |file: &crate::open::File| {
+            let (encoding, sheet) = (file.encoding().map(str::to_owned), file.wanted.sheet.clone());
+            SourceFile { path: file.path.clone(), opening: Opening { encoding, delimiter: file.delimiter, sheet } }
+        };
+        Self { files: open.files.iter().map(file).collect(), remarks, holds }
+    }
+
+    pub(crate) fn of_register(open: &OpenTable, register: Register) -> Self {
+        let written = Written {
+            headers: headers(open),
+            numbers: Numbers::of(&open.table, register.on_list),
+            header_rows: open.header_rows(),
+        };
+        Self::of_table(open, Remarks::default(), Holds::Register(register, written))
+    }
+
+    pub(crate) fn of_export(export: Export, members: Members, sheet: Option<&str>) -> Self {
+        let encoding = export.files.iter().find_map(|file| file.read_as.as_ref()?.encoding.clone());
+        let opening = Opening { encoding, delimiter: b',', sheet: sheet.map(str::to_owned) };
+        let files = export.paths().map(|path| SourceFile { path, opening: opening.clone() }).collect();
+        Self { files, remarks: Remarks::default(), holds: Holds::Ballots(export.into(), members) }
+    }
+
+    pub(crate) fn described(&self) -> Option<&Described> {
+        if let Holds::Results(described) = &self.holds { Some(described) } else { None }
+    }
+}

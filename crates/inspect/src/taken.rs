@@ -1,0 +1,273 @@
+//! A table with the reading that is taken for it. Everything that is shown of the table, and everything that is counted, comes from here.
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+
+use saylau_columns::headers::{self, Says};
+use saylau_reading::column::{Column, Columns, Figure, Groups, Kind};
+use saylau_reading::forms::{Proof, Votes};
+use saylau_reading::grid::Class;
+use saylau_reading::tolerance::Tolerance;
+use saylau_reading::words::{self, Header, Word};
+use saylau_reading::{Reading, Table};
+use saylau_sheets::error::Error;
+use saylau_tally::count::Account;
+use saylau_tally::message::{Message, say};
+
+use crate::accounts::{self, Accounts};
+use crate::draft::called;
+use crate::given::{self, role_of};
+use crate::open::OpenTable;
+use crate::shown::plain;
+use crate::{Layout, Role, Roles, Why, places};
+
+/// A table and how it is read.
+pub(crate) struct Taken<'t> {
+    pub open: &'t OpenTable,
+    pub table: &'t Table,
+    pub reading: Reading<'t>,
+    pub accounts: Accounts,
+    /// The columns that name a station together.
+    pub station: Vec<usize>,
+    /// Whether a person chose the reading among those of a question.
+    pub is_chosen: bool,
+}
+
+/// What is kept of it for whoever looks at the table again.
+#[derive(Clone)]
+pub(crate) struct TableRoles {
+    /// Its first file, and the sheet of that.
+    pub file: (PathBuf, Option<String>),
+    pub roles: Roles,
+    /// The lines that are sums of others.
+    pub totals: Vec<u64>,
+}
+
+impl<'t> Taken<'t> {
+    pub(crate) fn new(open: &'t OpenTable, reading: Reading<'t>, is_chosen: bool) -> Self {
+        let table = &open.table;
+        let accounts = accounts::of(table, &reading, &open.given);
+        let (named, known) = (given::columns(&open.given, Role::Station), &reading.facts.places);
+        // Where hardly a number stands twice, numbers do not begin anew anywhere, and those that do stand twice are mistakes.
+        let alone = known
+            .station()
+            .filter(|_| named.is_empty() && known.columns.len() > 1)
+            .map(|at| vec![known.columns[at].at]);
+        let station = alone.unwrap_or_else(|| places::station(table, &reading.roles.places, &named));
+        Self { open, table, reading, accounts, station, is_chosen }
+    }
+
+    /// Whether each row is a place, with a column for each choice.
+    pub(crate) fn is_wide(&self) -> bool {
+        self.reading.roles.votes.is_empty() && !self.reading.facts.ballots
+    }
+
+    /// The column of the regions. One that is empty in a row with votes would lose that row.
+    pub(crate) fn region(&self) -> Option<usize> {
+        let roles = &self.reading.roles;
+        let is_headed = |at: &&usize| {
+            let column = &self.table.columns[**at];
+            role_of(&self.open.given, **at).is_none_or(|role| role == Role::Station || role == Role::Contest)
+                && headers::read(&column.name) == Some(Says::Region)
+                && self.reading.facts.list.iter().all(|fact| column.name_code(fact.row as usize) > 0)
+        };
+        let headed = || roles.places.iter().chain(&roles.contests).chain(&roles.regions).find(is_headed).copied();
+        given::columns(&self.open.given, Role::Region).pop().or_else(headed)
+    }
+
+    pub(crate) fn roles(&self) -> Roles {
+        let region = self.region();
+        let role = |column: &Column| {
+            let guessed = self.guessed(column, region);
+            role_of(&self.open.given, column.at)
+                .map_or(guessed, |role| (if role.account().is_some() { guessed.0 } else { role }, Why::Person))
+        };
+        let layout = match self.is_wide() {
+            _ if self.reading.facts.ballots => Layout::Choice,
+            true if self.table.turned => Layout::Columns,
+            true => Layout::Wide,
+            false => Layout::Long,
+        };
+        let station = self.station.iter().map(|at| at + 1).collect();
+        Roles { layout, columns: self.table.columns.iter().map(role).collect(), station }
+    }
+
+    fn guessed(&self, column: &Column, region: Option<usize>) -> (Role, Why) {
+        let (at, roles) = (column.at, &self.reading.roles);
+        let why = if column.header.is_some() || column.account.is_some() { Why::Header } else { Why::Values };
+        let accounts = self.accounts.iter().filter(|(_, columns)| columns.contains(&at));
+        if let Some((account, columns)) = accounts.min_by_key(|(_, columns)| columns.len()) {
+            let is_named = column.account.is_some()
+                || matches!(headers::read(&column.name), Some(Says::Account(_) | Says::Part(_)));
+            let role = if columns.len() > 1 { Role::Part(*account) } else { Role::Account(*account) };
+            return (role, if is_named { Why::Header } else { Why::Relation });
+        }
+        let role = match () {
+            () if roles.choices.contains(&at) && self.is_wide() => {
+                return (Role::Option, if self.reading.proof == Proof::Sums { Why::Relation } else { Why::Place });
+            }
+            () if roles.choices.contains(&at) => Role::Choice,
+            () if roles.votes.contains(&at) => Role::Votes,
+            () if roles.contests.contains(&at) && words::is_constituency(&column.name) => Role::Constituency,
+            () if roles.contests.contains(&at) || roles.regions.contains(&at) => Role::Contest,
+            () if region == Some(at) => Role::Region,
+            () if self.station.last() == Some(&at) => Role::Station,
+            () if roles.places.contains(&at) => Role::Place,
+            () if self.table.versions == Some(at) => Role::Version,
+            () if column.kind == Kind::Empty => Role::Empty,
+            () if column.header == Some(Header::Party) && !roles.votes.is_empty() => Role::Party,
+            () => Role::Beside,
+        };
+        (role, why)
+    }
+
+    pub(crate) fn kept(&self) -> TableRoles {
+        let totals = self.reading.classes.iter().filter(|(_, class)| *class == Class::Total);
+        TableRoles { file: self.open.key(), roles: self.roles(), totals: totals.map(|(line, _)| *line).collect() }
+    }
+
+    /// The lines that do not fit the others.
+    pub(crate) fn set_aside(&self) -> Vec<(u64, Class)> {
+        let classes = self.reading.classes.iter().chain(&self.table.others);
+        classes.filter(|(_, class)| matches!(class, Class::SetAside(_))).copied().collect()
+    }
+
+    /// Whether each station is of one contest alone.
+    pub(crate) fn shares_no_station(&self) -> bool {
+        let stations = Groups::by(&self.table.at(&self.station), self.table.rows());
+        self.table
+            .at(&self.reading.roles.contests)
+            .iter()
+            .all(|contest| stations.determines(contest, Tolerance::Exactly))
+    }
+
+    /// Whether a station or a contest has no figure yet.
+    pub(crate) fn awaits(&self) -> bool {
+        !self.reading.unreported(self.table).is_empty()
+    }
+
+    /// The contests in which anybody stands.
+    pub(crate) fn contests(&self) -> impl Iterator<Item = &saylau_reading::Contest> {
+        self.reading.contests.iter().filter(|contest| !contest.options.is_empty())
+    }
+
+    /// Where the votes and the names stand, and what else a reader of the result should look at.
+    pub(crate) fn assumed(&self) -> Vec<Message> {
+        let roles = &self.reading.roles;
+        let headed =
+            |columns: &[usize]| called(columns.iter().map(|at| (at + 1, self.table.columns[*at].name.as_str())));
+        let (votes, names) = (headed(&roles.votes), headed(&roles.choices));
+        let is_said = |at: &usize| role_of(&self.open.given, *at).is_some();
+        let first = if self.is_chosen || roles.choices.iter().chain(&roles.votes).all(is_said) {
+            None
+        } else if self.reading.facts.ballots {
+            Some(say!("each row is a ballot, and {names} says what was chosen"))
+        } else if !roles.votes.is_empty() {
+            Some(say!("the votes are in {votes}, and the names in {names}"))
+        } else if let [first, .., last] = roles.choices[..] {
+            let (first, last, columns) = (headed(&[first]), headed(&[last]), roles.choices.len());
+            Some(say!("each row is a place, and the {columns} columns from {first} to {last} are the choices"))
+        } else {
+            Some(say!("each row is a place, and {names} is the only choice"))
+        };
+        let notes = self.reading.notes.iter().map(plain);
+        first.into_iter().chain(notes).chain(self.unchecked_row()).chain(self.blank_apart()).collect()
+    }
+
+    /// What is said where blank ballots are added to the invalid ones, and no count of all ballots confirms that.
+    fn blank_apart(&self) -> Option<Message> {
+        let (invalid, blank) = (self.accounts.get(&Account::Invalid)?, self.accounts.get(&Account::Blank)?);
+        let is_said = role_of(&self.open.given, *blank.first()?).is_some();
+        (!is_said && invalid.contains(blank.first()?) && !self.accounts.contains_key(&Account::InBoxes))
+            .then(|| say!("the blank ballots are too many to be among the invalid ones, and are added to them"))
+    }
+
+    /// The texts that stand in the columns of accounts in the place of a figure.
+    pub(crate) fn account_gaps(&self) -> BTreeMap<&str, (usize, &Column)> {
+        let mut gaps = BTreeMap::new();
+        for column in self.accounts.values().flat_map(|columns| self.table.at(columns)) {
+            let is_gap = |row: &usize| column.cells[*row] > 0 && !matches!(column.figure(*row), Figure::Whole(_));
+            for row in (0..self.table.rows()).filter(is_gap) {
+                gaps.entry(column.text(row)).or_insert((row, column));
+            }
+        }
+        gaps
+    }
+
+    /// One cell without a figure leaves one check undone, and no other.
+    fn unchecked_row(&self) -> Option<Message> {
+        let (cell, (row, column)) = self.account_gaps().into_iter().min_by_key(|(_, (row, _))| *row)?;
+        let (_, line) = self.table.place(self.table.lines[row]);
+        Some(plain(&say!(
+            "“{}” has “{cell}” in line {line}; rows without this figure are not checked against it",
+            column.name
+        )))
+    }
+
+    /// How many votes there are for each ballot, the last one begun, where most rows have more votes than ballots.
+    pub(crate) fn votes_a_ballot(&self) -> Option<u128> {
+        let of = |account| self.accounts.get(&account).map(|columns| self.table.at(columns));
+        let (votes, invalid) =
+            (self.table.at(&self.reading.roles.choices), of(Account::Invalid).filter(|_| of(Account::Valid).is_none()));
+        let (ballots, invalid) = (
+            of(Account::Valid).or_else(|| of(Account::InBoxes)).filter(|_| self.is_wide())?,
+            invalid.unwrap_or_default(),
+        );
+        // One wrong figure makes no second vote.
+        let more = (0..self.table.rows())
+            .filter(|row| votes.sum_in(*row).saturating_add(invalid.sum_in(*row)) > ballots.sum_in(*row));
+        let valid =
+            ballots.whole().checked_sub(invalid.whole()).filter(|valid| *valid > 0 && votes.whole() > *valid)?;
+        (2 * more.count() > self.table.rows()).then(|| votes.whole().div_ceil(valid))
+    }
+
+    /// Several who are counted together would be taken for one by a rule.
+    pub(crate) fn lumped(&self) -> Option<Message> {
+        let (_, name, _) = self.contests().find_map(|contest| {
+            let most = contest.options.iter().map(|(.., votes)| *votes).max()?;
+            contest.options.iter().find(|(_, name, votes)| *votes > most / 20 && Word::Rest.is(name))
+        })?;
+        Some(plain(&say!("“{name}” is treated as one candidate or list, and can win seats")))
+    }
+
+    /// The positions of the columns beside choices side by side that hold no votes: a person or a header says so, they number places, or the choices
+    /// make the stated sum without them.
+    pub(crate) fn no_votes(&self) -> Vec<usize> {
+        let roles = &self.reading.roles;
+        let used = || [&roles.choices, &self.station, &roles.contests].into_iter().chain(self.accounts.values());
+        let is_known = |column: &&Column| {
+            role_of(&self.open.given, column.at) == Some(Role::Beside)
+                || (column.kind == Kind::Figure
+                    && (self.reading.votes == Votes::Sum
+                        || column.account.is_some()
+                        || roles.places.contains(&column.at)))
+        };
+        let others =
+            self.table.columns.iter().filter(|column| self.is_wide() && used().all(|used| !used.contains(&column.at)));
+        others.filter(is_known).map(|column| column.at + 1).collect()
+    }
+
+    /// Refuses a file that is there under two names, for its votes would count twice. Two small stations that only their files name may have the same
+    /// figures.
+    pub(crate) fn no_file_twice(open: &OpenTable, reading: &Reading) -> Result<(), Error> {
+        let (places, file) = (&reading.facts.places.columns, open.table.file_column().map(|file| file.at));
+        if !places.is_empty() && places.iter().all(|column| Some(column.at) == file) {
+            return Ok(());
+        }
+        let mut seen: BTreeMap<&str, &str> = BTreeMap::new();
+        for (digest, name) in open.files.iter().filter_map(|file| Some((file.digest.as_ref()?, &file.name))) {
+            let first = *seen.entry(&digest.sha256).or_insert(name);
+            if first != name {
+                return Err(Error::held_twice(name, first));
+            }
+        }
+        Ok(())
+    }
+}
+
+impl OpenTable {
+    /// What tells it from the other tables.
+    pub(crate) fn key(&self) -> (PathBuf, Option<String>) {
+        self.files.first().map(|file| (file.path.clone(), file.sheet().map(str::to_owned))).unwrap_or_default()
+    }
+}

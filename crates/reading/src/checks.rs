@@ -1,0 +1,113 @@
+//! Every check that can turn a reading into a question, by the name that the question gives. So anybody can count how often each prevents a wrong
+//! answer, and how often it asks in vain. A new check should come with files of three publishers; the habit of one belongs in a profile.
+
+use saylau_tally::message::Message;
+
+use self::Run::{Any, Long, Open, Wide};
+use crate::forms::Proposal;
+use crate::invariants::Doubt;
+use crate::objections::{any, long, registered, wide};
+use crate::table::Table;
+use crate::{files, rivals};
+
+/// A check of a reading.
+struct Check {
+    name: &'static str,
+    run: Run,
+}
+
+/// What a check finds, and in which readings.
+enum Run {
+    /// A reason why it may be wrong.
+    Any(fn(&Table, &Proposal) -> Option<Message>),
+    /// The same where a row has the votes of one choice, or is a place. Whoever names the columns of the votes has answered these.
+    Long(fn(&Table, &Proposal) -> Option<Message>),
+    Wide(fn(&Table, &Proposal) -> Option<Message>),
+    /// A question whose answers give different results.
+    Open(fn(&Table, &Proposal) -> Option<Doubt>),
+}
+
+/// What is asked of a table without any reading.
+pub(crate) const NO_READING: &str = "no-reading";
+/// What is asked of a table with several that are as good as each other.
+pub const SEVERAL_READINGS: &str = "several-readings";
+/// The doubts that arise while figures are gathered and judged.
+pub(crate) const INVARIANTS: &str = "invariants";
+
+/// Of the reasons, the first that is found is given.
+const CHECKS: &[Check] = &[
+    Check { name: "form", run: Any(|_, proposal| proposal.why.clone()) },
+    Check { name: "lost-letters", run: Any(any::lost_letters) },
+    Check { name: "no-header", run: Any(any::no_header) },
+    Check { name: "mostly-empty", run: Any(any::mostly_empty) },
+    Check { name: "fractions", run: Any(any::fractions) },
+    Check { name: "many-set-aside", run: Any(any::many_set_aside) },
+    Check { name: "sums-of-places", run: Any(|_, proposal| proposal.judged.open.clone()) },
+    Check { name: "too-large", run: Any(any::too_large) },
+    Check { name: "crowd", run: Any(any::crowd) },
+    Check { name: "same-for-all", run: Long(long::same_for_all) },
+    Check { name: "repeated", run: Long(long::repeated) },
+    Check { name: "flags", run: Long(long::flags) },
+    Check { name: "other-votes", run: Long(long::other_votes) },
+    Check { name: "other-ways", run: Long(long::other_ways) },
+    Check { name: "lacks-rivals", run: Long(long::lacks_rivals) },
+    Check { name: "unopposed", run: Long(long::unopposed) },
+    Check { name: "two-tables", run: Long(long::two_tables) },
+    Check { name: "interleaved", run: Long(long::interleaved) },
+    Check { name: "other-totals", run: Long(long::other_totals) },
+    Check { name: "registered-in-rows", run: Long(registered) },
+    Check { name: "ranks", run: Wide(wide::ranks) },
+    Check { name: "ages", run: Wide(wide::ages) },
+    Check { name: "counts-voters", run: Wide(wide::counts_voters) },
+    Check { name: "above-voters", run: Wide(wide::above_voters) },
+    Check { name: "called-votes", run: Wide(wide::called_votes) },
+    Check { name: "nobody-away", run: Wide(wide::nobody_away) },
+    Check { name: "no-total", run: Wide(wide::no_total) },
+    Check { name: "rows-of-people", run: Wide(wide::rows_of_people) },
+    Check { name: "by-rank", run: Wide(wide::by_rank) },
+    Check { name: "numbered", run: Wide(wide::numbered) },
+    Check { name: "no-whole-numbers", run: Wide(wide::no_whole_numbers) },
+    Check { name: "percentages", run: Wide(wide::percentages) },
+    Check { name: "registered-in-columns", run: Wide(registered) },
+    Check { name: "places-in-several-files", run: Open(|table, proposal| files::again(table, &proposal.judged.facts)) },
+    Check { name: "no-rival", run: Open(rivals::no_rival) },
+    Check { name: "unread", run: Open(rivals::unread) },
+    Check { name: "same-voters", run: Open(rivals::same_voters) },
+    Check { name: "alliances", run: Open(rivals::alliances) },
+    Check { name: "all-alone", run: Open(rivals::all_alone) },
+    Check { name: "namesakes", run: Open(rivals::namesakes) },
+    Check { name: "lines-apart", run: Open(rivals::lines_apart) },
+    Check { name: "one-title", run: Open(rivals::one_title) },
+    Check { name: "winners-alone", run: Open(rivals::winners_alone) },
+    Check { name: "held-twice", run: Open(rivals::held_twice) },
+];
+
+/// The first reason to ask about a reading, with the name of its check.
+pub(crate) fn objection(table: &Table, proposal: &Proposal) -> Option<(&'static str, Message)> {
+    let is_guessed = !table.told.says_votes() && !proposal.judged.facts.ballots;
+    let is_wide = proposal.roles.votes.is_empty();
+    CHECKS.iter().find_map(|check| match check.run {
+        Any(run) => Some((check.name, run(table, proposal)?)),
+        Long(run) if is_guessed && !is_wide => Some((check.name, run(table, proposal)?)),
+        Wide(run) if is_guessed && is_wide => Some((check.name, run(table, proposal)?)),
+        _ => None,
+    })
+}
+
+/// The questions that a reading leaves open, each with the name of its check.
+pub(crate) fn doubts(table: &Table, proposal: &Proposal) -> Vec<(&'static str, Doubt)> {
+    let doubt =
+        |check: &Check| if let Open(run) = check.run { Some((check.name, run(table, proposal)?)) } else { None };
+    CHECKS.iter().filter_map(doubt).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_two_checks_have_one_name() {
+        let names: std::collections::BTreeSet<&str> = CHECKS.iter().map(|check| check.name).collect();
+        assert_eq!(names.len(), CHECKS.len());
+    }
+}

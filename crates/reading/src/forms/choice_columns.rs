@@ -1,0 +1,620 @@
+//! Which columns of figures may be choices together: those that make a stated sum, or all that no whole header calls something else.
+
+use std::collections::BTreeSet;
+
+use super::doubts::{own_words, shared_words};
+use super::evidence::are_parties;
+use super::{Proof, as_many_vote_again};
+use crate::column::{Code, Column, Columns, Kind};
+use crate::parties;
+use crate::sums::{self, Sum};
+use crate::tolerance::{A_LITTLE_MORE, ALL_BUT_SLIPS, HALF, NEGLIGIBLE, RARE, THIRD, TRACE, ratio};
+use crate::words::{self, Account, Header, Word};
+
+/// So many rows, and so many columns to begin with, are tried for a sum that is not exact.
+const TRIED: usize = 100;
+
+/// What a column of figures is, as far as its header or its numbers say it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Is {
+    Account(Account),
+    Code(Code),
+    Open,
+}
+
+impl Is {
+    /// What it says of ballots that stand for nobody.
+    pub(super) fn account(self) -> Option<Account> {
+        if let Self::Account(account) = self { Some(account) } else { None }
+    }
+}
+
+/// Columns that are the choices of one contest.
+#[derive(Clone)]
+pub(super) struct Group<'t> {
+    pub(super) title: String,
+    pub(super) columns: Vec<&'t Column>,
+}
+
+/// Columns that may be choices together.
+pub(super) struct Side<'t> {
+    pub(super) proof: Proof,
+    pub(super) groups: Vec<Group<'t>>,
+    /// Whether words or a larger sum say that ballots are added up, and not men and women.
+    pub(super) known: bool,
+    /// Another column that may be a choice, where no header says what they add up to.
+    pub(super) spare: Option<String>,
+}
+
+/// Columns that make a stated sum together.
+struct Found {
+    /// Whether that is the valid ballots.
+    valid: bool,
+    /// The larger sums that it's a part of.
+    above: Vec<usize>,
+    size: u128,
+    total: usize,
+    members: Vec<usize>,
+    /// Whether words say that ballots are added up.
+    said: bool,
+}
+
+/// The columns of figures with the sums among them.
+struct Figures<'t, 'c> {
+    columns: &'c [&'t Column],
+    kinds: &'c [Is],
+    sums: Vec<Sum>,
+    sizes: Vec<u128>,
+}
+
+/// The columns that may be choices. What they add up to finds them; without a stated sum they are the figures that no whole header calls an
+/// account or a code.
+pub(super) fn sides<'t>(columns: &[&'t Column], kinds: &[Is]) -> Vec<Side<'t>> {
+    let mut sums = sums::of_columns(columns);
+    // The first has as many votes as the second and the margin.
+    sums.retain(|sum| {
+        !(sum.last == sum.first + 1
+            && kinds[sum.total] == Is::Open
+            && sum.parts().any(|part| kinds[part] == Is::Account(Account::Other)))
+    });
+    // `SPD` beside `SPD list` and `SPD people`: the sum counts, and its parts say no more.
+    let begins = |part: usize, sum: &Sum| {
+        let (part, total) = (words::norm(&columns[part].name), words::norm(&columns[sum.total].name));
+        kinds[sum.total] == Is::Open && part.strip_prefix(total.as_str()).is_some_and(|rest| rest.starts_with(' '))
+    };
+    let named = sums.iter().filter(|sum| sum.parts().all(|part| begins(part, sum)));
+    let parts: BTreeSet<usize> = named.flat_map(Sum::parts).collect();
+    if !parts.is_empty() {
+        let left = |at: &usize| !parts.contains(at);
+        let rest: Vec<usize> = (0..columns.len()).filter(left).collect();
+        let kinds: Vec<Is> = rest.iter().map(|&at| kinds[at]).collect();
+        return sides(&rest.iter().map(|&at| columns[at]).collect::<Vec<_>>(), &kinds);
+    }
+    let figures = Figures { columns, kinds, sums, sizes: columns.iter().map(|column| column.whole()).collect() };
+    let found = figures.summed();
+    let Some(first) = found.first() else { return figures.unsummed() };
+    // Valid ballots are a part of all ballots. A census has such sums too, and many more.
+    let known = first.said || (!first.above.is_empty() && found.len() < 6 && !columns[first.total].name.is_empty());
+    let apart = |group: &Found| !group.members.iter().any(|member| first.members.contains(member));
+    let is_beside = |group: &Found| {
+        std::ptr::eq(group, first)
+            || (apart(group) && group.total == first.total)
+            || (apart(group)
+                && ratio(group.size, first.size) > HALF
+                && group.above.iter().any(|total| first.above.contains(total)))
+    };
+    let of_group = |group: &Found| group.members.iter().map(|&at| columns[at]).collect::<Vec<_>>();
+    // How many votes the first of each row has is told by the votes of all.
+    let repeats = |group: &Found| {
+        let largest = |row: usize| first.members.iter().map(|&at| columns[at].number(row)).max();
+        let is_first =
+            |at: &usize| (0..columns[*at].cells.len()).all(|row| Some(columns[*at].number(row)) == largest(row));
+        !std::ptr::eq(group, first) && group.members.iter().any(is_first)
+    };
+    let beside: Vec<&Found> = found.iter().filter(|group| is_beside(group) && !repeats(group)).collect();
+    let heading = |group: &&Found| columns[group.members[0]].above.as_str();
+    let headed = beside.iter().enumerate().all(|(at, group)| {
+        !heading(group).is_empty() && beside[..at].iter().all(|other| heading(other) != heading(group))
+    });
+    let title = |group: &&Found| if headed { heading(group).to_owned() } else { columns[group.total].name.clone() };
+    let named = |group: &&Found| Group {
+        title: if beside.len() > 1 { title(group) } else { String::new() },
+        columns: of_group(group),
+    };
+    let groups = beside.iter().map(named).collect();
+    let rival = |group: &&Found| {
+        !is_beside(group)
+            && !repeats(group)
+            && (group.valid, group.above.is_empty()) == (first.valid, first.above.is_empty())
+            && ratio(group.size, first.size) > NEGLIGIBLE
+    };
+    let rivals: Vec<&Found> = found.iter().filter(rival).collect();
+    if let [_] = beside[..]
+        && figures.decide_apart(first, &rivals)
+    {
+        let known = known && rivals.iter().all(|group| !group.above.is_empty() || group.said);
+        let contests = std::iter::once(first).chain(rivals).map(|group| {
+            let columns = of_group(group);
+            let shared = shared_words(&columns);
+            Group { title: if shared.is_empty() { figures.columns[group.total].name.clone() } else { shared }, columns }
+        });
+        return vec![Side { proof: Proof::Sums, groups: contests.collect(), known, spare: None }];
+    }
+    let mut all = vec![Side { proof: Proof::Sums, groups, known, spare: figures.spare(first) }];
+    // A margin may have any name.
+    if first.members == [first.total + 1, first.total + 2] && kinds[first.total] == Is::Open && !known {
+        all.push(Side::of(Proof::Sums, columns[first.total..first.total + 2].to_vec(), known));
+    }
+    all.extend(rivals.into_iter().map(|group| Side::of(Proof::Sums, of_group(group), known)));
+    all
+}
+
+impl<'t> Side<'t> {
+    /// The choices of one contest.
+    pub(super) fn of(proof: Proof, columns: Vec<&'t Column>, known: bool) -> Self {
+        let groups = vec![Group { title: String::new(), columns }];
+        Self { proof, groups, known, spare: None }
+    }
+}
+
+impl<'t> Figures<'t, '_> {
+    fn account(&self, at: usize) -> Option<Account> {
+        self.kinds[at].account()
+    }
+
+    /// The groups of columns that make a stated sum, the likeliest choices first.
+    fn summed(&self) -> Vec<Found> {
+        let mut found: Vec<Found> = self.sums.iter().filter_map(|sum| self.group(sum)).collect();
+        // Where one total is another and a column more, that column holds the invalid ballots, whatever it's called.
+        let holds = |all: &Found, part: &Found| {
+            part.members.len() < all.members.len() && part.members.iter().all(|member| all.members.contains(member))
+        };
+        let larger: Vec<bool> = found
+            .iter()
+            .map(|group| found.iter().any(|other| !other.above.is_empty() && holds(group, other)))
+            .collect();
+        let mut larger = larger.into_iter();
+        found.retain(|_| !larger.next().unwrap_or(false));
+        // The reasons for which ballots are invalid make a sum as well.
+        let most = found.iter().map(|group| group.size).max().unwrap_or(0);
+        found.retain(|group| group.valid || ratio(group.size, most) > NEGLIGIBLE);
+        found.sort_by_key(|group| std::cmp::Reverse((group.valid, !group.above.is_empty(), group.size)));
+        found
+    }
+
+    /// The parts of a sum, if they may be choices.
+    fn group(&self, sum: &Sum) -> Option<Found> {
+        let total = self.account(sum.total);
+        let chosen: u128 = sum.parts().filter(|part| self.account(*part).is_none()).map(|part| self.sizes[part]).sum();
+        // Voters are no part of their votes: within a sum the word is a name. So is all that makes the valid votes and is no sort of ballot.
+        let voters = |at: usize| match self.account(at) {
+            Some(Account::Electors) => {
+                total != Some(Account::Electors) && (total != Some(Account::Total) || self.sizes[at] < chosen)
+            }
+            Some(Account::Part | Account::Other) => total == Some(Account::Valid),
+            _ => false,
+        };
+        // Shares of nobody's votes are nothing in most rows.
+        let is_share = |column: &Column| column.whole() == 0 && (0..column.cells.len()).any(|row| column.is_part(row));
+        let is_member = |at: &usize| {
+            let column = self.columns[*at];
+            (self.account(*at).is_none() || voters(*at)) && column.kind == Kind::Figure && !is_share(column)
+        };
+        let members: Vec<usize> = sum.parts().filter(is_member).collect();
+        let columns: Vec<&Column> = members.iter().map(|&at| self.columns[at]).collect();
+        // Who stayed away, who spoilt a ballot and who voted for whom make the electors.
+        let invalid = sum.parts().any(|part| self.account(part) == Some(Account::Invalid));
+        let nobody = total == Some(Account::Invalid) || (total == Some(Account::Electors) && !invalid);
+        let subtotal = |part: usize| self.sums.iter().any(|other| other.total == part);
+        if members.len() < 2
+            || nobody
+            || sum.parts().any(subtotal)
+            || !contested(&columns)
+            || by_sex(&columns)
+            || by_way(&columns)
+        {
+            return None;
+        }
+        let said = matches!(total, Some(Account::Valid | Account::Ballots))
+            || self.columns[sum.total].header == Some(Header::Votes)
+            || invalid
+            || self.is_of_ballots(sum.total);
+        // Valid, invalid and blank ballots add up as well.
+        if !said && members.len() < 5 && !competes(&columns, 8) {
+            return None;
+        }
+        let size = self.sizes[sum.total];
+        // Two parties that stand together make a sum as well, and far from all valid votes.
+        let stated = |at: &usize| self.account(*at) == Some(Account::Valid) && self.sizes[*at] > 0;
+        let mut valid = (0..self.columns.len()).filter(stated).peekable();
+        if valid.peek().is_some() && valid.all(|at| ratio(size, self.sizes[at]) < HALF) {
+            return None;
+        }
+        // Valid ballots are themselves a part of all ballots.
+        let larger =
+            |other: &&Sum| other.parts().contains(&sum.total) && self.sizes[other.total] > size + size / 10_000;
+        Some(Found {
+            valid: total == Some(Account::Valid),
+            above: self.sums.iter().filter(larger).map(|other| other.total).collect(),
+            size,
+            total: sum.total,
+            said,
+            members,
+        })
+    }
+
+    /// Whether a sum is most of the stated ballots, and never more.
+    fn is_of_ballots(&self, total: usize) -> bool {
+        let rows = self.columns[total].cells.len();
+        let within = |ballots: usize| {
+            let pairs = (0..rows).map(|row| (self.columns[total].number(row), self.columns[ballots].number(row)));
+            let pairs: Vec<(u64, u64)> = pairs.filter(|(sum, all)| *sum > 0 && *all > 0).collect();
+            let fits = pairs.iter().filter(|(sum, all)| sum <= all && 10 * u128::from(*sum) >= 7 * u128::from(*all));
+            pairs.len() > 3 && ratio(fits.count(), pairs.len()) > ALL_BUT_SLIPS
+        };
+        let ballots = |at: &usize| *at != total && self.account(*at) == Some(Account::Ballots);
+        (0..self.columns.len()).filter(ballots).any(within)
+    }
+
+    /// Whether sums without a common column are contests on the ballots of the same voters: about as many vote in each, and together they make no sum.
+    fn decide_apart(&self, first: &Found, others: &[&Found]) -> bool {
+        let all: Vec<&Found> = std::iter::once(first).chain(others.iter().copied()).collect();
+        let apart = |one: &Found, other: &Found| !one.members.iter().any(|member| other.members.contains(member));
+        let sizes = all.iter().map(|group| group.size);
+        let (least, most) = (sizes.clone().min().unwrap_or(0), sizes.clone().max().unwrap_or(0));
+        let together: u128 = sizes.sum();
+        let is_sum = |size: &u128| ratio(size.abs_diff(together), together) <= TRACE;
+        all.len() > 1
+            && all.iter().enumerate().all(|(at, one)| all[at + 1..].iter().all(|other| apart(one, other)))
+            && ratio(least, most) > THIRD
+            && !self.sizes.iter().any(is_sum)
+    }
+
+    /// Whether a column is within the stated votes: nobody has more than all have.
+    fn may_be_votes(&self, at: usize) -> bool {
+        let sums = [Account::Valid, Account::Ballots, Account::Total];
+        let all = |of: usize| self.account(of).is_some_and(|account| sums.contains(&account)) && self.sizes[of] > 0;
+        let rows = self.columns[at].cells.len();
+        let more = |row: &usize, of: usize| {
+            let stated = self.columns[of].number(*row);
+            stated > 0 && self.columns[at].number(*row) > stated
+        };
+        rows < 4
+            || !(0..self.columns.len())
+                .any(|of| all(of) && ratio((0..rows).filter(|row| more(row, of)).count(), rows) > HALF)
+    }
+
+    /// The choices where nothing states their sum.
+    fn unsummed(&self) -> Vec<Side<'t>> {
+        // What makes up the electors or the invalid ballots is no choice.
+        let nobody = |sum: &&Sum| matches!(self.account(sum.total), Some(Account::Electors | Account::Invalid));
+        let mut used: BTreeSet<usize> = self.sums.iter().filter(nobody).flat_map(Sum::parts).collect();
+        used.extend(self.sums.iter().map(|sum| sum.total));
+        let is_open = |at: &usize| self.kinds[*at] == Is::Open && self.columns[*at].kind == Kind::Figure;
+        let open: Vec<usize> = (0..self.columns.len()).filter(|at| is_open(at) && !used.contains(at)).collect();
+        let within: Vec<usize> = open.iter().copied().filter(|at| self.may_be_votes(*at)).collect();
+        // Where all have more than what is stated, that is something else.
+        let options = if within.len() > 1 { within } else { open };
+        let mut options = with_votes(options.into_iter().map(|at| self.columns[at]).collect());
+        options = self.making_valid(&options).unwrap_or(options);
+        let voters = voters(&options).map(|at| options.remove(at));
+        // So may a winner be, beside the sum of the losers. But then it is written as they are.
+        let is_small = |column: &Column| column.name.starts_with(char::is_lowercase);
+        let spare = voters.filter(|voters| !is_small(voters) || options.iter().filter(|one| is_small(one)).count() > 1);
+        if let Some(other) = nearly_total(&options).or_else(|| lead(&options)).or_else(|| smaller_together(&options)) {
+            options.remove(other);
+        }
+        let accounts = self.kinds.iter().filter_map(|kind| kind.account()).any(|account| account < Account::Total);
+        let proof = if accounts { Proof::Headers } else { Proof::Shape };
+        let groups = by_heading(options.clone());
+        let mut found = vec![Side { proof, groups, known: false, spare: None }];
+        found.extend(by_prefix(&options).map(|groups| Side { proof, groups, known: false, spare: None }));
+        found.extend(self.with_invalid(&options).map(|columns| Side::of(proof, columns, false)));
+        let rest = within_ballots(&options, self.columns, self.kinds);
+        found.splice(0..0, rest.map(|columns| Side::of(proof, columns, false)));
+        for side in &mut found {
+            side.spare = spare.map(|column| column.name.clone());
+        }
+        // Ways of voting are no choices.
+        found
+            .retain(|side| side.groups[0].columns.len() > 1 && !side.groups.iter().all(|group| by_way(&group.columns)));
+        found
+    }
+
+    /// Where accounts stand between the columns, those of one side that make the valid votes exactly in most rows, although the others hold figures there.
+    fn making_valid(&self, options: &[&'t Column]) -> Option<Vec<&'t Column>> {
+        let accounts = || self.columns.iter().zip(self.kinds).filter(|(_, kind)| kind.account().is_some());
+        let (valid, _) = accounts().find(|(_, kind)| kind.account() == Some(Account::Valid))?;
+        let rows = valid.cells.len();
+        let makes = |run: &&[&Column]| {
+            let exact = |row: &usize| run.sum_in(*row) == valid.number(*row) && options.sum_in(*row) > run.sum_in(*row);
+            run.len() > 1
+                && ratio((0..rows).filter(|row| valid.number(*row) > 20).filter(exact).count(), rows.max(4)) > HALF
+        };
+        let between: Vec<usize> = accounts().map(|(column, _)| column.at).collect();
+        let beside = |one: &&Column, next: &&Column| !between.iter().any(|at| (one.at..next.at).contains(at));
+        options.chunk_by(beside).find(makes).map(<[_]>::to_vec)
+    }
+
+    /// The choices with a column that seems to hold invalid ballots, where it's more than a few and nothing else is said of ballots: it may be a name.
+    fn with_invalid(&self, options: &[&'t Column]) -> Option<Vec<&'t Column>> {
+        let mut accounts = (0..self.columns.len()).filter(|at| self.account(*at).is_some());
+        let only = accounts.next().filter(|_| accounts.next().is_none())?;
+        let all = options.whole();
+        let many =
+            self.account(only) == Some(Account::Invalid) && ratio(self.sizes[only], all) > RARE && options.len() > 1;
+        // Beside parties that are known the word says what it says.
+        let many = many && !are_parties(options);
+        many.then(|| {
+            let mut columns = [options, &[self.columns[only]]].concat();
+            columns.sort_by_key(|column| column.at);
+            columns
+        })
+    }
+
+    /// The first of several columns that nearly make a part of these together, where no header says what that is: then it's their sum, and no choice.
+    fn spare(&self, first: &Found) -> Option<String> {
+        let summed = |at: usize| self.sums.iter().any(|sum| sum.total == at || sum.parts().contains(&at));
+        let is_spare =
+            |at: &usize| self.kinds[*at] == Is::Open && !summed(*at) && ratio(self.sizes[*at], first.size) > TRACE;
+        let spare: Vec<usize> = (0..self.columns.len()).filter(|at| !first.said && is_spare(at)).collect();
+        // In a few rows one candidate may have as many votes as two others.
+        let total = self.columns[first.total];
+        if !spare.is_empty() && total.cells.len() < 4 && self.kinds[first.total] == Is::Open && first.above.is_empty() {
+            return Some(total.name.clone());
+        }
+        let makes = |run: &&[usize]| {
+            let made: u128 = run.iter().map(|&at| self.sizes[at]).sum();
+            let is_made = |part: &usize| made <= self.sizes[*part] && ratio(made, self.sizes[*part]) > HALF;
+            run.len() > 1 && first.members.iter().any(is_made)
+        };
+        spare.chunk_by(|one, next| one + 1 == *next).find(makes).map(|run| self.columns[run[0]].name.clone())
+    }
+}
+
+/// Where all columns together have more votes than there are ballots, the neighbours among them that nearly make the ballots: codes and lines of an account
+/// in unknown words may stand before them and behind them. Where a voter has several votes, none do.
+fn within_ballots<'t>(columns: &[&'t Column], figures: &[&Column], kinds: &[Is]) -> Option<Vec<&'t Column>> {
+    let stated = |account| figures.iter().zip(kinds).filter(move |(_, kind)| kind.account() == Some(account));
+    let ballots = [Account::Valid, Account::Ballots, Account::Total].into_iter().find_map(|account| {
+        stated(account)
+            .map(|(column, _)| *column)
+            .max_by_key(|column| column.whole())
+            .filter(|column| column.whole() > 0)
+    })?;
+    let all = ballots.cells.len();
+    let rows: Vec<usize> = (0..all).step_by(all / TRIED + 1).filter(|row| ballots.number(*row) > 0).collect();
+    let held = |run: &[&Column], fits: fn(u128, u128) -> bool| {
+        20 * rows.iter().filter(|row| fits(run.sum_in(**row).into(), ballots.number(**row).into())).count()
+            > 19 * rows.len()
+    };
+    let longest = |first: usize| {
+        let rest = &columns[first..];
+        let ends: Vec<usize> = (1..=rest.len()).collect();
+        &rest[..ends.partition_point(|end| held(&rest[..*end], |sum, ballots| sum <= ballots))]
+    };
+    let makes = |run: &&[&Column]| {
+        rows.len() > 2 && run.len() > 1 && held(run, |sum, ballots| 20 * sum >= 17 * ballots) && contested(run)
+    };
+    (0..columns.len().min(TRIED))
+        .map(longest)
+        .find(makes)
+        .filter(|run| ratio(columns.whole(), run.whole()) > A_LITTLE_MORE)
+        .map(<[_]>::to_vec)
+}
+
+/// The choices below each heading, where the headings are contests: each has several, and about as many vote in all of them.
+fn by_heading(columns: Vec<&Column>) -> Vec<Group<'_>> {
+    let mut groups: Vec<Group> = Vec::new();
+    for column in &columns {
+        match groups.last_mut().filter(|group| group.title == column.above) {
+            Some(group) => group.columns.push(column),
+            None => groups.push(Group { title: column.above.clone(), columns: vec![column] }),
+        }
+    }
+    let size = |group: &Group| group.columns.whole();
+    let most = groups.iter().map(size).max().unwrap_or(0);
+    let contests = groups.len() > 1
+        && groups
+            .iter()
+            .all(|group| !group.title.is_empty() && group.columns.len() > 1 && ratio(size(group), most) > HALF);
+    if contests {
+        return groups;
+    }
+    let apart = by_number(&columns)
+        .or_else(|| {
+            by_prefix(&columns)
+                .filter(|groups| groups.iter().all(|group| Word::Office.is_in(&group.title)) || vote_alike(groups))
+        })
+        .or_else(|| by_question(&columns));
+    apart.unwrap_or_else(|| vec![Group { title: String::new(), columns }])
+}
+
+/// Puts a column into the group of this title, or begins one.
+pub(super) fn put<'t>(groups: &mut Vec<Group<'t>>, title: &str, column: &'t Column) {
+    match groups.iter_mut().find(|group| group.title == title) {
+        Some(group) => group.columns.push(column),
+        None => groups.push(Group { title: title.to_owned(), columns: vec![column] }),
+    }
+}
+
+/// The choices of each year or round, told apart by the number that ends their headers: `Trump 2020` and `Clinton 2016`, `Royal` and `Royal2`. About as
+/// many vote in each, if they are no years.
+fn by_number<'t>(columns: &[&'t Column]) -> Option<Vec<Group<'t>>> {
+    let mut groups: Vec<Group> = Vec::new();
+    for &column in columns {
+        let name = column.name.trim_end();
+        let number = words::election_of(name)
+            .unwrap_or_else(|| name[name.trim_end_matches(|letter: char| letter.is_ascii_digit()).len()..].to_owned());
+        put(&mut groups, &number, column);
+    }
+    // `Lab 2019` may stand beside `Lab`.
+    let is_dated = |column: &&Column| words::election_of(&column.name).is_some();
+    let has_twin = |column: &&&Column| {
+        !is_dated(column) && columns.iter().any(|other| is_dated(other) && other.name.contains(&column.name))
+    };
+    let years = columns.iter().all(is_dated) || columns.iter().filter(has_twin).count() > 1;
+    let several = groups.len() > 1 && groups.iter().all(|group| group.columns.len() > 1);
+    (several && (years || vote_alike(&groups))).then_some(groups)
+}
+
+/// The choices behind each title that is no party: `Mayor - Lee`, `Clerk: Day`.
+fn by_prefix<'t>(columns: &[&'t Column]) -> Option<Vec<Group<'t>>> {
+    let mut groups: Vec<Group> = Vec::new();
+    for &column in columns {
+        put(&mut groups, column.name.split_once(" - ").or(column.name.split_once(": "))?.0, column);
+    }
+    (groups.len() > 1
+        && groups
+            .iter()
+            .all(|group| group.columns.len() > 1 && !parties::is_party(&group.title) && !words::is_way(&group.title)))
+    .then_some(groups)
+}
+
+/// Whether about as many vote in each of these contests, in most places.
+pub(super) fn vote_alike(groups: &[Group]) -> bool {
+    let rows = groups[0].columns[0].cells.len();
+    let sums = (0..rows)
+        .zip(0_u32..)
+        .flat_map(|(row, place)| groups.iter().map(move |group| (place, group.columns.sum_in(row))));
+    as_many_vote_again(rows, sums)
+}
+
+/// The choices of each contest, where every header begins with one: `president_ash`, `president_birch`, `prop1_yes`, `prop1_no`. About as many vote in each.
+fn by_question<'t>(columns: &[&'t Column]) -> Option<Vec<Group<'t>>> {
+    let mut groups: Vec<Group> = Vec::new();
+    for &column in columns {
+        let said = words::norm(&column.name);
+        let (title, _) = said.split_once(' ').filter(|(title, _)| !words::is_way(title))?;
+        put(&mut groups, title, column);
+    }
+    // `governor_total` beside `governor_ash`: some who stood may lack a column.
+    for group in &mut groups {
+        let is_total =
+            |column: &Column| words::norm(&column.name).split_once(' ').is_some_and(|(_, own)| own == "total");
+        let others = group.columns.iter().filter(|column| !is_total(column)).map(|column| column.whole()).sum::<u128>();
+        group.columns.retain(|column| !is_total(column) || column.whole() < others);
+    }
+    let several = groups.len() > 1 && groups.iter().all(|group| group.columns.len() > 1);
+    (several && vote_alike(&groups)).then_some(groups)
+}
+
+/// Where most people have a column for votes and others for something else, as in `AshVotes` and `AshSeats`, those for votes; else all.
+fn with_votes(columns: Vec<&Column>) -> Vec<&Column> {
+    let own = |column: &Column| {
+        let said = words::norm(&column.name);
+        said.split(' ').filter(|word| !words::speaks_of_votes(word)).map(str::to_owned).collect::<Vec<_>>()
+    };
+    let (votes, others): (Vec<&Column>, Vec<&Column>) =
+        columns.iter().partition(|column| words::speaks_of_votes(&column.name));
+    let people: Vec<Vec<String>> = votes.iter().map(|column| own(column)).collect();
+    let others: Vec<Vec<String>> = others.iter().map(|column| own(column)).collect();
+    let is_of =
+        |said: &Vec<String>, name: &Vec<String>| !name.is_empty() && name.iter().all(|word| said.contains(word));
+    let beside = people.iter().filter(|name| others.iter().any(|said| is_of(said, name))).count();
+    let all = !others.is_empty() && others.iter().all(|said| people.iter().any(|name| is_of(said, name)));
+    if votes.len() > 1 && (all || ratio(beside, votes.len()) > HALF) { votes } else { columns }
+}
+
+/// The column that is the sum of the others but for a few votes in nearly every row: then it's a total, and somebody with few votes has no column. Nobody has
+/// just over half of the votes everywhere.
+fn nearly_total(columns: &[&Column]) -> Option<usize> {
+    let rows = columns.first().map_or(0, |column| column.cells.len());
+    let largest = (0..columns.len()).max_by_key(|at| columns[*at].whole()).filter(|_| columns.len() > 2)?;
+    // Where its header says so too, more may lack.
+    let most = if words::has_total(&columns[largest].name) { 15 } else { 11 };
+    let (mut all, mut near) = (0, 0);
+    for row in 0..rows {
+        let sum = u128::from(columns.sum_in(row));
+        let one = u128::from(columns[largest].number(row));
+        let others = sum - one;
+        all += usize::from(others > 0);
+        near += usize::from(others > 0 && one >= others && 10 * one <= most * others);
+    }
+    (all > 9 && ratio(near, all) > ALL_BUT_SLIPS).then_some(largest)
+}
+
+/// The largest column, where it is never less than one that is nearly the sum of the rest: voters, in whatever language.
+fn voters(columns: &[&Column]) -> Option<usize> {
+    let largest = (0..columns.len()).max_by_key(|at| columns[*at].whole())?;
+    let mut rest = columns.to_vec();
+    let voters = rest.remove(largest);
+    let ballots = rest[nearly_total(&rest)?];
+    let rows = voters.cells.len();
+    (ratio((0..rows).filter(|row| voters.number(*row) >= ballots.number(*row)).count(), rows) > ALL_BUT_SLIPS)
+        .then_some(largest)
+}
+
+/// The column at either end that only says how many votes the first of the others has, or by how many it is ahead.
+fn lead(columns: &[&Column]) -> Option<usize> {
+    let rows = columns.first().filter(|_| columns.len() > 2)?.cells.len().min(TRIED);
+    let holds = |at: usize, is_margin: bool| {
+        let fits = |row: usize| {
+            let others = columns.iter().filter(|other| other.at != columns[at].at);
+            let (first, second) = others
+                .map(|other| other.number(row))
+                .fold((0, 0), |(first, second), figure| (first.max(figure), second.max(first.min(figure))));
+            let own = columns[at].number(row);
+            (own == if is_margin { first - second } else { first }).then(|| sums::bits(own))
+        };
+        (0..rows).map(fits).sum::<Option<u64>>().is_some_and(|weight| weight > 14 * sums::BIT)
+    };
+    let varies = |at: &usize| rows > 2 && ratio(columns[*at].distinct, rows.min(20)) > HALF;
+    [columns.len() - 1, 0].into_iter().filter(varies).find(|at| holds(*at, true) || holds(*at, false))
+}
+
+/// The last column, where it only adds up all others but the first few.
+fn smaller_together(columns: &[&Column]) -> Option<usize> {
+    let (last, others) = columns.split_last()?;
+    let mut others = others.to_vec();
+    others.sort_by_cached_key(|column| column.whole());
+    let rows = last.cells.len().min(TRIED);
+    let makes = |smaller: usize| {
+        let fits = |row| (others[..smaller].sum_in(row) == last.number(row)).then(|| sums::bits(last.number(row)));
+        (0..rows).map(fits).sum::<Option<u64>>().is_some_and(|weight| weight > 20 * sums::BIT)
+    };
+    (2..others.len()).rev().take(5).any(makes).then_some(others.len())
+}
+
+/// Whether headers differ only by words for men and women.
+fn by_sex(columns: &[&Column]) -> bool {
+    let shared = shared_words(columns);
+    let own = |column: &&Column| {
+        let own = own_words(&column.name, &shared);
+        !own.is_empty() && own.split(' ').all(|word| Word::Sex.has(word))
+    };
+    !shared.is_empty() && columns.iter().all(own)
+}
+
+/// Whether most headers differ by ways of voting alone.
+fn by_way(columns: &[&Column]) -> bool {
+    let shared = shared_words(columns);
+    let is_way =
+        |column: &&&Column| words::is_way(&own_words(column.name.split('/').next().unwrap_or_default(), &shared));
+    ratio(columns.iter().filter(is_way).count(), columns.len()) > HALF
+}
+
+/// Whether columns compete. Where one has nearly all in every row, or they only fall from left to right, they are lines of an account.
+pub(crate) fn contested(columns: &[&Column]) -> bool {
+    competes(columns, 9)
+}
+
+/// The same where one may have so many tenths.
+fn competes(columns: &[&Column], most: u128) -> bool {
+    let (mut rows, mut falls) = (0, 0);
+    let mut lone = vec![0_usize; columns.len()];
+    for row in 0..columns.first().map_or(0, |column| column.cells.len()) {
+        let figures: Vec<u64> = columns.iter().map(|column| column.number(row)).collect();
+        let sum: u128 = figures.iter().map(|figure| u128::from(*figure)).sum();
+        if sum <= 20 {
+            continue;
+        }
+        rows += 1;
+        falls += usize::from(figures.is_sorted_by(|one, next| one >= next));
+        for (lone, figure) in lone.iter_mut().zip(&figures) {
+            *lone += usize::from(10 * u128::from(*figure) > most * sum);
+        }
+    }
+    let alone = lone.iter().any(|lone| ratio(lone, rows) > ALL_BUT_SLIPS);
+    rows < 4 || !(alone || (columns.len() > 2 && rows > 7 && 50 * falls > 49 * rows))
+}

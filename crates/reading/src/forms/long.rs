@@ -1,0 +1,562 @@
+//! A figure a row: a column names the choice, and another holds its votes.
+
+use std::cell::LazyCell;
+use std::collections::BTreeSet;
+
+use rayon::prelude::*;
+use saylau_tally::message::{Message, say};
+
+use super::context_columns::Around;
+use super::doubts::{own_words, shared_words};
+use super::evidence::counts_many;
+use super::names::{lines_among, numbers_among, party_alone};
+use super::primaries::{Primary, primary};
+use super::several::{counts_all, join, side_by_side};
+use super::unheaded::unheaded;
+use super::{Gathered, Proof, Proposal, Roles, Votes, gaps, is, is_among, positions, title, versions};
+use crate::column::{Column, Columns, Figure, Groups, Kind};
+use crate::facts::{Fact, Facts, Name, Places};
+use crate::grid::{Aside, Class};
+use crate::hints::Is;
+use crate::invariants::{Change, Doubt, Judged};
+use crate::table::{Counts, Table, holds_lines};
+use crate::tolerance::{FEW, HALF, NEARLY_ALL, THIRD, Tolerance, ratio};
+use crate::words::{self, Account, Header, Word};
+use crate::{index, sums};
+
+/// The most columns that are looked at for sums beside names.
+const SUMMED: usize = 400;
+
+/// So many columns with names of their own are places and no measures.
+const PLACES: usize = 10;
+
+/// So many columns are proposed as votes where nothing says which they are.
+pub(super) const PROPOSED: usize = 5;
+
+/// So many rows are the beginning of a long table.
+const FIRST: usize = 100_000;
+/// More people don't stand against each other in one contest without lists.
+const CROWD: usize = 60;
+
+/// Who is voted for.
+#[derive(Clone, Default)]
+pub struct Choice<'t> {
+    /// The columns that name the choice.
+    pub named: Vec<&'t Column>,
+    /// The columns of the lists on which people stand whose votes are those of their list.
+    pub lists: Vec<&'t Column>,
+}
+
+/// Readings in which a row names its choice, and its votes are one column, or all columns that are parts of them.
+pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> Vec<Proposal<'t>> {
+    let reader = Reader { table, choice, figures: figures(table, &choice.named) };
+    let told = table.named(Header::Votes);
+    if !told.is_empty() {
+        return reader.read(&told, proof, Votes::Header).into_iter().collect();
+    }
+    let figures = &reader.figures;
+    let said = reader.said();
+    let one =
+        |votes: &'t Column, by: Votes| -> Vec<Proposal> { reader.read(&[votes], proof, by).into_iter().collect() };
+    let found = LazyCell::new(|| sums_among(figures));
+    let has_total = table.has(&[Account::Total]);
+    if let Some(total) = has_total.then(|| total_of(&said, figures, &found)).flatten() {
+        return one(total, Votes::Sum);
+    }
+    if let [votes] = said[..] {
+        return if is_protocol(votes, figures) { Vec::new() } else { one(votes, Votes::Header) };
+    }
+    if !said.is_empty() {
+        let sum = found.iter().map(|sum| figures[sum.total]).find(|sum| said.iter().any(|column| column.at == sum.at));
+        let plain = || said.iter().copied().find(|column| words::norm(&column.name) == "votes");
+        let own = || said.iter().copied().find(|column| is_of(column, &choice.named));
+        if let Some(votes) = sum.or_else(own).or_else(plain) {
+            return one(votes, Votes::Header);
+        }
+        let read = |votes: &&'t Column| reader.read(&[votes], proof, Votes::Header);
+        let found: Vec<(&Column, Proposal)> =
+            said.iter().take(PROPOSED).filter_map(|votes| Some((*votes, read(votes)?))).collect();
+        // A first and a second vote, or those of two elections, are contests of their own.
+        let apart = said.len() <= PROPOSED && found.iter().all(|(_, proposal)| side_by_side(proposal, &found[0].1));
+        return if apart { join(found).into_iter().collect() } else { found.into_iter().map(|(_, one)| one).collect() };
+    }
+    // A party beside a yes and a no gave them.
+    if figures.iter().filter(|column| column.answers).count() > 1
+        && choice.named.iter().all(|column| column.header != Some(Header::Choice))
+    {
+        return Vec::new();
+    }
+    // Seats add up as well, and where choices stand side by side their votes do.
+    let said_sum = |sum: &&sums::Sum| match figures[sum.total].account {
+        _ if sum.parts().all(|part| Word::Elect.is_in(&figures[part].name)) => false,
+        Some(Account::Other) => false,
+        // Parties are counted by their shares, and people by their ages.
+        Some(Account::Total) => sum
+            .parts()
+            .all(|part| figures[part].name.contains(|letter: char| letter.is_alphabetic() || "№#".contains(letter))),
+        // Nothing else names places, so the columns do.
+        None if proof == Proof::Headers
+            && sum.total == sum.last + 1
+            && sum.last > sum.first + 1
+            && table.rows() < CROWD
+            && table.columns.iter().all(|column| {
+                (column.kind != Kind::Text && !column.coded()) || is(column, &[Header::Choice, Header::Party])
+            }) =>
+        {
+            true
+        }
+        _ => sum.parts().all(|part| words::is_way(&figures[part].name)),
+    };
+    if let Some(sum) = found.iter().find(said_sum) {
+        return one(figures[sum.total], Votes::Sum);
+    }
+    // Men are counted beside women. Where only one of them is named, it's a name.
+    let one_sex =
+        figures.len() >= PLACES && figures.iter().filter(|column| words::is_of_sex(&column.name)).count() == 1;
+    let is_open = |column: &&Column| {
+        column.account.is_none()
+            || (column.account == Some(Account::Part) && words::is_way(&column.name))
+            || (one_sex && words::is_of_sex(&column.name))
+    };
+    let votes: Vec<&Column> = figures.iter().copied().filter(is_open).collect();
+    let counts = votes.iter().filter_map(|column| words::count_number(&column.name));
+    if votes.len() > 2 && counts.eq(1..=votes.len()) {
+        // In later counts the same votes go on to others.
+        let mut first = one(votes[0], Votes::Header);
+        for proposal in &mut first {
+            let note = say!("“{}” counts, the first preferences. Later counts move these votes on.", votes[0].name);
+            proposal.judged.notes.push(note);
+        }
+        return first;
+    }
+    if let ([], [voters]) = (&votes[..], &figures[..])
+        && matches!(voters.account, Some(Account::Ballots | Account::Electors | Account::Valid | Account::Total))
+    {
+        // Voters that differ from choice to choice are those who chose it.
+        return one(voters, Votes::Header);
+    }
+    // What stands beside the lines of a protocol are their figures.
+    let of_lines = matches!((&votes[..], &choice.named[..]), ([_], [lines]) if holds_lines(lines));
+    // Ones and zeros only say how a ballot was cast.
+    let counts = votes.iter().any(|column| !column.is_flag());
+    if of_lines || (counts && votes.iter().all(|column| words::is_way(&column.name))) {
+        return reader
+            .read(&with_more_ways(&votes, figures).map_or(votes, |total| vec![total]), proof, Votes::Header)
+            .into_iter()
+            .collect();
+    }
+    let people = choice.named.iter().any(|column| column.header == Some(Header::Choice));
+    if votes.len() > 1 && people && are_numbered_places(&votes) {
+        // `Ward 1` and `Ward 2`: places stand side by side.
+        let beside = |mut proposal: Proposal<'t>| {
+            total_beside(&mut proposal, &votes, figures, &choice.named);
+            proposal
+        };
+        return reader.read(&votes, proof, Votes::Stations).map(beside).into_iter().collect();
+    }
+    let places = || reader.read(&votes, proof, names_places(table, &votes, &choice.named)?);
+    if let Some(proposal) = elections_side_by_side(&reader, &votes, proof).or_else(places) {
+        return vec![proposal];
+    }
+    unheaded(&reader, &votes, proof)
+}
+
+/// The sums among these columns, unless they are too many.
+fn sums_among(figures: &[&Column]) -> Vec<sums::Sum> {
+    if (2..SUMMED).contains(&figures.len()) { sums::of_columns(figures) } else { Vec::new() }
+}
+
+/// The total of which all columns that are `said` to hold votes are the smaller part, as votes by post are beside those of polling stations.
+fn total_of<'t>(said: &[&Column], figures: &[&'t Column], sums: &[sums::Sum]) -> Option<&'t Column> {
+    let holds = |sum: &&sums::Sum| {
+        let total = figures[sum.total];
+        total.account == Some(Account::Total)
+            && !(said.is_empty() || counts_all(total))
+            && sum.parts().count() > 2
+            && said.iter().all(|votes| sum.parts().any(|part| figures[part].at == votes.at))
+            && ratio(said.whole(), total.whole()) < HALF
+            && sum.parts().all(|part| !matches!(figures[part].account, Some(Account::Electors | Account::Invalid)))
+    };
+    sums.iter().find(holds).map(|sum| figures[sum.total])
+}
+
+/// The total of each choice, where it holds more than the ways of voting that have a column.
+fn with_more_ways<'t>(ways: &[&Column], figures: &[&'t Column]) -> Option<&'t Column> {
+    let made = |row| u128::from(ways.sum_in(row));
+    figures.iter().copied().find(|total| {
+        total.account == Some(Account::Total)
+            && !counts_all(total)
+            && (0..total.cells.len()).all(|row| made(row) <= total.number(row).into())
+    })
+}
+
+/// Whether each row is a protocol of its own: beside its valid votes stand its invalid ones, or all its ballots.
+fn is_protocol(votes: &Column, figures: &[&Column]) -> bool {
+    let of_row = |column: &&Column| {
+        let rows = column.cells.len();
+        let holds_valid = || {
+            (0..rows).all(|row| column.number(row) >= votes.number(row)) && ratio(votes.whole(), column.whole()) > HALF
+        };
+        (column.account == Some(Account::Invalid) || (column.account == Some(Account::Ballots) && holds_valid()))
+            && ratio((0..rows).filter(|row| column.number(*row) > 0).count(), rows) > HALF
+            && !counts_all(column)
+    };
+    votes.account == Some(Account::Valid) && figures.iter().any(of_row)
+}
+
+/// Whether the headers share a word for a place. Above whole numbers that are no percentages, `Pct` is one.
+fn are_numbered_places(votes: &[&Column]) -> bool {
+    let shared = shared_words(votes);
+    let counts = |column: &&Column| (0..column.cells.len()).any(|row| column.number(row) > 100);
+    words::header(&shared) == Some(Header::Place) || (shared == "pct" && votes.iter().any(counts))
+}
+
+/// The reading in a sentence.
+fn sentence(votes: &[&Column], called: &[&Column], contests: &[&Column]) -> Message {
+    let (held, whose, offices) = (quoted(votes), quoted(called), quoted(contests));
+    if offices.is_empty() {
+        say!("a row holds the votes ({held}) of {whose}")
+    } else {
+        say!("a row holds the votes ({held}) of {whose} for {offices}")
+    }
+}
+
+/// Says where a column of totals isn't the sum of the places beside it, and asks where somebody else leads by it.
+fn total_beside(proposal: &mut Proposal, places: &[&Column], figures: &[&Column], named: &[&Column]) {
+    let Some(total) = figures.iter().find(|column| column.account == Some(Account::Total)) else { return };
+    let sum = |row: usize| places.sum_in(row);
+    let rows = || 0..total.cells.len();
+    let Some(row) = rows().find(|&row| total.number(row) != sum(row)) else { return };
+    let (place, said, made) = (format!("“{}”", total.name), total.number(row), sum(row));
+    let choice = named.iter().map(|column| column.name_of(row)).collect::<Vec<_>>().join(" ");
+    let first = |votes: &dyn Fn(usize) -> u64| rows().max_by_key(|&row| votes(row));
+    if first(&|row| total.number(row)) == first(&sum) {
+        proposal.judged.notes.push(say!("{} says {said} for “{choice}”, and the places make {made}", place));
+    } else {
+        proposal.why = Some(say!(
+            "{} says {said} for “{}”, and the places make {makes}. Are some places sums of others?",
+            place,
+            choice,
+            makes = made
+        ));
+    }
+}
+
+/// Whether so many columns of votes have names of their own that they are places side by side, and what makes their figures votes.
+fn names_places(table: &Table, votes: &[&Column], choices: &[&Column]) -> Option<Votes> {
+    let shared = shared_words(votes.get(..).filter(|votes| votes.len() >= PLACES)?);
+    let of_votes =
+        words::header(&shared) == Some(Header::Votes) || words::header_account(&shared) == Some(Account::Valid);
+    let own: Vec<String> = votes.iter().map(|column| own_words(&column.name, &shared)).collect();
+    // Questions and days differ by their numbers alone.
+    let letters: BTreeSet<String> = own.iter().map(|own| own.replace(char::is_numeric, "")).collect();
+    let named = 10 * own.iter().filter(|own| !(own.chars().any(char::is_alphabetic) && words::is_name(own))).count()
+        < own.len()
+        && ratio(letters.len(), own.len()) > THIRD;
+    let by = if of_votes { Votes::Header } else { Votes::Election };
+    // Only ballots are spoilt.
+    let spoilt = || {
+        choices
+            .iter()
+            .flat_map(|column| &column.texts)
+            .any(|text| words::account(text) == Some(Account::Invalid) && !Word::Unclear.is(text))
+    };
+    ((of_votes || table.counts == Some(Counts::Votes) || spoilt()) && named).then_some(by)
+}
+
+/// Elections side by side, told apart by their years or rounds: `votes_2016` and `votes_2020`.
+fn elections_side_by_side<'t>(reader: &Reader<'t, '_>, votes: &[&'t Column], proof: Proof) -> Option<Proposal<'t>> {
+    let election = |column: &&Column| {
+        let said = format!("{} {}", column.above, column.name);
+        words::election_of(&said).map(|election| if column.above.is_empty() { election } else { said })
+    };
+    let mut elections: Vec<String> = votes.iter().filter_map(election).collect();
+    elections.sort();
+    elections.dedup();
+    let of_votes =
+        reader.table.counts == Some(Counts::Votes) || votes.iter().all(|column| words::speaks_of_votes(&column.name));
+
+    if votes.len() < 2 || elections.len() < votes.len() || !of_votes || !counts_many(reader.table, votes) {
+        return None;
+    }
+    let read = |votes: &&'t Column| Some((*votes, reader.read(&[votes], proof, Votes::Header)?));
+    let found: Vec<(&Column, Proposal)> = votes.iter().filter_map(read).collect();
+    let alike = found.len() == votes.len() && found.iter().all(|(_, proposal)| side_by_side(proposal, &found[0].1));
+    if alike { join(found) } else { None }
+}
+
+/// Whether a header of votes names what the choice is called: `MPVotes` are those of `MPName`.
+fn is_of(votes: &Column, choice: &[&Column]) -> bool {
+    let said = words::norm(&votes.name);
+    let own = |word: &&str| !words::speaks_of_votes(word) && !Word::Kind.has(word);
+    said.split(' ')
+        .filter(own)
+        .any(|word| choice.iter().any(|column| words::norm(&column.name).split(' ').any(|other| other == word)))
+}
+
+/// The columns that may count the votes of a choice.
+fn figures<'t>(table: &'t Table, choice: &[&Column]) -> Vec<&'t Column> {
+    let rows = table.rows();
+    let counts = |column: &&Column| {
+        column.kind == Kind::Figure
+            && !choice.iter().any(|used| used.at == column.at)
+            && !column.coded()
+            && !is(column, &[Header::Place, Header::Contest, Header::Ballot])
+    };
+    let figures: Vec<&Column> = table.columns.iter().filter(counts).collect();
+    let headed = table.columns.iter().filter(|column| column.time || is(column, &[Header::Place, Header::Contest]));
+    let headed: Vec<&Column> = headed.collect();
+    // Where the first rows show that every figure differs within its place, the others need not be looked at.
+    let first = Groups::by(&headed, rows.min(FIRST));
+    if rows > FIRST && !figures.iter().any(|column| first.determines(column, Tolerance::Loosely)) {
+        return figures;
+    }
+    let places = Groups::by(&headed, rows);
+    if 10 * places.count() >= 7 * rows || places.count() < 2 {
+        return figures;
+    }
+    // What is the same for all choices of a place belongs to the place.
+    figures.into_iter().filter(|column| !places.determines(column, Tolerance::ButForSlips)).collect()
+}
+
+/// Finds out what the other columns of a table with names of choices say.
+pub(super) struct Reader<'t, 'c> {
+    pub table: &'t Table,
+    pub choice: &'c Choice<'t>,
+    pub figures: Vec<&'t Column>,
+}
+
+impl<'t> Reader<'t, '_> {
+    /// Whether several columns say whose votes they hold, as `Labour votes` does: then these are the choices.
+    fn names_votes(&self) -> bool {
+        let own = |column: &&&Column| words::speaks_of_votes(&column.name) && column.header.is_none();
+        self.figures.iter().filter(own).count() > 1
+    }
+
+    /// The columns that say what a choice is called. A number beside a name says nothing new.
+    pub(super) fn called(&self) -> Vec<&'t Column> {
+        let text = |column: &&Column| column.kind == Kind::Text && !column.coded();
+        let called: Vec<&Column> = self.choice.named.iter().copied().filter(text).collect();
+        let told = self.table.told.of(Is::Header(Header::Choice)).next().is_some();
+        if called.is_empty() || told { self.choice.named.clone() } else { called }
+    }
+
+    /// The columns whose headers say that they hold the votes of each choice.
+    fn said(&self) -> Vec<&'t Column> {
+        let is_votes = |column: &&Column| column.header == Some(Header::Votes);
+        let of_choice = |column: &&Column| {
+            column.header.is_none()
+                && column.account.is_none()
+                && words::speaks_of_votes(&column.name)
+                && is_of(column, &self.choice.named)
+        };
+        let own = self.figures.iter().any(of_choice);
+        let is_said =
+            |column: &&Column| of_choice(column) || (is_votes(column) && (!own || is_of(column, &self.choice.named)));
+        let mut said: Vec<&Column> = self.figures.iter().copied().filter(is_said).collect();
+        // Valid votes that differ from choice to choice are those for each, and so is the only column that speaks of votes.
+        if said.is_empty() {
+            said.extend(self.figures.iter().copied().filter(|column| column.account == Some(Account::Valid)));
+        }
+        let speaks = |column: &&Column| column.account.is_none() && words::speaks_of_votes(&column.name);
+        if let (true, [votes]) = (said.is_empty(), &self.figures.iter().copied().filter(speaks).collect::<Vec<_>>()[..])
+        {
+            said.push(votes);
+        }
+        // What is said once for all who stand is no vote for any of them.
+        if said.len() > 1 && !said.iter().all(|votes| counts_all(votes)) {
+            said.retain(|votes| !counts_all(votes));
+        }
+        // The votes of a choice stand beside each, and those of all beside the first.
+        let full = |column: &Column| ratio(column.filled, self.table.rows()) > NEARLY_ALL;
+        if said.iter().any(|column| full(column)) {
+            // The others may have zeros there.
+            let is_rare = |column: &Column| {
+                let rows = self.table.rows();
+                ratio(column.filled, rows) <= HALF
+                    || (words::has_total(&column.name)
+                        && ratio((0..rows).filter(|row| column.number(*row) > 0).count(), rows) < THIRD)
+            };
+            if !said.iter().all(|column| is_rare(column)) {
+                said.retain(|column| !is_rare(column));
+            }
+        }
+        said
+    }
+
+    /// Whether the votes are those of the lists on which people stand: then nobody has others than whoever else stands on his list in a place. Where all
+    /// stand in one contest, their lists say who leads.
+    fn votes_of_lists(&self, votes: &Column, around: &Around, people: &Groups) -> bool {
+        if self.choice.lists.is_empty()
+            || self.choice.named.iter().any(|column| self.table.told.is(column, Header::Choice))
+        {
+            return false;
+        }
+        let rows = self.table.rows();
+        let lists = Groups::by(&self.choice.lists, rows);
+        let places = Groups::by(&around.places, rows).with(&Groups::by(&around.contests, rows)).with(&lists);
+        let other = places.several(|row| u32::try_from(votes.number(row)).unwrap_or(u32::MAX));
+        let several = places.several(|row| people.of[row]);
+        let own = several.iter().zip(&other).filter(|(several, other)| **several && **other).count();
+        let crowd = around.contests.is_empty() && people.count() > CROWD;
+        // `Unapportioned` stands on every list, and is nobody.
+        let everywhere = people.several(|row| lists.of[row]);
+        let (mut all, mut shared) = (0_u128, 0_u128);
+        for row in 0..rows {
+            all += u128::from(votes.number(row));
+            shared += if everywhere[people.of[row] as usize] { u128::from(votes.number(row)) } else { 0 };
+        }
+        crowd || ratio(shared, all) > HALF || ratio(own, places.count()) <= FEW
+    }
+
+    /// The rows without a name whose line of a protocol stands in another column, such as `Registered Voters`.
+    fn lines(&self, called: &[&Column]) -> BTreeSet<u32> {
+        if called.iter().any(|column| column.filled == self.table.rows()) {
+            return BTreeSet::new();
+        }
+        let nameless = |row: usize| called.iter().all(|column| column.name_code(row) == 0);
+        let rows: Vec<(u32, usize)> = (0..).zip(0..self.table.rows()).filter(|(_, row)| nameless(*row)).collect();
+        let others = self.table.columns.iter().filter(|column| {
+            column.kind == Kind::Text && column.header.is_none() && !called.iter().any(|one| one.at == column.at)
+        });
+        let is_line = |text: &str| words::account(text).is_some_and(|account| account < Account::Other);
+        let lines: Vec<(&Column, Vec<bool>)> =
+            others.map(|column| (column, column.texts.iter().map(|text| is_line(text)).collect())).collect();
+        let says = |row: usize| lines.iter().any(|(column, lines)| lines[column.cells[row] as usize]);
+        rows.into_iter().filter(|(_, row)| says(*row)).map(|(at, _)| at).collect()
+    }
+
+    /// Whether choices have somebody to stand against. Where contests are `headed`, or a person has `told` the columns, few need to.
+    fn has_rivals(&self, proposal: &Proposal, headed: bool, told: bool) -> bool {
+        let sizes = proposal.judged.contests.iter().map(|contest| contest.options.len()).filter(|size| *size > 0);
+        let (all, several) = sizes.fold((0, 0), |(all, several), size| (all + 1, several + usize::from(size > 1)));
+        let are_alone = several == 0 && all > 3 && !told && self.names_votes();
+        all > 0 && (ratio(several, all) >= FEW || headed) && !are_alone
+    }
+
+    pub(super) fn read(&self, votes: &[&'t Column], proof: Proof, by: Votes) -> Option<Proposal<'t>> {
+        let rows = self.table.rows();
+        let mut called = self.called();
+        let mut names = Groups::by(&called, rows);
+        let mut around = self.around(votes[0], &called, &names);
+        if self.votes_of_lists(votes[0], &around, &names) {
+            called = self.choice.lists.iter().copied().chain(std::mem::take(&mut around.parties)).collect();
+            names = Groups::by(&called, rows);
+        }
+        let again = self.votes_again(votes[0], &around, &names);
+        around.contests.extend(again);
+        let mut contests = Groups::by(&around.contests, rows);
+        let mut apart_by = self.apart_by(votes[0], &mut contests, &mut around, &names);
+        self.more_places(&mut around, votes[0], &contests, &names);
+        let apart = || {
+            self.ranked_apart(&contests, &names)
+                .or_else(|| Some(vec![self.one_of_each_party(&contests, &around, &names)?]))
+        };
+        let ((apart, parties), mut places) =
+            rayon::join(|| (apart(), Groups::by(&around.parties, rows)), || Groups::by(&around.places, rows));
+        for column in apart.into_iter().flatten() {
+            contests = contests.and(column);
+            around.contests.push(column);
+        }
+        if self.table.obey(&mut around.places, &mut around.contests) {
+            (places, contests) = (Groups::by(&around.places, rows), Groups::by(&around.contests, rows));
+            apart_by.clear();
+        }
+        let mut choices: Vec<Name> = names.first.iter().map(|&row| Name::new(said(&called, row))).collect();
+        lines_among(&mut choices);
+        let numbers = numbers_among(&called, &names, &mut choices);
+        let labels: Vec<String> = parties.first.iter().map(|&row| said(&around.parties, row)).collect();
+        let counted = |row: usize| votes.iter().any(|column| column.figure(row) != Figure::Nothing);
+        party_alone(&mut names, &mut choices, &contests, &parties, &labels, counted);
+        // Choices stand against each other in a place; what has one value there describes it.
+        let lack_rivals = || {
+            let rivals = places.with(&contests).several(|row| names.of[row]);
+            rivals.len() > 3 && 10 * rivals.iter().filter(|several| **several).count() < 3 * rivals.len()
+        };
+        // Somebody may stand alone for an office.
+        let told = self.table.told.says_votes() && !self.table.named(Header::Choice).is_empty();
+        let headed = told
+            || (by == Votes::Header && around.contests.iter().any(|column| column.header == Some(Header::Contest)));
+        if !headed && lack_rivals() {
+            return None;
+        }
+        let mut apart = false;
+        if around.parties.iter().any(|column| !self.table.told.names(column)) && self.table.primary != Some(false) {
+            match primary(&names, &choices, &contests, &around.contests, &parties, &labels, self.table.primary) {
+                Primary::Yes => {
+                    contests = contests.with(&parties);
+                    around.contests.append(&mut around.parties);
+                }
+                Primary::Perhaps => apart = true,
+                Primary::No => {}
+            }
+        }
+        let parts = if around.parties.is_empty() { Groups::one(rows) } else { parties };
+        let has_choice = |row: usize| !choices[names.of[row] as usize].text.is_empty();
+        let (mut aside, missing) = gaps(self.table, votes, has_choice);
+        aside.extend(numbers.into_iter().map(|row| (row, Class::SetAside(Aside::Number(called[0].at)))));
+        aside.extend(self.lines(&called).into_iter().map(|row| (row, Class::Account)));
+        aside.sort_by_key(|(row, _)| *row);
+        let fact = |row: usize| Fact {
+            row: index(row),
+            place: places.of[row],
+            contest: contests.of[row],
+            choice: names.of[row],
+            part: parts.of[row],
+            figure: votes.sum_in(row),
+        };
+        let mut list: Vec<Fact> = (0..rows).into_par_iter().map(fact).collect();
+        if !aside.is_empty() || votes.iter().any(|column| column.has_gaps()) {
+            list.retain(|fact| counted(fact.row as usize) && !is_among(&aside, fact.row));
+        }
+        let called_in = |row: usize| {
+            let own = apart_by.iter().filter(|(_, rows)| rows[row]).map(|(column, _)| *column);
+            title(&own.chain(around.contests.iter().copied()).collect::<Vec<_>>(), row)
+        };
+        let facts = Facts {
+            list,
+            places: Places::new(around.places.clone(), &places),
+            contests: contests.first.iter().map(|&row| called_in(row as usize)).collect(),
+            choices,
+            parts: parts.first.iter().map(|&row| said(&around.parties, row)).collect(),
+            ..Facts::default()
+        };
+        let says = sentence(votes, &called, &around.contests);
+        let roles = Roles {
+            choices: positions(&called),
+            votes: positions(votes),
+            places: positions(&around.places),
+            contests: positions(&around.contests),
+            regions: apart_by.iter().map(|(column, _)| column.at).collect(),
+        };
+        let mut proposal = Proposal::new(proof, by, says, roles, Gathered { facts, aside, missing });
+        if !self.has_rivals(&proposal, headed, told) {
+            return None;
+        }
+        proposal.why = versions(&around.contests);
+        proposal.judged.doubts.splice(0..0, self.stages(|| contests.with(&places).with(&names).with(&parts), &around));
+        doubt(&mut proposal.judged, &around.contests, apart);
+        Some(proposal)
+    }
+}
+
+/// Adds what only a person knows of those who stand. Their parties may vote `apart`.
+fn doubt(judged: &mut Judged, contests: &[&Column], apart: bool) {
+    let offices = contests.iter().any(|column| is(column, &[Header::Contest]) && !words::is_constituency(&column.name));
+    let primary = apart.then(|| Doubt {
+        question: say!("Does each party vote for itself here, as in a primary?"),
+        answers: vec![(say!("no"), Change::None), (say!("yes"), Change::Apart)],
+    });
+    let doubts = [primary, judged.never_meet(), judged.namesakes(offices)];
+    judged.doubts.extend(doubts.into_iter().flatten());
+}
+
+/// What these columns say in a row.
+fn said(columns: &[&Column], row: u32) -> String {
+    let cells = columns.iter().map(|column| column.name_of(row as usize)).filter(|cell| !cell.is_empty());
+    cells.collect::<Vec<_>>().join(" ")
+}
+
+fn quoted(columns: &[&Column]) -> String {
+    columns.iter().map(|column| format!("“{}”", column.name)).collect::<Vec<_>>().join(", ")
+}

@@ -1,0 +1,251 @@
+//! What tells contests apart that have one name: regions, rounds, ranks.
+
+use rustc_hash::FxHashSet;
+use saylau_tally::message::say;
+
+use super::as_many_vote_again;
+use super::context_columns::{Around, is_stage, tells_who_won};
+use super::long::Reader;
+use crate::column::{Column, Groups, Kind};
+use crate::invariants::{Change, Doubt};
+use crate::tolerance::{A_LITTLE_MORE, ALL_BUT_SLIPS, HALF, NEARLY_ALL, THREE_QUARTERS, TWO_THIRDS, Tolerance, ratio};
+use crate::words::{self, Account, Header, Word};
+
+impl<'t> Reader<'t, '_> {
+    /// The first district of Ohio is not that of Iowa, and each county has a sheriff: where a contest has other people in each region, each region has a
+    /// contest of its own. Gives the columns of regions by which some contests are told apart, with the rows of these.
+    pub(super) fn apart_by(
+        &self,
+        votes: &Column,
+        contests: &mut Groups,
+        around: &mut Around<'t>,
+        names: &Groups,
+    ) -> Vec<(&'t Column, Vec<bool>)> {
+        let rows = self.table.rows();
+        let only = around.places.len() == 1;
+        let is_region = |place: &&Column| place.distinct > 1;
+        let mut regions: Vec<&Column> = around.places.iter().copied().filter(is_region).collect();
+        regions.sort_by_key(|place| place.distinct);
+        let mut found = Vec::new();
+        let people = self.people(names);
+        let mut standing = contests.with(names);
+        for region in regions {
+            let everywhere = standing.several(|row| region.name_code(row));
+            let mut held = vec![Held::default(); contests.count()];
+            if !everywhere.contains(&false) {
+                continue;
+            }
+            for row in (0..rows).filter(|&row| people[names.of[row] as usize]) {
+                let contest = &mut held[contests.of[row] as usize];
+                contest.votes += u128::from(votes.number(row));
+                contest.own_votes +=
+                    if everywhere[standing.of[row] as usize] { 0 } else { u128::from(votes.number(row)) };
+            }
+            for (&row, everywhere) in standing.first.iter().zip(&everywhere) {
+                let contest = &mut held[contests.of[row as usize] as usize];
+                contest.people += 1;
+                contest.own_people += usize::from(!everywhere);
+            }
+            for &row in &contests.and(region).first {
+                held[contests.of[row as usize] as usize].regions += 1;
+            }
+            let in_several: Vec<bool> = held.iter().map(|contest| contest.regions > 1).collect();
+            let poll = !only && Word::Poll.heads(&region.name);
+            let splits: Vec<bool> = held.iter().map(|contest| contest.by_region(poll)).collect();
+            if !splits.contains(&true) {
+                continue;
+            }
+            if splits == in_several {
+                around.places.retain(|place| place.at != region.at);
+                around.contests.insert(0, region);
+                *contests = contests.and(region);
+            } else {
+                let of_rows: Vec<bool> = contests.of.iter().map(|contest| splits[*contest as usize]).collect();
+                *contests = contests.split(|row| if of_rows[row] { region.name_code(row) } else { 0 });
+                found.push((region, of_rows));
+            }
+            standing = contests.with(names);
+        }
+        found
+    }
+
+    /// For each name, whether it is somebody's and no line of a protocol.
+    pub(super) fn people(&self, names: &Groups) -> Vec<bool> {
+        let called = |row: u32| self.choice.named.first().map_or("", |column| column.name_of(row as usize));
+        names.first.iter().map(|row| words::account(called(*row)).is_none()).collect()
+    }
+
+    /// What tells the rows of a choice in a place apart where as many people vote in each: for a person and for a list. Ways of voting have other numbers.
+    pub(super) fn votes_again(&self, votes: &Column, around: &Around<'t>, names: &Groups) -> Option<&'t Column> {
+        let rows = self.table.rows();
+        // Each question has the same answers.
+        let answers = self.called().iter().all(|column| {
+            let is_answer = |row: &u32| words::is_answer(column.text(*row as usize));
+            ratio(names.first.iter().filter(|row| is_answer(row)).count(), names.count()) > HALF
+        });
+        let few = if answers { rows } else { 5 };
+        let free = |column: &&Column| {
+            (column.kind == Kind::Text || column.is_round())
+                && (2..=few).contains(&column.distinct)
+                && column.header.is_none()
+                && column.account.is_none()
+                && !self.is_read(around, column)
+                && !is_stage(column)
+                && !column.texts[1..].iter().all(|text| words::is_way(text))
+                && !column.by_sex()
+        };
+        self.table.columns.iter().find(free)?;
+        // Who has one party is told apart by it no more.
+        let parties = around.parties.iter().filter(|party| !names.determines(party, Tolerance::ButForSlips));
+        let used: Vec<&Column> = around.places.iter().chain(&around.contests).chain(parties).copied().collect();
+        let groups = Groups::by(&used, rows);
+        let choices = groups.with(names);
+        if choices.count() + 4 > rows {
+            return None;
+        }
+        let tells = |column: &&Column| {
+            let (parts, told) = (groups.and(column), choices.and(column));
+            // A row that stands there twice says nothing new.
+            let once = told.and(votes);
+            let mut sums = vec![0_u64; parts.count()];
+            for &row in &once.first {
+                let sum = &mut sums[parts.of[row as usize] as usize];
+                *sum = sum.saturating_add(votes.number(row as usize));
+            }
+            let of_places = parts.first.iter().map(|&row| groups.of[row as usize]).zip(sums);
+            let again = once.count() - choices.count();
+            again > 3
+                && ratio(told.count() - choices.count(), again) > NEARLY_ALL
+                && as_many_vote_again(groups.count(), of_places)
+        };
+        self.table.columns.iter().filter(free).find(tells)
+    }
+
+    /// Only one is first in a contest. Where a column of ranks says it of several, gives the column by which each of them has a contest, or an
+    /// office and its district side by side.
+    pub(super) fn ranked_apart(&self, contests: &Groups, names: &Groups) -> Option<Vec<&'t Column>> {
+        let rows = self.table.rows();
+        let is_rank = |column: &&Column| column.kind == Kind::Figure && Word::Rank.heads(&column.name);
+        let says = |column: &&Column| column.kind == Kind::Text && tells_who_won(column);
+        let columns = || self.table.columns.iter();
+        let ranks = columns().find(is_rank).or_else(|| columns().find(says))?;
+        let won = |text: &str| words::account(text) == Some(Account::Other);
+        let is_first = |row: &usize| if is_rank(&ranks) { ranks.number(*row) == 1 } else { won(ranks.text(*row)) };
+        // Somebody who has several rows has one rank.
+        let standing = contests.with(names);
+        let one_row = ratio(standing.count(), rows) >= NEARLY_ALL;
+        let is_own = |column: &Column| one_row || standing.determines(column, Tolerance::Exactly);
+        let all: Vec<usize> =
+            if one_row { (0..rows).collect() } else { standing.first.iter().map(|row| *row as usize).collect() };
+        let (people, first): (usize, Vec<usize>) = (all.len(), all.into_iter().filter(is_first).collect());
+        let alone = |groups: &Groups| {
+            let mut firsts = vec![0_usize; groups.count()];
+            for &row in &first {
+                firsts[groups.of[row] as usize] += 1;
+            }
+            // Where a second round follows, nobody is elected in the first.
+            let (none, one) = firsts.iter().fold((0, 0), |(none, one), times| match times {
+                0 => (none + 1, one),
+                1 => (none, one + 1),
+                _ => (none, one),
+            });
+            ratio(one + if is_rank(&ranks) { 0 } else { none }, firsts.len()) > ALL_BUT_SLIPS && one > none
+        };
+        if first.len() < 2 || !is_own(ranks) || alone(contests) {
+            return None;
+        }
+        let others: Vec<&Column> =
+            columns().filter(|column| column.at != ranks.at && column.distinct > 1 && is_own(column)).collect();
+        let several = |groups: &Groups| 3 * groups.count() <= if is_rank(&ranks) { 2 * people } else { people };
+        // Rows in the order of two columns are no chance.
+        let tell = |groups: &Groups, columns: &[&Column]| match columns {
+            [_] => several(groups),
+            _ => ratio(groups.count(), people) <= THREE_QUARTERS && groups.count() > 20 && groups.are_sorted(),
+        };
+        [1, 2].into_iter().find_map(|size| {
+            let all = others.windows(size).map(|columns| (contests.with(&Groups::by(columns, rows)), columns));
+            let telling = all.filter(|(groups, columns)| tell(groups, columns) && alone(groups));
+            telling.min_by_key(|(groups, _)| groups.count()).map(|(_, columns)| columns.to_vec())
+        })
+    }
+
+    /// Where parties have several people in a contest, gives the column by which the rows are sorted and by which each has one: it names constituencies.
+    pub(super) fn one_of_each_party(&self, contests: &Groups, around: &Around, names: &Groups) -> Option<&'t Column> {
+        let party = around.parties.first()?;
+        let mut standing: Vec<usize> = contests.with(names).first.iter().map(|row| *row as usize).collect();
+        let people = standing.len();
+        standing.retain(|row| party.name_code(*row) > 0);
+        let parties = |groups: &Groups| {
+            standing.iter().map(|&row| (groups.of[row], party.name_code(row))).collect::<FxHashSet<_>>().len()
+        };
+        if standing.len() < 20 || ratio(parties(contests), standing.len()) > TWO_THIRDS {
+            return None;
+        }
+        let may_name = |column: &&Column| {
+            let numbers = column.kind == Kind::Figure && column.account.is_none() && 4 * column.distinct < people;
+            column.distinct > 1
+                && (column.kind == Kind::Text
+                    || matches!(column.header, Some(Header::Contest | Header::Place))
+                    || (numbers && column.header.is_none()))
+        };
+        let tells = |(groups, _): &(Groups, &Column)| {
+            ratio(groups.count(), people) <= HALF
+                && 10 * parties(groups) > 8 * standing.len()
+                && groups.are_sorted()
+                && ratio(groups.with(names).count(), people) < A_LITTLE_MORE
+        };
+        let telling =
+            self.table.columns.iter().filter(may_name).map(|column| (contests.and(column), column)).filter(tells);
+        telling
+            .max_by_key(|(groups, column)| (parties(groups), column.kind == Kind::Text, !column.coded()))
+            .map(|(_, column)| column)
+    }
+
+    /// Rows that tell stages of a count apart may be no parts of one figure.
+    pub(super) fn stages(&self, groups: impl Fn() -> Groups, around: &Around) -> Option<Doubt> {
+        let may_tell = |column: &&Column| !self.is_read(around, column) && (is_stage(column) || column.is_round());
+        let groups = self.table.columns.iter().find(may_tell).map(|_| groups())?;
+        let again = self.table.rows() - groups.count();
+        if again == 0 {
+            return None;
+        }
+        let tells = |column: &Column| ratio(groups.and(column).count() - groups.count(), again) > NEARLY_ALL;
+        // Ways of voting have names, and rounds may have numbers.
+        let round = |column: &Column| again > 3 && column.is_round() && column.account.is_none();
+        let is_told =
+            |column: &&Column| !self.is_read(around, column) && (is_stage(column) || round(column)) && tells(column);
+        let column = self.table.columns.iter().find(is_told)?;
+        Some(Doubt {
+            question: say!(
+                "The same people appear again, with a different “{}”. Which of these rows count?",
+                column.name
+            ),
+            answers: vec![
+                (say!("each “{}” by itself", column.name), Change::by(column)),
+                (say!("all of them, added up"), Change::None),
+            ],
+        })
+    }
+}
+
+/// Who stands in one region alone, of those who stand in a contest.
+#[derive(Clone, Default)]
+struct Held {
+    own_votes: u128,
+    votes: u128,
+    own_people: usize,
+    people: usize,
+    regions: usize,
+}
+
+impl Held {
+    /// Whether each region has a contest of its own. Some names may come in several all the same, but not where the regions are those of polling stations.
+    fn by_region(&self, poll: bool) -> bool {
+        let nearly_all = ratio(self.own_votes, self.votes) > ALL_BUT_SLIPS;
+        let most = ratio(self.own_votes, self.votes) > HALF && 10 * self.own_people > 7 * self.people;
+        let alone = nearly_all && ratio(self.own_people, self.people) > ALL_BUT_SLIPS;
+        self.regions > 1
+            && (2 * self.people > 3 * self.regions || (alone && ratio(self.people, self.regions) > A_LITTLE_MORE))
+            && (alone || (!poll && (nearly_all || most)))
+    }
+}

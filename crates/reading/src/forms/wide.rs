@@ -1,0 +1,530 @@
+//! A place a row: choices are columns, and the place has a figure in each.
+
+use std::collections::BTreeSet;
+
+use saylau_tally::message::say;
+
+use super::choice_columns::{Group, Is, Side, sides};
+use super::doubts::{Doubts, are_namesakes, own_words, same_names, shared_words};
+use super::evidence::{are_rivals, bounds, by_title};
+use super::headings::{below_headings, in_turn, tagged, totals, years};
+use super::together::{contests_of_parts, in_parts, joint, one_name};
+use super::{
+    Gathered, Proof, Proposal, Roles, Votes, as_many_vote_again, gaps, has_whole, is, is_alike, is_among, positions,
+    title, versions,
+};
+use crate::column::{Code, Column, Columns, Figure, Groups, Kind};
+use crate::facts::{Fact, Facts, Name, Places};
+use crate::grid::Class;
+use crate::hints;
+use crate::index;
+use crate::invariants::{Change, Doubt, Judged, judge};
+use crate::parties;
+use crate::sums::may_be_total;
+use crate::table::{Counts, Table};
+use crate::tolerance::{BULK, FEW, HALF, NEARLY_ALL, THIRD, THREE_QUARTERS, Tolerance, ratio};
+use crate::words::{self, Account, Header, Word};
+
+/// No table lists so many questions.
+const QUESTIONS: usize = 2000;
+
+/// Readings in which choices stand side by side. Several contests do so where the same words stand below every heading.
+pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
+    // `cdu_last` beside `cdu` is of the election before.
+    let is_before = |column: &Column| {
+        words::now(&column.name).is_some_and(|now| table.columns.iter().any(|other| words::norm(&other.name) == now))
+    };
+    let figures: Vec<&Column> = table
+        .columns
+        .iter()
+        .filter(|column| {
+            (column.kind == Kind::Figure && !is_before(column))
+                || (column.kind == Kind::Empty && !column.name.is_empty() && column.header.is_none())
+        })
+        .collect();
+    let mut kinds: Vec<Is> = figures
+        .iter()
+        .map(|column| {
+            // Valid votes stand above all who have them.
+            let shared = || figures.iter().filter(|other| other.above == column.above).count() > 1;
+            let said = || words::header_account(&column.above).filter(|said| *said != Account::Valid || !shared());
+            let above = || if table.grouped { None } else { said() };
+            match (column.account, column.code(&table.columns)) {
+                (Some(account), _) => Is::Account(account),
+                (None, code @ (Code::Yes | Code::Maybe)) => Is::Code(code),
+                (None, Code::No) => above().map_or(Is::Open, Is::Account),
+            }
+        })
+        .collect();
+    // Men are counted beside women. Where only one of them is named, it's a name.
+    let of_sex = |column: &Column| words::is_of_sex(&column.name);
+    if figures.iter().filter(|column| of_sex(column)).count() == 1 {
+        for (_, kind) in figures.iter().zip(&mut kinds).filter(|(column, _)| of_sex(column)) {
+            *kind = Is::Open;
+        }
+    }
+    // Voters are at least as many as the votes of anybody. Where they aren't, it's a name.
+    let open = figures.iter().zip(&kinds).filter(|(_, kind)| **kind == Is::Open);
+    let invalid =
+        figures.iter().filter(|column| column.account == Some(Account::Invalid)).map(|column| column.whole()).sum();
+    let all = open.clone().map(|(column, _)| column.whole()).sum();
+    let others: Vec<&Column> = open.map(|(column, _)| *column).collect();
+    let first = others.iter().copied().max_by_key(|column| column.whole());
+    let most = |beside: &Column| -> u128 {
+        let rows = (0..table.rows()).filter(|row| matches!(beside.figure(*row), Figure::Whole(_)));
+        rows.filter_map(|row| Some(u128::from(first?.number(row)))).sum()
+    };
+    for (column, kind) in figures.iter().zip(&mut kinds) {
+        let voters = matches!(kind, Is::Account(Account::Electors | Account::Ballots))
+            && column.whole() > 0
+            && !words::is_away(&column.name);
+        let told = table.told.columns.iter().any(|(at, _)| *at == column.at);
+        let is_party = || Word::Together.is(&column.name) && !may_be_total(column.whole(), all, invalid);
+        if !told
+            && column.kind == Kind::Figure
+            && ((voters && !table.grouped && column.whole() < most(column) && !bounds(column, &others, 17))
+                || is_party())
+        {
+            *kind = Is::Open;
+        }
+    }
+    let told: Vec<&Column> = table.told.of(hints::Is::Option).filter_map(|at| table.columns.get(at)).collect();
+    if !told.is_empty() {
+        let found = read(table, &figures, &kinds, Side::of(Proof::Headers, told, true));
+        return found.into_iter().map(|one| Proposal { why: None, votes: Votes::Header, ..one }).collect();
+    }
+    if table.grouped {
+        let above: Vec<String> = figures.iter().map(|column| column.above.clone()).collect();
+        return below_headings(table, &figures, &kinds, &above);
+    }
+    let mut found = Vec::new();
+    let apart = years(&figures, &kinds).or_else(|| {
+        found = sides(&figures, &kinds);
+        if let Some(side) = tagged(&figures, &kinds, &found) {
+            found = vec![side];
+        }
+        let proven = found.iter().any(|side| side.proof == Proof::Sums);
+        if proven { None } else { totals(&figures, &kinds).or_else(|| in_turn(&figures, &kinds)) }
+    });
+    if let Some(years) = apart {
+        let dated: Vec<usize> = (0..figures.len()).filter(|at| !years[*at].is_empty()).collect();
+        let of_dated = |at: &usize| (figures[*at], kinds[*at], years[*at].clone());
+        let (columns, (kinds, years)): (Vec<_>, (Vec<_>, Vec<_>)) =
+            dated.iter().map(of_dated).map(|(column, kind, year)| (column, (kind, year))).unzip();
+        return below_headings(table, &columns, &kinds, &years);
+    }
+    // Of sums that are as good, those whose parts are all headed as votes are votes.
+    let headed = |side: &Side| words::header(&shared_words(&side.groups[0].columns)) == Some(Header::Votes);
+    if found.iter().any(headed) {
+        found.retain(headed);
+    }
+    if found.is_empty() {
+        found.extend(alone(table, &figures, &kinds));
+    }
+    found.into_iter().filter_map(|side| read(table, &figures, &kinds, side)).collect()
+}
+
+/// Somebody who has all valid votes, or whose figures are all that polling stations count at an election: nobody else stands.
+fn alone<'t>(table: &Table, figures: &[&'t Column], kinds: &[Is]) -> Option<Side<'t>> {
+    let is_open = |(column, kind): &(&&Column, &Is)| **kind == Is::Open && column.kind == Kind::Figure;
+    let open: Vec<&Column> = figures.iter().zip(kinds).filter(is_open).map(|(column, _)| *column).collect();
+    // What is never less is a line of the account.
+    let (&one, others) = open.split_last()?;
+    let is_line = |other: &&Column| (0..table.rows()).all(|row| other.number(row) >= one.number(row));
+    if !(others.is_empty() || (others.iter().all(is_line) && words::is_name(&one.name) && one.whole() > 100)) {
+        return None;
+    }
+    let invalid: Vec<&Column> =
+        figures.iter().copied().filter(|column| column.account == Some(Account::Invalid)).collect();
+    let makes = |column: &Column, more: &[&Column]| {
+        (0..table.rows()).all(|row| column.number(row) == one.number(row).saturating_add(more.sum_in(row)))
+    };
+    let all_valid = figures.iter().zip(kinds).any(|(column, kind)| match kind.account() {
+        Some(Account::Valid) => makes(column, &[]),
+        Some(Account::Ballots) => !invalid.is_empty() && words::is_name(&one.name) && makes(column, &invalid),
+        _ => false,
+    });
+    let stations = table.has_stations();
+    let counted = figures.iter().filter(|column| column.kind == Kind::Figure).count();
+    let only = counted == 1 && stations && table.counts == Some(Counts::Votes) && words::is_name(&one.name);
+    let groups = vec![Group { title: String::new(), columns: vec![one] }];
+    (all_valid || only).then_some(Side { proof: Proof::Headers, groups, known: true, spare: None })
+}
+
+/// Where a row is a place, something names it. That's a column that differs in every row, all that are headed as places together, or names that
+/// lie in each other as towns in regions do. Names that cross, every one of these with every one of those, are places and choices.
+fn one_row_each(table: &Table, first: &Column, proof: Proof) -> bool {
+    let all_rows = table.rows();
+    let names = table.columns.iter().filter(|column| {
+        column.kind == Kind::Text
+            || column.coded()
+            || (column.kind == Kind::Figure && column.at < first.at && all_rows > 20)
+    });
+    let names: Vec<&Column> = names.collect();
+    // Every district may have a row called `Total`.
+    let totals = names.iter().map(|column| column.totals().filter(|is| *is).count()).max().unwrap_or(0);
+    let rows = all_rows - totals.saturating_sub(1);
+    let headed: Vec<&Column> =
+        table.columns.iter().filter(|column| is(column, &[Header::Place, Header::Contest])).collect();
+    let differs = |count: usize| ratio(count, rows) > NEARLY_ALL;
+    let by = |columns: &[&Column]| Groups::by(columns, all_rows).count();
+    if rows < 4
+        || names.into_iter().any(|column| differs(column.distinct))
+        || (!headed.is_empty() && differs(by(&headed) + 1))
+        || (table.versions.is_some() && headed.iter().any(|column| Word::Poll.heads(&column.name)))
+    {
+        return true;
+    }
+    let cross = |one: &Column, other: &Column| {
+        // The same places vote again another year.
+        !one.time
+            && !other.time
+            && (one.kind == Kind::Text || other.kind == Kind::Text)
+            && one.distinct.min(other.distinct) > 1
+            // `ED 71` is no choice.
+            && !(one.is_numbered() && other.is_numbered())
+            && {
+                let has_both = |row: &&u32| [one, other].iter().all(|column| column.name_code(**row as usize) > 0);
+let pairs = Groups::by(&[one, other], all_rows).first.iter().filter(has_both).count();
+                4 * pairs > one.distinct * other.distinct && 3 * pairs > 4 * one.distinct.max(other.distinct)
+            }
+    };
+    let tells = |column: &&Column| {
+        column.kind == Kind::Text
+            || column.coded()
+            || column.header == Some(Header::Place)
+            || (column.kind == Kind::Figure
+                && column.at < first.at
+                && column.account.is_none()
+                && ratio(column.distinct, rows) < FEW)
+    };
+    let all: Vec<&Column> = table.columns.iter().filter(tells).collect();
+    if all.is_empty() {
+        // Places without a name.
+        return true;
+    }
+    if !differs(by(&all)) {
+        // Each protocol has its valid and its invalid ballots, whether or not its station is named.
+        let is_protocol = proof == Proof::Sums && table.has(&[Account::Valid]) && table.has(&[Account::Invalid]);
+        return is_protocol && all.iter().all(|column| column.header == Some(Header::Place));
+    }
+    // A remark such as `rural` crosses everything and names nothing.
+    let mut needed = all;
+    for column in table.columns.iter().rev() {
+        let others: Vec<&Column> = needed.iter().copied().filter(|other| other.at != column.at).collect();
+        if others.len() < needed.len() && differs(by(&others)) {
+            needed = others;
+        }
+    }
+    needed.retain(|column| {
+        ratio(column.texts.iter().filter(|text| words::is_way(text)).count(), column.distinct) <= HALF
+    });
+    !needed.iter().enumerate().any(|(at, one)| needed[at + 1..].iter().any(|other| cross(one, other)))
+}
+
+/// What tells apart the rows of a place where as many people vote in each: they vote for a president and for deputies. Ways of voting have other numbers.
+fn votes_again<'t>(table: &'t Table, choices: &[&Column]) -> Option<&'t Column> {
+    let rows = table.rows();
+    // `1` and `2` may tell a first vote from a second.
+    let numbers = |column: &Column| {
+        column.is_round()
+            && column.header.is_none()
+            && column.account.is_none()
+            && !choices.iter().any(|choice| choice.at == column.at)
+    };
+    let names: Vec<&Column> = table
+        .columns
+        .iter()
+        .filter(|column| column.kind == Kind::Text || column.coded() || is(column, &[Header::Place]) || numbers(column))
+        .collect();
+    let few = |column: &&&Column| {
+        (column.kind == Kind::Text || numbers(column))
+            && column.header != Some(Header::Place)
+            && !words::is_constituency(&column.name)
+            && (2..=30).contains(&column.distinct)
+            && !column.by_sex()
+    };
+    let tells = |column: &&Column| {
+        // A question may have a number and a text.
+        let own = Groups::by(&[column], rows);
+        let others: Vec<&Column> =
+            names.iter().copied().filter(|other| !own.determines(other, Tolerance::Exactly)).collect();
+        let places = Groups::by(&others, rows);
+        let everywhere = 4 * rows > places.count() * column.distinct && places.count() > 3;
+        if !everywhere
+            || ratio(places.count(), rows) > NEARLY_ALL
+            || ratio(places.and(column).count(), rows) <= NEARLY_ALL
+        {
+            return false;
+        }
+        let sum = |row| choices.sum_in(row);
+        as_many_vote_again(places.count(), places.of.iter().enumerate().map(|(row, place)| (*place, sum(row))))
+    };
+    names.iter().filter(few).copied().find(tells)
+}
+
+/// Answers to questions may stand in a row a place, or in a row a question, and no header says which.
+fn questions(table: &Table, proposal: &Proposal) -> Option<Doubt> {
+    let Proposal { roles, judged, .. } = proposal;
+    let columns = table.at(&roles.choices);
+    let shared = shared_words(&columns);
+    let names: Vec<String> = columns.iter().map(|column| words::norm(&column.name)).collect();
+    let beginning = |name: &str| names.iter().map(|other| same_beginning(name, other)).min().unwrap_or(0);
+    // `Yes` and `No`, or `yes votes` and `no votes`, or `peopleyes` and `peopleno`.
+    let is_answer = |name: &&String| {
+        words::is_answer(&own_words(name, &shared)) || words::is_answer(name.split_at(beginning(name)).1)
+    };
+    let said = roles.places.iter().map(|at| &table.columns[*at]);
+    let headed = |column: &&Column| column.header.is_some() || Word::Poll.heads(&column.name);
+    let (places, others): (Vec<&Column>, Vec<&Column>) = said.partition(headed);
+    // Where places come again with somebody else each time, the answers are about them.
+    let asked_about = |column: &&Column| column.kind == Kind::Text && ratio(column.distinct, table.rows()) > HALF;
+    let again = || ratio(Groups::by(&places, table.rows()).count(), table.rows()) < NEARLY_ALL;
+    let open = places.is_empty() || (others.iter().any(asked_about) && again());
+    // Questions have no sum.
+    let several = (2..QUESTIONS).contains(&judged.facts.places.count())
+        && roles.contests.is_empty()
+        && !judged.classes.iter().any(|(_, class)| *class == Class::Total);
+    // The same voters answer one question after another, and the next town has others.
+    let sum = |row: usize| u128::from(columns.sum_in(row));
+    let jumps = (1..table.rows())
+        .filter(|&row| ratio(sum(row).min(sum(row - 1)), sum(row).max(sum(row - 1))) < THREE_QUARTERS)
+        .count();
+    let towns = jumps > 30
+        && ratio(jumps, table.rows()) > HALF
+        && table.columns.iter().all(|column| !column.time || column.hours())
+        && table.has(&[Account::Invalid]);
+    let repeated = others.iter().find(|column| (2..=table.rows() / 3).contains(&column.distinct));
+    (open && several && !towns && names.iter().filter(is_answer).count() > 1).then(|| Doubt {
+        question: say!("Is every row a question of its own?"),
+        answers: [(say!("yes"), Change::PlacesApart(Vec::new())), (say!("no, a place"), Change::None)]
+            .into_iter()
+            .chain(repeated.map(|column| (say!("no, “{}” names the questions", column.name), Change::by(column))))
+            .collect(),
+    })
+}
+
+/// How many bytes two names begin with alike.
+fn same_beginning(one: &str, other: &str) -> usize {
+    let alike = one.chars().zip(other.chars()).take_while(|(one, other)| one == other);
+    alike.map(|(letter, _)| letter.len_utf8()).sum()
+}
+
+/// What names a row: its place, and the contests that it may belong to.
+fn names<'t>(table: &'t Table, groups: &[Group<'t>]) -> (Vec<&'t Column>, Vec<&'t Column>) {
+    let rows = table.rows();
+    let is_choice =
+        |column: &Column| groups.iter().flat_map(|group| &group.columns).any(|choice| choice.at == column.at);
+    let names = |column: &&Column| {
+        let headed = is(column, &[Header::Place, Header::Contest]) || (column.coded() && column.account.is_none());
+        !column.time
+            && (column.kind == Kind::Text || (column.kind != Kind::Empty && headed))
+            && !is_choice(column)
+            && !names_choices(column, groups)
+    };
+    let mut places: Vec<&Column> = table.columns.iter().filter(names).collect();
+    if places.is_empty() {
+        // Without names no row could be the sum of others. Numbers in front name them, whatever they are called.
+        places.extend(
+            table.columns.first().filter(|first| {
+                first.kind == Kind::Figure && first.account.is_none() && !first.time && !is_choice(first)
+            }),
+        );
+    }
+    let options = &groups[0].columns;
+    let votes = || {
+        let cells = options.iter().zip(0_u32..);
+        cells.flat_map(|(column, choice)| (0..rows).map(move |row| (row, choice, column.number(row))))
+    };
+    // All districts answer a question together, and elect a president.
+    let answers = options.iter().all(|column| column.answers || words::is_answer(&column.name));
+    let everywhere = answers || parties::are_people(options.iter().map(|column| column.name.as_str()));
+    let is_place = |column: &Column| everywhere && words::is_constituency(&column.name);
+    let decides = |column: &&Column| {
+        table.told.is(column, Header::Contest)
+            || (column.header == Some(Header::Contest)
+                && !is_place(column)
+                && !has_whole(column)
+                && !is_alike(column, &mut votes()))
+    };
+    let mut contests: Vec<&Column> = places.iter().copied().filter(decides).collect();
+    let single = |column: &Column| ratio(column.distinct, rows) > NEARLY_ALL;
+    // The first district of a region is not that of another: where only both names tell the rows apart, both name the contest.
+    if let [district] = contests[..] {
+        let apart = |column: &&Column| {
+            column.at != district.at
+                && !Word::Poll.heads(&column.name)
+                && !single(column)
+                && ratio(Groups::by(&[*column, district], rows).count(), rows) > NEARLY_ALL
+        };
+        let numbers =
+            district.texts.iter().all(|text| text.len() < 4 && text.bytes().all(|byte| byte.is_ascii_digit()));
+        // `First district` lies in what stands before it. Behind it may stand its stations.
+        let labels = district.texts[1..].iter().all(|text| text.contains(char::is_numeric));
+        if labels && words::is_constituency(&district.name) && !single(district) {
+            contests.extend(places.iter().copied().filter(|column| numbers || column.at < district.at).find(apart));
+        }
+    }
+    // Where each row is a division of a district, it's the district that decides.
+    if places.iter().any(|column| column.header == Some(Header::Contest) && column.distinct > 1 && !single(column)) {
+        contests.retain(|column| !single(column) || table.told.is(column, Header::Contest));
+    }
+    // Another day is another election, where the same places come again.
+    let by_place = Groups::by(&places, rows);
+    // Votes of several years are never added, whatever names the rows.
+    let again = |column: &&Column| {
+        places.is_empty() || Word::Year.heads(&column.name) || !by_place.determines(column, Tolerance::ButForSlips)
+    };
+    contests.extend(table.columns.iter().filter(|column| column.time && column.distinct > 1).filter(again));
+    (places, contests)
+}
+
+/// Whether a column names the winner of a row, or somebody else of those who stand in the header.
+fn names_choices(column: &Column, groups: &[Group]) -> bool {
+    let known: BTreeSet<String> =
+        groups.iter().flat_map(|group| &group.columns).map(|choice| words::norm(&choice.name)).collect();
+    let there = || column.texts.iter().filter(|text| !words::is_nothing(text));
+    Word::Winner.heads(&column.name)
+        || (column.account == Some(Account::Other) && column.header.is_none())
+        || (column.distinct > 1
+            && column.distinct <= known.len() + 2
+            && ratio(there().filter(|text| known.contains(&words::norm(text))).count(), there().count()) > BULK)
+}
+
+/// The figures of these columns, a contest for each group and each title.
+fn gather<'t>(table: &'t Table, groups: &[Group<'t>], places: &[&'t Column], contests: &[&Column]) -> Gathered<'t> {
+    let rows = table.rows();
+    let (by_place, by_contest) = (Groups::by(places, rows), Groups::by(contests, rows));
+    let in_group = |group: &Group| -> Vec<Name> {
+        // What a heading says is known already.
+        let named = |&row: &u32| {
+            let said = title(contests, row as usize);
+            Name { text: format!("{} {}", said.text, group.title).trim().to_owned(), ..said }
+        };
+        by_contest.first.iter().map(named).collect()
+    };
+    let width = index(by_contest.count());
+    let mut choices: Vec<Name> = Vec::new();
+    let mut columns: Vec<&Column> = Vec::new();
+    // The first contest of each column, and its choice.
+    let mut meant: Vec<(u32, u32)> = Vec::new();
+    for (group, number) in groups.iter().zip(0_u32..) {
+        for (at, column) in group.columns.iter().enumerate() {
+            // Names side by side in a header are two where they differ in anything, or have votes in one place.
+            let again = group.columns[..at].iter().any(|other| are_namesakes(column, other));
+            let text = if again { format!("{} ({})", column.name, column.at + 1) } else { column.name.clone() };
+            let known = choices.iter().position(|known| known.text == text);
+            let choice = known.unwrap_or_else(|| {
+                // What the words of a header mean has been weighed already.
+                choices.push(Name { text, account: None });
+                choices.len() - 1
+            });
+            columns.push(column);
+            meant.push((number * width, index(choice)));
+        }
+    }
+    let mut list = Vec::with_capacity(rows * columns.len());
+    let (aside, missing) = gaps(table, &columns, |_| true);
+    for (row, number) in (0..rows).zip(0_u32..).filter(|(_, row)| !is_among(&aside, *row)) {
+        for (column, &(first, choice)) in columns.iter().zip(&meant) {
+            if let Figure::Whole(figure) = column.figure(row) {
+                let (place, contest) = (by_place.of[row], first + by_contest.of[row]);
+                list.push(Fact { row: number, place, contest, choice, part: 0, figure });
+            }
+        }
+    }
+    let facts = Facts {
+        list,
+        places: Places::new(places.to_vec(), &by_place),
+        contests: groups.iter().flat_map(in_group).collect(),
+        choices,
+        parts: vec![String::new()],
+        ..Facts::default()
+    };
+    Gathered { facts, aside, missing }
+}
+
+/// The reading in which these columns are choices.
+pub(super) fn read<'t>(table: &'t Table, figures: &[&'t Column], kinds: &[Is], side: Side<'t>) -> Option<Proposal<'t>> {
+    let Side { proof, groups, known, spare } = side;
+    let votes_again = if proof == Proof::Sums || groups[0].columns.iter().any(|column| column.answers) {
+        votes_again(table, &groups[0].columns)
+    } else {
+        None
+    };
+    if votes_again.is_none() && !table.told.says_votes() && !one_row_each(table, groups[0].columns[0], proof) {
+        return None;
+    }
+    let (mut places, mut contests) = names(table, &groups);
+    contests.extend(votes_again.filter(|column| contests.iter().all(|contest| contest.at != column.at)));
+    table.obey(&mut places, &mut contests);
+    let mut gathered = gather(table, &groups, &places, &contests);
+    gathered.facts.stated = proof == Proof::Sums || table.told.of(hints::Is::Option).next().is_some();
+    if gathered.facts.list.is_empty() || gathered.facts.choices.is_empty() {
+        return None;
+    }
+    let columns: Vec<&Column> = groups.iter().flat_map(|group| group.columns.iter().copied()).collect();
+    let (first, last) = (&columns[0].name, &columns[columns.len() - 1].name);
+    let says = say!("a row is a place, and {} columns are choices: “{first}” to “{last}”", columns.len());
+    let roles = Roles {
+        choices: positions(&columns),
+        votes: Vec::new(),
+        places: positions(&places),
+        contests: positions(&contests),
+        regions: Vec::new(),
+    };
+    let stations = table.has_stations();
+    let shared = shared_words(&columns);
+    let headed = words::header(&shared) == Some(Header::Votes)
+        || words::header_account(&shared) == Some(Account::Valid)
+        || columns.iter().all(|column| words::ends_in_votes(&column.name));
+    let account = kinds.iter().filter_map(|kind| kind.account()).any(|account| account < Account::Total);
+    let rivals = are_rivals(table, &columns);
+    let election = rivals || by_title(table, &columns);
+    let votes = match (proof, known) {
+        (Proof::Sums, true) => Votes::Sum,
+        _ if headed => Votes::Header,
+        _ if stations => Votes::Stations,
+        _ if account => Votes::Account,
+        _ if election => Votes::Election,
+        _ => Votes::Unknown,
+    };
+    let mut proposal = Proposal::new(proof, votes, says, roles, gathered);
+    let doubts = [
+        joint(&columns, &proposal.judged.facts),
+        one_name(&columns, &proposal.judged.facts),
+        in_parts(&proposal.judged).or_else(|| contests_of_parts(&proposal.judged)),
+        proposal.judged.never_meet().filter(|_| columns.whole() > 1000),
+    ];
+    proposal.judged.doubts.extend(doubts.into_iter().flatten());
+    // All places vote on one day, and questions come one after another.
+    let days = table.columns.iter().find(|column| column.time).map_or(0, |column| column.distinct);
+    match questions(table, &proposal) {
+        Some(_) if days > 9 && ratio(days, table.rows()) > THIRD => {
+            let judged = judge(Change::PlacesApart(Vec::new()).of(&proposal.judged.facts));
+            proposal.judged = Judged { classes: proposal.judged.classes, notes: proposal.judged.notes, ..judged };
+        }
+        doubt => proposal.judged.doubts.extend(doubt),
+    }
+    // Nobody but voters says yes and no to the same.
+    let answers = columns
+        .iter()
+        .filter(|column| column.answers && (!contests.is_empty() || !words::is_answer(&column.name)))
+        .count()
+        > 1;
+    // Only for votes do the same parties stand for several offices.
+    let party =
+        |column: &&Column| words::norm(&column.name).rsplit(' ').next().is_some_and(|word| Word::Primary.is(word));
+    let answers = answers || (groups.len() > 1 && columns.iter().all(party));
+    let said = known || headed || rivals || answers;
+    let clear = said || stations || election;
+    let doubts = Doubts { table, figures, kinds, columns: &columns, groups: &groups, clear };
+    let left_out = || spare.map(|name| say!("They add up, no header says to what, and “{name}” is left out."));
+    proposal.why = versions(&contests)
+        .or_else(|| doubts.why(proof))
+        .or_else(left_out)
+        .or_else(|| same_names(&groups))
+        .or_else(|| if said { None } else { doubts.no_rivals(proof) });
+    proposal.judged.notes.extend(doubts.slips());
+    Some(proposal)
+}

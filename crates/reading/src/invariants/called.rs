@@ -1,0 +1,194 @@
+//! Places that a whole cell calls a total, or that have no name: they are held against the others of their region, figure by figure.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use rayon::prelude::*;
+use rustc_hash::{FxHashMap, FxHashSet};
+use saylau_tally::message::say;
+
+use super::places::add;
+use super::regions::Regions;
+use super::{Change, Doubt, Judged, Misfit};
+use crate::facts::{Fact, Facts};
+use crate::index;
+use crate::tolerance::{FEW, HALF, NEGLIGIBLE, ratio};
+use crate::words::{self, Account};
+
+/// More places without a name are no sums, but places with a name less.
+const BLANK: usize = 100;
+
+/// The places that may be sums by their names.
+struct Odd {
+    /// Those that a whole cell calls a total.
+    called: BTreeSet<u32>,
+    /// Those that lack a name which most have.
+    blank: BTreeSet<u32>,
+    /// Those that are written as the sums that were found.
+    written: BTreeSet<u32>,
+    /// Whether these are few, and most sums share no name with their parts.
+    alone: bool,
+    /// The cells by which each of them names its region, 0 for any.
+    regions: BTreeMap<u32, Vec<u32>>,
+}
+
+/// How the figures of a place compare with those of the others of its region.
+#[derive(Default)]
+struct Held {
+    size: u64,
+    /// How much of it the others make, but for a fiftieth.
+    right: u64,
+    /// How much of it is near to what they make.
+    near: u64,
+}
+
+/// Whether a place has a name of its own beside the cell that calls it a total, and fewer votes than another one: `SUM` is the code of Sumter.
+fn is_like_others(facts: &Facts, place: u32) -> bool {
+    let names = &facts.places;
+    let is_own = |at: usize| {
+        let cell = names.cell(place, at);
+        cell.contains(char::is_alphabetic)
+            && !words::has_total(cell)
+            && (0..index(names.count())).all(|other| other == place || names.code(other, at) != names.code(place, at))
+    };
+    let mut sizes = vec![0_u64; names.count()];
+    facts.list.iter().for_each(|fact| add(&mut sizes[fact.place as usize], fact.figure));
+    sizes.iter().any(|size| size / 2 > sizes[place as usize]) && (0..names.columns.len()).any(is_own)
+}
+
+impl Odd {
+    fn of(facts: &Facts, written: BTreeSet<u32>, sums: &BTreeSet<u32>) -> Option<Self> {
+        let names = &facts.places;
+        let width = names.columns.len();
+        let is_total = |text: &str| words::account(text) == Some(Account::Total);
+        let totals: Vec<Vec<bool>> =
+            names.columns.iter().map(|column| column.texts.par_iter().map(|text| is_total(text)).collect()).collect();
+        let says = |place: u32, at: usize| totals[at][names.code(place, at) as usize];
+        let is_odd = |place: u32| (0..width).any(|at| says(place, at) || names.code(place, at) == 0);
+        if written.is_empty() && !(0..index(names.count())).any(is_odd) {
+            return None;
+        }
+        let places: BTreeSet<u32> =
+            facts.list.chunk_by(|one, next| one.place == next.place).map(|run| run[0].place).collect();
+        let called: BTreeSet<u32> =
+            places.iter().copied().filter(|&place| (0..width).any(|at| says(place, at))).collect();
+        let filled = |at: usize| places.iter().filter(|&&place| names.code(place, at) > 0).count();
+        let usual: Vec<usize> = (0..width).filter(|&at| ratio(filled(at), places.len()) >= HALF).collect();
+        let gaps = |place: &&u32| !called.contains(place) && usual.iter().any(|&at| names.code(**place, at) == 0);
+        let blank: BTreeSet<u32> = places.iter().filter(gaps).copied().collect();
+        let others =
+            names.codes(places.iter().copied().filter(|place| !called.contains(place) && !written.contains(place)));
+        // What only the total is called says nothing of its region.
+        let region = |place: u32| {
+            let code = |at: usize| Some(names.code(place, at)).filter(|code| others[at].contains(code)).unwrap_or(0);
+            (0..width).map(code).collect::<Vec<u32>>()
+        };
+        let apart = |place: &&u32| region(**place).iter().all(|code| *code == 0);
+        let alone =
+            ratio(written.len(), sums.len()) <= FEW && ratio(sums.iter().filter(apart).count(), sums.len()) > HALF;
+        let regions: BTreeMap<u32, Vec<u32>> =
+            called.iter().chain(&blank).chain(&written).map(|&place| (place, region(place))).collect();
+        (!regions.is_empty() && called.len() < places.len()).then_some(Self { called, blank, written, alone, regions })
+    }
+
+    /// Holds each of these places against the others of its region.
+    fn held(&self, facts: &Facts) -> BTreeMap<u32, Held> {
+        let regions = Regions::new(self.regions.values().map(|region| (region.clone(), region.as_slice())).collect());
+        let mut others: FxHashMap<(&[u32], u32, u32), u64> = FxHashMap::default();
+        let mut own: BTreeMap<(u32, u32, u32), u64> = BTreeMap::new();
+        let mut of_place = (u32::MAX, Vec::new());
+        for fact in &facts.list {
+            if self.regions.contains_key(&fact.place) {
+                add(own.entry((fact.place, fact.contest, fact.choice)).or_default(), fact.figure);
+                continue;
+            }
+            if of_place.0 != fact.place {
+                of_place = (fact.place, regions.around(&facts.places, fact.place));
+            }
+            for region in &of_place.1 {
+                add(others.entry((region, fact.contest, fact.choice)).or_default(), fact.figure);
+            }
+        }
+        let mut held: BTreeMap<u32, Held> = BTreeMap::new();
+        for ((place, contest, choice), figure) in own {
+            let other = others.get(&(self.regions[&place].as_slice(), contest, choice)).copied().unwrap_or(0);
+            let one = held.entry(place).or_default();
+            add(&mut one.size, figure);
+
+            if ratio(u128::from(figure.abs_diff(other)), u128::from(figure)) <= NEGLIGIBLE {
+                add(&mut one.right, figure);
+            }
+            let (figure_tenfold, other) = (10 * u128::from(figure), u128::from(other));
+            if 7 * other < figure_tenfold && figure_tenfold < 14 * other {
+                add(&mut one.near, figure);
+            }
+        }
+        held
+    }
+}
+
+impl Judged<'_> {
+    /// Leaves out what is called a total, and what has no name and is one. What doesn't fit is asked about.
+    pub(super) fn called(&mut self, sums: &[Fact]) -> Vec<Fact> {
+        let found = sums.iter().map(|fact| fact.place).collect();
+        let Some(mut odd) = Odd::of(&self.facts, self.written_as(&found), &found) else { return Vec::new() };
+        let held = odd.held(&self.facts);
+        if odd.called.len() == 1 {
+            odd.called.retain(|place| {
+                ratio(held[place].near, held[place].size) > HALF || !is_like_others(&self.facts, *place)
+            });
+        }
+        let off: FxHashSet<u32> =
+            odd.called.iter().copied().filter(|place| held[place].right < held[place].size / 2).collect();
+        let is_sum = |place: &&u32| held[place].size > 0 && held[place].right == held[place].size;
+        let mut sums: BTreeSet<u32> = odd.blank.iter().filter(is_sum).copied().collect();
+        let near = |place: &u32| held[place].size > 0 && held[place].near > held[place].size / 2;
+        // Where those who added up made slips, the sum is nearly that of its region.
+        sums.extend(
+            odd.written
+                .iter()
+                .copied()
+                .filter(|place| near(place) || (odd.alone && odd.regions[place].iter().all(|code| *code == 0))),
+        );
+        if let Some(place) = odd.called.iter().find(|place| off.contains(place)) {
+            let back: Vec<Fact> = self.facts.list.iter().filter(|fact| off.contains(&fact.place)).copied().collect();
+            let name = self.quoted(*place);
+            self.doubts.push(Doubt {
+                question: say!("{name} is called a total and isn't the sum of the others. Is it left out?"),
+                answers: vec![(say!("yes"), Change::None), (say!("no"), Change::With(back))],
+            });
+        }
+        // What is far from the sum of the others is a place whose name lacks.
+        if odd.blank.len() <= BLANK && odd.blank.difference(&sums).any(near) {
+            let without = Change::WithoutPlaces(odd.blank.iter().copied().collect());
+            self.doubts.push(Doubt {
+                question: say!("Some votes stand in rows without a place. Do they count beside those of the places?"),
+                answers: vec![(say!("yes"), Change::None), (say!("no, they are sums"), without)],
+            });
+        }
+        let left: BTreeSet<u32> = odd.called.union(&sums).copied().collect();
+        let whole = left.iter().find(|place| {
+            (left.len() == 1 || !off.contains(place)) && odd.regions[place].iter().all(|code| *code == 0)
+        });
+        self.misfit = whole.and_then(|place| self.slip(*place, &left));
+        if let Some((total, Misfit { choice, said, made })) = whole.zip(self.misfit.as_ref()) {
+            self.notes.push(say!("{} says {said} for “{choice}”, and the places make {made}", self.quoted(*total)));
+        }
+        self.leave_places(&left)
+    }
+
+    /// Where a total of all places says something else than they make without these.
+    fn slip(&self, total: u32, without: &BTreeSet<u32>) -> Option<Misfit> {
+        let mut sums: BTreeMap<(u32, u32), (Option<u64>, u64)> = BTreeMap::new();
+        for fact in &self.facts.list {
+            let (said, made) = sums.entry((fact.contest, fact.choice)).or_default();
+            if fact.place == total {
+                add(said.get_or_insert(0), fact.figure);
+            } else if !without.contains(&fact.place) {
+                add(made, fact.figure);
+            }
+        }
+        let ((_, choice), said, made) =
+            sums.into_iter().find_map(|(key, (said, made))| Some((key, said?, made)).filter(|_| said != Some(made)))?;
+        Some(Misfit { choice: self.facts.choices[choice as usize].text.clone(), said, made })
+    }
+}

@@ -1,0 +1,405 @@
+//! Which names are choices, and which choices are one.
+
+use std::collections::BTreeMap;
+
+use rustc_hash::{FxHashMap, FxHashSet};
+use saylau_tally::message::{Message, say};
+
+use super::{Change, Doubt, Judged, Sums};
+use crate::facts::Facts;
+use crate::sums::{BIT, Marks, bits, may_be_total, of_runs};
+use crate::tolerance::{HALF, NEARLY_ALL, RARE, TRACE, ratio};
+use crate::words::{self, Account, Word};
+
+/// More choices of a contest are not compared with each other.
+const COMPARED: usize = 60;
+
+/// A choice of a contest in all its places.
+struct Choice {
+    contest: u32,
+    number: u32,
+    votes: u64,
+    weight: u64,
+    print: u128,
+    /// The place of its figures, where all are of one.
+    place: Option<u32>,
+}
+
+impl Choice {
+    fn without(&self) -> Change {
+        Change::WithoutChoices([(self.contest, self.number)].into_iter().collect())
+    }
+}
+
+impl Judged<'_> {
+    /// Two choices of a contest that never stand in one place, one name holding the words of the other, may be one.
+    fn spellings(&self) -> Option<Doubt> {
+        let facts = &self.facts;
+        if facts.ballots {
+            return None;
+        }
+        // Hardly a contest has such names, and only its places are looked at.
+        let compared = with_names_alike(facts);
+        if !compared.contains(&true) {
+            return None;
+        }
+        let mut places: BTreeMap<(u32, u32), FxHashSet<u32>> = BTreeMap::new();
+        let mut all: FxHashMap<u32, FxHashSet<u32>> = FxHashMap::default();
+        let mut last = None;
+        for fact in facts.list.iter().filter(|fact| compared[fact.contest as usize] && fact.figure > 0) {
+            places.entry((fact.contest, fact.choice)).or_default().insert(fact.place);
+            if last != Some((fact.contest, fact.place)) {
+                all.entry(fact.contest).or_default().insert(fact.place);
+                last = Some((fact.contest, fact.place));
+            }
+        }
+        let usual = places.iter().filter(|((contest, choice), places)| {
+            let most = all.get(contest).map_or(0, FxHashSet::len);
+            ratio(places.len(), most) > RARE && places.len() < most && facts.choices[*choice as usize].account.is_none()
+        });
+        let words_of = |choice: u32| words::norm(&facts.choices[choice as usize].text);
+        let some: Vec<_> = usual.map(|(key, places)| (*key, words_of(key.1), places)).collect();
+        let mut joined: FxHashMap<(u32, u32), u32> = FxHashMap::default();
+        for contest in some.chunk_by(|(one, ..), (other, ..)| one.0 == other.0) {
+            let contest = &contest[..contest.len().min(COMPARED)];
+            for (at, (one, words, places)) in contest.iter().enumerate() {
+                for (other, others, elsewhere) in &contest[at + 1..] {
+                    let named = !words.is_empty() && !others.is_empty();
+                    // `A.B` is neither `A` nor `B`, but both together.
+                    let joint = || {
+                        [(words, others), (others, words)].into_iter().any(|(all, part)| {
+                            let third = |(_, third, _): &(_, String, _)| {
+                                third != part && third != all && holds(all, third) && !holds(part, third)
+                            };
+                            contest.iter().any(third)
+                        })
+                    };
+                    let alike = named && (holds(words, others) || holds(others, words));
+                    // Somebody who is written in two ways stands everywhere.
+                    let everywhere = || {
+                        let held = all.get(&one.0).map_or(0, FxHashSet::len);
+                        ratio(places.len() + elsewhere.len(), held) > NEARLY_ALL
+                    };
+                    if alike && places.is_disjoint(elsewhere) && everywhere() && !joint() {
+                        let more = if elsewhere.len() > places.len() { other.1 } else { one.1 };
+                        joined.insert(*one, more);
+                        joined.insert(*other, more);
+                    }
+                }
+            }
+        }
+        if joined.is_empty() {
+            return None;
+        }
+        let mut names: Vec<String> =
+            joined.keys().map(|key| format!("“{}”", facts.choices[key.1 as usize].text)).collect();
+        names.sort();
+        names.dedup();
+        names.truncate(4);
+        Some(Doubt {
+            question: say!("Are these the same, written in two ways: {}?", names.join(", ")),
+            answers: vec![(say!("no"), Change::None), (say!("yes"), Change::Join(joined))],
+        })
+    }
+
+    /// In the United States several parties may name one candidate. Elsewhere, a name that passes another only by the votes of several may be that of two
+    /// people. A table of `offices` is most likely from there.
+    pub(crate) fn namesakes(&mut self, offices: bool) -> Option<Doubt> {
+        let Facts { list, parts, choices, .. } = &self.facts;
+        if parts.len() < 2 || parts.iter().filter(|party| Word::Primary.is(party)).count() > 1 {
+            return None;
+        }
+        let mut of_parties: BTreeMap<(u32, u32, u32), u64> = BTreeMap::new();
+        for fact in list {
+            super::places::add(of_parties.entry((fact.contest, fact.choice, fact.part)).or_default(), fact.figure);
+        }
+        let (choice, _) = self.contests.iter().find_map(|Sums { contest, options, .. }| {
+            options.iter().find(|(choice, all)| {
+                let parties = of_parties.range((*contest, *choice, 0)..=(*contest, *choice, u32::MAX));
+                let own = parties.map(|(_, votes)| *votes).max().unwrap_or(0);
+                own < *all
+                    && options.iter().any(|(other, votes)| other != choice && (own..=*all).contains(votes))
+                    && options.iter().all(|(_, votes)| votes / 5 < *all)
+            })
+        })?;
+        let name = &choices[*choice as usize].text;
+        if offices {
+            self.notes.push(say!("“{name}” stands for several parties, and is taken to be one person"));
+            return None;
+        }
+        Some(Doubt {
+            question: say!("“{}” stands for several parties. Is it the same person?", name),
+            answers: vec![(say!("yes"), Change::None), (say!("no"), Change::Namesakes)],
+        })
+    }
+
+    /// What a whole cell calls an account, or what is the sum of the other choices, is no choice.
+    pub(super) fn without_accounts(&mut self) {
+        let (found, spellings) = rayon::join(|| summed(&self.facts), || self.spellings());
+        self.doubts.extend(spellings);
+        let all: u128 = found.iter().map(|choice| u128::from(choice.votes)).sum();
+        let groups = || found.chunk_by(|one, other| one.contest == other.contest);
+        // Tables with sums have them in every contest.
+        let (several, with_sum) = groups().filter(|group| group.len() > 2).fold((0, 0), |(all, with), group| {
+            let rest: Vec<&Choice> = group.iter().collect();
+            (all + 1, with + usize::from(total(&self.facts, &rest).is_some()))
+        });
+        let usual = ratio(with_sum, several) >= HALF;
+        for group in groups() {
+            let (sums, doubts) = contest(&self.facts, group, all, usual);
+            self.contests.push(sums);
+            self.doubts.extend(doubts);
+        }
+    }
+}
+
+/// Whether a name has all words of another.
+fn holds(all: &str, part: &str) -> bool {
+    part.split(' ').all(|word| all.split(' ').any(|one| one == word))
+}
+
+/// For each contest, whether one of its names may hold the words of another.
+fn with_names_alike(facts: &Facts) -> Vec<bool> {
+    let mut standing = vec![FxHashSet::default(); facts.contests.len()];
+    let mut last = vec![u32::MAX; facts.choices.len()];
+    for fact in &facts.list {
+        if std::mem::replace(&mut last[fact.choice as usize], fact.contest) != fact.contest {
+            standing[fact.contest as usize].insert(fact.choice as usize);
+        }
+    }
+    let names: Vec<String> = facts.choices.iter().map(|choice| words::norm(&choice.text)).collect();
+    let alike = |all: &FxHashSet<usize>| {
+        all.iter().any(|one| all.iter().any(|other| one != other && holds(&names[*one], &names[*other])))
+    };
+    standing.iter().map(|all| all.len() > COMPARED || alike(all)).collect()
+}
+
+/// The choices of all contests, contest by contest, in the order in which they come.
+fn summed(facts: &Facts) -> Vec<Choice> {
+    let marks = Marks::default();
+    let mut at: FxHashMap<(u32, u32), usize> = FxHashMap::default();
+    let mut found: Vec<Choice> = Vec::new();
+    let mut mark = (u32::MAX, 0);
+    // Most choices stand in one contest.
+    let mut last = vec![(u32::MAX, 0); facts.choices.len()];
+    for fact in &facts.list {
+        let last = &mut last[fact.choice as usize];
+        if last.0 != fact.contest {
+            *last = (fact.contest, *at.entry((fact.contest, fact.choice)).or_insert(found.len()));
+        }
+        let at = last.1;
+        if at == found.len() {
+            found.push(Choice {
+                contest: fact.contest,
+                number: fact.choice,
+                votes: 0,
+                weight: 0,
+                print: 0,
+                place: Some(fact.place),
+            });
+        }
+        let one = &mut found[at];
+        one.votes = one.votes.saturating_add(fact.figure);
+        one.place = one.place.filter(|place| *place == fact.place);
+        if !facts.ballots {
+            if mark.0 != fact.place {
+                mark = (fact.place, marks.of(fact.place));
+            }
+            one.weight += bits(fact.figure);
+            one.print = one.print.wrapping_add(mark.1.wrapping_mul(u128::from(fact.figure)));
+        }
+    }
+    let mut order: FxHashMap<u32, usize> = FxHashMap::default();
+    for choice in &found {
+        let next = order.len();
+        order.entry(choice.contest).or_insert(next);
+    }
+    found.sort_by_key(|choice| order[&choice.contest]);
+    found
+}
+
+/// The name that has in every place as many votes as all others together, with the ballots of nobody or without them.
+fn total<'c>(facts: &Facts, rest: &[&'c Choice]) -> Option<&'c Choice> {
+    let name = |choice: &Choice| &facts.choices[choice.number as usize];
+    let people: Vec<&&Choice> =
+        rest.iter().filter(|choice| name(choice).account.is_none() && choice.votes > 0).collect();
+    if people.len() < 3 || facts.ballots || facts.stated {
+        return None;
+    }
+    let print =
+        |choices: &mut dyn Iterator<Item = &&Choice>| choices.fold(0_u128, |sum, one| sum.wrapping_add(one.print));
+    let ballots = |choice: &&&Choice| {
+        !matches!(name(choice).account, Some(Account::Electors | Account::Ballots | Account::Total))
+    };
+    let sums = [print(&mut people.iter().copied()), print(&mut rest.iter().filter(ballots))];
+    let needed = 11 * BIT + bits(2 * u64::try_from(people.len()).unwrap_or(u64::MAX / 2));
+    let is_sum = |choice: &&&&Choice| choice.weight >= needed && sums.contains(&choice.print.wrapping_mul(2));
+    people.iter().find(is_sum).map(|choice| **choice)
+}
+
+/// The last of a sorted list, if it leads and is the sum of `all` others or the majority of the other `options`.
+fn below_the_rest<'c>(options: &[&'c Choice], all: &[&Choice]) -> Option<&'c Choice> {
+    let (last, above) = options.split_last().filter(|(last, above)| {
+        above.len() > if last.votes > 100 { 1 } else { 2 }
+            && above.is_sorted_by(|one, next| one.votes >= next.votes)
+            && above[0].votes < last.votes
+    })?;
+    let sum = |choices: &[&Choice]| choices.iter().map(|choice| u128::from(choice.votes)).sum::<u128>();
+    let own = u128::from(last.votes);
+    ([sum(above), sum(all) - own, sum(above) / 2 + 1].contains(&own)).then_some(last)
+}
+
+/// Asks whether a choice is the sum of others, for which something speaks.
+fn is_sum(choice: &Choice, reason: &Message) -> Doubt {
+    Doubt {
+        question: say!("{reason} Is it their sum?"),
+        answers: vec![(say!("no, a choice"), Change::None), (say!("yes"), choice.without())],
+    }
+}
+
+/// Asks about choices that may be sums of some others, such as alliances.
+fn sums_of_some(facts: &Facts, options: &[&Choice]) -> Vec<Doubt> {
+    let name = |choice: &Choice| &facts.choices[choice.number as usize];
+    let mut doubts = Vec::new();
+    // Counted twice, the others have twice as many votes as their sum.
+    let all = options.iter().fold(0_u128, |sum, choice| sum.wrapping_add(choice.print));
+    let several = |choice: &&&Choice| {
+        choice.weight > 20 * BIT && (3..6_u128).any(|times| choice.print.wrapping_mul(times) == all)
+    };
+    if let Some(choice) = options.iter().find(several).filter(|_| options.len() > 3 && !facts.ballots) {
+        doubts.push(is_sum(
+            choice,
+            &say!("All others together have a multiple of the votes of “{}”.", name(choice).text),
+        ));
+    }
+    if options.len() > 3 && !facts.ballots && !facts.stated {
+        let prints: Vec<u128> = options.iter().map(|choice| choice.print).collect();
+        let sums: Vec<&Choice> = of_runs(&prints, 2).into_iter().map(|at| options[at]).collect();
+        for total in sums.iter().filter(|total| total.weight > 40 * BIT) {
+            let called = &name(total).text;
+            doubts.push(is_sum(total, &say!("“{called}” has in every place as many votes as other choices together.")));
+        }
+        if doubts.is_empty() && sums.len() > 1 {
+            doubts.extend(subtotals(facts, options, &prints, &sums));
+        }
+    }
+    doubts
+}
+
+/// One choice may have the votes of its neighbours together by chance. Several don't: they are lists beside their candidates.
+fn subtotals(facts: &Facts, options: &[&Choice], prints: &[u128], sums: &[&Choice]) -> Option<Doubt> {
+    let votes = |choices: &[&Choice]| choices.iter().map(|choice| u128::from(choice.votes)).sum::<u128>();
+    let weight = |choices: &[&Choice]| choices.iter().map(|choice| choice.weight).sum::<u64>();
+    let tries = 2 * bits(options.len() as u64) * sums.len() as u64;
+    // A list may have one candidate.
+    let all: Vec<&Choice> = of_runs(prints, 1).into_iter().map(|at| options[at]).collect();
+    let all = Some(all).filter(|all| 2 * votes(all) == votes(options));
+    if weight(sums) < if all.is_some() { 20 * BIT } else { 12 * BIT + tries } {
+        return None;
+    }
+    let [one, other] = [0, 1].map(|at| &facts.choices[sums[at].number as usize].text);
+    let keys = |choices: &[&Choice]| choices.iter().map(|choice| (choice.contest, choice.number)).collect();
+    let (found, every): (FxHashSet<_>, FxHashSet<_>) = (keys(all.as_deref().unwrap_or(sums)), keys(options));
+    let only = all.map(|_| (say!("yes, and only the sums count"), Change::WithoutChoices(&every - &found)));
+    let answers = [(say!("yes, and they are not counted"), Change::WithoutChoices(found))].into_iter().chain(only);
+    Some(Doubt {
+        question: say!("“{one}” and “{other}” each have the votes of the choices beside them. Are they sums?"),
+        answers: answers.chain([(say!("no, each for itself"), Change::None)]).collect(),
+    })
+}
+
+/// What a contest comes to; `all` are the figures of all contests, and `usual` says whether most have a sum among their choices.
+fn contest(facts: &Facts, group: &[Choice], all: u128, usual: bool) -> (Sums, Vec<Doubt>) {
+    let number = group[0].contest;
+    let title = &facts.contests[number as usize];
+    let name = |choice: &Choice| &facts.choices[choice.number as usize];
+    let nobody = matches!(title.account, Some(Account::Electors | Account::Ballots | Account::Invalid));
+    if nobody || group.iter().all(|choice| name(choice).text.is_empty()) {
+        let votes = group.iter().fold(0_u64, |sum, choice| sum.saturating_add(choice.votes));
+        let accounts = vec![(title.account.unwrap_or(Account::Other), votes)];
+        return (Sums { contest: number, options: Vec::new(), accounts }, Vec::new());
+    }
+    let mut doubts = Vec::new();
+    let (rest, nameless): (Vec<&Choice>, Vec<&Choice>) = group.iter().partition(|choice| !name(choice).text.is_empty());
+    let sum = |choices: &[&Choice]| choices.iter().map(|choice| u128::from(choice.votes)).sum::<u128>();
+    let (named, votes) = (sum(&rest), sum(&nameless));
+    if votes > 0 && votes != named && ratio(votes, named) > TRACE && 1000 * votes > all {
+        let contest = &title.text;
+        let question = if contest.is_empty() {
+            say!("Whose are the {votes} votes without a name, beside {named} with one?")
+        } else {
+            say!("Whose are the {votes} votes for “{contest}” without a name, beside {named} with one?")
+        };
+        doubts.push(Doubt {
+            question,
+            answers: vec![
+                (say!("nobody's"), Change::WithoutNameless),
+                (say!("those of one more choice"), Change::Nameless),
+            ],
+        });
+    }
+    let called = rest.iter().filter(|choice| name(choice).account.is_some()).count();
+    // `rejected` is an answer where two choices are not left without it. Nobody stands alone in a contest and is called `Total`.
+    let clear_only = rest.len() - called < 2 && rest.len() > 1;
+    let others = rest.iter().filter(|choice| name(choice).account.is_none());
+    let most = others.clone().map(|choice| choice.votes).max().unwrap_or(0);
+    let together: u128 = others.map(|choice| u128::from(choice.votes)).sum();
+    let invalid = rest
+        .iter()
+        .filter(|choice| name(choice).account == Some(Account::Invalid))
+        .map(|choice| u128::from(choice.votes))
+        .sum();
+    let is_account = |choice: &Choice| {
+        let account = name(choice).account.filter(|_| !(clear_only && Word::Unclear.is(&name(choice).text)))?;
+        if account == Account::Total
+            && Word::Together.is(&name(choice).text)
+            && (facts.ballots || !may_be_total(choice.votes.into(), together, invalid))
+        {
+            return None;
+        }
+        // Voters are at least as many as the votes of anybody. Where they aren't, it's a name.
+        let fits = !matches!(account, Account::Electors | Account::Ballots) || choice.votes >= most;
+        (fits || Word::Away.is(&name(choice).text)).then_some(account)
+    };
+    let mut total = total(facts, &rest);
+    // In a single place one may have as many votes as all others by chance.
+    let in_one_place = group[0].place.is_some() && group.iter().all(|choice| choice.place == group[0].place);
+    if let Some(choice) = total.filter(|_| in_one_place) {
+        if usual {
+            doubts.push(is_sum(choice, &say!("“{}” has as many votes as all others together.", name(choice).text)));
+        }
+        total = None;
+    }
+    let options: Vec<&Choice> = rest
+        .iter()
+        .copied()
+        .filter(|choice| is_account(choice).is_none() && total.is_none_or(|total| !std::ptr::eq(total, *choice)))
+        .collect();
+    if let Some(choice) = below_the_rest(&options, &rest)
+        .filter(|_| in_one_place && doubts.is_empty() && facts.contests.len() == 1 && !facts.stated)
+    {
+        doubts.push(Doubt {
+            question: say!("“{}” stands last and has the largest figure. Is it a candidate?", name(choice).text),
+            answers: vec![(say!("yes"), Change::None), (say!("no"), choice.without())],
+        });
+    }
+    doubts.extend(sums_of_some(facts, &options));
+    let short = |choice: &&&Choice| {
+        is_account(choice) == Some(Account::Electors)
+            && u128::from(choice.votes) < together
+            && !Word::Away.is(&name(choice).text)
+    };
+    if let Some(choice) = rest.iter().find(short) {
+        doubts.push(Doubt {
+            question: say!("Is “{}” the number of voters, and no choice?", name(choice).text),
+            answers: vec![(say!("yes"), Change::None), (say!("no"), Change::Named(choice.number))],
+        });
+    }
+    let accounts = rest.iter().filter_map(|choice| Some((is_account(choice)?, choice.votes)));
+    let sums = Sums {
+        contest: number,
+        accounts: accounts.chain(total.map(|total| (Account::Total, total.votes))).collect(),
+        options: options.into_iter().map(|choice| (choice.number, choice.votes)).collect(),
+    };
+    (sums, doubts)
+}

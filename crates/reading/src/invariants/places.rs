@@ -1,0 +1,619 @@
+//! Places that are sums of others. They are found by arithmetic, in all contests together, whatever they are called.
+
+use std::cell::LazyCell;
+use std::collections::{BTreeMap, BTreeSet};
+
+use rayon::prelude::*;
+use rustc_hash::{FxHashMap, FxHashSet};
+use saylau_tally::message::{Message, say};
+
+use super::Judged;
+use super::regions::Regions;
+use crate::facts::{Fact, Facts, Places};
+use crate::grid::Class;
+use crate::index;
+use crate::sums::{BIT, Marks, bits, of_runs};
+use crate::tolerance::{A_LITTLE_MORE, FEW, FIFTH, HALF, NEARLY_ALL, RARE, TRACE, ratio};
+use crate::words::{self, Account};
+
+/// How often totals are looked for: of towns, of counties, of regions, of all.
+const LEVELS: usize = 4;
+
+/// Of more places than this none is compared with all others together.
+const PLACES_COMPARED: usize = 20_000;
+
+/// The most levels of places that lie in each other and stand in one table.
+const MOST_LEVELS: u128 = 8;
+
+/// No sum is larger than its type; one that reaches the end is asked about.
+pub(super) fn add(sum: &mut u64, figure: u64) {
+    *sum = sum.saturating_add(figure);
+}
+
+/// A stated sum and what the places make: how far apart they are, for whom, what is said, what is made.
+type Apart = (u64, (u32, u32, u32), u64, u64);
+
+/// Whether the same choice leads by what is stated and by what the places make, in each contest of each region.
+fn same_leaders(stated: &BTreeMap<(u32, u32, u32), u64>, made: &FxHashMap<(u32, u32, u32), u64>) -> bool {
+    let mut leaders: BTreeMap<(u32, u32), [(u64, u32); 2]> = BTreeMap::new();
+    for (key, said) in stated {
+        let makes = made.get(key).copied().unwrap_or(0);
+        let [by_said, by_made] = leaders.entry((key.0, key.1)).or_default();
+        (*by_said, *by_made) = ((*by_said).max((*said, key.2)), (*by_made).max((makes, key.2)));
+    }
+    leaders.values().all(|[said, made]| said.1 == made.1)
+}
+
+/// The figures of a place in a contest.
+#[derive(Clone, Copy)]
+pub(super) struct Standing {
+    pub contest: u32,
+    pub place: u32,
+    pub print: u128,
+    pub weight: u64,
+}
+
+impl Standing {
+    fn with(self, more: Self) -> Self {
+        Self { print: self.print.wrapping_add(more.print), weight: self.weight + more.weight, ..self }
+    }
+}
+
+/// The figures of each place in each contest, contest by contest, the places in the order in which they come.
+fn standings(facts: &Facts, marks: &Marks) -> Vec<Standing> {
+    let mark: Vec<u128> = (0..facts.choices.len()).map(|choice| marks.of(index(choice))).collect();
+    let of_run = |run: &[Fact]| {
+        let votes = run.iter().filter(|fact| facts.is_choice(fact));
+        votes
+            .map(|&Fact { contest, place, choice, figure, .. }| Standing {
+                contest,
+                place,
+                print: mark[choice as usize].wrapping_mul(figure.into()),
+                weight: bits(figure),
+            })
+            .reduce(Standing::with)
+    };
+    let runs = facts.list.par_chunk_by(|one, next| (one.contest, one.place) == (next.contest, next.place));
+    let runs = runs.filter_map(of_run).collect_vec_list();
+    let mut of_contests = vec![Vec::new(); facts.contests.len()];
+    runs.into_iter().flatten().for_each(|run| of_contests[run.contest as usize].push(run));
+    // Where each place has come, in the contest that is looked at or in one before.
+    let mut at = vec![usize::MAX; facts.places.count()];
+    let mut found: Vec<Standing> = Vec::with_capacity(of_contests.iter().map(Vec::len).sum());
+    for run in of_contests.into_iter().flatten() {
+        let at = &mut at[run.place as usize];
+        if let Some(known) = found.get_mut(*at).filter(|known| known.contest == run.contest) {
+            *known = known.with(run);
+        } else {
+            *at = found.len();
+            found.push(run);
+        }
+    }
+    found
+}
+
+/// For each place, whether it says what it is the total of.
+fn called_subtotals(Places { columns, rows }: &Places) -> Vec<bool> {
+    let mut named = vec![false; rows.len()];
+    for column in columns {
+        let totals: Vec<bool> =
+            column.texts.iter().map(|text| words::begins_total(text) || words::ends_in_total(text)).collect();
+        for (named, row) in named.iter_mut().zip(rows) {
+            *named |= totals[column.cells[*row as usize] as usize];
+        }
+    }
+    named
+}
+
+/// The standings of so many figures. They are worked out anew only when some have been left out.
+#[derive(Default)]
+struct Standings(usize, Vec<Standing>);
+
+impl Standings {
+    fn of(&mut self, facts: &Facts) -> &[Standing] {
+        if self.0 != facts.list.len() {
+            *self = Self(facts.list.len(), standings(facts, &Marks::default()));
+        }
+        &self.1
+    }
+}
+
+impl Judged<'_> {
+    /// Leaves out places that are sums of others, and holds the rest against them.
+    pub(super) fn without_sums(&mut self) {
+        let mut known = Standings::default();
+        let (named, _) = rayon::join(|| called_subtotals(&self.facts.places), || known.of(&self.facts));
+        let mut totals = self.subtotals(&named, known.of(&self.facts));
+        let subtotals = totals.iter().map(|fact| fact.place).collect();
+        for level in 0..LEVELS {
+            let found = self.sums(known.of(&self.facts), level > 0);
+            if found.is_empty() {
+                break;
+            }
+            let few = found.len() < 3;
+            totals.extend(self.leave_places(&found));
+            if few && level == 0 {
+                break;
+            }
+        }
+        let proven = totals.iter().map(|fact| fact.place).collect();
+        totals.extend(self.called(&totals));
+        totals.extend(self.written_as_sums(&totals));
+        totals.extend(self.again(known.of(&self.facts)));
+        totals.extend(self.levels(known.of(&self.facts)));
+        self.twins(known.of(&self.facts));
+        self.alike(known.of(&self.facts));
+        self.small_sums(known.of(&self.facts));
+        self.remarks();
+        self.open = self.like_sums(&totals);
+        self.larger(&totals);
+        self.reached(&totals, &proven, &subtotals);
+        if self.open.is_some() && self.make_one_of(&totals) {
+            self.open = None;
+        }
+        if self.open.is_some() && self.divisions(&totals) {
+            return;
+        }
+        self.whole();
+    }
+
+    /// Whether the places make one of these totals to the vote, for every choice of every contest. Then none of them is a sum, and none lacks.
+    fn make_one_of(&self, totals: &[Fact]) -> bool {
+        let marks = Marks::default();
+        let print =
+            |fact: &Fact| marks.of(fact.contest).wrapping_mul(marks.of(!fact.choice)).wrapping_mul(fact.figure.into());
+        let is_choice = |fact: &&Fact| self.facts.is_choice(fact);
+        let all = self.facts.list.iter().filter(is_choice).map(print).fold(0, u128::wrapping_add);
+        let mut stated: FxHashMap<u32, (u128, u64)> = FxHashMap::default();
+        for fact in totals.iter().filter(is_choice) {
+            let (sum, weight) = stated.entry(fact.place).or_default();
+            (*sum, *weight) = (sum.wrapping_add(print(fact)), *weight + bits(fact.figure));
+        }
+        stated.values().any(|(sum, weight)| *sum == all && *weight > 17 * BIT)
+    }
+
+    /// Rows that say what they are the total of, and are the sum of those above them since the last one.
+    fn subtotals(&mut self, named: &[bool], standings: &[Standing]) -> Vec<Fact> {
+        let (mut found, mut off) = (BTreeSet::new(), BTreeSet::new());
+        for contest in standings.chunk_by(|one, other| one.contest == other.contest) {
+            let mut above = 0_u128;
+            for standing in contest {
+                if !named[standing.place as usize] {
+                    above = above.wrapping_add(standing.print);
+                    continue;
+                }
+                if above == standing.print { &mut found } else { &mut off }.insert(standing.place);
+                above = 0;
+            }
+        }
+        self.leave_places(&(&found - &off))
+    }
+
+    /// Towns that are sums of villages may stand beside provinces that are sums of towns. So what is larger than every sum that was found is asked about,
+    /// where there are several.
+    fn larger(&mut self, totals: &[Fact]) {
+        if totals.is_empty() {
+            return;
+        }
+        // A sum may be given for some contests or choices only.
+        let summed: FxHashSet<(u32, u32)> = totals.iter().map(|fact| (fact.contest, fact.choice)).collect();
+        let size = |facts: &[Fact]| {
+            let mut sizes: BTreeMap<u32, u64> = BTreeMap::new();
+            for fact in facts.iter().filter(|fact| summed.contains(&(fact.contest, fact.choice))) {
+                add(sizes.entry(fact.place).or_default(), fact.figure);
+            }
+            sizes
+        };
+        let sums = size(totals);
+        let mut sizes: Vec<u64> = sums.values().copied().collect();
+        sizes.sort_unstable();
+        // A few of them may be sums of sums.
+        let large = sizes.get(sizes.len() * 9 / 10).copied().unwrap_or(0);
+        let places = size(&self.facts.list);
+        let all: u128 = places.values().map(|size| u128::from(*size)).sum();
+        let larger: Vec<u32> = places.into_iter().filter(|(_, size)| *size > large).map(|(place, _)| place).collect();
+        // A single whole whose parts stand there several times, as provinces, districts and towns.
+        if let [one] = sizes[..]
+            && ratio(all, u128::from(one)) > A_LITTLE_MORE
+            && all < MOST_LEVELS * u128::from(one)
+        {
+            self.open = sums.keys().next().map(|place| {
+                say!(
+                    "{} is a sum, and the other places make {all} where it says {one}. Are some of them sums as well?",
+                    self.quoted(*place)
+                )
+            });
+        }
+        // Nothing is left to ask where the places make the largest sum, or all sums together.
+        if sums.len() > 20
+            && larger.len() > 2
+            && sizes.last().is_none_or(|whole| u128::from(*whole) != all)
+            && sizes.iter().map(|size| u128::from(*size)).sum::<u128>() != all
+        {
+            self.open = Some(say!(
+                "{} places are sums of others, and {} has more votes than any of these. Is it a sum as well?",
+                sums.len(),
+                self.quoted(larger[0])
+            ));
+        }
+    }
+
+    /// Where most sums lack a name that most places have, other places without it are asked about if they have a tenth of the votes.
+    fn like_sums(&self, totals: &[Fact]) -> Option<Message> {
+        let Facts { places, list, .. } = &self.facts;
+        let sums: BTreeSet<u32> = totals.iter().map(|fact| fact.place).collect();
+        let marks_sums = |at: &usize| {
+            let column = places.columns[*at];
+            sums.len() > 2
+                && ratio(column.filled, column.cells.len()) > HALF
+                && ratio(sums.iter().filter(|sum| places.code(**sum, *at) == 0).count(), sums.len()) > HALF
+        };
+        (0..places.columns.len()).filter(marks_sums).find_map(|at| {
+            let lacking = || list.iter().filter(|fact| places.code(fact.place, at) == 0);
+            let size = |fact: &Fact| u128::from(fact.figure);
+            let largest = lacking().max_by_key(|fact| fact.figure)?.place;
+            (ratio(lacking().map(size).sum::<u128>(), list.iter().map(size).sum::<u128>()) > FEW).then(|| {
+                say!(
+                    "{} lacks a name in “{}”, as the rows of sums do. Is it a sum as well?",
+                    self.quoted(largest),
+                    places.columns[at].name
+                )
+            })
+        })
+    }
+
+    pub(super) fn leave_places(&mut self, places: &BTreeSet<u32>) -> Vec<Fact> {
+        if places.is_empty() {
+            return Vec::new();
+        }
+        let name = |place: &u32| format!("“{}”", self.facts.places.name(*place));
+        let mut names = places.iter().take(3).map(name).collect::<Vec<_>>().join(", ");
+        names += if places.len() > 3 { ", …" } else { "" };
+        self.notes.push(say!("sums of other places are not added ({}): {names}", places.len()));
+        self.leave(Class::Total, |fact| places.contains(&fact.place))
+    }
+
+    pub(super) fn quoted(&self, place: u32) -> Message {
+        let name = self.facts.places.name(place);
+        if name.is_empty() { say!("the place without a name") } else { Message::same(format!("“{name}”")) }
+    }
+
+    /// The places that are the sum of a run of neighbours, or of all others. Where such are known, a town with a single precinct repeats it: then its
+    /// name lies in the one before it.
+    fn sums(&self, standings: &[Standing], again: bool) -> BTreeSet<u32> {
+        let places = self.facts.places.count();
+        let (mut agree, mut stated) = (vec![0_u64; places], vec![0_u64; places]);
+        let mut after: FxHashMap<u32, Option<u32>> = FxHashMap::default();
+        let mut there = 0_u64;
+        for contest in standings.chunk_by(|one, other| one.contest == other.contest) {
+            let mut before = None;
+            for standing in contest {
+                stated[standing.place as usize] += if contest.len() > 2 { standing.weight } else { 0 };
+                after.entry(standing.place).or_insert_with(|| {
+                    there += 1;
+                    before
+                });
+                before = Some(standing.place);
+            }
+        }
+        let totals = |contest: &[Standing]| {
+            let prints: Vec<u128> = contest.iter().map(|standing| standing.print).collect();
+            of_runs(&prints, if again { 1 } else { 2 }).into_iter().map(|at| contest[at]).collect::<Vec<_>>()
+        };
+        for total in
+            standings.par_chunk_by(|one, other| one.contest == other.contest).flat_map_iter(totals).collect::<Vec<_>>()
+        {
+            agree[total.place as usize] += total.weight;
+        }
+        let within = |place: u32| {
+            let words = |place: u32| words::norm(&self.facts.places.name(place));
+            let Some(Some(before)) = after.get(&place) else { return false };
+            let (part, whole) = (words(place), words(*before));
+            part.split(' ').all(|word| whole.split(' ').any(|other| other == word))
+        };
+        // Each place is held against each run of others.
+        let needed = (17 * BIT + bits(there)).min(10 * BIT + 2 * bits(there));
+        let is_total = |place: &u32| {
+            let agreed = agree[*place as usize];
+            agreed > 0
+                && ratio(agreed, stated[*place as usize]) >= HALF
+                && if again { within(*place) } else { agreed >= needed }
+        };
+        let totals: BTreeSet<u32> = (0..index(places)).filter(is_total).collect();
+        if totals.len() as u64 >= there { BTreeSet::new() } else { totals }
+    }
+
+    /// Places in which the same names lack as in most sums are sums as well, if the others alone make the largest of them.
+    fn written_as_sums(&mut self, totals: &[Fact]) -> Vec<Fact> {
+        let alike = self.written_as(&totals.iter().map(|fact| fact.place).collect());
+        let of_alike = self.facts.list.iter().filter(|fact| alike.contains(&fact.place));
+        if alike.is_empty() || of_alike.clone().next().is_none() {
+            return Vec::new();
+        }
+        let mut sizes: BTreeMap<u32, u64> = BTreeMap::new();
+        for fact in totals.iter().chain(of_alike.clone()) {
+            add(sizes.entry(fact.place).or_default(), fact.figure);
+        }
+        let Some(largest) = sizes.into_iter().max_by_key(|(_, size)| *size).map(|(place, _)| place) else {
+            return Vec::new();
+        };
+        let mut sums: BTreeMap<(u32, u32), (u64, u64)> = BTreeMap::new();
+        for fact in totals.iter().chain(of_alike).filter(|fact| fact.place == largest) {
+            add(&mut sums.entry((fact.contest, fact.choice)).or_default().0, fact.figure);
+        }
+        for fact in self.facts.list.iter().filter(|fact| !alike.contains(&fact.place)) {
+            if let Some((_, made)) = sums.get_mut(&(fact.contest, fact.choice)) {
+                add(made, fact.figure);
+            }
+        }
+        let (apart, all) = sums.into_values().fold((0_u128, 0_u128), |(apart, all), (said, made)| {
+            (apart + u128::from(said.abs_diff(made)), all + u128::from(said))
+        });
+        if 200 * apart > all { Vec::new() } else { self.leave_places(&alike) }
+    }
+
+    /// The places that have the cells which nearly all of these sums have, or lack the same names, and few others do.
+    pub(super) fn written_as(&self, totals: &BTreeSet<u32>) -> BTreeSet<u32> {
+        let names = &self.facts.places;
+        if totals.len() < 3 {
+            return BTreeSet::new();
+        }
+        let usual = |at: usize| {
+            let mut times: BTreeMap<u32, usize> = BTreeMap::new();
+            for total in totals {
+                *times.entry(names.code(*total, at)).or_default() += 1;
+            }
+            times.into_iter().find(|(_, times)| ratio(times, totals.len()) > NEARLY_ALL).map(|(code, _)| (at, code))
+        };
+        let written: Vec<(usize, u32)> = (0..names.columns.len()).filter_map(usual).collect();
+        let is_alike = |place: &u32| written.iter().all(|(at, code)| names.code(*place, *at) == *code);
+        let there: BTreeSet<u32> = self.facts.list.iter().map(|fact| fact.place).collect();
+        let alike: BTreeSet<u32> = there.into_iter().filter(is_alike).collect();
+        if written.is_empty() || alike.len() > totals.len() { BTreeSet::new() } else { alike }
+    }
+
+    /// Cities below precincts: the same votes a second time in another division, as one run of places after the other.
+    fn again(&mut self, standings: &[Standing]) -> Vec<Fact> {
+        let weights = LazyCell::new(|| {
+            let mut votes: FxHashMap<u32, BTreeMap<u32, u64>> = FxHashMap::default();
+            for fact in self.facts.list.iter().filter(|fact| self.facts.is_choice(fact)) {
+                add(votes.entry(fact.contest).or_default().entry(fact.choice).or_default(), fact.figure);
+            }
+            votes
+        });
+        let mut twice: FxHashSet<(u32, u32)> = FxHashSet::default();
+        for contest in standings.chunk_by(|one, other| one.contest == other.contest) {
+            let places: Vec<&Standing> = contest.iter().filter(|standing| standing.print != 0).collect();
+            // Where each sum of the places from the first on is reached.
+            let reached = LazyCell::new(|| {
+                let (mut reached, mut running) = (FxHashMap::from_iter([(0, 0)]), 0_u128);
+                for (standing, at) in places.iter().zip(1_usize..) {
+                    running = running.wrapping_add(standing.print);
+                    reached.entry(running).or_insert(at);
+                }
+                reached
+            });
+            let running = places.iter().fold(0_u128, |sum, standing| sum.wrapping_add(standing.print));
+            for parts in 2..7_u128 {
+                // A share of the whole, if it comes again: a sum that, taken so many times, is the whole.
+                let mut share = 0_u128;
+                let first = places.iter().position(|standing| {
+                    share = share.wrapping_add(standing.print);
+                    share.wrapping_mul(parts) == running
+                });
+                let Some(_) = first.filter(|_| places.len() > usize::try_from(parts).unwrap_or(6)) else { continue };
+                let cuts: Option<Vec<usize>> =
+                    (0..=parts).map(|part| reached.get(&share.wrapping_mul(part)).copied()).collect();
+                let all = weights.get(&contest[0].contest).into_iter().flat_map(BTreeMap::values);
+                let weight: u64 = all.map(|votes| bits(votes / u64::try_from(parts).unwrap_or(6))).sum();
+                let enough = u64::try_from(parts - 1).unwrap_or(1) * weight > 20 * BIT + bits(places.len() as u64);
+                if let Some(cuts) = cuts.filter(|_| enough) {
+                    let finest = cuts.windows(2).max_by_key(|run| run[1] - run[0]).map_or(0..0, |run| run[0]..run[1]);
+                    let out = places.iter().enumerate().filter(|(at, _)| !finest.contains(at));
+                    twice.extend(out.map(|(_, standing)| (standing.contest, standing.place)));
+                    break;
+                }
+            }
+        }
+        drop(weights);
+        if twice.is_empty() {
+            return Vec::new();
+        }
+        self.notes.push(say!("the same votes stand there again by other places; they count once"));
+        self.leave(Class::Total, |fact| twice.contains(&(fact.contest, fact.place)))
+    }
+
+    /// A nation, its states, their districts and towns, one below the other in any order: where all places together are a whole number of times one of
+    /// them, for every choice, that one is the whole, and it alone counts.
+    fn levels(&mut self, standings: &[Standing]) -> Vec<Fact> {
+        let mut wholes: FxHashMap<u32, u32> = FxHashMap::default();
+        for contest in standings.chunk_by(|one, other| one.contest == other.contest) {
+            let all = contest.iter().fold(0_u128, |sum, standing| sum.wrapping_add(standing.print));
+            let needed = 20 * BIT + bits(contest.len() as u64);
+            let is_whole = |standing: &&Standing| {
+                standing.weight > needed && (3..=MOST_LEVELS).any(|levels| standing.print.wrapping_mul(levels) == all)
+            };
+            let Some(whole) = contest.iter().find(is_whole) else { return Vec::new() };
+            wholes.insert(whole.contest, whole.place);
+        }
+        let Some(&place) = wholes.values().min() else { return Vec::new() };
+        self.notes.push(say!("{} is the whole of all other places, which are not added", self.quoted(place)));
+        self.leave(Class::Total, |fact| wholes.get(&fact.contest) != Some(&fact.place))
+    }
+
+    /// What a row called a total says, the rows that are left of its region must still make.
+    fn reached(&mut self, totals: &[Fact], proven: &BTreeSet<u32>, subtotals: &BTreeSet<u32>) {
+        if totals.is_empty() {
+            return;
+        }
+        let names = &self.facts.places;
+        let width = names.columns.len();
+        let named_total = |cell: &str| {
+            words::norm(cell).split(' ').any(|word| matches!(word, "total" | "totals"))
+                || words::account(cell) == Some(Account::Total)
+        };
+        let mut size: BTreeMap<u32, u64> = BTreeMap::new();
+        for fact in totals.iter().filter(|fact| self.facts.is_choice(fact)) {
+            add(size.entry(fact.place).or_default(), fact.figure);
+        }
+        let left = names.codes(self.facts.list.iter().map(|fact| fact.place));
+        let all = size.iter().max_by_key(|(_, size)| **size).map(|(place, _)| *place);
+        // The largest total of each region. What only the total of all is called says nothing of it.
+        let mut top: BTreeMap<Vec<u32>, u32> = BTreeMap::new();
+        for &place in size.keys() {
+            let of_region = |at: usize| {
+                let (cell, code) = (names.cell(place, at), names.code(place, at));
+                !named_total(cell) && (all != Some(place) || left[at].contains(&code))
+            };
+            let region: Vec<u32> = (0..width).map(|at| if of_region(at) { names.code(place, at) } else { 0 }).collect();
+            if (0..width).any(|at| named_total(names.cell(place, at))) && !subtotals.contains(&place) {
+                let largest = top.entry(region).or_insert(place);
+                if size[&place] > size[largest] {
+                    *largest = place;
+                }
+            }
+        }
+        if top.is_empty() {
+            return;
+        }
+        let mut stated: BTreeMap<(u32, u32, u32), u64> = BTreeMap::new();
+        let tops: FxHashSet<u32> = top.values().copied().collect();
+        let regions = Regions::new(top);
+        for fact in totals.iter().filter(|fact| tops.contains(&fact.place) && self.facts.is_choice(fact)) {
+            add(stated.entry((fact.place, fact.contest, fact.choice)).or_default(), fact.figure);
+        }
+        let mut made: FxHashMap<(u32, u32, u32), u64> = FxHashMap::default();
+        let mut contests: FxHashSet<(u32, u32)> = FxHashSet::default();
+        let mut everywhere: FxHashMap<(u32, u32), u64> = FxHashMap::default();
+        let mut of_region: FxHashMap<u32, u64> = FxHashMap::default();
+        let mut of_place = (u32::MAX, Vec::new());
+        let mut all = 0_u128;
+        for fact in self.facts.list.iter().filter(|fact| self.facts.is_choice(fact)) {
+            if of_place.0 != fact.place {
+                of_place = (fact.place, regions.around(names, fact.place));
+            }
+            for &region in &of_place.1 {
+                add(made.entry((region, fact.contest, fact.choice)).or_default(), fact.figure);
+                contests.insert((region, fact.contest));
+                add(of_region.entry(region).or_default(), fact.figure);
+            }
+            all += u128::from(fact.figure);
+            add(everywhere.entry((fact.contest, fact.choice)).or_default(), fact.figure);
+        }
+        let mut off = 0_u128;
+        let mut worst: Option<Apart> = None;
+        for (key, said) in &stated {
+            // A choice that only the total has is a line of an account.
+            let makes = made.get(key).copied();
+            // A proven sum may have cells that none of its places has.
+            if makes.is_none() && (contests.contains(&(key.0, key.1)) || proven.contains(&key.0)) {
+                continue;
+            }
+            // What names neither contest nor choice is the sum of all.
+            let nameless = || {
+                self.facts.contests[key.1 as usize].text.is_empty()
+                    && self.facts.choices[key.2 as usize].text.is_empty()
+            };
+            // A total of all places may stand in the last region.
+            if everywhere.get(&(key.1, key.2)) == Some(said) || (of_region.get(&key.0) == Some(said) && nameless()) {
+                continue;
+            }
+            let apart = said.abs_diff(makes.unwrap_or(0));
+            off += u128::from(apart);
+            if worst.is_none_or(|(most, ..)| apart > most) {
+                worst = Some((apart, *key, *said, makes.unwrap_or(0)));
+            }
+        }
+        if let Some((_, (place, contest, choice), said, makes)) = worst.filter(|_| ratio(off, all) > TRACE) {
+            let Facts { contests, choices, .. } = &self.facts;
+            let of = format!("{} {}", contests[contest as usize].text, choices[choice as usize].text);
+            let (choice, place) = (of.trim(), self.quoted(place));
+            let nearly = ratio(off, all) <= FIFTH;
+            // Sums among the places would make them more than what is stated, for everybody.
+            let less = stated.iter().any(|(key, said)| made.get(key).copied().unwrap_or(0) < *said);
+            if nearly && less && same_leaders(&stated, &made) {
+                self.notes.push(say!("{} says {said} for “{choice}”, and the places make {made}", place, made = makes));
+                return;
+            }
+            self.open = Some(say!(
+                "{} says {said} for “{}”, and the places make {makes}. Are some places sums of others?",
+                place,
+                choice
+            ));
+        }
+    }
+
+    /// A place that is a little more than all others together, for every choice, may be the whole of them: only a person knows.
+    fn whole(&mut self) {
+        let mut sizes = vec![None; self.facts.places.count()];
+        // The figures of each contest, too.
+        let mut of_contests = vec![[0_u128; 2]; self.facts.contests.len()];
+        for run in self.facts.list.chunk_by(|one, next| (one.place, one.contest) == (next.place, next.contest)) {
+            let size: u128 = run.iter().map(|fact| u128::from(fact.figure)).sum();
+            *sizes[run[0].place as usize].get_or_insert(0) += size;
+            of_contests[run[0].contest as usize][0] += size;
+        }
+        let of_place: Vec<(u32, u128)> = (0..).zip(sizes).filter_map(|(place, size)| Some((place, size?))).collect();
+        let largest = of_place.iter().max_by_key(|(_, size)| *size);
+        let Some(&(top, size)) = largest.filter(|_| (3..=PLACES_COMPARED + 1).contains(&of_place.len())) else {
+            return;
+        };
+        // A whole has about half of the votes of the contests that it has.
+        if of_contests.iter().all(|[all, _]| ratio(size, *all) < FIFTH) {
+            return;
+        }
+        for fact in self.facts.list.iter().filter(|fact| fact.place == top) {
+            of_contests[fact.contest as usize][1] += u128::from(fact.figure);
+        }
+        if of_contests.iter().all(|[all, own]| ratio(own, *all) < FIFTH) {
+            return;
+        }
+        // Only contests that are held elsewhere, too.
+        let held = |here: bool| -> BTreeSet<u32> {
+            let facts = self.facts.list.iter().filter(|fact| (fact.place == top) == here && fact.figure > 0);
+            facts.map(|fact| fact.contest).collect()
+        };
+        let both = &held(true) & &held(false);
+        // Of the votes at the poll and by mail one is always a little more than the other.
+        let beside: FxHashSet<u32> = self
+            .facts
+            .list
+            .iter()
+            .filter(|fact| fact.place != top && both.contains(&fact.contest))
+            .map(|fact| fact.place)
+            .collect();
+        if beside.len() < 2 {
+            return;
+        }
+        let mut sums: BTreeMap<(u32, u32), (u64, u64)> = BTreeMap::new();
+        for fact in self.facts.list.iter().filter(|fact| both.contains(&fact.contest)) {
+            let (own, rest) = sums.entry((fact.contest, fact.choice)).or_default();
+            add(if fact.place == top { own } else { rest }, fact.figure);
+        }
+        let over = |(own, rest): &(u64, u64)| rest <= own && 10 * u128::from(*own) <= 11 * u128::from(*rest) + 50;
+        // Where the figures of many places are missing, the whole has more votes than all of them.
+        let (most, all) = sums.values().fold((0_u128, 0_u128), |(most, all), (own, rest)| {
+            let size = u128::from(*own) + u128::from(*rest);
+            (most + if rest <= own { size } else { 0 }, all + size)
+        });
+        let above_many = of_place.len() > 20 && ratio(most, all) > NEARLY_ALL;
+        // As large as all others, with about the same share for everybody: the nation beside its regions, or another count of them.
+        let apart: u128 = sums.values().map(|(own, rest)| u128::from(own.abs_diff(*rest))).sum();
+        let like_all = of_place.len() > 10 && ratio(apart, all) < RARE;
+        // For everybody the same but for a hundredth: that's no chance, but votes that came late.
+        let near =
+            |(own, rest): &(u64, u64)| ratio(u128::from(own.abs_diff(*rest)), u128::from(*own.max(rest))) <= TRACE;
+        let large = || sums.values().filter(|(own, rest)| ratio(u128::from(*own) + u128::from(*rest), all) > TRACE);
+        if of_place.len() > 10 && large().count() > 2 && large().all(near) {
+            self.notes.push(say!("{} is the whole of all other places, which are not added", self.quoted(top)));
+            self.leave(Class::Total, |fact| fact.place != top && both.contains(&fact.contest));
+            return;
+        }
+        // For some it is the sum to the vote, and for others somebody slipped.
+        let exact = sums.values().filter(|(own, rest)| own == rest).map(|(own, _)| bits(*own)).sum::<u64>() > 12 * BIT
+            && of_place.len() > 10;
+        if sums.len() > 1 && (exact || above_many || like_all || sums.values().all(over)) {
+            self.may_be_whole(top);
+        }
+    }
+}

@@ -1,0 +1,120 @@
+//! What speaks against any reading, whatever its form: figures that are missing, rows that do not fit, and contests that cannot be.
+
+use saylau_tally::message::{Message, say};
+
+use crate::column::{Column, Columns};
+use crate::forms::{Proof, Proposal, Votes};
+use crate::grid::{Aside, Class};
+use crate::shares;
+use crate::table::Table;
+use crate::tolerance::{FEW, HALF, ratio};
+
+/// More people than there are.
+const PEOPLE: u64 = 10_000_000_000;
+
+/// Names whose letters are lost cannot be told apart.
+pub(crate) fn lost_letters(_: &Table, Proposal { judged, .. }: &Proposal) -> Option<Message> {
+    let lost = judged.facts.choices.iter().filter(|choice| choice.text.contains("\u{fffd}\u{fffd}\u{fffd}"));
+    (lost.count() > 1).then(|| say!("The names cannot be read. Give the encoding of the file with --encoding."))
+}
+
+/// Choices side by side have no names without a header.
+pub(crate) fn no_header(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let nameless = proposal.roles.votes.is_empty() && !proposal.judged.facts.ballots;
+    (table.head.is_empty() && (proposal.proof == Proof::Shape || nameless))
+        .then(|| say!("There is no header that says it."))
+}
+
+/// Votes that are mostly missing. Where places or years stand side by side, not everybody stands in each.
+pub(crate) fn mostly_empty(table: &Table, proposal: &Proposal) -> Option<Message> {
+    (proposal.roles.votes.len() == 1 && ratio(proposal.missing.0, table.rows()) > HALF)
+        .then(|| say!("{} of {} rows hold no number.", proposal.missing.0, table.rows()))
+}
+
+/// Half votes are no slips where there are many.
+pub(crate) fn fractions(table: &Table, Proposal { judged, .. }: &Proposal) -> Option<Message> {
+    let part = |(row, class): &(u32, Class)| match class {
+        Class::SetAside(Aside::NoNumber(column)) => {
+            table.columns.get(*column).filter(|column| column.is_part(*row as usize)).map(|column| (*row, column))
+        }
+        _ => None,
+    };
+    let parts: Vec<(u32, &Column)> = judged.classes.iter().filter_map(part).collect();
+    let (row, column) = parts.first().filter(|_| parts.len() > (table.rows() / 100).max(2))?;
+    let (line, cell) = (table.said(table.lines[*row as usize]), column.text(*row as usize));
+    Some(say!("{} rows hold no whole numbers, the first in line {}: “{}”.", parts.len(), line, cell))
+}
+
+/// What is set aside is the exception, unless all of it stands below the data.
+pub(crate) fn many_set_aside(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let judged = &proposal.judged;
+    let aside = judged.classes.iter().filter(|(_, class)| matches!(class, Class::SetAside(_)));
+    let others = table.others.iter().filter(|(_, class)| matches!(class, Class::SetAside(_)));
+    let line = |row: u32| table.lines[row as usize];
+    let aside: Vec<(u64, Class)> = aside.map(|(row, class)| (line(*row), *class)).chain(others.copied()).collect();
+    // People side by side have several rows of one line.
+    let lines = table.lines.chunk_by(|one, next| one == next).count();
+    let last = judged.facts.list.last().map_or(0, |fact| line(fact.row));
+    let below = aside.iter().all(|(line, _)| *line > last);
+    if (aside.len() > (lines / 10).max(2) && !(below && ratio(aside.len(), lines) < HALF))
+        || (lines > 15 && !below && many_votes_aside(table, proposal))
+    {
+        let (line, class) = aside.iter().min_by_key(|(line, _)| *line)?;
+        let line = table.said(*line);
+        return Some(say!(
+            "{} rows don't fit the others, the first in line {line}: {}.",
+            aside.len(),
+            because(table, *class)
+        ));
+    }
+    None
+}
+
+/// Shares of companies may give more votes than there are people, but then more than a name has to say that they are votes.
+pub(crate) fn too_large(_: &Table, proposal: &Proposal) -> Option<Message> {
+    let most = if proposal.votes == Votes::Election { PEOPLE } else { u64::MAX };
+    let mut options = proposal.judged.contests.iter().flat_map(|contest| &contest.options);
+    options.any(|(_, votes)| *votes >= most).then(|| say!("Its figures are larger than any number of votes."))
+}
+
+/// So many in one contest, and nobody ahead: something tells contests apart.
+pub(crate) fn crowd(table: &Table, proposal: &Proposal) -> Option<Message> {
+    let judged = &proposal.judged;
+    let untitled = table.at(&proposal.roles.contests).iter().all(|column| column.time);
+    let crowd = judged.contests.iter().filter(|_| untitled).find(|contest| {
+        let all: u128 = contest.options.iter().map(|(_, votes)| u128::from(*votes)).sum();
+        let most = contest.options.iter().map(|(_, votes)| *votes).max().unwrap_or(0);
+
+        let one_base =
+            || proposal.roles.votes.first().is_some_and(|at| shares::agreement(table, &table.columns[*at]) == 100);
+        // Dozens may stand on the open lists of one constituency, and there each has a row.
+        let share = if contest.options.len() > 150 || proposal.roles.votes.is_empty() { 10 } else { 25 };
+        contest.options.len() > 60 && share * u128::from(most) < all && !one_base()
+    });
+    crowd.map(|contest| {
+        say!(
+            "{} choices stand in one contest, and nobody has a tenth of its votes. There may be several contests here.",
+            contest.options.len()
+        )
+    })
+}
+
+/// Whether the rows that are set aside hold more than a tenth of the votes, as a single city may.
+fn many_votes_aside(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> bool {
+    let votes = table.at(if roles.votes.is_empty() { &roles.choices } else { &roles.votes });
+    let aside = judged.classes.iter().filter(|(_, class)| matches!(class, Class::SetAside(Aside::NoNumber(_))));
+    let aside: u128 = aside.map(|(row, _)| u128::from(votes.sum_in(*row as usize))).sum();
+    aside > 0 && ratio(aside, judged.facts.list.iter().map(|fact| u128::from(fact.figure)).sum::<u128>()) > FEW
+}
+
+/// Why a line is set aside, in words.
+fn because(table: &Table, class: Class) -> Message {
+    let name = |column: usize| table.columns.get(column).map_or("", |column| &column.name);
+    match class {
+        Class::SetAside(Aside::Again) => say!("its place stands above with other figures"),
+        Class::SetAside(Aside::Figures) => say!("it has more figures than the header has names"),
+        Class::SetAside(Aside::Number(column)) => say!("“{}” holds a number where others hold names", name(column)),
+        Class::SetAside(Aside::NoNumber(column)) => say!("“{}” holds no number", name(column)),
+        _ => say!("it has another number of cells"),
+    }
+}

@@ -1,0 +1,303 @@
+//! People side by side in a row, each with columns for a name and its votes.
+
+use crate::column::{Column, Kind};
+use crate::grid::Store;
+use crate::table::Table;
+use crate::tolerance::{HALF, ratio};
+use crate::words::{self, Header, Word};
+
+/// The table in which every one of them has a row of its own.
+pub(crate) fn side_by_side(mut table: Table) -> Table {
+    name_again(&mut table.columns);
+    let ways = [ColumnHints::by_number, ColumnHints::by_first_word, ColumnHints::by_last_word]
+        .map(|told| table.columns.iter().map(|column| told(&column.name)).collect::<Vec<ColumnHints>>());
+    let found = ways.iter().find_map(|names| repeated(names, &table.columns).map(|found| (found, names)));
+    let alike = found.map(|(Repeated { start, size, times, last }, names)| {
+        let end = start + (times - 1) * size + last;
+        People {
+            each: (start..end).step_by(size).map(|first| (first..end.min(first + size)).collect()).collect(),
+            names: names[start..start + size].iter().map(|name| name.text.clone()).collect(),
+            rest: (0..start).chain(end..names.len()).collect(),
+        }
+    });
+    let blocks = ways.iter().find_map(|names| in_blocks(names, &table.columns));
+    // Of two that find as many people, the last one knows more about each.
+    let most = paired(&table.columns).into_iter().chain(blocks).chain(alike).max_by_key(|people| people.each.len());
+    let Some(People { each, names, rest }) = most else { return table };
+    let mut rows = Vec::new();
+    let mut groups = Vec::new();
+    for row in 0..table.rows() {
+        for group in &each {
+            if group.iter().any(|at| table.columns[*at].cells[row] > 0) {
+                rows.push(row);
+                groups.push(group);
+            }
+        }
+    }
+    let mut columns = Vec::new();
+    for &at in &rest {
+        let column = &table.columns[at];
+        let cells = rows.iter().map(|&row| column.cells[row]).collect();
+        columns.push(Column::new(columns.len(), column.name.clone(), String::new(), cells, column.texts.clone()));
+    }
+    for (at, name) in names.iter().enumerate() {
+        let mut store = Store::default();
+        for (new, (&row, group)) in rows.iter().zip(&groups).enumerate() {
+            if let Some(at) = group.get(at) {
+                store.push(new, table.columns[*at].text(row).as_bytes());
+            }
+        }
+        let all: Vec<usize> = (0..rows.len()).collect();
+        let (cells, texts) = store.of_rows(&all);
+        let mut column = Column::new(columns.len(), name.clone(), String::new(), cells, texts);
+        let only = each[0].iter().filter(|at| table.columns[**at].kind == Kind::Text).eq([&each[0][at]]);
+        if column.header.is_none() && (only || (name.is_empty() && column.kind == Kind::Text)) {
+            // Whoever stands beside others in a row is somebody to choose.
+            column.header = Some(Header::Choice);
+        }
+        columns.push(column);
+    }
+    table.rebuilt(columns, &rows)
+}
+
+/// The columns of people who stand side by side.
+struct People {
+    /// Those of each, in the same order.
+    each: Vec<Vec<usize>>,
+    /// What these are called.
+    names: Vec<String>,
+    /// Those that say something of the whole row.
+    rest: Vec<usize>,
+}
+
+/// People whose names stand first, and then their votes: `name_1`, `name_2`, `votes_1`, `votes_2`.
+fn in_blocks(names: &[ColumnHints], columns: &[Column]) -> Option<People> {
+    let names: Vec<(usize, &ColumnHints)> = names.iter().enumerate().collect();
+    let kind = |run: &[(usize, &ColumnHints)]| columns[run[0].0].kind;
+    let mut runs = names.chunk_by(|(_, one), (_, next)| !one.text.is_empty() && next.follows(one, 1));
+    let people = runs.find(|run| run.len() > 1 && kind(run) == Kind::Text && !columns[run[0].0].holds_links())?;
+    let is_block = |run: &&[(usize, &ColumnHints)]| {
+        run.iter().zip(people).all(|((_, name), (_, other))| name.mark == other.mark && name.text == run[0].1.text)
+    };
+    let blocks: Vec<_> = names.windows(people.len()).filter(is_block).collect();
+    if blocks.windows(2).any(|pair| pair[1][0].0 < pair[0][0].0 + people.len()) {
+        return None;
+    }
+    // Towns and regions have names and numbers as well, and no votes.
+    let holds_votes = |ColumnHints { text, mark }: &ColumnHints| {
+        *mark == Mark::Number(1) || words::header(text) == Some(Header::Votes)
+    };
+    blocks.iter().find(|block| kind(block) == Kind::Figure && holds_votes(block[0].1))?;
+    let each: Vec<Vec<usize>> =
+        (0..people.len()).map(|one| blocks.iter().map(|block| block[one].0).collect()).collect();
+    Some(People {
+        names: blocks.iter().map(|block| block[0].1.text.clone()).collect(),
+        rest: (0..columns.len()).filter(|at| !each.iter().any(|one| one.contains(at))).collect(),
+        each,
+    })
+}
+
+/// People whose headers differ: each column of votes, with the names that stand between it and the one before.
+fn paired(columns: &[Column]) -> Option<People> {
+    let is_name = |column: &&Column| {
+        column.kind == Kind::Text
+            && (words::names_choice(&column.name)
+                || column.header == Some(Header::Choice)
+                || Word::Winner.heads(&column.name))
+    };
+    let (mut each, mut from) = (Vec::new(), 0);
+    for votes in columns.iter().filter(|column| column.may_hold_votes()) {
+        // People differ from row to row more than their parties do.
+        let named = columns[from..votes.at].iter().filter(is_name);
+        let name =
+            named.max_by_key(|column| (column.distinct, column.texts.iter().map(|text| text.len()).sum::<usize>()));
+        match name.filter(|name| ratio(name.distinct, name.filled) > HALF) {
+            Some(name) => each.push(vec![name.at, votes.at]),
+            None if each.is_empty() || votes.whole() == 0 => {}
+            // These votes would be lost.
+            None => return None,
+        }
+        from = votes.at + 1;
+    }
+    let first = each
+        .first()
+        .filter(|first| each.len() > 2 || (each.len() == 2 && Word::Winner.heads(&columns[first[0]].name)))?[0];
+    let of_row = |column: &&Column| {
+        matches!(column.header, Some(Header::Place | Header::Contest))
+            || (column.at < first && (column.kind == Kind::Figure || (column.header.is_none() && !is_name(column))))
+    };
+    let rest = columns.iter().filter(of_row).map(|column| column.at).collect();
+    Some(People { each, names: vec!["candidate".to_owned(), "votes".to_owned()], rest })
+}
+
+/// Gives the columns behind the last name those of the group before them, where they hold the same sorts of cells again and again: everybody has the headers
+/// of the first.
+fn name_again(columns: &mut [Column]) {
+    let Some(last) = columns.iter().rposition(|column| !column.name.is_empty()) else { return };
+    let (named, all) = (last + 1, columns.len());
+    let alike = |size: &usize| {
+        let same = |at: usize| {
+            let (one, before) = (columns[at].kind, columns[at - size].kind);
+            // Where few stand, all their shares may be whole numbers.
+            (one == Kind::Text) == (before == Kind::Text) || one == Kind::Empty || before == Kind::Empty
+        };
+        let group = &columns[named - size..named];
+        all - named + 1 >= *size
+            && (named..all).all(same)
+            && group.iter().any(|column| column.kind == Kind::Text)
+            && group.iter().any(|column| column.header == Some(Header::Votes))
+    };
+    if all - named < 2 {
+        return;
+    }
+    if let Some(size) = (2..=named).find(alike) {
+        for at in named..all {
+            let (name, column) = (columns[at - size].name.clone(), &columns[at]);
+            columns[at] = Column::new(at, name, column.above.clone(), column.cells.clone(), column.texts.clone());
+        }
+    }
+}
+
+/// The columns of texts among these.
+fn texts_of(start: usize, size: usize, columns: &[Column]) -> Vec<usize> {
+    (start..start + size).filter(|at| columns[*at].kind == Kind::Text).collect()
+}
+
+/// Headers that come again one after another: where they start, how many they are, how often they come, and how many there are the last time.
+struct Repeated {
+    start: usize,
+    size: usize,
+    times: usize,
+    last: usize,
+}
+
+/// Headers that come again, with a text and a figure among them.
+fn repeated(names: &[ColumnHints], columns: &[Column]) -> Option<Repeated> {
+    for size in 2..=names.len() / 2 {
+        for start in 0..=names.len() - 2 * size {
+            let group = &names[start..start + size];
+            let again = |times: usize| {
+                let next = names.get(start + times * size..start + (times + 1) * size);
+                next.is_some_and(|next| next.iter().zip(group).all(|(next, first)| next.follows(first, times)))
+            };
+            if !again(1) || !told_apart(group) || !told_apart(&names[start + size..start + 2 * size]) {
+                continue;
+            }
+            let figures = columns[start..start + size].iter().any(|column| column.kind == Kind::Figure);
+            let once = group.iter().enumerate().all(|(at, name)| !group[..at].contains(name));
+            if once && figures && !texts_of(start, size, columns).is_empty() {
+                let times = (1..=names.len()).take_while(|times| again(*times)).count() + 1;
+                // What only numbers people may lack behind the last of them.
+                let rest = names[start + times * size..].iter().zip(group);
+                let last = rest.take_while(|(next, first)| next.follows(first, times)).count();
+                let whole = |at: usize| {
+                    columns[start + at].kind == Kind::Text || columns[start + at].header == Some(Header::Votes)
+                };
+                return Some(if last > 1 && !(last..size).any(whole) {
+                    Repeated { start, size, times: times + 1, last }
+                } else {
+                    Repeated { start, size, times, last: size }
+                });
+            }
+        }
+    }
+    None
+}
+
+/// Whether one word tells these headers from the others, if a word does. Towns and regions have names and numbers as well, and no votes.
+fn told_apart(group: &[ColumnHints]) -> bool {
+    let Mark::Word(first) = &group[0].mark else { return true };
+    let votes = |name: &ColumnHints| words::header(&name.text) == Some(Header::Votes);
+    group.iter().all(|name| name.mark == Mark::Word(first.clone())) && group.iter().any(votes)
+}
+
+/// A header without what tells it from its likes: `Name 1` and `Name 2`, `win_votes` and `second_votes`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct ColumnHints {
+    text: String,
+    mark: Mark,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Mark {
+    None,
+    Number(usize),
+    Word(String),
+}
+
+impl ColumnHints {
+    fn by_number(name: &str) -> Self {
+        let is_digit = |letter: char| letter.is_ascii_digit();
+        let plain = || Self { text: name.to_owned(), mark: Mark::None };
+        let Some(end) = name.rfind(is_digit) else { return plain() };
+        let start = name[..end]
+            .rfind(|letter| !is_digit(letter))
+            .map_or(0, |before| before + name[before..].chars().next().map_or(0, char::len_utf8));
+        let text = [name[..start].trim_end_matches(['_', ' ', '.', '-']), &name[end + 1..]].concat();
+        match name[start..=end].parse() {
+            Ok(number) if !text.is_empty() => Self { text, mark: Mark::Number(number) },
+            _ => plain(),
+        }
+    }
+
+    fn by_first_word(name: &str) -> Self {
+        let said = words::norm(name).replace("runner up", "runnerup");
+        // Whoever is called `winner` stands beside `winner_votes`.
+        let alone = matches!(said.as_str(), "winner" | "runnerup" | "second" | "third" | "fourth" | "fifth");
+        Self::by_word(said.split_once(' ').or(alone.then_some((&said, ""))), name)
+    }
+
+    fn by_last_word(name: &str) -> Self {
+        let said = words::norm(name);
+        Self::by_word(said.rsplit_once(' ').map(|(text, word)| (word, text)), name)
+    }
+
+    fn by_word(parts: Option<(&str, &str)>, name: &str) -> Self {
+        match parts.filter(|(word, _)| !word.bytes().any(|byte| byte.is_ascii_digit())) {
+            Some((word, text)) => Self { text: text.to_owned(), mark: Mark::Word(word.to_owned()) },
+            None => Self { text: name.to_owned(), mark: Mark::None },
+        }
+    }
+
+    /// Whether this is the header that comes so many times after the first.
+    fn follows(&self, first: &Self, times: usize) -> bool {
+        self.text == first.text
+            && match (&self.mark, &first.mark) {
+                (Mark::Number(number), Mark::Number(first)) => *number == first + times,
+                (Mark::Word(word), Mark::Word(first)) => word != first,
+                (Mark::None, Mark::None) => true,
+                _ => false,
+            }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Grid;
+
+    fn table(text: &str) -> Table {
+        Table::of(Grid::of_text(text.as_bytes()), "results.csv")
+    }
+
+    #[test]
+    fn people_side_by_side_become_rows() {
+        for header in [
+            "town,Nom,Voix,Nom,Voix",
+            "town,nom_01,voix_01,nom_02,voix_02",
+            "town,Wer/Liste1,Stimmen/Liste1,Wer/Liste2,Stimmen/Liste2",
+            "town,win_name,win_votes,second_name,second_votes",
+        ] {
+            let table = table(&format!("{header}\nA,Ash,12,Birch,17\nB,Birch,9,Ash,11\n"));
+            assert_eq!(table.rows(), 4, "{header}");
+            assert_eq!((table.columns[1].text(1), table.columns[2].number(1)), ("Birch", 17));
+            assert_eq!(table.columns[2].header, Some(Header::Votes));
+        }
+    }
+
+    #[test]
+    fn numbers_that_do_not_count_up_are_part_of_a_name() {
+        let table = table("town,name_2016,votes_2016,name_2020,votes_2020\nA,Ash,12,Birch,17\nB,Birch,9,Ash,11\n");
+        assert_eq!(table.rows(), 2);
+    }
+}

@@ -1,0 +1,105 @@
+//! What the text of a sheet does not show: rows, columns and sheets that are hidden, and formulas that have no value.
+
+use std::collections::BTreeMap;
+use std::sync::{Mutex, PoisonError};
+
+use saylau_tally::message::{Message, say};
+use saylau_tally::text::visible;
+
+/// So many rows or columns are named.
+const NAMED: usize = 5;
+
+/// Where a sheet is otherwise than a person sees it. Rows and columns are counted from 0.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Unseen {
+    /// The hidden ones that hold anything.
+    pub(super) rows: Vec<u32>,
+    pub(super) columns: Vec<u32>,
+    pub(super) sheets: Vec<String>,
+    /// How many formulas have no value, and the row and column of the first.
+    pub(super) formulas: Option<(u64, (u32, u32))>,
+}
+
+/// What was found in each sheet that has been read, by the digest of its workbook and its name. Whoever reads a text gets nothing but the text.
+static FOUND: Mutex<BTreeMap<(String, String), Unseen>> = Mutex::new(BTreeMap::new());
+
+impl Unseen {
+    /// That of a sheet which has been read, in the workbook with this SHA-256 digest.
+    pub fn of(sha256: &str, sheet: &str) -> Self {
+        let found = FOUND.lock().unwrap_or_else(PoisonError::into_inner);
+        found.get(&(sha256.to_owned(), sheet.to_owned())).cloned().unwrap_or_default()
+    }
+
+    pub(super) fn keep(self, sha256: &str, sheet: &str) {
+        if self != Self::default() {
+            FOUND.lock().unwrap_or_else(PoisonError::into_inner).insert((sha256.to_owned(), sheet.to_owned()), self);
+        }
+    }
+
+    pub(super) fn add_formula(&mut self, row: u32, column: u32) {
+        self.formulas.get_or_insert((0, (row, column))).0 += 1;
+    }
+
+    /// What is said of formulas without a value. A program that only writes workbooks calculates none.
+    pub fn without_values(&self) -> Option<Message> {
+        let (count, (row, column)) = self.formulas?;
+        let cell = format!("{}{}", letters(column), u64::from(row) + 1);
+        Some(say!("formulas without a saved value are read as empty cells ({count}, the first in {cell})"))
+    }
+
+    /// All that a reader of the result has to know, a sentence each.
+    pub fn remarks(&self) -> Vec<Message> {
+        let some = |names: &mut dyn ExactSizeIterator<Item = String>| {
+            let more = (names.len() > NAMED).then(|| format!("… ({})", names.len()));
+            Some(names.take(NAMED).chain(more).collect::<Vec<_>>().join(", ")).filter(|names| !names.is_empty())
+        };
+        let rows = some(&mut self.rows.iter().map(|row| (u64::from(*row) + 1).to_string()));
+        let columns = some(&mut self.columns.iter().map(|column| letters(*column)));
+        let sheets = some(&mut self.sheets.iter().map(|sheet| format!("“{}”", visible(sheet))));
+        let all = [
+            rows.map(|rows| say!("hidden rows are read like all others: {rows}")),
+            columns.map(|columns| say!("hidden columns are read like all others: {columns}")),
+            sheets.map(|sheets| say!("hidden sheets are read only where they are named: {sheets}")),
+            self.without_values(),
+        ];
+        all.into_iter().flatten().collect()
+    }
+}
+
+/// A column as spreadsheets call it.
+fn letters(column: u32) -> String {
+    let last = char::from(b'A' + u8::try_from(column % 26).unwrap_or(0));
+    if column < 26 { last.into() } else { format!("{}{last}", letters(column / 26 - 1)) }
+}
+
+/// The text of a cell of which some runs are raised. A raised digit behind a figure marks a footnote, and stays raised so that nobody takes it for the
+/// last digit of the figure. Nothing where the cell would be no figure anyway.
+pub(super) fn with_footnotes(runs: &[(String, bool)]) -> Option<String> {
+    let is_figure = runs
+        .iter()
+        .flat_map(|(run, _)| run.chars())
+        .all(|letter| letter.is_ascii_digit() || " \u{a0},.".contains(letter));
+    let raised =
+        |digit: char| digit.to_digit(10).and_then(|digit| "⁰¹²³⁴⁵⁶⁷⁸⁹".chars().nth(digit as usize)).unwrap_or(digit);
+    let letters = runs
+        .iter()
+        .flat_map(|(run, is_raised)| run.chars().map(move |letter| if *is_raised { raised(letter) } else { letter }));
+    (is_figure && runs.iter().any(|(_, is_raised)| *is_raised)).then(|| letters.collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn columns_are_called_as_in_a_spreadsheet() {
+        assert_eq!([0, 25, 26, 701, 702].map(letters), ["A", "Z", "AA", "ZZ", "AAA"]);
+    }
+
+    #[test]
+    fn only_a_figure_keeps_its_footnote_raised() {
+        let text = |figure: &str| with_footnotes(&[(figure.to_owned(), false), ("1".to_owned(), true)]);
+        assert_eq!(text("95"), Some("95¹".to_owned()));
+        assert_eq!(text("Hill"), None);
+    }
+}

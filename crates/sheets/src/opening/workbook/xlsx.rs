@@ -1,0 +1,178 @@
+//! What the library does not tell of an `.xlsx` sheet: what is hidden, which formulas have no value, and which digits are raised.
+
+use std::collections::BTreeMap;
+use std::io::{Cursor, Read};
+
+use memchr::memmem;
+use quick_xml::Reader;
+use quick_xml::events::{BytesStart, Event};
+use zip::ZipArchive;
+
+use super::text::Hidden;
+use super::unseen::with_footnotes;
+
+/// What stands in the XML of a sheet beside the values of its cells. Rows and columns are counted from 0.
+#[derive(Default)]
+pub(super) struct Marks {
+    pub hidden: Hidden,
+    /// The cells with a formula and no value.
+    pub formulas: Vec<(u32, u32)>,
+    /// The text of each figure with a footnote.
+    pub footnoted: BTreeMap<(u32, u32), String>,
+}
+
+type Book<'c> = ZipArchive<Cursor<&'c [u8]>>;
+
+/// Those of a sheet. What is broken in the workbook is told by the library.
+pub(super) fn marks(content: &[u8], sheet: &str) -> Option<Marks> {
+    let mut book = ZipArchive::new(Cursor::new(content)).ok()?;
+    let id = attribute_of(&member(&mut book, "xl/workbook.xml")?, ("sheet", "name", sheet), "id")?;
+    let target =
+        attribute_of(&member(&mut book, "xl/_rels/workbook.xml.rels")?, ("Relationship", "Id", &id), "Target")?;
+    let xml = member(&mut book, &target.strip_prefix('/').map_or_else(|| format!("xl/{target}"), str::to_owned))?;
+    let shared =
+        member(&mut book, "xl/sharedStrings.xml").filter(|xml| has(xml, "superscript")).map(|xml| shared(&xml));
+    // Most sheets have none of all this, and are not taken apart twice.
+    let has_any = ["hidden=\"1", "hidden=\"t", "hidden='", "superscript", "f>"].iter().any(|word| has(&xml, word));
+    (has_any || shared.is_some()).then(|| of_sheet(&xml, &shared.unwrap_or_default()))
+}
+
+fn has(xml: &[u8], word: &str) -> bool {
+    memmem::find(xml, word.as_bytes()).is_some()
+}
+
+fn member(book: &mut Book, name: &str) -> Option<Vec<u8>> {
+    let mut xml = Vec::new();
+    book.by_name(name).ok()?.read_to_end(&mut xml).ok()?;
+    Some(xml)
+}
+
+/// All that happens in a piece of XML, as far as it is sound.
+fn events(xml: &[u8]) -> impl Iterator<Item = Event<'_>> {
+    let mut reader = Reader::from_reader(xml);
+    reader.config_mut().expand_empty_elements = true;
+    std::iter::from_fn(move || reader.read_event().ok().filter(|event| !matches!(event, Event::Eof)))
+}
+
+fn attribute(start: &BytesStart, key: &str) -> Option<String> {
+    let found = start.attributes().flatten().find(|attribute| attribute.key.local_name().as_ref() == key)?;
+    Some(found.normalized_value(quick_xml::XmlVersion::Implicit1_0).ok()?.into_owned())
+}
+
+/// An attribute of the element of some name, in which another attribute has some value.
+fn attribute_of(xml: &[u8], (element, key, value): (&str, &str, &str), wanted: &str) -> Option<String> {
+    events(xml).find_map(|event| match event {
+        Event::Start(start) if start.local_name().as_ref() == element && attribute(&start, key)? == value => {
+            attribute(&start, wanted)
+        }
+        _ => None,
+    })
+}
+
+/// The runs of a text while they come, each with whether it is raised.
+#[derive(Default)]
+struct Runs {
+    texts: Vec<(String, bool)>,
+    is_raised: bool,
+    in_text: bool,
+}
+
+impl Runs {
+    fn take(&mut self, event: &Event) {
+        match event {
+            Event::Start(start) => match start.local_name().as_ref() {
+                "r" => self.is_raised = false,
+                "vertAlign" => self.is_raised = attribute(start, "val").as_deref() == Some("superscript"),
+                "t" => self.in_text = true,
+                _ => {}
+            },
+            Event::Text(text) if self.in_text => self.texts.push((text.xml10_content().into_owned(), self.is_raised)),
+            Event::End(_) => self.in_text = false,
+            _ => {}
+        }
+    }
+
+    /// The text so far, where it is a figure with a footnote. The next one begins.
+    fn finish(&mut self) -> Option<String> {
+        with_footnotes(&std::mem::take(self).texts)
+    }
+}
+
+/// The shared texts that are figures with a footnote, by their numbers.
+fn shared(xml: &[u8]) -> BTreeMap<usize, String> {
+    let (mut runs, mut number, mut found) = (Runs::default(), 0, BTreeMap::new());
+    for event in events(xml) {
+        runs.take(&event);
+        if matches!(&event, Event::End(end) if end.local_name().as_ref() == "si") {
+            found.extend(runs.finish().map(|text| (number, text)));
+            number += 1;
+        }
+    }
+    found
+}
+
+/// A cell while it is read.
+#[derive(Default)]
+struct Cell {
+    kind: Option<String>,
+    has_formula: bool,
+    /// Absent where none is saved.
+    value: Option<String>,
+    in_value: bool,
+    runs: Runs,
+}
+
+fn of_sheet(xml: &[u8], shared: &BTreeMap<usize, String>) -> Marks {
+    let (mut marks, mut cell) = (Marks::default(), Cell::default());
+    // Of the row and the cell that are read, 1 for the first.
+    let (mut row, mut column) = (0_u32, 0_u32);
+    let number = |start: &BytesStart, key: &str| attribute(start, key)?.parse::<u32>().ok();
+    let is_hidden = |start: &BytesStart| matches!(attribute(start, "hidden").as_deref(), Some("1" | "true"));
+    for event in events(xml) {
+        cell.runs.take(&event);
+        match event {
+            Event::Start(start) => match start.local_name().as_ref() {
+                "col" if is_hidden(&start) => {
+                    let range = number(&start, "min").zip(number(&start, "max"));
+                    marks.hidden.columns.extend(range.map(|(first, last)| first.saturating_sub(1)..last));
+                }
+                "row" => {
+                    (row, column) = (number(&start, "r").unwrap_or(row.saturating_add(1)), 0);
+                    marks.hidden.rows.extend(is_hidden(&start).then(|| row.saturating_sub(1)..row));
+                }
+                "c" => {
+                    column = attribute(&start, "r").map_or(column.saturating_add(1), |name| column_of(&name));
+                    cell = Cell { kind: attribute(&start, "t"), ..Cell::default() };
+                }
+                "f" => cell.has_formula = true,
+                // A formula may give an empty text, and no empty number.
+                "v" => (cell.in_value, cell.value) = (true, (cell.kind.as_deref() == Some("str")).then(String::new)),
+                _ => {}
+            },
+            Event::Text(text) if cell.in_value => cell.value = Some(text.xml10_content().into_owned()),
+            Event::End(end) if end.local_name().as_ref() == "c" => {
+                let place = (row.saturating_sub(1), column.saturating_sub(1));
+                marks.formulas.extend((cell.has_formula && cell.value.is_none()).then_some(place));
+                let number = cell
+                    .value
+                    .as_ref()
+                    .filter(|_| cell.kind.as_deref() == Some("s"))
+                    .and_then(|value| value.trim().parse().ok());
+                let text = cell.runs.finish().or_else(|| shared.get(&number?).cloned());
+                marks.footnoted.extend(text.map(|text| (place, text)));
+            }
+            Event::End(_) => cell.in_value = false,
+            _ => {}
+        }
+    }
+    marks
+}
+
+/// The column of a cell such as `C5`, 1 for the first.
+fn column_of(cell: &str) -> u32 {
+    let letters = cell
+        .bytes()
+        .take_while(u8::is_ascii_alphabetic)
+        .map(|letter| u32::from(letter.to_ascii_uppercase() - b'A') + 1);
+    letters.fold(0, |column: u32, letter| column.saturating_mul(26).saturating_add(letter))
+}

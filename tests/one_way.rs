@@ -1,0 +1,262 @@
+//! A file has one reading, whichever command asks. It is shown, a person can correct it, and what a person says holds.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use serde_json::Value;
+
+use crate::program::{Run, fixtures, saylau};
+
+const RULE: [&str; 3] = ["--date=2024-06-09", "--rule=plurality", "--seats=1"];
+
+const COUNCILS: &str = "town,party,votes,seats\nAshby,Labour,3050,8\nAshby,Greens,4120,11\nBrook,Labour,2210,7\nBrook,Greens,900,2\n\
+    Carwell,Labour,1000,3\nCarwell,Greens,1200,4\n";
+
+const RACES: &str = "race,state,special,candidate,votes\n1,North,false,Ames,900\n1,North,false,Bell,600\n2,North,true,Ames,880\n\
+    2,North,true,Bell,610\n3,South,false,Cole,500\n3,South,false,Dunn,400\n";
+
+const PROTOCOLS: &str = "constituency,station,registered,valid,invalid,Unity,Progress,Farmers\n1,101,1900,1110,12,580,390,140\n\
+    1,102,1990,1167,13,610,420,137\n2,201,1500,900,9,300,450,150\n2,202,1400,800,7,250,400,150\n";
+
+/// Runs a command on a file of this name and text.
+fn on(name: &str, text: &str, command: &str, more: &[&str]) -> Run {
+    let scratch = tempfile::tempdir().unwrap();
+    let file = scratch.path().join(name);
+    fs::write(&file, text).unwrap();
+    saylau([&[command, file.to_str().unwrap()], more].concat())
+}
+
+fn json(run: &Run) -> Value {
+    serde_json::from_str(&run.stdout).unwrap_or_else(|_| panic!("{}", run.stderr))
+}
+
+/// Every table of results among the fixtures, each text once.
+fn tables() -> Vec<PathBuf> {
+    let folders = ["inputs", "history"].into_iter().flat_map(|kind| fs::read_dir(fixtures().join(kind)).unwrap());
+    let files = folders
+        .flatten()
+        .flat_map(|folder| fs::read_dir(folder.path()).into_iter().flatten().flatten())
+        .map(|file| file.path());
+    let is_table = |path: &PathBuf| path.is_file() && path.file_stem().is_some_and(|stem| stem == "protocols");
+    let mut tables: Vec<(Vec<u8>, PathBuf)> =
+        files.filter(is_table).map(|path| (fs::read(&path).unwrap(), path)).collect();
+    tables.sort();
+    tables.dedup_by(|one, other| one.0 == other.0);
+    tables.into_iter().map(|(_, path)| path).collect()
+}
+
+/// The votes and the accounts of all stations in `results.csv` of a result, or in what `tally --json` prints, each without its name.
+fn certified(result: &Path) -> Vec<u64> {
+    let mut rows = csv::Reader::from_path(result.join("results.csv")).unwrap();
+    let first = 1 + rows.headers().unwrap().iter().position(|header| header == "stations").unwrap();
+    let stations: Vec<_> = rows.records().flatten().filter(|row| &row[1] == "station").collect();
+    sorted(stations.iter().flat_map(|row| row.iter().skip(first).filter_map(|cell| cell.parse().ok())))
+}
+
+fn tallied(tally: &Value) -> Vec<u64> {
+    let stations =
+        tally["contests"].as_array().unwrap().iter().flat_map(|contest| contest["stations"].as_array().unwrap());
+    let figures = stations.flat_map(|station| {
+        station["votes"].as_array().unwrap().iter().chain(station["accounts"].as_object().unwrap().values())
+    });
+    sorted(figures.map(|figure| figure.as_u64().unwrap()))
+}
+
+fn sorted(figures: impl Iterator<Item = u64>) -> Vec<u64> {
+    let mut figures: Vec<u64> = figures.filter(|figure| *figure > 0).collect();
+    figures.sort_unstable();
+    figures
+}
+
+#[test]
+fn tally_inspect_and_certify_show_the_same_roles_votes_and_accounts() {
+    let mut counted = 0;
+    for table in tables() {
+        let (scratch, file) = (tempfile::tempdir().unwrap(), table.to_str().unwrap());
+        let out = scratch.path().join("result");
+        let (tally, inspect) = (saylau(["tally", file, "--json"]), saylau(["inspect", file, "--json"]));
+        let certify = saylau([&["certify", file, "--provisional", "--out", out.to_str().unwrap()], &RULE[..]].concat());
+        if tally.code != Some(0) {
+            assert_eq!((certify.code, &certify.stderr), (tally.code, &tally.stderr), "{file}");
+            let question = (inspect.code == Some(0)).then(|| json(&inspect)[0]["question"].as_str().map(str::to_owned));
+            assert!(question.is_none_or(|question| question.is_some()), "{file}: inspect does not ask");
+            continue;
+        }
+        let tally = json(&tally);
+        assert_eq!(json(&inspect)[0]["reading"], tally["reading"], "{file}");
+        for line in tally["reading"].as_array().unwrap() {
+            assert!(certify.stderr.contains(line.as_str().unwrap()), "{file}: {line}\n{}", certify.stderr);
+        }
+        assert_eq!(certified(&out), tallied(&tally), "{file}");
+        counted += 1;
+    }
+    assert!(counted > 50, "{counted}");
+}
+
+#[test]
+fn every_role_of_every_column_is_obeyed_or_refused_with_the_reason() {
+    let roles = [
+        "station",
+        "region",
+        "place",
+        "constituency",
+        "contest",
+        "version",
+        "ballot",
+        "choice",
+        "party",
+        "votes",
+        "option",
+        "none",
+        "invalid",
+    ];
+    for text in [RACES, PROTOCOLS] {
+        for (column, role) in
+            (1..=text.lines().next().unwrap().split(',').count()).flat_map(|column| roles.map(|role| (column, role)))
+        {
+            let given = format!("{role}={column}");
+            let inspected = &json(&on("t.csv", text, "inspect", &["--json", "--column", &given]))[0];
+            if let Some(question) = inspected["question"].as_str() {
+                assert!(question.contains("--column"), "{given}: {question}");
+                continue;
+            }
+            let shown = &inspected["columns"][column - 1];
+            let has = shown["account"].as_str().or(shown["role"].as_str()).unwrap();
+            // A column of names is the column of the choices, whichever of the two words is used.
+            let same = [(role, role), ("none", "beside"), ("option", "choice")].contains(&(role, has));
+            assert!(same, "{given} became {has}: {}", inspected["reading"]);
+        }
+    }
+}
+
+#[test]
+fn a_column_of_contests_that_a_person_names_tells_them_apart() {
+    let tally = json(&on("t.csv", RACES, "tally", &["--json", "--column", "contest=race"]));
+    let firsts: Vec<u64> = tally["contests"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|contest| contest["options"][0]["votes"].as_u64().unwrap())
+        .collect();
+    assert_eq!(firsts, [900, 880, 500]);
+}
+
+#[test]
+fn the_reading_says_what_it_rests_on() {
+    let wide = on("lists.csv", PROTOCOLS, "tally", &[]).stderr;
+    for line in [
+        "   3  registered    voters on the list     1900; 1990; 1500",
+        "   8  Farmers       votes for this choice  140; 137; 150",
+        "Figures checked: the votes add up to the ballots in 4 of 4 places.",
+        "Contests assumed: 2, told apart by “constituency”, added up over “station” (4: 101, 102, 201, …).",
+        "  All have the same choices. One result for all: --column place=constituency",
+    ] {
+        assert!(wide.lines().any(|shown| shown == line), "{line}\n{wide}");
+    }
+    let long = on("councils.csv", COUNCILS, "tally", &[]).stderr;
+    for line in [
+        "      not counted: 4 seats",
+        "Figures assumed: no totals or percentages in the file confirm them.",
+        "Contests assumed: one, added up over “town” (3: Ashby, Brook, Carwell).",
+        "  A result for each “town”: --column contest=town",
+    ] {
+        assert!(long.lines().any(|shown| shown == line), "{line}\n{long}");
+    }
+}
+
+#[test]
+fn the_options_that_are_shown_give_the_same_count_and_leave_nothing_assumed() {
+    for text in [COUNCILS, RACES, PROTOCOLS] {
+        let guessed = on("t.csv", text, "tally", &["--json"]);
+        let options = guessed.stderr.lines().find_map(|line| line.strip_prefix("As options: ")).unwrap();
+        let told = on("t.csv", text, "tally", &[&["--json"], &options.split(' ').collect::<Vec<_>>()[..]].concat());
+        assert_eq!(json(&told)["contests"], json(&guessed)["contests"], "{options}");
+        assert!(told.stderr.contains("\nContests: ") && !told.stderr.contains("holds if"), "{}", told.stderr);
+    }
+}
+
+#[test]
+fn an_assumption_about_contests_stays_beside_the_outcome() {
+    let scratch = tempfile::tempdir().unwrap();
+    let page = scratch.path().join("result.html");
+    let said = "This outcome holds if the 3 places in “town” are one contest";
+    let run = on("councils.csv", COUNCILS, "tally", &[&RULE[..], &["--page", page.to_str().unwrap()]].concat());
+    assert!(run.stdout.contains("Labour is elected") && run.stdout.contains(said), "{}", run.stdout);
+    assert!(fs::read_to_string(page).unwrap().contains(said));
+    let apart = on("councils.csv", COUNCILS, "tally", &[&RULE[..], &["--column", "contest=town"]].concat());
+    assert!(apart.stdout.contains("Greens is elected") && !apart.stdout.contains("holds if"), "{}", apart.stdout);
+}
+
+#[test]
+fn a_question_names_its_check_shows_the_columns_and_ends_with_a_way_out() {
+    let areas = "Area,Oak,Beech,Pine\nNorth,1200,950,310\nSouth,880,1090,290\nEast,1402,777,198\nWest,654,432,1021\n";
+    let asked = on("t.csv", areas, "tally", &[]).stderr;
+    assert!(
+        asked.contains("[form]") && asked.contains("   2  Oak    votes for this choice  1200; 880; 1402"),
+        "{asked}"
+    );
+    let options = asked.lines().find_map(|line| line.strip_prefix("As options: ")).unwrap();
+    assert!(on("t.csv", areas, "tally", &options.split(' ').collect::<Vec<_>>()).stdout.contains("4,136"));
+    let in_text =
+        on("t.csv", "Ward,Ash,Elm\nNorth,41% (320),59% (460)\nSouth,52% (410),48% (380)\n", "tally", &[]).stderr;
+    assert!(in_text.contains("no option can settle this"), "{in_text}");
+}
+
+#[test]
+fn the_name_of_a_file_changes_no_verdict() {
+    let areas = "Area,Oak,Beech,Pine\nNorth,1200,950,310\nSouth,880,1090,290\nEast,1402,777,198\nWest,654,432,1021\n";
+    for text in [areas, COUNCILS, PROTOCOLS] {
+        let runs = ["t.csv", "election-results.csv", "seats.csv", "primary.csv", "constituency-turnout.csv"]
+            .map(|name| on(name, text, "tally", &[]));
+        assert!(runs.iter().all(|run| (run.code, &run.stdout) == (runs[0].code, &runs[0].stdout)), "{text}");
+    }
+}
+
+#[test]
+fn a_cell_without_a_figure_switches_no_other_check_off() {
+    for cell in ["n/a", "ca. 1900", ""] {
+        let text = PROTOCOLS.replace("1900", cell).replace(",420,", ",4200,");
+        let run = on("t.csv", &text, "tally", &RULE);
+        let names_the_row = run.stderr.contains("t.csv:3:") || run.stderr.contains("in line 3");
+        assert!(names_the_row && !run.stdout.contains("Progress is elected"), "{cell}: {}{}", run.stderr, run.stdout);
+    }
+}
+
+#[test]
+fn a_quote_that_is_never_closed_swallows_no_station() {
+    let text = "Station,Hill,Lake\nSchool,120,80\nLibrary,140,95\n\"Harbour,40,210\nMill,55,190\n\"Chapel\",131,160\n";
+    let run = on("t.csv", text, "tally", &RULE);
+    assert!(
+        !run.stdout.contains("\nHill is elected") && run.stderr.contains("t.csv:4"),
+        "{}{}",
+        run.stderr,
+        run.stdout
+    );
+}
+
+#[test]
+fn lines_of_markup_are_no_ballots() {
+    let text = format!(
+        "<?xml version=\"1.0\"?>\n<Count>\n{}</Count>\n",
+        "<Selection>\n<Candidate>\n</Candidate>\n</Selection>\n".repeat(30)
+    );
+    let run = on("count.xml", &text, "tally", &[]);
+    assert!(run.code != Some(0) && run.stderr.contains("this is XML or JSON"), "{}{}", run.stderr, run.stdout);
+}
+
+#[test]
+fn codes_that_steer_a_terminal_or_turn_a_text_reach_no_output() {
+    let scratch = tempfile::tempdir().unwrap();
+    let page = scratch.path().join("result.html");
+    let wide = "Station\u{1b}[2J,Ann\u{1b}[2J Alder,Ben\u{202e}Birch,Valid votes\nNo\u{202e}rth,412,380,792\nSouth,520,301,821\nEast,195,177,372\n";
+    let long = "station,candidate,votes\n1,Ann\u{1b}[2J,412\n1,Ben\u{202e}Birch,380\n2,Ann\u{1b}[2J,520\n2,Ben\u{202e}Birch,301\n";
+    for text in [wide, long] {
+        let decided = [&RULE[..], &["--page", page.to_str().unwrap()]].concat();
+        let runs = [("tally", &["--format=csv"][..]), ("tally", &[]), ("inspect", &[]), ("tally", &decided)]
+            .map(|(command, more)| on("t.csv", text, command, more));
+        let printed = runs.into_iter().flat_map(|run| [run.stdout, run.stderr]);
+        for output in printed.chain([fs::read_to_string(&page).unwrap()]) {
+            assert!(!output.contains(['\u{1b}', '\u{202e}']), "{output}");
+        }
+    }
+}
