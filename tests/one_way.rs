@@ -176,6 +176,14 @@ fn the_options_that_are_shown_give_the_same_count_and_leave_nothing_assumed() {
 }
 
 #[test]
+fn a_choice_that_a_person_names_is_never_taken_for_the_sum_of_the_others() {
+    // In the second constituency Progress has as many votes as both others, at both stations.
+    let run =
+        on("t.csv", PROTOCOLS, "tally", &["--column=constituency=1", "--column=station=2", "--column=option=6-8"]);
+    assert!(run.stdout.contains("Progress is 300 votes ahead of Unity"), "{}", run.stdout);
+}
+
+#[test]
 fn an_assumption_about_contests_stays_beside_the_outcome() {
     let scratch = tempfile::tempdir().unwrap();
     let page = scratch.path().join("result.html");

@@ -60,6 +60,8 @@ pub(crate) struct OpenTable {
     pub headers: Vec<String>,
     /// What a person says of the columns.
     pub given: Vec<Given>,
+    /// Whether columns of the file were put below each other, so that no position of the table is one of the file.
+    pub is_rearranged: bool,
 }
 
 /// All files that were named, by what they are.
@@ -212,8 +214,9 @@ fn tables(grids: Vec<(Grid, File)>, choices: &DraftChoices, meant: bool) -> Resu
         let names = |table: &Table| table.columns.iter().map(|column| column.name.clone()).collect::<Vec<_>>();
         let untold = names(&table);
         let table = given::applied(table, &given, choices)?;
+        let is_rearranged = table.has_people_side_by_side() || table.columns.len() < untold.len();
         let headers = if given.is_empty() { names(&table) } else { untold };
-        Ok(OpenTable { table, files, headers, given })
+        Ok(OpenTable { table, files, headers, given, is_rearranged })
     };
     joined.into_iter().enumerate().map(finished).collect()
 }

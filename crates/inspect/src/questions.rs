@@ -124,6 +124,9 @@ pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices
         None => {
             lines.extend(shown::bare(open));
             lines.push(say!("If each row names a choice and holds its votes, add --column choice=N --column votes=N. If each choice has a column, add --column option=N-N."));
+            lines.push(say!(
+                "If the votes stand inside texts, no option can settle this: give them a column of their own."
+            ));
         }
     }
     let readings = joined([Message::default()].into_iter().chain(lines), "\n");

@@ -40,7 +40,7 @@ pub(crate) fn counted(taken: &Taken, counted: Option<&Loaded>, choices: &DraftCh
     lines.extend(other_rows(taken));
     lines.extend((!taken.reading.facts.ballots).then(|| grade::figures(taken, counted)));
     lines.extend(grade::contests(taken, choices));
-    lines.extend(options(taken).filter(|_| !taken.is_chosen).map(|options| say!("As options: {options}")));
+    lines.extend(options(taken, choices).filter(|_| !taken.is_chosen).map(|options| say!("As options: {options}")));
     lines
 }
 
@@ -49,7 +49,7 @@ pub(crate) fn offered(taken: &Taken, number: usize, choices: &DraftChoices) -> V
     let mut lines = vec![say!("Reading {number} in full:")];
     lines.extend(columns(of_table(taken.open, Some(&taken.roles()))));
     lines.extend(grade::contests(taken, choices));
-    lines.push(match options(taken) {
+    lines.push(match options(taken, choices) {
         Some(options) => {
             say!("As options: {options}\nIf no reading is right, change these options and add them to the command.")
         }
@@ -121,7 +121,7 @@ fn rows_are(taken: &Taken) -> Message {
         _ if taken.reading.facts.ballots => say!("{}: each row is a ballot. Its columns:", file),
         (true, true) => say!("{file}: each column is a place. Its rows:"),
         (true, false) => say!("{file}: each row is a place. Its columns:"),
-        (false, _) if taken.table.has_people_side_by_side() => {
+        (false, _) if taken.open.is_rearranged => {
             say!("{file}: each row has several choices, which are read as rows with these columns:")
         }
         (false, _) => say!("{file}: each row has the votes of one choice. Its columns:"),
@@ -206,10 +206,10 @@ fn other_rows(taken: &Taken) -> Option<Message> {
 }
 
 /// The options that give every column its role, so that nothing is guessed. Nothing where none can say how the table is read.
-fn options(taken: &Taken) -> Option<String> {
-    let (table, reading) = (taken.table, &taken.reading);
+fn options(taken: &Taken, choices: &DraftChoices) -> Option<String> {
+    let reading = &taken.reading;
     let side_by_side = reading.roles.contests.is_empty() && taken.contests().count() > 1;
-    if table.has_people_side_by_side() || side_by_side || !reading.roles.regions.is_empty() || reading.facts.ballots {
+    if taken.open.is_rearranged || side_by_side || !reading.roles.regions.is_empty() || reading.facts.ballots {
         return None;
     }
     let mut roles: Vec<(&str, Vec<usize>)> = Vec::new();
@@ -228,7 +228,10 @@ fn options(taken: &Taken) -> Option<String> {
     let option = |(name, columns): &(&str, Vec<usize>)| {
         option(name, &columns.chunk_by(|one, next| one + 1 == *next).flat_map(range).collect::<Vec<_>>().join(","))
     };
-    let sheet = taken.open.files[0].sheet().map(|sheet| format!("--sheet {}", shell_word(&visible(sheet))));
+    let sheet = taken.open.files[0]
+        .sheet()
+        .filter(|_| choices.sheet.is_none())
+        .map(|sheet| format!("--sheet {}", shell_word(&visible(sheet))));
     Some(sheet.into_iter().chain(roles.iter().map(option)).collect::<Vec<_>>().join(" "))
 }
 

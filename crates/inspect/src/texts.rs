@@ -787,4 +787,7 @@ saylau_tally::message::texts! {
     "only {counted} of the register's {stations} stations have figures; the others are taken to be of other constituencies"
         "тізілімдегі {stations} учаскенің тек {counted} учаскесінде деректер бар; қалғандары басқа округтерге жатады деп есептеледі"
         "данные есть только по {counted} из {stations} участков реестра; остальные отнесены к другим округам"
+    "If the votes stand inside texts, no option can settle this: give them a column of their own."
+        "Дауыстар мәтіннің ішінде тұрса, ешбір параметр көмектеспейді: оларды бөлек бағанға шығарыңыз."
+        "Если голоса стоят внутри текста, никакой параметр не поможет: вынесите их в отдельный столбец."
 }

@@ -17,3 +17,9 @@ pub mod unpacked;
 pub(crate) mod unused;
 pub(crate) mod versions;
 pub(crate) mod wide;
+
+/// The former name of [`source_rows`].
+#[deprecated = "use `source_rows`"]
+pub mod reading {
+    pub use super::source_rows::not_a_number;
+}

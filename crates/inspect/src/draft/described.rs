@@ -90,8 +90,7 @@ impl Described {
         let Taken { table, reading, .. } = taken;
         let roles = &reading.roles;
         let several_counts = table.others.iter().any(|(_, class)| *class == Class::OtherCount);
-        let side_by_side =
-            table.has_people_side_by_side() || (roles.contests.is_empty() && reading.facts.contests.len() > 1);
+        let side_by_side = taken.open.is_rearranged || (roles.contests.is_empty() && reading.facts.contests.len() > 1);
         if reading.facts.ballots || several_counts || side_by_side {
             return None;
         }
