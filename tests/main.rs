@@ -19,6 +19,7 @@ mod fit;
 mod inspect;
 mod law_cases;
 mod levels;
+mod limits;
 #[cfg(unix)]
 mod manual;
 mod one_way;

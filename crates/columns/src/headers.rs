@@ -190,7 +190,7 @@ fn is_person(text: &str) -> bool {
 
 /// What a header says; nothing where no rule fits.
 pub fn read(header: &str) -> Option<Says> {
-    if is_person(header) {
+    if header.is_empty() || header.len() > words::LONGEST || is_person(header) {
         return None;
     }
     let plain = plain(header);

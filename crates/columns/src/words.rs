@@ -45,6 +45,12 @@ pub enum Account {
     Other,
 }
 
+/// The lines of a protocol are the longest headers. A text of more bytes is none, and looking for words in it would only cost time.
+pub(crate) const LONGEST: usize = 4096;
+
+/// No two known words together have more bytes.
+const TWO_WORDS: usize = 128;
+
 /// The words of a text without those that only say what kind of value it is, such as `name` or `number`.
 pub fn bare(text: &str) -> String {
     WORDS.bare(&norm(text))
@@ -147,6 +153,9 @@ fn made(said: &str) -> Option<Made> {
             parts.push(part);
             continue;
         }
+        if word.len() > TWO_WORDS {
+            return None;
+        }
         let split = word.char_indices().map(|(at, _)| word.split_at(at)).find_map(|(one, other)| {
             let long = |word: &str| word.chars().count() > 2;
             (long(one) && long(other)).then(|| Some([part(one)?, part(other)?])).flatten()
@@ -176,6 +185,9 @@ fn made(said: &str) -> Option<Made> {
 
 /// What a whole header says its column is.
 pub fn header(header: &str) -> Option<Header> {
+    if header.is_empty() || header.len() > LONGEST {
+        return None;
+    }
     let words = &WORDS.headers;
     if let Some(found) = halves(header).find_map(|said| words.get(&said).copied()) {
         return Some(found);
@@ -200,6 +212,9 @@ pub fn header(header: &str) -> Option<Header> {
 
 /// What a whole header says of ballots that stand for nobody.
 pub fn header_account(header: &str) -> Option<Account> {
+    if header.len() > LONGEST {
+        return None;
+    }
     // The lines of a protocol are numbered.
     let header = header
         .split_once('.')
@@ -227,6 +242,9 @@ pub fn is_header(text: &str) -> bool {
 
 /// Whether a text is a way of voting, such as `mail`; words for votes may stand beside it.
 pub fn is_way(text: &str) -> bool {
+    if text.len() > LONGEST {
+        return false;
+    }
     let said = bare(text);
     // `Advance in Person 2` is one more of them.
     let around = |word: &&str| {

@@ -155,7 +155,7 @@ impl<'r> Beginning<'r> {
         let free: Vec<usize> = (0..self.header.len()).filter(|&column| !self.is_beside(column)).collect();
         let marked = self.marked(&free);
         let mut named: Vec<usize> =
-            free.iter().copied().filter(|column| !marked.contains(column) && self.comes_again(*column)).collect();
+            free.iter().copied().filter(|column| self.comes_again(*column) && !marked.contains(column)).collect();
         // Beside the choice of a ballot nothing else is one.
         if let Some(&choice) = named.iter().find(|&&column| names_the_choice(&self.header[column])) {
             named = vec![choice];

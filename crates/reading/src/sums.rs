@@ -72,10 +72,14 @@ pub fn of_columns(columns: &[&Column]) -> Vec<Sum> {
         for (column, figure) in figures.iter().enumerate().filter(|(_, figure)| **figure > 0) {
             at.entry(*figure).or_default().push(column);
         }
+        let largest = figures.iter().copied().max().unwrap_or(0);
         for first in 0..figures.len() {
             let mut sum = figures[first];
             for (last, figure) in figures.iter().enumerate().skip(first + 1) {
                 sum = sum.saturating_add(*figure);
+                if sum > largest {
+                    break;
+                }
                 for &total in at.get(&sum).into_iter().flatten() {
                     if !(first..=last).contains(&total) {
                         *found.entry((total, first, last)).or_default() += 1;

@@ -9,8 +9,8 @@ use crate::words::{self, Header, Word};
 /// The table in which every one of them has a row of its own.
 pub(crate) fn side_by_side(mut table: Table) -> Table {
     name_again(&mut table.columns);
-    let ways = [ColumnHints::by_number, ColumnHints::by_first_word, ColumnHints::by_last_word]
-        .map(|told| table.columns.iter().map(|column| told(&column.name)).collect::<Vec<ColumnHints>>());
+    let ways = [Heading::by_number, Heading::by_first_word, Heading::by_last_word]
+        .map(|told| table.columns.iter().map(|column| told(&column.name)).collect::<Vec<Heading>>());
     let found = ways.iter().find_map(|names| repeated(names, &table.columns).map(|found| (found, names)));
     let alike = found.map(|(Repeated { start, size, times, last }, names)| {
         let end = start + (times - 1) * size + last;
@@ -71,12 +71,12 @@ struct People {
 }
 
 /// People whose names stand first, and then their votes: `name_1`, `name_2`, `votes_1`, `votes_2`.
-fn in_blocks(names: &[ColumnHints], columns: &[Column]) -> Option<People> {
-    let names: Vec<(usize, &ColumnHints)> = names.iter().enumerate().collect();
-    let kind = |run: &[(usize, &ColumnHints)]| columns[run[0].0].kind;
+fn in_blocks(names: &[Heading], columns: &[Column]) -> Option<People> {
+    let names: Vec<(usize, &Heading)> = names.iter().enumerate().collect();
+    let kind = |run: &[(usize, &Heading)]| columns[run[0].0].kind;
     let mut runs = names.chunk_by(|(_, one), (_, next)| !one.text.is_empty() && next.follows(one, 1));
     let people = runs.find(|run| run.len() > 1 && kind(run) == Kind::Text && !columns[run[0].0].holds_links())?;
-    let is_block = |run: &&[(usize, &ColumnHints)]| {
+    let is_block = |run: &&[(usize, &Heading)]| {
         run.iter().zip(people).all(|((_, name), (_, other))| name.mark == other.mark && name.text == run[0].1.text)
     };
     let blocks: Vec<_> = names.windows(people.len()).filter(is_block).collect();
@@ -84,9 +84,8 @@ fn in_blocks(names: &[ColumnHints], columns: &[Column]) -> Option<People> {
         return None;
     }
     // Towns and regions have names and numbers as well, and no votes.
-    let holds_votes = |ColumnHints { text, mark }: &ColumnHints| {
-        *mark == Mark::Number(1) || words::header(text) == Some(Header::Votes)
-    };
+    let holds_votes =
+        |Heading { text, mark }: &Heading| *mark == Mark::Number(1) || words::header(text) == Some(Header::Votes);
     blocks.iter().find(|block| kind(block) == Kind::Figure && holds_votes(block[0].1))?;
     let each: Vec<Vec<usize>> =
         (0..people.len()).map(|one| blocks.iter().map(|block| block[one].0).collect()).collect();
@@ -171,16 +170,23 @@ struct Repeated {
     last: usize,
 }
 
+/// Nobody has more columns, and trying every width would take the square of all columns.
+const OF_ONE: usize = 64;
+
 /// Headers that come again, with a text and a figure among them.
-fn repeated(names: &[ColumnHints], columns: &[Column]) -> Option<Repeated> {
-    for size in 2..=names.len() / 2 {
+fn repeated(names: &[Heading], columns: &[Column]) -> Option<Repeated> {
+    for size in 2..=OF_ONE.min(names.len() / 2) {
         for start in 0..=names.len() - 2 * size {
             let group = &names[start..start + size];
             let again = |times: usize| {
                 let next = names.get(start + times * size..start + (times + 1) * size);
                 next.is_some_and(|next| next.iter().zip(group).all(|(next, first)| next.follows(first, times)))
             };
-            if !again(1) || !told_apart(group) || !told_apart(&names[start + size..start + 2 * size]) {
+            if group[0] == group[1]
+                || !again(1)
+                || !told_apart(group)
+                || !told_apart(&names[start + size..start + 2 * size])
+            {
                 continue;
             }
             let figures = columns[start..start + size].iter().any(|column| column.kind == Kind::Figure);
@@ -205,15 +211,15 @@ fn repeated(names: &[ColumnHints], columns: &[Column]) -> Option<Repeated> {
 }
 
 /// Whether one word tells these headers from the others, if a word does. Towns and regions have names and numbers as well, and no votes.
-fn told_apart(group: &[ColumnHints]) -> bool {
+fn told_apart(group: &[Heading]) -> bool {
     let Mark::Word(first) = &group[0].mark else { return true };
-    let votes = |name: &ColumnHints| words::header(&name.text) == Some(Header::Votes);
+    let votes = |name: &Heading| words::header(&name.text) == Some(Header::Votes);
     group.iter().all(|name| name.mark == Mark::Word(first.clone())) && group.iter().any(votes)
 }
 
 /// A header without what tells it from its likes: `Name 1` and `Name 2`, `win_votes` and `second_votes`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct ColumnHints {
+struct Heading {
     text: String,
     mark: Mark,
 }
@@ -225,7 +231,7 @@ enum Mark {
     Word(String),
 }
 
-impl ColumnHints {
+impl Heading {
     fn by_number(name: &str) -> Self {
         let is_digit = |letter: char| letter.is_ascii_digit();
         let plain = || Self { text: name.to_owned(), mark: Mark::None };

@@ -7,10 +7,12 @@ pub fn nearest<'a>(wanted: &str, names: impl IntoIterator<Item = &'a str>) -> Op
     let limit = 1 + wanted.chars().count() / 3;
     let wanted = wanted.to_lowercase();
     let names: Vec<(&str, String)> = names.into_iter().map(|name| (name, name.to_lowercase())).collect();
-    let distances = names.iter().map(|(name, lower)| (distance(&wanted, lower), *name));
+    let length = wanted.chars().count();
+    let may_be = names.iter().filter(|(_, lower)| lower.chars().count().abs_diff(length) <= limit);
+    let distances = may_be.map(|(name, lower)| (distance(&wanted, lower), *name));
     let closest = distances.filter(|(distance, _)| *distance <= limit).min_by_key(|(distance, _)| *distance);
     let part = || {
-        let enough = wanted.chars().count() >= PART;
+        let enough = length >= PART;
         let mut with = names.iter().filter(|(_, lower)| enough && lower.contains(&wanted)).map(|(name, _)| *name);
         let first = with.next()?;
         with.all(|other| other == first).then_some(first)

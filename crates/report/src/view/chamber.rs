@@ -16,6 +16,9 @@ use saylau_record::state::State;
 use saylau_words::numbers;
 use saylau_words::{Values, Words};
 
+/// A page with a block for each of more seats would only be large.
+const MOST_BLOCKS: u64 = 10_000;
+
 /// Up to so many seats stand in a row of blocks; more are drawn as parliaments sit.
 const IN_A_ROW: u64 = 20;
 
@@ -206,6 +209,11 @@ impl Chamber {
     /// All its seats: of each party, of no stated party, and of nobody.
     pub(crate) fn rows(&self) -> impl Iterator<Item = &PartySeats> {
         self.parties.iter().chain(&self.others)
+    }
+
+    /// How many blocks stand for the seats of a party: none where there are more than any chamber has.
+    pub(crate) fn blocks(&self, party: &PartySeats) -> u64 {
+        if self.rows().all(|party| party.seats <= MOST_BLOCKS) { party.seats } else { 0 }
     }
 }
 

@@ -67,6 +67,14 @@ struct Taken {
     text: Arc<[u8]>,
 }
 
+impl Taken {
+    /// Whether it is what is wanted of a workbook. The sheet that was chosen is asked for by its name afterwards.
+    fn is(&self, (digest, wanted): &(Option<Digest>, Wanted)) -> bool {
+        let by_name = Wanted { sheet: Some(self.sheet.clone()), ..self.of.1.clone() };
+        self.of.0 == *digest && (self.of.1 == *wanted || by_name == *wanted)
+    }
+}
+
 /// The last sheet: a file that nobody described is looked at several times, and taking a workbook apart is most of the work.
 static LAST: Mutex<Option<Taken>> = Mutex::new(None);
 /// The longest text that is kept for the next look.
@@ -86,9 +94,10 @@ pub(super) fn open(name: &str, raw: Box<dyn Seekable>, format: Format, wanted: &
     let (file, stamp) = Digested::new(raw);
     let mut content = Vec::new();
     bounded::Bounded::new(file, most).read_to_end(&mut content).map_err(|error| explain(name, error))?;
-    let of = (stamp.take(), wanted.clone());
+    // Nothing is guessed of a workbook, whoever asks.
+    let of = (stamp.take(), Wanted { guesses: false, ..wanted.clone() });
     let last = LAST.lock().unwrap_or_else(PoisonError::into_inner).clone();
-    let taken = match last.filter(|last| last.of == of) {
+    let taken = match last.filter(|last| last.is(&of)) {
         Some(last) => last,
         None => take_apart(name, content, format, of)?,
     };

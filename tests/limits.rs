@@ -1,0 +1,38 @@
+//! Inputs at the limits of `docs/limits.md`. With work that grows with the square of their size, none of these would end.
+
+use std::fmt::Write;
+use std::fs;
+
+use crate::program::{Run, saylau};
+
+const STATIONS: &str = "station,Ann Alder,Ben Birch,valid votes\n1,120,180,300\n2,207,278,485\n3,300,300,600\n";
+
+fn tally(text: &str, more: &[&str]) -> Run {
+    let scratch = tempfile::tempdir().unwrap();
+    let file = scratch.path().join("votes.csv");
+    fs::write(&file, text).unwrap();
+    saylau([&["tally", file.to_str().unwrap()], more].concat())
+}
+
+#[test]
+fn one_very_long_word_among_ballots_is_asked_about() {
+    let mut text = "ballot,station,choice\n".to_owned();
+    (1..=60).for_each(|ballot| writeln!(text, "{ballot},North,{}", ["Ben", "Ann", "Ann"][ballot % 3]).unwrap());
+    let run = tally(&format!("{text}61,North,{}\n", "x".repeat(200_000)), &[]);
+    assert!(run.code == Some(2) && run.stderr.contains("votes.csv:62: What is “xxx"), "{:.300}", run.stderr);
+}
+
+#[test]
+fn a_stray_word_in_the_last_column_changes_no_vote() {
+    let mut text = String::new();
+    STATIONS.lines().for_each(|line| writeln!(text, "{line}{}", ",".repeat(16_380)).unwrap());
+    let run = tally(&format!("{text}{}checked\n", ",".repeat(16_383)), &[]);
+    assert!(run.stdout.contains("Ben Birch is 131 votes ahead of Ann Alder"), "{}{:.300}", run.stdout, run.stderr);
+}
+
+#[test]
+fn four_billion_seats_are_shared_without_drawing_each() {
+    let run = tally(STATIONS, &["--rule=party-list", "--method=d-hondt", "--seats=4155000000", "--date=2024-06-09"]);
+    // 758 of 1,385 votes.
+    assert!(run.stdout.contains("2,274,000,000"), "{}{}", run.stdout, run.stderr);
+}
