@@ -1,21 +1,22 @@
-//! A whole election from its folder to its result: the protocols of a thousand to a hundred thousand stations read, checked,
-//! decided and written, by the program as a person runs it, and the reading of them alone.
+//! From files to a certified result: the ballots of a nation, the protocols of a thousand to a hundred thousand stations, and the report by itself.
 //!
-//! The folders are made up from the result of 2004 by `saylau generate`. Ten times the stations should take ten times as long,
-//! but for what every start takes.
+//! Protocols are made up from the result of 2004 by `saylau generate`. Ten times the stations should take ten times as long, but for what every
+//! start takes.
 
-// A benchmark that cannot make its data has nothing to measure.
-#![allow(clippy::unwrap_used)]
+#![allow(clippy::unwrap_used, reason = "a benchmark that cannot make its data has nothing to measure")]
+
+mod program;
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
 
-use criterion::{BenchmarkId, Criterion, Throughput, criterion_group, criterion_main};
+use criterion::{BenchmarkId, Criterion, SamplingMode, Throughput, criterion_group, criterion_main};
+use program::{NATION, ballots, saylau};
 use saylau_ingest::{Options, load};
-
-/// The program, built as the benchmarks are.
-const SAYLAU: &str = env!("CARGO_BIN_EXE_saylau");
+use saylau_record::certification::Certification;
+use saylau_record::reading::PROGRAM;
+use saylau_report::Documents;
+use saylau_tally::law::{Edition, decide_election};
 
 /// A result whose sums the made-up stations have.
 const RESULT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/fixtures/history/majilis-2004-lists");
@@ -39,16 +40,11 @@ rule = "plurality"
 seats = 1
 "#;
 
-fn saylau(arguments: &[&str]) {
-    let status = Command::new(SAYLAU).args(arguments).stdout(Stdio::null()).stderr(Stdio::null()).status().unwrap();
-    assert!(status.success(), "saylau {arguments:?}");
-}
-
-/// A folder with the protocols of so many stations, or with their ballots too.
-fn generated(folder: &Path, stations: u64, ballots: &str) -> PathBuf {
-    let out = folder.join(format!("{stations}-{ballots}"));
+/// A folder with the protocols of so many stations.
+fn generated(folder: &Path, stations: u64) -> PathBuf {
+    let out = folder.join(stations.to_string());
     let number = stations.to_string();
-    saylau(&["generate", RESULT, "--out", out.to_str().unwrap(), "--stations", &number, "--ballots", ballots]);
+    saylau(&["generate", RESULT, "--out", out.to_str().unwrap(), "--stations", &number, "--ballots", "none"]);
     out
 }
 
@@ -57,7 +53,7 @@ fn protocols(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("protocols");
     group.sample_size(10);
     for stations in [1_000, 10_000, 100_000] {
-        let election = generated(folder.path(), stations, "none");
+        let election = generated(folder.path(), stations);
         group.throughput(Throughput::Elements(stations));
         group.bench_function(BenchmarkId::new("read and check", stations), |bencher| {
             bencher.iter(|| load(&election, &Options::default()).unwrap());
@@ -69,16 +65,58 @@ fn protocols(criterion: &mut Criterion) {
     group.finish();
 }
 
-fn ballots(criterion: &mut Criterion) {
+fn whole_job(criterion: &mut Criterion) {
+    let mut group = criterion.benchmark_group("whole job");
+    group.throughput(Throughput::Elements(NATION)).sample_size(10).sampling_mode(SamplingMode::Flat);
+    for (kind, shape) in [("majilis-list", &[][..]), ("majilis-constituency", &["--constituencies=67"])] {
+        let (folder, mut file) = (tempfile::tempdir().unwrap(), None);
+        group.bench_function(kind, |bencher| {
+            let file = file.get_or_insert_with(|| ballots(folder.path(), shape));
+            bencher.iter(|| {
+                // Beside an earlier result the program would compare the two.
+                let scratch = tempfile::tempdir_in(folder.path()).unwrap();
+                let out = scratch.path().join("result").display().to_string();
+                saylau(&["certify", file, "--kind", kind, "--date=2004-09-19", "--out", &out]);
+            });
+        });
+    }
+    group.finish();
+}
+
+/// The record, the tables and the page for the ballots of a nation in 10,000 stations, which are counted beforehand.
+fn report(criterion: &mut Criterion) {
     let folder = tempfile::tempdir().unwrap();
-    let election = generated(folder.path(), 10_000, "grouped");
-    let out = folder.path().join("result");
-    let mut group = criterion.benchmark_group("ballots of 2004");
-    group.sample_size(10).throughput(Throughput::Elements(4_893_204));
-    let arguments = ["certify", election.to_str().unwrap(), "--out", out.to_str().unwrap()];
-    group.bench_function("certify", |bencher| bencher.iter(|| saylau(&arguments)));
-    let file = election.join("ballots.csv");
-    group.bench_function("tally", |bencher| bencher.iter(|| saylau(&["tally", file.to_str().unwrap()])));
+    let (file, election) = (ballots(folder.path(), &[]), folder.path().join("election"));
+    saylau(&["init", &file, "--kind=majilis-list", "--date=2004-09-19", "--out", election.to_str().unwrap()]);
+    let loaded = load(&election, &Options::default()).unwrap();
+    let edition = Edition::on(loaded.election.date).unwrap();
+    let sums: Vec<_> = loaded.counts.iter().map(|count| count.sums().unwrap()).collect();
+    let results = decide_election(&loaded.election, &sums, &[], edition).unwrap();
+    let certification = Certification {
+        election: &loaded.election,
+        edition: saylau_record::record::Edition::of(edition).unwrap(),
+        counts: &loaded.counts,
+        expected: &loaded.expected,
+        results: &results,
+        findings: &loaded.findings,
+        acceptances: &[],
+        set_aside: &[],
+        sources: &loaded.sources,
+        mappings: &loaded.mappings,
+        decisions: &[],
+        commission: None,
+        corrections: None,
+        min_ballots: &loaded.min_ballots,
+        replaces: None,
+        previous: None,
+        together: &[],
+        merge_small: false,
+        provisional: false,
+        program: PROGRAM.to_owned(),
+    };
+    let mut group = criterion.benchmark_group("report");
+    group.throughput(Throughput::Elements(NATION)).sample_size(20).sampling_mode(SamplingMode::Flat);
+    group.bench_function("10,000 stations", |bencher| bencher.iter(|| Documents::of(&certification).unwrap()));
     group.finish();
 }
 
@@ -105,5 +143,5 @@ fn options(criterion: &mut Criterion) {
     group.finish();
 }
 
-criterion_group!(benches, protocols, ballots, options);
+criterion_group!(benches, whole_job, report, protocols, options);
 criterion_main!(benches);

@@ -1,14 +1,17 @@
-//! The voting rules and the law, from a real distribution of ten seats to the outer limit of a thousand lists and a hundred
-//! thousand seats, and all 67 constituencies at once.
+//! The four rules of the Constitution on the sums of a nation, and the outer limits of party lists.
+//!
+//! A rule sees sums and no ballots, so its throughput says only that the law is never what a count waits for.
+
+#![allow(clippy::unwrap_used, reason = "a benchmark that cannot make its data has nothing to measure")]
 
 use std::collections::BTreeMap;
 use std::hint::black_box;
 
-use criterion::{Criterion, criterion_group, criterion_main};
+use criterion::{Criterion, Throughput, criterion_group, criterion_main};
 use jiff::civil::date;
 use saylau_tally::count::{Account, ContestSums, Count};
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Election, Role, Round};
-use saylau_tally::law::{Case, Edition, closeness, decide, decide_election};
+use saylau_tally::law::{Edition, closeness, decide_election};
 use saylau_tally::rules::party_list::{Divisors, highest_averages, largest_remainders};
 use saylau_tally::text::{Id, Text};
 
@@ -35,102 +38,86 @@ fn party_lists(criterion: &mut Criterion) {
     group.finish();
 }
 
-fn option(number: usize) -> BallotOption {
-    BallotOption {
-        id: Id::nation(),
+/// A contest whose constituencies all have these votes, and its sums.
+fn contest(id: &str, kind: ContestKind, constituencies: u64, votes: &[u64]) -> (Contest, ContestSums) {
+    let option = |number: usize| BallotOption {
+        id: Id::new(format!("option-{number}")).unwrap(),
         name: Text::same(number.to_string()),
         role: Role::Contender,
         registered: None,
         candidates: None,
         party: None,
-    }
-}
-
-/// 67 constituencies with eight candidates each, some decided, some going to a second round.
-fn constituencies() -> Option<(Contest, ContestSums)> {
-    let mut contest = Contest {
-        id: Id::new("constituencies").ok()?,
-        title: Text::same("Constituencies"),
-        kind: ContestKind::MajilisConstituency,
+    };
+    let is_senate = kind == ContestKind::Senate;
+    let constituency = |number: u64| Constituency {
+        id: if constituencies == 1 { Id::nation() } else { Id::new(number.to_string()).unwrap() },
+        name: Text::same(number.to_string()),
+        region: None,
+        seats: is_senate.then_some(1),
+        entitled: is_senate.then(|| 3 * votes.iter().sum::<u64>() / 2),
+        options: (0..votes.len()).map(option).collect(),
+    };
+    let contest = Contest {
+        id: Id::new(id).unwrap(),
+        title: Text::same(id),
+        kind,
         round: Round::First,
         votes_each: 1,
         ranked: false,
-        constituencies: Vec::new(),
+        constituencies: (1..=constituencies).map(constituency).collect(),
     };
-    let mut sums =
-        ContestSums { contest: contest.id.clone(), constituencies: BTreeMap::new(), regions: BTreeMap::new() };
-    for number in 1..=67_u64 {
-        let id = Id::new(number.to_string()).ok()?;
-        let mut options = Vec::new();
-        let mut votes = Vec::new();
-        for candidate in 0..8_usize {
-            options.push(BallotOption { id: Id::new(format!("candidate-{candidate}")).ok()?, ..option(candidate) });
-            votes.push(1_000 + (number * 977 + u64::try_from(candidate).ok()? * 4_831) % 30_011);
-        }
-        sums.constituencies.insert(id.clone(), Count::of_station(votes, [(Account::Invalid, number)]));
-        contest.constituencies.push(Constituency {
-            name: Text::same(id.as_str()),
-            id,
-            region: None,
-            seats: None,
-            entitled: None,
-            options,
-        });
-    }
-    Some((contest, sums))
+    let count = || Count::of_station(votes.to_vec(), [(Account::Invalid, 0)]);
+    let counts = contest.constituencies.iter().map(|one| (one.id.clone(), count())).collect();
+    let sums = ContestSums { contest: contest.id.clone(), constituencies: counts, regions: BTreeMap::new() };
+    (contest, sums)
 }
 
-fn majilis(criterion: &mut Criterion) {
-    let (Some((contest, sums)), Some(edition)) = (constituencies(), Edition::named("2004")) else {
-        panic!("the constituencies and the edition of 2004 can be made");
-    };
-    criterion.bench_function("67 constituencies, first round", |bencher| {
-        bencher.iter(|| {
-            let case =
-                Case { contest: &contest, sums: black_box(&sums), first_round: None, regions: &[], decisions: &[] };
-            decide(case, edition)
-        });
-    });
-}
-
-/// How close 15 lists are, ten of them over the bar: of however many stations, for only their sums are looked at.
-fn margins(criterion: &mut Criterion) {
-    let (Some((contest, _)), Some(edition)) = (constituencies(), Edition::named("2004")) else {
-        panic!("the constituencies and the edition of 2004 can be made");
-    };
-    let lists =
-        (0..15).filter_map(|list| Some(BallotOption { id: Id::new(format!("list-{list}")).ok()?, ..option(list) }));
-    let nation = Constituency {
-        id: Id::nation(),
-        name: Text::same("Nation"),
-        region: None,
-        seats: None,
-        entitled: None,
-        options: lists.collect(),
-    };
-    let votes = (0..15_u64).map(|list| if list < 10 { 800_000 + list * 7_919 } else { 40_000 + list * 977 }).collect();
-    let count = Count::of_station(votes, [(Account::Invalid, 90_000)]);
+/// Times deciding an election of these contests, and finding how close it was.
+fn rule(criterion: &mut Criterion, name: &str, contests: Vec<(Contest, ContestSums)>) {
+    let (contests, sums): (Vec<Contest>, Vec<ContestSums>) = contests.into_iter().unzip();
     let election = Election {
-        id: contest.id.clone(),
-        title: Text::same("Lists"),
+        id: contests[0].id.clone(),
+        title: Text::same(name),
         date: date(2004, 9, 19),
         regions: Vec::new(),
         parties: Vec::new(),
-        contests: vec![Contest { kind: ContestKind::MajilisList, constituencies: vec![nation], ..contest }],
+        contests,
         part: None,
     };
-    let sums = ContestSums {
-        contest: election.id.clone(),
-        constituencies: [(Id::nation(), count)].into(),
-        regions: BTreeMap::new(),
-    };
-    let sums = [sums];
-    let results = decide_election(&election, &sums, &[], edition).unwrap_or_default();
-    assert_eq!(closeness(&election, &sums, &results, edition).first().map(|one| one.margins.len()), Some(10));
-    criterion.bench_function("how close, 15 lists", |bencher| {
-        bencher.iter(|| closeness(&election, black_box(&sums), &results, edition));
-    });
+    let edition = Edition::on(election.date).unwrap();
+    let decide = || decide_election(&election, black_box(&sums), &[], edition).unwrap();
+    let ballots = sums.iter().flat_map(|sums| sums.constituencies.values()).flat_map(|count| &count.votes).sum();
+    let mut group = criterion.benchmark_group(name);
+    group.throughput(Throughput::Elements(ballots));
+    group.bench_function("decide", |bencher| bencher.iter(decide));
+    let results = decide();
+    group.bench_function("how close", |bencher| bencher.iter(|| closeness(&election, &sums, &results, edition)));
+    group.finish();
 }
 
-criterion_group!(benches, party_lists, majilis, margins);
+fn majority(criterion: &mut Criterion) {
+    let votes = [95_000, 40_000, 20_000, 12_000, 7_000, 3_000, 2_000];
+    rule(criterion, "majority", vec![contest("deputies", ContestKind::MajilisConstituency, 67, &votes)]);
+}
+
+fn runoff(criterion: &mut Criterion) {
+    let first = contest("first", ContestKind::President, 1, &[5_000_000, 4_000_000, 2_000_000, 1_000_000]);
+    let mut second = contest("second", ContestKind::President, 1, &[5_900_000, 6_100_000]);
+    second.0.round = Round::Second { follows: first.0.id.clone(), dropped_out: Vec::new() };
+    rule(criterion, "runoff", vec![first, second]);
+}
+
+/// Fifteen lists, ten of them over the threshold.
+fn threshold(criterion: &mut Criterion) {
+    let votes: Vec<u64> =
+        (0..15).map(|list| if list < 10 { 1_140_000 + list * 7_919 } else { 40_000 + list * 977 }).collect();
+    rule(criterion, "7 % threshold", vec![contest("lists", ContestKind::MajilisList, 1, &votes)]);
+}
+
+/// The Senate is elected by some 3,000 members of maslikhats.
+fn quorum(criterion: &mut Criterion) {
+    rule(criterion, "Senate quorum", vec![contest("senators", ContestKind::Senate, 16, &[120, 50, 20])]);
+}
+
+criterion_group!(benches, majority, runoff, threshold, quorum, party_lists);
 criterion_main!(benches);

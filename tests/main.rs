@@ -5,6 +5,7 @@
 
 mod audit;
 mod ballots;
+mod bench;
 mod calendar;
 mod chambers;
 mod cli;

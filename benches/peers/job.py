@@ -1,65 +1,30 @@
-"""One count by DuckDB, Polars or chdb: sums by station and choice, distinct numbers, digest."""
+"""One count by DuckDB or Polars: the votes of every choice at every station. Prints the processor seconds that it took, without starting Python and
+loading the library, and the votes of each choice."""
 
-import hashlib
+import json
 import sys
-import threading
+import time
 
 
-def digest(file, into):
-    with open(file, "rb") as source:
-        into.append(hashlib.file_digest(source, "sha256").hexdigest())
+def duckdb(module, file, station, choice, votes):
+    module.execute("set enable_progress_bar=false")
+    figure = f"sum({votes})" if votes else "count(*)"
+    stations = f"select {station}, {choice}, {figure} as n from read_csv('{file}') group by all"
+    return module.execute(f"select {choice}, sum(n) from ({stations}) group by all").fetchall()
 
 
-def duckdb(file, threads, numbers):
-    import duckdb
-
-    connection = duckdb.connect(config={"threads": threads})
-    table = (
-        f"read_csv('{file}', header=true, delim=',', columns={{'ballot_id':'VARCHAR','station_id':'VARCHAR',"
-        "'contest':'VARCHAR','choice':'VARCHAR'})"
-    )
-    sums = connection.execute(f"select station_id, choice, count(*) from {table} group by all").fetchall()
-    distinct = connection.execute(f"select count(distinct ballot_id) from {table}").fetchone()[0] if numbers else None
-    return sums, distinct
-
-
-def polars(file, threads, numbers):
-    import polars as pl
-
-    rows = pl.scan_csv(file, schema={name: pl.String for name in ["ballot_id", "station_id", "contest", "choice"]})
-    sums = rows.group_by("station_id", "choice").len()
-    queries = [sums, rows.select(pl.col("ballot_id").n_unique())] if numbers else [sums]
-    results = pl.collect_all(queries, engine="streaming")
-    return results[0].rows(), results[1].item() if numbers else None
-
-
-def chdb(file, threads, numbers):
-    import chdb
-
-    table = f"file('{file}', CSVWithNames, 'ballot_id String, station_id String, contest String, choice String')"
-    settings = f"settings max_threads={threads}"
-    text = str(chdb.query(f"select station_id, choice, count() from {table} group by station_id, choice {settings}", "CSV"))
-    sums = [line.replace('"', "").split(",") for line in text.splitlines()]
-    distinct = None
-    if numbers:
-        distinct = int(str(chdb.query(f"select uniqExact(ballot_id) from {table} {settings}", "CSV")))
-    return sums, distinct
+def polars(pl, file, station, choice, votes):
+    figure = pl.col(votes).sum() if votes else pl.len()
+    stations = pl.scan_csv(file).group_by(station, choice).agg(figure.alias("n"))
+    return stations.group_by(choice).agg(pl.col("n").sum()).collect(engine="streaming").rows()
 
 
 def main():
-    name, file, threads, job = sys.argv[1], sys.argv[2], int(sys.argv[3]), sys.argv[4]
-    digests = []
-    taking = threading.Thread(target=digest, args=(file, digests))
-    if job == "digest":
-        taking.start()
-    sums, distinct = {"duckdb": duckdb, "polars": polars, "chdb": chdb}[name](file, threads, job != "count")
-    lines = [f"{station},{choice},{votes}" for station, choice, votes in sums]
-    if distinct is not None:
-        lines.append(f"distinct,{distinct}")
-    if job == "digest":
-        taking.join()
-        lines.append(f"sha256,{digests[0]}")
-    print("\n".join(lines))
+    name, *arguments = sys.argv[1:]
+    module = __import__(name)
+    start = time.process_time()
+    sums = dict({"duckdb": duckdb, "polars": polars}[name](module, *arguments))
+    print(json.dumps({"seconds": time.process_time() - start, "votes": sums}, default=int))
 
 
 main()

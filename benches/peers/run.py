@@ -1,52 +1,32 @@
-"""Runs the same counts with saylau and with other programs, and prints a table; see README.md."""
+"""Times the installed saylau beside DuckDB and Polars on the same files, and prints a table; see README.md."""
 
 import argparse
 import json
 import os
 import pathlib
+import random
+import re
 import shutil
 import statistics
 import subprocess
 import sys
 import tempfile
 import time
-import venv
 
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
-PACKAGES = ["duckdb", "polars", "chdb"]
-JOBS = ["count", "numbers", "digest"]
-
-
-def jobs(binary, python, file, threads):
-    """Every program: its name and, for each job it can do, its command."""
-    here = str(HERE / "job.py")
-    found = {"read": {"count": [str(binary), "read", file, str(threads)]}}
-    for name in ["saylau", "saylau-1", "saylau-portable", "csv"]:
-        found[name] = {job: [str(binary), name, file, str(threads), job] for job in JOBS}
-    del found["csv"]["numbers"], found["csv"]["digest"]
-    del found["saylau-1"]["digest"]
-    for name in PACKAGES:
-        found[name] = {job: [str(python), here, name, file, str(threads), job] for job in JOBS}
-    for awk in ["mawk", "gawk"]:
-        if shutil.which(awk):
-            program = 'NR>1{n[$2","$4]++}END{for(k in n)print k","n[k]}'
-            found[awk] = {"count": [awk, "-F,", program, file]}
-    if shutil.which("xan"):
-        found["xan"] = {"count": ["xan", "groupby", "station_id,choice", "count() as n", file]}
-    return found
-
-
-def answer(text):
-    """The sums as a map, and what else the program says."""
-    sums, more = {}, {}
-    for line in text.splitlines():
-        parts = line.replace('"', "").split(",")
-        if len(parts) == 3 and parts[2].isdigit():
-            sums[(parts[0], parts[1])] = int(parts[2])
-        elif len(parts) == 2 and parts[0] in ("distinct", "sha256"):
-            more[parts[0]] = parts[1]
-    return sums, more
+PEERS = ["polars", "duckdb"]
+LISTS = ["--kind", "majilis-list", "--date", "2004-09-19"]
+# What `saylau bench --write` is told, and what is elected. The table of results is written here.
+SHAPES = {
+    "grouped": ([], LISTS),
+    "constituencies": (["--constituencies", "67"], ["--kind", "majilis-constituency", "--date", "2004-09-19"]),
+    "shuffled": (["--shuffled"], LISTS),
+    "quoted": (["--quoted", "100"], LISTS),
+    "table": (None, ["--rule", "plurality", "--seats", "1", "--date", "2024-06-09"]),
+}
+OFFICES = "Mayor Sheriff Treasurer Clerk Auditor Coroner Assessor Surveyor Judge Recorder".split()
+PARTIES = "DEM REP IND GRN LIB WFP CON PRG REF".split()
 
 
 def run(command, environment, output, errors=None):
@@ -61,86 +41,69 @@ def run(command, environment, output, errors=None):
     return seconds, usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024
 
 
-def agree(job, outputs):
-    """Ends the run if two answers differ. It is done in a process of its own, whose memory would else count as a program's."""
-    child = os.fork()
-    if child:
-        if os.waitpid(child, 0)[1] != 0:
-            sys.exit(f"the answers to {job} differ")
-        return
-    answers = {name: answer(path.read_text()) for name, path in outputs.items()}
-    first = next(iter(answers.values()))
-    for name, (sums, more) in answers.items():
-        if sums != first[0] or any(first[1].get(key, value) != value for key, value in more.items()):
-            print(f"{name} gives another answer", file=sys.stderr)
-            os._exit(1)
-    os._exit(0)
+def write_table(file, rows):
+    """A table of results with a row for each candidate at each polling place."""
+    numbers = random.Random(7)
+    with open(file, "w") as out:
+        out.write("county,precinct,office,district,party,candidate,votes\n")
+        for precinct in range(1, rows // (len(OFFICES) * len(PARTIES)) + 1):
+            county, voters = ("Adams", "Boone", "Clark", "Dodge")[precinct % 4], numbers.randrange(100, 2000)
+            for office in OFFICES:
+                for number, party in enumerate(PARTIES, 1):
+                    votes = int(numbers.random() * voters) // number
+                    out.write(f"{county},Precinct {precinct:06},{office},,{party},{office} {number},{votes}\n")
 
 
-def versions(python):
-    script = "import importlib.metadata as m, json; print(json.dumps({p: m.version(p) for p in %r}))" % PACKAGES
-    return json.loads(subprocess.check_output([str(python), "-c", script], text=True))
+def measure(shape, arguments, work):
+    """For each program the medians of its processor seconds and its memory."""
+    options, election = SHAPES[shape]
+    saylau, file = arguments.saylau, str(work / "votes.csv")
+    if options is None:
+        write_table(file, arguments.rows)
+        columns = ["precinct", "candidate", "votes"]
+    else:
+        subprocess.check_call([saylau, "bench", "--write", file, "--ballots", str(arguments.ballots), *options])
+        columns = ["station_id", "choice", ""]
+    commands = {
+        "tally": [saylau, "tally", file, "--lang", "en"],
+        "certify": [saylau, "certify", file, *election, "--out", str(work / "out" / "result")],
+        **{name: [arguments.python, str(HERE / "job.py"), name, file, *columns] for name in PEERS},
+    }
+    taken, answers = {name: [] for name in commands}, []
+    for _ in range(arguments.rounds + 1):
+        for name, command in commands.items():
+            shutil.rmtree(work / "out", ignore_errors=True)
+            (work / "out").mkdir()
+            _, seconds, memory = run(command, os.environ, work / name, subprocess.DEVNULL)
+            text = (work / name).read_text()
+            if name in PEERS:
+                seconds = json.loads(text)["seconds"]
+                answers.append(json.loads(text)["votes"])
+            elif name == "tally":
+                found = re.findall(r"^ *([\d,]+) +[<>]?[\d.]+%  (.+)$", text, re.MULTILINE)
+                answers.append({choice: int(votes.replace(",", "")) for votes, choice in found})
+            taken[name].append((seconds, memory))
+    if any(answer != answers[0] for answer in answers):
+        sys.exit(f"the answers for {shape} differ")
+    # The first round only brings the file into memory.
+    return os.path.getsize(file), [[statistics.median(column) for column in zip(*rounds[1:])] for rounds in taken.values()]
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--saylau", default="saylau", help="the program; else the installed one")
+    parser.add_argument("--python", default=sys.executable, help="one that has DuckDB and Polars")
     parser.add_argument("--ballots", type=int, default=12_000_000)
-    parser.add_argument("--rounds", type=int, default=5)
-    parser.add_argument("--threads", type=int, default=os.cpu_count())
-    parser.add_argument("--work", type=pathlib.Path, help="keep environment and file here")
-    parser.add_argument("--shuffled", action="store_true")
-    parser.add_argument("--only", help="programs, separated by commas")
-    parser.add_argument("--jobs", default=",".join(JOBS))
+    parser.add_argument("--rows", type=int, default=1_800_000, help="of the table of results")
+    parser.add_argument("--rounds", type=int, default=3)
+    parser.add_argument("--only", nargs="+", choices=SHAPES, default=list(SHAPES))
     arguments = parser.parse_args()
-    with tempfile.TemporaryDirectory() as temporary:
-        work = arguments.work or pathlib.Path(temporary)
-        work.mkdir(parents=True, exist_ok=True)
-        environment = work / "venv"
-        python = environment / "bin" / "python"
-        if not python.exists():
-            venv.create(environment, with_pip=True)
-            subprocess.check_call([str(python), "-m", "pip", "install", "-q", *PACKAGES])
-        subprocess.check_call(["cargo", "build", "--release", "-p", "saylau-rehearsal", "--example", "peers"], cwd=ROOT)
-        binary = ROOT / "target" / "release" / "examples" / "peers"
-        file = str(work / f"ballots-{arguments.ballots}{'-shuffled' if arguments.shuffled else ''}.csv")
-        if not os.path.exists(file):
-            shuffled = ["shuffled"] if arguments.shuffled else []
-            subprocess.check_call([str(binary), "write", file, str(arguments.ballots), *shuffled])
-        compare(arguments, jobs(binary, python, file, arguments.threads), versions(python), work)
-
-
-def compare(arguments, programs, found, work):
-    if arguments.only:
-        programs = {name: jobs for name, jobs in programs.items() if name in arguments.only.split(",")}
-    environment = {**os.environ, "POLARS_MAX_THREADS": str(arguments.threads)}
-    print(f"{arguments.ballots} ballots, {arguments.threads} threads, median of {arguments.rounds} rounds, {found}")
-    medians, memory = {}, {}
-    for job in arguments.jobs.split(","):
-        taking = {name: jobs[job] for name, jobs in programs.items() if job in jobs}
-        if "read" in programs:
-            taking["read"] = programs["read"]["count"]
-        times = {name: [] for name in taking}
-        outputs = {name: work / f"{job}-{name}.txt" for name in taking}
-        for round in range(arguments.rounds + 1):
-            for name, command in taking.items():
-                seconds, _, megabytes = run(command, environment, outputs[name])
-                memory[name] = max(memory.get(name, 0), megabytes)
-                if round > 0:
-                    times[name].append(seconds)
-        agree(job, {name: path for name, path in outputs.items() if name != "read"})
-        medians[job] = {name: statistics.median(seconds) for name, seconds in times.items()}
-    show(medians, memory)
-
-
-def show(medians, memory):
-    """Seconds of each job, with how many times those of saylau they are."""
-    print(f"\n| seconds | {' | '.join(medians)} | MiB |\n|---|{'---|' * len(medians)}---|")
-    for name in sorted(memory, key=lambda name: min(times[name] for times in medians.values() if name in times)):
-        cells = []
-        for times in medians.values():
-            beside = f" ({times[name] / times['saylau']:.1f} x)" if name in times and "saylau" in times else ""
-            cells.append(f"{times[name]:.3f}{beside}" if name in times else "")
-        print(f"| {name} | {' | '.join(cells)} | {memory[name]:.0f} |")
+    print("| processor seconds (MiB) | MB | `tally` | `certify` | Polars | DuckDB |\n|---|---|---|---|---|---|")
+    for shape in arguments.only:
+        with tempfile.TemporaryDirectory() as work:
+            size, figures = measure(shape, arguments, pathlib.Path(work))
+        cells = " | ".join(f"{seconds:.2f} ({memory:.0f})" for seconds, memory in figures)
+        print(f"| {shape} | {size / 1e6:.0f} | {cells} |", flush=True)
 
 
 if __name__ == "__main__":

@@ -153,7 +153,7 @@ impl Election {
             let out = arguments.out.clone().unwrap_or_else(|| result_beside(folder));
             return Ok(Self { decided, folder: folder.clone(), out, origin: Origin::Folder });
         }
-        if drafting.by.kind == DraftKind::Custom && drafting.by.rule.is_none() {
+        if !drafting.by.elects() {
             return Err(say!(
                 "say what is elected and when, as in --kind president --date 1999-01-10, or name a --rule; an election.toml is certified by naming its folder"
             )
@@ -185,6 +185,30 @@ impl Election {
             plan.count.map_err(Failure::from).and_then(|loaded| Decided::of_loaded(&folder, loaded, edition, language));
         Ok(Self { decided: decided.map_err(|failure| failure.in_folder(&folder))?, folder, out, origin })
     }
+}
+
+/// Reads and decides an election as `certify` does, without a word. Gives its folder too, and whether it was drafted from ballots.
+pub(crate) fn silently(
+    files: &[PathBuf],
+    drafting: &Drafting,
+    out: &Path,
+) -> Result<(Decided, PathBuf, bool), Failure> {
+    let arguments = Arguments {
+        files: files.to_vec(),
+        out: Some(out.to_owned()),
+        provisional: true,
+        steps: false,
+        merge_small: false,
+        key: Vec::new(),
+        law: None,
+        scanner: ScannerName::Fast,
+        json: true,
+        lang: Lang::of_locale(),
+        drafting: drafting.clone(),
+        commission: Commission::default(),
+    };
+    let Election { decided, folder, origin, .. } = Election::of(&arguments, MessageFormat::Json)?;
+    Ok((decided, folder, matches!(origin, Origin::Files { are_ballots: true, .. })))
 }
 
 /// `town` for `town.csv.gz`; a folder as it is.

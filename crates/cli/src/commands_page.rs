@@ -59,9 +59,9 @@ fn page() -> String {
     let mut program = command_line();
     program.build();
     let mut page = HEAD.to_owned();
+    let mut told = BTreeSet::new();
     for (group, names) in GROUPS {
         let _ = write!(page, "\n## {group}\n");
-        let mut told = BTreeSet::new();
         for name in names {
             command(&mut page, &mut told, program.find_subcommand(name).unwrap(), "saylau");
         }

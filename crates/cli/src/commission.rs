@@ -6,7 +6,7 @@ use saylau_inspect::Members;
 
 use crate::exit::Failure;
 
-#[derive(Clone, Debug, clap::Args)]
+#[derive(Clone, Debug, Default, clap::Args)]
 #[command(next_help_heading = "The commission")]
 pub(crate) struct Commission {
     /// A table of its members: name, role, and the public key or its file where a member has one

@@ -85,6 +85,13 @@ pub(crate) struct By {
     pub(crate) method: Option<String>,
 }
 
+impl By {
+    /// Whether a kind or a rule is named.
+    pub(crate) fn elects(&self) -> bool {
+        self.kind != DraftKind::Custom || self.rule.is_some()
+    }
+}
+
 /// Takes one of the names of things that have names.
 pub(crate) fn one_of<T: Copy + Send + Sync + 'static>(
     all: &'static [T],
@@ -142,7 +149,7 @@ impl Drafting {
 
     /// What a person has to say before anybody can be elected.
     pub(crate) fn lacks(&self) -> Result<(), Failure> {
-        if self.by.rule.is_none() && self.by.kind == DraftKind::Custom {
+        if !self.by.elects() {
             return Err(say!("to say who is elected, add the rule: --rule plurality if the most votes win, --rule majority if it takes more than half; \
                         others are party-list and question").into());
         }

@@ -66,14 +66,32 @@ impl Sample {
     /// # Errors
     /// Where `out` fails.
     pub fn write(&self, out: &mut dyn Write) -> io::Result<()> {
+        self.write_rows(None, out)
+    }
+
+    /// Writes a file in which so many constituencies have candidates of their own: `KZ-0000000001,10-0123,7,OTAN candidate 7`.
+    ///
+    /// # Errors
+    /// Where `out` fails.
+    #[doc(hidden)]
+    pub fn write_in_constituencies(&self, constituencies: u64, out: &mut dyn Write) -> io::Result<()> {
+        Self { wide: true, ..*self }.write_rows(Some(constituencies), out)
+    }
+
+    fn write_rows(&self, constituencies: Option<u64>, out: &mut dyn Write) -> io::Result<()> {
         let mut random = Random::new(1, &[self.ballots, self.stations]);
         let shuffle = Shuffle::new(self.ballots, &mut random);
-        let stations: Vec<String> = (0..self.stations).map(station).collect();
+        // Each station with what stands between it and the choice, and behind the choice.
+        let with_contest = |number: u64| match constituencies.map(|all| 1 + number * all / self.stations) {
+            Some(constituency) => [station(number), format!(",{constituency},"), format!(" candidate {constituency}")],
+            None => [station(number), if self.wide { ",majilis-list," } else { "," }.to_owned(), String::new()],
+        };
+        let stations: Vec<[String; 3]> = (0..self.stations).map(with_contest).collect();
         let mut block = Vec::with_capacity(1 << 16);
-        block.extend_from_slice(if self.wide {
-            b"ballot_id,station_id,contest,choice\n"
-        } else {
-            b"station_id,choice\n"
+        block.extend_from_slice(match (constituencies, self.wide) {
+            (Some(_), _) => b"ballot_id,station_id,constituency,choice\n",
+            (None, true) => b"ballot_id,station_id,contest,choice\n",
+            (None, false) => b"station_id,choice\n",
         });
         let choices: Vec<&[u8]> = CHOICES
             .iter()
@@ -83,20 +101,17 @@ impl Sample {
             let number = if self.shuffled { shuffle.at(row) } else { row };
             let stray = self.shuffled || random.below(100) < self.strays;
             let place = if stray { random.below(self.stations) } else { row * self.stations / self.ballots };
-            let station = usize::try_from(place)
+            let [station, contest, own] = usize::try_from(place)
                 .ok()
                 .and_then(|place| stations.get(place))
-                .map_or(b"".as_slice(), String::as_bytes);
+                .map(|cells| cells.each_ref().map(String::as_bytes))
+                .unwrap_or_default();
             let point = usize::try_from(random.below(10_000)).unwrap_or(0);
             let choice = choices.get(point).copied().unwrap_or_default();
             let quote = if self.quoted > 0 && random.below(100) < self.quoted { b"\"".as_slice() } else { b"" };
             let number = digits(number + 1);
-            let (before, contest): (&[&[u8]], _) = if self.wide {
-                (&[quote, b"KZ-", &number, quote, b","], b",majilis-list,".as_slice())
-            } else {
-                (&[], b",".as_slice())
-            };
-            let after = [quote, station, quote, contest, quote, choice, quote, b"\n"];
+            let before: &[&[u8]] = if self.wide { &[quote, b"KZ-", &number, quote, b","] } else { &[] };
+            let after = [quote, station, quote, contest, quote, choice, own, quote, b"\n"];
             before.iter().chain(&after).for_each(|piece| block.extend_from_slice(piece));
             if block.len() > 60_000 {
                 out.write_all(&block)?;

@@ -1,0 +1,116 @@
+//! The scanner by itself, told beforehand what the columns and the names are: what each of its checks costs.
+
+use std::io::{self, Write};
+use std::path::{Path, PathBuf};
+
+use saylau_ballots::limit::read_and_add;
+use saylau_ballots::{Content, Input, Plan, Scanner, Settings, count};
+use saylau_rehearsal::sample::Sample;
+use saylau_tally::message::Message;
+use serde_json::Value;
+
+use super::measure::{Rounds, quotient, seconds};
+use crate::exit::Failure;
+
+struct Stage {
+    name: &'static str,
+    /// The plan to count with; none only reads.
+    plan: Option<Plan>,
+    rounds: Rounds,
+}
+
+pub(super) struct Stages {
+    sample: Sample,
+    file: PathBuf,
+    threads: usize,
+    all: Vec<Stage>,
+}
+
+impl Stages {
+    /// The `reference` is the `csv` crate.
+    pub(super) fn new(sample: Sample, file: &Path, threads: usize, reference: bool) -> Self {
+        let stage = |name, numbered, digest, scanner| {
+            let settings = Settings { threads, digest, scanner, ..Settings::default() };
+            Some(Stage {
+                name,
+                plan: Some(Plan { settings, ..sample.plan(numbered, true) }),
+                rounds: Rounds::default(),
+            })
+        };
+        let all = [
+            Some(Stage { name: "read", plan: None, rounds: Rounds::default() }),
+            stage("count", false, false, Scanner::Fastest),
+            stage("count, numbers", true, false, Scanner::Fastest).filter(|_| sample.wide),
+            stage("count, digest", false, true, Scanner::Fastest),
+            stage("count, numbers, digest", true, true, Scanner::Fastest).filter(|_| sample.wide),
+            stage("count, portable", false, false, Scanner::Portable),
+            stage("count, csv crate", false, false, Scanner::Csv).filter(|_| reference),
+        ];
+        Self { sample, file: file.to_owned(), threads, all: all.into_iter().flatten().collect() }
+    }
+
+    /// Runs every stage once, so that a machine that is busy for a while is busy for all of them.
+    pub(super) fn run(&mut self, counts: bool) -> Result<(), Failure> {
+        for Stage { plan, rounds, .. } in &mut self.all {
+            rounds.of(counts, || match plan {
+                Some(plan) => check(&self.sample, plan, &self.file),
+                None => Ok(read_and_add(&self.file, self.threads).map(std::hint::black_box).map(drop)?),
+            })?;
+        }
+        Ok(())
+    }
+
+    pub(super) fn print(&self, out: &mut impl Write) -> io::Result<()> {
+        let bytes = self.file.metadata()?.len();
+        writeln!(out, "\nThe scanner alone, told what the columns and the names are:")?;
+        writeln!(
+            out,
+            "{:<24}{:>10}{:>18}{:>8}{:>10}{:>8}",
+            "stage", "seconds", "million rows/s", "GB/s", "x read", "MiB"
+        )?;
+        let reading = self.all.first().map_or(0, |stage| stage.rounds.median());
+        for Stage { name, rounds, .. } in &self.all {
+            let nanoseconds = rounds.median();
+            let rows = quotient(u128::from(self.sample.ballots) * 1000, nanoseconds);
+            let (rate, times) = (quotient(u128::from(bytes), nanoseconds), quotient(nanoseconds, reading));
+            let memory = rounds.memory().map_or_else(|| "-".to_owned(), |bytes| (bytes >> 20).to_string());
+            writeln!(out, "{name:<24}{:>10}{rows:>18}{rate:>8}{times:>10}{memory:>8}", seconds(nanoseconds))?;
+        }
+        Ok(())
+    }
+
+    pub(super) fn json(&self) -> Vec<Value> {
+        self.all.iter().map(|stage| stage.rounds.json(stage.name)).collect()
+    }
+}
+
+/// Counts the file and makes sure that every ballot of it was counted.
+fn check(sample: &Sample, plan: &Plan, file: &Path) -> Result<(), Failure> {
+    let input = Input { name: "ballots.csv".to_owned(), content: Content::File(file.to_owned()) };
+    let tallied = count(vec![input], plan, &|_| {})?;
+    let counted: u64 = tallied.sources.iter().map(|source| source.rows_counted).sum();
+    if counted == sample.ballots {
+        Ok(())
+    } else {
+        let why = format!("counted {counted} of {} ballots: this is a fault of the program", sample.ballots);
+        Err(Message::same(why).into())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::fs;
+
+    use super::*;
+
+    #[test]
+    fn reading_reads_every_byte_whatever_the_threads() {
+        let folder = tempfile::tempdir().unwrap();
+        let file = folder.path().join("file");
+        fs::write(&file, vec![7; 1000]).unwrap();
+        for threads in [1, 2, 3] {
+            read_and_add(&file, threads).unwrap();
+        }
+        assert!(read_and_add(&folder.path().join("none"), 1).is_err());
+    }
+}
