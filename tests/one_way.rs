@@ -189,8 +189,8 @@ fn an_assumption_about_contests_stays_beside_the_outcome() {
     let page = scratch.path().join("result.html");
     let said = "This outcome holds if the 3 places in “town” are one contest";
     let run = on("councils.csv", COUNCILS, "tally", &[&RULE[..], &["--page", page.to_str().unwrap()]].concat());
-    assert!(run.stdout.contains("Labour is elected") && run.stdout.contains(said), "{}", run.stdout);
-    assert!(fs::read_to_string(page).unwrap().contains(said));
+    assert!(run.stdout.contains(&format!("Labour is elected.\n{said}")), "{}", run.stdout);
+    assert!(fs::read_to_string(page).unwrap().contains(&format!("<p class=\"stand\">{said}")));
     let apart = on("councils.csv", COUNCILS, "tally", &[&RULE[..], &["--column", "contest=town"]].concat());
     assert!(apart.stdout.contains("Greens is elected") && !apart.stdout.contains("holds if"), "{}", apart.stdout);
 }
@@ -240,6 +240,21 @@ fn a_quote_that_is_never_closed_swallows_no_station() {
         run.stderr,
         run.stdout
     );
+}
+
+#[test]
+fn no_option_is_offered_for_ballots_that_a_quote_has_swallowed() {
+    let row = |ballot: u32| match ballot {
+        1..=40 => format!("{ballot},North,Ann Alder\n"),
+        45 => format!("{ballot},North,\"Ben Birch\n"),
+        90 => format!("{ballot},North,Ben Birch\"\n"),
+        _ => format!("{ballot},North,Ben Birch\n"),
+    };
+    let asked =
+        on("t.csv", &format!("ballot,station,choice\n{}", (1..=100).map(row).collect::<String>()), "tally", &RULE)
+            .stderr;
+    assert!(asked.contains("t.csv:46: A quote in this row makes one cell of 46 lines"), "{asked}");
+    assert!(!asked.contains("--same") && !asked.contains("--invalid"), "{asked}");
 }
 
 #[test]

@@ -176,7 +176,7 @@ fn strangers(taken: &Taken, over: &[&Column]) -> Option<Message> {
         .then(|| say!("Only {everywhere} of the {choices} choices have votes in nearly every {}.", headed(&[column])))
 }
 
-/// What stays beside the outcome, where nobody said how the rows make contests.
+/// What stays beside the outcome, where nobody said how the rows make contests. The report knows such a condition by its first words.
 pub(crate) fn assumed_contests(taken: &Taken, choices: &DraftChoices) -> Option<Message> {
     let contests = Contests::of(taken, choices);
     let Contests { count, apart, over, is_said } = &contests;
@@ -190,7 +190,10 @@ pub(crate) fn assumed_contests(taken: &Taken, choices: &DraftChoices) -> Option<
             )
         }
         (Some(first), Some(option)) => {
-            say!("each contest is added up over {}; for a result in each place, add {option}", headed(&[first]))
+            say!(
+                "these outcomes hold if each contest is added up over {}; for a result in each place, add {option}",
+                headed(&[first])
+            )
         }
         _ if *count > 1 && !apart.is_empty() => {
             say!("these outcomes hold if {} tells {count} contests apart", headed(apart))

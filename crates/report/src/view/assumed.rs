@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_record::record::{ALWAYS_LISTED, Record};
 use saylau_tally::election::Round;
 use saylau_tally::finding::{Code, Finding, Severity};
-use saylau_tally::text::Id;
+use saylau_tally::outcome::Value;
+use saylau_tally::text::{Id, Language};
 use saylau_words::Words;
 
 use crate::findings_csv;
@@ -16,6 +17,9 @@ const FIRST_FEW: [Code; 4] =
     [Code::EmptyTakenForZero, Code::VotesEachAssumed, Code::FirstPreferences, Code::ColumnsUnused];
 
 const FEW: usize = 3;
+
+/// How the English text of a condition begins.
+const CONDITIONS: [&str; 2] = ["This outcome holds if ", "These outcomes hold if "];
 
 /// Whether a finding of this code is told in full wherever a result is shown, and needs no place in a list of findings.
 pub(crate) fn is_told(code: &str, severity: Severity) -> bool {
@@ -48,6 +52,17 @@ pub(crate) fn lines(record: &Record, words: &Words) -> Vec<String> {
         Some(about.map_or_else(|| said.clone(), |about| format!("{about}: {said}")))
     });
     once.chain(status::is_taken_for_complete(record).then(|| words.plain("expected-not-stated"))).collect()
+}
+
+/// The assumptions on which the outcome itself depends, such as which rows make one contest. They stand right below it.
+pub(crate) fn conditions(record: &Record, words: &Words) -> Vec<String> {
+    let is_condition = |finding: &&Finding| match finding.values.get(Language::English.code()) {
+        Some(Value::Text(text)) => CONDITIONS.iter().any(|first| text.starts_with(first)),
+        _ => false,
+    };
+    let findings = record.findings.listed.iter().map(|listed| &listed.finding);
+    let conditions = findings.filter(|finding| finding.code == Code::ReadingAssumed).filter(is_condition);
+    conditions.take(FEW).map(|finding| findings_csv::message(finding, Some(&record.election), words)).collect()
 }
 
 /// Whether there is nothing to warn of in the figures.

@@ -11,7 +11,7 @@ use crate::view::chamber::Chamber;
 use crate::view::contest::{colour_of, is_open};
 use crate::view::decided;
 use crate::view::near_bar::NearBar;
-use crate::view::{standing, titles};
+use crate::view::{assumed, standing, titles};
 use saylau_record::record::Record;
 use saylau_record::state::State;
 use saylau_words::numbers;
@@ -32,6 +32,7 @@ impl Headline {
     /// The headline of an election, of the body it fills, else of all its contests; and what the commission decided for it.
     pub(crate) fn of(record: &Record, chamber: Option<&Chamber>, words: &Words) -> Self {
         let mut said = Self::of_result(record, chamber, words);
+        said.stand.extend(assumed::conditions(record, words));
         said.stand.extend(decided::lines(record, words));
         said
     }

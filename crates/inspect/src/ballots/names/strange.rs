@@ -63,6 +63,13 @@ impl Names<'_> {
         let doubts: Vec<Doubt> = doubts.take(ASKED).collect();
         let Some(first) = doubts.first() else { return Ok(()) };
         let file = self.place(first.name, known).unwrap_or_else(|| self.asking.file.clone());
+        // No option may make a name or a spoilt ballot of the rows that a quote has swallowed.
+        if let Some(count) = self.swallowed(first.name) {
+            let question = say!("A quote in this row makes one cell of {count} lines. Is it a stray one?");
+            let way =
+                say!("If so, remove it from the file: no option can settle this. Otherwise put the name on one line.");
+            return Err(Asking { file, ..self.asking.clone() }.ask(question, lines(vec![way])));
+        }
         let mut asked = doubts
             .iter()
             .map(|Doubt { name, why, .. }| say!("What is “{name}”? Ballots with it: {}; {why}.", self.ballots(name)));
@@ -71,6 +78,14 @@ impl Names<'_> {
         let more = asked.map(Some).chain([None]);
         let readings = ways.zip(more).map(|(ways, next)| joined([ways].into_iter().chain(next), "\n"));
         Err(Asking { file, ..self.asking.clone() }.ask(question, joined(readings, "")))
+    }
+
+    /// How many lines a name has in the file, where they are several and seem to have cells.
+    fn swallowed(&self, name: &str) -> Option<usize> {
+        let is_it = |meaning: &Meaning| matches!(meaning, Meaning::Name(own) if own == name);
+        let mut cells = self.meanings.iter().filter(|(_, meaning)| is_it(meaning)).map(|(cell, _)| cell);
+        let has_rows = |cell: &&String| cell.lines().skip(1).any(|line| line.contains([',', ';', '\t', '|']));
+        cells.find(has_rows).map(|cell| cell.lines().count())
     }
 
     /// The options that settle a doubt.
