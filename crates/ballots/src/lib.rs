@@ -91,6 +91,7 @@ mod rows;
 mod scanner;
 mod scattered;
 mod schedule;
+pub mod seen;
 mod sums;
 mod tallied;
 mod texts;

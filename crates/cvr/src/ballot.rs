@@ -104,6 +104,9 @@ pub trait Take {
     /// A ballot, and the contests that are known so far.
     fn ballot(&mut self, contests: &[Contest], ballot: &Ballot) -> Result<(), Error>;
 
+    /// After some rows of a table: their places refer to this sheet, whose text is gone afterwards.
+    fn leave(&mut self, _: &Sheet) {}
+
     /// After the last ballot: all contests.
     fn end(&mut self, sheet: &Sheet, contests: &[Contest]) -> Result<(), Error>;
 }

@@ -1,7 +1,5 @@
 //! What an export of cast vote records holds, for somebody who has not described it yet.
 
-use std::collections::BTreeSet;
-
 use csv::{Writer, WriterBuilder};
 
 use super::ballot::{Ballot, Contest, Take};
@@ -48,6 +46,20 @@ const NUMBER: &str = "№";
 /// Reads the files of an export to their end, and keeps up to `most` bytes of what says where its ballots come from. Nothing where they are
 /// no cast vote records.
 pub fn describe(files: Vec<ExportFile>, wanted: &Wanted, most: u64) -> Result<Option<Described>, Error> {
+    Ok(survey(files, wanted, most)?.map(|survey| survey.described))
+}
+
+/// What an export holds, and how much of it.
+#[doc(hidden)]
+pub struct Survey {
+    pub described: Described,
+    /// How many ballots there are, also behind those whose members are kept.
+    pub ballots: u64,
+}
+
+/// The same as [`describe`], with the number of ballots.
+#[doc(hidden)]
+pub fn survey(files: Vec<ExportFile>, wanted: &Wanted, most: u64) -> Result<Option<Survey>, Error> {
     let most = usize::try_from(most).unwrap_or(usize::MAX);
     let table = WriterBuilder::new().from_writer(Vec::new());
     let mut describing = Describing {
@@ -55,18 +67,19 @@ pub fn describe(files: Vec<ExportFile>, wanted: &Wanted, most: u64) -> Result<Op
         table,
         most,
         ballots: 0,
-        met: BTreeSet::new(),
-        ranked: BTreeSet::new(),
+        filled: Vec::new(),
+        met: Vec::new(),
         contests: Vec::new(),
     };
     let Some((system, read)) = read(files, wanted, None, &mut describing)? else { return Ok(None) };
-    let Describing { table, contests, met, .. } = describing;
+    let Describing { table, contests, met, ballots, .. } = describing;
     let members = table.into_inner().map_err(|_| Error::internal("a table cannot be written to memory"))?;
     let named = |name: &str| contests.iter().filter(|contest| contest.name == name).count();
     // Systems list the contests of a whole state; who counts these ballots has nothing of those that are on none.
-    let on_ballots = contests.iter().enumerate().filter(|(at, _)| met.is_empty() || met.contains(at));
+    let on_ballots =
+        contests.iter().enumerate().filter(|(at, _)| met.is_empty() || met.get(*at).is_some_and(Option::is_some));
     let contests = on_ballots.map(|(_, contest)| of_file(system, contest, named(&contest.name) == 1)).collect();
-    Ok(Some(Described { system, contests, members, read }))
+    Ok(Some(Survey { described: Described { system, contests, members, read }, ballots }))
 }
 
 fn of_file(system: System, contest: &Contest, only: bool) -> FileContest {
@@ -98,11 +111,11 @@ struct Describing {
     members: Vec<usize>,
     table: Writer<Vec<u8>>,
     most: usize,
-    /// How many ballots are in the table.
     ballots: u64,
-    /// The contests that are on some ballot.
-    met: BTreeSet<usize>,
-    ranked: BTreeSet<usize>,
+    /// The members that no ballot in the table lacks.
+    filled: Vec<usize>,
+    /// For each contest that is on some ballot, whether any ranks its choices.
+    met: Vec<Option<bool>>,
     contests: Vec<Contest>,
 }
 
@@ -114,7 +127,7 @@ impl Describing {
 
 impl Take for Describing {
     fn begin(&mut self, sheet: &Sheet, members: &[usize]) -> Result<(), Error> {
-        members.clone_into(&mut self.members);
+        (self.members, self.filled) = (members.to_vec(), members.to_vec());
         let names: Vec<&str> = members.iter().map(|&column| sheet.headers()[column].as_str()).collect();
         // Where nothing says where ballots come from, they are numbered, so that it is seen how many there are.
         self.write(names.iter().copied().chain(names.is_empty().then_some(NUMBER)).map(str::as_bytes))
@@ -122,16 +135,24 @@ impl Take for Describing {
 
     fn ballot(&mut self, _: &[Contest], ballot: &Ballot) -> Result<(), Error> {
         for answer in ballot.answers.as_ref().map(|answers| *answers).unwrap_or_default() {
-            self.met.insert(answer.contest);
-            let votes = answer.marks.as_ref().map(|marks| marks.votes.as_slice()).unwrap_or_default();
-            if votes.iter().any(|vote| vote.rank != 1) {
-                self.ranked.insert(answer.contest);
+            if self.met.len() <= answer.contest {
+                self.met.resize(answer.contest + 1, None);
             }
+            let is_ranked = self.met[answer.contest].get_or_insert(false);
+            let votes = answer.marks.as_ref().map(|marks| marks.votes.as_slice()).unwrap_or_default();
+            *is_ranked = *is_ranked || votes.iter().any(|vote| vote.rank != 1);
         }
-        if self.table.get_ref().len() > self.most || ballot.row.malformed.is_some() {
+        if ballot.row.malformed.is_some() {
             return Ok(());
         }
         self.ballots += 1;
+        let (held, is_filled) = (self.table.get_ref().len(), |column: &usize| !ballot.row.cell(*column).is_empty());
+        // A member that late ballots lack can be neither their number nor their station, so some of them are kept too.
+        if held <= self.most {
+            self.filled.retain(is_filled);
+        } else if held / 2 > self.most || self.filled.iter().all(is_filled) {
+            return Ok(());
+        }
         let number = self.members.is_empty().then(|| self.ballots.to_string());
         let members = std::mem::take(&mut self.members);
         let cells = members.iter().map(|&column| ballot.row.cell(column));
@@ -142,7 +163,7 @@ impl Take for Describing {
 
     fn end(&mut self, _: &Sheet, contests: &[Contest]) -> Result<(), Error> {
         let ranked = |(at, contest): (usize, &Contest)| Contest {
-            ranked: contest.ranked || self.ranked.contains(&at),
+            ranked: contest.ranked || self.met.get(at) == Some(&Some(true)),
             ..contest.clone()
         };
         self.contests = contests.iter().enumerate().map(ranked).collect();

@@ -5,12 +5,14 @@
 //! The choices are known once all rows are read.
 
 use saylau_tally::finding::Code;
-use std::collections::{BTreeSet, HashMap};
+use std::collections::BTreeSet;
 
 use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Verdict, Vote, folded};
 use super::ranks;
+use super::rows::{Papers, Rows};
 use super::table::is_header;
 use super::words::{NoChoice, is_of_ballots, is_total, no_choice};
+use rustc_hash::FxHashMap;
 use saylau_sheets::error::Error;
 use saylau_sheets::reason::Reason;
 use saylau_sheets::sheet::{Row, Sheet, text};
@@ -105,7 +107,7 @@ fn rank_in(header: &str) -> Option<(String, u64)> {
 #[derive(Default)]
 pub(crate) struct Cells {
     columns: Vec<Column>,
-    known: HashMap<Vec<u8>, Cell>,
+    known: FxHashMap<Vec<u8>, Cell>,
     /// What stands between several names in one cell, where a cell may have them.
     pub separator: Option<&'static str>,
     /// Whether their order is that of the voter's preferences.
@@ -137,21 +139,16 @@ const BETWEEN: [char; 6] = ['|', ';', '/', ',', '&', '+'];
 /// So many rows show who stands alone.
 const MET: usize = 1000;
 
-/// Reads every row. A cell may have several names, so `before`, which has the same rows, shows first who stands alone in one.
-pub(crate) fn read(
-    header: &[Vec<String>],
-    mut before: Sheet,
-    mut sheet: Sheet,
-    take: &mut dyn Take,
-) -> Result<(), Error> {
+/// Reads every row. A cell may have several names, so the first rows show beforehand who stands alone in one.
+pub(crate) fn read(header: &[Vec<String>], mut sheet: Sheet, rest: Rows, take: &mut dyn Take) -> Result<(), Error> {
     let header = header.first().map(Vec::as_slice).unwrap_or_default();
     let of_contests = contest_columns(header);
     let (mut contests, mut cells) = contests(header, &of_contests);
     let members: Vec<usize> = (0..header.len()).filter(|column| !of_contests.contains(column)).collect();
 
     let is_no_ballot =
-        |row: &Row| members.first().is_some_and(|&number| is_total(text(row.cell(number)))) || is_header(row, header);
-    let mut met = vec![BTreeSet::new(); contests.len()];
+        |row: &Row| members.first().is_some_and(|&number| is_total(row.cell(number))) || is_header(row, header);
+    let (mut before, mut met) = (sheet.clone(), vec![BTreeSet::new(); contests.len()]);
     for _ in 0..MET {
         let Some(row) = before.next_row()? else { break };
         if is_no_ballot(&row) || row.malformed.is_some() {
@@ -166,24 +163,24 @@ pub(crate) fn read(
     }
     let count = header.iter().position(|header| is(header, COUNT));
     take.begin(&sheet, &members)?;
-    let mut answers = Vec::new();
-    while let Some(row) = sheet.next_row()? {
-        if is_no_ballot(&row) {
-            continue;
-        }
-        answers.clear();
-        for (at, (contest, cells)) in contests.iter_mut().zip(&mut cells).enumerate() {
-            answers.extend(cells.marks(contest, &row).map(|marks| Answer { contest: at, marks: Ok(marks) }));
+    let mut papers = Papers::new(of_contests.iter().copied());
+    rest.read(&mut sheet, take, |row, take| {
+        if is_no_ballot(row) {
+            return Ok(());
         }
         let times = count.map_or(Some(1), |column| row.whole_number(row.cell(column)));
         let wrong = || {
             let column = count.unwrap_or(0);
             Reason::at(Code::VotesNotANumber, column).text("cell", text(row.cell(column)))
         };
-        let answers = times.map(|_| answers.as_slice()).ok_or_else(wrong);
-        let ballot = Ballot { file: 0, row: &row, column: None, times: times.unwrap_or(0), answers };
-        take.ballot(&contests, &ballot)?;
-    }
+        let answers = papers.answers(row, |answers| {
+            for (at, (contest, cells)) in contests.iter_mut().zip(&mut cells).enumerate() {
+                answers.extend(cells.marks(contest, row).map(|marks| Answer { contest: at, marks: Ok(marks) }));
+            }
+        });
+        let answers = times.map(|_| answers).ok_or_else(wrong);
+        take.ballot(&contests, &Ballot { file: 0, row, column: None, times: times.unwrap_or(0), answers })
+    })?;
     for (contest, cells) in contests.iter_mut().zip(&cells) {
         cells.count_votes(contest);
     }

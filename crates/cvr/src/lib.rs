@@ -35,6 +35,7 @@ mod lists;
 mod mark_rows;
 mod nist;
 mod ranks;
+mod rows;
 mod table;
 mod texts;
 pub mod words;
@@ -52,6 +53,7 @@ use self::counted::Position;
 pub use self::describe::{Described, describe};
 pub use self::export::{ExportFile, sets};
 use self::export::{Parts, is_archive, lists_names};
+use self::rows::Rows;
 pub use saylau_tally::titles::votes_in;
 
 /// The voting system that a file of cast vote records comes from.
@@ -146,9 +148,8 @@ pub fn read(
             String::from_utf8_lossy(&head[..head.len().min(64)]).trim_start_matches('\u{feff}').trim().to_owned();
         if !first.starts_with(['{', '<']) {
             let Some((system, separator)) = table::recognise(&head) else { return Ok(None) };
-            let content = opening::read_whole(&file.name, head.chain(text), wanted)?;
-            let bytes = Bytes { path: file.name.clone(), content, read_as: read_as.clone(), ..Bytes::default() };
-            table::read(system, separator, &bytes, take)?;
+            let (first, rest) = Rows::open(&file.name, head.chain(text), separator, read_as.clone())?;
+            table::read(system, separator, &first, rest, wanted, take)?;
             let digest = stamp.take().ok_or_else(|| Error::internal("a file was read without its digest"))?;
             let read = ReadFile { sha256: digest.sha256, length: digest.length, read_as, bytes: None };
             return Ok(Some((system, vec![read])));
@@ -159,8 +160,8 @@ pub fn read(
         Some(system) => system,
         None if parts.is_archive() => {
             let Some((system, separator, content)) = table::joined(&mut parts, wanted)? else { return Ok(None) };
-            let bytes = Bytes { path: parts.file_name().to_owned(), content, ..Bytes::default() };
-            table::read(system, separator, &bytes, take)?;
+            let (first, rest) = Rows::open(parts.file_name(), content.as_slice(), separator, None)?;
+            table::read(system, separator, &first, rest, wanted, take)?;
             return Ok(Some((system, parts.finish()?)));
         }
         None => System::Nist,

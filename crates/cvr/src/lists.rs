@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, folded};
 use super::boxes::{self, Marked, is_slip};
 use super::ess::Cells;
+use super::rows::{Papers, Rows};
 use super::table::{Columns, answer, is_header};
 use super::words::{
     comes_of_a_form, is_about_a_voter, is_abstention, is_answer, is_beside, is_fate, is_marked, is_one_of, is_total,
@@ -100,7 +101,7 @@ fn is_ballot<'c>(cells: impl Iterator<Item = &'c str>) -> bool {
         cells.iter().all(|cell| is_number(cell))
             && (cells.len() < 2 || cells.iter().any(|cell| is_marked(cell).is_none()))
     };
-    !(is_total(first) || (speaks_of_sums(first) && are_sums(filled.collect())))
+    !(is_total(first.as_bytes()) || (speaks_of_sums(first) && are_sums(filled.collect())))
 }
 
 /// Whether a cell holds words: numbers, days, addresses and keys are none.
@@ -373,7 +374,7 @@ fn is_a_name(text: &str) -> bool {
 }
 
 /// Reads every ballot.
-pub(crate) fn read(list: List, mut sheet: Sheet, take: &mut dyn Take) -> Result<(), Error> {
+pub(crate) fn read(list: List, mut sheet: Sheet, rest: Rows, take: &mut dyn Take) -> Result<(), Error> {
     let List { columns: Columns { members, mut contests, marks }, answers, checked, above, .. } = list;
     let of_names = contests.len();
     let (named, mut cells): (Vec<Contest>, Vec<Cells>) = answers.into_iter().unzip();
@@ -381,30 +382,32 @@ pub(crate) fn read(list: List, mut sheet: Sheet, take: &mut dyn Take) -> Result<
     // What stands alone on a ballot is on every one.
     let only = contests.len() == 1;
     take.begin(&sheet, &members)?;
-    let mut all: Vec<Answer> = Vec::new();
     let mut most = vec![0; marks.len()];
-    while let Some(row) = sheet.next_row()? {
-        let is_one = is_ballot(row.cells.iter().map(text)) && !above.iter().any(|header| is_header(&row, header));
-        if !is_one || is_sum(&row, &contests[of_names..], &cells) {
-            continue;
+    let of_marks = marks.iter().flatten().map(|mark| mark.column);
+    let mut papers = Papers::new(of_marks.chain(cells.iter().flat_map(Cells::positions)));
+    rest.read(&mut sheet, take, |row, take| {
+        let is_one = is_ballot(row.cells.iter().map(text)) && !above.iter().any(|header| is_header(row, header));
+        if !is_one || is_sum(row, &contests[of_names..], &cells) {
+            return Ok(());
         }
-        all.clear();
-        for (at, marks) in marks.iter().enumerate() {
-            all.extend(answer(at, &contests[at], marks, &row));
-        }
-        for (at, cells) in (of_names..).zip(&mut cells) {
-            all.extend(cells.marks(&mut contests[at], &row).map(|marks| Answer { contest: at, marks: Ok(marks) }));
-        }
-        for answer in &all {
-            if let (Some(most), Ok(marks)) = (most.get_mut(answer.contest), &answer.marks) {
-                *most = marks.votes.len().max(*most);
+        let answers = papers.answers(row, |all| {
+            for (at, marks) in marks.iter().enumerate() {
+                all.extend(answer(at, &contests[at], marks, row));
             }
-        }
-        if only && all.is_empty() {
-            all.push(Answer { contest: 0, marks: Ok(Marks::default()) });
-        }
-        take.ballot(&contests, &Ballot { file: 0, row: &row, column: None, times: 1, answers: Ok(&all) })?;
-    }
+            for (at, cells) in (of_names..).zip(&mut cells) {
+                all.extend(cells.marks(&mut contests[at], row).map(|marks| Answer { contest: at, marks: Ok(marks) }));
+            }
+            for answer in &*all {
+                if let (Some(most), Ok(marks)) = (most.get_mut(answer.contest), &answer.marks) {
+                    *most = marks.votes.len().max(*most);
+                }
+            }
+            if only && all.is_empty() {
+                all.push(Answer { contest: 0, marks: Ok(Marks::default()) });
+            }
+        });
+        take.ballot(&contests, &Ballot { file: 0, row, column: None, times: 1, answers: Ok(answers) })
+    })?;
     for (contest, cells) in contests[of_names..].iter_mut().zip(&cells) {
         cells.count_votes(contest);
     }
@@ -416,9 +419,9 @@ pub(crate) fn read(list: List, mut sheet: Sheet, take: &mut dyn Take) -> Result<
 
 /// Whether a row is what somebody counted by hand for one of those who stand: `Jane Doe,5`.
 fn is_sum(row: &Row, named: &[Contest], cells: &[Cells]) -> bool {
-    let first = folded(text(row.cell(0))).to_lowercase();
+    let is_figure = |cell: &[u8]| cell.iter().take(4).any(u8::is_ascii_digit) && is_number(text(cell).trim());
+    let is_first = |choice: &Choice| choice.name.to_lowercase() == folded(text(row.cell(0))).to_lowercase();
     named.iter().zip(cells).any(|(contest, cells)| {
-        cells.positions().any(|column| is_number(text(row.cell(column)).trim()))
-            && contest.choices.iter().any(|choice| choice.name.to_lowercase() == first)
+        cells.positions().any(|column| is_figure(row.cell(column))) && contest.choices.iter().any(is_first)
     })
 }

@@ -7,6 +7,7 @@ use csv::{ByteRecord, ReaderBuilder};
 use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Vote};
 use super::dominion_csv::{self, Header};
 use super::export::Parts;
+use super::rows::{Papers, Rows};
 use super::words::{ballots_together, is_marked, is_total};
 use super::{HEAD, System, clear_ballot, ess, lists, mark_rows, ranks};
 use saylau_sheets::error::{Error, ErrorKind};
@@ -168,11 +169,28 @@ fn widened(mut header: Vec<String>, rows: &[Vec<String>]) -> Vec<String> {
 
 /// Whether a row is the header again, as it is where files were put behind each other.
 pub(crate) fn is_header(row: &Row, header: &[String]) -> bool {
-    header.iter().enumerate().all(|(at, name)| text(row.cell(at)).trim() == name)
+    // Nearly every row shows by its first byte that it is none.
+    let may_be =
+        |first: &u8| !first.is_ascii_graphic() || header.first().is_none_or(|name| name.bytes().next() == Some(*first));
+    row.cell(0).first().is_none_or(may_be)
+        && header.iter().enumerate().all(|(at, name)| text(row.cell(at)).trim() == name)
 }
 
-/// Reads every row of a table.
-pub(crate) fn read(system: System, separator: u8, bytes: &Bytes, take: &mut dyn Take) -> Result<(), Error> {
+/// The beginning of a table as a sheet.
+pub(crate) fn open(bytes: &Bytes, separator: u8, header_rows: usize) -> Result<Sheet<'_>, Error> {
+    let shape = Shape { delimiter: separator, header_rows: u64::try_from(header_rows).unwrap_or(u64::MAX) };
+    Ok(Sheet::open(bytes, shape)?.with_cells(Cells::FormulaText))
+}
+
+/// Reads every row of a table that begins with these `bytes`.
+pub(crate) fn read(
+    system: System,
+    separator: u8,
+    bytes: &Bytes,
+    rest: Rows,
+    wanted: &Wanted,
+    take: &mut dyn Take,
+) -> Result<(), Error> {
     every_title_is_whole(&bytes.path, &beginning(&bytes.content, separator))?;
     let first = rows(&bytes.content, separator, dominion_csv::MOST_ROWS);
     let unknown = || Error::internal("a header is not the one it was recognised by");
@@ -181,16 +199,15 @@ pub(crate) fn read(system: System, separator: u8, bytes: &Bytes, take: &mut dyn 
     let own = || widened(table.first().cloned().unwrap_or_default(), table.get(1..).unwrap_or_default());
     if system == System::List {
         let first = beginning(&bytes.content, separator);
-        let open = |names: &[String], header_rows: usize| {
-            let shape = Shape { delimiter: separator, header_rows: u64::try_from(header_rows).unwrap_or(u64::MAX) };
-            Ok::<_, Error>(Sheet::open(bytes, shape)?.with_cells(Cells::FormulaText).with_headers(names, 1))
-        };
         if let Some(columns) = mark_rows::of(&first) {
-            return mark_rows::read(&columns, open(&first[0], 1)?, open(&first[0], 1)?, take);
+            let whole = rest.whole(bytes, wanted)?;
+            let sheet = open(&whole, separator, 1)?.with_headers(&first[0], 1);
+            return mark_rows::read(&columns, sheet.clone(), sheet, take);
         }
         let list = lists::of(&first).ok_or_else(unknown)?;
-        let sheet = open(&widened(list.names.clone(), &first[list.header_rows..]), list.header_rows)?;
-        return lists::read(list, sheet, take);
+        let names = widened(list.names.clone(), &first[list.header_rows..]);
+        let sheet = open(bytes, separator, list.header_rows)?.with_headers(&names, 1);
+        return lists::read(list, sheet, rest, take);
     }
     let (header_rows, names, columns) = match system {
         System::DominionCsv => {
@@ -204,39 +221,37 @@ pub(crate) fn read(system: System, separator: u8, bytes: &Bytes, take: &mut dyn 
         }
         _ => (titles + 1, own(), None),
     };
-    let header_rows = u64::try_from(header_rows).unwrap_or(u64::MAX);
-    let sheet = Sheet::open(bytes, Shape { delimiter: separator, header_rows })?.with_cells(Cells::FormulaText);
     // Cells behind the last column that means anything may be missing.
     let filled = names.iter().rposition(|name| !name.is_empty()).map_or(0, |last| last + 1);
     // Some programs leave out the empty cells at the end of a row; then it has those of the ballot itself.
     let least = if system == System::Ess { ess::first_contest(&names).min(filled) } else { filled };
     let marked = columns.iter().flat_map(|columns| columns.marks.iter().flatten()).map(|mark| mark.column + 1).max();
     let least = marked.unwrap_or(0).max(least);
-    let mut sheet = sheet.with_headers(&names, least);
-    let Some(columns) = columns else {
-        let before = Sheet::open(bytes, Shape { delimiter: separator, header_rows })?;
-        let before = before.with_cells(Cells::FormulaText).with_headers(&names, least);
-        return ess::read(table, before, sheet, take);
-    };
+    let mut sheet = open(bytes, separator, header_rows)?.with_headers(&names, least);
+    let Some(columns) = columns else { return ess::read(table, sheet, rest, take) };
     take.begin(&sheet, &columns.members)?;
     let status = (system == System::ClearBallot).then(|| clear_ballot::Status::of(&names));
-    let mut answers = Vec::new();
-    while let Some(row) = sheet.next_row()? {
-        if columns.members.first().is_some_and(|&number| is_total(text(row.cell(number)))) {
-            continue;
+    let mut papers = Papers::new(columns.marks.iter().flatten().map(|mark| mark.column));
+    rest.read(&mut sheet, take, |row, take| {
+        if columns.members.first().is_some_and(|&number| is_total(row.cell(number))) {
+            return Ok(());
         }
-        answers.clear();
-        let together = columns.members.iter().find_map(|&member| ballots_together(text(row.cell(member))));
-        for (contest, marks) in columns.marks.iter().enumerate() {
-            answers.extend(match together {
-                Some(ballots) => sum(contest, &columns.contests[contest], marks, &row, ballots),
-                None => answer(contest, &columns.contests[contest], marks, &row),
-            });
+        let unread = status.as_ref().is_some_and(|status| !status.is_read(row));
+        let mut give = |answers: &[Answer]| {
+            let answers = if unread { Err(Reason::new(Code::NotAdjudicated)) } else { Ok(answers) };
+            take.ballot(&columns.contests, &Ballot { file: 0, row, column: None, times: 1, answers })
+        };
+        let all = columns.contests.iter().zip(&columns.marks).enumerate();
+        match columns.members.iter().find_map(|&member| ballots_together(row.cell(member))) {
+            Some(ballots) => give(
+                &all.filter_map(|(at, (contest, marks))| sum(at, contest, marks, row, ballots)).collect::<Vec<_>>(),
+            ),
+            None => {
+                let answers = all.filter_map(|(at, (contest, marks))| answer(at, contest, marks, row));
+                give(papers.answers(row, |found| found.extend(answers)))
+            }
         }
-        let unread = status.as_ref().is_some_and(|status| !status.is_read(&row));
-        let answers = if unread { Err(Reason::new(Code::NotAdjudicated)) } else { Ok(answers.as_slice()) };
-        take.ballot(&columns.contests, &Ballot { file: 0, row: &row, column: None, times: 1, answers })?;
-    }
+    })?;
     take.end(&sheet, &columns.contests)
 }
 
@@ -253,7 +268,7 @@ pub(crate) struct Columns {
 
 /// The column of a choice, or of one rank of it.
 pub(crate) struct MarkColumn {
-    column: usize,
+    pub column: usize,
     choice: usize,
     /// Absent where the cell says it.
     rank: Option<u64>,
@@ -296,9 +311,14 @@ pub(crate) fn answer(contest: usize, of: &Contest, columns: &[MarkColumn], row: 
     }
     let mut marks = Marks::default();
     for &MarkColumn { column, choice, rank } in columns {
+        let cell = row.cell(column);
+        if matches!(cell, b"" | b"0") {
+            continue;
+        }
+        let cell = text(cell);
         // Some exports have the darkness of the mark behind it: `1 (97%)`.
-        let cell = text(row.cell(column));
-        let said = match (rank, is_marked(cell.split(" (").next().unwrap_or_default())) {
+        let mark = if cell.len() > 1 { cell.split(" (").next().unwrap_or_default() } else { cell };
+        let said = match (rank, is_marked(mark)) {
             (None, _) => ranks::rank(cell),
             (Some(_), Some(false)) => Some(0),
             (Some(rank), Some(true)) => Some(rank),

@@ -3,6 +3,8 @@
 use std::collections::HashMap;
 use std::sync::LazyLock;
 
+use saylau_sheets::sheet::text;
+
 /// What a cell says that names no choice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum NoChoice {
@@ -50,33 +52,32 @@ pub fn is_hidden(cell: &str) -> bool {
     if cell.starts_with(|c: char| c.is_ascii_digit()) {
         return false;
     }
-    (letters(cell).is_empty() && !cell.trim().is_empty()) || says_that_it_hides(cell)
+    (each_letter(cell).next().is_none() && !cell.trim().is_empty()) || says_that_it_hides(cell)
 }
 
 /// Whether a cell says so in a word.
 pub fn says_that_it_hides(cell: &str) -> bool {
-    let letters = letters(cell);
-    HIDDEN.iter().any(|word| letters.starts_with(word))
+    begins_with_any(cell, &HIDDEN)
 }
 
 /// Whether the number of a ballot says that the row is the sum of those above: `Total`, `Total : 60`.
-pub(crate) fn is_total(number: &str) -> bool {
-    if !number.contains(char::is_alphabetic) {
+pub(crate) fn is_total(number: &[u8]) -> bool {
+    if number.first().is_some_and(u8::is_ascii_digit) || !begins_with_any(text(number), &["grand", "total"]) {
         return false;
     }
-    let letters = letters(number);
+    let letters = letters(text(number));
     let rest = letters.strip_prefix("grand").unwrap_or(&letters).strip_prefix("total");
     rest.is_some_and(|rest| rest.trim_start_matches('s').bytes().all(|byte| byte.is_ascii_digit()))
 }
 
 /// How many ballots a cell says that its row holds together, as counties write it that hide ballots of small styles: `Redacted and Consolidated 10
 /// Ballots`.
-pub(crate) fn ballots_together(cell: &str) -> Option<u64> {
+pub(crate) fn ballots_together(cell: &[u8]) -> Option<u64> {
     // Every cell of every ballot is asked this.
-    if !cell.as_bytes().windows(7).any(|letters| letters.eq_ignore_ascii_case(b"ballots")) {
+    if !cell.windows(7).any(|letters| letters.eq_ignore_ascii_case(b"ballots")) {
         return None;
     }
-    let lower = cell.to_lowercase();
+    let lower = text(cell).to_lowercase();
     let words: Vec<&str> = lower.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
     let number = words.windows(2).find_map(|pair| pair[0].parse().ok().filter(|_| pair[1] == "ballots"))?;
     (number > 1).then_some(number)
@@ -150,8 +151,7 @@ pub(crate) fn names_the_choice(header: &str) -> bool {
 
 /// Whether a cell says that the numbers beside it are sums.
 pub(crate) fn speaks_of_sums(cell: &str) -> bool {
-    let letters = letters(cell);
-    ["total", "sum", "итог", "всего", "барлығы", "жиыны"].iter().any(|word| letters.starts_with(word))
+    begins_with_any(cell, &["total", "sum", "итог", "всего", "барлығы", "жиыны"])
 }
 
 /// Whether a header speaks of votes, so that numbers below it are some.
@@ -200,7 +200,17 @@ pub fn list_ballots_alone<'h>(headers: impl Iterator<Item = &'h str> + Clone) ->
 
 /// The letters, digits and slashes of a text, in lower case.
 fn letters(text: &str) -> String {
-    text.chars().filter(|c| c.is_alphanumeric() || *c == '/').flat_map(char::to_lowercase).collect()
+    each_letter(text).collect()
+}
+
+fn each_letter(text: &str) -> impl Iterator<Item = char> {
+    text.chars().filter(|c| c.is_alphanumeric() || *c == '/').flat_map(char::to_lowercase)
+}
+
+/// Whether the letters of a text begin with one of some words. Every ballot is asked, and its first letter nearly always settles it.
+fn begins_with_any(text: &str, words: &[&str]) -> bool {
+    let first = text.chars().next().filter(char::is_ascii_alphanumeric).map(|first| first.to_ascii_lowercase());
+    words.iter().any(|word| first.is_none_or(|first| word.starts_with(first)) && letters(text).starts_with(word))
 }
 
 #[cfg(test)]
@@ -223,16 +233,16 @@ mod tests {
 
     #[test]
     fn a_row_may_say_that_it_holds_several_ballots() {
-        assert_eq!(ballots_together("Redacted and Consolidated 10 Ballots"), Some(10));
+        assert_eq!(ballots_together(b"Redacted and Consolidated 10 Ballots"), Some(10));
         for cell in ["Redacted", "10", "1 ballots", "Ballots 10", "Ballot 10"] {
-            assert_eq!(ballots_together(cell), None, "{cell}");
+            assert_eq!(ballots_together(cell.as_bytes()), None, "{cell}");
         }
     }
 
     #[test]
     fn a_sum_of_ballots_is_told_from_one() {
-        assert!(["Total", "TOTALS", "Total : 60", "Grand total"].into_iter().all(is_total));
-        assert!(!["", "1", "Total Recall", "T-1"].into_iter().any(is_total));
+        assert!(["Total", "TOTALS", "Total : 60", "Grand total"].map(str::as_bytes).into_iter().all(is_total));
+        assert!(!["", "1", "Total Recall", "T-1"].map(str::as_bytes).into_iter().any(is_total));
     }
 
     #[test]

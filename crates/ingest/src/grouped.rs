@@ -15,7 +15,7 @@ use crate::readers::ballot_source::{SET_ASIDE_LIMIT, cannot_count};
 use crate::readers::unpacked::Unpacked;
 
 /// Ballot numbers that do not count up take this much memory before they go to temporary files.
-const NUMBERS_IN_MEMORY: usize = 256 << 20;
+pub(crate) const NUMBERS_IN_MEMORY: usize = 256 << 20;
 
 /// A file that is to be grouped.
 pub struct BallotFile {

@@ -23,7 +23,7 @@ use saylau_sheets::column_name::ColumnName;
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::folder::{Bytes, Folder, ReadFile};
 use saylau_sheets::opening::Wanted;
-use saylau_sheets::sheet::{Sheet, row_text};
+use saylau_sheets::sheet::{RowPlace, Sheet, row_text};
 
 /// A file, and how it is opened: two sheets of one workbook are two files of rows.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -139,9 +139,7 @@ impl Inputs {
         for plan in scanned {
             read_apart.extend(plan.count(scope, folder, self, options)?);
         }
-        for source in of_records {
-            read_apart.extend(cvr::count(scope, folder, self, source, options)?);
-        }
+        read_apart.extend(cvr::count(scope, folder, self, &of_records, options)?);
         for (usage, file, reading) in read_apart {
             let place = &mut files[self.usages[usage].file];
             place.iter().try_for_each(|other| unchanged(self.path(usage), &other.sha256, &file.sha256))?;
@@ -239,9 +237,10 @@ impl Inputs {
         taken: &[u64],
         aside: &[Aside],
     ) -> Vec<Source> {
-        let mut refused: BTreeMap<usize, BTreeSet<usize>> = BTreeMap::new();
+        let mut refused: BTreeMap<usize, BTreeSet<(u64, usize)>> = BTreeMap::new();
         for row in aside {
-            refused.entry(self.usages[row.origin.usage].file).or_default().insert(row.origin.place.start);
+            let RowPlace { line, start, .. } = row.origin.place;
+            refused.entry(self.usages[row.origin.usage].file).or_default().insert((line, start));
         }
         let mut sources = Vec::new();
         for ((file, read), uses) in files.iter().enumerate().zip(self.uses()) {

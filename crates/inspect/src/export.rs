@@ -8,15 +8,15 @@ use saylau_columns::headers::{self, Says};
 use saylau_columns::matrix::{At, CELLS_HELD, Matrix};
 use saylau_columns::rows::Rows;
 use saylau_columns::words::{self, Word};
-use saylau_cvr::describe::{FileContest, WRITE_IN};
+use saylau_cvr::describe::{FileContest, Survey, WRITE_IN, survey};
 use saylau_cvr::words::list_ballots_alone;
-use saylau_cvr::{Described, ExportFile, System, describe};
+use saylau_cvr::{Described, ExportFile, System};
 use saylau_sheets::error::Error;
 use saylau_sheets::opening::Wanted;
 use saylau_tally::message::say;
 
 use crate::given::{self, Given};
-use crate::{BYTES, DraftChoices, DraftError, FileRead, Layout, Role, Roles, Why};
+use crate::{DraftChoices, DraftError, FileRead, Layout, Role, Roles, Why};
 
 /// What numbers the ballots, in the order in which it is looked for.
 const BALLOT: [&str; 9] = [
@@ -42,6 +42,9 @@ const STATION: [&str; 7] = [
     "PrecinctStyleName",
 ];
 
+/// So many bytes of what stands beside the marks show what its columns are.
+const MEMBERS: u64 = 256 << 10;
+
 /// Files of one system with the same members.
 #[derive(Clone)]
 pub(crate) struct Export {
@@ -64,8 +67,8 @@ impl Export {
     pub(crate) fn of(paths: &[&Path], wanted: &Wanted) -> Result<Option<Self>, Error> {
         let file =
             |path: &&Path| ExportFile { name: path.display().to_string(), path: path.to_path_buf(), opened: None };
-        let Some(Described { system, mut contests, members, read }) =
-            describe(paths.iter().map(file).collect(), wanted, BYTES)?
+        let Some(Survey { described: Described { system, mut contests, members, read }, ballots }) =
+            survey(paths.iter().map(file).collect(), wanted, MEMBERS)?
         else {
             return Ok(None);
         };
@@ -79,12 +82,12 @@ impl Export {
         if matches!(system, System::List | System::Ess) && contests.iter().any(|contest| !is_beside(&contest.name)) {
             contests.retain(|contest| !is_beside(&contest.name));
         }
-        let files = paths.iter().zip(read).map(|(path, read)| FileRead {
+        let files = paths.iter().zip(read).enumerate().map(|(at, (path, read))| FileRead {
             path: path.display().to_string(),
             read_as: read.read_as,
             sha256: Some(read.sha256),
             text_bytes: read.length,
-            rows: 0,
+            rows: if at == 0 { ballots } else { 0 },
             whole: true,
         });
         Ok(Some(Self { system, contests, files: files.collect(), members: vec![(0, members)] }))
@@ -118,8 +121,8 @@ impl Export {
         }
     }
 
-    /// Looks at all members, and enters how many ballots each file has.
-    pub(crate) fn columns(&mut self) -> (Vec<Column>, Matrix) {
+    /// Looks at the members of the first ballots of each file.
+    pub(crate) fn columns(&self) -> (Vec<Column>, Matrix) {
         let reader = |table| ReaderBuilder::new().flexible(true).from_reader(table);
         let headers = reader(&self.members[0].1[..]).headers().cloned().unwrap_or_default();
         let mut rows = Rows::new(headers.len(), CELLS_HELD);
@@ -129,7 +132,6 @@ impl Export {
                 if 4 * row.iter().filter(|cell| !cell.is_empty()).count() > row.len() {
                     rows.add(&row, At { file: *file, line });
                 }
-                self.files[*file].rows = line - 1;
             }
         }
         rows.finish(headers.iter().map(|header| (header.to_owned(), header.to_owned())))

@@ -258,7 +258,7 @@ fn of_markup(path: &str) -> Inspected {
     Inspected { header_rows: 0, ..described(vec![file], columns, &matrix, unknown(0)) }
 }
 
-fn of_export(mut export: Export) -> Inspected {
+fn of_export(export: Export) -> Inspected {
     let (columns, matrix) = export.columns();
     let (roles, Export { system, contests, files, .. }) = (export::roles(export.system, &columns), export);
     Inspected { form: Form::Records { system, contests }, ..described(files, columns, &matrix, roles) }

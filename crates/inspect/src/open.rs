@@ -27,6 +27,9 @@ use crate::{BYTES, DraftChoices, InspectOptions, OF_LONG, TallyError, files};
 /// So much of a text shows what it is.
 const HEAD: u64 = 256 << 10;
 
+/// Of a longer list of ballots, the beginning shows whether it is a table of results after all.
+const OF_LIST: u64 = 2 << 20;
+
 /// A file, or a sheet of a workbook, as it was opened.
 #[derive(Clone)]
 pub(crate) struct File {
@@ -142,8 +145,18 @@ impl Opener<'_> {
         if is_table(&beginning, self.look.described, |header| words::header_account(header).is_some()) {
             let export = Export::of(&paths, &wanted)?;
             let is_typed = export.as_ref().is_none_or(|export| export.system == System::List);
+            let is_long = export.as_ref().is_some_and(|export| export.files[0].text_bytes > OF_LIST);
             self.export(export);
             if !is_typed {
+                return Ok(());
+            }
+            if is_long {
+                let (delimiter, read_as) = (self.look.delimiter, opened.read_as);
+                let grid = Grid::read(&mut &head[..], delimiter).map_err(|error| explain(&called, error))?;
+                let (delimiter, text_bytes) = (delimiter.unwrap_or_else(|| grid::delimiter(&head)), head.len() as u64);
+                let (path, name, beginning) = (path.clone(), name.clone(), head.into());
+                self.grids
+                    .push((grid, File { path, name, wanted, read_as, digest: None, delimiter, text_bytes, beginning }));
                 return Ok(());
             }
         }

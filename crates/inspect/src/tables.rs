@@ -110,7 +110,10 @@ fn of_one_table(opened: &OpenFiles, mut lists: Vec<Export>, request: &Request) -
         }
     } else if !lists.is_empty() && !choices.columns.is_empty() {
         // What was said of the columns holds for the table too.
-        return plan(&Request { look: InspectOptions { described: true, ..request.look }, ..request.clone() });
+        return as_table(request);
+    }
+    if !lists.is_empty() && !open.is_whole() {
+        return as_table(request);
     }
     if verdict.first().is_none()
         && request.purpose == Purpose::Draft
@@ -127,6 +130,11 @@ fn of_one_table(opened: &OpenFiles, mut lists: Vec<Export>, request: &Request) -
         ..Sorted::default()
     };
     of_tables(sorted, &[], request)
+}
+
+/// The plan for files that look like lists of ballots and are none.
+fn as_table(request: &Request) -> Result<Plan, TallyError> {
+    plan(&Request { look: InspectOptions { described: true, ..request.look }, ..request.clone() })
 }
 
 /// Whether a table is a protocol whose votes are yet to come.

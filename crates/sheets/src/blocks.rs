@@ -2,6 +2,7 @@
 
 use std::io::{self, Read};
 
+use crate::opening::{MOST_TEXT, outgrown};
 use crate::sheet::BYTE_ORDER_MARK;
 
 /// A text that is read block by block.
@@ -18,6 +19,12 @@ impl<R: Read> Blocks<R> {
         Self { text, delimiter, rest: Vec::new() }
     }
 
+    /// The text behind the last block.
+    #[doc(hidden)]
+    pub fn rest(self) -> impl Read {
+        io::Cursor::new(self.rest).chain(self.text)
+    }
+
     /// Fills `block` with the next rows, about `bytes` of them and at least one. It is empty at the end of the text.
     pub fn read(&mut self, block: &mut Vec<u8>, bytes: usize) -> io::Result<()> {
         block.clear();
@@ -32,6 +39,9 @@ impl<R: Read> Blocks<R> {
             if let Some(end) = end_of_rows(block, self.delimiter) {
                 self.rest.extend(block.drain(end..));
                 return Ok(());
+            }
+            if block.len() as u64 >= MOST_TEXT {
+                return Err(outgrown());
             }
         }
     }

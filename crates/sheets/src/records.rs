@@ -31,6 +31,13 @@ impl Record {
         self.cells.iter().map(|(start, end)| &self.text[*start..*end])
     }
 
+    /// Bytes that are the same in two rows of UTF-8 only if all cells from `first` to `last` are; nothing where the row is too short.
+    #[doc(hidden)]
+    #[inline]
+    pub fn span(&self, first: usize, last: usize) -> Option<&[u8]> {
+        self.text.get(self.cells.get(first)?.0..self.cells.get(last)?.1)
+    }
+
     /// How many cells there are.
     #[inline]
     pub fn len(&self) -> usize {
@@ -44,6 +51,8 @@ impl Record {
 
     /// Adds a cell.
     pub fn push(&mut self, cell: &[u8]) {
+        // No text has this byte, so a span shows where its cells end.
+        self.text.push(0xff);
         let start = self.text.len();
         self.text.extend_from_slice(cell);
         self.cells.push((start, self.text.len()));

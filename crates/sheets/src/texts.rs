@@ -559,4 +559,10 @@ saylau_tally::message::texts! {
     "the archive has two files called `{twice}`, and programs differ in which of them they show"
         "мұрағатта `{twice}` деген екі файл бар, ал әр бағдарлама олардың әрқайсысын көрсетуі мүмкін"
         "в архиве два файла с именем `{twice}`, и разные программы показывают разные из них"
+    "a row is longer than {} bytes"
+        "жол {} байттан ұзын"
+        "строка длиннее {} байт"
+    "close the quote that is open in this row"
+        "осы жолда ашылған тырнақшаны жабыңыз"
+        "закройте кавычку, открытую в этой строке"
 }

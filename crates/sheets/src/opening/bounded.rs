@@ -42,6 +42,12 @@ pub(super) fn failure(most: u64) -> Failure {
     Failure::new(ErrorKind::TooLarge, message(most)).help(HELP)
 }
 
+/// The failure of a stream with a row that does not end.
+pub(crate) fn outgrown() -> io::Error {
+    let message = say!("a row is longer than {} bytes", super::MOST_TEXT);
+    fail(Failure::new(ErrorKind::TooLarge, message).help(say!("close the quote that is open in this row")))
+}
+
 fn message(most: u64) -> Message {
     say!("the file holds more than {most} bytes of text")
 }

@@ -29,7 +29,7 @@ use saylau_tally::message::{Message, say};
 
 pub use self::archive::Members;
 use self::bounded::Bounded;
-pub(crate) use self::bounded::too_large;
+pub(crate) use self::bounded::{outgrown, too_large};
 use self::digested::Digested;
 pub use self::digested::{Digest, Stamp};
 pub use self::encoding::Encoding;

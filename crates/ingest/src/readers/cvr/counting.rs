@@ -11,6 +11,8 @@ use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
 use super::meaning::meaning;
+use super::numbers::Numbers;
+use super::places::Places;
 use crate::inputs::Inputs;
 use crate::readers::mapping;
 use crate::readers::selection::Selection;
@@ -18,7 +20,7 @@ use crate::readers::source_rows::{CellPlace, Mark, Numbered, SourceRows, Tally, 
 use crate::scope::{Locator, Scope};
 use saylau_cvr::ballot::{Answer, Ballot, Choice, Contest, Take, folded};
 use saylau_cvr::describe::WRITE_IN;
-use saylau_cvr::words::{is_hidden, says_that_it_hides};
+use saylau_cvr::words::is_hidden;
 use saylau_definition::{ContestsInFile, Layout, SourceSettings};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::nearest::did_you_mean;
@@ -38,10 +40,11 @@ pub(super) struct Counting<'a> {
     columns: Option<Columns<'a>>,
     /// For each contest of the file, what it is in the election.
     contests: Vec<Option<Known<'a>>>,
-    /// For each place of ballots, told by the cells that say it, the tally of each contest of the election.
-    places: HashMap<String, Vec<Option<usize>>>,
     tallies: Vec<Tally>,
+    numbers: Numbers<'a>,
     numbered: Vec<Numbered>,
+    /// What the last ballot says, and the tallies that it went to.
+    entered: Vec<(usize, Mark)>,
     refused: Vec<Refused>,
     readings: Vec<SourceRows>,
     /// The names of all contests of the file.
@@ -51,11 +54,9 @@ pub(super) struct Counting<'a> {
 
 /// The columns that say where a ballot belongs.
 struct Columns<'a> {
-    locator: Locator,
+    places: Places,
     selection: Selection<'a>,
     ballot: Option<usize>,
-    places: Vec<usize>,
-    members: Vec<usize>,
 }
 
 /// A contest of the election in the file.
@@ -67,6 +68,8 @@ struct Known<'a> {
     write_in: Option<&'a Id>,
     /// The option of each choice that has come, where it is one.
     options: Vec<Option<&'a Id>>,
+    /// Whether any ballot has a rank behind the first.
+    is_ranked: bool,
     /// Ballots with more marks than the voter is taken to have votes.
     overvoted: u64,
     /// Ballots whose first rank is empty and a later one is not.
@@ -92,6 +95,7 @@ impl<'a> Counting<'a> {
         source: &'a SourceSettings,
         inputs: &'a Inputs,
         usages: &[usize],
+        numbers: Numbers<'a>,
     ) -> Result<Self, Error> {
         let Layout::Cvr { contests, choices, .. } = &source.layout else {
             return Err(Error::internal("not a source of cast vote records"));
@@ -111,7 +115,8 @@ impl<'a> Counting<'a> {
             files: usages.iter().map(|&usage| inputs.path(usage)).collect(),
             columns: None,
             contests: Vec::new(),
-            places: HashMap::new(),
+            numbers,
+            entered: Vec::new(),
             tallies: Vec::new(),
             numbered: Vec::new(),
             refused: Vec::new(),
@@ -186,37 +191,36 @@ impl<'a> Counting<'a> {
             names.map(|name| (folded(name), &option.id))
         });
         let write_in = options.iter().find(|option| option.role == Role::WriteIn).map(|option| &option.id);
-        Known { contest, named: names.collect(), write_in, options: Vec::new(), overvoted: 0, skipped: 0, undecided: 0 }
+        Known {
+            contest,
+            named: names.collect(),
+            write_in,
+            options: Vec::new(),
+            is_ranked: false,
+            overvoted: 0,
+            skipped: 0,
+            undecided: 0,
+        }
     }
 
     /// Enters what a ballot says in a contest; the tally it went to, and the mark.
-    fn enter(
-        &mut self,
-        contests: &[Contest],
-        answer: &Answer,
-        row: &Row,
-        place: &Found,
-    ) -> Result<(usize, Mark), Reason> {
+    fn enter(&mut self, contests: &[Contest], answer: &Answer, row: &Row) -> Result<(usize, Mark), Reason> {
         let (scope, choices) = (self.scope, &self.choices);
         let Some(known) = &mut self.contests[answer.contest] else { return Err(Reason::new(Code::ContestUnknown)) };
         let contest = known.contest;
         let marks = answer.marks.as_ref().map_err(Clone::clone)?;
-        if marks.votes.iter().any(|vote| vote.rank != 1) {
+        if !known.is_ranked && marks.votes.iter().any(|vote| vote.rank != 1) {
+            known.is_ranked = true;
             self.readings[0].ranked.insert(contest);
         }
-        let found = self.places.get(&place.key).and_then(|tallies| tallies[contest]);
-        let tally = match (found, &self.columns) {
-            (Some(tally), _) => tally,
-            (None, Some(columns)) => {
-                let located = columns.locator.locate(scope, contest, &place.station, row)?;
-                let options = scope.ballot(contest, located.ballot).len();
-                self.tallies.push(Tally::of_options(located, options));
-                let tallies = self.places.entry(place.key.clone());
-                tallies.or_insert_with(|| vec![None; scope.settings.contests.len()])[contest] =
-                    Some(self.tallies.len() - 1);
-                self.tallies.len() - 1
-            }
-            (None, None) => return Err(Reason::new(Code::ContestUnknown)),
+        let Some(Columns { places, .. }) = &mut self.columns else { return Err(Reason::new(Code::ContestUnknown)) };
+        let tally = if let Some(tally) = *places.tally(contest) {
+            tally
+        } else {
+            let located = places.locator.locate(scope, contest, &places.station, row)?;
+            let options = scope.ballot(contest, located.ballot).len();
+            self.tallies.push(Tally::of_options(located, options));
+            *places.tally(contest).insert(self.tallies.len() - 1)
         };
         let of_file = &contests[answer.contest].choices;
         for choice in &of_file[known.options.len()..] {
@@ -242,7 +246,7 @@ impl<'a> Counting<'a> {
         Ok((tally, mark))
     }
 
-    fn refuse(&mut self, ballot: &Ballot, contest: Option<usize>, station: &str, reason: Reason) {
+    fn refuse(&mut self, ballot: &Ballot, contest: Option<usize>, reason: Reason) {
         let number =
             self.columns.as_ref().and_then(|columns| columns.ballot).map(|column| text(ballot.row.cell(column)));
         let number = number.map_or_else(|| self.readings[ballot.file].rows.to_string(), str::to_owned);
@@ -251,13 +255,14 @@ impl<'a> Counting<'a> {
             _ => reason,
         };
         let (place, column) = (ballot.row.place, ballot.column);
-        self.refused.push(Refused { file: ballot.file, place, column, contest, station: station.to_owned(), reason });
+        let station = self.columns.as_ref().map(|columns| columns.places.station.clone()).unwrap_or_default();
+        self.refused.push(Refused { file: ballot.file, place, column, contest, station, reason });
     }
 
     /// What the files call everything, as a result tells it.
     fn mapping(&self, sheet: &Sheet, contests: &[Contest]) -> Option<Mapping> {
         let columns = self.columns.as_ref()?;
-        let mut mapping = mapping::begin(self.scope, self.source, sheet, &columns.locator);
+        let mut mapping = mapping::begin(self.scope, self.source, sheet, &columns.places.locator);
         mapping::enter(&mut mapping, sheet, Meaning::Ballot, columns.ballot);
         mapping.only = columns.selection.conditions(sheet);
         let several = self.contests.iter().flatten().count() > 1;
@@ -275,12 +280,6 @@ impl<'a> Counting<'a> {
         }
         Some(mapping)
     }
-}
-
-/// Where a ballot comes from.
-struct Found {
-    key: String,
-    station: String,
 }
 
 /// The option that a choice stands for: as the source says, else by identifier or name.
@@ -310,84 +309,92 @@ impl Take for Counting<'_> {
         let mut none = SourceRows::default();
         let selection = Selection::new(self.scope, self.source, sheet, &mut none)?;
         let ballot = ballot.as_ref().map(|name| sheet.column(name, self.scope.file)).transpose()?;
-        let places = locator.columns();
-        self.columns = Some(Columns { locator, selection, ballot, places, members: members.to_vec() });
+        self.columns = Some(Columns { places: Places::new(locator, members), selection, ballot });
         Ok(())
     }
 
     fn ballot(&mut self, contests: &[Contest], ballot: &Ballot) -> Result<(), Error> {
-        self.look_at(contests)?;
-        let Some(columns) = &self.columns else { return Err(Error::internal("a ballot came before its header")) };
+        if contests.len() > self.contests.len() {
+            self.look_at(contests)?;
+        }
+        let Some(columns) = &mut self.columns else { return Err(Error::internal("a ballot came before its header")) };
         let wrong = malformed(ballot.row).or_else(|| ballot.answers.as_ref().err().cloned());
         let answers = ballot.answers.as_ref().map(|answers| *answers).unwrap_or_default();
-        let known = |answer: &&Answer| self.contests[answer.contest].is_some();
-        let own =
-            columns.selection.fits(ballot.row) && (wrong.is_some() || answers.iter().any(|answer| known(&answer)));
-        let answers: Vec<&Answer> = answers.iter().filter(known).collect();
+        let is_known = |answer: &Answer| self.contests[answer.contest].is_some();
+        let own = columns.selection.fits(ballot.row) && (wrong.is_some() || answers.iter().any(is_known));
         let reading = &mut self.readings[ballot.file];
         reading.selected.get_or_insert_default().push(own);
         if !own {
             return Ok(());
         }
         reading.rows += 1;
-        let mut place = Found { key: String::new(), station: String::new() };
-        for &column in &columns.places {
-            place.key.push_str(text(ballot.row.cell(column)));
-            place.key.push('\u{1f}');
-        }
         // Where the number is blacked out, ballots cannot be told apart.
-        let number = columns.ballot.map(|column| (column, ballot.row.cell(column).to_owned()));
-        let number = number.filter(|(_, number)| !is_hidden(text(number)));
-        let unnumbered = number.as_ref().filter(|(_, number)| number.is_empty());
-        let unnumbered = unnumbered.map(|(column, _)| Reason::at(Code::CellEmpty, *column));
-        let mut placed = columns.locator.station_name(ballot.row, &mut place.station).err();
-        // What hides the number of a ballot may hide its place too.
-        let hides = || {
-            columns.members.iter().map(|&member| text(ballot.row.cell(member))).find(|cell| says_that_it_hides(cell))
-        };
-        if let Some(hidden) = placed.as_ref().and_then(|_| hides()) {
-            hidden.clone_into(&mut place.station);
-            placed = None;
-        }
-        if let Some(reason) = wrong.or(placed).or(unnumbered) {
-            self.refuse(ballot, None, &place.station, reason);
+        let number = columns.ballot.map(|column| (column, ballot.row.cell(column)));
+        let number =
+            number.filter(|(_, number)| number.first().is_some_and(u8::is_ascii_digit) || !is_hidden(text(number)));
+        let unnumbered = number.filter(|(_, number)| number.is_empty());
+        let unnumbered = unnumbered.map(|(column, _)| Reason::at(Code::CellEmpty, column));
+        if let Some(reason) = wrong.or(columns.places.turn_to(ballot.row).err()).or(unnumbered) {
+            self.refuse(ballot, None, reason);
             return Ok(());
         }
-        let mut entered = Vec::new();
-        let whole = answers.len();
+        self.entered.clear();
+        let mut whole = true;
         for answer in answers {
-            match self.enter(contests, answer, ballot.row, &place) {
+            let Some(contest) = self.contests[answer.contest].as_ref().map(|known| known.contest) else { continue };
+            match self.enter(contests, answer, ballot.row) {
                 Ok((tally, mark)) => {
                     self.tallies[tally].enter(&mark, ballot.times);
-                    entered.push((tally, mark));
+                    self.entered.push((tally, mark));
                 }
                 Err(reason) => {
-                    let contest = self.contests[answer.contest].as_ref().map(|known| known.contest);
-                    self.refuse(ballot, contest, &place.station, reason);
+                    whole = false;
+                    self.refuse(ballot, Some(contest), reason);
                 }
             }
         }
-        let whole = entered.len() == whole;
         let reading = &mut self.readings[ballot.file];
         reading.counted_apart = reading.counted_apart.map(|counted| counted + u64::from(whole));
-        if let (Some((_, number)), Some((first, _))) = (number, entered.first()) {
-            let (origin, contest) = (reading.origin(ballot.row.place), self.tallies[*first].located.contest);
-            let (number, times) = (number.into(), ballot.times);
+        if let (Some((_, number)), Some((first, _))) = (number, self.entered.first())
+            && self.numbers.keeps(number)?
+        {
             self.numbered.push(Numbered {
-                number,
+                number: number.into(),
                 within: Box::default(),
                 column: None,
-                origin,
-                contest,
-                entered,
-                times,
+                origin: reading.origin(ballot.row.place),
+                contest: self.tallies[*first].located.contest,
+                entered: self.entered.clone(),
+                times: ballot.times,
                 whole,
             });
         }
         Ok(())
     }
 
+    fn leave(&mut self, sheet: &Sheet) {
+        for Refused { file, place, column, contest, station, reason } in std::mem::take(&mut self.refused) {
+            let about = (contest, Some(station.as_str()).filter(|station| !station.is_empty()));
+            let reading = &mut self.readings[file];
+            if let Some(column) = column {
+                let at = Place { file: self.files[file].to_owned(), line: place.line, column: Some(column) };
+                let column = reason.column.map(|column| sheet.column_name(column));
+                reading.refuse_at(
+                    self.scope,
+                    CellPlace { place: at, column, in_sheet: None },
+                    place,
+                    about,
+                    &reason,
+                    None,
+                );
+            } else {
+                reading.refuse(self.scope, sheet, place, about, &reason);
+            }
+        }
+    }
+
     fn end(&mut self, sheet: &Sheet, contests: &[Contest]) -> Result<(), Error> {
+        self.numbers.finish()?;
         self.look_at(contests)?;
         let of_election = &self.scope.settings.election.contests;
         for (contest, known) in contests.iter().zip(&self.contests) {
@@ -421,24 +428,7 @@ impl Take for Counting<'_> {
             }
         }
         self.mapping = self.mapping(sheet, contests);
-        for Refused { file, place, column, contest, station, reason } in std::mem::take(&mut self.refused) {
-            let about = (contest, Some(station.as_str()).filter(|station| !station.is_empty()));
-            let reading = &mut self.readings[file];
-            if let Some(column) = column {
-                let at = Place { file: self.files[file].to_owned(), line: place.line, column: Some(column) };
-                let column = reason.column.map(|column| sheet.column_name(column));
-                reading.refuse_at(
-                    self.scope,
-                    CellPlace { place: at, column, in_sheet: None },
-                    place,
-                    about,
-                    &reason,
-                    None,
-                );
-            } else {
-                reading.refuse(self.scope, sheet, place, about, &reason);
-            }
-        }
+        self.leave(sheet);
         self.found = contests.iter().flat_map(|contest| [contest.name.clone(), contest.id.clone()]).collect();
         let passed: BTreeSet<&str> = contests
             .iter()

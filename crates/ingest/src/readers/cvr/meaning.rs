@@ -27,6 +27,7 @@ pub(super) fn meaning(
         _ if votes > votes_each => Ok(Mark::Overvoted),
         // A file that counts a vote and denies it at once is for a person to decide.
         (_, Some(_)) => Err(Reason::new(Code::NotAdjudicated)),
+        (1, None) => first().next().map_or(Ok(Mark::Blank), |vote| option(vote.choice).map(Mark::Vote)),
         (_, None) => {
             let mut places = Vec::new();
             for vote in first() {

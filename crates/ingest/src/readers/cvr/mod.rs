@@ -2,6 +2,8 @@
 
 mod counting;
 mod meaning;
+mod numbers;
+mod places;
 
 use std::path::Path;
 
@@ -9,28 +11,65 @@ use rayon::prelude::*;
 use saylau_tally::message::say;
 
 use self::counting::Counting;
+use self::numbers::{Keeping, Numbers};
+use crate::grouped::NUMBERS_IN_MEMORY;
 use crate::inputs::Inputs;
 use crate::load::Options;
+use crate::readers::ballot_source::cannot_count;
 use crate::readers::source_rows::SourceRows;
 use crate::scope::Scope;
+use saylau_ballots::Settings;
+use saylau_ballots::seen::Seen;
 use saylau_cvr::{ExportFile, read, sets};
-use saylau_definition::{Layout, WithoutContest};
+use saylau_definition::{Layout, Purpose, SourceSettings, WithoutContest};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::folder::{Folder, ReadFile};
 
-/// Counts the files of a source: each use of one, in the order of the files.
+/// Each use of a file, with the file as it was read.
+type Counted = Vec<(usize, ReadFile, SourceRows)>;
+
+/// Counts the files of these sources.
 pub(crate) fn count(
     scope: &Scope,
     folder: &Folder,
     inputs: &Inputs,
-    source: usize,
+    sources: &[usize],
     options: &Options,
-) -> Result<Vec<(usize, ReadFile, SourceRows)>, Error> {
+) -> Result<Counted, Error> {
+    let all = |keeping: Keeping, options: &Options| {
+        let each = sources.iter().map(|&source| count_source(scope, folder, inputs, source, keeping, options));
+        Ok(each.collect::<Result<Vec<_>, Error>>()?.into_iter().flatten().collect())
+    };
+    let is_other =
+        |source: &SourceSettings| source.layout.is_of_ballots() && !matches!(source.layout, Layout::Cvr { .. });
+    if sources.is_empty() || scope.settings.sources.iter().any(is_other) {
+        return all(Keeping::All, options);
+    }
+    let seen = Seen::new(&Settings { memory_limit: NUMBERS_IN_MEMORY, ..Settings::default() });
+    let counted = all(Keeping::None(&seen), options)?;
+    let twice = seen.twice().map_err(cannot_count)?;
+    if twice.is_empty() {
+        return Ok(counted);
+    }
+    drop(counted);
+    all(Keeping::Repeated(&twice), &Options { progress: None, ..*options })
+}
+
+/// Counts the files of a source, in their order.
+fn count_source(
+    scope: &Scope,
+    folder: &Folder,
+    inputs: &Inputs,
+    source: usize,
+    keeping: Keeping,
+    options: &Options,
+) -> Result<Counted, Error> {
     let settings = &scope.settings.sources[source];
     let Layout::Cvr { without_contest, .. } = &settings.layout else {
         return Err(Error::internal("not a source of cast vote records"));
     };
     let blank_without = without_contest.map(|without| without == WithoutContest::Blank);
+    let series = if settings.purpose == Purpose::Check { source + 1 } else { 0 };
     let usages = inputs.of_source(source);
     let paths = usages.iter().map(|&usage| folder.locate(inputs.path(usage))).collect::<Result<Vec<_>, _>>()?;
     let sets = sets(&paths.iter().map(AsRef::as_ref).collect::<Vec<&Path>>());
@@ -43,7 +82,7 @@ pub(crate) fn count(
         let files: Vec<ExportFile> = set.iter().map(file).collect();
         let of_set: Vec<usize> = set.iter().map(|&at| usages[at]).collect();
         let first = files[0].name.clone();
-        let mut counting = Counting::new(scope, settings, inputs, &of_set)?;
+        let mut counting = Counting::new(scope, settings, inputs, &of_set, Numbers::new(keeping, series))?;
         let wanted = &inputs.file(of_set[0]).opening;
         let Some((system, read)) = read(files, wanted, blank_without, &mut counting)? else {
             return Err(Error::new(ErrorKind::Setting, first, say!("no voting system that is known writes such a file"))
