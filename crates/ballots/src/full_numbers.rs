@@ -20,9 +20,19 @@ const GATHERED: usize = 256 * 1024;
 
 /// A number of a contest as one text: the contest in four bytes, then the number.
 pub(super) fn entry(contest: usize, number: &[u8]) -> Vec<u8> {
-    let mut entry = u32::try_from(contest).unwrap_or(u32::MAX).to_le_bytes().to_vec();
-    entry.extend_from_slice(number);
-    entry
+    [&contest_bytes(contest), number].concat()
+}
+
+fn contest_bytes(contest: usize) -> [u8; 4] {
+    u32::try_from(contest).unwrap_or(u32::MAX).to_le_bytes()
+}
+
+/// Writes the entry of a number without putting it together first.
+pub(super) fn write_number(out: &mut Vec<u8>, hash: u64, contest: usize, number: &[u8]) {
+    out.extend_from_slice(&hash.to_le_bytes());
+    out.extend_from_slice(&u32::try_from(4 + number.len()).unwrap_or(u32::MAX).to_le_bytes());
+    out.extend_from_slice(&contest_bytes(contest));
+    out.extend_from_slice(number);
 }
 
 /// The hash of a number of a contest.
@@ -54,7 +64,7 @@ impl Table {
             if self.slots[at].0 == tag && entry_at(&self.entries, self.slots[at].1 as usize - 1).1 == entry {
                 return Err(Again);
             }
-            at = (at + 1) % self.slots.len();
+            at = (at + 1) & (self.slots.len() - 1);
         }
         self.slots[at] = (tag, u32::try_from(self.entries.len() + 1).unwrap_or(u32::MAX));
         write_entry(&mut self.entries, hash, entry);
@@ -70,7 +80,7 @@ impl Table {
             let (hash, entry) = entry_at(&self.entries, at);
             let mut free = slot(hash, size);
             while self.slots[free].1 != 0 {
-                free = (free + 1) % size;
+                free = (free + 1) & (size - 1);
             }
             self.slots[free] = (tag(hash), u32::try_from(at + 1).unwrap_or(u32::MAX));
             at += HEAD + entry.len();
@@ -88,14 +98,14 @@ fn tag(hash: u64) -> u32 {
 
 #[expect(clippy::cast_possible_truncation, reason = "below the number of slots")]
 fn slot(hash: u64, slots: usize) -> usize {
-    // The lowest bits have chosen the share already.
-    (hash / SHARES as u64 % slots as u64) as usize
+    // The lowest bits have chosen the share already, and the slots are a power of two.
+    (hash / SHARES as u64) as usize & (slots - 1)
 }
 
 /// The bytes before an entry: its hash and its length.
 const HEAD: usize = 12;
 
-pub(super) fn write_entry(out: &mut Vec<u8>, hash: u64, entry: &[u8]) {
+fn write_entry(out: &mut Vec<u8>, hash: u64, entry: &[u8]) {
     out.extend_from_slice(&hash.to_le_bytes());
     out.extend_from_slice(&u32::try_from(entry.len()).unwrap_or(u32::MAX).to_le_bytes());
     out.extend_from_slice(entry);
@@ -130,7 +140,7 @@ impl FullNumbers {
         Self { shares: (0..SHARES).map(|_| Mutex::default()).collect(), limit: limit / SHARES, scratch }
     }
 
-    /// Adds entries written by [`write_entry`], all of one share.
+    /// Adds entries written by [`write_number`], all of one share.
     pub(super) fn add(&self, share: usize, entries: &[u8]) -> Result<(), Error> {
         let Some(share) = self.shares.get(share) else { return Ok(()) };
         let mut share = share.lock().unwrap_or_else(PoisonError::into_inner);

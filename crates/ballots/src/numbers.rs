@@ -9,7 +9,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use super::bitmap::{Budget, PAGE, Series, Spelled, number_before, two_digits};
 use super::error::Error;
-use super::full_numbers::{FullNumbers, SHARES, entry, hash, write_entry};
+use super::full_numbers::{FullNumbers, SHARES, hash, write_number};
 use super::names::{Start, WHOLE};
 use super::numbering::{Numbers, Place, QuickCheck, Settled};
 use super::plan::Settings;
@@ -324,7 +324,7 @@ impl<'l> Marker<'l> {
         let hash = hash(contest, number);
         let share = usize::try_from(hash % SHARES as u64).unwrap_or(0);
         if let Some(share) = self.shares.get_mut(share) {
-            write_entry(share, hash, &entry(contest, number));
+            write_number(share, hash, contest, number);
         }
     }
 

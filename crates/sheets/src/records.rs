@@ -226,21 +226,23 @@ fn common(one: &[u8], other: &[u8]) -> usize {
 fn each_place(text: &[u8], byte: u8, mut found: impl FnMut(usize)) {
     const ONES: u64 = u64::from_le_bytes([1; 8]);
     const LOW: u64 = ONES * 0x7f;
-    let mut look = |word: &[u8; 8], start: usize, seen: usize| {
-        let differs = u64::from_le_bytes(*word) ^ (ONES * u64::from(byte));
+    let (words, rest) = text.as_chunks::<8>();
+    // The bytes behind the whole words, and others in the place of those that are missing.
+    let others = ONES * u64::from(!byte);
+    let last = match text.last_chunk() {
+        Some(last) if !rest.is_empty() => {
+            u64::from_le_bytes(*last) >> (64 - 8 * rest.len()) | others << (8 * rest.len())
+        }
+        _ => rest.iter().rev().fold(others, |word, byte| word << 8 | u64::from(*byte)),
+    };
+    for at in 0..=words.len() {
+        let differs = words.get(at).map_or(last, |word| u64::from_le_bytes(*word)) ^ (ONES * u64::from(byte));
         // The highest bit of each byte that does not differ.
-        let mut same = !(((differs & LOW) + LOW) | differs | LOW) >> (8 * seen);
+        let mut same = !(((differs & LOW) + LOW) | differs | LOW);
         while same != 0 {
-            found(start + (same.trailing_zeros() / 8) as usize);
+            found(8 * at + (same.trailing_zeros() / 8) as usize);
             same &= same - 1;
         }
-    };
-    let (words, rest) = text.as_chunks::<8>();
-    words.iter().zip((0..).step_by(8)).for_each(|(word, start)| look(word, start, 0));
-    match text.last_chunk() {
-        Some(_) if rest.is_empty() => {}
-        Some(last) => look(last, text.len() - rest.len(), 8 - rest.len()),
-        None => rest.iter().enumerate().filter(|(_, other)| **other == byte).for_each(|(at, _)| found(at)),
     }
 }
 

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, HashSet};
 
+use rustc_hash::FxHashMap;
 use saylau_definition::{Constituencies, ContestOf, ElectionFile, FILE, Layout, Settings};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::nearest::did_you_mean;
@@ -13,6 +14,13 @@ use saylau_tally::text::{Id, Text};
 use super::Described;
 use crate::inputs::Inputs;
 
+/// The contest that a row is of: that of its source, or the one that it names.
+#[derive(PartialEq, Eq, Hash)]
+enum Whose {
+    Position(usize),
+    Text(u32),
+}
+
 /// Gives each constituency of such a contest the options that its rows name, in their order, with what the contest says of some of them.
 pub(crate) fn fill_in(
     settings: &mut Settings,
@@ -23,12 +31,25 @@ pub(crate) fn fill_in(
     if settings.contests.iter().all(|contest| !contest.options_as_found) {
         return Ok(());
     }
+    let mut named: FxHashMap<Whose, Vec<(usize, usize)>> = FxHashMap::default();
+    for (at, figures) in described.uses.iter().enumerate() {
+        for (place, one) in figures.found.named.iter().enumerate() {
+            let whose = match &settings.sources[inputs.usages[figures.usage].source].contest {
+                ContestOf::Source(only) => Whose::Position(*only),
+                ContestOf::Columns(_) | ContestOf::File => Whose::Text(one.contest),
+            };
+            named.entry(whose).or_default().push((at, place));
+        }
+    }
     for contest in 0..settings.contests.len() {
         if !settings.contests[contest].options_as_found {
             continue;
         }
-        let mut papers = papers(settings, inputs, described, contest);
         let id = &settings.election.contests[contest].id;
+        let whose = described.texts.known(id.as_str()).map(Whose::Text).into_iter().chain([Whose::Position(contest)]);
+        let mut own: Vec<(usize, usize)> = whose.filter_map(|whose| named.get(&whose)).flatten().copied().collect();
+        own.sort_unstable();
+        let mut papers = papers(settings, inputs, described, contest, &own);
         // Rows that cannot be taken say themselves why.
         if papers.values().all(Vec::is_empty) && described.uses.iter().all(|figures| figures.refused.is_empty()) {
             return Err(Error::new(ErrorKind::Setting, FILE, say!("no file names an option of `{id}`")).help(say!(
@@ -74,26 +95,22 @@ fn constituency(id: Id, options: Vec<BallotOption>) -> Constituency {
     Constituency { name: Text::same(id.as_str()), id, region: None, seats: None, entitled: None, options }
 }
 
-/// The options of each constituency of a contest.
+/// The options of each constituency of a contest. Its `own` names are given by their use, and their place among those found there.
 fn papers(
     settings: &Settings,
     inputs: &Inputs,
     Described { texts, uses }: &Described,
     contest: usize,
+    own: &[(usize, usize)],
 ) -> BTreeMap<Id, Vec<BallotOption>> {
     let of_nation = settings.contests[contest].constituencies == Constituencies::Nation;
-    let id = texts.known(settings.election.contests[contest].id.as_str());
     let mut papers: BTreeMap<Id, Vec<BallotOption>> = BTreeMap::new();
     let mut seen = HashSet::new();
-    for (usage, named) in uses.iter().flat_map(|one| one.found.named.iter().map(|named| (one.usage, named))) {
+    for (usage, named) in own.iter().map(|&(at, place)| (uses[at].usage, &uses[at].found.named[place])) {
         let source = &settings.sources[inputs.usages[usage].source];
         let Layout::Described(description) = &source.layout else { continue };
-        let is_of_it = match &source.contest {
-            ContestOf::Source(only) => *only == contest,
-            ContestOf::Columns(_) | ContestOf::File => Some(named.contest) == id,
-        };
         let constituency = if of_nation { 0 } else { named.constituency };
-        if !is_of_it || !seen.insert((constituency, named.choice)) {
+        if !seen.insert((constituency, named.choice)) {
             continue;
         }
         let written = texts.text(named.choice);

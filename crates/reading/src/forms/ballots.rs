@@ -1,6 +1,6 @@
 //! A ballot a row: no column counts anything, and choices repeat.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_tally::message::{Message, say};
 
@@ -133,9 +133,10 @@ fn take_apart(facts: &mut Facts, ranked: bool) -> Option<Message> {
         }
         return None;
     }
+    let mut known: BTreeMap<String, usize> =
+        choices.iter().enumerate().rev().map(|(at, choice)| (words::key(&choice.text), at)).collect();
     let mut number = |name: &String| {
-        let known = choices.iter().position(|choice| words::key(&choice.text) == words::key(name));
-        index(known.unwrap_or_else(|| {
+        index(*known.entry(words::key(name)).or_insert_with(|| {
             choices.push(Name::new(name));
             choices.len() - 1
         }))
