@@ -334,13 +334,6 @@ fn a_name_above_marks_is_only_a_name() {
 }
 
 #[test]
-fn ballots_with_weights_are_asked_about_and_the_answer_counts_them() {
-    let text = "Shareholder,Shares,Vote\nAl,500,Against\nBo,20,For\nCy,30,For\nDi,45,For\n";
-    says(&tally(text, &[]), &["weighted by “Shares”", "--column choice=3 --column votes=2"]);
-    says(&tally(text, &["--column=choice=3", "--column=votes=2"]), &["Against is 405 votes ahead"]);
-}
-
-#[test]
 fn a_column_of_texts_that_is_said_to_hold_votes_is_refused_with_its_line() {
     let run = tally("Candidate,Result\nAnn,510 votes\nBo,402 votes\n", &["--column=choice=1", "--column=votes=2"]);
     says(&run, &["“510 votes” in line 2"]);

@@ -36,3 +36,26 @@ fn four_billion_seats_are_shared_without_drawing_each() {
     // 758 of 1,385 votes.
     assert!(run.stdout.contains("2,274,000,000"), "{}{}", run.stdout, run.stderr);
 }
+
+/// A table of ES&S with so many ballots, each of about 40 bytes.
+fn ranked(ballots: usize) -> String {
+    let mut text = "Cast Vote Record,Precinct,Mayor 1st Choice,Mayor 2nd Choice\n".to_owned();
+    let papers = ["Ann Alder,Ben Birch", "Ann Alder,undervote", "Ben Birch,Ann Alder"];
+    (1..=ballots)
+        .for_each(|ballot| writeln!(text, "{ballot},Precinct {},{}", ballot / 999, papers[ballot % 3]).unwrap());
+    text
+}
+
+#[test]
+fn a_table_of_cast_vote_records_is_never_held_whole() {
+    let run = tally(&ranked(60_000), &["--max-bytes=100K"]);
+    assert!(run.stdout.contains("Ann Alder is 20,000 votes ahead"), "{}{}", run.stdout, run.stderr);
+}
+
+#[test]
+fn a_late_ballot_that_is_repeated_or_broken_is_found_in_its_line() {
+    let run = tally(&format!("{}2,Precinct 0,Ben Birch,\n60001,Precinct 0,Ben Birch,,\n", ranked(60_000)), &[]);
+    let said = ["votes.csv:60002", "the first time is at votes.csv:3", "votes.csv:60003"];
+    assert!(said.iter().all(|one| run.stderr.contains(one)), "{}", run.stderr);
+    assert!(run.stdout.contains("40,000") && run.stdout.contains("20,000"), "{}", run.stdout);
+}

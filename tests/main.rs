@@ -17,6 +17,7 @@ mod describing;
 mod findings_doc;
 #[path = "../crates/report/tests/fit.rs"]
 mod fit;
+mod forms;
 mod inspect;
 mod law_cases;
 mod levels;

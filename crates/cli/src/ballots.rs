@@ -12,7 +12,9 @@ use saylau_tally::text::{Language, visible};
 use saylau_words::numbers;
 
 use crate::arguments::day;
+use crate::drafting::one_of;
 use crate::exit::Failure;
+use saylau_sheets::form::Keep;
 
 /// So many ballot papers are shown; `election.toml` has all.
 const PAPERS: usize = 12;
@@ -42,6 +44,9 @@ pub(crate) struct Ballots {
     /// Whether a referendum amends the Constitution; since 2008 that takes a majority in two thirds of the regions too
     #[arg(long, value_name = "yes|no", value_parser = clap::builder::BoolishValueParser::new(), hide_possible_values = true)]
     amends_constitution: Option<bool>,
+    /// Which answer counts of a voter who filled in a form more than once
+    #[arg(long, value_parser = one_of(&[Keep::First, Keep::Last, Keep::Every], Keep::name, |_| None))]
+    keep: Option<Keep>,
 }
 
 fn spelling(given: &str) -> Result<(String, String), &'static str> {
@@ -52,8 +57,9 @@ fn spelling(given: &str) -> Result<(String, String), &'static str> {
 
 impl Ballots {
     pub(crate) fn hints(&self) -> Hints {
-        let Self { second_round, second_date, voters, candidates, invalid, same, amends_constitution } = self.clone();
-        Hints { second_round, second_date, voters, candidates, invalid, same, amends_constitution }
+        let Self { second_round, second_date, voters, candidates, invalid, same, amends_constitution, keep } =
+            self.clone();
+        Hints { second_round, second_date, voters, candidates, invalid, same, amends_constitution, keep }
     }
 
     pub(crate) fn is_said(&self) -> bool {

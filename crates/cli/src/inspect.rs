@@ -97,8 +97,8 @@ pub(crate) struct Told {
     /// What columns mean: station=1,3 or option=22-28 or in_boxes=10,11 or "choice=Vote for"
     #[arg(long = "column", value_name = "ROLE=COLUMNS")]
     pub(crate) columns: Vec<String>,
-    /// How many votes each voter has, if the files do not say so
-    #[arg(long, value_name = "N", value_parser = number)]
+    /// How many votes each voter has, if the files do not say so; `any` to approve of any number
+    #[arg(long, value_name = "N", value_parser = |given: &str| if given == "any" { Ok(DraftChoices::ANY_NUMBER) } else { number(given) })]
     pub(crate) votes_each: Option<u64>,
 }
 

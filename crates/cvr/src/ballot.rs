@@ -104,6 +104,11 @@ pub trait Take {
     /// A ballot, and the contests that are known so far.
     fn ballot(&mut self, contests: &[Contest], ballot: &Ballot) -> Result<(), Error>;
 
+    /// Whoever has seen enough of where ballots come from may be spared those with the marks of an earlier one: they are only added to this number.
+    fn spared(&mut self) -> Option<&mut u64> {
+        None
+    }
+
     /// After some rows of a table: their places refer to this sheet, whose text is gone afterwards.
     fn leave(&mut self, _: &Sheet) {}
 

@@ -3,9 +3,10 @@
 use csv::{Writer, WriterBuilder};
 
 use super::ballot::{Ballot, Contest, Take};
-use super::{ExportFile, System, read};
+use super::{ExportFile, System, read_by};
 use saylau_sheets::error::Error;
 use saylau_sheets::folder::ReadFile;
+use saylau_sheets::form::Form;
 use saylau_sheets::natural::natural;
 use saylau_sheets::opening::Wanted;
 use saylau_sheets::sheet::Sheet;
@@ -46,7 +47,7 @@ const NUMBER: &str = "№";
 /// Reads the files of an export to their end, and keeps up to `most` bytes of what says where its ballots come from. Nothing where they are
 /// no cast vote records.
 pub fn describe(files: Vec<ExportFile>, wanted: &Wanted, most: u64) -> Result<Option<Described>, Error> {
-    Ok(survey(files, wanted, most)?.map(|survey| survey.described))
+    Ok(survey(None, files, wanted, most)?.map(|survey| survey.described))
 }
 
 /// What an export holds, and how much of it.
@@ -57,9 +58,14 @@ pub struct Survey {
     pub ballots: u64,
 }
 
-/// The same as [`describe`], with the number of ballots.
+/// The same as [`describe`], also of a form, with the number of ballots.
 #[doc(hidden)]
-pub fn survey(files: Vec<ExportFile>, wanted: &Wanted, most: u64) -> Result<Option<Survey>, Error> {
+pub fn survey(
+    form: Option<&Form>,
+    files: Vec<ExportFile>,
+    wanted: &Wanted,
+    most: u64,
+) -> Result<Option<Survey>, Error> {
     let most = usize::try_from(most).unwrap_or(usize::MAX);
     let table = WriterBuilder::new().from_writer(Vec::new());
     let mut describing = Describing {
@@ -71,7 +77,7 @@ pub fn survey(files: Vec<ExportFile>, wanted: &Wanted, most: u64) -> Result<Opti
         met: Vec::new(),
         contests: Vec::new(),
     };
-    let Some((system, read)) = read(files, wanted, None, &mut describing)? else { return Ok(None) };
+    let Some((system, read)) = read_by(form, files, wanted, None, &mut describing)? else { return Ok(None) };
     let Describing { table, contests, met, ballots, .. } = describing;
     let members = table.into_inner().map_err(|_| Error::internal("a table cannot be written to memory"))?;
     let named = |name: &str| contests.iter().filter(|contest| contest.name == name).count();
@@ -159,6 +165,10 @@ impl Take for Describing {
         let written = self.write(cells.chain(number.as_deref().map(str::as_bytes)));
         self.members = members;
         written
+    }
+
+    fn spared(&mut self) -> Option<&mut u64> {
+        (self.members.is_empty() || self.table.get_ref().len() > self.most).then_some(&mut self.ballots)
     }
 
     fn end(&mut self, _: &Sheet, contests: &[Contest]) -> Result<(), Error> {

@@ -164,7 +164,7 @@ pub(crate) fn read(header: &[Vec<String>], mut sheet: Sheet, rest: Rows, take: &
     let count = header.iter().position(|header| is(header, COUNT));
     take.begin(&sheet, &members)?;
     let mut papers = Papers::new(of_contests.iter().copied());
-    rest.read(&mut sheet, take, |row, take| {
+    rest.read(&mut sheet, papers.first(), take, |row, take| {
         if is_no_ballot(row) {
             return Ok(());
         }

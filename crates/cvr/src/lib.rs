@@ -5,7 +5,7 @@
 //! Whether marks are a vote is not known here.
 //!
 //! Begin with [`read`]. Each system has a module that says which marks stand on a ballot: `dominion_csv`, `dominion_json`, `ess`, `clear_ballot`, `hart`,
-//! `nist`; `lists` and `ranks` have the ballots that no voting system wrote. [`describe`](describe()) tells what an export holds.
+//! `nist`; `form` has the answers of a form that is described, and `lists` and `ranks` other ballots that no voting system wrote. [`describe`](describe()) tells what an export holds.
 //!
 //! ```
 //! use saylau_cvr::{ExportFile, describe};
@@ -29,6 +29,7 @@ mod dominion_json;
 mod elements;
 mod ess;
 mod export;
+mod form;
 mod hart;
 mod json;
 mod lists;
@@ -45,6 +46,7 @@ use std::io::Read;
 
 use saylau_sheets::error::Error;
 use saylau_sheets::folder::{Bytes, ReadFile};
+use saylau_sheets::form::Form;
 use saylau_sheets::opening::{self, Opened, Wanted, explain};
 use saylau_sheets::sheet::RowPlace;
 
@@ -172,6 +174,21 @@ pub fn read(
         _ => nist::read(&mut parts, blank_without, take)?,
     }
     Ok(Some((system, parts.finish()?)))
+}
+
+/// Reads the answers of a form, which is one file; or, where there is no description of one, does what [`read`] does.
+#[doc(hidden)]
+pub fn read_by(
+    form: Option<&Form>,
+    files: Vec<ExportFile>,
+    wanted: &Wanted,
+    blank_without: Option<bool>,
+    take: &mut dyn Take,
+) -> Result<Option<(System, Vec<ReadFile>)>, Error> {
+    match (form, &files[..]) {
+        (Some(form), [file]) => Ok(Some((System::List, vec![form::read(file, wanted, form, take)?]))),
+        _ => read(files, wanted, blank_without, take),
+    }
 }
 
 /// The names of members as the header of a file.

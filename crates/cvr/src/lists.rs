@@ -104,6 +104,12 @@ fn is_ballot<'c>(cells: impl Iterator<Item = &'c str>) -> bool {
     !(is_total(first.as_bytes()) || (speaks_of_sums(first) && are_sums(filled.collect())))
 }
 
+/// The same of a row. No word for a sum begins with a digit, or with most letters.
+pub(crate) fn is_ballot_row(row: &Row) -> bool {
+    let is_plain = |first: &u8| first.is_ascii_alphanumeric() && !b"gst".contains(&first.to_ascii_lowercase());
+    row.cells.get(0).and_then(<[u8]>::first).is_some_and(is_plain) || is_ballot(row.cells.iter().map(text))
+}
+
 /// Whether a cell holds words: numbers, days, addresses and keys are none.
 fn is_text(cell: &str) -> bool {
     let digits = cell.chars().filter(char::is_ascii_digit).count();
@@ -340,17 +346,21 @@ impl<'r> Beginning<'r> {
     fn separator(&self, column: usize) -> Option<&'static str> {
         let cells: BTreeSet<&str> = self.cells(column).collect();
         SEPARATORS.into_iter().find(|separator| {
-            let joined: Vec<Vec<&str>> =
-                cells.iter().filter(|cell| cell.contains(separator)).map(|cell| parts(cell, separator)).collect();
-            let first: BTreeSet<&str> =
-                cells.iter().filter_map(|cell| parts(cell, separator).first().copied()).collect();
-            let behind = |part: &&str| joined.iter().any(|parts| parts.iter().skip(1).any(|other| other == part));
-            let alone = |parts: &Vec<&str>| parts.iter().any(|part| cells.contains(part));
-            let elsewhere = |part: &&str| cells.iter().filter(|cell| parts(cell, separator).contains(part)).count() > 1;
-            let all: Vec<&str> = joined.iter().flatten().copied().collect();
+            if !cells.iter().any(|cell| cell.contains(separator)) {
+                return false;
+            }
+            let lists: Vec<(&str, Vec<&str>)> = cells.iter().map(|cell| (*cell, parts(cell, separator))).collect();
+            let joined = || lists.iter().filter(|(cell, _)| cell.contains(separator)).map(|(_, parts)| parts);
+            let behind: BTreeSet<&str> = joined().flat_map(|parts| parts.iter().skip(1).copied()).collect();
+            let mut cells_with: BTreeMap<&str, usize> = BTreeMap::new();
+            for part in lists.iter().flat_map(|(_, parts)| parts.iter().collect::<BTreeSet<_>>()) {
+                *cells_with.entry(part).or_default() += 1;
+            }
+            let all: Vec<&str> = joined().flatten().copied().collect();
             let several = votes_in(&self.header[column]).is_some_and(|votes| votes > 1);
-            (first.iter().any(behind) || joined.iter().any(alone))
-                && (several || all.iter().filter(|part| elsewhere(part)).count() * 3 > all.len() * 2)
+            (lists.iter().filter_map(|(_, parts)| parts.first()).any(|first| behind.contains(first))
+                || all.iter().any(|part| cells.contains(part)))
+                && (several || all.iter().filter(|part| cells_with[**part] > 1).count() * 3 > all.len() * 2)
         })
     }
 
@@ -385,8 +395,8 @@ pub(crate) fn read(list: List, mut sheet: Sheet, rest: Rows, take: &mut dyn Take
     let mut most = vec![0; marks.len()];
     let of_marks = marks.iter().flatten().map(|mark| mark.column);
     let mut papers = Papers::new(of_marks.chain(cells.iter().flat_map(Cells::positions)));
-    rest.read(&mut sheet, take, |row, take| {
-        let is_one = is_ballot(row.cells.iter().map(text)) && !above.iter().any(|header| is_header(row, header));
+    rest.read(&mut sheet, papers.first(), take, |row, take| {
+        let is_one = is_ballot_row(row) && !above.iter().any(|header| is_header(row, header));
         if !is_one || is_sum(row, &contests[of_names..], &cells) {
             return Ok(());
         }

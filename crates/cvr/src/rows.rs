@@ -26,6 +26,7 @@ const ENTRY: usize = 128;
 /// The rows behind the beginning of a table.
 pub(crate) struct Rows<'t> {
     path: String,
+    separator: u8,
     blocks: Blocks<Box<dyn Read + Send + 't>>,
 }
 
@@ -37,7 +38,7 @@ impl<'t> Rows<'t> {
         separator: u8,
         read_as: Option<ReadAs>,
     ) -> Result<(Bytes, Self), Error> {
-        let mut rest = Self { path: path.to_owned(), blocks: Blocks::new(Box::new(text), separator) };
+        let mut rest = Self { path: path.to_owned(), separator, blocks: Blocks::new(Box::new(text), separator) };
         let (mut content, mut block, mut lines) = (Vec::new(), Vec::new(), 0);
         loop {
             rest.fill(&mut block)?;
@@ -59,33 +60,85 @@ impl<'t> Rows<'t> {
         Ok(Bytes { path: self.path, content, read_as: first.read_as.clone(), ..Bytes::default() })
     }
 
-    /// Gives every row to `each`, from those of the `sheet` that the beginning was opened as.
+    /// Gives every row to `each`, from those of the `sheet` that the beginning was opened as. The marks stand in the columns from `marks` on.
     pub(crate) fn read(
         mut self,
         sheet: &mut Sheet,
+        marks: usize,
         take: &mut dyn Take,
         mut each: impl FnMut(&Row, &mut dyn Take) -> Result<(), Error>,
     ) -> Result<(), Error> {
-        let mut count = |rows: &mut Sheet| {
+        let mut count = |rows: &mut Sheet, take: &mut dyn Take| {
             while let Some(row) = rows.next_row()? {
                 each(&row, take)?;
             }
             take.leave(rows);
             Ok::<_, Error>(())
         };
-        count(sheet)?;
+        count(sheet, take)?;
+        let mut sieve = Sieve { separator: self.separator, marks, met: FxHashMap::default(), room: ROOM };
         let (mut block, mut next) = (Vec::new(), Vec::new());
         self.fill(&mut block)?;
         while !block.is_empty() {
             let mut filled = Ok(());
             rayon::in_place_scope(|scope| {
                 scope.spawn(|_| filled = self.fill(&mut next));
-                sheet.go_on(&block, &mut count)
+                if let Some(spared) = take.spared() {
+                    *spared += sieve.thin(&mut block);
+                }
+                sheet.go_on(&block, |rows| count(rows, take))
             })?;
             filled?;
             std::mem::swap(&mut block, &mut next);
         }
         Ok(())
+    }
+}
+
+/// Takes the rows out of blocks whose marks came before, without taking them apart.
+struct Sieve {
+    separator: u8,
+    /// How many cells stand before the marks.
+    marks: usize,
+    /// The ends of rows, each with the cells before it that were empty.
+    met: FxHashMap<Box<[u8]>, u64>,
+    room: usize,
+}
+
+impl Sieve {
+    /// Says how many rows it took out. Where there are quotes, a line may be no row.
+    fn thin(&mut self, block: &mut Vec<u8>) -> u64 {
+        if memchr::memchr(b'"', block).is_some() {
+            return 0;
+        }
+        let (mut kept, mut start, mut taken) = (Vec::new(), 0, 0);
+        for end in memchr::memchr_iter(b'\n', block) {
+            let line = &block[start..=end];
+            if self.came_before(line) {
+                taken += 1;
+            } else {
+                kept.extend_from_slice(line);
+            }
+            start = end + 1;
+        }
+        block.splice(..start, kept);
+        taken
+    }
+
+    fn came_before(&mut self, line: &[u8]) -> bool {
+        let (mut marks, mut empty) = (line, 0_u64);
+        for _ in 0..self.marks {
+            let Some(length) = marks.iter().position(|byte| *byte == self.separator) else { return false };
+            (marks, empty) = (&marks[length + 1..], empty << 1 | u64::from(length == 0));
+        }
+        if let Some(known) = self.met.get_mut(marks) {
+            return std::mem::replace(known, empty) == empty && line.len() > 2;
+        }
+        if let Some(room) = self.room.checked_sub(marks.len() + ENTRY) {
+            self.room = room;
+            self.met.insert(marks.into(), empty);
+        }
+        false
     }
 }
 
@@ -106,6 +159,11 @@ impl Papers {
     pub(crate) fn new(columns: impl Iterator<Item = usize>) -> Self {
         let columns = columns.fold((usize::MAX, 0), |(first, last), column| (column.min(first), column.max(last)));
         Self { columns, known: FxHashMap::default(), kept: Vec::new(), room: ROOM, fresh: Vec::new() }
+    }
+
+    /// The first of the columns.
+    pub(crate) fn first(&self) -> usize {
+        self.columns.0
     }
 
     /// The answers of a row. Unless the same cells came before, they are what `read` makes of them.

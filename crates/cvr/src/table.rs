@@ -80,7 +80,7 @@ fn titles(first: &[Vec<String>]) -> usize {
 }
 
 /// The first rows of a text, without the spaces around their cells.
-fn rows(text: &[u8], separator: u8, most: usize) -> Vec<Vec<String>> {
+pub(crate) fn rows(text: &[u8], separator: u8, most: usize) -> Vec<Vec<String>> {
     let text = text.strip_prefix("\u{feff}".as_bytes()).unwrap_or(text);
     let mut reader = ReaderBuilder::new().delimiter(separator).has_headers(false).flexible(true).from_reader(text);
     let cells = |row: ByteRecord| row.iter().map(|cell| plain(&String::from_utf8_lossy(cell)).to_owned()).collect();
@@ -159,7 +159,7 @@ fn every_title_is_whole(path: &str, rows: &[Vec<String>]) -> Result<(), Error> {
 }
 
 /// The header with one more cell, where every row ends with a separator and it doesn't.
-fn widened(mut header: Vec<String>, rows: &[Vec<String>]) -> Vec<String> {
+pub(crate) fn widened(mut header: Vec<String>, rows: &[Vec<String>]) -> Vec<String> {
     let is_longer = |row: &Vec<String>| row.len() == header.len() + 1 && row[header.len()].is_empty();
     if rows.len() > 1 && rows.iter().all(is_longer) {
         header.push(String::new());
@@ -232,7 +232,7 @@ pub(crate) fn read(
     take.begin(&sheet, &columns.members)?;
     let status = (system == System::ClearBallot).then(|| clear_ballot::Status::of(&names));
     let mut papers = Papers::new(columns.marks.iter().flatten().map(|mark| mark.column));
-    rest.read(&mut sheet, take, |row, take| {
+    rest.read(&mut sheet, papers.first(), take, |row, take| {
         if columns.members.first().is_some_and(|&number| is_total(row.cell(number))) {
             return Ok(());
         }

@@ -55,4 +55,7 @@ saylau_tally::message::texts! {
     "the entity `&{name};` is not known"
         "`&{name};` мәні белгісіз"
         "сущность `&{name};` неизвестна"
+    "the form is read from column {}, and the file has {} columns"
+        "сауалнама {}-бағаннан оқылады, ал файлда {} баған бар"
+        "форма читается из столбца {}, а столбцов в файле {}"
 }

@@ -84,6 +84,7 @@ macro_rules! layout {
 }
 
 mod ballots;
+mod form;
 mod protocols;
 
 use std::collections::BTreeMap;
@@ -119,6 +120,7 @@ enum Name {
     Marks,
     #[serde(alias = "dominion", alias = "nist")]
     Cvr,
+    Form,
 }
 
 /// The election that a table of the file belongs to, and where that table stands.
@@ -136,6 +138,7 @@ pub(crate) enum SourceFormat {
     Choice(Box<Spanned<ballots::Choice>>),
     Marks(Box<Spanned<ballots::Marked>>),
     Cvr(Box<Spanned<ballots::Cvr>>),
+    Form(Box<Spanned<form::Answers>>),
     /// Its layout, which stands here, is none of this kind.
     OfOtherKind(Kind, Range<usize>),
 }
@@ -161,7 +164,7 @@ impl SourceFormat {
             return Box::deserialize(table.into_deserializer()).map(Self::Wide);
         }
         let Head { kind, layout } = Head::deserialize(table.clone().into_deserializer())?;
-        let of_ballots = matches!(layout.get_ref(), Name::Choice | Name::Marks | Name::Cvr);
+        let of_ballots = matches!(layout.get_ref(), Name::Choice | Name::Marks | Name::Cvr | Name::Form);
         if let Some(kind) = kind.filter(|kind| (*kind == Kind::Ballots) != of_ballots) {
             return Ok(Self::OfOtherKind(kind, layout.span()));
         }
@@ -173,6 +176,7 @@ impl SourceFormat {
             Name::Choice => Box::deserialize(table).map(Self::Choice),
             Name::Marks => Box::deserialize(table).map(Self::Marks),
             Name::Cvr => Box::deserialize(table).map(Self::Cvr),
+            Name::Form => Box::deserialize(table).map(Self::Form),
         }
     }
 
@@ -186,10 +190,11 @@ impl SourceFormat {
             Self::Choice(source) => ballots::choice((reading, source.span()), source.into_inner()),
             Self::Marks(source) => ballots::marks((reading, source.span()), source.into_inner()),
             Self::Cvr(source) => ballots::cvr((reading, source.span()), source.into_inner()),
+            Self::Form(source) => form::form((reading, source.span()), source.into_inner()),
             Self::OfOtherKind(kind, layout) => {
                 let layouts = match kind {
                     Kind::Protocols => say!("`wide`, `columns` or `long`"),
-                    Kind::Ballots => say!("`choice`, `marks` or `cvr`"),
+                    Kind::Ballots => say!("`choice`, `marks`, `form` or `cvr`"),
                 };
                 Err(reading.file.complain(layout, say!("the layout of this kind of source is {layouts}")))
             }
@@ -208,8 +213,8 @@ fn contest_of(
     (contest, columns): (Option<&Spanned<String>>, Option<&OneOrMany<ColumnName>>),
 ) -> Result<ContestOf, Error> {
     match (layout, columns) {
-        (Name::Cvr, None) => Ok(ContestOf::File),
-        (Name::Cvr, Some(columns)) => {
+        (Name::Cvr | Name::Form, None) => Ok(ContestOf::File),
+        (Name::Cvr | Name::Form, Some(columns)) => {
             let error = reading
                 .file
                 .complain(columns.0[0].span(), say!("`{key}` has no meaning in this layout", key = "contest"));

@@ -18,6 +18,7 @@ use super::versions::{self, VersionSettings};
 use super::{Constituencies, ContestSettings, ElectionFile};
 use saylau_sheets::column_name::ColumnName;
 use saylau_sheets::error::Error;
+use saylau_sheets::form::Form;
 use saylau_sheets::opening::{Encoding, Wanted};
 use saylau_sheets::row_rules::RowRules;
 use saylau_sheets::sheet::Shape;
@@ -95,6 +96,9 @@ pub struct BallotRules {
     pub number_optional: bool,
     /// The columns in each of whose values the ballot numbers begin anew.
     pub within: Vec<Spanned<ColumnName>>,
+    /// What the columns hold, where the ballots are the answers of a form.
+    #[doc(hidden)]
+    pub form: Option<Form>,
 }
 
 impl SourceSettings {

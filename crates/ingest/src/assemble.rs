@@ -15,12 +15,13 @@ use saylau_tally::text::Id;
 use crate::inputs::Inputs;
 use crate::readers::long::{Line, repeated};
 use crate::readers::source_rows::{
-    Aside, LongProtocol, Numbered, Origin, Protocol, SourceRows, Tally, without_figures,
+    Aside, LongProtocol, Numbered, Origin, Protocol, SourceRows, Tally, ToldBy, without_figures,
 };
 use crate::readers::versions::chosen;
 use crate::scope::{Located, Scope};
 use saylau_definition::{FILE, Purpose, Rank, Version};
 use saylau_sheets::error::{Error, ErrorKind};
+use saylau_sheets::form::Keep;
 use saylau_sheets::reason::Reason;
 
 /// One use of one file by one source.
@@ -152,8 +153,11 @@ impl Work<'_> {
         });
         for same in numbered
             .chunk_by(|(contest, _, a), (other, _, b)| (contest, &a.within, &a.number) == (other, &b.within, &b.number))
+            .filter(|same| same.len() > 1)
         {
-            for (contest, reading, ballot) in &same[1..] {
+            let counted = if same[0].2.told_by == ToldBy::Voter(Some(Keep::Last)) { same.len() - 1 } else { 0 };
+            let kept = self.place_text(same[counted].2.origin);
+            for (contest, reading, ballot) in same[..counted].iter().chain(&same[counted + 1..]) {
                 let never = || Error::internal("a ballot was never counted");
                 let tallies = &mut readings[*reading].tallies;
                 for (tally, mark) in &ballot.entered {
@@ -165,9 +169,15 @@ impl Work<'_> {
                 if let Some(counted) = counted.and_then(|reading| reading.counted_apart.as_mut()) {
                     *counted -= u64::from(ballot.whole);
                 }
-                let reason = Reason::new(Code::BallotRepeated)
-                    .text("ballot", String::from_utf8_lossy(&ballot.number))
-                    .text("first", self.place_text(same[0].2.origin));
+                let reason = match ballot.told_by {
+                    ToldBy::Number => Reason::new(Code::BallotRepeated)
+                        .text("ballot", String::from_utf8_lossy(&ballot.number))
+                        .text("first", &kept),
+                    ToldBy::Voter(Some(Keep::First | Keep::Last)) => {
+                        Reason::new(Code::AnswerNotCounted).text("counted", &kept)
+                    }
+                    ToldBy::Voter(_) => Reason::new(Code::VoterRepeated).text("counted", &kept),
+                };
                 self.refuse(&[ballot.origin], *contest, &station, &reason);
                 if let Some(place) = self.assembled.findings.last_mut().and_then(|finding| finding.place.as_mut()) {
                     place.column = ballot.column;
@@ -413,8 +423,12 @@ impl Work<'_> {
     /// Sets rows aside for one reason, with one finding at the first of them.
     fn refuse(&mut self, rows: &[Origin], contest: usize, station: &Id, reason: &Reason) {
         let Some(first) = rows.first() else { return };
-        // That another version is counted is what `election.toml` asked for.
-        let severity = if reason.code == Code::VersionNotCounted { Severity::Note } else { Severity::Blocking };
+        // That another version or answer is counted is what `election.toml` asked for.
+        let severity = if matches!(reason.code, Code::VersionNotCounted | Code::AnswerNotCounted) {
+            Severity::Note
+        } else {
+            Severity::Blocking
+        };
         let mut finding = Finding::new(reason.code, severity)
             .at(self.place(*first))
             .about(self.scope.contest_id(contest))

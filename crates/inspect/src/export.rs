@@ -12,6 +12,7 @@ use saylau_cvr::describe::{FileContest, Survey, WRITE_IN, survey};
 use saylau_cvr::words::list_ballots_alone;
 use saylau_cvr::{Described, ExportFile, System};
 use saylau_sheets::error::Error;
+use saylau_sheets::form::Form;
 use saylau_sheets::opening::Wanted;
 use saylau_tally::message::say;
 
@@ -51,6 +52,8 @@ pub(crate) struct Export {
     pub system: System,
     pub contests: Vec<FileContest>,
     pub files: Vec<FileRead>,
+    /// What the columns hold, where they are the answers of a form.
+    pub form: Option<Form>,
     /// What says where each ballot comes from: for each file that has ballots its place among `files`, and a table with a header.
     members: Vec<(usize, Vec<u8>)>,
 }
@@ -65,10 +68,18 @@ pub(crate) struct Members {
 impl Export {
     /// Reads files that belong together; nothing where they are no cast vote records.
     pub(crate) fn of(paths: &[&Path], wanted: &Wanted) -> Result<Option<Self>, Error> {
+        Self::read(paths, wanted, None)
+    }
+
+    pub(crate) fn of_form(path: &Path, wanted: &Wanted, form: &Form) -> Result<Option<Self>, Error> {
+        Self::read(&[path], wanted, Some(form))
+    }
+
+    fn read(paths: &[&Path], wanted: &Wanted, form: Option<&Form>) -> Result<Option<Self>, Error> {
         let file =
             |path: &&Path| ExportFile { name: path.display().to_string(), path: path.to_path_buf(), opened: None };
         let Some(Survey { described: Described { system, mut contests, members, read }, ballots }) =
-            survey(paths.iter().map(file).collect(), wanted, MEMBERS)?
+            survey(form, paths.iter().map(file).collect(), wanted, MEMBERS)?
         else {
             return Ok(None);
         };
@@ -79,7 +90,10 @@ impl Export {
                 || words::is_way(name)
                 || words::account(name) == Some(words::Account::Valid)
         };
-        if matches!(system, System::List | System::Ess) && contests.iter().any(|contest| !is_beside(&contest.name)) {
+        if form.is_none()
+            && matches!(system, System::List | System::Ess)
+            && contests.iter().any(|contest| !is_beside(&contest.name))
+        {
             contests.retain(|contest| !is_beside(&contest.name));
         }
         let files = paths.iter().zip(read).enumerate().map(|(at, (path, read))| FileRead {
@@ -90,7 +104,7 @@ impl Export {
             rows: if at == 0 { ballots } else { 0 },
             whole: true,
         });
-        Ok(Some(Self { system, contests, files: files.collect(), members: vec![(0, members)] }))
+        Ok(Some(Self { system, contests, files: files.collect(), form: form.cloned(), members: vec![(0, members)] }))
     }
 
     pub(crate) fn paths(&self) -> impl Iterator<Item = PathBuf> {

@@ -8,6 +8,7 @@ use saylau_sheets::nearest::did_you_mean;
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
+use crate::ballots::words::is_address;
 use crate::draft::options::visible;
 use crate::{DraftChoices, DraftError, Role};
 
@@ -63,8 +64,13 @@ pub(crate) fn columns(given: &[Given], role: Role) -> Vec<usize> {
 /// Reads `ROLE=COLUMNS`, of columns with these names and whole headers.
 pub(crate) fn parsed(text: &str, names: &[[&str; 2]]) -> Result<Given, DraftError> {
     let no_role = || {
-        let all: Vec<&str> =
-            ROLES.iter().map(|(name, _)| *name).chain(["round"]).chain(Account::ALL.map(Account::name)).collect();
+        let all: Vec<&str> = ROLES
+            .iter()
+            .map(|(name, _)| *name)
+            .chain(["round"])
+            .chain(crate::answers::own_roles())
+            .chain(Account::ALL.map(Account::name))
+            .collect();
         let meant = did_you_mean(text.split('=').next().unwrap_or_default().trim(), all.iter().copied());
         DraftError::NoRole { given: text.to_owned(), meant, roles: all.join(", ") }
     };
@@ -157,7 +163,14 @@ pub(crate) fn applied(mut table: Table, given: &[Given], choices: &DraftChoices)
         Role::Account(_) => Is::Account(words::Account::Part),
         _ => Is::Nothing,
     };
-    let columns = (0..table.columns.len()).filter_map(|at| Some((at, is(role_of(given, at)?)))).collect();
+    // Whoever sent in a row is no place, and has no business in a result.
+    let of_senders = |at: usize| {
+        let texts = &table.columns[at].texts;
+        (2 * texts.iter().filter(|text| is_address(text)).count() >= texts.len().max(2)).then_some(Role::Beside)
+    };
+    let columns = (0..table.columns.len())
+        .filter_map(|at| Some((at, is(role_of(given, at).or_else(|| of_senders(at))?))))
+        .collect();
     let table = table.finished(ColumnHints { columns, votes_each: choices.votes_each });
     let is_constituency = |at: &usize| {
         let column = &table.columns[*at];

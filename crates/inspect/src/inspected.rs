@@ -57,6 +57,11 @@ pub fn view(request: &Request) -> Result<View, Error> {
     let planned = of_files(request);
     let are_ballots = planned.as_ref().map_or_else(|unplanned| unplanned.are_ballots, |plan| plan.is_closed.is_some());
     let plan = planned.map_err(|unplanned| unplanned.error);
+    if let Some(forms) = plan.as_ref().ok().map(|plan| &plan.forms).filter(|forms| !forms.is_empty()) {
+        let mut groups: Vec<Inspected> = forms.iter().cloned().map(of_export).collect();
+        beginnings.name(&mut groups);
+        return Ok(View { groups, plan });
+    }
     let counted = |path: &Path, width: usize| {
         Some(counted(plan.as_ref().ok()?, path, width)).filter(|roles| roles.layout != Layout::Unknown)
     };

@@ -16,6 +16,7 @@
 //! ```
 
 mod accounts;
+mod answers;
 mod attempt;
 mod ballots;
 mod beginning;

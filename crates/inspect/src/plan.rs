@@ -1,6 +1,6 @@
 //! The one way in. Whatever a person asks of files, they get one [`Plan`]: how they are read, the text of their election, and the count by that text.
 //!
-//! A profile that fits comes first, then ballots that name or mark their choice, then exports of voting systems and tables.
+//! A profile that fits comes first, then the answers of forms, then ballots that name or mark their choice, then exports of voting systems and tables.
 
 use std::env;
 use std::fs::File;
@@ -16,9 +16,12 @@ use tempfile::TempDir;
 
 use crate::attempt::is_countable;
 use crate::ballots::{self, Hints};
+use crate::export::Export;
 use crate::originals::Originals;
 use crate::taken::TableRoles;
-use crate::{Draft, DraftChoices, DraftError, DraftKind, InspectOptions, Profile, TallyError, files, shown, tables};
+use crate::{
+    Draft, DraftChoices, DraftError, DraftKind, InspectOptions, Profile, TallyError, answers, files, shown, tables,
+};
 
 /// Files, and all that a person says of them.
 #[derive(Clone)]
@@ -83,6 +86,7 @@ pub struct Plan {
     /// Whether tables of results are counted by their reading.
     pub are_tables: bool,
     pub(crate) tables: Vec<TableRoles>,
+    pub(crate) forms: Vec<Export>,
     /// What was read of the files, where a copy of their figures is counted.
     pub(crate) originals: Option<Originals>,
     /// They hold copies, and are removed with the plan.
@@ -126,6 +130,7 @@ impl Plan {
             lacks_second_date: false,
             are_tables: false,
             tables: Vec::new(),
+            forms: Vec::new(),
             originals: None,
             folders: Vec::new(),
         }
@@ -173,6 +178,9 @@ pub(crate) struct Unplanned {
 pub(crate) fn of_files(request: &Request) -> Result<Plan, Unplanned> {
     let other = |error| Unplanned { error, are_ballots: false };
     if let Some(plan) = by_profile(request).map_err(other)? {
+        return Ok(plan);
+    }
+    if let Some(plan) = answers::plan(request).map_err(other)? {
         return Ok(plan);
     }
     let ballots = ballots::plan(request, false).map_err(|error| Unplanned { error, are_ballots: true })?;

@@ -288,7 +288,7 @@ pub(crate) fn account(account: Account) -> Message {
     }
 }
 
-fn cut(text: &str) -> String {
+pub(crate) fn cut(text: &str) -> String {
     let text = visible(text);
     text.char_indices().nth(WIDEST).map_or_else(|| text.clone(), |(end, _)| format!("{}…", &text[..end]))
 }

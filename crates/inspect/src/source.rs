@@ -70,7 +70,8 @@ impl Source {
 
     pub(crate) fn of_export(export: Export, members: Members, sheet: Option<&str>) -> Self {
         let encoding = export.files.iter().find_map(|file| file.read_as.as_ref()?.encoding.clone());
-        let opening = Opening { encoding, delimiter: b',', sheet: sheet.map(str::to_owned) };
+        let delimiter = export.form.as_ref().map_or(b',', |form| form.delimiter);
+        let opening = Opening { encoding, delimiter, sheet: sheet.map(str::to_owned) };
         let files = export.paths().map(|path| SourceFile { path, opening: opening.clone() }).collect();
         Self { files, remarks: Remarks::default(), holds: Holds::Ballots(export.into(), members) }
     }

@@ -125,7 +125,7 @@ fn ballots_and_figures_are_told_apart() {
     assert_eq!(of("deputy,chamber,vote\nAsh,senate,for\n"), ["contest: for 1"]);
     let flats =
         "Time,Flat,Owner,Your vote\n2024-03-01,12,Ash,For\n2024-03-01,14,Beech,Against\n2024-03-02,15,Cole,For\n";
-    assert_eq!(of(flats), ["contest: For 2, Against 1"]);
+    assert_eq!(of(flats), ["contest: Against 1, For 2"]);
     assert_eq!(of("Kandidat;Stimmen\nHolm;1412\nLund;1388\n"), ["contest: Holm 1412, Lund 1388"]);
     let shares = "Candidate,Result\nAsh,412 (51.0%)\nBeech,396 (49.0%)\n";
     assert!(matches!(count(&[("results.csv", shares)]), Err(TallyError::Draft(_))));

@@ -28,6 +28,8 @@ pub mod elements;
 pub mod error;
 pub mod excerpt;
 pub mod folder;
+#[doc(hidden)]
+pub mod form;
 mod header_elsewhere;
 pub mod natural;
 pub mod nearest;

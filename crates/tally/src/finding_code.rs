@@ -38,6 +38,7 @@ codes! {
     OptionUnknown = "option-unknown", ContestUnknown = "contest-unknown", VotesNotANumber = "votes-not-a-number",
     VotesWrittenOtherwise = "votes-written-otherwise", VotesTooLarge = "votes-too-large", RowLength = "row-length",
     RowNotUtf8 = "row-not-utf8", CellEmpty = "cell-empty", NameUnusable = "name-unusable",
+    VoterRepeated = "voter-repeated", AnswerNotCounted = "answer-not-counted",
     FigureRepeated = "figure-repeated", BallotRepeated = "ballot-repeated", ChoiceUnknown = "choice-unknown",
     OptionNotOnBallot = "option-not-on-ballot", MarkUnknown = "mark-unknown", QuoteUnclosed = "quote-unclosed",
     StationMissing = "station-missing", ConstituencyWithoutStations = "constituency-without-stations",

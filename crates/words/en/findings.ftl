@@ -115,6 +115,12 @@ finding-figure-repeated = The figure of { $option } is given again; the first ti
 finding-ballot-repeated = Ballot { $ballot } is listed again; the first time is at { $first }.
     .heading = Ballot repeated
     .help = Find out whether a ballot was scanned or entered twice; the first row counts. If each file numbers its own ballots, take the column ballot out of [source.columns].
+finding-voter-repeated = This voter has answered before, at { $counted }.
+    .heading = A voter answered more than once
+    .help = Say which answer counts: keep = "first", "last" or "every" in the source.
+finding-answer-not-counted = This answer is not counted: the same voter's answer at { $counted } is.
+    .heading = Another answer of the voter counts
+    .help = Nothing to do: keep in the source says which answer counts.
 finding-choice-unknown = { $choice } is not on the ballot paper.
     .heading = Choice unknown
     .expected = expected an option of the ballot paper

@@ -58,6 +58,7 @@ pub(super) fn choice((reading, span): Within, mut format: Choice) -> Result<Sour
         trim: format.trim,
         number_optional: format.number_optional,
         within: many(format.columns.get_mut().ballot_within.take()),
+        form: None,
     };
     let source = format.settings((reading, span), |format, contest| {
         let (columns_at, columns) = (format.columns.span(), format.columns.get_mut());
@@ -98,6 +99,7 @@ pub(super) fn marks((reading, span): Within, mut format: Marked) -> Result<Sourc
         trim: true,
         number_optional: format.number_optional,
         within: many(format.columns.get_mut().ballot_within.take()),
+        form: None,
     };
     let source = format.settings((reading, span), |format, contest| {
         let options = reading.options(format.options.take(), contest)?;
@@ -153,19 +155,29 @@ impl Cvr {
         self.ranks.is_some() && self.contest.as_ref().is_some_and(|named| named.get_ref() == contest)
     }
 
-    fn contests_in_file(&self, Reading { file, election, .. }: &Reading) -> Result<ContestsInFile, Error> {
-        let only = self.contest.as_ref().map(|contest| file.contest(contest, election)).transpose()?;
-        if let (Some(name), None) = (&self.contest_in_file, only) {
+    fn contests_in_file(&self, reading: &Reading) -> Result<ContestsInFile, Error> {
+        if let (Some(name), None) = (&self.contest_in_file, &self.contest) {
             let message = say!("`contest_in_file` names a contest of the file, and `contest` does not say which it is");
             let help = say!("write it as a line of `[source.contests]`: \"name in the file\" = \"contest\"");
-            return Err(file.complain(name.span(), message).help(help));
+            return Err(reading.file.complain(name.span(), message).help(help));
         }
-        let mut contests = ContestsInFile { named: Vec::new(), positions: BTreeMap::new(), only };
-        for (name, contest) in self.contests.iter().chain(self.contest_in_file.as_ref().zip(self.contest.as_ref())) {
-            let folded = name.get_ref().split_whitespace().collect::<Vec<_>>().join(" ");
-            contests.positions.insert(folded, file.contest(contest, election)?);
-            contests.named.push(name.clone());
-        }
-        Ok(contests)
+        let named = self.contests.iter().chain(self.contest_in_file.as_ref().zip(self.contest.as_ref()));
+        contests_in_file(reading, self.contest.as_ref(), named)
     }
+}
+
+/// Which contest of the election each of a file is: the `only` one, or that of its name.
+pub(super) fn contests_in_file<'n>(
+    Reading { file, election, .. }: &Reading,
+    only: Option<&Spanned<String>>,
+    named: impl Iterator<Item = (&'n Spanned<String>, &'n Spanned<String>)>,
+) -> Result<ContestsInFile, Error> {
+    let only = only.map(|contest| file.contest(contest, election)).transpose()?;
+    let mut contests = ContestsInFile { named: Vec::new(), positions: BTreeMap::new(), only };
+    for (name, contest) in named {
+        let folded = name.get_ref().split_whitespace().collect::<Vec<_>>().join(" ");
+        contests.positions.insert(folded, file.contest(contest, election)?);
+        contests.named.push(name.clone());
+    }
+    Ok(contests)
 }

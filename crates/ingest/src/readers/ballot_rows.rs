@@ -9,7 +9,7 @@ use saylau_ballots::groups::Group;
 use saylau_tally::finding::Code;
 
 use crate::readers::selection::Selection;
-use crate::readers::source_rows::{Mark, Numbered, SourceRows, Tally, locate};
+use crate::readers::source_rows::{Mark, Numbered, SourceRows, Tally, ToldBy, locate};
 use crate::scope::{Located, Locator, Scope};
 use saylau_definition::SourceSettings;
 use saylau_sheets::error::Error;
@@ -195,6 +195,7 @@ impl<'a> Ballots<'a> {
         let Some(column) = self.numbering.ballot.filter(|column| !row.cell(*column).is_empty()) else { return };
         reading.numbered.push(Numbered {
             number: row.cell(column).into(),
+            told_by: ToldBy::Number,
             within: self.within(row),
             column: None,
             origin: reading.origin(row.place),

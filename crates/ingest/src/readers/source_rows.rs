@@ -17,6 +17,7 @@ use crate::readers::long::Line;
 use crate::readers::unused::UnusedColumns;
 use crate::scope::{Located, Locator, Scope};
 use saylau_definition::Version;
+use saylau_sheets::form::Keep;
 use saylau_sheets::reason::Reason;
 use saylau_sheets::row_rules::Numbers;
 use saylau_sheets::sheet::{Row, RowPlace, Sheet, Skipped, text};
@@ -238,10 +239,20 @@ impl Tally {
     }
 }
 
+/// What tells a ballot from others.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ToldBy {
+    Number,
+    /// Its voter, who is named nowhere in a result. Unless it is said which of a voter's answers is kept, a second one stops the certification.
+    Voter(Option<Keep>),
+}
+
 /// A numbered ballot, kept until the numbers of all files have been compared.
 pub(crate) struct Numbered {
-    /// Its number.
+    /// Its number, or what tells its voter from others.
     pub number: Box<[u8]>,
+    /// Which of the two it is.
+    pub told_by: ToldBy,
     /// The place within which it is numbered; empty where numbers run through all places.
     pub within: Box<[u8]>,
     /// The column of its line in which the number stands, where that is known.

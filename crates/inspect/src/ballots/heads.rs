@@ -133,7 +133,7 @@ impl Head {
     }
 
     /// What the readers of cast vote records make of it; an error where it is such a record and they cannot read it.
-    pub(super) fn as_records(&self) -> Result<Option<Described>, Error> {
+    pub(crate) fn as_records(&self) -> Result<Option<Described>, Error> {
         let again = self.is_short().then(|| beginning(&self.path, &self.opening, SHAPE)).transpose()?;
         let text = in_whole_lines(&again.as_ref().map_or(&self.text, |(text, _)| text).content, SHAPE).to_vec();
         let opened = opening::of_stream(&self.text.path, Box::new(Cursor::new(text)), &Wanted::default())?;
@@ -159,7 +159,7 @@ fn in_whole_lines(text: &[u8], most: usize) -> &[u8] {
 }
 
 /// Each row with the byte behind it, its cells in one line and without spaces around them.
-pub(super) fn rows(text: &[u8], delimiter: u8) -> impl Iterator<Item = (usize, Vec<String>)> {
+pub(crate) fn rows(text: &[u8], delimiter: u8) -> impl Iterator<Item = (usize, Vec<String>)> {
     let (mut records, mut record) = (Records::new(text, delimiter, 1), Record::default());
     std::iter::from_fn(move || {
         let place = records.next(&mut record)?;

@@ -26,11 +26,12 @@ use std::path::PathBuf;
 
 use jiff::civil::{Date, date};
 use saylau_ingest::grouped::Grouped;
+use saylau_sheets::form::Keep;
 use saylau_tally::law::Edition;
 use saylau_tally::message::{Message, say};
 
 use self::files::{Files, Opened};
-pub(crate) use self::names::Standing;
+pub(crate) use self::names::{Standing, quoted};
 use self::roles::Roles;
 use self::table::Table;
 pub(crate) use self::voters::Register;
@@ -56,6 +57,8 @@ pub struct Hints {
     pub same: Vec<(String, String)>,
     /// Whether the question of a referendum amends the Constitution.
     pub amends_constitution: Option<bool>,
+    /// Which answer counts of a voter who gave several.
+    pub keep: Option<Keep>,
 }
 
 /// Why there is no plan.
@@ -198,12 +201,12 @@ fn drafted(request: &Request, are_marks: bool) -> Result<Plan, Stop> {
 }
 
 /// The ways to answer a question, each in a line of its own.
-fn lines(ways: impl IntoIterator<Item = Message>) -> Message {
+pub(crate) fn lines(ways: impl IntoIterator<Item = Message>) -> Message {
     joined([Message::default()].into_iter().chain(ways), "\n  ")
 }
 
 /// Names in quotes, of many only the first.
-fn some<'n>(names: impl IntoIterator<Item = &'n str>) -> Message {
+pub(crate) fn some<'n>(names: impl IntoIterator<Item = &'n str>) -> Message {
     const SHOWN: usize = 4;
     let names: Vec<&str> = names.into_iter().collect();
     let shown = names.iter().take(SHOWN).map(|name| say!("“{}”", draft::options::visible(name)));

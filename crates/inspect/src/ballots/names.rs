@@ -11,7 +11,7 @@ use saylau_sheets::alike::fold;
 use saylau_sheets::natural::natural;
 use saylau_tally::message::{Message, say};
 
-pub(super) use self::strange::quoted;
+pub(crate) use self::strange::quoted;
 use super::contests::{Contest, ONLY, Part, Vote};
 use super::lists::Candidate;
 use super::table::At;

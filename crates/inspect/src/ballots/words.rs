@@ -23,26 +23,44 @@ static LINES: LazyLock<Vec<Line>> = LazyLock::new(|| {
     lines.filter_map(|line| line.split_once(" = ")).map(line).collect()
 });
 
-/// The meanings of the lines that have a phrase of this text, in their order.
+/// The meanings of the first lines, those of roles, that have a phrase of this header, in their order.
 fn meanings(text: &str) -> impl Iterator<Item = &'static str> {
     let said = format!(" {} ", norm(text));
-    LINES.iter().filter(move |line| line.sought.iter().any(|phrase| said.contains(phrase))).map(|line| line.meaning)
+    let of_headers = LINES.iter().take_while(|line| line.meaning != "chosen");
+    of_headers.filter(move |line| line.sought.iter().any(|phrase| said.contains(phrase))).map(|line| line.meaning)
 }
 
 /// Whether a phrase of this meaning stands in a text.
 pub(crate) fn has(text: &str, meaning: &str) -> bool {
-    meanings(text).any(|found| found == meaning)
+    let said = format!(" {} ", norm(text));
+    LINES
+        .iter()
+        .filter(|line| line.meaning == meaning)
+        .flat_map(|line| &line.sought)
+        .any(|phrase| said.contains(phrase))
 }
 
 /// Whether the whole text is one.
-pub(super) fn is(text: &str, meaning: &str) -> bool {
+pub(crate) fn is(text: &str, meaning: &str) -> bool {
     let lower = text.to_lowercase();
     LINES.iter().any(|line| line.meaning == meaning && line.phrases.contains(&lower.as_str()))
 }
 
+/// Whether a phrase of this meaning is all of a text, whatever its punctuation.
+pub(crate) fn is_all(text: &str, meaning: &str) -> bool {
+    place_of(text, meaning).is_some()
+}
+
+/// The place of that phrase in its line, 0 for the first.
+pub(crate) fn place_of(text: &str, meaning: &str) -> Option<usize> {
+    let said = format!(" {} ", norm(text));
+    let is_it = |phrase: &String| said == *phrase || (!phrase.ends_with(' ') && said.starts_with(phrase));
+    LINES.iter().filter(|line| line.meaning == meaning).find_map(|line| line.sought.iter().position(is_it))
+}
+
 /// What a column is for, as its header or a person says.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Hint {
+pub(crate) enum Hint {
     /// The number of the ballot.
     Number,
     /// A number of which nothing says what it numbers.
@@ -83,7 +101,7 @@ impl Hint {
         ("none", Self::Aside),
     ];
 
-    pub(super) fn of(header: &str) -> Option<Self> {
+    pub(crate) fn of(header: &str) -> Option<Self> {
         let named = |meaning: &str| {
             Some(match meaning {
                 "rank" => Self::Rank,
@@ -118,13 +136,13 @@ impl Hint {
         ours.filter(|hint| *hint != Self::RowNumber).or_else(of_tables).or(ours)
     }
 
-    pub(super) fn is_place(self) -> bool {
+    pub(crate) fn is_place(self) -> bool {
         matches!(self, Self::Station | Self::Region | Self::Constituency | Self::Place)
     }
 }
 
 /// Whether numbers under this header count something, so that a row is more than one ballot.
-pub(super) fn counts(header: &str) -> bool {
+pub(crate) fn counts(header: &str) -> bool {
     let says = headers::read(header);
     matches!(says, Some(Says::Votes | Says::VotesInOneWay | Says::Account(_) | Says::Part(_) | Says::Ballots))
         || Word::Weight.heads(header)
@@ -141,8 +159,8 @@ pub(crate) enum Spoilt {
 
 impl Spoilt {
     /// What a cell says, where it is one of the usual words for that.
-    pub(super) fn of(cell: &str) -> Option<Self> {
-        if cell.is_empty() || is(cell, "blank") {
+    pub(crate) fn of(cell: &str) -> Option<Self> {
+        if cell.is_empty() || is(cell, "blank") || is_all(cell, "abstains") {
             return Some(Self::Blank);
         }
         // A surname may begin like a word for ballots without a choice.
@@ -177,12 +195,12 @@ impl Spoilt {
 }
 
 /// Whether a cell in the column of a candidate is a mark; nothing where it is something else.
-pub(super) fn is_marked(cell: &str) -> Option<bool> {
+pub(crate) fn is_marked(cell: &str) -> Option<bool> {
     if cell.is_empty() || is(cell, "unmarked") { Some(false) } else { is(cell, "marked").then_some(true) }
 }
 
 /// Whether a cell answers yes; nothing where it is no answer.
-pub(super) fn answer(cell: &str) -> Option<bool> {
+pub(crate) fn answer(cell: &str) -> Option<bool> {
     match crate::draft::options::role(cell) {
         Some("yes") => Some(true),
         Some("no") => Some(false),
@@ -197,6 +215,11 @@ pub(super) fn is_second(cell: &str) -> Option<bool> {
         (false, true) => Some(true),
         _ => None,
     }
+}
+
+/// Whether a cell is an e-mail address.
+pub(crate) fn is_address(cell: &str) -> bool {
+    cell.split_once('@').is_some_and(|(_, host)| host.contains('.') && !host.contains(' '))
 }
 
 pub(super) fn has_digit(text: &str) -> bool {

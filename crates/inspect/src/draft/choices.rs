@@ -145,6 +145,10 @@ pub struct DraftChoices {
 }
 
 impl DraftChoices {
+    /// The votes of a voter who may approve of any number of candidates.
+    #[doc(hidden)]
+    pub const ANY_NUMBER: u64 = 1_000_000;
+
     /// Whether they say which columns have the votes.
     pub fn describe_votes(&self) -> bool {
         let role = |given: &String| given.split('=').next().unwrap_or_default().trim().to_owned();
@@ -171,6 +175,16 @@ impl DraftChoices {
     /// The same for a count by which nobody is elected, and which needs no day.
     pub(crate) fn only_counting(&self) -> Self {
         Self { date: Some(date(2000, 1, 1)), kind: DraftKind::Custom, rule: None, ..self.clone() }
+    }
+
+    /// How many votes a voter is said to have where so many stand.
+    pub(crate) fn votes_among(&self, candidates: u64) -> Option<u64> {
+        self.votes_each.map(|votes| if votes == Self::ANY_NUMBER && candidates > 0 { candidates } else { votes })
+    }
+
+    /// Whether a law or a rule is named.
+    pub(crate) fn decides(&self) -> bool {
+        self.kind != DraftKind::Custom || self.rule.is_some()
     }
 
     /// Whether yes and no are voted for.

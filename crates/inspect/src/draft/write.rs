@@ -3,6 +3,7 @@
 mod ballots;
 mod copy;
 mod described;
+mod form;
 mod profile;
 mod rule;
 mod sources;
@@ -191,7 +192,7 @@ impl Writer {
         if choices.kind == DraftKind::Custom && !choices.answers() {
             let most = u64::try_from(contest.options.len()).unwrap_or(u64::MAX);
             let said = around.above.iter().filter_map(|note| votes_in(note)).find(|votes| *votes <= most).unwrap_or(1);
-            match (choices.votes_each.unwrap_or(contest.votes_each.max(said)), around.votes_a_ballot) {
+            match (choices.votes_among(most).unwrap_or(contest.votes_each.max(said)), around.votes_a_ballot) {
                 (1, Some(votes)) if choices.votes_each.is_none() => self.check(
                     &format!("# votes_each = {votes}"),
                     say!(

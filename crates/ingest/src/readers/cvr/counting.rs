@@ -16,13 +16,14 @@ use super::places::Places;
 use crate::inputs::Inputs;
 use crate::readers::mapping;
 use crate::readers::selection::Selection;
-use crate::readers::source_rows::{CellPlace, Mark, Numbered, SourceRows, Tally, malformed};
+use crate::readers::source_rows::{CellPlace, Mark, Numbered, SourceRows, Tally, ToldBy, malformed};
 use crate::scope::{Locator, Scope};
 use saylau_cvr::ballot::{Answer, Ballot, Choice, Contest, Take, folded};
 use saylau_cvr::describe::WRITE_IN;
 use saylau_cvr::words::is_hidden;
 use saylau_definition::{ContestsInFile, Layout, SourceSettings};
 use saylau_sheets::error::{Error, ErrorKind};
+use saylau_sheets::form::Keep;
 use saylau_sheets::nearest::did_you_mean;
 use saylau_sheets::reason::Reason;
 use saylau_sheets::sheet::{Row, RowPlace, Sheet, text};
@@ -246,6 +247,37 @@ impl<'a> Counting<'a> {
         Ok((tally, mark))
     }
 
+    /// Keeps the ballot that was entered last, if another may have its voter or its `number`.
+    fn keep(&mut self, ballot: &Ballot, number: Option<&[u8]>, whole: bool) -> Result<(), Error> {
+        let Some((first, _)) = self.entered.first() else { return Ok(()) };
+        let mut contest = self.tallies[*first].located.contest;
+        let form =
+            self.source.ballots.form.as_ref().filter(|form| !form.voter.is_empty() && form.keep != Some(Keep::Every));
+        let voter = form.map(|form| form.voter_of(ballot.row));
+        let number = voter.as_ref().map_or(number, |voter| Some(voter.as_bytes()));
+        let Some(number) = number.filter(|number| !number.is_empty()) else { return Ok(()) };
+        if !self.numbers.keeps(number)? {
+            return Ok(());
+        }
+        // An answer replaces the whole of another, also where it leaves the first question open.
+        if form.is_some_and(|form| form.questions.iter().all(|question| question.contest.is_none())) {
+            contest = self.contests.iter().flatten().next().map_or(contest, |known| known.contest);
+        }
+        self.numbered.push(Numbered {
+            number: number.into(),
+            told_by: form.map_or(ToldBy::Number, |form| ToldBy::Voter(form.keep)),
+            // No place is written so, and so no voter is taken for the number of a ballot.
+            within: form.map(|_| [0xfe].into()).unwrap_or_default(),
+            column: None,
+            origin: self.readings[ballot.file].origin(ballot.row.place),
+            contest,
+            entered: self.entered.clone(),
+            times: ballot.times,
+            whole,
+        });
+        Ok(())
+    }
+
     fn refuse(&mut self, ballot: &Ballot, contest: Option<usize>, reason: Reason) {
         let number =
             self.columns.as_ref().and_then(|columns| columns.ballot).map(|column| text(ballot.row.cell(column)));
@@ -355,21 +387,7 @@ impl Take for Counting<'_> {
         }
         let reading = &mut self.readings[ballot.file];
         reading.counted_apart = reading.counted_apart.map(|counted| counted + u64::from(whole));
-        if let (Some((_, number)), Some((first, _))) = (number, self.entered.first())
-            && self.numbers.keeps(number)?
-        {
-            self.numbered.push(Numbered {
-                number: number.into(),
-                within: Box::default(),
-                column: None,
-                origin: reading.origin(ballot.row.place),
-                contest: self.tallies[*first].located.contest,
-                entered: self.entered.clone(),
-                times: ballot.times,
-                whole,
-            });
-        }
-        Ok(())
+        self.keep(ballot, number.map(|(_, number)| number), whole)
     }
 
     fn leave(&mut self, sheet: &Sheet) {

@@ -20,7 +20,7 @@ use crate::readers::source_rows::SourceRows;
 use crate::scope::Scope;
 use saylau_ballots::Settings;
 use saylau_ballots::seen::Seen;
-use saylau_cvr::{ExportFile, read, sets};
+use saylau_cvr::{ExportFile, read_by, sets};
 use saylau_definition::{Layout, Purpose, SourceSettings, WithoutContest};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::folder::{Folder, ReadFile};
@@ -72,7 +72,11 @@ fn count_source(
     let series = if settings.purpose == Purpose::Check { source + 1 } else { 0 };
     let usages = inputs.of_source(source);
     let paths = usages.iter().map(|&usage| folder.locate(inputs.path(usage))).collect::<Result<Vec<_>, _>>()?;
-    let sets = sets(&paths.iter().map(AsRef::as_ref).collect::<Vec<&Path>>());
+    let form = settings.ballots.form.as_ref();
+    let sets = match form {
+        Some(_) => (0..paths.len()).map(|at| vec![at]).collect(),
+        None => sets(&paths.iter().map(AsRef::as_ref).collect::<Vec<&Path>>()),
+    };
     let read_one = |set: &Vec<usize>| -> Result<_, Error> {
         let file = |&at: &usize| ExportFile {
             name: inputs.path(usages[at]).to_owned(),
@@ -84,7 +88,7 @@ fn count_source(
         let first = files[0].name.clone();
         let mut counting = Counting::new(scope, settings, inputs, &of_set, Numbers::new(keeping, series))?;
         let wanted = &inputs.file(of_set[0]).opening;
-        let Some((system, read)) = read(files, wanted, blank_without, &mut counting)? else {
+        let Some((system, read)) = read_by(form, files, wanted, blank_without, &mut counting)? else {
             return Err(Error::new(ErrorKind::Setting, first, say!("no voting system that is known writes such a file"))
                 .help(say!("known are the exports of Clear Ballot, Dominion, ES&S and Hart, and the format of NIST; for another table of ballots set `layout = \"choice\"` or `layout = \"marks\"`")));
         };

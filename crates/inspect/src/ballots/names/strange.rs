@@ -18,7 +18,7 @@ const ASKED: usize = 8;
 const MOST_COMPARED: usize = 2000;
 
 /// A text as one word of a command.
-pub(in crate::ballots) fn quoted(text: &str) -> String {
+pub(crate) fn quoted(text: &str) -> String {
     if cfg!(windows) {
         format!("\"{}\"", text.replace('"', "\\\""))
     } else {

@@ -155,7 +155,7 @@ impl Writer {
             let most = contest.papers.iter().map(|paper| paper.options.len() as u64).max().unwrap_or(0);
             let said = titles().filter_map(votes_in).find(|votes| *votes <= most);
             choices
-                .votes_each
+                .votes_among(most)
                 .or(said)
                 .filter(|_| !choices.answers())
                 .iter()

@@ -64,10 +64,11 @@ impl Writer {
             self.check("", say!("each row is taken for a ballot, and each column of choices or answers for a contest"));
         }
         self.key("kind", &text("ballots"));
-        self.key("layout", &text("cvr"));
+        self.key("layout", &text(if export.form.is_some() { "form" } else { "cvr" }));
+        export.form.iter().for_each(|form| self.form(form));
         self.line("[source.columns]");
         let name = |position: usize| {
-            let name = &columns[position - 1].name;
+            let Some(name) = columns.get(position - 1).map(|column| &column.name) else { return position.to_string() };
             // A number would look like a position.
             let is_plain = name.parse::<u64>().is_err()
                 && (1..=LONGEST_NAME).contains(&name.chars().count())
@@ -91,6 +92,7 @@ impl Writer {
         for (name, id) in records {
             self.key(&text(name), &text(id));
         }
+        export.form.iter().flat_map(|form| &form.questions).for_each(|question| self.question(question));
     }
 
     /// A key with one column, or with several; nothing where it has none.

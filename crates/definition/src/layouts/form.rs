@@ -1,0 +1,84 @@
+//! The layout of the answers of a form.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::mem::take;
+
+use saylau_sheets::column_name::ColumnName;
+use saylau_sheets::error::Error;
+use saylau_sheets::form::{Form, Keep, Marker, Position, Question, Weight};
+use saylau_tally::message::say;
+use toml::Spanned;
+
+use super::ballots::contests_in_file;
+use super::{Spellings, Within};
+use crate::sources::{BallotRules, ContestOf, Layout, SourceSettings};
+use crate::values::{OneOrMany, many};
+
+layout! {
+    /// A row for each time that a form was filled in.
+    struct Answers {
+        #[serde(default)]
+        contests: Spellings,
+        #[serde(default)]
+        choices: Spellings,
+        #[serde(default)]
+        voter: Vec<Position>,
+        keep: Option<Spanned<Keep>>,
+        weight: Option<Weight>,
+        #[serde(default)]
+        not_ballots: Vec<Marker>,
+        question: Vec<Spanned<Question>>,
+    }
+    struct AnswerColumns {
+        ballot: Option<Spanned<ColumnName>>,
+    }
+}
+
+pub(super) fn form((reading, span): Within, mut format: Answers) -> Result<SourceSettings, Error> {
+    let skip_rows = format.skip_rows.take().unwrap_or(0);
+    let source = format.settings((reading, span), |format, contest| {
+        Ok(Layout::Cvr {
+            ballot: format.columns.get_mut().ballot.take(),
+            contests: contests_in_file(reading, format.contest.as_ref(), format.contests.iter())?,
+            choices: reading.choices(&format.choices, contest, false)?,
+            without_contest: None,
+        })
+    })?;
+    if !source.rules.are_default() {
+        let message = say!("`skip`, `numbers` and `cells` have no meaning in this layout");
+        return Err(reading.file.complain(format.layout.span(), message));
+    }
+    if let Some(keep) = format.keep.as_ref().filter(|_| format.voter.is_empty()) {
+        return Err(reading.file.complain(keep.span(), say!("`keep` needs the columns of the `voter`")));
+    }
+    let mut titles = BTreeSet::new();
+    for question in &format.question {
+        let Question { title, columns, holds, candidates, separator, order, .. } = question.get_ref();
+        let wrong = if columns.is_empty() {
+            say!("the question has no `columns`")
+        } else if candidates.len() != if holds.is_by_candidate() { columns.len() } else { 0 } {
+            say!(
+                "marks, ranks and scores need one of the `candidates` for each column; names and preferences need none"
+            )
+        } else if [separator, order].into_iter().flatten().any(String::is_empty) {
+            say!("`separator` and `order` cannot be empty")
+        } else if !titles.insert(title.to_lowercase()) {
+            say!("another question has this `title`")
+        } else {
+            continue;
+        };
+        return Err(reading.file.complain(question.span(), wrong));
+    }
+    let rows = |rows: u64| usize::try_from(rows).unwrap_or(usize::MAX);
+    let form = Form {
+        delimiter: source.opening.delimiter,
+        skip_rows: rows(skip_rows),
+        header_rows: rows(source.header_rows),
+        voter: format.voter,
+        keep: format.keep.map(Spanned::into_inner),
+        weight: format.weight,
+        not_ballots: format.not_ballots,
+        questions: format.question.into_iter().map(Spanned::into_inner).collect(),
+    };
+    Ok(SourceSettings { ballots: BallotRules { form: Some(form), ..BallotRules::default() }, ..source })
+}

@@ -1,0 +1,303 @@
+//! The kind of each column: who answered, when, with which weight, or what was answered. What a person says comes first, then the cells, then the header.
+
+use std::collections::BTreeMap;
+
+use saylau_columns::words::{Word, norm};
+use saylau_cvr::words::is_beside;
+use saylau_sheets::form::{self, Position};
+
+use super::header::{Header, Heading};
+use crate::DraftError;
+use crate::ballots::words::{Hint, counts, has, is_address, is_all};
+use crate::given::positions;
+
+/// What a column is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Kind {
+    Voter(Voter),
+    Time,
+    Weight,
+    Ballot,
+    Station,
+    Region,
+    Constituency,
+    /// It says what each row votes on.
+    Contest,
+    /// Nothing to count; or a word that is a surname too, so that its cells have to show it.
+    Aside,
+    Word,
+    /// It may hold answers, or it does.
+    Open,
+    Counted,
+}
+
+/// How a column names voters, from the least sure way on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Voter {
+    /// It numbers the answers, so that a second one of a voter has another number.
+    Response,
+    /// Its texts nearly all differ.
+    Unknown,
+    /// Any list of people has names, and many have members.
+    Name,
+    Member,
+    Headed,
+    Address,
+    Told,
+}
+
+/// The roles that `--column` can give; the first four only here.
+const ROLES: [(&str, Kind); 13] = [
+    ("voter", Kind::Voter(Voter::Told)),
+    ("weight", Kind::Weight),
+    ("rank", Kind::Open),
+    ("score", Kind::Open),
+    ("votes", Kind::Weight),
+    ("choice", Kind::Open),
+    ("option", Kind::Open),
+    ("ballot", Kind::Ballot),
+    ("station", Kind::Station),
+    ("region", Kind::Region),
+    ("constituency", Kind::Constituency),
+    ("contest", Kind::Contest),
+    ("none", Kind::Aside),
+];
+
+/// The roles that only the answers of forms have.
+pub(crate) fn own_roles() -> impl Iterator<Item = &'static str> {
+    ROLES.iter().take(4).map(|(name, _)| *name)
+}
+
+/// One `--column`.
+pub(super) struct Told {
+    pub role: &'static str,
+    pub columns: Vec<usize>,
+}
+
+/// The first answers, column by column.
+pub(super) struct Sample<'s> {
+    pub header: &'s Header,
+    pub rows: &'s [Vec<String>],
+    pub columns: Vec<Column<'s>>,
+    pub told: Vec<Told>,
+}
+
+pub(super) struct Column<'s> {
+    pub heading: &'s Heading,
+    /// How often each text stands in it.
+    pub values: BTreeMap<&'s str, usize>,
+    pub filled: usize,
+    pub kind: Kind,
+    pub is_told: bool,
+}
+
+impl<'s> Sample<'s> {
+    /// Nothing where a role is given that no form has.
+    pub(super) fn of(
+        header: &'s Header,
+        rows: &'s [Vec<String>],
+        given: &[String],
+    ) -> Result<Option<Self>, DraftError> {
+        let column = |(at, heading): (usize, &'s Heading)| {
+            let mut values = BTreeMap::new();
+            rows.iter()
+                .map(|row| row[at].as_str())
+                .filter(|cell| !cell.is_empty())
+                .for_each(|cell| *values.entry(cell).or_default() += 1);
+            let column = Column { heading, filled: values.values().sum(), values, kind: Kind::Open, is_told: false };
+            Column { kind: column.seems(rows.len()), ..column }
+        };
+        let mut sample =
+            Self { header, rows, columns: header.headings.iter().enumerate().map(column).collect(), told: Vec::new() };
+        sample.doubt_voters();
+        let names: Vec<[&str; 2]> =
+            header.headings.iter().map(|heading| [heading.own.as_str(), heading.text.as_str()]).collect();
+        for text in given {
+            let (role, columns) = text.split_once('=').unwrap_or_default();
+            let Some(&(role, kind)) = ROLES.iter().find(|(name, _)| *name == role.trim()) else { return Ok(None) };
+            let columns: Vec<usize> =
+                positions(&names, text, columns)?.into_iter().map(|position| position - 1).collect();
+            for other in
+                sample.columns.iter_mut().filter(|other| other.kind == kind && kind != Kind::Open && !other.is_told)
+            {
+                other.kind = Kind::Aside;
+            }
+            columns.iter().for_each(|at| (sample.columns[*at].kind, sample.columns[*at].is_told) = (kind, true));
+            sample.told.iter_mut().for_each(|earlier| earlier.columns.retain(|at| !columns.contains(at)));
+            sample.told.push(Told { role, columns });
+        }
+        sample.told.retain(|told| !told.columns.is_empty());
+        Ok(Some(sample))
+    }
+
+    /// `Board member` and `Delegate` are offices where fewer people stand under them than vote.
+    fn doubt_voters(&mut self) {
+        let is_surer = |column: &&Column| matches!(column.kind, Kind::Voter(voter) if voter > Voter::Member);
+        let Some(voters) = self.columns.iter().filter(is_surer).map(|column| column.values.len()).max() else { return };
+        for column in self.columns.iter_mut().filter(|column| column.kind == Kind::Voter(Voter::Member)) {
+            if 10 * column.values.len() < 9 * voters && !Word::Called.is_in(&column.heading.text) {
+                column.kind = Kind::Open;
+            }
+        }
+    }
+
+    /// The columns of a kind.
+    pub(super) fn all(&self, kind: Kind) -> impl Iterator<Item = usize> {
+        (0..self.columns.len()).filter(move |at| self.columns[*at].kind == kind)
+    }
+
+    pub(super) fn first(&self, kind: Kind) -> Option<usize> {
+        self.all(kind).next()
+    }
+
+    /// The surest way in which most voters are named, and the columns that do so together.
+    pub(super) fn voter(&self) -> Option<(Voter, Vec<Position>)> {
+        let names =
+            |column: &Column| 2 * column.share(|cell| !form::voter([cell].into_iter()).is_empty()) > self.rows.len();
+        let ways = self.columns.iter().enumerate().filter_map(|(at, column)| match column.kind {
+            Kind::Voter(voter) if column.is_told || names(column) => Some((voter, column.values.len(), at)),
+            _ => None,
+        });
+        let (voter, _, best) = ways.clone().max()?;
+        let is_part = |(other, _, at): &(Voter, usize, usize)| {
+            *at == best || (*other == voter && matches!(voter, Voter::Name | Voter::Told))
+        };
+        Some((voter, ways.filter(is_part).map(|(.., at)| Position(at)).collect()))
+    }
+
+    /// How many different voters there are, and how many rows name one.
+    pub(super) fn voters(&self, columns: &[Position]) -> (usize, usize) {
+        let mut all: Vec<String> =
+            self.rows.iter().map(|row| form::voter(columns.iter().map(|at| row[at.0].as_str()))).collect();
+        all.retain(|voter| !voter.is_empty());
+        let rows = all.len();
+        all.sort_unstable();
+        all.dedup();
+        (all.len(), rows)
+    }
+
+    /// Whether the answers stand in the order from the latest to the first, as far as those of one day show it.
+    pub(super) fn is_newest_first(&self) -> bool {
+        let Some(at) = self.first(Kind::Time) else { return false };
+        let moment = |cell: &str| {
+            let (day, time) = cell.split_once([' ', 'T']).unwrap_or((cell, ""));
+            let parts = |text: &str| {
+                text.split(|c: char| !c.is_ascii_digit()).filter_map(|part| part.parse().ok()).collect::<Vec<u32>>()
+            };
+            let (day, mut clock) = (parts(day), parts(time));
+            if let Some(hour) = clock.first_mut().filter(|_| time.contains("AM") || time.contains("PM")) {
+                *hour = *hour % 12 + if time.contains("PM") { 12 } else { 0 };
+            }
+            // Only where the year comes first is it known which number is the month.
+            if day.first().is_some_and(|year| *year > 31) { (Vec::new(), [day, clock].concat()) } else { (day, clock) }
+        };
+        let moments: Vec<_> = self.rows.iter().map(|row| moment(&row[at])).collect();
+        let pairs = || moments.windows(2).filter(|pair| pair[0].0 == pair[1].0);
+        pairs().filter(|pair| pair[0] > pair[1]).count() > pairs().filter(|pair| pair[0] < pair[1]).count()
+    }
+}
+
+impl Column<'_> {
+    /// How many cells fit.
+    pub(super) fn share(&self, fits: impl Fn(&str) -> bool) -> usize {
+        self.values.iter().filter(|(cell, _)| fits(cell)).map(|(_, times)| times).sum()
+    }
+
+    /// Whether all filled cells fit but for a slip.
+    pub(super) fn mostly(&self, fits: impl Fn(&str) -> bool) -> bool {
+        self.filled > 0 && saylau_cvr::boxes::is_slip(self.filled - self.share(fits), self.filled)
+    }
+
+    pub(super) fn has_figures(&self) -> bool {
+        2 * self.share(is_figure) > self.filled
+    }
+
+    fn seems(&self, rows: usize) -> Kind {
+        let Heading { own, text, of } = self.heading;
+        if text.is_empty() && self.filled == 0 {
+            return Kind::Open;
+        }
+        let says = |meaning: &str| is_all(own, meaning) || is_all(text, meaning);
+        let is_short = !text.contains('?') && of.is_none() && norm(text).split(' ').count() < 5;
+        let hint = Hint::of(text).filter(|_| is_short);
+        let differs = self.values.len() > 1 && 10 * self.values.len() >= 7 * self.filled;
+        let names = |meaning: &str| {
+            has(text, meaning) && (is_all(text, meaning) || differs || (is_short && has(text, "response")))
+        };
+        if 2 * self.share(is_address) > self.filled {
+            Kind::Voter(Voter::Address)
+        } else if self.mostly(is_time) {
+            Kind::Time
+        } else if says("response") && !is_all(text, "chosen") && differs || ["#", "№"].contains(&text.as_str()) {
+            Kind::Voter(Voter::Response)
+        } else if is_short
+            && (has(text, "weight") || has(text, "portion") || Word::Weight.heads(text))
+            && self.has_figures()
+        {
+            Kind::Weight
+        } else if says("beside")
+            || has(text, "free-text")
+            || (has(text, "part-beside") && (is_short || !has(text, "elects")))
+            || Word::Notes.heads(text)
+        {
+            Kind::Aside
+        } else if of.as_ref().is_some_and(|(title, _)| is_all(title, "points")) && self.filled == 0 {
+            Kind::Aside
+        } else if of.is_some() || hint == Some(Hint::Choice) && !differs {
+            Kind::Open
+        } else if names("voter") && !(self.has_figures() && counts(text)) {
+            Kind::Voter(Voter::Headed)
+        } else if names("attendee") && hint != Some(Hint::Choice) && !(self.has_figures() && counts(text)) {
+            Kind::Voter(Voter::Member)
+        } else if names("person") && hint.is_none_or(|hint| hint == Hint::Aside)
+            || (is_short && differs && Word::Person.heads(text))
+        {
+            Kind::Voter(Voter::Name)
+        } else if (says("motion") || hint == Some(Hint::Paper))
+            && self.values.len() > 1
+            && !differs
+            && !self.mostly(super::names::is_answer)
+        {
+            Kind::Contest
+        } else {
+            match hint {
+                Some(Hint::Number) if differs || self.has_figures() => Kind::Ballot,
+                Some(Hint::RowNumber) if differs => Kind::Voter(Voter::Response),
+                Some(Hint::Station) => Kind::Station,
+                Some(Hint::Region) => Kind::Region,
+                Some(Hint::Constituency) => Kind::Constituency,
+                Some(Hint::Choice | Hint::Rank) => Kind::Open,
+                _ if is_beside(text)
+                    || hint.is_some_and(|hint| hint != Hint::RowNumber && norm(text).split(' ').count() < 3) =>
+                {
+                    Kind::Word
+                }
+                _ if rows > 7 && self.filled == rows && 4 * self.values.len() >= 3 * rows && self.mostly(is_a_name) => {
+                    Kind::Voter(Voter::Unknown)
+                }
+                _ => Kind::Open,
+            }
+        }
+    }
+}
+
+/// Whether a cell is a number, perhaps with decimals.
+pub(super) fn is_figure(cell: &str) -> bool {
+    cell.contains(|c: char| c.is_ascii_digit())
+        && cell.chars().all(|c| c.is_ascii_digit() || " \u{a0}.,%/-".contains(c))
+}
+
+/// Whether a cell could be one person's name or key, and no list of names.
+fn is_a_name(cell: &str) -> bool {
+    !is_figure(cell) && cell.split(' ').count() < 5 && !cell.contains([',', ';', '>', '|'])
+}
+
+fn is_time(cell: &str) -> bool {
+    let has_clock =
+        cell.as_bytes().windows(4).any(|w| w[1] == b':' && [w[0], w[2], w[3]].iter().all(u8::is_ascii_digit));
+    let parts: Vec<&str> = cell.split(['-', '.', '/']).collect();
+    let is_day = parts.len() == 3
+        && parts.iter().all(|part| part.parse::<u16>().is_ok())
+        && parts.iter().any(|part| part.len() == 4);
+    is_day || (has_clock && 2 * cell.matches(char::is_alphabetic).count() < cell.len())
+}

@@ -1,0 +1,373 @@
+//! Whether a table is the answers of a form, and how it is described. Tables of results and lists of people have names and numbers too, so something has to
+//! show it: a voter, the time of an answer, a weight, ranks, or what a person says.
+
+use std::collections::BTreeSet;
+
+use saylau_sheets::form::{self, Form, Holds, Keep, Marker, Position, Question};
+use saylau_tally::message::{Message, say};
+
+use super::columns::{Kind, Sample, Voter};
+use super::names::{is_answer, takes_no_side};
+use super::numbers::{self, Grid};
+use super::questions::{self, Unclear, is_voted_on};
+use crate::ballots::words::{Hint, counts, has, is_all};
+use crate::ballots::{Hints, lines};
+use crate::draft::options::visible;
+use crate::shown::option;
+use crate::{DraftChoices, DraftError};
+
+/// A form as its first answers show it.
+pub(super) struct Guess {
+    pub form: Form,
+    pub assumed: Vec<Message>,
+    /// Whether no other reader would count it right: it has weights, ranks or scores, or a voter in several rows.
+    pub is_needed: bool,
+    /// Whether the rows of a voter may be one ballot.
+    pub may_join: bool,
+}
+
+/// All that a person has said of a file.
+pub(super) struct Asked<'a> {
+    pub file: &'a str,
+    pub delimiter: u8,
+    pub choices: &'a DraftChoices,
+    pub hints: &'a Hints,
+    /// Whether that is something which only a form has.
+    pub insists: bool,
+}
+
+impl Asked<'_> {
+    pub(super) fn ask(&self, question: Message, ways: impl IntoIterator<Item = Message>) -> DraftError {
+        DraftError::Unclear { file: self.file.to_owned(), question, readings: lines(ways) }
+    }
+}
+
+/// What the columns beside the questions show.
+struct Around {
+    /// The surest way in which voters are named, unless only by numbers.
+    named: Option<Voter>,
+    /// Whether nothing but a form has such columns.
+    is_form: bool,
+    places: Vec<usize>,
+    /// Those of the places that differ from row to row.
+    own_places: Vec<usize>,
+    /// Whether the rows may be the protocols of stations, which are sent in by forms too.
+    may_be_protocols: bool,
+}
+
+impl Around {
+    fn of(sample: &Sample, asked: &Asked) -> Self {
+        let named = sample.voter().map(|(voter, _)| voter).filter(|voter| *voter >= Voter::Name);
+        let is_stamped = sample.all(Kind::Time).any(|at| has(&sample.columns[at].heading.text, "submitted"));
+        let is_form = asked.insists || sample.header.is_survey || is_stamped || named >= Some(Voter::Headed);
+        let is_place = |at: &usize| {
+            let column = &sample.columns[*at];
+            matches!(column.kind, Kind::Station | Kind::Region | Kind::Constituency | Kind::Word)
+                && Hint::of(&column.heading.text).is_some_and(Hint::is_place)
+                && !column.is_told
+        };
+        let places: Vec<usize> = (0..sample.columns.len()).filter(is_place).collect();
+        let is_own = |at: &usize| 4 * sample.columns[*at].values.len() > 3 * sample.rows.len() && sample.rows.len() > 2;
+        let own_places: Vec<usize> = places.iter().copied().filter(is_own).collect();
+        let is_unknown = named.is_none() && !is_form && sample.first(Kind::Voter(Voter::Unknown)).is_some();
+        Self {
+            named,
+            is_form,
+            may_be_protocols: !asked.insists && (is_unknown || !own_places.is_empty()),
+            places,
+            own_places,
+        }
+    }
+
+    /// Whether rows with these questions, and with so many columns of other `figures`, are ballots.
+    fn are_ballots(&self, sample: &Sample, questions: &[Question], figures: usize, asked: &Asked) -> bool {
+        let (is_voted, is_ranked) =
+            (questions.iter().any(|question| is_voted_on(sample, question)), questions.iter().any(Question::is_ranked));
+        if asked.insists
+            || sample.header.is_survey
+            || (sample.header.rows == 0 && questions.iter().any(|question| question.columns.len() > 1))
+        {
+            return true;
+        } else if self.is_form {
+            return (self.named.is_some() || self.places.is_empty() || is_ranked) && figures <= questions.len();
+        } else if self.named.is_some() {
+            let most = usize::from(self.named == Some(Voter::Member));
+            return figures <= most && (is_voted || asked.choices.decides()) && !self.may_be_protocols;
+        }
+        let columns = || questions.iter().flat_map(Question::positions).map(|at| &sample.columns[at]);
+        let is_weighed = sample.first(Kind::Weight).is_some_and(|at| !has(&sample.columns[at].heading.text, "portion"));
+        let abstains = columns().any(|column| column.mostly(is_answer) && column.share(takes_no_side) > 0);
+        // A reader of tables would take the number of each answer for a station, and publish it.
+        let approves = sample.first(Kind::Voter(Voter::Response)).is_some()
+            && sample.rows.len() > 9
+            && matches!(questions, [only] if only.holds == Holds::Marks && Grid::of(sample, &only.positions().collect::<Vec<_>>()).has_several());
+        figures == 0
+            && is_voted
+            && self.own_places.is_empty()
+            && (is_ranked || (self.places.is_empty() && (is_weighed || abstains || approves)))
+    }
+}
+
+/// Nothing where the table is something else.
+pub(super) fn of(sample: &mut Sample, asked: &Asked) -> Result<Option<Guess>, DraftError> {
+    let around = Around::of(sample, asked);
+    let Some(questions) = found(sample, &around, asked)? else { return Ok(None) };
+    if !weighed(sample, &questions, &around, asked)? {
+        return Ok(None);
+    }
+    let figures: Vec<usize> = figures(sample).collect();
+    let (voter, columns) = sample.voter().unzip();
+    let (voters, rows) = columns.as_ref().map_or((0, 0), |columns| sample.voters(columns));
+    // A column of members who come again and again may be one of candidates.
+    let is_long = matches!(&questions[..], [only] if only.contest.is_some() || is_voted_on(sample, only));
+    if !around.are_ballots(sample, &questions, figures.len(), asked)
+        || (5 * voters < 3 * rows && voter < Some(Voter::Headed) && !is_long)
+    {
+        return Ok(None);
+    }
+    // A place with one voter would publish that voter's ballot.
+    around.own_places.into_iter().for_each(|at| sample.columns[at].kind = Kind::Aside);
+    let columns =
+        columns.filter(|_| voter > Some(Voter::Response) || sample.first(Kind::Ballot).is_none()).unwrap_or_default();
+    let mut guess = described(sample, questions, columns, asked)?;
+    guess.is_needed |= voters < rows;
+    for at in figures.into_iter().filter(|at| sample.columns[*at].values.len() > 1 && guess.form.weight.is_none()) {
+        let name = visible(&sample.columns[at].heading.text);
+        guess.assumed.push(say!(
+            "the numbers under “{name}” are not counted; if they weigh the ballots, say --column weight={}",
+            at + 1
+        ));
+    }
+    Ok(Some(guess))
+}
+
+/// The columns of numbers that have no role.
+fn figures(sample: &Sample) -> impl Iterator<Item = usize> {
+    sample.all(Kind::Open).filter(|at| sample.columns[*at].has_figures())
+}
+
+/// The questions; nothing where there are none, or their numbers are votes.
+fn found(sample: &mut Sample, around: &Around, asked: &Asked) -> Result<Option<Vec<Question>>, DraftError> {
+    let questions = match questions::of(sample, asked.choices, asked.hints) {
+        Ok(questions) => questions,
+        Err(Unclear(columns)) => {
+            let is_small = Grid::of(sample, &columns).highest() <= columns.len().max(10) as u64;
+            let is_bare =
+                around.places.is_empty() && sample.rows.len() > 7 && sample.all(Kind::Open).count() == columns.len();
+            let may_be = if around.is_form { is_small || around.places.is_empty() } else { is_small && is_bare };
+            let question = (may_be && !around.may_be_protocols)
+                .then(|| ranks_or_scores(sample, &columns, around.named.is_some(), asked));
+            return question.map_or(Ok(None), Err);
+        }
+    };
+    let is_tallied = |question: &Question| {
+        let grid = || Grid::of(sample, &question.positions().collect::<Vec<_>>());
+        let has_points = || grid().highest() > 1;
+        let is_odd = question.holds == Holds::Marks && !asked.insists;
+        (is_odd
+            && question
+                .positions()
+                .any(|at| sample.columns[at].has_figures() && !sample.columns[at].may_be_a_candidates()))
+            || (is_odd && questions.len() == 1 && grid().is_sparse())
+            || (question.holds.is_by_candidate()
+                && (around.may_be_protocols || (is_odd && !around.is_form))
+                && has_points())
+    };
+    let is_unheaded = |question: &&Question| {
+        sample.header.rows == 0
+            && question.holds == Holds::Names
+            && question.columns.len() > 1
+            && !sample.columns[question.columns[0].0].is_told
+    };
+    if let Some(question) = questions.iter().find(is_unheaded).filter(|_| asked.choices.votes_each.is_none()) {
+        return Err(ranks_or_choices(sample, question, asked));
+    }
+    let is_unread = asked.insists || (around.named >= Some(Voter::Headed) && figures(sample).next().is_none());
+    match questions.iter().any(is_tallied) {
+        false if questions.is_empty() && is_unread => Err(no_question(sample, asked)),
+        is_tallied => Ok((!is_tallied && !questions.is_empty()).then_some(questions)),
+    }
+}
+
+/// Looks at the columns that are headed as numbers of votes, and says whether the rows can be ballots for all that.
+fn weighed(sample: &mut Sample, questions: &[Question], around: &Around, asked: &Asked) -> Result<bool, DraftError> {
+    let heading = |at: usize| &sample.columns[at].heading.text;
+    let votes: Vec<usize> =
+        figures(sample).filter(|at| counts(heading(*at)) || is_all(heading(*at), "alike")).collect();
+    let is_weightless = sample.first(Kind::Weight).is_none();
+    match votes[..] {
+        _ if sample.told.iter().any(|told| told.role == "votes") => {
+            Ok(asked.insists || (around.named.is_some() && around.places.is_empty()))
+        }
+        [times] if is_weightless && around.named.is_none() && questions.iter().any(Question::is_ranked) => {
+            sample.columns[times].kind = Kind::Weight;
+            Ok(true)
+        }
+        [at] if is_weightless
+            && around.named >= Some(Voter::Member)
+            && around.places.is_empty()
+            && figures(sample).count() == 1
+            && questions.iter().any(|question| is_voted_on(sample, question)) =>
+        {
+            let (question, at) = (say!("Are the ballots weighted by “{}”?", visible(heading(at))), at + 1);
+            Err(asked.ask(
+                question,
+                [say!("--column weight={at}    yes"), say!("--column none={at}    no, each is one vote")],
+            ))
+        }
+        _ => Ok(votes.is_empty() || asked.insists),
+    }
+}
+
+/// The form with these questions.
+fn described(
+    sample: &Sample,
+    questions: Vec<Question>,
+    mut voter: Vec<Position>,
+    asked: &Asked,
+) -> Result<Guess, DraftError> {
+    let mut assumed = Vec::new();
+    let weight = sample.first(Kind::Weight).map(|at| {
+        numbers::weight(sample, at, asked.delimiter).map_err(|cell| {
+            let question = say!("“{}” under “{}” cannot be counted as a weight.", visible(cell), visible(&sample.columns[at].heading.text));
+            asked.ask(question, [
+                say!("Write every weight as a number with at most six decimals; fractions such as 1/3 become whole if all are multiplied alike."),
+                say!("--column none={}    each ballot is one vote", at + 1),
+            ])
+        })
+    });
+    let weight = weight.transpose()?;
+    if let Some(weight) = weight {
+        let column = &sample.columns[weight.column.0];
+        let (name, example) = (
+            visible(&column.heading.text),
+            column.values.keys().max_by_key(|cell| cell.len()).copied().unwrap_or_default(),
+        );
+        let units = weight.of(example).unwrap_or(0);
+        assumed.push(say!(
+            "each ballot counts as many times as its weight under “{name}” says: {example} counts as {units}"
+        ));
+    }
+    let previews = |(at, column): (usize, &super::columns::Column)| {
+        let cell = column.values.keys().filter(|cell| column.kind != Kind::Counted && is_all(cell, "preview"));
+        cell.map(|cell| Marker { column: Position(at), equals: (*cell).to_owned() }).collect::<Vec<_>>()
+    };
+    let not_ballots: Vec<Marker> =
+        sample.columns.iter().enumerate().filter(|_| sample.header.is_survey).flat_map(previews).collect();
+    assumed.extend(
+        not_ballots.first().map(|marker| say!("rows with “{}” are no ballots, and are not counted", marker.equals)),
+    );
+    for question in &questions {
+        let title = visible(&question.title);
+        let is_told = sample.columns[question.columns[0].0].is_told;
+        let columns = range(&question.positions().collect::<Vec<_>>());
+        match question.holds {
+            Holds::Ranks if !is_told => assumed.push(say!("the numbers in columns {columns} are ranks, 1 for the first preference; if they are points, say --column score={columns}")),
+            Holds::Scores => assumed.push(say!("the numbers in columns {columns} are points, and are added up as votes; if they are ranks, say --column rank={columns}")),
+            Holds::Names if sample.columns[question.columns[0].0].has_figures() => {
+                assumed.push(say!("the choices of “{title}” are numbers; --same '1=NAME' gives one its name"));
+            }
+            _ => {}
+        }
+    }
+    let is_ranked_by_rows = questions.iter().any(|question| question.rank.is_some());
+    if voter.is_empty() && is_ranked_by_rows {
+        voter.extend(sample.first(Kind::Ballot).map(Position));
+    }
+    let may_join = matches!(&questions[..], [only] if may_join(sample, only, &voter));
+    let keep = match asked.hints.keep {
+        Some(_) if voter.is_empty() => {
+            return Err(asked.ask(
+                say!("--keep needs a column that names the voter."),
+                [say!("--column voter=N    this one does")],
+            ));
+        }
+        Some(keep @ (Keep::First | Keep::Last)) if sample.is_newest_first() => {
+            assumed.push(say!("the times show that the latest answer stands first in the file"));
+            Some(if keep == Keep::First { Keep::Last } else { Keep::First })
+        }
+        None if !voter.is_empty() && (is_ranked_by_rows || (may_join && asked.choices.votes_each > Some(1))) => {
+            assumed.push(say!("the rows of one voter are one ballot"));
+            Some(Keep::Together)
+        }
+        keep => keep,
+    };
+    assumed.extend((keep == Some(Keep::Every)).then(|| say!("every answer counts, also where a voter gave several")));
+    let is_needed = weight.is_some()
+        || asked.insists
+        || questions.iter().any(|question| question.is_ranked() || question.holds == Holds::Scores);
+    let (skip_rows, header_rows) = (sample.header.skip, sample.header.rows);
+    let form = Form { delimiter: asked.delimiter, skip_rows, header_rows, voter, keep, weight, not_ballots, questions };
+    Ok(Guess { form, assumed, is_needed, may_join })
+}
+
+/// Whether the rows of each voter were written at one time, and each name one other choice.
+fn may_join(sample: &Sample, question: &Question, voter: &[Position]) -> bool {
+    let (contest, time) = (question.contest.map(|at| at.0), sample.first(Kind::Time));
+    let different = |more: Option<usize>| {
+        let key = |row: &'_ Vec<String>| {
+            (
+                form::voter(voter.iter().map(|at| row[at.0].as_str())),
+                [contest, more].map(|at| at.map(|at| row[at].clone())),
+            )
+        };
+        sample.rows.iter().map(key).collect::<BTreeSet<_>>().len()
+    };
+    let has_one_name = question.holds == Holds::Names
+        && question.columns.len() == 1
+        && question.separator.is_none()
+        && question.order.is_none();
+    has_one_name
+        && !sample.columns[question.columns[0].0].mostly(is_answer)
+        && different(None) < sample.rows.len()
+        && different(time) == different(None)
+        && different(Some(question.columns[0].0)) == sample.rows.len()
+}
+
+/// Columns as `--column` takes them.
+fn range(columns: &[usize]) -> String {
+    let run = |run: &[usize]| match run {
+        [first, .., last] => format!("{}-{}", first + 1, last + 1),
+        _ => (run[0] + 1).to_string(),
+    };
+    columns.chunk_by(|one, next| one + 1 == *next).map(run).collect::<Vec<_>>().join(",")
+}
+
+fn ranks_or_scores(sample: &Sample, columns: &[usize], has_voters: bool, asked: &Asked) -> DraftError {
+    let (names, columns) =
+        (crate::ballots::some(columns.iter().map(|at| sample.columns[*at].candidate())), range(columns));
+    let ways = [
+        Some(say!("{}    ranks: 1 is the first preference", option("rank", &columns))),
+        Some(say!("{}    points, which are added up", option("score", &columns))),
+        (!has_voters).then(|| say!("{}    votes: each row is a polling station", option("option", &columns))),
+    ];
+    asked.ask(say!("What are the numbers under {names}?"), ways.into_iter().flatten())
+}
+
+/// Without a header nothing says whether the order of the names on a ballot means anything.
+fn ranks_or_choices(sample: &Sample, question: &Question, asked: &Asked) -> DraftError {
+    let columns = range(&question.positions().collect::<Vec<_>>());
+    let ways = [
+        say!("{}    ranks: the first name is the first preference", option("rank", &columns)),
+        say!("{}    several votes, all of the same worth", option("choice", &columns)),
+    ];
+    let weights = figures(sample)
+        .take(2)
+        .map(|at| say!("Add --column weight={} if that column says how many ballots a row stands for.", at + 1));
+    asked.ask(say!("The same names stand in columns {columns}. What are they?"), ways.into_iter().chain(weights))
+}
+
+/// Offers the columns that are not known to be something else.
+fn no_question(sample: &Sample, asked: &Asked) -> DraftError {
+    let open = (0..sample.columns.len())
+        .filter(|at| matches!(sample.columns[*at].kind, Kind::Open | Kind::Word) && sample.columns[*at].filled > 0);
+    let ways = open.take(12).map(|at| {
+        Message::same(format!(
+            "{}    {}",
+            option("choice", &(at + 1).to_string()),
+            visible(&sample.columns[at].heading.text)
+        ))
+    });
+    let others = say!("If each candidate has a column, add --column option=N-N for marks, rank=N-N or score=N-N.");
+    asked.ask(say!("Which column holds the choice?"), ways.chain([others]))
+}

@@ -1,0 +1,192 @@
+//! The rows above the answers. Google and Microsoft Forms write one, SurveyMonkey has the choices in a second, and Qualtrics writes up to three.
+
+use saylau_columns::words::norm;
+
+use crate::ballots::words::{has, is_all, place_of};
+
+/// The header stands among so many rows.
+const ROWS: usize = 40;
+
+/// Where the header stands, and what it says.
+pub(super) struct Header {
+    pub skip: usize,
+    pub rows: usize,
+    pub headings: Vec<Heading>,
+    /// Whether a program for surveys wrote it, so that every column of which nothing else is known is a question.
+    pub is_survey: bool,
+}
+
+/// What stands above a column.
+#[derive(Default)]
+pub(super) struct Heading {
+    /// Its cell in the first row, and what the column is called with all rows.
+    pub own: String,
+    pub text: String,
+    /// The question and the candidate, where it may name both.
+    pub of: Option<(String, String)>,
+}
+
+/// A heading that is one of several with a number each: `Mayor 2nd choice`, `rank2`, `Vote 2`.
+pub(super) struct Numbered {
+    /// The heading without that.
+    pub title: String,
+    pub number: u64,
+    /// Whether the number is a rank; nothing where it may be.
+    pub is_rank: Option<bool>,
+}
+
+impl Header {
+    /// That of a table with these first rows. One that is not `headed` may still be so by an export's ways.
+    pub(super) fn of(all: &[Vec<String>], headed: bool) -> Option<Self> {
+        let filled = |row: &[String]| row.iter().filter(|cell| !cell.is_empty()).count();
+        let most = all.iter().take(ROWS).map(|row| filled(row)).max()?;
+        let is_first = |row: &Vec<String>| 2 * filled(row) > most || (filled(row) > 2 && is_of_export(&row[0]));
+        let skip = all.iter().take(ROWS).position(is_first)?;
+        let (first, below) = all[skip..].split_first()?;
+        let second = below.first().map(Vec::as_slice).unwrap_or_default();
+        let cell = |row: &[String], at: usize| row.get(at).cloned().unwrap_or_default();
+        let has_ids = below
+            .iter()
+            .take(2)
+            .position(|row| row.iter().any(|cell| cell.contains("\"ImportId\"") || cell.contains("'ImportId'")));
+        let columns = 0..first.len();
+        let is_known = |cell: &&String| is_of_export(cell) && !cell.contains(char::is_numeric) && *cell != "IP Address";
+        if has_ids.is_some() || second.iter().filter(is_known).count() > 2 {
+            let asked = if has_ids == Some(0) { first } else { second };
+            let headings = columns.map(|at| Heading::of_qualtrics(cell(first, at), &cell(asked, at))).collect();
+            return Some(Self { skip, rows: has_ids.map_or(2, |at| at + 2), headings, is_survey: true });
+        }
+        let is_shared =
+            |at: usize| at > 0 && !cell(second, at).is_empty() && (first[at].is_empty() || first[at] == first[at - 1]);
+        let is_survey = first.iter().any(|cell| norm(cell) == "collector id");
+        let names = second.iter().all(|cell| cell.is_empty() || cell.contains(char::is_alphabetic) || is_survey);
+        if second.first().is_some_and(String::is_empty) && names && (is_survey || columns.clone().any(is_shared)) {
+            // Merged cells leave the question to the first of their columns.
+            let question = |at: usize| first[..=at].iter().rfind(|cell| !cell.is_empty()).cloned().unwrap_or_default();
+            let headings = (0..first.len().max(second.len()))
+                .map(|at| Heading::above(question(at.min(first.len() - 1)), cell(second, at)));
+            return Some(Self { skip, rows: 2, headings: headings.collect(), is_survey });
+        }
+        let headings =
+            first.iter().map(|cell| if headed { Heading::alone(cell) } else { Heading::default() }).collect();
+        Some(Self { skip, rows: usize::from(headed), headings, is_survey: false })
+    }
+}
+
+fn is_of_export(cell: &str) -> bool {
+    ["response", "submitted", "beside"].iter().any(|meaning| is_all(cell, meaning)) || has(cell, "voter")
+}
+
+impl Heading {
+    /// `Whom do you choose? [Jane Doe]`, `MAYOR||JANE DOE||DEM`, `Mayor - Jane Doe`.
+    fn alone(cell: &str) -> Self {
+        let of = cell.split_once("||").map(|(title, name)| (title, name.split("||").next().unwrap_or(name)));
+        let of = of
+            .or_else(|| cell.strip_suffix(']')?.rsplit_once('['))
+            .or_else(|| cell.split_once(" - "))
+            .or_else(|| cell.rsplit_once(": "));
+        Self {
+            own: cell.to_owned(),
+            text: cell.to_owned(),
+            of: of.map(|(title, name)| (title.trim().to_owned(), name.trim().to_owned())),
+        }
+    }
+
+    fn above(question: String, name: String) -> Self {
+        if name.is_empty() || name == "Response" {
+            return Self { own: question.clone(), text: question, of: None };
+        }
+        let text = format!("{question} - {name}");
+        Self { own: text.clone(), text, of: Some((question, name)) }
+    }
+
+    /// `Q2_1` above `Rank them - Jane Doe`.
+    fn of_qualtrics(own: String, asked: &str) -> Self {
+        let text = if own.ends_with("_TEXT") {
+            format!("{asked} (other text)")
+        } else {
+            asked.replace(" - Selected Choice", "")
+        };
+        let of = text.rsplit_once(" - ").filter(|_| own.contains('_'));
+        Self { of: of.map(|(title, name)| (title.to_owned(), name.to_owned())), own, text }
+    }
+}
+
+impl Numbered {
+    /// The number that stands beside a word for ranks, else the last one.
+    pub(super) fn of(text: &str) -> Option<Self> {
+        let mut words: Vec<std::ops::Range<usize>> = Vec::new();
+        for (at, letter) in text.char_indices().filter(|(_, letter)| letter.is_alphanumeric()) {
+            match words.last_mut() {
+                Some(word)
+                    if word.end == at && text[word.clone()].starts_with(char::is_numeric) == letter.is_numeric() =>
+                {
+                    word.end += letter.len_utf8();
+                }
+                _ => words.push(at..at + letter.len_utf8()),
+            }
+        }
+        let word = |at: usize| words.get(at).map_or("", |word| &text[word.clone()]);
+        let of = |at: usize| {
+            let written = || place_of(word(at), "ordinal").map(|place| place as u64 + 1);
+            let (number, is_written) =
+                word(at).parse().ok().map(|number| (number, false)).or_else(|| Some((written()?, true)))?;
+            let endings = ["st", "nd", "rd", "th", "й", "е", "я", "ші", "шы"];
+            let has_ending = !is_written && endings.contains(&word(at + 1).to_lowercase().as_str());
+            let last = at + usize::from(has_ending);
+            let says = |at: usize| {
+                if is_all(word(at), "ranking") {
+                    Some(true)
+                } else {
+                    is_all(word(at), "numbered-choice").then_some(false)
+                }
+            };
+            let (beside, from, to) = match (says(last + 1), at.checked_sub(1).and_then(says)) {
+                (Some(is_rank), _) => (Some(is_rank), at, last + 1),
+                (_, Some(is_rank)) => (Some(is_rank), at - 1, last),
+                _ => (None, at, last),
+            };
+            let title = format!("{} {}", &text[..words[from].start], &text[words[to].end..])
+                .replace("[ ]", "")
+                .replace("( )", "");
+            // `(5 points)` differs from rank to rank.
+            let aside = title
+                .rfind('(')
+                .filter(|at| title[*at..].contains(char::is_numeric) && title.trim_end().ends_with(')'));
+            let title = saylau_cvr::ballot::folded(&title[..aside.unwrap_or(title.len())])
+                .trim_matches([' ', '-', ':', ',', '_', '#', '.'])
+                .to_owned();
+            let is_rank = match beside {
+                _ if is_written || has_ending || beside == Some(true) || has(&title, "ranking") => Some(true),
+                None if !title.is_empty() => Some(false),
+                _ => None,
+            };
+            Some((beside.is_some(), Self { title, number, is_rank }))
+        };
+        (0..words.len())
+            .filter_map(of)
+            .max_by_key(|(is_beside, numbered)| (*is_beside, numbered.is_rank))
+            .map(|(_, numbered)| numbered)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_heading_tells_its_number_and_whether_that_is_a_rank() {
+        for (heading, title, number, is_rank) in [
+            ("rank2", "", 2, Some(true)),
+            ("Board 2024 [3rd choice]", "Board 2024", 3, Some(true)),
+            ("Chair - First preference", "Chair", 1, Some(true)),
+            ("Председатель: 2-й выбор", "Председатель", 2, Some(true)),
+            ("Plant - 2nd place vote (4 points)", "Plant - vote", 2, Some(true)),
+            ("Choice 2", "", 2, None),
+            ("Vote 2", "Vote", 2, Some(false)),
+        ] {
+            let found = Numbered::of(heading).unwrap();
+            assert_eq!((found.title.as_str(), found.number, found.is_rank), (title, number, is_rank), "{heading}");
+        }
+    }
+}

@@ -1,0 +1,189 @@
+//! Columns of candidates, with marks, ranks or scores in their cells; and weights. Ranks are never added up, so where they may be either, a person is asked.
+
+use std::collections::BTreeSet;
+
+use saylau_sheets::form::{Holds, Position, Question, Weight};
+
+use super::columns::{Column, Sample};
+use super::header::Numbered;
+use crate::ballots::Hints;
+use crate::ballots::words::{Spoilt, has, is_all, is_marked};
+
+/// Nobody gives a candidate more points.
+const HIGHEST: u64 = 100;
+
+/// Weights have no more decimals than can be added up exactly.
+const DECIMALS: usize = 6;
+
+/// What a cell in the column of a candidate says.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Cell {
+    Nothing,
+    Mark,
+    Number(u64),
+    /// `2nd choice`.
+    Rank(u64),
+}
+
+impl Cell {
+    /// Nothing where it is something else. Some forms mark a candidate by writing the `name` once more.
+    pub(super) fn of(cell: &str, name: &str) -> Option<Self> {
+        if let Ok(number) = cell.strip_suffix(".0").unwrap_or(cell).parse::<u64>() {
+            return (number <= HIGHEST).then_some(if number == 0 { Self::Nothing } else { Self::Number(number) });
+        }
+        let is_nothing = ["unticked", "unranked", "abstains"].iter().any(|meaning| is_all(cell, meaning));
+        match is_marked(cell) {
+            Some(false) => Some(Self::Nothing),
+            _ if is_nothing || ["-99", "☐", "❌"].contains(&cell) => Some(Self::Nothing),
+            is if is.is_some() || cell == name || is_all(cell, "ticked") || ["✅", "☑️"].contains(&cell) => {
+                Some(Self::Mark)
+            }
+            _ => {
+                // `1 (most liked)`, `5 - best`.
+                let bare = cell
+                    .split([' ', '('])
+                    .next()
+                    .and_then(|number| number.parse().ok())
+                    .filter(|_| cell.contains(['(', '-']) && cell.contains(char::is_alphabetic));
+                let rank = Numbered::of(cell)
+                    .filter(|rank| rank.title.is_empty() && rank.number <= HIGHEST)
+                    .map(|rank| Self::Rank(rank.number));
+                rank.or(bare.filter(|number| *number <= HIGHEST).map(Self::Number))
+            }
+        }
+    }
+
+    fn number(self) -> u64 {
+        match self {
+            Self::Nothing => 0,
+            Self::Mark => 1,
+            Self::Number(number) | Self::Rank(number) => number,
+        }
+    }
+}
+
+impl Column<'_> {
+    /// The candidate whose column it would be.
+    pub(super) fn candidate(&self) -> &str {
+        self.heading.of.as_ref().map_or(&self.heading.text, |(_, name)| name)
+    }
+
+    pub(super) fn may_be_a_candidates(&self) -> bool {
+        self.filled == 0 || self.mostly(|cell| Cell::of(cell, self.candidate()).is_some())
+    }
+}
+
+/// The cells of some columns of candidates, as numbers.
+pub(super) struct Grid {
+    rows: Vec<Vec<u64>>,
+    cells: Vec<Cell>,
+    width: u64,
+}
+
+impl Grid {
+    pub(super) fn of(sample: &Sample, columns: &[usize]) -> Self {
+        let said = |at: &usize| {
+            let column = &sample.columns[*at];
+            column.values.keys().filter_map(|cell| Some((*cell, Cell::of(cell, column.candidate())?))).collect()
+        };
+        let said: Vec<std::collections::BTreeMap<&str, Cell>> = columns.iter().map(said).collect();
+        let numbers = |row: &Vec<String>| {
+            columns
+                .iter()
+                .zip(&said)
+                .map(|(at, said)| said.get(row[*at].as_str()).map_or(0, |cell| cell.number()))
+                .collect()
+        };
+        let cells = said.iter().flat_map(|said| said.values().copied()).collect();
+        Self { rows: sample.rows.iter().map(numbers).collect(), cells, width: columns.len() as u64 }
+    }
+
+    pub(super) fn highest(&self) -> u64 {
+        self.rows.iter().flatten().copied().max().unwrap_or(0)
+    }
+
+    /// Whether many rows have marks so seldom that these say something else than votes.
+    pub(super) fn is_sparse(&self) -> bool {
+        self.rows.len() > 50
+            && 4 * self.rows.iter().filter(|row| row.iter().any(|mark| *mark > 0)).count() < self.rows.len()
+    }
+
+    /// Whether most ballots have more than one mark.
+    pub(super) fn has_several(&self) -> bool {
+        2 * self.rows.iter().filter(|row| row.iter().sum::<u64>() > 1).count() > self.rows.len()
+    }
+
+    /// Of a hundred ballots that are not blank, how many rank the candidates: they begin with 1, and skip no rank but for equal ones. Some sites give the last
+    /// rank to all whom a voter leaves out.
+    pub(super) fn ranked(&self) -> usize {
+        let is_ranked = |row: &&Vec<u64>| {
+            let better = |rank: u64| row.iter().filter(|other| (1..rank).contains(*other)).count() as u64;
+            row.contains(&1) && row.iter().all(|rank| *rank <= better(*rank) + 1 || *rank == self.width)
+        };
+        let marked = || self.rows.iter().filter(|row| row.iter().any(|rank| *rank > 0));
+        100 * marked().filter(is_ranked).count() / marked().count().max(1)
+    }
+
+    /// What the cells under a `title` are; nothing where they may be ranks as well as scores.
+    pub(super) fn holds(&self, title: &str, has_zeros: bool) -> Option<Holds> {
+        let filled = || self.rows.iter().flatten().filter(|number| **number > 0);
+        let is_worded = self.cells.iter().any(|cell| matches!(cell, Cell::Rank(_)));
+        match self.highest() {
+            0 | 1 if !is_worded => Some(Holds::Marks),
+            _ if is_worded => Some(Holds::Ranks),
+            _ if has(title, "points") => Some(Holds::Scores),
+            _ if has(title, "ranking") => Some(Holds::Ranks),
+            _ if self.cells.contains(&Cell::Mark)
+                || 10 * filled().filter(|number| **number > 1).count() < filled().count() =>
+            {
+                Some(Holds::Marks)
+            }
+            highest if highest <= self.width && self.ranked() >= 80 && self.rows.len() > 2 => Some(Holds::Ranks),
+            // Points don't end at the number of candidates, unless that is a usual scale.
+            highest if highest == self.width && highest > 10 && !has_zeros => Some(Holds::Ranks),
+
+            _ => (has_zeros && self.ranked() < 50).then_some(Holds::Scores),
+        }
+    }
+}
+
+/// Says what each cell of a question's candidates means, unless it is a plain number.
+pub(super) fn explain(question: &mut Question, sample: &Sample, hints: &Hints) {
+    let columns: Vec<&Column> = question.columns.iter().map(|at| &sample.columns[at.0]).collect();
+    question.candidates = columns.iter().map(|column| column.candidate().to_owned()).collect();
+    let (mut blank, mut invalid) = (BTreeSet::new(), BTreeSet::new());
+    for (column, &cell) in columns.iter().flat_map(|column| column.values.keys().map(move |cell| (column, cell))) {
+        let said = hints.same.iter().find(|(spelling, _)| spelling == cell).map_or(cell, |(_, meant)| meant);
+        match Cell::of(said, column.candidate()) {
+            _ if hints.invalid.iter().any(|word| word == cell) || Spoilt::of(cell) == Some(Spoilt::Invalid) => {
+                invalid.extend([cell])
+            }
+            Some(Cell::Nothing) if cell != "0" => blank.extend([cell]),
+            Some(said) if said.number().to_string() != cell => {
+                question.same.extend([(cell.to_owned(), said.number().to_string())])
+            }
+            _ => {}
+        }
+    }
+    let owned = |cells: BTreeSet<&str>| cells.into_iter().map(str::to_owned).collect();
+    (question.blank, question.invalid) = (owned(blank), owned(invalid));
+}
+
+/// How the weights of a column are written; else a cell that is none.
+pub(super) fn weight<'s>(sample: &Sample<'s>, at: usize, delimiter: u8) -> Result<Weight, &'s str> {
+    let cells = || sample.columns[at].values.keys().map(|cell| (*cell, cell.trim_end_matches(['%', ' '])));
+    let before_decimals = |cell: &str| {
+        let last = cell.rsplit_once(',').filter(|(before, behind)| !before.contains(',') && !behind.contains('.'));
+        last.is_some_and(|(before, behind)| {
+            behind.len() != 3 || before == "0" || before.contains('.') || delimiter == b';'
+        })
+    };
+    let decimal_comma = cells().any(|(_, cell)| before_decimals(cell));
+    let decimals = |cell: &str| {
+        cell.split_once(if decimal_comma { ',' } else { '.' })
+            .map_or(0, |(_, behind)| behind.trim_end_matches('0').len())
+    };
+    let decimals = cells().map(|(_, cell)| decimals(cell)).max().unwrap_or(0).min(DECIMALS);
+    let weight = Weight { column: Position(at), decimals: u8::try_from(decimals).unwrap_or(0), decimal_comma };
+    cells().map(|(cell, _)| cell).find(|cell| weight.of(cell).is_none()).map_or(Ok(weight), Err)
+}

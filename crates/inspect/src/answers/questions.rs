@@ -1,0 +1,366 @@
+//! Which columns make a question together: those of one title with a candidate each, those with a rank or a number each, and a column by itself.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_columns::words::Word;
+use saylau_cvr::boxes::{Marked, of_candidates};
+use saylau_cvr::votes_in;
+use saylau_sheets::form::{Holds, Position, Question};
+
+use super::columns::{Column, Kind, Sample, Voter};
+use super::header::Numbered;
+use super::names::{self, is_answer, takes_no_side};
+use super::numbers::{self, Cell, Grid};
+use crate::DraftChoices;
+use crate::ballots::Hints;
+use crate::ballots::words::{Hint, counts, has, is, is_all, is_marked};
+
+/// The title of a contest above which nothing stands.
+pub(super) const UNTITLED: &str = "contest";
+
+/// Columns of candidates that may hold ranks as well as scores.
+pub(super) struct Unclear(pub Vec<usize>);
+
+/// Finds the questions, and takes their columns.
+pub(super) struct Finder<'f, 's> {
+    sample: &'f mut Sample<'s>,
+    choices: &'f DraftChoices,
+    hints: &'f Hints,
+    found: Vec<Question>,
+}
+
+/// The questions of a form, in its order.
+pub(super) fn of(sample: &mut Sample, choices: &DraftChoices, hints: &Hints) -> Result<Vec<Question>, Unclear> {
+    let mut finder = Finder { sample, choices, hints, found: Vec::new() };
+    finder.told();
+    finder.motion();
+    if finder.found.is_empty() {
+        finder.numbered();
+        finder.by_candidate()?;
+        finder.alone();
+    }
+    finder.rank();
+    let Finder { sample, mut found, .. } = finder;
+    found.sort_by_key(|question| question.columns.iter().min().copied());
+    let contest = sample.first(Kind::Contest).map(Position);
+    let (is_only, mut titles) = (found.len() == 1, BTreeSet::new());
+    for question in &mut found {
+        if is_only && (contest.is_some() || names_the_choice(&question.title)) || question.title.is_empty() {
+            let untitled = if question.is_ranked() && question.title.is_empty() { "Choice" } else { UNTITLED };
+            question.title = if contest.is_some() { String::new() } else { untitled.to_owned() };
+        }
+        if !titles.insert(question.title.to_lowercase()) {
+            question.title = format!("{} ({})", question.title, question.columns[0].0 + 1);
+        }
+        question.contest = contest;
+    }
+    Ok(found)
+}
+
+/// Whether a heading says that the choice stands below it, and not of what.
+pub(super) fn names_the_choice(heading: &str) -> bool {
+    is(heading, "chosen") || is_all(heading, "the-choice")
+}
+
+/// Whether a heading or the cells below it show that something is voted on.
+pub(super) fn is_voted_on(sample: &Sample, question: &Question) -> bool {
+    let column = &sample.columns[question.columns[0].0];
+    let text = &column.heading.text;
+    question.columns.len() > 1
+        || column.is_told
+        || column.mostly(is_answer)
+        || names_the_choice(text)
+        || text.ends_with('?')
+        || has(text, "elects")
+        || Word::Office.is_in(text)
+}
+
+impl Finder<'_, '_> {
+    fn told(&mut self) {
+        let told: Vec<(&str, Vec<usize>)> =
+            self.sample.told.iter().map(|told| (told.role, told.columns.clone())).collect();
+        for (role, columns) in told {
+            let are_candidates = columns.iter().all(|at| self.sample.columns[*at].may_be_a_candidates());
+            let title = |at: usize| {
+                let heading = self.sample.columns[at].heading;
+                let numbered =
+                    || Numbered::of(&heading.text).map(|numbered| numbered.title).filter(|_| !are_candidates);
+                numbered().or_else(|| Some(heading.of.as_ref()?.0.clone())).unwrap_or_default()
+            };
+            let title = title(columns[0]);
+            match role {
+                // The rank of the name beside it.
+                "rank" if columns.len() == 1 && are_candidates => {}
+                "rank" if are_candidates => self.add_candidates(title, &columns, Holds::Ranks),
+                "rank" => self.add_names(title, &columns, Holds::Preferences),
+                "score" => self.add_candidates(title, &columns, Holds::Scores),
+                "option"
+                    if are_candidates
+                        && self.sample.voter().is_some_and(|(voter, _)| voter >= Voter::Headed)
+                        && Grid::of(self.sample, &columns).highest() > 1 =>
+                {
+                    self.add_candidates(title, &columns, Holds::Scores)
+                }
+                "option" if columns.len() > 1 || are_candidates || self.sample.columns[columns[0]].has_figures() => {
+                    self.add_candidates(title, &columns, Holds::Marks)
+                }
+                "choice" if self.are_one_vote(&columns) => self.add_names(title, &columns, Holds::Names),
+                "choice" | "option" => columns.iter().for_each(|at| self.add_alone(*at)),
+                _ => {}
+            }
+        }
+    }
+
+    /// Where voters come again and again, the column in which each has every value once says what is voted on.
+    fn motion(&mut self) {
+        let sample = &*self.sample;
+        let Some((_, voter)) = sample.voter().filter(|_| sample.first(Kind::Contest).is_none()) else { return };
+        let (voters, rows) = sample.voters(&voter);
+        let is_vote =
+            |at: &usize| sample.columns[*at].mostly(is_answer) || names_the_choice(&sample.columns[*at].heading.text);
+        let tells_apart = |at: &usize| {
+            let column = &sample.columns[*at];
+            !column.is_told
+                && !is_vote(at)
+                && !has(&column.heading.text, "ranking")
+                && 2 * column.values.len() <= rows
+                && 20 * sample.voters(&[&voter[..], &[Position(*at)]].concat()).0 >= 19 * rows
+        };
+        let may_be = 5 * voters < 3 * rows && sample.all(Kind::Open).any(|at| is_vote(&at));
+        let found = sample.all(Kind::Open).chain(sample.all(Kind::Word)).filter(|_| may_be).find(tells_apart);
+        if let Some(at) = found {
+            self.sample.columns[at].kind = Kind::Contest;
+        }
+    }
+
+    /// Whether the same names stand in several columns, and hardly ever twice on a ballot.
+    fn are_one_vote(&self, columns: &[usize]) -> bool {
+        let names = |at: &usize| {
+            self.sample.columns[*at].values.keys().copied().filter(|name| !takes_no_side(name)).collect::<BTreeSet<_>>()
+        };
+        let repeats = |row: &&Vec<String>| {
+            let cells: Vec<&String> =
+                columns.iter().map(|at| &row[*at]).filter(|cell| !cell.is_empty() && !takes_no_side(cell)).collect();
+            cells.iter().collect::<BTreeSet<_>>().len() < cells.len()
+        };
+        let [first, second, ..] = columns else { return false };
+        !self.sample.columns[*first].mostly(is_answer)
+            && !names(first).is_disjoint(&names(second))
+            && 8 * self.sample.rows.iter().filter(repeats).count() <= self.sample.rows.len()
+    }
+
+    /// Columns of names that share a title and differ by a number, or by nothing.
+    fn numbered(&mut self) {
+        let mut groups: BTreeMap<(String, Option<bool>), Vec<(u64, usize)>> = BTreeMap::new();
+        let mut title = "";
+        for (at, column) in self.sample.columns.iter().enumerate() {
+            if !column.heading.text.is_empty() {
+                title = &column.heading.text;
+            }
+            if matches!(column.kind, Kind::Open | Kind::Word)
+                && !column.is_told
+                && (column.filled == 0 || !column.may_be_a_candidates())
+                && !column.has_figures()
+            {
+                let Numbered { title, number, is_rank } = Numbered::of(title).unwrap_or(Numbered {
+                    title: title.to_owned(),
+                    number: 0,
+                    is_rank: Some(false),
+                });
+                groups.entry((title, is_rank)).or_default().push((number, at));
+            }
+        }
+        let several = self.choices.votes_each.is_some_and(|votes| votes > 1);
+        for ((title, is_rank), mut numbered) in groups {
+            numbered.sort_unstable();
+            let columns: Vec<usize> = numbered.iter().map(|(_, at)| *at).collect();
+            let first = &self.sample.columns[columns[0]];
+            let counts_up = numbered.len() > 1 && (1..).zip(&numbered).all(|(place, (number, _))| place == *number);
+            let is_ranking = has(&title, "ranking") && self.are_one_vote(&columns);
+            let is_rank = || is_rank.unwrap_or_else(|| !several && self.are_one_vote(&columns));
+            if is_ranking || (counts_up && first.filled > 0 && !first.mostly(is_answer) && is_rank()) {
+                self.add_names(title, &columns, Holds::Preferences);
+            } else if self.are_one_vote(&columns) {
+                self.add_names(title, &columns, Holds::Names);
+            }
+        }
+    }
+
+    /// Columns side by side with a mark or a number for each candidate.
+    fn by_candidate(&mut self) -> Result<(), Unclear> {
+        let columns = &self.sample.columns;
+        let mut titled: BTreeMap<&String, usize> = BTreeMap::new();
+        columns
+            .iter()
+            .filter_map(|column| column.heading.of.as_ref())
+            .for_each(|(title, _)| *titled.entry(title).or_default() += 1);
+        let title =
+            |at: &usize| columns[*at].heading.of.as_ref().map(|(title, _)| title).filter(|title| titled[title] > 1);
+        let says_no = |column: &Column| {
+            column.values.keys().any(|cell| {
+                is_answer(cell)
+                    && is_marked(cell) == Some(false)
+                    && !["false", "n"].contains(&cell.to_lowercase().as_str())
+            })
+        };
+        // Where somebody says no or abstains, yes answers the motion above it.
+        let motions: BTreeSet<_> = (0..columns.len())
+            .filter(|at| {
+                columns[*at].mostly(is_answer)
+                    && (self.choices.answers()
+                        || columns[*at].share(takes_no_side) > 0
+                        || (says_no(&columns[*at]) && (title(at).is_none() || !columns[*at].values.contains_key("No"))))
+            })
+            .map(|at| title(&at))
+            .collect();
+        let may_be = |at: &usize| {
+            let column = &columns[*at];
+            matches!(column.kind, Kind::Open | Kind::Word)
+                && column.may_be_a_candidates()
+                && !column.candidate().is_empty()
+                && (title(at).is_some()
+                    || !(column.heading.text.ends_with('?')
+                        || counts(&column.heading.text)
+                        || (column.filled == 0 && column.kind == Kind::Word)))
+                && !(motions.contains(&title(at)) && column.mostly(is_answer))
+        };
+        let all: Vec<usize> = (0..columns.len()).filter(may_be).collect();
+        let runs = all.chunk_by(|one, next| title(one) == title(next) && (one + 1 == *next || title(one).is_some()));
+        let runs: Vec<(String, Vec<usize>)> =
+            runs.map(|run| (title(&run[0]).cloned().unwrap_or_default(), self.without_words(run))).collect();
+        for (title, run) in runs {
+            if run.len() < 2 || run.iter().all(|at| self.sample.columns[*at].filled == 0) {
+                continue;
+            }
+            let has_zeros = run.iter().any(|at| self.sample.columns[*at].values.contains_key("0"));
+            let holds = Grid::of(self.sample, &run).holds(&title, has_zeros).ok_or_else(|| Unclear(run.clone()))?;
+            self.add_candidates(title, &run, holds);
+        }
+        Ok(())
+    }
+
+    /// A run without the columns that are headed by a word about ballots, unless their cells show that it is a surname: `Page`, `Ward`.
+    fn without_words(&self, run: &[usize]) -> Vec<usize> {
+        let column = |at: &usize| &self.sample.columns[*at];
+        let names: Vec<usize> = run.iter().copied().filter(|at| column(at).kind == Kind::Open).collect();
+        let (all, without) = (Grid::of(self.sample, run), Grid::of(self.sample, &names));
+        if names.len() == run.len() || names.is_empty() {
+            return names;
+        } else if without.highest() > 1 {
+            let fits = all.highest() <= without.highest().max(run.len() as u64) && all.ranked() >= without.ranked();
+            return if fits { run.to_vec() } else { names };
+        }
+        let marked = |at: &usize| {
+            let is_marked = |row: &Vec<String>| {
+                Cell::of(&row[*at], column(at).candidate()).is_some_and(|cell| cell != Cell::Nothing)
+            };
+            Marked {
+                column: *at,
+                is_word: column(at).kind == Kind::Word,
+                rows: self.sample.rows.iter().map(is_marked).collect(),
+            }
+        };
+        of_candidates(
+            &run.iter().filter(|at| Grid::of(self.sample, &[**at]).highest() < 2).map(marked).collect::<Vec<_>>(),
+        )
+    }
+
+    /// Columns in which a few names come again and again.
+    fn alone(&mut self) {
+        let is_survey = self.sample.header.is_survey;
+        for at in self.sample.all(Kind::Open).collect::<Vec<_>>() {
+            let column = &self.sample.columns[at];
+            let is_headed =
+                names_the_choice(&column.heading.text) && Hint::of(&column.heading.text) != Some(Hint::Rank);
+            let is_coded =
+                column.values.len() <= 12 && column.mostly(|cell| cell.len() < 3) && (is_survey || is_headed);
+            if column.is_told || column.filled == 0 || (column.has_figures() && !is_coded) {
+                continue;
+            }
+            let question = self.of_names(String::new(), &[at], Holds::Names);
+            let names = self.names(&question);
+            let (different, all) = (names.len(), names.values().sum::<usize>());
+            let is_asked = is_voted_on(self.sample, &question);
+            if 2 * different <= all
+                || (all < 20 && different < all)
+                || (all < 8 && is_asked && column.filled == self.sample.rows.len())
+            {
+                self.add_alone(at);
+            }
+        }
+    }
+
+    /// The column that has the rank of the only name in a row.
+    fn rank(&mut self) {
+        let is_rank = |at: &usize| {
+            let column = &self.sample.columns[*at];
+            column.has_figures() && (column.is_told || is_all(&column.heading.text, "ranking"))
+        };
+        let rank = self.sample.all(Kind::Open).find(is_rank);
+        if let (Some(rank), [only @ Question { holds: Holds::Names, .. }]) = (rank, &mut self.found[..]) {
+            (only.rank, self.sample.columns[rank].kind) = (Some(Position(rank)), Kind::Counted);
+        }
+    }
+
+    fn add_alone(&mut self, at: usize) {
+        let heading = self.sample.columns[at].heading;
+        self.add_names(heading.text.clone(), &[at], Holds::Names);
+    }
+
+    fn of_names(&self, title: String, columns: &[usize], holds: Holds) -> Question {
+        let several = self.choices.votes_each.or_else(|| votes_in(&title)).is_some_and(|votes| votes > 1);
+        let mut question =
+            Question { title, columns: columns.iter().copied().map(Position).collect(), holds, ..Question::default() };
+        let cells = columns.iter().flat_map(|at| self.sample.columns[*at].values.keys().copied());
+        // A name that a person gives is one.
+        let is_given = |cell: &&str| {
+            self.hints.same.iter().any(|(spelling, _)| spelling == cell)
+                || self.hints.invalid.iter().any(|word| word == cell)
+        };
+        let (given, cells): (BTreeSet<&str>, BTreeSet<&str>) = cells.partition(is_given);
+        names::separate(&mut question, &cells, several);
+        if let Some(sign) = question.separator.clone().or_else(|| question.order.clone()) {
+            let said = self.hints.same.iter().map(|(spelling, _)| spelling.as_str());
+            question.whole.extend(
+                given
+                    .into_iter()
+                    .chain(said)
+                    .filter(|name| name.contains(&sign))
+                    .map(str::to_owned)
+                    .collect::<BTreeSet<_>>(),
+            );
+        }
+        question
+    }
+
+    /// The names in the columns of a question, each with how often it stands there.
+    fn names(&self, question: &Question) -> BTreeMap<&str, usize> {
+        let mut names = BTreeMap::new();
+        for (cell, times) in question.columns.iter().flat_map(|at| &self.sample.columns[at.0].values) {
+            question.names(cell).into_iter().for_each(|(_, name)| *names.entry(name).or_default() += times);
+        }
+        names
+    }
+
+    fn add_names(&mut self, title: String, columns: &[usize], holds: Holds) {
+        let mut question = self.of_names(title, columns, holds);
+        let (names, decided) = (self.names(&question), self.choices.decides());
+        names::explain(&mut question, &names, self.hints, decided);
+        self.add(question);
+    }
+
+    fn add_candidates(&mut self, title: String, columns: &[usize], holds: Holds) {
+        let mut question =
+            Question { title, columns: columns.iter().copied().map(Position).collect(), holds, ..Question::default() };
+        numbers::explain(&mut question, self.sample, self.hints);
+        if question.title.is_empty() {
+            question.candidates = columns.iter().map(|at| self.sample.columns[*at].heading.text.clone()).collect();
+        }
+        self.add(question);
+    }
+
+    fn add(&mut self, question: Question) {
+        question.columns.iter().for_each(|at| self.sample.columns[at.0].kind = Kind::Counted);
+        self.found.push(question);
+    }
+}

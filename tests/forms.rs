@@ -1,0 +1,280 @@
+//! Ballots of forms, meetings and societies. What is right follows from counting the few rows by hand.
+
+use std::collections::BTreeMap;
+use std::fmt::Write;
+use std::fs;
+use std::path::Path;
+
+use serde_json::Value;
+
+use crate::program::{Run, saylau};
+
+const PLURALITY: &[&str] = &["--date=2024-06-09", "--rule=plurality", "--seats=1"];
+const QUESTION: &[&str] = &["--date=2024-06-09", "--rule=question"];
+
+fn tally(text: &str, more: &[&str]) -> Run {
+    let scratch = tempfile::tempdir().unwrap();
+    let file = scratch.path().join("answers.csv");
+    fs::write(&file, text).unwrap();
+    saylau([&["tally", file.to_str().unwrap()], more].concat())
+}
+
+/// The votes of each contest, by name.
+#[track_caller]
+fn votes(text: &str, more: &[&str]) -> Vec<String> {
+    let run = tally(text, &[more, &["--json"]].concat());
+    let json: Value = serde_json::from_str(&run.stdout).unwrap_or_else(|_| panic!("{}", run.stderr));
+    let of = |contest: &Value| {
+        let options = contest["options"].as_array().unwrap().iter();
+        let options: BTreeMap<_, _> = options.map(|one| (one["name"].as_str().unwrap(), &one["votes"])).collect();
+        options.iter().map(|(name, votes)| format!("{name} {votes}")).collect::<Vec<_>>().join("; ")
+    };
+    json["contests"].as_array().unwrap().iter().map(of).collect()
+}
+
+#[track_caller]
+fn says(run: &Run, expected: &[&str]) {
+    let said = format!("{}{}", run.stderr, run.stdout);
+    assert!(expected.iter().all(|one| said.contains(one)), "{said}");
+}
+
+#[track_caller]
+fn asks(text: &str, more: &[&str], expected: &[&str]) {
+    let run = tally(text, more);
+    says(&run, expected);
+    assert_eq!((run.code, run.stdout.as_str()), (Some(2), ""));
+}
+
+/// The answers of a form of Google, each from another address.
+fn form(questions: &str, answers: &[&str]) -> String {
+    let mut text = format!("Timestamp,Email Address,{questions}\n");
+    for (at, answer) in answers.iter().enumerate() {
+        writeln!(text, "5/6/2024 9:{at:02}:00,member{at}@mail.example,{answer}").unwrap();
+    }
+    text
+}
+
+const TWICE: &str = "Timestamp,Email,Chair,Clerk\n\
+    5/6/2024 9:00,one@mail.example,Ash,Cole\n5/6/2024 9:01,two@mail.example,Ash,Dale\n\
+    5/6/2024 9:02,six@mail.example,Beech,Dale\n5/6/2024 9:03,ONE@mail.example ,,Dale\n\
+    5/6/2024 9:04,two@mail.example,Beech,Dale\n";
+
+#[test]
+fn a_voter_who_answers_again_stops_the_count_until_it_is_said_which_answer_counts() {
+    asks(TWICE, PLURALITY, &["answers.csv:5: This voter has answered before", "voter: 2", "--keep last"]);
+    assert_eq!(votes(TWICE, &["--keep=first"]), ["Ash 2; Beech 1", "Cole 1; Dale 2"]);
+    assert_eq!(votes(TWICE, &["--keep=last"]), ["Ash 0; Beech 2", "Cole 0; Dale 3"]);
+    assert_eq!(votes(TWICE, &["--keep=every"]), ["Ash 2; Beech 2", "Cole 1; Dale 4"]);
+    says(&tally(TWICE, &[PLURALITY, &["--keep=last"]].concat()), &["Beech is elected"]);
+}
+
+#[test]
+fn the_last_answer_is_the_latest_also_where_it_stands_first() {
+    let (header, rows) = TWICE.split_once('\n').unwrap();
+    let newest_first = format!("{header}\n{}\n", rows.lines().rev().collect::<Vec<_>>().join("\n"));
+    assert_eq!(votes(&newest_first, &["--keep=last"]), votes(TWICE, &["--keep=last"]));
+}
+
+#[test]
+fn a_second_answer_that_comes_after_the_draft_stops_the_certification() {
+    let scratch = tempfile::tempdir().unwrap();
+    let [file, folder, out] = ["answers.csv", "e", "r"].map(|name| scratch.path().join(name).display().to_string());
+    fs::write(&file, form("Who should be chair?", &["Ash", "Ash", "Beech"])).unwrap();
+    assert_eq!(saylau([&["init", &file, "--out", &folder], PLURALITY].concat()).code, Some(0));
+    let more = fs::read_to_string(&file).unwrap() + "5/6/2024 9:30:00,member2@mail.example,Beech\n";
+    fs::write(format!("{folder}/answers.csv"), more).unwrap();
+    let run = saylau(["certify", &folder, "--out", &out]);
+    says(&run, &["voter-repeated", "answers.csv:4"]);
+    assert_ne!(run.code, Some(0));
+}
+
+/// The texts of all files in a folder, or of one file.
+fn written(path: &Path) -> String {
+    match fs::read_dir(path) {
+        Ok(files) => files.map(|file| written(&file.unwrap().path())).collect(),
+        Err(_) => fs::read_to_string(path).unwrap(),
+    }
+}
+
+#[test]
+fn no_file_of_a_result_names_a_voter() {
+    let mut seed = 54_u64;
+    let mut below = |most: u64| {
+        seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        (seed >> 33) % most
+    };
+    let voters = [("Email", "qz{}@mail.example"), ("Voter token", "qz{}f"), ("Member", "Qz{} Ek"), ("ФИО", "Qz{} Ли")];
+    let (names, orders) = (["Ash", "Beech", "Cole"], ["1,2,3", "2,1,3", "3,1,2", "1,3,2"]);
+    for (round, (heading, voter)) in voters.into_iter().cycle().take(12).enumerate() {
+        let kind = (round + round / 4) % 6;
+        let questions = ["Vote", "Shares,Vote", "Ash,Beech,Cole", "Ash,Beech,Cole", "Ash,Beech,Cole", "Rank 1,Rank 2"];
+        let mut text = format!("{heading},{}\n", questions[kind]);
+        for row in 0..20 + below(20) {
+            let first = usize::try_from(below(3)).unwrap();
+            let answer = match kind {
+                0 => names[first].to_owned(),
+                1 => format!("{}.5,{}", below(90), names[first]),
+                2 => format!("{},{},{}", below(6), below(6), below(6)),
+                3 => orders[usize::try_from(below(4)).unwrap()].to_owned(),
+                4 => ["x,,", ",x,", ",,x"][first].to_owned(),
+                _ => format!("{},{}", names[first], names[(first + 1) % 3]),
+            };
+            // Some answer twice, and one row is broken.
+            let (number, broken) = (if row % 9 == 8 { below(row) } else { row }, if row == 7 { ",1,2" } else { "" });
+            writeln!(text, "{},{answer}{broken}", voter.replace("{}", &number.to_string())).unwrap();
+        }
+        let scratch = tempfile::tempdir().unwrap();
+        let [file, out, page] = ["answers.csv", "r", "page.html"].map(|name| scratch.path().join(name));
+        fs::write(&file, &text).unwrap();
+        let [file_name, out_name, page_name] = [&file, &out, &page].map(|path| path.to_str().unwrap());
+        let more = [PLURALITY, &[["--keep=first", "--keep=last", "--keep=every"][round % 3]]].concat();
+        let certified = saylau([&["certify", file_name, "--out", out_name, "--provisional"], &more[..]].concat());
+        let tallied = saylau([&["tally", file_name, "--page", page_name], &more[..]].concat());
+        assert!(out.exists() && page.exists(), "{text}{}{}", certified.stderr, tallied.stderr);
+        let all = written(&out) + &written(&page);
+        let is_named =
+            |number: u64| all.to_lowercase().contains(&voter.replace("{}", &number.to_string()).to_lowercase());
+        assert!(!(0..40).any(is_named), "{text}");
+    }
+}
+
+#[test]
+fn a_voter_cannot_be_made_a_station_and_who_sends_in_a_protocol_is_none() {
+    asks(&form("Vote", &["Ash", "Beech", "Ash"]), &["--column=station=2"], &["names voters", "--column voter=2"]);
+    let protocols = "Email,Ash,Beech,Invalid\none@mail.example,120,80,3\ntwo@mail.example,110,95,2\n";
+    let run = tally(protocols, &["--column=option=2-3", "--format=csv"]);
+    assert!(run.stdout.contains("Ash") && !run.stdout.contains("mail.example"), "{}{}", run.stdout, run.stderr);
+}
+
+#[test]
+fn ranks_give_first_preferences_in_a_column_for_each_rank_or_each_candidate() {
+    for header in ["rank1,rank2", "Choice 1,Choice 2", "first_pref,second_pref", "1-й выбор,2-й выбор"] {
+        let text = format!("{header}\nAsh,Beech\nAsh,Cole\nBeech,Cole\n,Cole\nAsh,\nBeech,Ash\n");
+        assert_eq!(votes(&text, &[]), ["Ash 3; Beech 2; Cole 1"], "{header}");
+    }
+    let equal = "Ash,Beech,Cole\n1,2,2\n1,3,3\n2,1,No opinion\n1,1,3\n1,2,3\nNo opinion,2,1\n";
+    assert_eq!(votes(equal, &[]), ["Ash 3; Beech 1; Cole 1"]);
+    says(&tally(equal, PLURALITY), &["first preferences"]);
+    let offices = form("Chair [Ash],Chair [Beech],Clerk [Cole],Clerk [Dale]", &["1,2,2,1", "1,2,1,2", "2,1,2,1"]);
+    assert_eq!(votes(&offices, &[]), ["Ash 2; Beech 1", "Cole 1; Dale 2"]);
+    let counted = "count,rank1,rank2\n5,Ash,Beech\n7,Beech,Cole\n4,Ash,Cole\n";
+    assert_eq!(votes(counted, &[]), ["Ash 9; Beech 7; Cole 0"]);
+    let rows = "voter,rank,candidate\nv1,2,Ash\nv1,1,Beech\nv2,1,Ash\nv3,1,Beech\nv3,2,Ash\n";
+    assert_eq!(votes(rows, &[]), ["Ash 1; Beech 2"]);
+}
+
+#[test]
+fn names_without_a_header_may_be_ranks_or_several_votes() {
+    let text = "Ash,Beech,Cole\nAsh,Beech\nBeech,Ash\nAsh,Cole,Beech\nCole,Beech\n";
+    asks(text, &[], &["--column rank=1-3", "--column choice=1-3"]);
+    assert_eq!(votes(text, &["--column=rank=1-3"]), ["Ash 3; Beech 1; Cole 1"]);
+    assert_eq!(votes(text, &["--column=choice=1-3"]), ["Ash 4; Beech 5; Cole 3"]);
+}
+
+#[test]
+fn a_roll_call_with_a_row_for_each_member_and_motion_has_no_second_answers() {
+    let text =
+        "Deputy,Vote,Link\nAsh,For,p1\nBeech,Against,p1\nCole,For,p1\nAsh,Against,p2\nBeech,Against,p2\nCole,For,p2\n";
+    assert_eq!(votes(text, &[]), ["Against 1; For 2", "Against 2; For 1"]);
+    asks(&format!("{text}Ash,For,p2\n").replace("Link", "Motion"), &[], &["answers.csv:8", "voter: 1"]);
+}
+
+#[test]
+fn numbers_that_may_be_ranks_or_points_are_asked_about() {
+    let text = form("Ash,Beech,Cole", &["3,3,1", "2,3,3", "1,2,3", "3,2,2", "1,1,1"]);
+    asks(&text, &[], &["What are the numbers under “Ash”", "--column rank=3-5", "--column score=3-5"]);
+    assert_eq!(votes(&text, &["--column=score=3-5"]), ["Ash 10; Beech 11; Cole 10"]);
+    assert_eq!(votes(&text, &["--column=rank=3-5"]), ["Ash 2; Beech 0; Cole 1"]);
+}
+
+#[test]
+fn several_choices_stand_in_one_cell_in_several_columns_or_in_several_rows() {
+    let expected = ["Ash, Rowan 2; Beech, Lily 2; Cole, Tom 1"];
+    let commas = [r#""Ash, Rowan, Beech, Lily""#, r#""Ash, Rowan""#, r#""Beech, Lily, Cole, Tom""#];
+    assert_eq!(votes(&form("Board", &commas), &[]), expected);
+    let semicolons = [r#""Ash, Rowan;Beech, Lily;""#, r#""Ash, Rowan;""#, r#""Beech, Lily;Cole, Tom;""#];
+    assert_eq!(votes(&form("Board", &semicolons), &[]), expected);
+    let columns = form("Vote 1,Vote 2", &["Ash,Beech", "Ash,", "Beech,Cole"]);
+    assert_eq!(votes(&columns, &[]), ["Ash 2; Beech 2; Cole 1"]);
+    let rows = "Voter,Candidate\nv1,Ash\nv1,Beech\nv2,Ash\nv3,Beech\nv3,Cole\n";
+    asks(rows, &[], &["--votes-each N"]);
+    assert_eq!(votes(rows, &["--votes-each=2"]), ["Ash 2; Beech 2; Cole 1"]);
+}
+
+#[test]
+fn a_ballot_with_more_choices_than_votes_is_spoilt_unless_any_number_may_be_approved() {
+    let answers = ["Ash;Beech;Cole", "Ash", "Beech;Cole", "Ash;Cole"];
+    assert_eq!(votes(&form("Board", &answers), &["--votes-each=2"]), ["Ash 2; Beech 1; Cole 2"]);
+    assert_eq!(votes(&form("Board (choose up to 2)", &answers), &[]), ["Ash 2; Beech 1; Cole 2"]);
+    assert_eq!(votes(&form("Board (choose up to 2)", &answers), &["--votes-each=any"]), ["Ash 3; Beech 2; Cole 3"]);
+}
+
+#[test]
+fn weights_are_counted_exactly_or_refused() {
+    let whole = "Shareholder,Shares,Vote\nAl,\"1,500\",Against\nBo,20,For\nCy,30,For\nDi,45,For\n";
+    assert_eq!(votes(whole, &[]), ["Against 1500; For 95"]);
+    assert_eq!(votes(whole, &["--column=choice=3", "--column=votes=2"]), ["Against 1500; For 95"]);
+    assert_eq!(votes(whole, &["--column=none=2"]), ["Against 1; For 3"]);
+    let decimals = "Квартира;Площадь, м2;Решение\n1;70,35;Против\n2;35,1;За\n3;35,2;За\n4;40;Воздержался\n";
+    assert_eq!(votes(decimals, QUESTION), ["За 7030; Против 7035"]);
+    says(&tally(decimals, QUESTION), &["70,35 counts as 7035"]);
+    asks(&whole.replace("20", "1/3"), &[], &["“1/3”", "--column none=2"]);
+    asks(&whole.replace("Shares", "Votes"), &[], &["weighted by “Votes”", "--column weight=2"]);
+}
+
+#[test]
+fn yes_and_no_are_decided_in_any_words_and_who_is_absent_has_no_ballot() {
+    for [yes, also_yes, no, abstains, absent] in [
+        ["Yes", "Yea", "Nay", "I abstain", "Absent"],
+        ["За", "да", "Против", "Воздержалась", "Отсутствовал"],
+        ["Иә", "Қолдаймын", "Қарсы", "Қалыс қалды", "Қатысқан жоқ"],
+        ["Ja", "dafür", "Nein", "Enthaltung", "abwesend"],
+    ] {
+        let mut text = "Member,Vote\n".to_owned();
+        for (member, vote) in [yes, yes, also_yes, no, no, abstains, absent, absent].into_iter().enumerate() {
+            writeln!(text, "Member {member},{vote}").unwrap();
+        }
+        let json: Value = serde_json::from_str(&tally(&text, &[QUESTION, &["--json"]].concat()).stdout).unwrap();
+        let contest = &json["contests"][0];
+        assert_eq!([&contest["options"][0]["votes"], &contest["options"][1]["votes"]], [3, 2], "{yes}");
+        assert_eq!([&contest["accounts"]["in_boxes"], &contest["accounts"]["blank"]], [6, 1], "{yes}");
+    }
+    assert_eq!(votes(&form("Do you agree?", &["Yes", "Yes", "Yes"]), QUESTION), ["No 0; Yes 3"]);
+    let unsure = form("Do you agree?", &["Yes", "No", "Yes", "Maybe"]);
+    asks(&unsure, QUESTION, &["“Maybe”", "--invalid"]);
+    assert_eq!(votes(&unsure, &[QUESTION, &["--invalid=Maybe"]].concat()), ["No 1; Yes 2"]);
+}
+
+#[test]
+fn an_abstention_is_never_elected() {
+    let answers = ["I abstain", "I abstain", "I abstain", "Ash", "Ash", "Beech"];
+    says(&tally(&form("Chair", &answers), PLURALITY), &["Ash is elected"]);
+    let mut numbered = "ballot,station,choice\n".to_owned();
+    answers.iter().zip(1..).for_each(|(answer, ballot)| writeln!(numbered, "{ballot},7,{answer}").unwrap());
+    says(&tally(&numbered, PLURALITY), &["Ash is elected"]);
+}
+
+#[test]
+fn exports_of_qualtrics_microsoft_and_surveymonkey_are_read_as_they_come() {
+    let ids = [r#""{""ImportId"":""x""}""#; 8].join(",");
+    let qualtrics = format!(
+        "StartDate,Status,Progress,Duration (in seconds),ResponseId,Q1,Q2_1,Q2_2\n\
+         Start Date,Response Type,Progress,Duration (in seconds),Response ID,Board - Selected Choice,Chair - Ash,Chair - Beech\n{ids}\n\
+         2024-05-06 08:00:00,Survey Preview,100,9,R_0,Cole,2,1\n2024-05-06 09:00:00,IP Address,100,20,R_1,\"Cole,Dale\",1,2\n\
+         2024-05-06 09:01:00,IP Address,100,27,R_2,Dale,1,2\n2024-05-06 09:02:00,IP Address,100,31,R_3,Dale,2,1\n"
+    );
+    assert_eq!(votes(&qualtrics, &[]), ["Cole 1; Dale 3", "Ash 2; Beech 1"]);
+    let microsoft = "ID,Start time,Completion time,Email,Name,Total points,Chair,Points - Chair,Order of projects\n\
+        1,5/6/24 9:00:00,5/6/24 9:01:00,anonymous,,,Ash,,Roof;Lift;\n2,5/6/24 9:02:00,5/6/24 9:03:00,anonymous,,,Ash,,Lift;Roof;\n\
+        3,5/6/24 9:04:00,5/6/24 9:05:00,anonymous,,,Beech,,Lift;Roof;\n";
+    assert_eq!(votes(microsoft, &[]), ["Ash 2; Beech 1", "Lift 2; Roof 1"]);
+    let monkey = "Respondent ID,Collector ID,Start Date,IP Address,Chair,Board,,Anything else?\n\
+        ,,,,Response,Cole,Dale,Open-Ended Response\n113,9,2024-05-06 09:02:00,10.0.0.1,Ash,Cole,Dale,\n\
+        112,9,2024-05-06 09:01:00,10.0.0.1,Ash,,Dale,No\n111,9,2024-05-06 09:00:00,10.0.0.2,Beech,,Dale,No\n";
+    assert_eq!(votes(monkey, &[]), ["Ash 2; Beech 1", "Cole 1; Dale 3"]);
+}
+
+#[test]
+fn what_is_not_offered_is_refused_by_name() {
+    asks("META\nkey;value\nbudget;100\nPROJECTS\nproject_id;cost\n1;50\n", &[], &["participatory budget"]);
+}
