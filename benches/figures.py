@@ -1,4 +1,4 @@
-"""Takes the figures of docs/performance.md for whole runs of the program: some minutes, after the build, on a machine that does nothing else.
+"""Takes the figures of docs/reference/performance.md for whole runs of the program: some minutes, after the build, on a machine that does nothing else.
 
 Another build can run beside this one, each command in turn: `python3 benches/figures.py OTHER/saylau`.
 """

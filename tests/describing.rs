@@ -1,4 +1,4 @@
-//! The example of `docs/describing.md`, done as the page says.
+//! The example of `docs/guides/describing.md`, done as the page says.
 
 use std::fs;
 use std::path::Path;
@@ -8,10 +8,10 @@ use crate::program::saylau;
 #[test]
 fn a_publishers_file_is_known_by_its_columns() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let page = fs::read_to_string(root.join("docs/describing.md")).unwrap();
+    let page = fs::read_to_string(root.join("docs/guides/describing.md")).unwrap();
     for profile in fs::read_dir(root.join("crates/inspect/profiles")).unwrap() {
         let name = profile.unwrap().path().file_stem().unwrap().to_string_lossy().into_owned();
-        assert!(page.contains(&format!("`{name}`")), "docs/describing.md does not name {name}");
+        assert!(page.contains(&format!("`{name}`")), "docs/guides/describing.md does not name {name}");
     }
     let scratch = tempfile::tempdir().unwrap();
     let file = root.join("crates/inspect/tests/profiles/france-deputies.csv");
@@ -34,7 +34,7 @@ fn a_publishers_file_is_known_by_its_columns() {
 
 #[test]
 fn the_file_that_the_manual_describes_is_counted_as_it_says() {
-    let page = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/describing.md")).unwrap();
+    let page = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/guides/describing.md")).unwrap();
     let block = |language: &str| {
         let (_, rest) = page.split_once(&format!("```{language}\n")).unwrap();
         rest.split_once("```").unwrap().0.to_owned()

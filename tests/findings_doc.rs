@@ -1,4 +1,4 @@
-//! `docs/findings.md` lists every code of a finding and of an error, and is made here from the words of the findings.
+//! `docs/reference/findings.md` lists every code of a finding and of an error, and is made here from the words of the findings.
 //! `SAYLAU_BLESS=1 cargo test --test program findings_doc` writes it anew.
 
 use std::collections::BTreeMap;
@@ -24,13 +24,13 @@ This page is made from the words of the program.
 
 #[test]
 fn the_page_of_findings_lists_every_code() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/findings.md");
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/reference/findings.md");
     let made = page();
     if std::env::var_os("SAYLAU_BLESS").is_some() {
         fs::write(&path, &made).unwrap();
     }
     let written = fs::read_to_string(&path).unwrap_or_default();
-    assert!(written == made, "docs/findings.md is not up to date; make it again with SAYLAU_BLESS=1");
+    assert!(written == made, "docs/reference/findings.md is not up to date; make it again with SAYLAU_BLESS=1");
 }
 
 fn page() -> String {

@@ -1,4 +1,4 @@
-//! Inputs at the limits of `docs/limits.md`. With work that grows with the square of their size, none of these would end.
+//! Inputs at the limits of `docs/reference/limits.md`. With work that grows with the square of their size, none of these would end.
 
 use std::fmt::Write;
 use std::fs;

@@ -85,62 +85,63 @@ fn is_shown_as(found: &str, line: &str) -> bool {
 
 #[test]
 fn a_whole_election_toml() {
-    follow("docs/election-toml.md");
+    follow("docs/reference/election-toml.md");
 }
 
 #[test]
 fn from_ballots_to_a_certified_result() {
-    follow("docs/ballots.md");
+    follow("docs/guides/ballots.md");
 }
 
 #[test]
 fn certify_sign_and_print_as_pdf() {
-    follow("docs/certify.md");
+    follow("docs/guides/certify.md");
 }
 
 #[test]
 fn check_a_result() {
-    follow("docs/verify.md");
+    follow("docs/guides/verify.md");
 }
 
 #[test]
 fn print_the_protocol() {
-    follow("docs/protocol.md");
+    follow("docs/guides/protocol.md");
 }
 
 #[test]
 fn read_a_file() {
-    follow("docs/inspect.md");
+    follow("docs/guides/inspect.md");
 }
 
 #[test]
 fn ask_the_law() {
-    follow("docs/ask-the-law.md");
+    follow("docs/guides/ask-the-law.md");
 }
 
 #[test]
 fn rehearse_an_election() {
-    follow("docs/rehearsal.md");
+    follow("docs/guides/rehearsal.md");
 }
 
 #[test]
 fn export_a_result() {
-    follow("docs/export.md");
+    follow("docs/guides/export.md");
 }
 
 #[test]
 fn a_whole_vote_toml() {
-    follow("docs/vote-toml.md");
+    follow("docs/reference/vote-toml.md");
 }
 
 #[test]
 fn count_some_stations_again() {
-    follow("docs/audit.md");
+    follow("docs/guides/audit.md");
 }
 
 #[test]
 fn election_toml_is_explained_to_the_last_key() {
-    let page = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/election-toml.md")).unwrap();
+    let page =
+        fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/reference/election-toml.md")).unwrap();
     let scratch = tempfile::tempdir().unwrap();
     let mut known = 0;
     // The program lists the keys of a table that has a strange one.
@@ -180,7 +181,7 @@ fn election_toml_is_explained_to_the_last_key() {
             let shown = [format!("`{key}`"), format!("{key} = "), format!("[{key}]"), format!(".{key}]")];
             assert!(
                 shown.iter().any(|key| page.contains(key)),
-                "docs/election-toml.md does not explain {key} of {table}"
+                "docs/reference/election-toml.md does not explain {key} of {table}"
             );
             known += 1;
         }

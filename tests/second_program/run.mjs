@@ -73,10 +73,10 @@ const GROUPS = {
     for (const reason of reasons) expect(Saylau.WORDS.en.reasons[reason], `the reason ${reason} has no words`);
     const said = new Set([...html.matchAll(/"([a-z0-9-]+)"/g)].map(m => m[1]));
     for (const reason of Object.keys(Saylau.WORDS.en.reasons)) expect(said.has(reason) || reason.startsWith("law-") || new RegExp(`[( ]"?${reason}"?`).test(html), `the reason ${reason} is never given`);
-    const table = readFileSync(join(ROOT, "docs/law.md"), "utf8").split("## Parameters by date")[1].split("\n## ")[0];
+    const table = readFileSync(join(ROOT, "docs/reference/law.md"), "utf8").split("## Parameters by date")[1].split("\n## ")[0];
     const rows = [...table.matchAll(/^\| `([a-z0-9-]+)` \| (\S+) \| (.*?) \| (.*) \|$/gm)].map(m => m.slice(1, 5).join(" | ")).sort();
     const held = Saylau.LAW.flatMap(([key, history]) => history.map(line => [key, ...line].join(" | "))).sort();
-    expect(rows.length > 40 && rows.join("\n") === held.join("\n"), "the parameters in verify.html are not those of docs/law.md");
+    expect(rows.length > 40 && rows.join("\n") === held.join("\n"), "the parameters in verify.html are not those of docs/reference/law.md");
     for (const n of [0, 1, 55, 56, 63, 64, 111, 112, 119, 120, 127, 128, 1000]) {
       const bytes = Uint8Array.from({ length: n }, (_, i) => (i * 131 + n) & 255);
       for (const kind of ["sha256", "sha512"]) expect(Saylau[kind](bytes) === createHash(kind).update(bytes).digest("hex"), `${kind} of ${n} bytes`);
@@ -522,10 +522,10 @@ function madeVote(motion, who, below) {
 }
 
 GROUPS.votes = () => {
-  const table = readFileSync(join(ROOT, "docs/vote-steps.md"), "utf8").split("## The rule of each motion")[1].split("\n## ")[0];
+  const table = readFileSync(join(ROOT, "docs/development/vote-steps.md"), "utf8").split("## The rule of each motion")[1].split("\n## ")[0];
   const rows = [...table.matchAll(/^\| `([a-z-]+)` \| (.*?) \| (.*?) \|(.*?)\|(.*?)\|$/gm)].map(m => m.slice(1, 6).map(cell => cell.trim()).join(" | ")).slice(1);
   const held = [...Saylau.MOTIONS].map(([motion, cells]) => [motion, ...cells].join(" | "));
-  expect(rows.length === 53 && rows.join("\n") === held.join("\n"), "the motions in verify.html are not those of docs/vote-steps.md");
+  expect(rows.length === 53 && rows.join("\n") === held.join("\n"), "the motions in verify.html are not those of docs/development/vote-steps.md");
   let checked = 0, refused = 0, asked = 0;
   const made = new Map();
   for (const name of readdirSync(join(ROOT, "fixtures/votes")).sort()) {

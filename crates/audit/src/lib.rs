@@ -4,7 +4,7 @@
 //! follows from them. If the outcome is wrong, the chance that it is ever confirmed is no larger than the risk limit, however often one looks. Nothing here
 //! reads a file or rolls a die, and no float decides: the risk is a fraction of whole numbers.
 //!
-//! [`record::Audit`] is the whole of it; [`plan::Plan`] says beforehand what it will take. `docs/audit.md` explains it without statistics.
+//! [`record::Audit`] is the whole of it; [`plan::Plan`] says beforehand what it will take. `docs/guides/audit.md` explains it without statistics.
 //!
 //! ```
 //! use saylau_audit::sampler::draw;

@@ -33,7 +33,7 @@ Example:
   saylau verify result-audit
 
 Publish every protocol, throw the digits in public, and count the stations that they draw. Either the outcome is confirmed, or every station is \
-counted again. If the outcome is wrong, the chance that it is confirmed is no larger than the risk limit. docs/audit.md has an example.";
+counted again. If the outcome is wrong, the chance that it is confirmed is no larger than the risk limit. docs/guides/audit.md has an example.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]

@@ -1,4 +1,4 @@
-//! `docs/commands.md` lists every command with its options, and is made here from the program's own help.
+//! `docs/reference/commands.md` lists every command with its options, and is made here from the program's own help.
 //! `SAYLAU_BLESS=1 cargo test -p saylau-cli --lib commands_page` writes it anew.
 
 use std::collections::BTreeSet;
@@ -44,14 +44,14 @@ const SHARED: [&str; 2] = ["lang", "json"];
 
 #[test]
 fn the_page_of_commands_is_the_help_of_the_program() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/commands.md");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/commands.md");
     let made = page();
     if std::env::var_os("SAYLAU_BLESS").is_some() {
         fs::write(path, &made).unwrap();
     }
     assert!(
         fs::read_to_string(path).unwrap() == made,
-        "docs/commands.md is not up to date; make it again with SAYLAU_BLESS=1"
+        "docs/reference/commands.md is not up to date; make it again with SAYLAU_BLESS=1"
     );
 }
 

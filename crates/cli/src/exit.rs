@@ -1,6 +1,6 @@
 //! How a run ends, for people and for scripts.
 //!
-//! The codes are documented in `docs/commands.md` and in `saylau help`; they never change their meaning.
+//! The codes are documented in `docs/reference/commands.md` and in `saylau help`; they never change their meaning.
 
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};

@@ -13,7 +13,7 @@ Example:
   saylau export result --out export
 
 Writes the votes and ballots of every station as tables (votes.csv, ballots.csv, options.csv) with a Data Package that describes them \
-(datapackage.json), and the whole result in the Common Data Format of NIST (election-results.json). docs/export.md describes them. A result that does \
+(datapackage.json), and the whole result in the Common Data Format of NIST (election-results.json). docs/guides/export.md describes them. A result that does \
 not verify is not exported.";
 
 #[derive(Debug, clap::Args)]

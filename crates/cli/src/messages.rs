@@ -1,7 +1,7 @@
 //! What is said on the error stream: errors and findings, for people with the line they are about, for programs as JSON.
 //!
 //! In JSON every message is one object in a line of its own, with the keys `code`, `severity`, `file`, `line`, `column`, `contest`,
-//! `station`, `message`, `expected`, `help` and `values`; a key that has no meaning for a message is `null`. `docs/findings.md` lists the codes.
+//! `station`, `message`, `expected`, `help` and `values`; a key that has no meaning for a message is `null`. `docs/reference/findings.md` lists the codes.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;

@@ -19,7 +19,7 @@ Example:
 The page prints from any browser: who is elected, the votes of every constituency, what was assumed, and a line for each member to sign on. If \
 members sign with keys too (`saylau sign`), print after that. A result that does not verify is not printed.
 
-The PDF also has the outcome with its articles, and annexes by region and constituency (docs/protocol.md). It takes a program built with PDF, which \
+The PDF also has the outcome with its articles, and annexes by region and constituency (docs/guides/protocol.md). It takes a program built with PDF, which \
 needs Rust 1.92 or later:
   cargo install --git URL --locked --features full saylau";
 

@@ -20,7 +20,7 @@ Example:
   saylau prove result --region AKM --contest lists
   saylau verify proof.json --root 3f…
 
-Writes a small JSON file (docs/record.md) and a page with the figures, to compare with the paper protocol. To check either, one needs only the root of \
+Writes a small JSON file (docs/development/record.md) and a page with the figures, to compare with the paper protocol. To check either, one needs only the root of \
 the contest, which the commission publishes; it stands in the record under `roots`.";
 
 #[derive(Debug, clap::Args)]

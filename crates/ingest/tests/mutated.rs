@@ -1,7 +1,7 @@
 //! One sound folder, and several hundred made of it by one mistake each: every one of them is told by its code and its place.
 //!
-//! What a mistake must be told as is worked out here from the place where it was made, and from what `docs/election-toml.md` and
-//! `docs/findings.md` promise.
+//! What a mistake must be told as is worked out here from the place where it was made, and from what `docs/reference/election-toml.md` and
+//! `docs/reference/findings.md` promise.
 
 use crate::folder::folder_of_bytes;
 use saylau_ingest::{Loaded, Options, load};

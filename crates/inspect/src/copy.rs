@@ -48,7 +48,7 @@ pub(crate) struct Copied {
 pub(crate) fn counted(results: &[Taken], assumed: &[Assumed], request: &Request) -> Result<Attempt, TallyError> {
     if let Some(long) = results.iter().find(|taken| !taken.open.is_whole()) {
         let question = say!(
-            "the table is too long to be held in memory, and no description fits its beginning; no option can settle this: describe it as docs/describing.md shows"
+            "the table is too long to be held in memory, and no description fits its beginning; no option can settle this: describe it as docs/guides/describing.md shows"
         );
         return Err(DraftError::Unclear { file: long.open.called(), question, readings: Message::default() }.into());
     }

@@ -54,7 +54,7 @@ pub(crate) fn offered(taken: &Taken, number: usize, choices: &DraftChoices) -> V
             say!("As options: {options}\nIf no reading is right, change these options and add them to the command.")
         }
         None => say!(
-            "If no reading is right, name the columns with --column, or describe the file as docs/describing.md shows."
+            "If no reading is right, name the columns with --column, or describe the file as docs/guides/describing.md shows."
         ),
     });
     lines

@@ -153,7 +153,7 @@ fn markup(file: &str) -> Error {
         say!("this is XML or JSON, and no voting system's export or known profile fits it"),
     )
     .help(say!(
-        "name a profile with --profile to see why it does not fit, or describe the file as docs/describing.md shows"
+        "name a profile with --profile to see why it does not fit, or describe the file as docs/guides/describing.md shows"
     ))
 }
 

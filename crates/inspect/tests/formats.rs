@@ -1,4 +1,4 @@
-//! What `docs/cast-vote-records.md` says of each field, on a few ballots. Who has how many votes follows from the documents named there.
+//! What `docs/reference/cast-vote-records.md` says of each field, on a few ballots. Who has how many votes follows from the documents named there.
 
 use saylau_tally::count::Account;
 use saylau_tally::finding::Severity;
@@ -345,7 +345,7 @@ fn every_field_is_counted_as_the_documentation_says() {
         .iter()
         .flat_map(|(format, rows)| rows.iter().map(move |(field, ..)| format!("{format}: {field}")))
         .collect();
-    assert_eq!(documented(include_str!("../../../docs/cast-vote-records.md")), shown);
+    assert_eq!(documented(include_str!("../../../docs/reference/cast-vote-records.md")), shown);
 }
 
 /// The fields that the tables list, each with its format.

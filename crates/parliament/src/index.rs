@@ -3,7 +3,7 @@
 //! Someone who reads a judgment asks for an article; someone who reads a result asks for the code behind it. The rows are data
 //! (`data/index/*.toml`), each rule in the three languages beside its provision and its code, so that a lawyer can correct a
 //! sentence where it stands. A test holds every row to the code: the provision is cited there, the item exists, and so does each
-//! test and fixture. `docs/law.md` is [`to_markdown`]; for a terminal `saylau_report` renders the rows.
+//! test and fixture. `docs/reference/law.md` is [`to_markdown`]; for a terminal `saylau_report` renders the rows.
 
 use std::fmt::Write as _;
 use std::sync::LazyLock;
@@ -235,7 +235,7 @@ fn speaking_of(text: &str) -> Vec<&'static Row> {
     if asked.is_empty() { Vec::new() } else { rows().filter(speaks).collect() }
 }
 
-/// All rules and all dated parameters as the document `docs/law.md`.
+/// All rules and all dated parameters as the document `docs/reference/law.md`.
 pub fn to_markdown() -> String {
     let mut text = String::from(INTRODUCTION);
     for (part, rows) in parts() {

@@ -697,7 +697,7 @@ fn every_step_has_a_key_of_the_list_and_the_values_named_there() {
 
 #[test]
 fn the_page_on_votes_names_every_motion_and_every_fact() {
-    let page = include_str!("../../../docs/vote-toml.md");
+    let page = include_str!("../../../docs/reference/vote-toml.md");
     for motion in Motion::ALL {
         assert!(page.contains(&format!("`{motion}`")), "{motion}");
     }

@@ -856,12 +856,12 @@ fn every_table_is_sound() {
 
 #[test]
 fn the_documentation_holds_the_diagram_of_every_table() {
-    let page = include_str!("../../../docs/procedures.md");
+    let page = include_str!("../../../docs/reference/procedures.md");
     for table in PROCEDURES {
         let expected = format!("```mermaid\n{}```\n", (table.diagram)());
         assert!(
             page.contains(&expected),
-            "docs/procedures.md does not hold this diagram of `{}`:\n{expected}",
+            "docs/reference/procedures.md does not hold this diagram of `{}`:\n{expected}",
             table.name
         );
     }

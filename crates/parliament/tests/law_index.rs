@@ -247,10 +247,10 @@ fn an_article_that_a_rule_rests_on_beside_its_own_finds_it_too() {
 /// Regenerate with `SAYLAU_BLESS=1 cargo test -p saylau-parliament law_index`.
 #[test]
 fn the_document_is_made_from_the_index() {
-    let path = crate_folder().join("../../docs/law.md");
+    let path = crate_folder().join("../../docs/reference/law.md");
     let made = to_markdown();
     if std::env::var_os("SAYLAU_BLESS").is_some() {
         fs::write(&path, &made).expect("the document can be written");
     }
-    assert!(read(path) == made, "docs/law.md is not up to date; make it again with SAYLAU_BLESS=1");
+    assert!(read(path) == made, "docs/reference/law.md is not up to date; make it again with SAYLAU_BLESS=1");
 }

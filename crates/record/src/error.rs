@@ -233,7 +233,7 @@ impl Error {
         "result-document",
     ];
 
-    /// Its stable code, as programs and `docs/findings.md` have it.
+    /// Its stable code, as programs and `docs/reference/findings.md` have it.
     pub fn code(&self) -> &'static str {
         match self {
             Self::Read { .. } => "result-read",

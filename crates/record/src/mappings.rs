@@ -1,4 +1,4 @@
-//! Whether the mappings of a record fit the rest of it (docs/record.md, "Mappings").
+//! Whether the mappings of a record fit the rest of it (docs/development/record.md, "Mappings").
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,4 +1,4 @@
-//! Proofs: a few hashes and sums that show that a row's figures are in the count of the nation (docs/record.md, "Proofs").
+//! Proofs: a few hashes and sums that show that a row's figures are in the count of the nation (docs/development/record.md, "Proofs").
 //!
 //! A proof is made from a result and checked without it. Checking trusts nothing but a root: every hash and every sum on the way
 //! is made again from the figures that the proof states.
@@ -164,7 +164,7 @@ pub struct Wanted {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Refusal {
     /// It is not a proof.
-    #[error("this is not a proof (docs/record.md): {0}")]
+    #[error("this is not a proof (docs/development/record.md): {0}")]
     NotAProof(String),
     /// Its subject names more or fewer stations than its figures are of.
     #[error("the figures are of {counted} stations and {named} are named, or one is named twice")]

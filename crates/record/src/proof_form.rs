@@ -1,4 +1,4 @@
-//! How a proof is written: the figures it proves in words, its neighbours packed (docs/record.md, "Proofs").
+//! How a proof is written: the figures it proves in words, its neighbours packed (docs/development/record.md, "Proofs").
 //!
 //! A path through ten thousand stations has some three hundred numbers. As JSON with names they are most of the file, and nobody
 //! reads them; packed, a proof is a kilobyte or two, and still says in plain words whose figures it proves.

@@ -1,7 +1,7 @@
 //! The record: one file that says what was counted, what the law makes of it, and why.
 //!
 //! It is self-contained. Whoever has it can run the law again on its sums, and whoever has the inputs too can make the whole
-//! of it again and compare the bytes. `docs/record.md` describes it for those who write a verifier of their own.
+//! of it again and compare the bytes. `docs/development/record.md` describes it for those who write a verifier of their own.
 
 use std::path::Path;
 

@@ -1,4 +1,4 @@
-//! Stations whose rows would tell how somebody voted, and the rows they are merged into (docs/record.md, "Small stations").
+//! Stations whose rows would tell how somebody voted, and the rows they are merged into (docs/development/record.md, "Small stations").
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,4 +1,4 @@
-//! The tree over the rows of stations: hashes that commit to figures and to their sums (docs/record.md, "The tree").
+//! The tree over the rows of stations: hashes that commit to figures and to their sums (docs/development/record.md, "The tree").
 //!
 //! Every node stands for a count as well as for a hash, so that the root is the national count and a short path shows that one
 //! station's figures are in it. Each contest has three levels, regions inside constituencies inside the nation, because then the

@@ -555,7 +555,7 @@ impl<R: Recorded> Held<R> {
             Some(Err(later @ Unread::Later(_))) => return Err(later.at(out.join(form.key_file))),
             Some(Err(Unread::Misfit(misfit))) => Some(Err(misfit)),
             Some(Err(Unread::Form(error))) => {
-                Some(Err(whole_file(form.key_file, say!("a record (docs/record.md)"), error.to_string())))
+                Some(Err(whole_file(form.key_file, say!("a record (docs/development/record.md)"), error.to_string())))
             }
             Some(Ok(record)) => Some(Ok(record)),
             None => None,

@@ -119,7 +119,7 @@ impl ErrorKind {
         }
     }
 
-    /// Its stable code, as programs and `docs/findings.md` have it.
+    /// Its stable code, as programs and `docs/reference/findings.md` have it.
     pub fn code(self) -> &'static str {
         match self {
             Self::Missing => "missing",

@@ -1,4 +1,4 @@
-//! `docs/steps.md` explains every step and flag of the code with its values, and no others.
+//! `docs/development/steps.md` explains every step and flag of the code with its values, and no others.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +11,7 @@ fn quoted(cell: &str) -> BTreeSet<&str> {
 
 #[test]
 fn the_page_explains_every_step_and_flag_with_its_values() {
-    let page = include_str!("../../../docs/steps.md");
+    let page = include_str!("../../../docs/development/steps.md");
     let mut explained: BTreeMap<&str, Vec<BTreeSet<&str>>> = BTreeMap::new();
     for table in page.split("\n\n").filter_map(|part| part.strip_prefix("| Key |")) {
         for row in table.lines().skip(2) {
@@ -22,11 +22,11 @@ fn the_page_explains_every_step_and_flag_with_its_values() {
         }
     }
     for (key, values) in STEPS.iter().chain(FLAGS) {
-        let rows = explained.get(key).unwrap_or_else(|| panic!("docs/steps.md does not explain {key}"));
+        let rows = explained.get(key).unwrap_or_else(|| panic!("docs/development/steps.md does not explain {key}"));
         let complete = rows.iter().any(|row| values.iter().all(|value| row.contains(value)));
-        assert!(complete, "docs/steps.md does not name the values of {key}: {values:?}");
+        assert!(complete, "docs/development/steps.md does not name the values of {key}: {values:?}");
     }
     let known: BTreeSet<&str> = STEPS.iter().chain(FLAGS).map(|(key, _)| *key).collect();
     let others: Vec<_> = explained.keys().filter(|key| !known.contains(*key)).collect();
-    assert!(others.is_empty(), "docs/steps.md explains what the code does not have: {others:?}");
+    assert!(others.is_empty(), "docs/development/steps.md explains what the code does not have: {others:?}");
 }

@@ -78,7 +78,7 @@ init-open-rule = the rule that decides: --rule, or [contest.rule]
 init-open-seats = how many seats there are: --seats, or seats in [contest.rule]
 init-open-stations = how many stations there are and how many have reported (stations, reported): the file says that the count is not complete
 init-open-answers = which options are the answers yes and no (role)
-init-copy = The figures were copied into { $file }, and the copy is counted: compare it with the original. To count the original itself, describe it (docs/describing.md).
+init-copy = The figures were copied into { $file }, and the copy is counted: compare it with the original. To count the original itself, describe it (docs/guides/describing.md).
 init-then = Then: { $command }
 tally-read = { $file }: { $rows } { $rows-plural ->
     [one] row

@@ -78,7 +78,7 @@ init-open-rule = правило, по которому определяют ре
 init-open-seats = сколько мандатов: --seats или seats в [contest.rule]
 init-open-stations = сколько всего участков и сколько учтено (stations, reported): в файле сказано, что подсчёт не закончен
 init-open-answers = какие варианты – ответы «за» и «против» (role)
-init-copy = Числа скопированы в { $file }, и считается эта копия: сверьте её с оригиналом. Чтобы считать сам оригинал, опишите его (docs/describing.md).
+init-copy = Числа скопированы в { $file }, и считается эта копия: сверьте её с оригиналом. Чтобы считать сам оригинал, опишите его (docs/guides/describing.md).
 init-then = Затем: { $command }
 tally-read = { $file }: учтено строк – { $rows }{ $aside-any ->
     [yes] , не учтено – { $aside }
