@@ -114,7 +114,7 @@ fn two_errors_take_some_more_stations_and_a_changed_result_is_not_audited() {
     nation.done(&["audit", "draw", "result", "--seed", SEED]);
     // What was drawn is not drawn over.
     let again = nation.run(&["audit", "draw", "result", "--seed", SEED]);
-    assert!(again.code == Some(2) && again.stderr.contains("is there already"), "{}", again.stderr);
+    assert!(again.code == Some(2) && again.stderr.contains("already exists"), "{}", again.stderr);
 
     nation.count(|station, found| match station {
         1 => exchange(found, 5000),

@@ -194,7 +194,7 @@ fn one_command_decides_by_the_law_and_by_party_lists() {
     let lists = run("--rule party-list --seats 7 --method d-hondt --date 2024-06-09");
     assert!(lists.contains("Red wins 4 of the 7 seats."), "{lists}");
     let law = run("--kind majilis-list --date 2004-09-19");
-    assert!(law.contains("By the edition “2004” of the law"), "{law}");
+    assert!(law.contains("Law applied: the “2004” edition"), "{law}");
 }
 
 #[test]
@@ -564,9 +564,40 @@ fn every_subcommand_explains_itself_with_an_example() {
         let run = saylau([subcommand, "--help"]);
         assert_eq!(run.code, Some(0));
         assert!(run.stdout.contains(&format!("saylau {subcommand} ")), "{}", run.stdout);
-        assert!(run.stdout.contains("Example"), "{}", run.stdout);
+        let (example, shared) = (run.stdout.find("Example"), run.stdout.find("Options of every command"));
+        assert!(example.is_some() && example < shared, "{}", run.stdout);
     }
     assert_eq!(saylau(["no-such-subcommand"]).code, Some(2));
+}
+
+#[test]
+fn the_help_begins_with_the_three_jobs_and_their_names_lead_to_commands() {
+    let help = saylau(["--help"]).stdout;
+    let top = help.split("Usage:").next().unwrap();
+    let commands: Vec<_> = top.lines().filter_map(|line| line.strip_prefix("  saylau ")?.split(' ').next()).collect();
+    assert_eq!(commands, ["tally", "certify", "bench"], "{help}");
+    for (job, command) in [("import", "saylau tally"), ("report", "saylau certify"), ("benchmark", "'bench'")] {
+        let run = saylau([job]);
+        assert!(
+            run.code == Some(2) && run.stderr.contains(command) && !run.stderr.contains("export"),
+            "{}",
+            run.stderr
+        );
+    }
+}
+
+#[test]
+fn threshold_and_bar_are_one_option() {
+    let scratch = tempfile::tempdir().unwrap();
+    let file = scratch.path().join("lists.csv");
+    fs::write(&file, "party,votes\nReds,600\nBlues,300\nGreens,100\n").unwrap();
+    let seats = |option: &str| {
+        let rule = ["--date=2024-06-09", "--rule=party-list", "--seats=10", "--method=d-hondt", option];
+        saylau(["tally", file.to_str().unwrap()].into_iter().chain(rule)).stdout
+    };
+    assert!(seats("--threshold=10").contains("Reds wins 6 of the 10 seats"), "{}", seats("--threshold=10"));
+    assert!(seats("--threshold=11").contains("Reds wins 7 of the 10 seats"), "{}", seats("--threshold=11"));
+    assert_eq!(seats("--bar=11"), seats("--threshold=11"));
 }
 
 #[test]

@@ -93,7 +93,7 @@ fn two_results_of_an_election_are_compared() {
     let before = uncorrected(scratch.path());
     let same = saylau([Path::new("diff"), &before, &before]);
     assert_eq!(same.code, Some(0));
-    assert!(same.stdout.ends_with("Nothing differs.\n"), "{}", same.stdout);
+    assert!(same.stdout.ends_with("No differences.\n"), "{}", same.stdout);
     let run = saylau([Path::new("diff"), &before, &after]);
     assert_eq!(run.code, Some(1));
     for line in ["- Seats: Party A — 6; Party B — 4.", "+ Seats: Party A — 5; Party B — 5.", "Party A: 190 → 158 (−32)"]

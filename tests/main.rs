@@ -22,6 +22,7 @@ mod inspect;
 mod law_cases;
 mod levels;
 mod limits;
+mod links;
 #[cfg(unix)]
 mod manual;
 mod one_way;

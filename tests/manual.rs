@@ -2,7 +2,7 @@
 //!
 //! In a page a block ```` ```toml town/election.toml ```` is a file, a block ```` ```sh ```` is run in the folder above it and must succeed
 //! (```` ```sh 3 ```` must end with that code, and ```` ```sh pdf ```` is run where the program has PDF), and the lines of a block ```` ```text ```` must be printed by the commands before it, in their order;
-//! `…` stands for anything. Blocks of another language, such as ```` ```bash ````, are only shown.
+//! `…` stands for anything. `cargo run` is the program that is built already, and `cargo test` is not run again. Blocks of another language, such as ```` ```bash ````, are only shown.
 
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
@@ -28,7 +28,9 @@ fn follow(page: &str) {
                 return;
             }
             ("sh", "pdf") if !cfg!(feature = "pdf") => {}
+            ("sh", _) if body.starts_with("cargo test") => {}
             ("sh", code) => {
+                let body = body.replace("cargo run --locked --", "saylau");
                 let told = Command::new("sh")
                     .args(["-e", "-c", &format!("exec 2>&1\n{body}")])
                     .env("PATH", path())
@@ -81,6 +83,43 @@ fn is_shown_as(found: &str, line: &str) -> bool {
         rest = rest.and_then(|rest| Some(&rest[rest.find(part)? + part.len()..]));
     }
     rest.is_some_and(|rest| rest.is_empty() || line.ends_with('…'))
+}
+
+#[test]
+fn the_readme() {
+    follow("README.md");
+}
+
+#[test]
+fn your_first_election_in_three_languages() {
+    follow("docs/guides/first-election.md");
+    follow("docs/guides/first-election.kk.md");
+    follow("docs/guides/first-election.ru.md");
+}
+
+#[test]
+fn elect_a_president() {
+    follow("docs/guides/president.md");
+}
+
+#[test]
+fn elect_the_majilis() {
+    follow("docs/guides/majilis.md");
+}
+
+#[test]
+fn elect_senators() {
+    follow("docs/guides/senate.md");
+}
+
+#[test]
+fn run_a_benchmark() {
+    follow("docs/guides/benchmark.md");
+}
+
+#[test]
+fn the_work_of_a_commission() {
+    follow("docs/guides/commission.md");
 }
 
 #[test]
@@ -140,8 +179,8 @@ fn count_some_stations_again() {
 
 #[test]
 fn election_toml_is_explained_to_the_last_key() {
-    let page =
-        fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/reference/election-toml.md")).unwrap();
+    let read = |page| fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(page)).unwrap();
+    let page = read("docs/reference/election-toml.md") + &read("docs/reference/layouts.md");
     let scratch = tempfile::tempdir().unwrap();
     let mut known = 0;
     // The program lists the keys of a table that has a strange one.

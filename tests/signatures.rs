@@ -128,7 +128,7 @@ fn four_of_seven_suffice_and_three_do_not() {
     let changed: Vec<_> = changed.map(|((path, _), _)| path.file_name().unwrap().to_owned()).collect();
     assert_eq!(changed, ["outputs.sha256", "report.html"], "the page says who signed, and nothing else is touched");
     let page = fs::read_to_string(out.join("report.html")).unwrap();
-    assert!(page.contains("Have signed: 4."));
+    assert!(page.contains("Signed so far: 4."));
     let inputs = election().to_str().unwrap().to_owned();
     let all = with_commission(&out, &election().join("election.toml"), &["--require-certified", "--inputs", &inputs]);
     assert_eq!(all.code, Some(0), "{}", all.stdout);

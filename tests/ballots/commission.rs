@@ -65,7 +65,7 @@ fn init_names_the_commission_with_files_and_without() {
 fn a_mistake_in_the_table_is_named_with_its_line_before_anything_is_written() {
     let desk = desk();
     for (rows, said) in [
-        ("A,chair,aigul.pub\nB,janitor,bolat.pub\n", ["members.csv:3", "“janitor” is no role"]),
+        ("A,chair,aigul.pub\nB,janitor,bolat.pub\n", ["members.csv:3", "“janitor” is not a role"]),
         ("A,chair,aigul.pub\n\nB,chair,bolat.pub\n", ["members.csv:4", "one chairperson"]),
         ("A,chair,aigul.pub\nB,member,aigul.pub\n", ["members.csv:3", "also the key of A"]),
         ("A,chair,aigul\nB,member,bolat.pub\n", ["members.csv:2", "a private key"]),
@@ -93,7 +93,7 @@ fn too_few_signatures_are_called_too_few() {
         run.stdout
     );
     assert!(run.stdout.ends_with("too few members have signed: the result is NOT certified.\n"), "{}", run.stdout);
-    assert!(!run.stdout.contains("true signature"), "{}", run.stdout);
+    assert!(!run.stdout.contains("valid signature"), "{}", run.stdout);
 }
 
 #[test]

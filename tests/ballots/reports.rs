@@ -26,7 +26,7 @@ fn the_deciding_round_comes_first_and_the_first_says_what_it_led_to() {
     desk.said("example president");
     let rounds = "--second-round president/second.csv --second-date 1999-01-24";
     for text in desk.shown(&format!("president/ballots.csv --kind president --date 1999-01-10 {rounds}")) {
-        let led = "The first round, on 10 January 1999, led to a second on 24 January 1999: Akhmetov, Berikova.";
+        let led = "The first round, on 10 January 1999, led to a runoff on 24 January 1999: Akhmetov, Berikova.";
         in_this_order(
             &text,
             &["Election of the President", "Berikova is elected President.", "Second round", "First round", led],
@@ -72,12 +72,12 @@ fn the_majilis_is_told_in_seats_then_lists_then_constituencies_with_those_that_w
     }
     in_this_order(
         &terminal,
-        &["Unity: 8", "Steppe: 2", "Party not stated: 45", "Not filled yet: 22", "second round: 3, 6, 9,"],
+        &["Unity: 8", "Steppe: 2", "Party not stated: 45", "Not filled yet: 22", "runoff: 3, 6, 9,"],
     );
-    in_this_order(&page, &["Constituency 67</small>", "Waiting for a second round: 22</h3>", "Constituency 3</small>"]);
+    in_this_order(&page, &["Constituency 67</small>", "Waiting for a runoff: 22</h3>", "Constituency 3</small>"]);
     in_this_order(
         &protocol,
-        &["Constituency 67</h2>", "Kim C.P.", "Waiting for a second round</h2>", "Constituency 66</h2>", "Kim C.O."],
+        &["Constituency 67</h2>", "Kim C.P.", "Waiting for a runoff</h2>", "Constituency 66</h2>", "Kim C.O."],
     );
 }
 
@@ -176,7 +176,7 @@ fn a_hundred_warnings_hide_neither_an_assumption_nor_the_day_of_the_second_round
         .save("second.csv", round(["Akhmetov", "Berikova", "Berikova"]));
     let line = "first.csv --kind president --date 1999-01-10 --second-round second.csv --second-date 1999-01-24";
     for text in desk.shown(&format!("{line} --column station=station --column choice=choice")) {
-        in_this_order(&text, &["led to a second on 24 January 1999", "The ballot paper is assumed"]);
+        in_this_order(&text, &["led to a runoff on 24 January 1999", "The ballot paper is assumed"]);
     }
     assert!(desk.read("out/findings.csv").lines().count() > 300);
     desk.said("verify out --inputs out-election");

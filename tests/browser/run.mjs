@@ -116,7 +116,7 @@ const GROUPS = {
       }],
       // Unity wins the odd constituencies that elect, 23, and Steppe the even ones, 22; the lists get 5, 3, 1 and 1 seats.
       majilis: [[file("majilis.csv", "constituency,station,candidate,party list", ballots), "--date", "1999-10-10", "--candidates", join(work, "candidates.csv")], {
-        en: ["Election of the Majilis", "55 of the 77 seats are filled.", "Waiting for a second round: 22.", "28 Unity", "25 Steppe"],
+        en: ["Election of the Majilis", "55 of the 77 seats are filled.", "Waiting for a runoff: 22.", "28 Unity", "25 Steppe"],
         ru: ["Выборы депутатов Мажилиса", "55 из 77", "Ожидают второго тура: 22.", "28 Unity", "25 Steppe"],
       }],
       senate: [[`${examples}/senate/ballots.csv`, "--date", "1999-09-17", "--voters", `${examples}/senate/electors.csv`], {

@@ -15,7 +15,7 @@ use crate::messages::readable_json;
 use crate::vote::moment;
 
 const EXAMPLE: &str = "\
-Example, with lists of votes as they are kept, each behind its day:
+Example, with lists of votes as they are kept, each after its date:
   saylau absences 2004-03-01=first.xlsx 2004-03-09=second.xlsx --body senate \\
       --roll senators.xlsx
 With folders of votes:
@@ -27,7 +27,7 @@ than three times, and the lists leave it open.";
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
-    /// Lists of votes, each behind its day, or folders of votes by name
+    /// Lists of votes, each after its date, or folders of votes by name
     #[arg(value_name = "DAY=LIST|FOLDER", required = true)]
     votes: Vec<String>,
     /// Whose lists they are: senate or majilis; a folder says it itself
@@ -39,7 +39,7 @@ pub(crate) struct Arguments {
     /// Print JSON instead of text: the absences of each member
     #[arg(long)]
     json: bool,
-    /// The language to print in; else that of the locale
+    /// The language to print in; by default that of the locale
     #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
     lang: Lang,
 }

@@ -19,11 +19,11 @@ use crate::{
     init, inspect, law, limits, page, procedure, protocol, prove, sign, succession, tally, verify, vote,
 };
 
-/// Counts elections, works out who is elected, and shows the proof.
+/// Counts ballots and certifies elections, under the Constitution of Kazakhstan or by a rule you name.
 #[derive(Debug, Parser)]
 #[command(name = "saylau", version, after_help = EXIT_CODES, subcommand_required = true, arg_required_else_help = true)]
 pub(crate) struct Arguments {
-    /// How many threads to use; else one for each core. The result is the same with any number
+    /// How many threads to use; by default one for each core. The result is the same with any number
     // More threads than this only wait for each other, and a mistyped number must not bring a machine to its knees.
     #[arg(long, global = true, help_heading = GLOBAL, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=512))]
     pub(crate) threads: Option<u16>,
@@ -40,7 +40,7 @@ pub(crate) struct Arguments {
     #[arg(long, global = true, help_heading = GLOBAL, value_name = "WHEN", value_enum, default_value = "auto")]
     pub(crate) color: Colour,
 
-    /// The most text that one file may hold, such as 2000000, 512M or 2G; else 512M, or 250 times the length of a packed file of
+    /// The most text that one file may hold, such as 2000000, 512M or 2G; by default 512M, or 250 times the length of a packed file of
     /// ballots if that is more
     #[arg(long, global = true, help_heading = GLOBAL, value_name = "BYTES", value_parser = limits::bytes)]
     pub(crate) max_bytes: Option<u64>,
@@ -59,13 +59,13 @@ Exit codes:
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// Decide an election and write the result
+    /// Decide an election and write the result, with a report to sign and publish
     Certify(certify::Arguments),
-    /// Count a file of results or ballots and, by a rule that you name, say who is elected
+    /// Import ballots or results and count them; with --kind or --rule, say who is elected
     Tally(tally::Arguments),
     /// Show what a file holds: its columns, what they seem to mean, and which of them add up
     Inspect(inspect::Arguments),
-    /// Draft an election.toml from files, in a folder with copies of them
+    /// Copy files into a new election folder and draft its election.toml
     Init(init::Arguments),
     /// Check a result, alone or against the files it was made from
     Verify(verify::Arguments),
@@ -77,7 +77,7 @@ pub(crate) enum Command {
     Sign(sign::Arguments),
     /// Write the protocol of a result, for the commission to print and sign
     Protocol(protocol::Arguments),
-    /// Write the page of a result again, for example after an upgrade
+    /// Write the report of a result again, for example after an upgrade
     Page(page::Arguments),
     /// Export a result as tidy tables and in the Common Data Format of NIST
     Export(export::Arguments),
@@ -112,6 +112,21 @@ pub(crate) enum Command {
 /// The heading of the options that every command has.
 const GLOBAL: &str = "Options of every command";
 
+/// What the help begins with: a command for each of the three jobs.
+const JOBS: &str = "\
+Import ballots and count them:
+  saylau tally president/ballots.csv
+Certify a result:
+  saylau certify president/ballots.csv --kind president --date 1999-01-10
+Benchmark this machine:
+  saylau bench
+
+`saylau example president` writes that file. `saylau help COMMAND` shows more examples,
+and docs/README.md is the manual.";
+
+/// The help of a command. Its example comes first, where it is seen without scrolling past the options.
+const COMMAND_HELP: &str = "{about-with-newline}\n{usage-heading} {usage}{after-help}\n\n{all-args}";
+
 /// The commands by what people hold in their hands.
 pub(crate) const GROUPS: [(&str, &[&str]); 6] = [
     ("Files", &["tally", "inspect", "init", "certify"]),
@@ -124,7 +139,7 @@ pub(crate) const GROUPS: [(&str, &[&str]); 6] = [
 
 /// What can be typed on the command line, its commands in groups: for those who make manual pages of it.
 pub fn command_line() -> clap::Command {
-    let command = Arguments::command();
+    let command = Arguments::command().mut_subcommands(|command| command.help_template(COMMAND_HELP));
     let mut commands = String::new();
     for (group, names) in GROUPS {
         let _ = writeln!(commands, "{group}:");
@@ -134,8 +149,8 @@ pub fn command_line() -> clap::Command {
         }
         commands.push('\n');
     }
-    let template = "{about-with-newline}\n{usage-heading} {usage}\n\nTo begin: saylau tally FILE adds up any file of ballots or results.\n\n";
-    command.help_template(format!("{template}{commands}Options:\n{{options}}{{after-help}}"))
+    let top = format!("{{about-with-newline}}\n{JOBS}\n\n{{usage-heading}} {{usage}}");
+    command.help_template(format!("{top}\n\n{commands}Options:\n{{options}}{{after-help}}"))
 }
 
 /// A language of the documents.

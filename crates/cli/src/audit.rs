@@ -81,14 +81,14 @@ struct What {
     /// Audit this constituency alone, instead of all together
     #[arg(long)]
     constituency: Option<Id>,
-    /// The line of the protocols that says how many ballots a station holds at most: on_list, received, issued or in_boxes; else the
+    /// The line of the protocols that says how many ballots a station holds at most: on_list, received, issued or in_boxes; by default the
     /// first of them that every station reports
     #[arg(long, value_name = "LINE", value_parser = line)]
     bound: Option<Account>,
     /// Print JSON instead of text: the plan, or the record of the audit with the files that were written and the stations still to count
     #[arg(long)]
     json: bool,
-    /// The language to print in; else that of the locale
+    /// The language to print in; by default that of the locale
     #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
     lang: Lang,
 }
@@ -98,7 +98,7 @@ struct Drawn {
     /// At least 24 digits, thrown with dice in public after every protocol was published
     #[arg(long, value_name = "DIGITS")]
     seed: Seed,
-    /// The folder of the audit; else beside the result, with `-audit` behind its name
+    /// The folder of the audit; by default beside the result, named NAME-audit
     #[arg(short, long, value_name = "DIR")]
     out: Option<PathBuf>,
 }
@@ -167,7 +167,7 @@ fn draw(what: &What, drawn: &Drawn) -> Result<Exit, Failure> {
     if counts.exists() {
         let counts = counts.display();
         return Err(say!(
-            "{counts} is there already, and somebody may have filled it in: nothing was written; assess it, or name another folder with --out"
+            "{counts} already exists, and somebody may have filled it in: nothing was written; assess it, or name another folder with --out"
         )
         .into());
     }

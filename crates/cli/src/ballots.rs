@@ -23,10 +23,10 @@ const PAPERS: usize = 12;
 #[derive(Clone, Debug, clap::Args)]
 #[command(next_help_heading = "Files of ballots")]
 pub(crate) struct Ballots {
-    /// The ballots of the second round: a file or a folder, once for each
+    /// The ballots of the runoff: a file or a folder; repeat the option for several
     #[arg(long, value_name = "FILE")]
     second_round: Vec<PathBuf>,
-    /// The day of the second round
+    /// The day of the runoff
     #[arg(long, value_name = "DAY", value_parser = day)]
     second_date: Option<Date>,
     /// How many may vote: one number, or a table by station, constituency or region
@@ -38,7 +38,7 @@ pub(crate) struct Ballots {
     /// A value that marks a spoilt ballot
     #[arg(long, value_name = "WORD", allow_hyphen_values = true)]
     invalid: Vec<String>,
-    /// Two spellings of one name; NAME=NAME says that it is a name as it stands
+    /// Two spellings of one name; NAME=NAME confirms a name that looks odd
     #[arg(long, value_name = "SPELLING=NAME", value_parser = spelling, allow_hyphen_values = true)]
     same: Vec<(String, String)>,
     /// Whether a referendum amends the Constitution; since 2008 that takes a majority in two thirds of the regions too

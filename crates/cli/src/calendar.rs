@@ -56,7 +56,7 @@ pub(crate) struct Arguments {
     /// List what can be asked about, and the dates that can be given
     #[arg(long)]
     list: bool,
-    /// The language to print in; else that of the locale
+    /// The language to print in; by default that of the locale
     #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
     lang: Lang,
 }

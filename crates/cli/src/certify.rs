@@ -47,7 +47,7 @@ pub(crate) struct Arguments {
     /// Files of ballots or results, or folders of them; or an election's folder
     #[arg(required = true)]
     files: Vec<PathBuf>,
-    /// The folder to write; else beside the first file or the election, with `-result` behind its name. A former result there is replaced, anything else is left alone
+    /// The folder to write; by default beside the first file or the election, named NAME-result. A former result there is replaced, anything else is left alone
     #[arg(short, long, value_name = "FOLDER")]
     out: Option<PathBuf>,
     /// Write the result although stations are missing or a question is open, and say so in it
@@ -71,7 +71,7 @@ pub(crate) struct Arguments {
     /// Print JSON instead of text: the record of the result
     #[arg(long, conflicts_with = "steps")]
     json: bool,
-    /// The language to print in, else that of the locale; the written report has all three
+    /// The language to print in; by default that of the locale; the written report has all three
     #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
     lang: Lang,
     #[command(flatten)]

@@ -12,7 +12,7 @@ pub(crate) struct Commission {
     /// A table of its members: name, role, and the public key or its file where a member has one
     #[arg(long = "commission", value_name = "FILE")]
     members: Option<PathBuf>,
-    /// Its name; else the title above that table, or "Election commission"
+    /// Its name; by default the title above that table, or "Election commission"
     #[arg(long, value_name = "NAME", requires = "members", value_parser = clap::builder::NonEmptyStringValueParser::new())]
     commission_name: Option<String>,
 }

@@ -51,7 +51,7 @@ pub(crate) struct Arguments {
     /// Print JSON instead of text: who holds how many seats, and what is open
     #[arg(long)]
     json: bool,
-    /// The language to print in; else that of the locale
+    /// The language to print in; by default that of the locale
     #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
     lang: Lang,
 }

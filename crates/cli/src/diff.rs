@@ -14,8 +14,7 @@ Example:
   saylau diff provisional final
   saylau diff provisional final --json
 
-Shows the outcomes, sums and stations that differ, and the findings that are gone or new. The exit code is 0 if nothing differs, else 1. Whether \
-either result is right, `saylau verify` checks.";
+Shows the outcomes, sums and stations that differ, and the findings that are gone or new. The exit code is 0 if they match, 1 if not. To check either result, use `saylau verify`.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
@@ -27,7 +26,7 @@ pub(crate) struct Arguments {
     /// Print JSON instead of text: all that differs, with every station and finding
     #[arg(long)]
     json: bool,
-    /// The language to print in; else that of the locale
+    /// The language to print in; by default that of the locale
     #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
     lang: Lang,
 }

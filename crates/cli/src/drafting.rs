@@ -32,10 +32,10 @@ pub(crate) struct Drafting {
     /// The day of voting, such as 2004-09-19
     #[arg(long, value_parser = day)]
     pub(crate) date: Option<Date>,
-    /// The election's identifier; else its kind and day, or the name of the first file
+    /// The election's identifier; by default its kind and day, or the name of the first file
     #[arg(long)]
     pub(crate) id: Option<String>,
-    /// The election's title; else that of its kind
+    /// The election's title; by default that of its kind
     #[arg(long)]
     pub(crate) title: Option<String>,
     #[command(flatten)]
@@ -74,10 +74,10 @@ pub(crate) struct By {
     /// How many seats each contest has, unless its title says so
     #[arg(long, value_name = "N", value_parser = number)]
     pub(crate) seats: Option<u64>,
-    /// The share that is needed: `7` for at least 7 per cent, `>50` for more than half, `>2/3`
-    #[arg(long)]
+    /// The share needed: `7` for at least 7 per cent, `>50` for more than half, `>2/3`. `--bar` means the same
+    #[arg(long = "threshold", alias = "bar", value_name = "SHARE")]
     pub(crate) bar: Option<String>,
-    /// What the share is taken of
+    /// Whether the threshold is a share of all ballots or of the valid ones
     #[arg(long, value_parser = ["ballots", "valid"])]
     pub(crate) base: Option<String>,
     /// How seats are distributed among lists
@@ -113,7 +113,7 @@ pub(crate) fn one_of<T: Copy + Send + Sync + 'static>(
 pub(crate) fn meaning(rule: DraftRule) -> Option<&'static str> {
     Some(match rule {
         DraftRule::PartyList => "Party lists share the seats",
-        DraftRule::Majority => "More than half of the votes elect, else there is a second round",
+        DraftRule::Majority => "More than half of the votes win; otherwise there is a runoff",
         DraftRule::Plurality => "The most votes win",
         DraftRule::Question => "Yes or no",
         _ => return None,

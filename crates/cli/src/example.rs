@@ -31,13 +31,13 @@ pub(crate) struct Arguments {
     /// What to write
     #[arg(value_enum, default_value = "election")]
     what: What,
-    /// The folder to write; else `president`, `majilis`, `senate`, `majilis-2004`, `override` or `bill`
+    /// The folder to write; by default `president`, `majilis`, `senate`, `majilis-2004`, `override` or `bill`
     #[arg(short, long, value_name = "FOLDER")]
     out: Option<PathBuf>,
     /// Print JSON instead of text: the files that were written
     #[arg(long)]
     json: bool,
-    /// The language to print in; else that of the locale
+    /// The language to print in; by default that of the locale
     #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
     lang: Lang,
 }
@@ -45,11 +45,11 @@ pub(crate) struct Arguments {
 /// What there is an example of.
 #[derive(Clone, Copy, Debug, ValueEnum)]
 enum What {
-    /// Made-up ballots for a President, of two rounds
+    /// Made-up ballots for a President in two rounds, and a commission to sign the result
     President,
-    /// Made-up ballots for the Majilis: party lists and three constituencies
+    /// Made-up ballots for the Majilis: party lists, three constituencies and a runoff
     Majilis,
-    /// Made-up ballots for the Senate in three regions, with their electors
+    /// Made-up ballots for the Senate in three regions, with their electors and a runoff
     Senate,
     /// The party lists of the Majilis of 2004, for `saylau certify`
     Election,
@@ -70,9 +70,9 @@ impl What {
     /// The name of its folder, and its files.
     fn folder(self) -> (&'static str, &'static [(&'static str, &'static str)]) {
         match self {
-            Self::President => ("president", files!("examples/president": "ballots.csv", "second.csv")),
-            Self::Majilis => ("majilis", files!("examples/majilis": "ballots.csv")),
-            Self::Senate => ("senate", files!("examples/senate": "ballots.csv", "electors.csv")),
+            Self::President => ("president", files!("examples/president": "ballots.csv", "second.csv", "members.csv")),
+            Self::Majilis => ("majilis", files!("examples/majilis": "ballots.csv", "second.csv")),
+            Self::Senate => ("senate", files!("examples/senate": "ballots.csv", "second.csv", "electors.csv")),
             Self::Election => ("majilis-2004", files!("history/majilis-2004-lists": "election.toml", "protocols.csv")),
             Self::Vote => ("override", files!("votes/override-by-name": "vote.toml", "roll.csv", "votes.csv")),
             Self::Procedure => ("bill", files!("procedures/bill-vetoed-and-confirmed": "case.toml")),

@@ -21,7 +21,7 @@ not verify is not exported.";
 pub(crate) struct Arguments {
     /// The folder of the result
     result: PathBuf,
-    /// The folder to write, where a former export is replaced and anything else is left alone; else a new one beside the result, with `-export` behind its name
+    /// The folder to write, where a former export is replaced and anything else is left alone; by default a new one beside the result, named NAME-export
     #[arg(short, long, value_name = "FOLDER")]
     out: Option<PathBuf>,
     /// Print JSON instead of text: the files that were written

@@ -33,7 +33,7 @@ pub(crate) struct Arguments {
     /// Another number gives other figures with the same sums
     #[arg(long, value_name = "N", default_value_t = 1)]
     seed: u64,
-    /// How many stations; else about one for each 490 ballots, at most 10000
+    /// How many stations; by default about one for each 490 ballots, at most 10000
     #[arg(long, value_name = "N")]
     stations: Option<u64>,
     /// Multiply all votes by this number
@@ -148,7 +148,7 @@ fn settings(arguments: &Arguments) -> Result<Settings, Failure> {
     let order = match (arguments.ballots, arguments.strays) {
         (Ballots::Grouped, 0) => Order::Grouped,
         (Ballots::Grouped, percent) => Order::Strays { percent },
-        (_, 1..) => return Err(say!("--strays has a meaning only with --ballots grouped").into()),
+        (_, 1..) => return Err(say!("--strays only works with --ballots grouped").into()),
         _ => Order::Shuffled,
     };
     let mut faults = Faults::new();

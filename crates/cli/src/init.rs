@@ -27,9 +27,9 @@ Example:
   saylau init protocols.csv --date 2004-09-19 --kind majilis-list \\
       --commission members.csv
   saylau init results.csv --out election --date 2016-10-08 --rule majority \\
-      --bar '>50'
+      --threshold '>50'
   saylau init wide.csv --out election --date 2011-12-04 --rule party-list \\
-      --seats 450 --bar 7 --base ballots \\
+      --seats 450 --threshold 7 --base ballots \\
       --column station=region,uik --column option=22-28
   saylau init --out town --date 2026-12-20 --kind maslikhat \\
       --title \"Maslikhat of the town\" --ballot \"1=A. Akhmetov\" \\
@@ -51,13 +51,13 @@ pub(crate) struct Arguments {
     /// Without files: a name on the ballot paper, with its constituency where there are several
     #[arg(long, value_name = "[CONSTITUENCY=]NAME", conflicts_with = "files", requires = "date")]
     ballot: Vec<String>,
-    /// The folder to write, which must not have an election.toml yet; else a new one beside the first file, called after it
+    /// The folder to write, which must not have an election.toml yet; by default a new one beside the first file, called after it
     #[arg(short, long, value_name = "FOLDER")]
     out: Option<PathBuf>,
     /// Print JSON instead of text: the files that were written, what is still open and what was only assumed
     #[arg(long)]
     json: bool,
-    /// The language to print in; else that of the locale
+    /// The language to print in; by default that of the locale
     #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
     lang: Lang,
     #[command(flatten)]

@@ -26,8 +26,8 @@ Example:
   saylau inspect downloads --lang ru
   zcat ballots.csv.gz | saylau inspect - --json
 
-Files with the same columns are read together. Below what each column holds stands the reading by which `saylau tally` counts them, or its question. \
-At the end stands a draft of an election.toml; `saylau init` writes one into a folder.";
+Files with the same columns are read together. After the columns comes the reading by which `saylau tally` counts them, or its question. \
+Last comes a draft of an election.toml; `saylau init` writes one into a folder.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
@@ -51,7 +51,7 @@ pub(crate) struct Arguments {
     /// Answer a question with the number of one of the readings listed
     #[arg(long, value_name = "N")]
     reading: Option<usize>,
-    /// The language to print in; else that of the locale
+    /// The language to print in; by default that of the locale
     #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
     lang: Lang,
 }
@@ -65,7 +65,7 @@ pub(crate) struct Opening {
     /// Which file of an archive to read, such as *.csv
     #[arg(long, value_name = "PATTERN")]
     pub(crate) member: Option<String>,
-    /// Which sheet of a workbook to read; else every sheet with votes is counted
+    /// Which sheet of a workbook to read; by default every sheet with votes is counted
     #[arg(long, value_name = "NAME")]
     pub(crate) sheet: Option<String>,
 }

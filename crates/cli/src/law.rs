@@ -44,7 +44,7 @@ pub(crate) struct Arguments {
     /// Print JSON instead of text: the rules, in all three languages, and the numbers with their sources
     #[arg(long)]
     json: bool,
-    /// The language to print in; else that of the locale
+    /// The language to print in; by default that of the locale
     #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
     lang: Lang,
 }

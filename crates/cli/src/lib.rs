@@ -80,6 +80,7 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
         Ok(read) => read,
         Err(mut error) => {
             suggest_a_count(&mut error);
+            suggest_the_job(&mut error);
             explain_the_rules(&mut error);
             let exit = if error.use_stderr() { Exit::BadInput } else { Exit::Done };
             if asked_for_json && error.use_stderr() {
@@ -113,6 +114,18 @@ fn suggest_a_count(error: &mut clap::Error) {
         let tip = format!("to count what is in it, use `saylau tally {}`", shell_word(Path::new(file)));
         error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
     }
+}
+
+/// Leads from the name of a job to its command. By spelling alone, `import` and `report` would both lead to `export`.
+fn suggest_the_job(error: &mut clap::Error) {
+    let Some(ContextValue::String(typed)) = error.get(ContextKind::InvalidSubcommand) else { return };
+    let tip = match typed.as_str() {
+        "import" | "count" => "to import ballots and count them, use `saylau tally FILE`",
+        "report" => "to write a certified report, use `saylau certify FILE`",
+        _ => return,
+    };
+    error.remove(ContextKind::SuggestedSubcommand);
+    error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
 }
 
 /// Few know the rules by these names.

@@ -28,7 +28,7 @@ needs Rust 1.92 or later:
 pub(crate) struct Arguments {
     /// The folder of the result
     result: PathBuf,
-    /// The page to write; else beside the result, with `-protocol.html` behind its name. A file of that name is replaced
+    /// The page to write; by default beside the result, named NAME-protocol.html. A file of that name is replaced
     #[arg(short, long, value_name = "FILE.html")]
     out: Option<PathBuf>,
     /// Write a PDF/A-2b with all annexes instead; a file of that name is replaced
@@ -37,7 +37,7 @@ pub(crate) struct Arguments {
     /// Print JSON instead of text: the file that was written
     #[arg(long)]
     json: bool,
-    /// The language of the protocol; else Kazakh, the state language
+    /// The language of the protocol; by default Kazakh, the state language
     #[arg(long, value_enum, default_value = "kk")]
     lang: Lang,
 }

@@ -21,7 +21,7 @@ Example:
   saylau verify proof.json --root 3f…
 
 Writes a small JSON file (docs/development/record.md) and a page with the figures, to compare with the paper protocol. To check either, one needs only the root of \
-the contest, which the commission publishes; it stands in the record under `roots`.";
+the contest, which the commission publishes; it is in the record under `roots`.";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLE)]
@@ -46,7 +46,7 @@ pub(crate) struct Arguments {
     /// Print JSON instead of text: the files that were written, the root, and the figures that are proved
     #[arg(long)]
     json: bool,
-    /// The language to print in, else that of the locale; the page has all three
+    /// The language to print in; by default that of the locale; the page has all three
     #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
     lang: Lang,
 }

@@ -46,7 +46,7 @@ pub(crate) fn after_folder(record: &Record, folder: &Path, out: &Path, language:
 
 fn advice(command: &str, language: Language) -> String {
     let command = format!("saylau {command} --second-round FILE --second-date DAY");
-    format!("{}\n", say!("After the second round: {command}").get(language))
+    format!("{}\n", say!("After the runoff: {command}").get(language))
 }
 
 /// A contest that calls a second round, of which the election has no ballots.

@@ -47,7 +47,7 @@ pub(crate) struct Arguments {
     /// Print JSON instead of text: the files that were written, what was signed, and who has signed so far
     #[arg(long)]
     json: bool,
-    /// The language to print in; else that of the locale
+    /// The language to print in; by default that of the locale
     #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
     lang: Lang,
 }

@@ -51,13 +51,13 @@ pub(crate) struct Arguments {
     /// Files, or folders of files; `-` is standard input
     #[arg(required = true)]
     files: Vec<PathBuf>,
-    /// The language to print in; else that of the locale
+    /// The language to print in; by default that of the locale
     #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
     lang: Lang,
     /// The form of the sums; csv and json also give every station
     #[arg(long, value_enum, default_value = "table")]
     format: Format,
-    /// Print JSON instead of text: the sums, the figures of every station, what was assumed or is in doubt and, by a rule that you name, the results as in record.json
+    /// Print JSON instead of text: the sums, the figures of every station, the assumptions and warnings and, by a rule that you name, the results as in record.json
     #[arg(long, conflicts_with = "format")]
     json: bool,
     #[command(flatten)]

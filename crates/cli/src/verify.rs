@@ -41,7 +41,7 @@ Example:
   saylau verify proof.json --root 3f…
   saylau verify proof.json --record result
 
-With --inputs everything is made again and compared. Without them, only what the result alone allows is checked, and the last line says so. For an \
+With --inputs the result is rebuilt and compared. Without it, only the result's internal consistency is checked, and the last line says so. For an \
 audit, the result must lie beside it.
 
 Anybody can write keys into a result. So take the commission from where it was published before the vote: its table of members, its election.toml, the SHA-256 digest that \
@@ -80,7 +80,7 @@ pub(crate) struct Arguments {
     /// Print JSON instead of text: whether all is well, and every check
     #[arg(long, requires = "result")]
     json: bool,
-    /// The language to print in; else that of the locale
+    /// The language to print in; by default that of the locale
     #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
     lang: Lang,
 }
@@ -220,7 +220,7 @@ fn known(from: &Path, arguments: &Arguments) -> Result<Known, Failure> {
         .into()),
     };
     let signers = AllowedSigners::read(&text, members);
-    signers.map(Known::Signers).map_err(|reason| say!("{shown} is no list of signers: {reason}").into())
+    signers.map(Known::Signers).map_err(|reason| say!("{shown} is not a list of signers: {reason}").into())
 }
 
 fn is_table(file: &Path) -> bool {

@@ -52,7 +52,7 @@ pub(crate) struct Arguments {
     /// Print JSON instead of text: the decision, its steps and the sentence for the minutes
     #[arg(long, conflicts_with = "format")]
     json: bool,
-    /// The language to print in, else that of the locale; the written report has all three
+    /// The language to print in; by default that of the locale; the written report has all three
     #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
     lang: Lang,
 }

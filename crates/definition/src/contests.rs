@@ -234,7 +234,7 @@ fn nation(file: &ElectionFile, format: &ContestFormat, options: Vec<BallotOption
 }
 
 fn no_options(file: &ElectionFile, format: &ContestFormat) -> Error {
-    file.complain(format.id.span(), say!("the contest has no option on its ballot paper"))
+    file.complain(format.id.span(), say!("the contest has no candidate or list on its ballot paper"))
         .help(say!("add tables `[[contest.option]]` in the order of the ballot paper"))
 }
 

@@ -73,7 +73,7 @@ fn read_bar(file: &ElectionFile, format: &Spanned<BarFormat>) -> Result<Bar, Err
     match (&bar.more_than, &bar.not_less_than) {
         (Some(share), None) => Ok(Bar::MoreThan(read_share(file, share)?)),
         (None, Some(share)) => Ok(Bar::NotLessThan(read_share(file, share)?)),
-        _ => Err(file.complain(format.span(), say!("a bar is either `more_than` or `not_less_than`"))),
+        _ => Err(file.complain(format.span(), say!("a threshold (`bar`) is either `more_than` or `not_less_than`"))),
     }
 }
 

@@ -165,7 +165,7 @@ fn what_was_put_right_is_saved_at_once_and_another_mistake_is_asked_about() {
     // An empty line beside the votes leaves nothing to hold them against.
     let page = secretary.get("/type?station=1");
     let asked = types(&mut secretary, &page, &with(&[("invalid", ""), ("A", "40")]));
-    assert!(asked.status == 422 && asked.body.contains("No figure: Invalid ballots"), "{}", asked.body);
+    assert!(asked.status == 422 && asked.body.contains("No figure: Invalid (spoilt) ballots"), "{}", asked.body);
 }
 
 #[test]
@@ -303,7 +303,7 @@ fn of_three_the_two_with_equal_votes_go_into_a_second_round_and_no_lot_is_drawn(
         );
     }
     certifies(&mut chair);
-    assert!(chair.get("/result/report.html").body.contains("second round"));
+    assert!(chair.get("/result/report.html").body.contains("runoff"));
 }
 
 #[test]

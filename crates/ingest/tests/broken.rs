@@ -232,7 +232,7 @@ fn what_contradicts_itself_is_told_with_its_place() {
             32,
             "the option `b` is an answer, and the contest asks no question",
         ),
-        (options, "", 5, 6, "the contest has no option on its ballot paper"),
+        (options, "", 5, 6, "the contest has no candidate or list on its ballot paper"),
         (kind, "kind = \"referendum\"", 7, 18, "the option `a` of a question needs the role `yes` or `no`"),
         (kind, "kind = \"custom\"", 6, 8, "a custom contest needs its rule"),
         (kind, "kind = \"senate\"", 6, 8, "this kind of contest is held in constituencies, and none is listed"),
@@ -333,7 +333,7 @@ fn a_rule_has_its_own_keys_and_shares_that_can_be_read() {
             "rule = \"majority\"\nbase = \"valid\"\nrunoff = true\nbar = {}",
             12,
             7,
-            "a bar is either `more_than` or `not_less_than`",
+            "a threshold (`bar`) is either `more_than` or `not_less_than`",
         ),
         (
             "rule = \"majority\"\nbase = \"valid\"\nrunoff = true\nbar.more_than = \"half\"",

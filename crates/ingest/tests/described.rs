@@ -272,7 +272,7 @@ fn what_a_description_lacks_is_told_where_it_stands() {
     );
     assert_eq!(
         refused("columns = { station = \"s\" }\nfigures = { invalid = 2 }\n").1,
-        "no file names an option of `c`"
+        "no file names a candidate or list of `c`"
     );
 }
 

@@ -126,7 +126,7 @@ impl Columns {
         }
         let written = visible(&row[self.role]);
         let help = say!("write chairperson, deputy, secretary or member");
-        let role = role(&written).ok_or_else(|| (say!("“{written}” is no role in a commission"), help.clone()))?;
+        let role = role(&written).ok_or_else(|| (say!("“{written}” is not a role in a commission"), help.clone()))?;
         if role == Role::Chairperson && before.iter().any(|other| other.role == role) {
             return Err((say!("a commission has one chairperson, and this is the second"), help));
         }

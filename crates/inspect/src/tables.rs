@@ -299,7 +299,7 @@ fn of_tables(sorted: Sorted, exports: &[Source], request: &Request) -> Result<Pl
         match direct {
             Some(direct) if !asks(&direct) || !copy::has_abstentions(&results) => direct,
             _ => {
-                let why = say!("the figures are counted from a copy, which cannot be held against a register");
+                let why = say!("the figures are counted from a copy, which cannot be checked against a register");
                 left_out.extend(registers.iter().map(|(open, _)| not_counted(&open.called(), &why)));
                 copy::counted(&results, &assumed(&left_out, results.len() == 1), request)?
             }

@@ -99,7 +99,7 @@ fn grown(table: &Table) -> Option<Counted> {
     for (at, row) in (0_u64..).zip(&order) {
         place[*row] = at;
     }
-    let note = say!("of votes that stand there at several hours (“{}”) only the last count", hours.name);
+    let note = say!("of votes reported at several times (“{}”) only the last count", hours.name);
     Some(Counted { rows: last(&whom, &order, |row| place[row]), note, told: None })
 }
 

@@ -198,7 +198,7 @@ fn title(columns: &[&Column], row: usize) -> Name {
 /// Why rows that tell the hours apart have to be asked about.
 fn versions(contests: &[&Column]) -> Option<Message> {
     let hours = contests.iter().find(|column| column.hours())?;
-    Some(say!("The same places stand there again at another hour (“{}”). Which of them count?", hours.name))
+    Some(say!("The same places appear again at another time (“{}”). Which of them count?", hours.name))
 }
 
 fn positions(columns: &[&Column]) -> Vec<usize> {

@@ -313,8 +313,7 @@ impl Judged<'_> {
         let gone = self.leave(class, |_| repeated.next() == Some(true));
         let (first, again) = (first + 1, again + 1);
         if are_copies {
-            self.notes
-                .push(say!("{copies} figures stand there twice, first in rows {first} and {again}; they count once"));
+            self.notes.push(say!("{copies} figures appear twice, first in rows {first} and {again}; they count once"));
         } else if !poll {
             let question = say!("Rows {first} and {again} have the same figure. Does it count only once?");
             self.doubts.push(Doubt {

@@ -105,7 +105,7 @@ pub(crate) fn namesakes(table: &Table, Proposal { judged, roles, .. }: &Proposal
     let apart = own.iter().zip(1..).map(|(fact, number)| (fact.row, format!("{name} ({number})"))).collect();
     Some(Doubt {
         question: say!(
-            "“{name}” stands in line {} too. Is it the same candidate?",
+            "“{name}” is also in line {}. Is it the same candidate?",
             table.said(table.lines[own[1].row as usize])
         ),
         answers: vec![(say!("yes"), Change::None), (say!("no"), Change::Renamed(apart))],
@@ -148,7 +148,7 @@ pub(crate) fn one_title(table: &Table, Proposal { judged, roles, .. }: &Proposal
     let first = first.filter(|_| 20 * runs().count() < 21 * judged.contests.len())?;
     Some(Doubt {
         question: say!(
-            "“{}” stands in line {} again, with other candidates. Is it another contest?",
+            "“{}” appears again in line {}, with other candidates. Is it another contest?",
             judged.facts.contests[first.contest as usize].text,
             table.said(table.lines[first.row as usize])
         ),

@@ -88,7 +88,7 @@ pub fn checked(table: &Table) -> Checked<'_> {
         }
     }
     if rivals.len() > 1 {
-        return ask(table, say!("How is this table to be read?"), rivals);
+        return ask(table, say!("How should this table be read?"), rivals);
     }
     rivals.pop().map_or_else(|| ask(table, open(table), Vec::new()), |only| examine(table, only))
 }
@@ -122,7 +122,7 @@ fn examine<'t>(table: &'t Table, mut proposal: Proposal<'t>) -> Checked<'t> {
             None => return Checked { verdict: Verdict::Read(Box::new(reading)), check: "" },
             Some(why) if asks(&why) => why,
             Some(why) if table.head.is_empty() || reading.facts.ballots => {
-                say!("Is it so that {}? {why}", reading.says)
+                say!("It looks as if {}. Is that right? {why}", reading.says)
             }
             Some(why) => say!("Are these votes? {why}"),
         };
@@ -186,7 +186,7 @@ fn open(table: &Table) -> Message {
     });
     if let Some((column, row)) = votes.find_map(|column| Some((column, odd(column)?))) {
         return say!(
-            "“{}” holds “{}” in line {}, which is no number of votes. Correct it and count the file again.",
+            "“{}” holds “{}” in line {}, which is not a number of votes. Correct it and count the file again.",
             column.name,
             column.text(row),
             table.said(table.lines[row])

@@ -365,7 +365,7 @@ fn a_question_is_not_to_be_answered_before_the_findings_of_its_contest_are_settl
         sample.findings = vec![saylau_tally::finding::Finding { contest: about, ..finding.clone() }];
         let text = render_refusal(&sample.certification(), Language::English);
         assert_eq!(text.contains("[[decision]]"), offered, "{text}");
-        assert_ne!(text.contains("First settle the findings above"), offered, "{text}");
+        assert_ne!(text.contains("Settle the findings above first"), offered, "{text}");
     }
 }
 

@@ -156,7 +156,7 @@ fn how_close_it_was_is_said_in_votes_in_every_language() {
         (
             by_votes(1, 1),
             [
-                "Otan is 2,311,034 votes ahead of Ak Zhol; 1,155,517 ballots marked differently would have made a tie.",
+                "Otan is 2,311,034 votes ahead of Ak Zhol; 1,155,517 ballots marked differently would have caused a tie.",
                 "впереди на 2 311 034 голоса, ближайший соперник – ДПК «Ақ жол». Если бы 1 155 517 бюллетеней были заполнены иначе, голосов было бы поровну.",
                 "; 1 155 517 бюллетень басқаша толтырылса, дауыс тең болар еді.",
             ],
@@ -164,7 +164,7 @@ fn how_close_it_was_is_said_in_votes_in_every_language() {
         (
             by_votes(3, 1),
             [
-                "Asar took the last seat, 205,062 votes ahead of AIST bloc; 102,531 ballots marked differently would have made a tie.",
+                "Asar took the last seat, 205,062 votes ahead of AIST bloc; 102,531 ballots marked differently would have caused a tie.",
                 "отрыв – 205 062 голоса, ближайший соперник –",
                 "айырмасы – 205 062 дауыс, ең жақын қарсыласы –",
             ],

@@ -144,7 +144,7 @@ impl Group {
         self.least.is_some_and(|least| self.yes >= least)
     }
 
-    /// How many votes for it can lose until it does not clear the bar.
+    /// How many votes for it can lose until it does not clear the threshold.
     fn spare(&self) -> u64 {
         self.least.map_or(0, |least| (self.yes + 1).saturating_sub(least))
     }

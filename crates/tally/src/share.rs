@@ -124,6 +124,7 @@ impl<'de> Deserialize<'de> for Ratio {
 /// seven per cent is met by seven per cent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
+#[doc(alias = "threshold")]
 pub enum Bar {
     /// The share must be greater than the fraction.
     MoreThan(Ratio),

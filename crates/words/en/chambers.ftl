@@ -76,7 +76,7 @@ step-accusation-base-reading = The provision says "majority of the deputies" and
 step-quorum-set-elsewhere = The quorum of this body is not in the Constitution and is not checked here.
 step-vacant-seats = { $body }: { $in_office } of { $seats } seats are filled. Of the seats { $needed_of_seats } are needed, of those in office { $needed_in_office }; the outcome is the same.
 step-council-abstention = Abstained: { $abstained }. Members of the Constitutional Council who are present may not abstain.
-step-hangs-on-doubt = { $body }: votes that cannot be known: { $votes }. The outcome hangs on them; see the findings.
+step-hangs-on-doubt = { $body }: votes that cannot be known: { $votes }. The outcome depends on them; see the findings.
 step-vote-outcome = { $motion }: { $outcome }.
 
 step-condition-fifth-of-parliament = Initiative of not less than one fifth of the total number of deputies of the Parliament: initiators { $initiators }, total number { $total }, needed { $needed }: { $result }.

@@ -3,7 +3,7 @@
 comparison-first = First
 comparison-second = Second
 comparison-edition = edition “{ $name }” of the law
-comparison-equal = Nothing differs.
+comparison-equal = No differences.
 comparison-members = Members of the record that differ: { $members }
 comparison-outcome = Outcome, { $place }
 comparison-sum = Sum, { $place }

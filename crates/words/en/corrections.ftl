@@ -2,7 +2,7 @@
 
 section-corrections = Corrections
 corrections-none = No figure has been corrected.
-corrections-replaces = Only single figures are listed here. What else differs from the result that this one replaces, such as protocols that came anew or late, `saylau diff` says of the two.
+corrections-replaces = Only single figures are listed here. `saylau diff` shows all other differences from the result that this one replaces, such as new or late protocols.
 corrections-law = A higher commission that finds mistakes in protocols may order a recount [Law on Elections, Art. 43(9)]. Each correction says who made it and why; none is taken away later.
 column-line = Line
 column-figure = Figure

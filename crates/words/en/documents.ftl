@@ -12,9 +12,9 @@ outcome-elected = { $options-plural ->
     [one] { $options } is elected.
    *[other] Elected: { $options }.
 }
-outcome-runoff = Nobody is elected yet. Second round: { $options }.
-outcome-led-to-runoff = The first round led to a second: { $options }.
-outcome-led-to-runoff-on = The first round, on { $first }, led to a second on { $second }: { $options }.
+outcome-runoff = Nobody is elected yet. Runoff: { $options }.
+outcome-led-to-runoff = The first round led to a runoff: { $options }.
+outcome-led-to-runoff-on = The first round, on { $first }, led to a runoff on { $second }: { $options }.
 outcome-repeat-election = Nobody is elected: repeat elections are held.
 outcome-leads = { $options-plural ->
     [one] Most votes: { $options }. No rule is stated, so nobody is elected.
@@ -24,7 +24,7 @@ outcome-figures = These figures cover only a part of the election and decide not
 outcome-not-elected = Nobody is elected.
 outcome-seats = Seats: { $list }.
 outcome-seats-vacant = Seats: { $list }; vacant seats: { $vacant }.
-outcome-not-distributed = No list cleared the bar: the seats are not distributed.
+outcome-not-distributed = No list cleared the threshold: the seats are not distributed.
 outcome-not-valid = The vote is not valid.
 outcome-not-valid-for = No quorum: { $reason }.
 outcome-adopted = The decision is adopted.
@@ -38,7 +38,7 @@ reason-of-present = { $part } of the { $whole } present voted, { $least } needed
 reason-present = { $part } of { $whole } electors were present, { $least } needed
 outcome-unresolved = Not decided: { $question }.
 
-question-runoff-pair = who goes to the second round ({ $choose } of { $among })
+question-runoff-pair = who goes to the runoff ({ $choose } of { $among })
 question-winner = who is elected ({ $choose } of { $among })
 question-seat = which list takes the seat ({ $choose } of { $among })
 question-admission = which list is admitted ({ $choose } of { $among })
@@ -49,14 +49,14 @@ registration-missing = Equal remainders, { $remainder }: { $options }. Seats lef
 
 bar-more-than = more than { $bar }
 bar-not-less-than = not less than { $bar }
-comparison-met = bar: { $bar }, cleared
-comparison-missed = bar: { $bar }, not cleared
+comparison-met = threshold: { $bar }, cleared
+comparison-missed = threshold: { $bar }, not cleared
 
 severity-blocking = blocking
 severity-warning = warning
 severity-note = note
 
-text-edition = By the edition “{ $name }” of the law, in force from { $date }.
+text-edition = Law applied: the “{ $name }” edition, in force from { $date }.
 text-option = { $name }: { $votes } ({ $share })
 text-seats = { $seats } { $seats-plural ->
     [one] seat
@@ -68,8 +68,8 @@ rule-plurality = { $seats-plural ->
     [one] the most votes win the seat
    *[other] the most votes win the { $seats } seats
 }
-rule-majority = { $bar } of { $base } elects
-rule-majority-runoff = { $bar } of { $base } elects, else there is a second round
+rule-majority = { $bar } of { $base } wins
+rule-majority-runoff = { $bar } of { $base } wins; otherwise there is a runoff
 rule-party-list = party lists share { $seats } seats by { $method }
 rule-party-list-bar = party lists with { $bar } of { $base } share { $seats } seats by { $method }
 rule-question = { $bar } of { $base } adopts
@@ -86,7 +86,7 @@ text-findings-none = No problems found{ $notes-any ->
 text-rule = Rule, as stated for this count: { $rule }.
 text-rules = Each contest is decided by the rule stated for it.
 text-record = SHA-256 of record.json
-text-steps = To see every step: --steps, or the page.
+text-steps = To see every step, add --steps or open the report.
 text-protocol = To print and sign: { $command }
 
 text-other-edition = Decided by another edition of the law than the one in force on the day of voting, “{ $name }”.
@@ -96,8 +96,8 @@ refusal-correct = Correct the files: accepting that figures are missing does not
 refusal-missing = Stations without figures: { $stations }. The count is complete with their protocols, whatever was accepted.
 refusal-accept = Correct the files, or record that the commission accepts a finding, in election.toml:
 refusal-accept-all = without this line, for all stations
-refusal-most = { $code } is found in most stations: rather than the protocols, the columns named in election.toml may be wrong. saylau inspect shows which add up.
-refusal-findings-first = First settle the findings above: with other figures the question may be another, or none.
+refusal-most = { $code } is found in most stations, so election.toml may name the wrong columns. saylau inspect shows which columns add up.
+refusal-findings-first = Settle the findings above first: with other figures the question may change or go away.
 refusal-decide = Record the answer in election.toml:
 refusal-chosen = { $choose } of them
 refusal-registered = No lot decides this: the law asks for the order of registration. State registered = 1, 2, … for the lists in election.toml.
@@ -106,7 +106,7 @@ refusal-figure-regions = Give the figures of the regions. Where only their numbe
 refusal-figure-by = Say in the contest how its seats are filled:
 refusal-more = and { $code }: { $findings } more
 refusal-all = All of them are in findings.csv, which --provisional writes, and in the lines of --message-format json.
-refusal-provisional = With --provisional the result is written all the same, marked as not certified.
+refusal-provisional = With --provisional the result is written anyway, marked as not certified.
 warnings-left = Warnings: { $warnings }
 warnings-all = All of them are in findings.csv of the result.
 

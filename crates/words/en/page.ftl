@@ -22,7 +22,7 @@ section-how = How it was decided
 section-flags = Please note
 section-assumed = Assumed
 section-warnings = Warnings
-section-waiting = Waiting for a second round
+section-waiting = Waiting for a runoff
 findings-no-warnings = No warnings about the figures.
 section-ballots = Ballots
 section-regions = By region
@@ -40,7 +40,7 @@ reason-findings = Problems to solve before the result can be certified: { $findi
 
 base-of = Shares are taken of { $base }.
 bar-line = { $bar } ({ $least } votes)
-bar-here = bar
+bar-here = threshold
 
 column-option = On the ballot paper
 column-votes = Votes
@@ -92,12 +92,12 @@ column-read-from = Read from
 
 mark-elected = elected
 mark-vacant = { $vacant } vacant
-mark-runoff = second round
+mark-runoff = runoff
 mark-open = to be decided
 mark-yes = yes
 mark-no = no
 
-caption-bar = The bar: { $bar }
+caption-bar = Threshold: { $bar }
 caption-quotas = Votes divided by the quota
 caption-averages = Seats by highest averages
 
@@ -112,7 +112,7 @@ account-lost = Ballots lost
 account-unaccounted = Ballots not entered on receipt
 account-in_boxes = Ballots found in the boxes
 account-in_mobile_boxes = of them in mobile boxes
-account-invalid = Invalid ballots
+account-invalid = Invalid (spoilt) ballots
 account-blank = of them without a mark
 account-overvoted = of them with too many marks
 account-valid = Valid ballots
@@ -148,7 +148,7 @@ meaning-contest = Vote
 meaning-first_station = First station
 meaning-last_station = Last station
 meaning-line = Name of the line
-meaning-option = Option or line of the protocol
+meaning-option = Candidate, list or line of the protocol
 meaning-region = Region
 meaning-station = Station
 meaning-version = Version of the protocol
@@ -173,8 +173,8 @@ verify-made = Made by { $program }.
 parameter-president-term-years = Term of the President, years
 parameter-president-rule = Election of the President
 parameter-list-seats = Seats distributed among party lists
-parameter-list-bar-percent = Bar for party lists, not less than, per cent
-parameter-single-list = Where only one list clears the bar
+parameter-list-bar-percent = Threshold for party lists, not less than, per cent
+parameter-single-list = Where only one list clears the threshold
 parameter-single-list-factor = Factor for the next list
 parameter-single-list-least-seats = Least number of seats of the next list
 parameter-constituency-seats = Seats of single-mandate constituencies
@@ -186,9 +186,9 @@ parameter-senate-quorum = Quorum of an election of a senator
 parameter-base = What shares are taken of
 parameter-against-all = Against all on the ballot paper
 parameter-parliament-majority = Where the majority is laid down
-parameter-second-round-tie = Equal votes in a second round
+parameter-second-round-tie = Equal votes in a runoff
 parameter-maslikhat-seats = How the seats of a maslikhat are filled
-parameter-maslikhat-list-bar-percent = Maslikhats: bar for party lists, not less than, per cent
+parameter-maslikhat-list-bar-percent = Maslikhats: threshold for party lists, not less than, per cent
 parameter-maslikhat-single-list-factor = Maslikhats: factor for the next list
 parameter-maslikhat-single-list-least-seats = Maslikhats: least number of seats of the next list
 parameter-maslikhat-equal-votes = Maslikhats: equal votes among more than two candidates
@@ -219,7 +219,7 @@ headline-questions = Adopted: { $adopted } of { $all } questions.
 headline-seats-decided = { $seats } seats in { $contests } contests are decided.
 headline-president = { $option } is elected President.
 headline-elected = { $option } is elected.
-headline-runoff = Second round: { $options }.
+headline-runoff = Runoff: { $options }.
 headline-adopted = The decision is adopted.
 headline-no-quorum = No quorum: the vote is not valid.
 then-exactly = has exactly as many votes as needed.
@@ -227,7 +227,7 @@ then-in = gets in with { $votes } { $votes-plural ->
     [one] vote
    *[other] votes
 } to spare.
-then-out = misses the bar by { $votes } { $votes-plural ->
+then-out = misses the threshold by { $votes } { $votes-plural ->
     [one] vote
    *[other] votes
 }.
@@ -242,18 +242,21 @@ then-short-of-half = is { $votes } { $votes-plural ->
 then-over-so-far = is { $votes } { $votes-plural ->
     [one] vote
    *[other] votes
-} over the bar so far.
+} over the threshold so far.
 then-short-so-far = is { $votes } { $votes-plural ->
     [one] vote
    *[other] votes
-} short of the bar.
+} short of the threshold.
 stand-counting = Nobody is elected yet.
 stand-seats-open = Seats still open: { $seats }.
-stand-runoffs = Waiting for a second round: { $runoffs }.
+stand-runoffs = Waiting for a runoff: { $runoffs }.
 stand-no-quorum = No quorum: { $list }.
 stand-others = Other seats: { $list }.
 stand-vacant = Left vacant, as the list is too short: { $list }.
-stand-below = Lists below the bar: { $lists }.
+stand-below = { $lists } { $lists-plural ->
+    [one] list
+   *[other] lists
+} missed the threshold.
 
 seats-of-constituencies = constituencies { $seats }
 seats-of-lists = lists { $seats }
@@ -262,18 +265,18 @@ seats-open = Not filled yet
 chamber-of = of { $all }
 chamber-majority = majority:
 chamber-key = Filled: from a constituency. Hollow: from a list.
-lens-note = Magnified scale. The line is the bar.
+lens-note = Magnified scale. The line is the threshold.
 close-more = What else was close
 certain-note = “Certain” holds whatever the missing stations report. The shaded part is where a share can still end up, the mark is where it is now.
 section-since = What changed
 since-note = Shares of the votes, then and now; the thin mark is the earlier one. A dash: nobody of the same name was on the ballot paper.
-section-doubts = Doubts
+section-doubts = Notes and warnings
 doubts-none-open = Nothing is left open.
 map-note = Each square is a region.
 map-reported = Stations in
 regions-all = All figures by region
 races-search = Name, party, region or number
-ballots-note = The full length of a bar is all voters on the lists.
+ballots-note = A full bar stands for all voters on the lists.
 law-note = Open a step for its exact arithmetic.
 verify-trust = You do not have to take our word for it.
 verify-fingerprint = The result’s fingerprint
@@ -296,5 +299,5 @@ stations-without-protocol = There is no protocol of this station yet.
 stations-merged = This row stands for several small stations:
 stations-voters = voters on the list:
 stations-prove = Proof that these figures are in the total:
-the-bar = The bar:
+the-bar = Threshold:
 stand-as-they-are = By the figures as they are: { $said }

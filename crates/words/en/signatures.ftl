@@ -1,6 +1,6 @@
 # Who signed a result, and on its page who is to sign it.
 
-commission-must-sign = Members: { $members }. To sign this record: at least { $must } of them. Have signed: { $signed }.
+commission-must-sign = Members: { $members }. Signatures needed: { $must }. Signed so far: { $signed }.
 commission-compare = Anybody can write keys into a result. Compare their fingerprints with those that the commission published before the vote, or let saylau verify do it: name them with --commission.
 commission-majority = A decision of a commission takes a majority of all of its members [Law on Elections, Art. 20].
 column-role = Role

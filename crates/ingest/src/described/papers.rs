@@ -52,8 +52,8 @@ pub(crate) fn fill_in(
         let mut papers = papers(settings, inputs, described, contest, &own);
         // Rows that cannot be taken say themselves why.
         if papers.values().all(Vec::is_empty) && described.uses.iter().all(|figures| figures.refused.is_empty()) {
-            return Err(Error::new(ErrorKind::Setting, FILE, say!("no file names an option of `{id}`")).help(say!(
-                "look at `contest`, `keep` and `choice` of its sources, or list the options as `[[contest.option]]`"
+            return Err(Error::new(ErrorKind::Setting, FILE, say!("no file names a candidate or list of `{id}`")).help(say!(
+                "look at `contest`, `keep` and `choice` of its sources, or list the candidates as `[[contest.option]]`"
             )));
         }
         let more = &mut settings.contests[contest];

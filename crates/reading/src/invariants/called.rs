@@ -161,7 +161,7 @@ impl Judged<'_> {
         if odd.blank.len() <= BLANK && odd.blank.difference(&sums).any(near) {
             let without = Change::WithoutPlaces(odd.blank.iter().copied().collect());
             self.doubts.push(Doubt {
-                question: say!("Some votes stand in rows without a place. Do they count beside those of the places?"),
+                question: say!("Some votes are in rows without a place. Should they be added to the others?"),
                 answers: vec![(say!("yes"), Change::None), (say!("no, they are sums"), without)],
             });
         }

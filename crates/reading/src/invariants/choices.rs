@@ -379,7 +379,7 @@ fn contest(facts: &Facts, group: &[Choice], all: u128, usual: bool) -> (Sums, Ve
         .filter(|_| in_one_place && doubts.is_empty() && facts.contests.len() == 1 && !facts.stated)
     {
         doubts.push(Doubt {
-            question: say!("“{}” stands last and has the largest figure. Is it a candidate?", name(choice).text),
+            question: say!("“{}” comes last and has the largest figure. Is it a candidate?", name(choice).text),
             answers: vec![(say!("yes"), Change::None), (say!("no"), choice.without())],
         });
     }
@@ -391,7 +391,7 @@ fn contest(facts: &Facts, group: &[Choice], all: u128, usual: bool) -> (Sums, Ve
     };
     if let Some(choice) = rest.iter().find(short) {
         doubts.push(Doubt {
-            question: say!("Is “{}” the number of voters, and no choice?", name(choice).text),
+            question: say!("Is “{}” the number of voters rather than a candidate?", name(choice).text),
             answers: vec![(say!("yes"), Change::None), (say!("no"), Change::Named(choice.number))],
         });
     }

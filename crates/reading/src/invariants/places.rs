@@ -419,7 +419,7 @@ impl Judged<'_> {
         if twice.is_empty() {
             return Vec::new();
         }
-        self.notes.push(say!("the same votes stand there again by other places; they count once"));
+        self.notes.push(say!("the same votes appear again under other places; they count once"));
         self.leave(Class::Total, |fact| twice.contains(&(fact.contest, fact.place)))
     }
 

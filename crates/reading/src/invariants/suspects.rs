@@ -81,7 +81,7 @@ impl Judged<'_> {
             })
             .collect();
         let replaced = there.iter().copied().filter(|place| again.contains(&said(place))).collect();
-        self.may_not_count(remarks, |place| say!("{place} may be a remark and no place. Is it left out?"));
+        self.may_not_count(remarks, |place| say!("{place} may be a remark rather than a place. Is it left out?"));
         self.may_not_count(replaced, |place| {
             say!("{place} seems to have been counted again. Is the first count left out?")
         });

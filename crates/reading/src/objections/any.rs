@@ -21,8 +21,7 @@ pub(crate) fn lost_letters(_: &Table, Proposal { judged, .. }: &Proposal) -> Opt
 /// Choices side by side have no names without a header.
 pub(crate) fn no_header(table: &Table, proposal: &Proposal) -> Option<Message> {
     let nameless = proposal.roles.votes.is_empty() && !proposal.judged.facts.ballots;
-    (table.head.is_empty() && (proposal.proof == Proof::Shape || nameless))
-        .then(|| say!("There is no header that says it."))
+    (table.head.is_empty() && (proposal.proof == Proof::Shape || nameless)).then(|| say!("No header confirms this."))
 }
 
 /// Votes that are mostly missing. Where places or years stand side by side, not everybody stands in each.
@@ -93,7 +92,7 @@ pub(crate) fn crowd(table: &Table, proposal: &Proposal) -> Option<Message> {
     });
     crowd.map(|contest| {
         say!(
-            "{} choices stand in one contest, and nobody has a tenth of its votes. There may be several contests here.",
+            "One contest would have {} candidates, none with a tenth of the votes. The file may hold several contests.",
             contest.options.len()
         )
     })

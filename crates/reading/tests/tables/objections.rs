@@ -174,7 +174,7 @@ fn a_name_that_ends_like_a_total_does_not_vanish() {
 #[test]
 fn people_who_never_meet_are_not_compared_without_a_question() {
     let rows = |at| format!("{at},{},{}\n{at},{},{}", name(at / 3), 300 + at * at, name(at / 3 + 9), 280 - 7 * at);
-    asks(&table("precinct,candidate,votes", 6, rows), "never stand in the same place");
+    asks(&table("precinct,candidate,votes", 6, rows), "never appear in the same place");
 }
 
 #[test]

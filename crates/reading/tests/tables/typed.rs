@@ -17,13 +17,13 @@ fn a_party_may_be_called_as_totals_are() {
 fn a_margin_does_not_make_a_total_of_the_winner() {
     let rows = "\nA,100,80,20\nB,150,90,60\nC,70,20,50\n";
     is(&leaders(&format!("Ward,Lee,Kim,Margin{rows}")), &[("", "Lee", 320)]);
-    asks(&format!("Ward,Lee,Kim,Xq{rows}"), "How is this table to be read?");
+    asks(&format!("Ward,Lee,Kim,Xq{rows}"), "How should this table be read?");
 }
 
 #[test]
 fn a_sum_or_a_majority_below_the_candidates_is_not_elected() {
     for figure in [41, 80, 83] {
-        asks(&format!("Candidate,Votes\nLee,40\nKim,31\nFox,9\nSpoilt,3\nXq,{figure}\n"), "“Xq” stands last");
+        asks(&format!("Candidate,Votes\nLee,40\nKim,31\nFox,9\nSpoilt,3\nXq,{figure}\n"), "“Xq” comes last");
     }
 }
 
@@ -55,7 +55,7 @@ fn candidates_may_stand_among_the_lines_of_a_protocol() {
 
 #[test]
 fn rounds_and_shares_are_not_added_to_the_votes() {
-    asks("Candidat;1er tour;2nd tour\nMartin;500;610\nDurand;400;650\nPetit;300;\n", "How is this table to be read?");
+    asks("Candidat;1er tour;2nd tour\nMartin;500;610\nDurand;400;650\nPetit;300;\n", "How should this table be read?");
     is(
         &leaders("Station,Lee,,Kim,\n,Votes,%,Votes,%\nA,60,60,40,40\nB,50,25,150,75\nC,30,60,20,40\n"),
         &[("", "Kim", 210)],

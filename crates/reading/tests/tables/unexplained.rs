@@ -73,7 +73,7 @@ fn neighbours_with_the_same_figures_are_asked_about() {
 #[test]
 fn two_constituencies_may_have_one_name() {
     let row = |at: u64| format!("{},{},{}", name(at / 3 % 29), name(100 + at), votes(9000, at));
-    asks(&table("Constituency,Candidate,Votes", 90, row), "again, with other candidates");
+    asks(&table("Constituency,Candidate,Votes", 90, row), "appears again in line");
 }
 
 #[test]

@@ -50,13 +50,13 @@ fn groups_whose_votes_differ_may_be_alliances() {
 #[test]
 fn people_side_by_side_who_never_meet_are_of_several_contests() {
     let text = "Precinct,Alder,Birch,Cedar,Dogwood,Valid votes\n1,400,310,0,0,710\n2,350,290,0,0,640\n3,0,0,500,220,720\n4,0,0,410,380,790\n";
-    asks(text, "never stand in the same place");
+    asks(text, "never appear in the same place");
 }
 
 #[test]
 fn hundreds_of_candidates_of_a_year_are_not_compared() {
     let row = |at: u64| format!("{},{},{}", 2015 + at / 200 * 4, name(at), about(900, at, 1));
-    asks(&table("Year,Candidate,Votes", 400, row), "There may be several contests here");
+    asks(&table("Year,Candidate,Votes", 400, row), "The file may hold several contests");
 }
 
 #[test]

@@ -49,7 +49,7 @@ fn the_figures_of_2004_stand_in_words_beside_their_numbers() {
     assert_eq!(first["votes"]["words"], "two million, eight hundred and eighty-three thousand, seven hundred and six");
     assert_eq!((&first["seats"]["number"], &first["seats"]["words"]), (&"7".into(), &"seven".into()));
     let invalid =
-        contest["accounts"].as_array().unwrap().iter().find(|line| line["name"] == "Invalid ballots").unwrap();
+        contest["accounts"].as_array().unwrap().iter().find(|line| line["name"] == "Invalid (spoilt) ballots").unwrap();
     assert_eq!(invalid["figure"]["words"], "one hundred and thirty-five thousand, four hundred and thirty-one");
     let steps = contest["only"]["steps"].to_string();
     assert!(steps.contains("336,177 × 100 = 33,617,700 > 7 × 4,757,773 = 33,304,411"));

@@ -50,7 +50,7 @@ pub enum Error {
         follows: Id,
     },
     /// A second round in a constituency for which the first round calls none.
-    #[error("contest `{contest}`, constituency `{constituency}`: the first round calls no second round here")]
+    #[error("contest `{contest}`, constituency `{constituency}`: the first round leads to no runoff here")]
     SecondRoundNotCalled {
         /// The second round.
         contest: Id,
@@ -60,7 +60,7 @@ pub enum Error {
     /// The ballot of the second round holds others than the pair.
     #[error(
         "contest `{contest}`, constituency `{constituency}`: the ballot of the second round holds {}, expected {}; whoever dropped out \
-         before it belongs into `dropped_out`",
+         before it belongs in `dropped_out`",
         list(found),
         list(expected)
     )]

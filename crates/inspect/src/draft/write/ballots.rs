@@ -256,7 +256,7 @@ impl Writer {
         }
         if source.unnumbered > 0 {
             let why = say!(
-                "ballots without a number are counted, and nothing shows whether they stand twice: {}",
+                "ballots without a number are counted, and nothing shows whether they are repeated: {}",
                 source.unnumbered
             );
             self.check("number_optional = true", why);

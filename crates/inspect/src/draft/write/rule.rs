@@ -38,7 +38,7 @@ impl Writer {
             match &choices.bar {
                 Some(bar) if rule == DraftRule::Majority && !bar.trim().starts_with('>') => {
                     let bar = bar.trim();
-                    let why = say!("exactly {bar} is enough; if more is needed, say --bar '>{bar}'");
+                    let why = say!("exactly {bar} is enough; if more is needed, say --threshold '>{bar}'");
                     self.check(&format!("bar = {}", bar_of(bar)), why);
                 }
                 Some(bar) => self.key("bar", &bar_of(bar)),
@@ -47,7 +47,7 @@ impl Writer {
                 }
                 None => self.check(
                     "bar = { more_than = \"50\" }",
-                    say!("it takes more than half of the votes; --bar sets another share"),
+                    say!("it takes more than half of the votes; --threshold sets another share"),
                 ),
             }
             match &choices.base {
@@ -69,7 +69,7 @@ impl Writer {
                 }
             },
             DraftRule::Majority => {
-                self.check("runoff = true", say!("if nobody has enough, the first two go to a second round"));
+                self.check("runoff = true", say!("if nobody has enough votes, the top two go to a runoff"));
             }
             _ => {}
         }

@@ -1,0 +1,75 @@
+//! No link of the manual is dead.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+fn root() -> &'static Path {
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+}
+
+/// All files with one of these endings in a folder and below it, but for those of a build.
+fn files(folder: &Path, endings: &[&str]) -> Vec<PathBuf> {
+    let mut found = Vec::new();
+    for entry in fs::read_dir(folder).unwrap() {
+        let path = entry.unwrap().path();
+        let name = path.file_name().unwrap().to_string_lossy();
+        if path.is_dir() && !name.starts_with('.') && !["target", "node_modules"].contains(&&*name) {
+            found.extend(files(&path, endings));
+        } else if path.extension().is_some_and(|ending| endings.iter().any(|one| ending == *one)) {
+            found.push(path);
+        }
+    }
+    found
+}
+
+/// The lines of a page outside its blocks of code.
+fn prose(page: &str) -> impl Iterator<Item = &str> {
+    page.split("\n```").step_by(2).flat_map(str::lines)
+}
+
+/// Where the links and pictures of a page lead, but for other sites.
+fn links(page: &str) -> Vec<&str> {
+    let targets = prose(page).flat_map(|line| line.split("](").skip(1));
+    targets.filter_map(|rest| Some(rest.split_once(')')?.0)).filter(|target| !target.contains("://")).collect()
+}
+
+/// What follows `#` in a link to a heading, as GitHub and GitLab make it.
+fn anchor(heading: &str) -> String {
+    let words = heading.trim_start_matches('#').trim().to_lowercase().replace(' ', "-");
+    words.chars().filter(|letter| letter.is_alphanumeric() || ['-', '_'].contains(letter)).collect()
+}
+
+fn leads_somewhere(page: &Path, link: &str) -> bool {
+    let (file, part) = link.split_once('#').unwrap_or((link, ""));
+    let target = if file.is_empty() { page.to_owned() } else { page.with_file_name(file) };
+    let has_part = |text: String| prose(&text).any(|line| line.starts_with('#') && anchor(line) == part);
+    target.exists() && (part.is_empty() || fs::read_to_string(target).is_ok_and(has_part))
+}
+
+#[test]
+fn every_link_leads_to_a_file_and_a_heading() {
+    let mut dead = Vec::new();
+    let mut all = 0;
+    for page in files(root(), &["md"]) {
+        for link in links(&fs::read_to_string(&page).unwrap()) {
+            all += 1;
+            if !leads_somewhere(&page, link) {
+                dead.push(format!("{}: {link}", page.display()));
+            }
+        }
+    }
+    assert_eq!(dead, [""; 0]);
+    assert!(all > 200, "{all}");
+    let readme = root().join("README.md");
+    assert!(!leads_somewhere(&readme, "docs/nothing.md") && !leads_somewhere(&readme, "docs/README.md#nothing"));
+}
+
+#[test]
+fn the_index_leads_to_every_page() {
+    let index = root().join("docs/README.md");
+    let text = fs::read_to_string(&index).unwrap();
+    let listed: Vec<_> = links(&text).into_iter().map(|link| index.with_file_name(link)).collect();
+    let pages = ["docs/guides", "docs/reference", "docs/development"].map(|part| files(&root().join(part), &["md"]));
+    let left_out: Vec<_> = pages.iter().flatten().filter(|page| !listed.contains(page)).collect();
+    assert!(left_out.is_empty(), "add to docs/README.md: {left_out:#?}");
+}
