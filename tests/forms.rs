@@ -277,4 +277,7 @@ fn exports_of_qualtrics_microsoft_and_surveymonkey_are_read_as_they_come() {
 #[test]
 fn what_is_not_offered_is_refused_by_name() {
     asks("META\nkey;value\nbudget;100\nPROJECTS\nproject_id;cost\n1;50\n", &[], &["participatory budget"]);
+    asks(TWICE, &["--rule=schulze"], &["Condorcet methods are not offered"]);
+    asks(TWICE, &["--date=2024-06-09", "--rule=majority", "--seats=10"], &["--rule majority does not use --seats"]);
+    asks(TWICE, &[PLURALITY, &["--threshold=50"]].concat(), &["--rule plurality does not use --threshold"]);
 }

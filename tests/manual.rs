@@ -133,6 +133,11 @@ fn from_ballots_to_a_certified_result() {
 }
 
 #[test]
+fn ballots_from_a_form_or_a_meeting() {
+    follow("docs/guides/forms.md");
+}
+
+#[test]
 fn certify_sign_and_print_as_pdf() {
     follow("docs/guides/certify.md");
 }

@@ -69,7 +69,7 @@ pub(crate) struct By {
     #[arg(long, value_parser = one_of(DraftKind::ALL, DraftKind::name, |_| None), default_value = "custom")]
     pub(crate) kind: DraftKind,
     /// The rule that says who is elected
-    #[arg(long, value_parser = one_of(DraftRule::ALL, DraftRule::name, meaning))]
+    #[arg(long, value_parser = crate::rules::named())]
     pub(crate) rule: Option<DraftRule>,
     /// How many seats each contest has, unless its title says so
     #[arg(long, value_name = "N", value_parser = number)]
@@ -177,6 +177,7 @@ impl Drafting {
         let progress = Progress::of_files(&self.ballots.with_second_round(files));
         let advance = |bytes| progress.advance(bytes);
         let options = Options { progress: Some(&advance), scanner, max_bytes: max_bytes(), ..Options::default() };
+        self.by.uses_every_option()?;
         let is_told = self.tells_columns() || (self.told.votes_each.is_some() && purpose == Purpose::Sums);
         let (hints, profile) = (&self.ballots.hints(), &profile::chosen(self.profile.as_deref(), is_told)?);
         let request = Request::new(files, &self.opening.look(), &self.choices(), &options);

@@ -41,6 +41,7 @@ mod protocol;
 mod prove;
 #[cfg(test)]
 mod released;
+mod rules;
 mod runoff;
 mod sign;
 mod succession;
