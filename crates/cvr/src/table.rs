@@ -242,15 +242,14 @@ pub(crate) fn read(
             take.ballot(&columns.contests, &Ballot { file: 0, row, column: None, times: 1, answers })
         };
         let all = columns.contests.iter().zip(&columns.marks).enumerate();
-        match columns.members.iter().find_map(|&member| ballots_together(row.cell(member))) {
-            Some(ballots) => give(
+        if let Some(ballots) = columns.members.iter().find_map(|&member| ballots_together(row.cell(member))) {
+            return give(
                 &all.filter_map(|(at, (contest, marks))| sum(at, contest, marks, row, ballots)).collect::<Vec<_>>(),
-            ),
-            None => {
-                let answers = all.filter_map(|(at, (contest, marks))| answer(at, contest, marks, row));
-                give(papers.answers(row, |found| found.extend(answers)))
-            }
+            );
         }
+        give(papers.answers(row, |found| {
+            found.extend(all.filter_map(|(at, (contest, marks))| answer(at, contest, marks, row)))
+        }))
     })?;
     take.end(&sheet, &columns.contests)
 }

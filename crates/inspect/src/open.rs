@@ -152,7 +152,7 @@ impl Opener<'_> {
             }
             if is_long {
                 let (delimiter, read_as) = (self.look.delimiter, opened.read_as);
-                let grid = Grid::read(&mut &head[..], delimiter).map_err(|error| explain(&called, error))?;
+                let grid = Grid::read(&head[..], delimiter).map_err(|error| explain(&called, error))?;
                 let (delimiter, text_bytes) = (delimiter.unwrap_or_else(|| grid::delimiter(&head)), head.len() as u64);
                 let (path, name, beginning) = (path.clone(), name.clone(), head.into());
                 self.grids

@@ -122,7 +122,9 @@ impl<'s> Sample<'s> {
             {
                 other.kind = Kind::Aside;
             }
-            columns.iter().for_each(|at| (sample.columns[*at].kind, sample.columns[*at].is_told) = (kind, true));
+            for at in &columns {
+                (sample.columns[*at].kind, sample.columns[*at].is_told) = (kind, true);
+            }
             sample.told.iter_mut().for_each(|earlier| earlier.columns.retain(|at| !columns.contains(at)));
             sample.told.push(Told { role, columns });
         }
@@ -239,9 +241,8 @@ impl Column<'_> {
             || has(text, "free-text")
             || (has(text, "part-beside") && (is_short || !has(text, "elects")))
             || Word::Notes.heads(text)
+            || (self.filled == 0 && of.as_ref().is_some_and(|(title, _)| is_all(title, "points")))
         {
-            Kind::Aside
-        } else if of.as_ref().is_some_and(|(title, _)| is_all(title, "points")) && self.filled == 0 {
             Kind::Aside
         } else if of.is_some() || hint == Some(Hint::Choice) && !differs {
             Kind::Open

@@ -127,6 +127,12 @@ pub(super) fn of(sample: &mut Sample, asked: &Asked) -> Result<Option<Guess>, Dr
     }
     // A place with one voter would publish that voter's ballot.
     around.own_places.into_iter().for_each(|at| sample.columns[at].kind = Kind::Aside);
+    // Whoever leaves the number or the place out has voted all the same.
+    for column in sample.columns.iter_mut().filter(|column| !column.is_told && column.filled < sample.rows.len()) {
+        if matches!(column.kind, Kind::Ballot | Kind::Station) {
+            column.kind = Kind::Aside;
+        }
+    }
     let columns =
         columns.filter(|_| voter > Some(Voter::Response) || sample.first(Kind::Ballot).is_none()).unwrap_or_default();
     let mut guess = described(sample, questions, columns, asked)?;
@@ -359,8 +365,11 @@ fn ranks_or_choices(sample: &Sample, question: &Question, asked: &Asked) -> Draf
 
 /// Offers the columns that are not known to be something else.
 fn no_question(sample: &Sample, asked: &Asked) -> DraftError {
-    let open = (0..sample.columns.len())
-        .filter(|at| matches!(sample.columns[*at].kind, Kind::Open | Kind::Word) && sample.columns[*at].filled > 0);
+    let open = (0..sample.columns.len()).filter(|at| {
+        matches!(sample.columns[*at].kind, Kind::Open | Kind::Word | Kind::Aside)
+            && sample.columns[*at].filled > 0
+            && !sample.columns[*at].has_figures()
+    });
     let ways = open.take(12).map(|at| {
         Message::same(format!(
             "{}    {}",

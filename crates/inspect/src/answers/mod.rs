@@ -72,7 +72,9 @@ pub(crate) fn plan(request: &Request) -> Result<Option<Plan>, TallyError> {
     let answers = |rows: &mut Vec<Vec<String>>| {
         rows.drain(..(header.skip + header.rows).min(rows.len()));
         rows.retain(|row| !above.contains(row) && row.iter().any(|cell| !cell.is_empty()));
-        rows.iter_mut().for_each(|row| row.resize(header.headings.len(), String::new()));
+        for row in rows {
+            row.resize(header.headings.len(), String::new());
+        }
     };
     answers(&mut rows);
     if matches!(guessed(&header, &rows, &first, &asked), Ok(None)) {

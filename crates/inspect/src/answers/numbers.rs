@@ -156,11 +156,11 @@ pub(super) fn explain(question: &mut Question, sample: &Sample, hints: &Hints) {
         let said = hints.same.iter().find(|(spelling, _)| spelling == cell).map_or(cell, |(_, meant)| meant);
         match Cell::of(said, column.candidate()) {
             _ if hints.invalid.iter().any(|word| word == cell) || Spoilt::of(cell) == Some(Spoilt::Invalid) => {
-                invalid.extend([cell])
+                invalid.extend([cell]);
             }
             Some(Cell::Nothing) if cell != "0" => blank.extend([cell]),
             Some(said) if said.number().to_string() != cell => {
-                question.same.extend([(cell.to_owned(), said.number().to_string())])
+                question.same.extend([(cell.to_owned(), said.number().to_string())]);
             }
             _ => {}
         }

@@ -99,10 +99,10 @@ impl Finder<'_, '_> {
                         && self.sample.voter().is_some_and(|(voter, _)| voter >= Voter::Headed)
                         && Grid::of(self.sample, &columns).highest() > 1 =>
                 {
-                    self.add_candidates(title, &columns, Holds::Scores)
+                    self.add_candidates(title, &columns, Holds::Scores);
                 }
                 "option" if columns.len() > 1 || are_candidates || self.sample.columns[columns[0]].has_figures() => {
-                    self.add_candidates(title, &columns, Holds::Marks)
+                    self.add_candidates(title, &columns, Holds::Marks);
                 }
                 "choice" if self.are_one_vote(&columns) => self.add_names(title, &columns, Holds::Names),
                 "choice" | "option" => columns.iter().for_each(|at| self.add_alone(*at)),
@@ -151,7 +151,7 @@ impl Finder<'_, '_> {
 
     /// Columns of names that share a title and differ by a number, or by nothing.
     fn numbered(&mut self) {
-        let mut groups: BTreeMap<(String, Option<bool>), Vec<(u64, usize)>> = BTreeMap::new();
+        let mut groups: BTreeMap<_, Vec<(u64, usize)>> = BTreeMap::new();
         let mut title = "";
         for (at, column) in self.sample.columns.iter().enumerate() {
             if !column.heading.text.is_empty() {

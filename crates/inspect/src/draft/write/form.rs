@@ -42,10 +42,14 @@ impl Writer {
             self.key("holds", &text(question.holds.name()));
         }
         for (key, column) in [("contest", question.contest), ("rank", question.rank)] {
-            column.iter().for_each(|column| self.key(key, &(column.0 + 1).to_string()));
+            if let Some(column) = column {
+                self.key(key, &(column.0 + 1).to_string());
+            }
         }
         for (key, sign) in [("separator", &question.separator), ("order", &question.order)] {
-            sign.iter().for_each(|sign| self.key(key, &text(sign)));
+            if let Some(sign) = sign {
+                self.key(key, &text(sign));
+            }
         }
         let Question { candidates, whole, blank, invalid, overvoted, absent, same, .. } = question;
         let lists = [
@@ -62,6 +66,8 @@ impl Writer {
         if !same.is_empty() {
             self.line("[source.question.same]");
         }
-        same.iter().for_each(|(cell, meant)| self.key(&text(cell), &text(meant)));
+        for (cell, meant) in same {
+            self.key(&text(cell), &text(meant));
+        }
     }
 }
