@@ -4,10 +4,10 @@ import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { CHANGES, Result } from "../second_program/changes.mjs";
-import { PAGE, ROOT, filesOf, load } from "../second_program/program.mjs";
+import { ROOT, filesOf, load } from "../second_program/program.mjs";
 import { makeKey, makeSignature } from "../second_program/sshsig.mjs";
 
-const { Saylau } = load();
+const { Saylau, html } = load();
 const ROLES = ["chairperson", "deputy", "secretary", "member", "member", "member", "member"];
 /** Which check of saylau a change breaks, by its title in English. */
 const TITLES = Object.fromEntries([...readFileSync(join(ROOT, "crates/words/en/checks.ftl"), "utf8").matchAll(/^failed-([a-z-]+) = (.*)$/gm)].map(m => [m[1], m[2]]));
@@ -20,7 +20,9 @@ const write = (folder, files) => {
 };
 
 export async function verified({ page, work, saylau, expect, same, until, quiet, picture, violations }) {
-  const open = async language => { await page.go(`${pathToFileURL(PAGE).href}#${language}`); };
+  const alone = join(work, "verify.html");
+  writeFileSync(alone, html);
+  const open = async language => { await page.go(`${pathToFileURL(alone).href}#${language}`); };
   /** What the page says once it has looked at what it was given. */
   const said = async () => {
     expect(await until(page, "!document.getElementById('report').hidden"), "the page answers");

@@ -4,7 +4,14 @@ import { fileURLToPath } from "node:url";
 import vm from "node:vm";
 
 export const ROOT = fileURLToPath(new URL("../../", import.meta.url));
-export const PAGE = `${ROOT}crates/report/verify/verify.html`;
+const PARTS = `${ROOT}crates/report/verify/`;
+export const FRAME = `${PARTS}frame.html`;
+
+/**
+ * verify.html, joined from its parts as crates/report/build.rs joins it.
+ * @returns {string}
+ */
+export const joined = () => readFileSync(FRAME, "utf8").replace(/^@include (.*)\n/gm, (_, name) => readFileSync(PARTS + name, "utf8"));
 
 /** The text of one block of the page, `<style>` or the script with an identifier. */
 export function block(html, open) {
@@ -19,8 +26,7 @@ export const PROGRAM = '<script id="program">';
 export const SCRIPT = '<script id="page">';
 
 /** The program, and the schemas it checks records by. */
-export function load(page = PAGE) {
-  const html = readFileSync(page, "utf8");
+export function load(html = joined()) {
   vm.runInThisContext(block(html, PROGRAM), { filename: "verify.html" });
   return { Saylau: globalThis.Saylau, schema: JSON.parse(block(html, SCHEMA)), voteSchema: JSON.parse(block(html, VOTE_SCHEMA)), html };
 }

@@ -1,24 +1,21 @@
-// Brings verify.html into agreement with itself and with the docs: the JSON Schemas it holds are docs/record.schema.json and
-// docs/vote-record.schema.json, and its content security policy names the digests of its own scripts and styles. Run it after every change of the page or the schema:
+// Writes the digests of the scripts and styles of verify.html into its content security policy. Run it after every change of them:
 //
 //   node tests/second_program/seal.mjs [--check]
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
-import { PAGE, PROGRAM, ROOT, SCHEMA, SCRIPT, VOTE_SCHEMA, block } from "./program.mjs";
+import { FRAME, PROGRAM, SCRIPT, block, joined } from "./program.mjs";
 
 const digest = text => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
 
-/** The page as it should be. */
-export function sealed(html) {
-  const put = (page, open, name) => page.replace(open + block(page, open), () => `${open}\n${readFileSync(`${ROOT}docs/${name}`, "utf8")}`);
-  const withSchema = put(put(html, SCHEMA, "record.schema.json"), VOTE_SCHEMA, "vote-record.schema.json");
-  const scripts = [PROGRAM, SCRIPT].map(open => digest(block(withSchema, open))).join(" ");
-  return withSchema.replace(/script-src [^;]*;/, () => `script-src ${scripts};`).replace(/style-src [^;]*;/, () => `style-src ${digest(block(withSchema, "<style>"))};`);
+/** The page, or its frame, with the policy that the page needs. */
+export function sealed(html, frame = html) {
+  const scripts = [PROGRAM, SCRIPT].map(open => digest(block(html, open))).join(" ");
+  return frame.replace(/script-src [^;]*;/, () => `script-src ${scripts};`).replace(/style-src [^;]*;/, () => `style-src ${digest(block(html, "<style>"))};`);
 }
 
 if (process.argv[1]?.endsWith("seal.mjs")) {
-  const html = readFileSync(PAGE, "utf8");
-  const right = sealed(html);
-  if (process.argv.includes("--check")) process.exit(right === html ? 0 : 1);
-  if (right !== html) writeFileSync(PAGE, right);
+  const frame = readFileSync(FRAME, "utf8");
+  const right = sealed(joined(), frame);
+  if (process.argv.includes("--check")) process.exit(right === frame ? 0 : 1);
+  if (right !== frame) writeFileSync(FRAME, right);
 }

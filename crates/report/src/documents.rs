@@ -48,7 +48,7 @@ pub(crate) static ELECTION: Form = Form {
 };
 
 /// The second program, which checks a result in a browser. It is written apart from this one and lies in every result.
-pub(crate) const SECOND_PROGRAM: &str = include_str!("../verify/verify.html");
+pub(crate) const SECOND_PROGRAM: &str = include_str!(concat!(env!("OUT_DIR"), "/verify.html"));
 
 /// Every file of a result, and the record they are about.
 #[derive(Clone, Debug)]

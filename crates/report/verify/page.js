@@ -1,0 +1,183 @@
+"use strict";
+// The page around the program: takes files that are dropped or chosen, and shows what the checks say. Whatever comes from a file
+// stands on the page as text only.
+(() => {
+  const { WORDS, LANGUAGES } = Saylau;
+  const at = id => document.getElementById(id);
+  const [schema, voteSchema] = ["schema", "vote-schema"].map(id => JSON.parse(at(id).textContent));
+  let language = "kk", shown = null;
+
+  /** An element with a class, texts and children; texts are never read as markup. */
+  function make(name, className, ...children) {
+    const element = document.createElement(name);
+    if (className) element.className = className;
+    element.append(...children.filter(c => c !== undefined && c !== null));
+    return element;
+  }
+
+  function speak(chosen) {
+    language = chosen;
+    document.documentElement.lang = language;
+    document.title = WORDS[language].page.title;
+    for (const element of document.querySelectorAll("[data-word]")) element.textContent = WORDS[language].page[element.dataset.word];
+    for (const button of document.querySelectorAll("[data-language]")) button.setAttribute("aria-pressed", `${button.dataset.language === language}`);
+    if (shown) render();
+  }
+
+  function difference({ reason, where, expected, found }) {
+    const words = WORDS[language].page;
+    const list = make("dl", "difference");
+    for (const [word, text] of [[words.where, where], [words.must, expected], [words.found, found]]) {
+      if (text !== undefined && text !== "") list.append(make("dt", "", word), make("dd", "", `${text}`));
+    }
+    return [make("p", "reason", reason), ...(list.children.length ? [list] : [])];
+  }
+
+  function checkLine(check) {
+    const told = Saylau.tell(check, language, shown.record);
+    const tone = { held: "good", failed: "bad", "not-made": "open" }[check.state];
+    const right = make("div", "", make("h3", "", told.difference?.reason ?? told.title), ...told.lines.map(line => make("p", "", line)), ...(told.difference ? difference(told.difference).slice(1) : []));
+    return make("li", tone, make("span", "state", told.state), right);
+  }
+
+  function summary({ checks, record, digest, given, notRead, milliseconds }) {
+    const words = WORDS[language].page, verdict = Saylau.verdictOf(checks, record, language);
+    at("verdict").textContent = verdict.title;
+    const box = make("div", `box ${!verdict.good ? "bad" : verdict.sure && !record?.provisional ? "good" : "open"}`);
+    if (record) box.append(make("p", "", Saylau.tellSubject(record, language)));
+    const failed = checks.filter(c => c.state === "failed").map(c => Saylau.tell(c, language, record));
+    if (failed.length) box.append(make("ul", "failed", ...failed.map(told => make("li", "", ...difference(told.difference)))));
+    box.append(...verdict.lines.map(line => make("p", "", line)));
+    if (notRead.length) box.append(make("p", "soft", words.notRead.replace("{list}", () => notRead.join(", "))));
+    if (digest) {
+      box.append(make("p", "", words.digest), make("p", "digest", digest));
+      if (given) box.append(make("p", "", given === digest || record?.roots?.some(r => r.sha256 === given) || checks.some(c => c.facts?.known) ? words.digestSame : words.digestOther));
+    }
+    if (record?.roots) {
+      const rows = record.roots.map((root, i) => make("tr", "", make("td", "", Saylau.named(record.election.contests[i].title, language) || root.contest), make("td", "digest", root.sha256)));
+      const heads = make("tr", "", ...[words.contest, "SHA-256"].map(text => { const th = make("th", "", text); th.scope = "col"; return th; }));
+      box.append(make("details", "", make("summary", "", words.roots), make("table", "", make("thead", "", heads), make("tbody", "", ...rows))));
+    }
+    box.append(make("p", "soft", words.milliseconds.replace("{n}", `${milliseconds}`)));
+    at("summary").replaceChildren(box);
+  }
+
+  function render() {
+    const words = WORDS[language].page;
+    at("busy").textContent = "";
+    if (shown.problem) {
+      at("verdict").textContent = words[shown.problem];
+      for (const id of ["summary", "says", "checks", "never"]) at(id).replaceChildren();
+    } else {
+      summary(shown);
+      const says = at("says");
+      says.replaceChildren();
+      if (shown.decided) {
+        says.append(make("h2", "", words.says));
+        if (shown.checks.some(c => c.state === "failed")) says.append(make("p", "reason", words.saysOnly));
+        for (const contest of Saylau.tellOutcomes(shown.record, language)) {
+          says.append(make("h3", "", contest.title));
+          const [first] = contest.outcomes;
+          if (first && !first.place) { says.append(make("p", "", first.text)); continue; }
+          const frame = make("div", "long", make("dl", "", ...contest.outcomes.flatMap(({ place, text }) => [make("dt", "", place), make("dd", "", text)])));
+          if (contest.outcomes.length > 6) { frame.tabIndex = 0; frame.setAttribute("role", "region"); frame.setAttribute("aria-label", contest.title); }
+          if (contest.outcomes.length) says.append(frame);
+        }
+      }
+      at("checks").replaceChildren(make("h2", "", words.checks), make("ol", "checks", ...shown.checks.map(checkLine)));
+      const never = Saylau.never(shown.record).map(id => WORDS[language].never[id]);
+      at("never").replaceChildren(make("h2", "", words.never), make("ul", "never", ...never.map(text => make("li", "", text))));
+    }
+    at("report").hidden = false;
+  }
+
+  const pause = () => new Promise(resolve => setTimeout(resolve));
+
+  async function check(given) {
+    at("report").hidden = true;
+    at("busy").textContent = WORDS[language].page.busy;
+    await pause();
+    const begun = performance.now();
+    const root = at("root").value.trim().toLowerCase() || undefined;
+    const { files, proofs, rest, audit, several, notRead } = Saylau.sortFiles(given);
+    if (several) shown = { problem: "several" };
+    else if (!files && !proofs.size) shown = { problem: "none" };
+    else {
+      const checks = [];
+      const digest = files ? Saylau.sha256(files.get("record.json")) : undefined;
+      const trusted = root === digest ? undefined : root;
+      const run = Saylau.check({ files, schema, voteSchema, inputs: rest, proofs, audit, root: trusted });
+      let step = run.next();
+      for (; !step.done; step = run.next()) {
+        checks.push(step.value);
+        at("busy").textContent = `${WORDS[language].page.busy} ${checks.length} / ${Saylau.CHECKS.length}`;
+        await pause();
+      }
+      const record = step.value;
+      const decided = record && checks.every(c => c.id !== "form" || c.state === "held");
+      shown = { checks, record: decided ? record : undefined, decided, digest, notRead, given: root, milliseconds: Math.round(performance.now() - begun) };
+    }
+    render();
+    at("verdict").focus();
+  }
+
+  /** Reads the files of a promised list and checks them; what cannot be read is said, not passed over. */
+  async function read(promised) {
+    const given = new Map();
+    try {
+      for (const [path, file] of await promised) given.set(path, new Uint8Array(await file.arrayBuffer()));
+    } catch {
+      shown = { problem: "unread" };
+      render();
+      at("verdict").focus();
+      return;
+    }
+    await check(given);
+  }
+
+  /** All files below a handle that was dropped, with their paths. */
+  async function within(handle, prefix) {
+    if (handle.kind === "file") return [[prefix + handle.name, await handle.getFile()]];
+    const found = [];
+    for await (const inside of handle.values()) found.push(...await within(inside, `${prefix}${handle.name}/`));
+    return found;
+  }
+
+  /** The same of an entry, which other browsers have. */
+  async function below(entry, prefix) {
+    if (entry.isFile) return [[prefix + entry.name, await new Promise((resolve, reject) => entry.file(resolve, reject))]];
+    const reader = entry.createReader(), found = [];
+    for (;;) {
+      const some = await new Promise((resolve, reject) => reader.readEntries(resolve, reject));
+      if (!some.length) return found;
+      for (const inside of some) found.push(...await below(inside, `${prefix}${entry.name}/`));
+    }
+  }
+
+  addEventListener("dragover", event => { event.preventDefault(); document.body.classList.add("over"); });
+  addEventListener("dragleave", event => { if (!event.relatedTarget) document.body.classList.remove("over"); });
+  addEventListener("drop", async event => {
+    event.preventDefault();
+    document.body.classList.remove("over");
+    // What was dropped is gone after the first wait. On a page opened from a disk Chromium reads no entries, but handles.
+    const dropped = [...event.dataTransfer.items].filter(item => item.kind === "file").map(async item => {
+      const entry = item.webkitGetAsEntry?.(), file = item.getAsFile();
+      const handle = await item.getAsFileSystemHandle?.().catch(() => null);
+      return handle ? within(handle, "") : entry ? below(entry, "") : [[file.name, file]];
+    });
+    await read(Promise.all(dropped).then(lists => lists.flat()));
+  });
+  for (const id of ["folder", "files"]) {
+    at(id).addEventListener("click", () => at(`${id}-input`).click());
+    at(`${id}-input`).addEventListener("change", async event => {
+      const list = [...event.target.files].map(file => [file.webkitRelativePath || file.name, file]);
+      event.target.value = "";
+      if (list.length) await read(list);
+    });
+  }
+  for (const button of document.querySelectorAll("[data-language]")) {
+    button.addEventListener("click", () => { history.replaceState(null, "", `#${button.dataset.language}`); speak(button.dataset.language); });
+  }
+  const wanted = [location.hash.slice(1), ...(navigator.languages ?? []).map(l => l.slice(0, 2))];
+  speak(wanted.find(l => LANGUAGES.includes(l)) ?? "kk");
+})();
