@@ -96,6 +96,7 @@ fn report(criterion: &mut Criterion) {
         election: &loaded.election,
         edition: saylau_record::record::Edition::of(edition).unwrap(),
         counts: &loaded.counts,
+        paths: &[],
         expected: &loaded.expected,
         results: &results,
         findings: &loaded.findings,

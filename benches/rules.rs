@@ -68,7 +68,12 @@ fn contest(id: &str, kind: ContestKind, constituencies: u64, votes: &[u64]) -> (
     };
     let count = || Count::of_station(votes.to_vec(), [(Account::Invalid, 0)]);
     let counts = contest.constituencies.iter().map(|one| (one.id.clone(), count())).collect();
-    let sums = ContestSums { contest: contest.id.clone(), constituencies: counts, regions: BTreeMap::new() };
+    let sums = ContestSums {
+        contest: contest.id.clone(),
+        constituencies: counts,
+        regions: BTreeMap::new(),
+        paths: BTreeMap::new(),
+    };
     (contest, sums)
 }
 

@@ -28,6 +28,7 @@ mod manual;
 mod one_way;
 mod program;
 mod publishers;
+mod ranked;
 mod released;
 mod second_program;
 mod secrecy;

@@ -138,6 +138,11 @@ fn ballots_from_a_form_or_a_meeting() {
 }
 
 #[test]
+fn the_guide_to_ranked_ballots_can_be_followed() {
+    follow("docs/guides/ranked-ballots.md");
+}
+
+#[test]
 fn certify_sign_and_print_as_pdf() {
     follow("docs/guides/certify.md");
 }

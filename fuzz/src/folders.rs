@@ -337,6 +337,7 @@ pub(crate) fn certification<'a>(
         election: &loaded.election,
         edition: saylau_record::record::Edition::of(edition).unwrap(),
         counts: &loaded.counts,
+        paths: &[],
         expected: &loaded.expected,
         results,
         findings: &loaded.findings,

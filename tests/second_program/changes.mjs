@@ -86,6 +86,8 @@ function changeEverywhere(result, { i, cells, contest, place, columns }, figures
 }
 
 const decided = record => record.results.flatMap((r, i) => r.determinations.map((d, k) => ({ ...r, d, contest: record.election.contests[i], place: record.election.contests[i].constituencies[k] })));
+/** @type {(record: { sums: { paths?: Record<string, object[]> }[] }) => object[]} */
+const pathsOf = record => record.sums.flatMap(sums => Object.values(sums.paths ?? {}).flat());
 const withStep = (record, want) => decided(record).flatMap(({ d }) => d.steps).find(want);
 
 /** Whether every number fits a record. */
@@ -199,6 +201,26 @@ export const CHANGES = [
   {
     name: "a figure of a step altered", mine: "law", reason: "step", theirs: "outcomes",
     make: r => { const step = withStep(r.record, s => Object.values(s.values ?? {}).some(v => "number" in v)); if (!step) return false; Object.values(step.values).find(v => "number" in v).number += 1; return small(step) && r.seal(); },
+  },
+  {
+    name: "a vote of a round altered", mine: "law", reason: "round", theirs: "outcomes",
+    make: r => { const round = decided(r.record).find(({ d }) => d.rounds)?.d.rounds.at(-1); if (!round) return false; round.votes[Object.keys(round.votes)[0]] += 1; return r.seal(); },
+  },
+  {
+    name: "a ballot added to a path", mine: "law", reason: "law-paths", theirs: "outcomes",
+    make: r => { const [path] = pathsOf(r.record); if (!path) return false; path.ballots += 1; return r.seal(); },
+  },
+  {
+    name: "a path that ends for another reason", mine: "law", reason: "round", theirs: "outcomes",
+    make: r => { const path = pathsOf(r.record).find(p => p.end === "overvote"); if (!path) return false; path.end = "repeated"; return r.seal(); },
+  },
+  {
+    name: "a path with a name for which it never counted", mine: "law", reason: "law-paths", theirs: "outcomes",
+    make: r => { const path = pathsOf(r.record).findLast(p => p.end === "held"); if (!path) return false; path.through.push(path.through[0]); return r.seal(); },
+  },
+  {
+    name: "a path held by nobody", mine: "law", reason: "law-paths", theirs: "outcomes",
+    make: r => { const path = pathsOf(r.record).find(p => p.end === "exhausted" || p.end === "blank"); if (!path) return false; path.end = "held"; return r.seal(); },
   },
   {
     name: "a step that cites another article", mine: "law", reason: "step", theirs: "outcomes",

@@ -7,9 +7,9 @@ use saylau_ingest::{Loaded, Options, load};
 use saylau_record::certification::Certification;
 use saylau_record::previous::Previous;
 use saylau_record::reading::PROGRAM;
-use saylau_tally::count::ContestCount;
+use saylau_tally::count::{ContestCount, ContestSums};
 use saylau_tally::election::{ContestKind, Election};
-use saylau_tally::law::{ContestResult, Edition, decide_election};
+use saylau_tally::law::{ContestResult, Edition, decide_election, keep_paths};
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::Language;
 use saylau_words::render_law_error;
@@ -23,6 +23,7 @@ use crate::progress::Progress;
 pub(crate) struct Decided {
     pub loaded: Loaded,
     edition: &'static Edition,
+    sums: Vec<ContestSums>,
     results: Vec<ContestResult>,
     /// What an earlier election gave, where the election's file names its result.
     previous: Option<Previous>,
@@ -64,8 +65,10 @@ impl Decided {
             Previous::of(bytes, &loaded.election).map_err(wrong)
         });
         let previous = previous.transpose()?;
-        let mut decided = Self { loaded, edition, results: Vec::new(), previous };
-        match decide_election(&decided.loaded.election, &sums, &decided.loaded.decisions, edition) {
+        let mut decided = Self { loaded, edition, sums, results: Vec::new(), previous };
+        let Loaded { election, rankings, decisions, .. } = &decided.loaded;
+        let kept = keep_paths(election, &mut decided.sums, rankings, decisions);
+        match kept.and_then(|()| decide_election(election, &decided.sums, decisions, edition)) {
             Ok(results) => decided.results = results,
             Err(error) => {
                 // The doubts about the inputs may be the cause and come first: a row set aside can leave a first round without the
@@ -104,6 +107,7 @@ impl Decided {
             election: &self.loaded.election,
             edition: saylau_record::record::Edition::of(self.edition)?,
             counts: &self.loaded.counts,
+            paths: &self.sums,
             expected: &self.loaded.expected,
             results: &self.results,
             findings: &self.loaded.findings,

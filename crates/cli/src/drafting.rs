@@ -23,6 +23,7 @@ use crate::inspect::{Opening, Told};
 use crate::limits::max_bytes;
 use crate::profile;
 use crate::progress::Progress;
+use crate::ranked::Ranked;
 
 /// What a person says of an election and its files.
 #[derive(Clone, Debug, clap::Args)]
@@ -50,6 +51,8 @@ pub(crate) struct Drafting {
     pub(crate) reading: Option<usize>,
     #[command(flatten)]
     pub(crate) ballots: Ballots,
+    #[command(flatten)]
+    pub(crate) ranked: Ranked,
 }
 
 /// What a command wants of files.
@@ -80,8 +83,8 @@ pub(crate) struct By {
     /// Whether the threshold is a share of all ballots or of the valid ones
     #[arg(long, value_parser = ["ballots", "valid"])]
     pub(crate) base: Option<String>,
-    /// How seats are distributed among lists
-    #[arg(long, value_parser = ["largest-remainders", "d-hondt", "sainte-lague"])]
+    /// How seats are distributed among lists; for stv, scotland or portland
+    #[arg(long, value_parser = ["largest-remainders", "d-hondt", "sainte-lague", "scotland", "portland"])]
     pub(crate) method: Option<String>,
 }
 
@@ -116,6 +119,8 @@ pub(crate) fn meaning(rule: DraftRule) -> Option<&'static str> {
         DraftRule::Majority => "More than half of the votes win; otherwise there is a runoff",
         DraftRule::Plurality => "The most votes win",
         DraftRule::Question => "Yes or no",
+        DraftRule::InstantRunoff => "Ranked ballots fill one seat",
+        DraftRule::Stv => "Ranked ballots fill several seats",
         _ => return None,
     })
 }
@@ -129,6 +134,7 @@ impl Drafting {
             bar: self.by.bar.clone(),
             base: self.by.base.clone(),
             method: self.by.method.clone(),
+            ranked: self.ranked.keys(),
             date: self.date,
             id: self.id.clone(),
             title: self.title.clone(),
@@ -151,7 +157,7 @@ impl Drafting {
     pub(crate) fn lacks(&self) -> Result<(), Failure> {
         if !self.by.elects() {
             return Err(say!("to say who is elected, add the rule: --rule plurality if the most votes win, --rule majority if it takes more than half; \
-                        others are party-list and question").into());
+                        others are party-list, question, instant-runoff and stv").into());
         }
         if self.date.is_none() {
             return Err(say!("add the day of voting, such as --date 2024-06-09").into());
@@ -174,6 +180,7 @@ impl Drafting {
         files: &[PathBuf],
         Wish { purpose, digests, scanner, commission }: Wish,
     ) -> Result<Plan, Failure> {
+        self.ranked.fit(&self.by, self.told.votes_each)?;
         let progress = Progress::of_files(&self.ballots.with_second_round(files));
         let advance = |bytes| progress.advance(bytes);
         let options = Options { progress: Some(&advance), scanner, max_bytes: max_bytes(), ..Options::default() };

@@ -134,6 +134,10 @@ impl Begun {
 
 /// Begins an election of which there is no figure yet.
 fn begin(arguments: &Arguments, out: &Path, date: Date, commission: &str) -> Result<Exit, Failure> {
+    arguments.drafting.ranked.fit(&arguments.drafting.by, None)?;
+    if arguments.drafting.by.rule.is_some_and(DraftRule::is_ranked) {
+        return Err(say!("a ranked count needs the ballots themselves; name their files").into());
+    }
     if arguments.drafting.by.kind == DraftKind::Majilis {
         return Err(say!("--kind majilis is for files of ballots; without files, begin with --kind majilis-list or majilis-constituency").into());
     }

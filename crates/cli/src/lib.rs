@@ -39,6 +39,7 @@ mod profile;
 mod progress;
 mod protocol;
 mod prove;
+mod ranked;
 #[cfg(test)]
 mod released;
 mod rules;

@@ -11,11 +11,11 @@ use saylau_tally::message::say;
 use tempfile::NamedTempFile;
 
 use crate::arguments::Lang;
-use crate::decided::Decided;
 use crate::drafting::{By, Drafting};
 use crate::exit::Failure;
 use crate::init::cannot;
 use crate::output::with_headline;
+use crate::ranked::{HEADING, decided_with};
 
 /// By which rule somebody is elected, and where the page goes.
 #[derive(Debug, clap::Args)]
@@ -25,13 +25,16 @@ pub(crate) struct Wanted {
     pub page: Option<PathBuf>,
     #[command(flatten)]
     pub drafting: Drafting,
+    /// Who was drawn in a tie of a ranked count; once for each tie, in their order
+    #[arg(long, value_name = "NAME", help_heading = HEADING)]
+    lot: Vec<String>,
 }
 
 impl Wanted {
     /// Whether anybody asks who is elected.
     pub(crate) fn asks(&self) -> bool {
         let Drafting { by: By { kind, rule, seats, bar, base, method }, date, title, .. } = &self.drafting;
-        let of_rule = bar.is_some() || base.is_some() || method.is_some();
+        let of_rule = bar.is_some() || base.is_some() || method.is_some() || !self.lot.is_empty();
         let of_page = date.is_some() || title.is_some() || self.page.is_some();
         *kind != DraftKind::Custom || rule.is_some() || seats.is_some() || of_rule || of_page
     }
@@ -46,7 +49,7 @@ impl Wanted {
 
     /// Decides the count of some files, as `certify` does, and writes the page where one is asked for.
     pub(crate) fn decide(&self, files: &[PathBuf], loaded: Loaded, lang: Lang) -> Result<Documents, Failure> {
-        let decided = Decided::of_loaded(Path::new(""), loaded, None, lang.into())?;
+        let decided = decided_with(&self.lot, loaded, lang.into())?;
         let provisional = !decided.certification(false)?.can_be_certified();
         let documents = Documents::of(&decided.certification(provisional)?)?;
         if let Some(page) = &self.page {

@@ -10,7 +10,7 @@ use rayon::prelude::*;
 use saylau_ballots::Scanner;
 use saylau_ingest::Loaded;
 use saylau_ingest::grouped::Digests;
-use saylau_inspect::{Plan, Purpose};
+use saylau_inspect::{DraftRule, Plan, Purpose};
 use saylau_record::cell::defuse;
 use saylau_report::{Documents, FindingMessage, finding_messages};
 use saylau_tally::count::{Account, ContestCount, Count, StationCount};
@@ -30,7 +30,7 @@ use crate::exit::{Exit, Failure};
 use crate::messages::{MessageFormat, say_rows};
 use crate::outcome::Wanted;
 use crate::output::quiet;
-use crate::runoff;
+use crate::{ranked, runoff};
 
 const EXAMPLE: &str = "\
 Example:
@@ -54,7 +54,7 @@ pub(crate) struct Arguments {
     /// The language to print in; by default that of the locale
     #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
     lang: Lang,
-    /// The form of the sums; csv and json also give every station
+    /// The form of the sums; csv and json also give every station, and rctab the rounds of a ranked count
     #[arg(long, value_enum, default_value = "table")]
     format: Format,
     /// Print JSON instead of text: the sums, the figures of every station, the assumptions and warnings and, by a rule that you name, the results as in record.json
@@ -69,12 +69,16 @@ enum Format {
     Table,
     Csv,
     Json,
+    Rctab,
 }
 
 pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageFormat) -> Result<Exit, Failure> {
     let Arguments { files, wanted, lang, .. } = arguments;
     wanted.lacks()?;
     let (words, printed) = (Words::of((*lang).into()), if arguments.json { Format::Json } else { arguments.format });
+    if matches!(printed, Format::Rctab) && !wanted.drafting.by.rule.is_some_and(DraftRule::is_ranked) {
+        return Err(say!("--format rctab needs --rule instant-runoff or --rule stv").into());
+    }
     let purpose = if wanted.asks() { Purpose::Outcome } else { Purpose::Sums };
     let digests = if wanted.asks() || matches!(printed, Format::Json) { Digests::Wanted } else { Digests::Unseen };
     let mut plan = wanted.drafting.plan(files, Wish { purpose, digests, scanner: Scanner::Fastest, commission: "" })?;
@@ -93,7 +97,7 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
         wanted.decide(&wanted.drafting.ballots.with_second_round(files), loaded, *lang)
     };
     let decided = to_decide.map(decide).transpose()?;
-    let mut out = io::stdout().lock();
+    let (mut out, mut exit) = (io::stdout().lock(), Exit::Done);
     match (printed, &decided) {
         // A result has the sums, too.
         (Format::Table, Some(decided)) => {
@@ -109,13 +113,28 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
             decided.iter().try_for_each(|decided| wanted.say(decided, *lang, io::stderr()))?;
         }
         (Format::Json, decided) => as_json(&mut out, &plan, &loaded, decided.as_ref())?,
+        (Format::Rctab, decided) => {
+            if let Some(decided) = decided
+                && !ranked::print_rctab(decided.record(), &mut out)?
+            {
+                wanted.say(decided, *lang, io::stderr())?;
+                exit = Exit::Undecided;
+            }
+        }
+    }
+    if let Some(next) = decided.as_ref().and_then(|decided| ranked::next_command(decided.record(), typed)) {
+        match (printed, format) {
+            (Format::Table, _) => writeln!(out, "\n{}", next.get(words.language()))?,
+            (_, MessageFormat::Text) => writeln!(io::stderr(), "\n{}", next.get(words.language()))?,
+            (_, MessageFormat::Json) => {}
+        }
     }
     if let (Some(profile), MessageFormat::Text, false) = (&plan.profile, format, quiet()) {
         writeln!(io::stderr(), "{}", words.say("init-profile", &Values::default().text("profile", profile.as_str())))?;
     }
     // The program ends here, and giving back the memory station by station takes long.
     std::mem::forget(loaded);
-    Ok(Exit::Done)
+    Ok(exit)
 }
 
 /// Files that number their ballots anew, or hold the same ones, would lose all but the first: whoever knows which it is has to say it.

@@ -18,6 +18,10 @@ pub struct Contest {
     pub votes_found: Option<u64>,
     /// Whether voters rank the choices.
     pub ranked: bool,
+    /// How many seats it fills, where the file says it.
+    pub seats: Option<u64>,
+    /// The choices that have withdrawn, by their places, where the file says it.
+    pub withdrawn: Vec<usize>,
     /// The choices; in some files more are found as the ballots are read.
     pub choices: Vec<Choice>,
 }
@@ -68,6 +72,9 @@ pub struct Answer {
 pub struct Marks {
     /// Those that count.
     pub votes: Vec<Vote>,
+    /// Ranked marks that the file gives as no vote, and that a count in rounds has to see: each rank with its choice, or with none where the
+    /// file says only that the rank has several marks.
+    pub passed_over: Vec<(u64, Option<usize>)>,
     /// Whether there is one that does not.
     pub voided: bool,
     /// What the voting system itself makes of them, where that is no vote.

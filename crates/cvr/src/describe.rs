@@ -34,6 +34,10 @@ pub struct FileContest {
     pub votes_found: bool,
     /// Whether voters rank the choices.
     pub ranked: bool,
+    /// How many seats it fills, where the file says it.
+    pub seats: Option<u64>,
+    /// The choices that have withdrawn, where the file says it.
+    pub withdrawn: Vec<String>,
     /// Its choices, each once, in the order of the file where it lists them; at the end [`WRITE_IN`] for names that voters wrote in.
     pub choices: Vec<String>,
 }
@@ -109,6 +113,8 @@ fn of_file(system: System, contest: &Contest, only: bool) -> FileContest {
         votes_each: contest.votes_each.or(contest.votes_found).filter(|_| !contest.ranked).unwrap_or(1),
         votes_found: contest.votes_each.is_none() && contest.votes_found.is_some(),
         ranked: contest.ranked,
+        seats: contest.seats,
+        withdrawn: contest.withdrawn.iter().map(|place| contest.choices[*place].name.clone()).collect(),
         choices,
     }
 }

@@ -278,6 +278,9 @@ impl Names {
             if !mark.is_vote() && !at_its_rank() {
                 // A line so faint that it is none is no mark that a rule makes void.
                 marks.voided |= !ranked && !mark.is_ambiguous;
+                let choice = self.candidates.get(&mark.candidate_id).filter(|(of, _)| *of == contest);
+                let seen = mark.rank.zip(choice).filter(|_| ranked && !mark.is_ambiguous);
+                marks.passed_over.extend(seen.map(|(rank, (_, choice))| (rank, Some(*choice))));
                 continue;
             }
             let Some(&(_, choice)) = self.candidates.get(&mark.candidate_id).filter(|(of, _)| *of == contest) else {

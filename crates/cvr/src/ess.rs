@@ -278,6 +278,9 @@ impl Cells {
                     said
                 };
                 there |= !matches!(said, Cell::NoChoice(NoChoice::NotThere));
+                if matches!(said, Cell::NoChoice(NoChoice::Overvote)) {
+                    marks.passed_over.push((rank, None));
+                }
                 match said {
                     // Where the first rank is empty, the second one decides what the ballot is.
                     Cell::NoChoice(NoChoice::Overvote) if rank == 1 || (rank == 2 && marks.votes.is_empty()) => {

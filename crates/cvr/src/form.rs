@@ -185,6 +185,7 @@ impl<'f> Reader<'f> {
                 match (ballot.iter_mut().find(|known| known.contest == answer.contest), answer.marks) {
                     (Some(Answer { marks: Ok(known), .. }), Ok(marks)) => {
                         marks.votes.into_iter().for_each(|vote| add(known, vote));
+                        known.passed_over.extend(marks.passed_over);
                         known.verdict = known.verdict.or(marks.verdict);
                         settle(known);
                     }
@@ -257,6 +258,9 @@ impl Found {
             let is_whole = question.holds.is_by_candidate() || meanings.contains_key(&key(cell));
             let names = if is_whole { vec![(0, cell)] } else { question.names(cell) };
             for (rank, name) in names.into_iter().map(|(before, name)| (first + before, name)) {
+                if matches!(said(name), Said::Void(Verdict::Overvoted)) && !question.holds.is_by_candidate() {
+                    marks.passed_over.push((rank, None));
+                }
                 let (choice, rank, number) = match (said(name), question.holds) {
                     (Said::Text(cell), Holds::Marks) => (at, 1, number(cell, column, 1)?),
                     (Said::Text(cell), Holds::Ranks) => (at, number(cell, column, HIGHEST)?, 1),

@@ -5,7 +5,7 @@
 //! Whether marks are a vote is not known here.
 //!
 //! Begin with [`read`]. Each system has a module that says which marks stand on a ballot: `dominion_csv`, `dominion_json`, `ess`, `clear_ballot`, `hart`,
-//! `nist`; `form` has the answers of a form that is described, and `lists` and `ranks` other ballots that no voting system wrote. [`describe`](describe()) tells what an export holds.
+//! `nist`; `form` has the answers of a form that is described, and `blt`, `lists` and `ranks` other ballots that no voting system wrote. [`describe`](describe()) tells what an export holds.
 //!
 //! ```
 //! use saylau_cvr::{ExportFile, describe};
@@ -20,6 +20,7 @@
 #![forbid(unsafe_code)]
 
 pub mod ballot;
+mod blt;
 pub mod boxes;
 mod clear_ballot;
 mod counted;
@@ -78,6 +79,8 @@ pub enum System {
     Qualtrics,
     /// A list of ballots that a form gathered or somebody typed.
     List,
+    /// BLT, the format of programs for the single transferable vote.
+    Blt,
 }
 
 impl System {
@@ -91,12 +94,13 @@ impl System {
             Self::Hart => "Hart Verity",
             Self::Qualtrics => "Qualtrics",
             Self::List => "CSV",
+            Self::Blt => "BLT",
         }
     }
 
     /// Whether its files have members with names, and no columns.
     pub fn has_members(self) -> bool {
-        matches!(self, Self::Nist | Self::DominionJson | Self::Hart)
+        matches!(self, Self::Nist | Self::DominionJson | Self::Hart | Self::Blt)
     }
 }
 
@@ -106,6 +110,9 @@ pub const BEGINNINGS: [&str; 3] = ["CastVoteRecordReport", "<Cvr", "\"Sessions\"
 /// Whether a text that begins so is an export of cast vote records in a table. `is_line` tells headers of what stands in results beside the votes. A list
 /// that a person has `described` is read as he says.
 pub fn is_table(beginning: &str, described: bool, is_line: impl Fn(&str) -> bool) -> bool {
+    if blt::is_one(beginning) {
+        return true;
+    }
     table::recognise(beginning.as_bytes()).is_some_and(|(system, separator)| match system {
         System::List => !described,
         System::Qualtrics => {
@@ -149,9 +156,15 @@ pub fn read(
         let first =
             String::from_utf8_lossy(&head[..head.len().min(64)]).trim_start_matches('\u{feff}').trim().to_owned();
         if !first.starts_with(['{', '<']) {
-            let Some((system, separator)) = table::recognise(&head) else { return Ok(None) };
-            let (first, rest) = Rows::open(&file.name, head.chain(text), separator, read_as.clone())?;
-            table::read(system, separator, &first, rest, wanted, take)?;
+            let system = if blt::is_one(&String::from_utf8_lossy(&head)) {
+                blt::read(&file.name, &opening::read_whole(&file.name, head.chain(text), wanted)?, take)?;
+                System::Blt
+            } else {
+                let Some((system, separator)) = table::recognise(&head) else { return Ok(None) };
+                let (first, rest) = Rows::open(&file.name, head.chain(text), separator, read_as.clone())?;
+                table::read(system, separator, &first, rest, wanted, take)?;
+                system
+            };
             let digest = stamp.take().ok_or_else(|| Error::internal("a file was read without its digest"))?;
             let read = ReadFile { sha256: digest.sha256, length: digest.length, read_as, bytes: None };
             return Ok(Some((system, vec![read])));

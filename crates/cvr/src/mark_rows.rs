@@ -101,6 +101,11 @@ impl Found {
             if said == NoChoice::Invalid {
                 marks.verdict = Some(Verdict::Invalid);
             }
+            let rank = columns
+                .rank
+                .filter(|_| said == NoChoice::Overvote)
+                .and_then(|rank| text(row.cell(rank)).trim().parse().ok());
+            marks.passed_over.extend(rank.map(|rank| (rank, None)));
             return;
         }
         let choices = &mut self.contests[contest].choices;

@@ -15,7 +15,7 @@ use super::format::{
     AnnouncedRegionsFormat, ConstituencyFormat, ContestFormat, DroppedOutFormat, ElectionFormat, KindFormat,
     OptionFormat,
 };
-use super::{Constituencies, ContestSettings, ElectionFile, parties, rule};
+use super::{Constituencies, ContestSettings, ElectionFile, parties, ranked, rule};
 use saylau_sheets::error::Error;
 
 /// The contests, and what they say beyond their type.
@@ -37,6 +37,7 @@ pub(super) fn read(
             let span = contest.get_ref().id.span();
             return Err(file.complain(span, say!("the contest `{}` is listed twice", read.id)));
         }
+        ranked::check(file, &read, contest.get_ref(), format)?;
         contests.push(read);
         settings.push(setting);
     }

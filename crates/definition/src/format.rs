@@ -9,7 +9,8 @@ use saylau_tally::commission;
 
 use saylau_tally::election::{Level, Role};
 use saylau_tally::outcome::{DecisionKind, QuestionKind};
-use saylau_tally::rules::{Base, Method};
+use saylau_tally::rules::Base;
+use saylau_tally::rules::ranked::{SkippedRanks, Slip, Ties};
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Deserializer};
 use toml::Spanned;
@@ -137,7 +138,7 @@ pub(crate) struct ContestFormat {
     pub kind: Spanned<KindFormat>,
     pub rule: Option<Spanned<RuleFormat>>,
     pub votes_each: Option<Spanned<u64>>,
-    pub ranks: Option<Ranks>,
+    pub ranks: Option<Spanned<Ranks>>,
     pub amends_constitution: Option<Spanned<bool>>,
     pub announced_regions: Option<Spanned<AnnouncedRegionsFormat>>,
     pub level: Option<Spanned<Level>>,
@@ -242,8 +243,25 @@ pub(crate) struct RuleFormat {
     pub bar: Option<Spanned<BarFormat>>,
     pub quorum: Option<Spanned<BarFormat>>,
     pub base: Option<Spanned<Base>>,
-    pub method: Option<Spanned<Method>>,
+    pub method: Option<Spanned<MethodName>>,
     pub runoff: Option<Spanned<bool>>,
+    pub overvote: Option<Spanned<Slip>>,
+    pub skipped_ranks: Option<Spanned<SkippedRanks>>,
+    pub repeated: Option<Spanned<Slip>>,
+    pub ties: Option<Spanned<Ties>>,
+    pub batch: Option<Spanned<bool>>,
+    pub until_two: Option<Spanned<bool>>,
+}
+
+/// The methods of party lists, and those of the single transferable vote.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum MethodName {
+    LargestRemainders,
+    DHondt,
+    SainteLague,
+    Scotland,
+    Portland,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
@@ -254,6 +272,8 @@ pub(crate) enum RuleName {
     Majority,
     Plurality,
     Question,
+    InstantRunoff,
+    Stv,
 }
 
 #[derive(Deserialize)]

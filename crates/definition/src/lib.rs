@@ -25,6 +25,7 @@ mod format;
 mod layouts;
 mod parties;
 mod profile;
+mod ranked;
 mod row_rules;
 mod rule;
 mod sources;

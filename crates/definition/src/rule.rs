@@ -2,12 +2,13 @@
 
 use rust_decimal::Decimal;
 use saylau_tally::message::{Message, ToMessage, say};
-use saylau_tally::rules::Rule;
+use saylau_tally::rules::ranked::{Reading, StvMethod, Ties};
+use saylau_tally::rules::{Method, Rule};
 use saylau_tally::share::{Bar, Ratio};
 use toml::Spanned;
 
 use super::ElectionFile;
-use super::format::{BarFormat, RuleFormat, RuleName};
+use super::format::{BarFormat, MethodName, RuleFormat, RuleName};
 use saylau_sheets::error::Error;
 
 /// The rule of a custom contest.
@@ -28,13 +29,28 @@ pub(super) fn read(file: &ElectionFile, format: &Spanned<RuleFormat>) -> Result<
         Some(seats) => Some(*seats.get_ref()),
         None => None,
     };
+    let method = || rule.method.as_ref().ok_or_else(|| missing("method"));
+    let other_method = |method: &Spanned<MethodName>, known: &str| {
+        file.complain(method.span(), say!("this method belongs to another rule")).help(say!("write one of: {known}"))
+    };
+    let usual = Reading::default();
+    let reading = Reading {
+        overvote: said(rule.overvote.as_ref(), usual.overvote),
+        skipped_ranks: said(rule.skipped_ranks.as_ref(), usual.skipped_ranks),
+        repeated: said(rule.repeated.as_ref(), usual.repeated),
+    };
     Ok(match name {
         RuleName::Count => Rule::Count,
         RuleName::PartyList => Rule::PartyList {
             seats: seats.ok_or_else(|| missing("seats"))?,
             bar,
             base: base.ok_or_else(|| missing("base"))?,
-            method: *rule.method.as_ref().ok_or_else(|| missing("method"))?.get_ref(),
+            method: match method()?.get_ref() {
+                MethodName::LargestRemainders => Method::LargestRemainders,
+                MethodName::DHondt => Method::DHondt,
+                MethodName::SainteLague => Method::SainteLague,
+                _ => return Err(other_method(method()?, "largest-remainders, d-hondt, sainte-lague")),
+            },
         },
         RuleName::Majority => Rule::Majority {
             bar: bar.ok_or_else(|| missing("bar"))?,
@@ -47,18 +63,48 @@ pub(super) fn read(file: &ElectionFile, format: &Spanned<RuleFormat>) -> Result<
             bar: bar.ok_or_else(|| missing("bar"))?,
             base: base.ok_or_else(|| missing("base"))?,
         },
+        RuleName::InstantRunoff => Rule::InstantRunoff {
+            batch: said(rule.batch.as_ref(), false),
+            until_two: said(rule.until_two.as_ref(), false),
+            ties: said(rule.ties.as_ref(), Ties::Lot),
+            reading,
+        },
+        RuleName::Stv => {
+            let (method, ties) = match method()?.get_ref() {
+                MethodName::Scotland => (StvMethod::Scotland, Ties::EarlierRounds),
+                MethodName::Portland => (StvMethod::Portland, Ties::Lot),
+                _ => return Err(other_method(method()?, "scotland, portland")),
+            };
+            Rule::Stv {
+                method,
+                seats: seats.ok_or_else(|| missing("seats"))?,
+                ties: said(rule.ties.as_ref(), ties),
+                reading,
+            }
+        }
     })
+}
+
+fn said<T: Copy>(value: Option<&Spanned<T>>, usual: T) -> T {
+    value.map_or(usual, |value| *value.get_ref())
 }
 
 fn refuse_strange_keys(file: &ElectionFile, rule: &RuleFormat, name: RuleName) -> Result<(), Error> {
     type Key<'a> = (&'a str, Option<std::ops::Range<usize>>, &'a [RuleName]);
-    let keys: [Key; 6] = [
-        ("seats", rule.seats.as_ref().map(Spanned::span), &[RuleName::PartyList, RuleName::Plurality]),
+    let ranked = &[RuleName::InstantRunoff, RuleName::Stv];
+    let keys: [Key; 12] = [
+        ("seats", rule.seats.as_ref().map(Spanned::span), &[RuleName::PartyList, RuleName::Plurality, RuleName::Stv]),
         ("bar", rule.bar.as_ref().map(Spanned::span), &[RuleName::PartyList, RuleName::Majority, RuleName::Question]),
         ("quorum", rule.quorum.as_ref().map(Spanned::span), &[RuleName::Question]),
         ("base", rule.base.as_ref().map(Spanned::span), &[RuleName::PartyList, RuleName::Majority, RuleName::Question]),
-        ("method", rule.method.as_ref().map(Spanned::span), &[RuleName::PartyList]),
+        ("method", rule.method.as_ref().map(Spanned::span), &[RuleName::PartyList, RuleName::Stv]),
         ("runoff", rule.runoff.as_ref().map(Spanned::span), &[RuleName::Majority]),
+        ("overvote", rule.overvote.as_ref().map(Spanned::span), ranked),
+        ("skipped_ranks", rule.skipped_ranks.as_ref().map(Spanned::span), ranked),
+        ("repeated", rule.repeated.as_ref().map(Spanned::span), ranked),
+        ("ties", rule.ties.as_ref().map(Spanned::span), ranked),
+        ("batch", rule.batch.as_ref().map(Spanned::span), &[RuleName::InstantRunoff]),
+        ("until_two", rule.until_two.as_ref().map(Spanned::span), &[RuleName::InstantRunoff]),
     ];
     for (key, span, rules) in keys {
         if let Some(span) = span.filter(|_| !rules.contains(&name)) {

@@ -74,6 +74,11 @@ pub fn tried(beginning: &Beginning) -> Result<Definition, FolderError> {
 /// The election of a folder, in which nothing is counted yet.
 pub fn read(folder: &Path) -> Result<Definition, FolderError> {
     let loaded = load(folder, &Options::default())?;
+    if loaded.election.contests.iter().any(|contest| contest.ranked_reading().is_some()) {
+        return Err(FolderError::Unfit(say!(
+            "protocols cannot decide a ranked count: give the files of its ballots to `saylau certify`"
+        )));
+    }
     if loaded.counts.iter().any(|count| !count.stations.is_empty()) {
         return Err(FolderError::Unfit(say!(
             "protocols are counted in this folder already: begin with an empty table of protocols"

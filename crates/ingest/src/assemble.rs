@@ -13,6 +13,7 @@ use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
 use crate::inputs::Inputs;
+use crate::rankings;
 use crate::readers::long::{Line, repeated};
 use crate::readers::source_rows::{
     Aside, LongProtocol, Numbered, Origin, Protocol, SourceRows, Tally, ToldBy, without_figures,
@@ -54,6 +55,8 @@ pub(crate) enum Group {
 pub(crate) struct Assembled {
     /// For each group and contest its stations, ordered by constituency and station.
     pub stations: BTreeMap<(Group, usize), Vec<Entry>>,
+    /// The rankings of the ballots that are counted.
+    pub rankings: rankings::Added,
     /// For each use of a file, the rows whose figures are in a count.
     pub taken: Vec<u64>,
     /// Rows not counted.
@@ -66,6 +69,7 @@ pub(crate) struct Assembled {
 pub(crate) fn assemble(scope: &Scope, inputs: &Inputs, readings: Vec<SourceRows>) -> Result<Assembled, Error> {
     let assembled = Assembled {
         stations: BTreeMap::new(),
+        rankings: rankings::Added::default(),
         taken: vec![0; inputs.usages.len()],
         aside: Vec::new(),
         findings: Vec::new(),
@@ -115,6 +119,11 @@ impl Work<'_> {
         protocols.extend(self.complete(long));
         entries.append(&mut self.one_of_each_station(protocols));
         let from_protocols: Vec<usize> = entries.keys().copied().collect();
+        if group == Group::Count {
+            for tally in &mut tallies {
+                self.assembled.rankings.take(self.scope, tally);
+            }
+        }
         for (contest, tallied) in self.merge_tallies(tallies) {
             if from_protocols.contains(&contest) {
                 return Err(self.counted_twice(contest));

@@ -106,6 +106,10 @@ fn correct(scope: &Scope, assembled: &mut Assembled, cells: &[String; 9], line: 
         let known = scope.settings.election.contests.iter().map(|contest| contest.id.as_str());
         unknown(3, &say!("contest"), contest, known.collect())
     })?;
+    if scope.settings.election.contests[number].ranked_reading().is_some() {
+        return Err(Wrong::at(3, say!("a ranked count rests on the ballots, and no figure of it can be corrected"))
+            .help(say!("correct the ballots, and certify again with `replaces` in election.toml")));
+    }
     let entries = assembled.stations.get_mut(&(Group::Count, number));
     let entry = station_of(entries.map(Vec::as_mut_slice).unwrap_or_default(), station, constituency)?;
     let options = options(scope, number, &entry.count.constituency);

@@ -31,6 +31,7 @@ pub mod doubts;
 pub mod grouped;
 pub mod inputs;
 mod load;
+mod rankings;
 pub mod readers;
 mod register;
 pub mod scope;

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use saylau_parliament::calendar::election_day;
 use saylau_tally::commission::Commission;
 use saylau_tally::correction::Correction;
-use saylau_tally::count::ContestCount;
+use saylau_tally::count::{ContestCount, Rankings};
 use saylau_tally::election::{Constituency, Election, Region};
 use saylau_tally::expected::Expected;
 use saylau_tally::finding::{Acceptance, Code, Finding, SetAside, Severity, Source};
@@ -63,6 +63,8 @@ pub struct Loaded {
     pub election: Election,
     /// The count of each contest, in the order of the election; without stations where nothing was counted.
     pub counts: Vec<ContestCount>,
+    /// The ballots of the contests that are counted in rounds, for [`keep_paths`](saylau_tally::law::keep_paths). They are never published.
+    pub rankings: Rankings,
     /// How many stations there are and which are missing, for the contests of which anybody says it.
     pub expected: Vec<Expected>,
     /// The doubts, ordered by file, line and code; those without a place come first.
@@ -215,10 +217,9 @@ fn read_by(
     let rows: Vec<Rows> = readings.iter().map(&mut rows_of).collect();
     let selected: Vec<Option<Vec<bool>>> = readings.iter().map(|reading| reading.selected.clone()).collect();
     let ranked = ranked(&scope, &inputs, &readings);
+    let by_first = || ranked.iter().copied().filter(|at| settings.election.contests[*at].ranked_reading().is_none());
     findings.extend(
-        ranked
-            .iter()
-            .map(|&contest| Finding::new(Code::FirstPreferences, Severity::Warning).about(scope.contest_id(contest))),
+        by_first().map(|at| Finding::new(Code::FirstPreferences, Severity::Warning).about(scope.contest_id(at))),
     );
     findings.extend(skipped::findings(&inputs, &readings));
     let unused = unused::of_files(&scope, &inputs, &readings);
@@ -238,7 +239,8 @@ fn read_by(
 
     let counts = counts(&scope, &mut assembled);
     let mut election = complete_election(&scope, &counts);
-    for contest in ranked {
+    let rankings = assembled.rankings.finish(&scope, &ranked);
+    for contest in by_first() {
         election.contests[contest].ranked = !scope.settings.contests[contest].first_preferences;
     }
     let (incomplete, alike) = rayon::join(
@@ -268,6 +270,7 @@ fn read_by(
     Ok(Loaded {
         election,
         counts,
+        rankings,
         expected,
         findings,
         set_aside,

@@ -193,6 +193,7 @@ fn add(contest: &mut FileContest, other: &FileContest) {
     contest.votes_each = contest.votes_each.max(other.votes_each);
     contest.votes_found |= other.votes_found;
     contest.ranked |= other.ranked;
+    contest.withdrawn.extend_from_slice(&other.withdrawn);
     let written_in =
         [&contest.choices, &other.choices].iter().any(|choices| choices.iter().any(|choice| choice == WRITE_IN));
     contest.choices.retain(|choice| choice != WRITE_IN);

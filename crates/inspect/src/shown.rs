@@ -76,6 +76,9 @@ pub(crate) fn export(source: &Source) -> Vec<Message> {
     let names: Vec<String> =
         export.contests.iter().take(LINES).map(|contest| format!("“{}”", cut(&contest.name))).collect();
     let more = if export.contests.len() > LINES { ", …" } else { "" };
+    if export.system == saylau_cvr::System::Blt {
+        return vec![say!("{file}: ranked ballots (BLT) of {}{more}.", names.join(", "))];
+    }
     let shown = |(column, (role, _)): (&crate::Column, &(Role, _))| Shown {
         position: column.position,
         header: column.header.clone(),

@@ -21,7 +21,7 @@ fn edition(name: &str) -> &'static Edition {
 }
 
 fn determined(constituency: &str, outcome: Outcome) -> Determination {
-    Determination { constituency: id(constituency), outcome, steps: Vec::new(), flags: Vec::new() }
+    Determination { constituency: id(constituency), outcome, steps: Vec::new(), flags: Vec::new(), rounds: Vec::new() }
 }
 
 fn won(constituency: &str, option: &str) -> Determination {

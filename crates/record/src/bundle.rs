@@ -19,7 +19,7 @@ pub struct Form {
     pub format: &'static str,
     /// The files that are always there, in the order of their names.
     pub files: &'static [&'static str],
-    /// A file that is there for some results.
+    /// A file that is there for some results. With `#` in its name there may be several, with a number in its place.
     pub sometimes: Option<&'static str>,
     /// Whether a commission may sign results of this kind.
     pub signed: bool,
@@ -28,7 +28,11 @@ pub struct Form {
 impl Form {
     /// The file of this name, where results of this kind may have one.
     pub fn file(&self, name: &str) -> Option<&'static str> {
-        self.files.iter().copied().chain(self.sometimes).find(|file| *file == name)
+        let is_numbered = |file: &str| {
+            let number = file.split_once('#').and_then(|(begin, end)| name.strip_prefix(begin)?.strip_suffix(end));
+            number.is_some_and(|number| number.parse::<u64>().is_ok())
+        };
+        self.files.iter().copied().chain(self.sometimes).find(|file| *file == name || is_numbered(file))
     }
 }
 

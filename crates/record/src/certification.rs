@@ -2,7 +2,7 @@
 
 use saylau_tally::commission::Commission;
 use saylau_tally::correction::Correction;
-use saylau_tally::count::ContestCount;
+use saylau_tally::count::{ContestCount, ContestSums};
 use saylau_tally::election::{Contest, Election};
 use saylau_tally::expected::Expected;
 use saylau_tally::finding::{Acceptance, Finding, SetAside, Severity, Source};
@@ -23,6 +23,8 @@ pub struct Certification<'a> {
     pub edition: Edition,
     /// The count of each contest, station by station.
     pub counts: &'a [ContestCount],
+    /// The sums into which [`keep_paths`](saylau_tally::law::keep_paths) has put the paths of ranked ballots; nothing else is taken from them.
+    pub paths: &'a [ContestSums],
     /// How many stations there are and which have not reported, for the contests of which anybody says it.
     pub expected: &'a [Expected],
     /// What the law makes of each contest.

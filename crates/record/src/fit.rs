@@ -182,6 +182,10 @@ fn sums(record: &Record) -> Option<Difference> {
                 return wrong(id, say!("votes of {expected} options"), say!("of {found}"));
             }
         }
+        let is_ranked = |id: &Id| contest.ranked_reading().is_some() && sums.constituencies.contains_key(id);
+        if let Some(id) = sums.paths.keys().find(|id| !is_ranked(id)) {
+            return wrong(id, say!("paths of a ranked count that has a sum"), say!("of another"));
+        }
         let mut regions = sums.regions.values().flat_map(|regions| regions.keys());
         if let Some(id) = regions.find(|id| !record.election.regions.iter().any(|region| region.id == **id)) {
             return wrong(id, say!("a region of the election"), say!("another"));

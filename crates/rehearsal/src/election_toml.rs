@@ -171,6 +171,13 @@ fn custom(out: &mut String, rule: &Rule) {
             line(out, "base", &word(base));
             line(out, "method", &word(method));
         }
+        // Made-up ballots have one choice each, so nothing reads the options of these rules.
+        Rule::InstantRunoff { .. } => line(out, "rule", &text("instant-runoff")),
+        Rule::Stv { method, seats, .. } => {
+            line(out, "rule", &text("stv"));
+            line(out, "method", &word(method));
+            optional(out, "seats", Some(*seats));
+        }
         Rule::Question { quorum, bar, base } => {
             line(out, "rule", &text("question"));
             if let Some(quorum) = quorum {

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use saylau_tally::count::{ContestCount, ContestSums};
 use saylau_tally::election::Contest;
-use saylau_tally::finding::{Finding, SetAside};
+use saylau_tally::finding::{Code, Finding, SetAside, Severity};
 use saylau_tally::law::Edition;
 use saylau_tally::message::{ToMessage, say};
 use saylau_tally::text::Id;
@@ -65,7 +65,8 @@ impl Documents {
         let (counts, merged) = published(certification, counts)?;
         let findings = secrecy::silence(certification.findings, certification.sources, certification.mappings);
         let mut findings = secrecy::withhold(&findings, &merged);
-        let told = told(certification, &counts)?;
+        let mut told = told(certification, &counts)?;
+        told.extend(rare_paths(certification, &sums));
         findings.extend(told.iter().cloned());
         let secrecy = Secrecy { merged, min_ballots: certification.bounds().map(|(_, bound)| bound).collect() };
         let ordered = findings_csv::ordered(&findings, certification.acceptances);
@@ -219,6 +220,16 @@ fn told(certification: &Certification, counts: &[Cow<ContestCount>]) -> Result<V
     Ok(findings)
 }
 
+/// A path that few ballots took may still show whoever bought a vote that it was cast.
+fn rare_paths(certification: &Certification, sums: &[ContestSums]) -> Vec<Finding> {
+    let of = |((contest, bound), sums): ((&Contest, u64), &ContestSums)| {
+        let rare = sums.paths.values().flatten().filter(|path| path.ballots < bound).count() as u64;
+        let finding = Finding::new(Code::RarePaths, Severity::Warning).about(&contest.id);
+        (rare > 0).then(|| finding.with("paths", rare).with("bound", bound))
+    };
+    certification.bounds().zip(sums).filter_map(of).collect()
+}
+
 /// The counts in the order of the election's contests, with their sums. A contest without a count has no stations.
 fn in_order<'a>(certification: &Certification<'a>) -> Result<(Vec<Cow<'a, ContestCount>>, Vec<ContestSums>), Error> {
     let election = certification.election;
@@ -238,7 +249,10 @@ fn in_order<'a>(certification: &Certification<'a>) -> Result<(Vec<Cow<'a, Contes
                 return Err(Error::DoesNotFit { contest, constituency });
             }
         }
-        let sum = count.sums().map_err(|_| Error::Overflow { contest: contest.id.to_string() })?;
+        let mut sum = count.sums().map_err(|_| Error::Overflow { contest: contest.id.to_string() })?;
+        if let Some(kept) = certification.paths.iter().find(|kept| kept.contest == contest.id) {
+            sum.paths.clone_from(&kept.paths);
+        }
         fits_a_record(contest, &sum)?;
         sums.push(sum);
         counts.push(count);

@@ -47,7 +47,7 @@ pub use comparison::{
     Held, compare,
 };
 pub use documents::{Documents, write};
-pub use export::export;
+pub use export::{export, rctab_summaries};
 pub use html::audit_slips;
 #[cfg(feature = "pdf")]
 pub use pdf::protocol_pdf;

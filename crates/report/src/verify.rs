@@ -12,7 +12,7 @@ use std::sync::OnceLock;
 use serde_json::Value;
 
 use saylau_tally::commission::Commission;
-use saylau_tally::count::{ContestCount, StationCount};
+use saylau_tally::count::{ContestCount, ContestSums, StationCount};
 use saylau_tally::election::{ContestKind, Election};
 use saylau_tally::finding::{Acceptance, Code, Severity, Source};
 use saylau_tally::law;
@@ -808,9 +808,10 @@ fn sums(bytes: &[u8], counts: &[ContestCount], record: &Record) -> Option<Differ
         return Some(difference);
     }
     let mut added = Vec::new();
-    for count in counts {
+    for (count, recorded) in counts.iter().zip(&record.sums) {
         match count.sums() {
-            Ok(sums) => added.push(sums),
+            // No station has paths. They are held against the sums when the outcomes are checked.
+            Ok(sums) => added.push(ContestSums { paths: recorded.paths.clone(), ..sums }),
             Err(overflow) => return Some(no_counts(&overflow.to_string())),
         }
     }

@@ -67,6 +67,7 @@
 )
 
 #let votes(decided) = {
+  if decided.ranked != none { block(sticky: true, strong(label("ranked-first-preferences"))) }
   let seats = decided.seats
   table(
     columns: (auto, 1fr, auto, auto) + if seats { (auto,) },
@@ -131,6 +132,20 @@
 
 // The way to it.
 #let way(decided, level: 3) = {
+  if decided.ranked != none {
+    heading(level: level, outlined: false, label("ranked-rounds"))
+    par(decided.ranked.summary)
+    set text(8.5pt)
+    for sheet in decided.ranked.tables {
+      table(
+        columns: (1fr,) + (auto,) * sheet.head.len(),
+        align: (column, row) => if column == 0 { left } else { right },
+        head("", ..sheet.head),
+        ..for row in sheet.rows { (row.name, ..row.cells.map(cell => if cell.elected { strong(cell.votes) } else { cell.votes })) },
+      )
+    }
+    for told in decided.ranked.story { par(told) }
+  }
   if decided.flags.len() > 0 {
     heading(level: level, outlined: false, label("section-flags"))
     list(..decided.flags.map(((text-of, provision)) => [#text-of #cite(provision)]))

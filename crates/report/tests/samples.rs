@@ -40,6 +40,7 @@ impl Sample {
             election: &self.election,
             edition: saylau_record::record::Edition::of(self.edition).unwrap(),
             counts: &self.counts,
+            paths: &[],
             expected: &self.expected,
             results: &self.results,
             findings: &self.findings,

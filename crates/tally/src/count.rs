@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::accounts::Accounts;
 use crate::message::ToMessage;
+use crate::rules::ranked::Path;
 use crate::text::Id;
 
 /// A line of a protocol that accounts for ballots and voters (Law on Elections, Art. 43; Law on the Referendum, Art. 30).
@@ -205,7 +206,7 @@ impl ContestCount {
                 add_to(regions.entry(first.constituency.clone()).or_default(), region, &sum)?;
             }
         }
-        Ok(ContestSums { contest: self.contest.clone(), constituencies, regions })
+        Ok(ContestSums { contest: self.contest.clone(), constituencies, regions, paths: BTreeMap::new() })
     }
 }
 
@@ -218,7 +219,13 @@ pub struct ContestSums {
     pub constituencies: BTreeMap<Id, Count>,
     /// For each constituency, the sums of its regions; stations without a region are in no region's sum.
     pub regions: BTreeMap<Id, BTreeMap<Id, Count>>,
+    /// Under a ranked rule, the paths of the ballots of each constituency. No station has any: see [`Path`].
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub paths: BTreeMap<Id, Vec<Path>>,
 }
+
+/// Ranked ballots, added up: by contest, and in it by constituency.
+pub type Rankings = BTreeMap<Id, BTreeMap<Id, Vec<Path>>>;
 
 fn add_to(sums: &mut BTreeMap<Id, Count>, key: &Id, count: &Count) -> Result<(), Overflow> {
     if let Some(sum) = sums.get_mut(key) {

@@ -4,6 +4,7 @@ use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
 use crate::rules::Rule;
+use crate::rules::ranked::{self, Reading, Ties};
 use crate::text::{Id, Text};
 
 /// One election: a day, and the contests decided on it.
@@ -100,6 +101,27 @@ impl Contest {
             ContestKind::MajilisList | ContestKind::Maslikhat { by: Some(FilledBy::Lists), .. } => true,
             ContestKind::Custom(rule) => matches!(rule, Rule::PartyList { .. }),
             _ => false,
+        }
+    }
+
+    /// How marks become rankings, where its rule counts ranked ballots in rounds; nothing under any other rule.
+    pub fn ranked_reading(&self) -> Option<Reading> {
+        match self.kind {
+            ContestKind::Custom(Rule::InstantRunoff { reading, .. } | Rule::Stv { reading, .. }) => Some(reading),
+            _ => None,
+        }
+    }
+
+    /// How the rounds go in one of its constituencies, where its rule counts ranked ballots in rounds.
+    pub fn ranked_method(&self, constituency: &Constituency) -> Option<(ranked::Method, Ties)> {
+        match self.kind {
+            ContestKind::Custom(Rule::InstantRunoff { batch, until_two, ties, .. }) => {
+                Some((ranked::Method::InstantRunoff { batch, until_two }, ties))
+            }
+            ContestKind::Custom(Rule::Stv { method, seats, ties, .. }) => {
+                Some((ranked::Method::Stv { method, seats: constituency.seats.unwrap_or(seats) }, ties))
+            }
+            _ => None,
         }
     }
 

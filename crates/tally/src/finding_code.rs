@@ -54,7 +54,7 @@ codes! {
     ContestsPassedOver = "contests-passed-over", FirstPreferences = "first-preferences",
     CheckContradictsItself = "check-contradicts-itself", NamesAlike = "names-alike",
     ContestNotInRecord = "contest-not-in-record", NotAdjudicated = "not-adjudicated", FewBallots = "few-ballots",
-    BoundTooHigh = "bound-too-high", OneCandidate = "one-candidate", OneChoice = "one-choice",
+    BoundTooHigh = "bound-too-high", OneCandidate = "one-candidate", OneChoice = "one-choice", RarePaths = "rare-paths",
     RowsSkipped = "rows-skipped", SnapshotMissing = "snapshot-missing", RanksSkipped = "ranks-skipped",
     MarksUndecided = "marks-undecided", VotesEachAssumed = "votes-each-assumed", BallotsMerged = "ballots-merged",
     DateLawful = "date-lawful", DateNotLawful = "date-not-lawful", DateNotEstablished = "date-not-established",

@@ -10,6 +10,7 @@ use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
 use crate::law::Citation;
+use crate::rules::ranked::Inactive;
 use crate::share::Bar;
 use crate::text::{Id, Text};
 
@@ -24,13 +25,34 @@ pub struct Determination {
     pub steps: Vec<Step>,
     /// Doubts that do not change the outcome and that its readers must know, such as two laws in conflict.
     pub flags: Vec<Step>,
+    /// The rounds, where ranked ballots are counted in rounds.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub rounds: Vec<RankedRound>,
+}
+
+/// A round of a ranked count. Votes are whole numbers of the last decimal that the [method](crate::rules::ranked::Method::votes) keeps.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RankedRound {
+    /// The votes of all who are not eliminated, as the round begins.
+    pub votes: BTreeMap<Id, u64>,
+    /// The votes that elect.
+    pub quota: u64,
+    /// The votes that count for nobody any more, where there are any.
+    pub inactive: BTreeMap<Inactive, u64>,
+    /// Those elected in this round, the most votes first.
+    pub elected: Vec<Id>,
+    /// Those eliminated in it, the fewest votes first.
+    pub eliminated: Vec<Id>,
+    /// Whose votes moved, and how many to whom; the empty name is nobody.
+    pub transfers: BTreeMap<Id, BTreeMap<String, u64>>,
 }
 
 /// The outcome of a contest in one constituency.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
 pub enum Outcome {
-    /// These are elected, in the order of their votes.
+    /// These are elected, in the order of their votes; in a ranked count, of their election.
     Elected {
         /// The elected.
         elected: Vec<Id>,
@@ -118,6 +140,10 @@ pub enum QuestionKind {
     Reading,
     /// A figure is missing without which nothing can be said; no recorded decision can replace it.
     MissingFigure,
+    /// Who of those with equally few votes is eliminated from a ranked count.
+    Elimination,
+    /// Which of equal surpluses moves first.
+    Surplus,
 }
 
 impl QuestionKind {
@@ -130,13 +156,15 @@ impl QuestionKind {
             Self::Admission => "admission",
             Self::Reading => "reading",
             Self::MissingFigure => "missing-figure",
+            Self::Elimination => "elimination",
+            Self::Surplus => "surplus",
         }
     }
 
     /// Whether those it is about are options of the ballot paper.
     pub fn is_about_options(self) -> bool {
         match self {
-            Self::RunoffPair | Self::Winner | Self::Seat | Self::Admission => true,
+            Self::RunoffPair | Self::Winner | Self::Seat | Self::Admission | Self::Elimination | Self::Surplus => true,
             Self::Reading | Self::MissingFigure => false,
         }
     }

@@ -17,6 +17,7 @@ mod oracle_agrees;
 mod polls;
 mod properties;
 mod questions;
+mod ranked;
 mod refusals;
 mod rounds;
 mod small_parts;

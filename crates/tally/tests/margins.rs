@@ -36,7 +36,12 @@ fn sums(ballots: &[u64]) -> Vec<ContestSums> {
     let (invalid, votes) = ballots.split_last().unwrap();
     let accounts = [(Account::Invalid, *invalid), (Account::InBoxes, ballots.iter().sum())];
     let count = Count::of_station(votes.to_vec(), accounts);
-    vec![ContestSums { contest: id("contest"), constituencies: [(Id::nation(), count)].into(), regions: [].into() }]
+    vec![ContestSums {
+        contest: id("contest"),
+        constituencies: [(Id::nation(), count)].into(),
+        regions: [].into(),
+        paths: [].into(),
+    }]
 }
 
 fn decided(election: &Election, ballots: &[u64]) -> Vec<ContestResult> {
@@ -283,5 +288,10 @@ fn in_regions(regions: &[(u64, u64, u64)]) -> Vec<ContestSums> {
         (id(name), count)
     });
     let regions = [(Id::nation(), counts.collect())].into();
-    vec![ContestSums { contest: id("contest"), constituencies: [(Id::nation(), nation)].into(), regions }]
+    vec![ContestSums {
+        contest: id("contest"),
+        constituencies: [(Id::nation(), nation)].into(),
+        regions,
+        paths: [].into(),
+    }]
 }

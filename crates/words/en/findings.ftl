@@ -259,7 +259,7 @@ finding-contests-passed-over = Contests in the file that are not in election.tom
     .help = If one of them belongs to the election, add it to election.toml, or name it in [source.contests].
 finding-first-preferences = The ballots are ranked, and only first preferences are counted.
     .heading = Only first preferences counted
-    .help = If first preferences decide, say ranks = "first" in the contest; else whom the later ones elect has to be counted elsewhere.
+    .help = If first preferences decide, say ranks = "first" in the contest; to count the later ones too, use the rule instant-runoff or stv.
 finding-names-alike = Two names can hardly be told apart: { $names }. If they mean one and the same, correct the file or the settings.
     .heading = Names that look alike
     .help = Look at both names letter by letter: a Latin letter may stand for a Cyrillic one.
@@ -282,6 +282,9 @@ finding-few-ballots = The row has { $ballots } { $ballots-plural ->
 finding-bound-too-high = min_ballots is { $bound } and counts as { $highest }: a higher bound would hide stations that tell nobody's vote.
     .heading = A bound that counts as a lower one
     .help = Write 100 or fewer as min_ballots, such as 10.
+finding-rare-paths = Paths that fewer than { $bound } ballots took: { $paths }. The record shows for whom such a ballot counted, in order.
+    .heading = Rare paths of ranked ballots
+    .help = Somebody who dictated a rare ranking may recognise it. Weigh that before you publish record.json; the page shows no paths.
 finding-one-choice = All { $votes } { $votes-plural ->
     [one] vote is
    *[other] votes are

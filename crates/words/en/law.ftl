@@ -53,6 +53,7 @@ law-error-no-lists = contest `{ $contest }`: the maslikhats of districts and tow
 law-error-roles = contest `{ $contest }`, constituency `{ $constituency }`: { $expected }
 law-error-sums-missing = contest `{ $contest }` has no sums
 law-error-ballot-length = contest `{ $contest }`, constituency `{ $constituency }`: sums of { $found } options for a ballot of { $expected }
+law-error-paths = contest `{ $contest }`, constituency `{ $constituency }`: the paths are not those of a count of these ballots
 law-error-overflow = contest `{ $contest }`, constituency `{ $constituency }`: a number is larger than can be counted exactly
 law-error-decision-not-asked = a decision on `{ $question }` is recorded for contest `{ $contest }`, constituency `{ $constituency }`, where nothing of the kind is open
 law-error-decision-among = contest `{ $contest }`, constituency `{ $constituency }`: the recorded decision is about { $found }, the question about { $expected }

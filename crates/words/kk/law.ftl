@@ -53,6 +53,7 @@ law-error-no-lists = сайлау `{ $contest }`: аудандар мен қал
 law-error-roles = сайлау `{ $contest }`, округ `{ $constituency }`: бюллетень мұндай сайлауға сәйкес емес ({ $expected })
 law-error-sums-missing = сайлау `{ $contest }`: жиынтығы жоқ
 law-error-ballot-length = сайлау `{ $contest }`, округ `{ $constituency }`: жиынтықта { $found } нұсқа, бюллетеньде { $expected }
+law-error-paths = сайлау `{ $contest }`, округ `{ $constituency }`: жолдар осы бюллетеньдердің есебіне сәйкес емес
 law-error-overflow = сайлау `{ $contest }`, округ `{ $constituency }`: сан дәл есептеуге болатыннан үлкен
 law-error-decision-not-asked = сайлау `{ $contest }`, округ `{ $constituency }`: `{ $question }` туралы шешім жазылған, бірақ ондай ашық сұрақ жоқ
 law-error-decision-among = сайлау `{ $contest }`, округ `{ $constituency }`: жазылған шешім { $found } туралы, ал сұрақ { $expected } туралы

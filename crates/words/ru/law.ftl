@@ -53,6 +53,7 @@ law-error-no-lists = голосование `{ $contest }`: в маслихат�
 law-error-roles = голосование `{ $contest }`, округ `{ $constituency }`: бюллетень не подходит к такому голосованию ({ $expected })
 law-error-sums-missing = голосование `{ $contest }`: нет сумм
 law-error-ballot-length = голосование `{ $contest }`, округ `{ $constituency }`: в суммах вариантов { $found }, в бюллетене { $expected }
+law-error-paths = голосование `{ $contest }`, округ `{ $constituency }`: пути не соответствуют подсчёту этих бюллетеней
 law-error-overflow = голосование `{ $contest }`, округ `{ $constituency }`: число больше, чем можно точно посчитать
 law-error-decision-not-asked = голосование `{ $contest }`, округ `{ $constituency }`: записано решение о `{ $question }`, хотя такого вопроса нет
 law-error-decision-among = голосование `{ $contest }`, округ `{ $constituency }`: записанное решение касается { $found }, а вопрос – { $expected }

@@ -3,6 +3,7 @@
 use saylau_tally::election::{Constituency, Contest, ContestKind, Election};
 use saylau_tally::law::Act;
 use saylau_tally::outcome::{Comparison, Determination, ListSeats, Outcome, Question, QuestionKind, Step, Value};
+use saylau_tally::rules::ranked::{Reading, SkippedRanks, Slip, StvMethod, Ties};
 use saylau_tally::rules::{Base, Method, Rule};
 use saylau_tally::share::Bar;
 use saylau_tally::text::Id;
@@ -150,6 +151,8 @@ pub fn question(question: &Question, names: &Names, words: &Words) -> String {
         QuestionKind::Admission => "question-admission",
         QuestionKind::Reading => "question-reading",
         QuestionKind::MissingFigure => "question-missing-figure",
+        QuestionKind::Elimination => "question-elimination",
+        QuestionKind::Surplus => "question-surplus",
     };
     let among = names.choices(&question.among);
     words.say(key, &Values::default().text("among", among).number("choose", question.choose, words))
@@ -247,7 +250,45 @@ pub fn rule(rule: &Rule, words: &Words) -> String {
             }
             None => words.say("rule-question", &bar_of(*bar, *base)),
         },
+        Rule::InstantRunoff { batch, until_two, ties, reading } => {
+            let options = [(*batch, "rule-ranked-batch"), (*until_two, "rule-ranked-until-two")];
+            let options = options.into_iter().filter(|(is, _)| *is).map(|(_, key)| format!("; {}", words.plain(key)));
+            format!(
+                "{}{}; {}",
+                words.plain("rule-instant-runoff"),
+                options.collect::<String>(),
+                ranked(*ties, *reading, words)
+            )
+        }
+        Rule::Stv { method, seats, ties, reading } => {
+            let key = if *method == StvMethod::Scotland { "rule-stv-scotland" } else { "rule-stv-portland" };
+            format!(
+                "{}; {}",
+                words.say(key, &Values::default().number("seats", *seats, words)),
+                ranked(*ties, *reading, words)
+            )
+        }
     }
+}
+
+/// What both ranked rules say of ties and of the slips of voters. A name marked again is mentioned only where it ends the ballot.
+fn ranked(ties: Ties, reading: Reading, words: &Words) -> String {
+    let mut said = vec![
+        words.plain(if ties == Ties::Lot { "rule-ranked-lot" } else { "rule-ranked-earlier-rounds" }),
+        words.plain(if reading.overvote == Slip::Ends {
+            "rule-ranked-overvote-ends"
+        } else {
+            "rule-ranked-overvote-ignored"
+        }),
+        match reading.skipped_ranks {
+            SkippedRanks::Any => words.plain("rule-ranked-skipped-any"),
+            SkippedRanks::AtMost(most) => {
+                words.say("rule-ranked-skipped", &Values::default().number("ranks", most, words))
+            }
+        },
+    ];
+    said.extend((reading.repeated == Slip::Ends).then(|| words.plain("rule-ranked-repeated-ends")));
+    said.join("; ")
 }
 
 /// What a comparison asked for and whether that was met.

@@ -34,6 +34,7 @@ pub(super) fn marks(
     let mut marks = Marks::default();
     // The first ranks of marks that are void, and of those among them of which nothing says why.
     let (mut void, mut unexplained) = (u64::MAX, u64::MAX);
+    let mut not_counted = Vec::new();
     for selection in selections() {
         for position in &selection.positions {
             let votes = votes_of(selection, position, rules.decided)?;
@@ -43,6 +44,9 @@ pub(super) fn marks(
             let rank = rank(selection, position, rules.ranked)?;
             let Votes::Number(number) = votes else {
                 marks.voided = true;
+                if rules.ranked {
+                    not_counted.extend(choice(selection).map(|choice| (rank, choice, votes == Votes::Void)));
+                }
                 void = void.min(rank);
                 unexplained = if votes == Votes::Void { unexplained } else { unexplained.min(rank) };
                 continue;
@@ -55,6 +59,18 @@ pub(super) fn marks(
             marks.undecided |= !rules.decided && is(position.is_allocable.as_ref(), "unknown");
         }
     }
+    // A later preference is often not allocable only because its turn has not come. A void mark matters where it is part of an overvote or repeats a name.
+    let all = || {
+        marks
+            .votes
+            .iter()
+            .map(|vote| (vote.rank, vote.choice))
+            .chain(not_counted.iter().map(|(rank, choice, _)| (*rank, *choice)))
+    };
+    let is_slip =
+        |rank, choice| all().any(|(at, other)| if at == rank { other != choice } else { at < rank && other == choice });
+    let seen = not_counted.iter().filter(|(rank, choice, void)| !void || is_slip(*rank, *choice));
+    marks.passed_over = seen.map(|(rank, choice, _)| (*rank, Some(*choice))).collect();
     let says = |status: &str| contests.iter().any(|contest| contest.status.iter().any(|one| one == status));
     let lost = |contest: &&RecordedContest| contest.overvotes.as_ref().is_some_and(|votes| votes.0 != "0");
     // Of ranked choices any rank may have too many marks, and those behind the first preference do not matter.

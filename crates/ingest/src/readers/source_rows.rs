@@ -5,10 +5,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use rustc_hash::FxHashMap;
 use saylau_tally::count::Account;
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::mapping::Mapping;
 use saylau_tally::outcome::Value;
+use saylau_tally::rules::ranked::{End, Ranking};
 use saylau_tally::text::Id;
 
 use crate::assemble::Entry;
@@ -159,6 +161,8 @@ pub(crate) enum Mark {
     Vote(usize),
     /// Several votes, where a voter has them: the place of each.
     Votes(Box<[usize]>),
+    /// A ranking, where ballots are counted in rounds. For its station it is its first preference.
+    Ranked(Arc<Ranking>),
     /// No mark.
     Blank,
     /// Invalid for another reason.
@@ -200,12 +204,22 @@ pub(crate) struct Tally {
     pub invalid: u64,
     /// Ballots with more marks than the voter has votes.
     pub overvoted: u64,
+    /// The same ballots by their rankings, where they are counted in rounds.
+    pub rankings: FxHashMap<Arc<Ranking>, u64>,
 }
 
 impl Tally {
     /// No ballots yet, for a paper with this many options.
     pub(crate) fn of_options(located: Located, options: usize) -> Self {
-        Self { located, votes: vec![0; options], valid: 0, blank: 0, invalid: 0, overvoted: 0 }
+        Self {
+            located,
+            votes: vec![0; options],
+            valid: 0,
+            blank: 0,
+            invalid: 0,
+            overvoted: 0,
+            rankings: FxHashMap::default(),
+        }
     }
 
     /// Enters ballots that all say the same.
@@ -228,6 +242,15 @@ impl Tally {
         let places = match mark {
             Mark::Vote(place) => std::slice::from_ref(place),
             Mark::Votes(places) => places,
+            Mark::Ranked(ranking) => {
+                change(self.rankings.entry(Arc::clone(ranking)).or_default());
+                match (ranking.through.first(), ranking.end) {
+                    (Some(first), _) => std::slice::from_ref(first),
+                    (None, End::Blank) => return change(&mut self.blank),
+                    (None, End::Overvote) => return change(&mut self.overvoted),
+                    (None, _) => return change(&mut self.invalid),
+                }
+            }
             Mark::Blank => return change(&mut self.blank),
             Mark::Invalid => return change(&mut self.invalid),
             Mark::Overvoted => return change(&mut self.overvoted),

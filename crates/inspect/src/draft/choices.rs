@@ -90,11 +90,16 @@ pub enum DraftRule {
     Plurality,
     /// A question with yes and no.
     Question,
+    /// Ranked ballots fill one seat.
+    InstantRunoff,
+    /// Ranked ballots fill seats by the single transferable vote.
+    Stv,
 }
 
 impl DraftRule {
     /// Every rule.
-    pub const ALL: &[Self] = &[Self::PartyList, Self::Majority, Self::Plurality, Self::Question];
+    pub const ALL: &[Self] =
+        &[Self::PartyList, Self::Majority, Self::Plurality, Self::Question, Self::InstantRunoff, Self::Stv];
 
     /// The name in `election.toml`.
     pub fn name(self) -> &'static str {
@@ -103,7 +108,14 @@ impl DraftRule {
             Self::Majority => "majority",
             Self::Plurality => "plurality",
             Self::Question => "question",
+            Self::InstantRunoff => "instant-runoff",
+            Self::Stv => "stv",
         }
+    }
+
+    /// Whether it counts ranked ballots in rounds.
+    pub fn is_ranked(self) -> bool {
+        matches!(self, Self::InstantRunoff | Self::Stv)
     }
 }
 
@@ -122,8 +134,10 @@ pub struct DraftChoices {
     pub bar: Option<String>,
     /// What shares are taken of: `ballots` or `valid`.
     pub base: Option<String>,
-    /// How seats are distributed among lists.
+    /// How seats are distributed among lists, or how surpluses move.
     pub method: Option<String>,
+    /// The further keys of a ranked rule, each with its value as `election.toml` has it: `("batch", "true")`.
+    pub ranked: Vec<(&'static str, String)>,
     /// The day of voting.
     pub date: Option<Date>,
     /// The election's identifier; the name of the first file where absent.
@@ -185,6 +199,11 @@ impl DraftChoices {
     /// Whether a law or a rule is named.
     pub(crate) fn decides(&self) -> bool {
         self.kind != DraftKind::Custom || self.rule.is_some()
+    }
+
+    /// Whether ranked ballots are counted in rounds.
+    pub(crate) fn counts_rounds(&self) -> bool {
+        self.kind == DraftKind::Custom && self.rule.is_some_and(DraftRule::is_ranked)
     }
 
     /// Whether yes and no are voted for.

@@ -26,6 +26,8 @@ pub(super) struct Contest {
     pub votes_found: bool,
     /// Whether its ballots are ranked.
     pub ranked: bool,
+    /// How many seats it fills, where a file says it.
+    pub seats: Option<u64>,
     /// Whether a column names its constituencies.
     pub apart: bool,
     /// Whether the files name who stands in it.
@@ -82,7 +84,7 @@ pub(super) fn of(sources: &[Source], choices: &DraftChoices) -> Result<Contests,
         // A ballot paper has each role once.
         let mut roles = BTreeSet::new();
         for option in &mut contest.options {
-            option.role = option.role.filter(|role| roles.insert(*role));
+            option.role = option.role.filter(|role| *role == "withdrawn" || roles.insert(*role));
         }
         if contest.as_found {
             // The engine joins the cells of a name as they are shown.
@@ -116,6 +118,14 @@ impl Contests {
         drafted.votes_each = drafted.votes_each.max(contest.votes_each);
         drafted.votes_found |= contest.votes_found;
         drafted.ranked |= contest.ranked;
+        drafted.seats = drafted.seats.or(contest.seats);
+        for option in drafted
+            .options
+            .iter_mut()
+            .filter(|option| contest.withdrawn.iter().any(|name| visible(name) == option.name))
+        {
+            option.role = Some("withdrawn");
+        }
         id
     }
 

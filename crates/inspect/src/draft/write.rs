@@ -21,7 +21,7 @@ pub(crate) use self::profile::by_profile;
 use super::contests::{self, CONTEST, Contest};
 use super::options::visible;
 use super::reported::Remarks;
-use super::{Assumed, BallotOption, Draft, DraftChoices, DraftError, DraftKind, Open, day, place};
+use super::{Assumed, BallotOption, Draft, DraftChoices, DraftError, DraftKind, DraftRule, Open, day, place};
 use crate::open::OpenTable;
 use crate::source::{Holds, Source};
 
@@ -189,7 +189,7 @@ impl Writer {
         if let Some(title) = &contest.title {
             self.key("title", &text(title));
         }
-        if choices.kind == DraftKind::Custom && !choices.answers() {
+        if choices.kind == DraftKind::Custom && !choices.answers() && !choices.counts_rounds() {
             let most = u64::try_from(contest.options.len()).unwrap_or(u64::MAX);
             let said = around.above.iter().filter_map(|note| votes_in(note)).find(|votes| *votes <= most).unwrap_or(1);
             match (choices.votes_among(most).unwrap_or(contest.votes_each.max(said)), around.votes_a_ballot) {
@@ -209,10 +209,10 @@ impl Writer {
                 (each, _) => self.key("votes_each", &each.to_string()),
             }
         }
-        if contest.ranked {
+        if contest.ranked && !choices.counts_rounds() {
             self.check(
                 "# ranks = \"first\"",
-                say!("the ballots are ranked; first preferences are counted, and elect only where this line says so"),
+                say!("the ballots are ranked, and only first preferences are counted; --rule instant-runoff or stv counts the others too"),
             );
         }
         if contest.as_found {
@@ -229,6 +229,7 @@ impl Writer {
         }
         if choices.kind == DraftKind::Custom {
             let title = contest.title.as_ref().unwrap_or(&contest.id);
+            let choices = &self.with_seats_of_the_file(contest, choices);
             self.rule(choices, std::iter::once(title).chain(around.above).map(String::as_str), around.several || apart);
         }
         if choices.splits() && !contest.papers.is_empty() {
@@ -248,6 +249,15 @@ impl Writer {
         self.options("contest.option", &contest.options, choices);
     }
 
+    /// A file may say how many seats its contest fills. A person who says otherwise is told.
+    fn with_seats_of_the_file(&mut self, contest: &Contest, choices: &DraftChoices) -> DraftChoices {
+        let told = if choices.rule == Some(DraftRule::InstantRunoff) { Some(1) } else { choices.seats };
+        if let Some((said, told)) = contest.seats.zip(told).filter(|(said, told)| said != told) {
+            self.check("", say!("the file is for {said} seats, and this count fills {told}"));
+        }
+        DraftChoices { seats: choices.seats.or(contest.seats), ..choices.clone() }
+    }
+
     fn options(&mut self, table: &str, options: &[BallotOption], choices: &DraftChoices) {
         let answers = choices.answers();
         let mut unsaid = false;
@@ -265,7 +275,10 @@ impl Writer {
                 Some(role @ ("yes" | "no")) if answers => self.key("role", &text(role)),
                 // Elsewhere it numbers rows.
                 _ if answers && Word::Refusal.is(&option.name) => self.key("role", &text("no")),
-                Some(role @ ("against-all" | "write-in")) if !answers => self.key("role", &text(role)),
+                Some("against-all") if choices.counts_rounds() => {
+                    self.check("", say!("{} is counted like a candidate, and can win", visible(&option.name)));
+                }
+                Some(role @ ("against-all" | "write-in" | "withdrawn")) if !answers => self.key("role", &text(role)),
                 _ if answers => {
                     unsaid = true;
                     self.line("# role = \"yes\"  # OPEN: yes or no");

@@ -5,6 +5,7 @@
 
 mod nist;
 mod package;
+mod rctab;
 mod tables;
 
 use std::path::Path;
@@ -26,6 +27,8 @@ use saylau_record::state::State;
 use saylau_record::write::Written;
 use saylau_words::Words;
 
+pub use self::rctab::rctab_summaries;
+
 /// The file that describes the others.
 const PACKAGE: &str = "datapackage.json";
 
@@ -35,7 +38,7 @@ static EXPORT: Form = Form {
     key_file: PACKAGE,
     format: "saylau-export-1",
     files: &["ballots.csv", PACKAGE, nist::FILE, "options.csv", "votes.csv"],
-    sometimes: None,
+    sometimes: Some(rctab::FILES),
     signed: false,
 };
 
@@ -98,6 +101,12 @@ impl Source<'_> {
         let package = package::write(self, &tables, &report)?;
         let mut files = vec![(PACKAGE, package), (nist::FILE, report)];
         files.extend(tables.into_iter().map(|table| (table.file, table.bytes)));
+        for (summary, number) in rctab_summaries(self.record).into_iter().zip(1_u64..) {
+            let Some(summary) = summary else { continue };
+            // A bundle names its files for as long as the program runs.
+            let name: &'static str = rctab::FILES.replace('#', &number.to_string()).leak();
+            files.push((name, format!("{summary:#}\n").into_bytes()));
+        }
         files.sort_by_key(|(name, _)| *name);
         Ok(Bundle { form: &EXPORT, files })
     }

@@ -125,6 +125,10 @@ impl Part<'_> {
         self.contests.len() == 1
     }
 
+    fn has_ranked(&self) -> bool {
+        self.contests.iter().any(|contest| contest.is_ranked)
+    }
+
     /// The one ballot paper that decides the election.
     fn lead(&self) -> Option<&Decided> {
         self.contests.first().filter(|_| self.has_lead).and_then(ContestView::only)

@@ -7,6 +7,7 @@ use crate::view::chamber::Chamber;
 use crate::view::closeness::Certain;
 use crate::view::contest::{ContestView, Decided};
 use crate::view::map::MapView;
+use crate::view::ranked::Ranked;
 use crate::view::steps::{Block, Sentence};
 use saylau_words::Words;
 
@@ -32,6 +33,7 @@ piece!("pieces/certain.html", CertainPiece, certain(certain: Certain));
 piece!("pieces/chamber.html", ChamberPiece, chamber(chamber: Chamber, words: Words));
 piece!("pieces/map.html", MapPiece, map(map: MapView, contest: ContestView, words: Words));
 piece!("pieces/races.html", RacesPiece, races(contest: ContestView, words: Words));
+piece!("pieces/ranked.html", RankedPiece, ranked(count: Ranked, decided: Decided, words: Words));
 piece!("pieces/regions.html", RegionsPiece, regions(contest: ContestView, words: Words));
 piece!("pieces/sentence.html", SentencePiece, sentence(step: Sentence));
 piece!("pieces/votes.html", VotesPiece, votes(decided: Decided, words: Words));

@@ -14,6 +14,7 @@ use crate::protocol::Figure;
 use crate::view::contest::{
     ContestView, Decided, accounts, ballot_order, bar, in_all, is_question, region_name, seats_of, share, stations,
 };
+use crate::view::ranked::Ranked;
 use crate::view::regions::{all_ballots, base};
 use crate::view::steps::Block;
 use crate::view::titles;
@@ -75,6 +76,8 @@ pub(crate) struct DecidedPart {
     /// Whether the outcome gives seats to lists.
     pub(super) seats: bool,
     pub(super) options: Vec<OptionLine>,
+    /// The rounds of a ranked count; `options` has its first preferences.
+    pub(super) ranked: Option<Ranked>,
     pub(super) steps: Vec<Block>,
     /// What the reader must know, each with its provision.
     pub(super) flags: Vec<(String, String)>,
@@ -207,6 +210,7 @@ fn part(
         base: decided.base,
         bar: decided.bar.map(|(bar, _)| words.say("caption-bar", &Values::default().text("bar", bar))),
         seats: decided.seats,
+        ranked: decided.ranked.map(Ranked::on_paper),
         steps: decided.steps,
         flags: decided.flags,
         stations: stations(count).map(|stations| Figure::of(stations, words)),

@@ -35,6 +35,8 @@ use signing::Signing;
 
 /// The words that a sheet prints between its figures.
 const LABELS: &[&str] = &[
+    "ranked-first-preferences",
+    "ranked-rounds",
     "column-about",
     "column-accepted",
     "column-among",

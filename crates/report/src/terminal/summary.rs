@@ -16,6 +16,7 @@ use crate::view::chamber::Chamber;
 use crate::view::closeness::{self, Certain};
 use crate::view::headline::Headline;
 use crate::view::quorum::Quorum;
+use crate::view::ranked::Ranked;
 use crate::view::{assumed, contest, rounds, standing, status, titles};
 use saylau_record::record::Record;
 use saylau_record::signatures::Signatures;
@@ -221,7 +222,9 @@ fn constituency(
         if let Some(Quorum { share, said, .. }) = quorum {
             put(text, &format!("  {} {share}. {said}", words.plain("column-turnout")));
         }
-        if let Some(count) = record.count_of(&contest.id, &constituency.id) {
+        if let Some(ranked) = Ranked::of(record, contest, determination, words) {
+            rounds_of(text, &ranked, words);
+        } else if let Some(count) = record.count_of(&contest.id, &constituency.id) {
             options(text, constituency, count, (determination, counting), &names, steps, words);
         }
         for step in determination.steps.iter().filter(|_| steps && !counting) {
@@ -239,6 +242,18 @@ fn constituency(
     for flag in determination.flags.iter().filter(|_| !counting) {
         put(text, &format!("  ! {} [{}]", wording::step(flag, &names, words), citation::say(&flag.citation, words)));
     }
+}
+
+/// A ranked count: who is elected when, the first preferences, and what happened in each round.
+fn rounds_of(text: &mut String, ranked: &Ranked, words: &Words) {
+    put(text, &format!("  {}", ranked.summary));
+    let _ = write!(text, "\n{}\n", words.plain("ranked-first-preferences"));
+    for row in ranked.tables.iter().flat_map(|table| &table.rows).filter(|row| row.is_candidate) {
+        put(text, &format!("  {}: {}", row.name, row.cells[0].votes));
+    }
+    let _ = write!(text, "\n{}\n", words.plain("ranked-rounds"));
+    ranked.story.iter().for_each(|round| put(text, &format!("  {round}")));
+    put(text, &format!("  {}", words.plain("ranked-no-margin")));
 }
 
 /// The options by votes, with their shares and seats; the first of many, and all of them with the steps.

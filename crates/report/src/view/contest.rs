@@ -12,6 +12,7 @@ use crate::view::map::MapView;
 use crate::view::near_bar::{Lens, NearBar};
 use crate::view::palette;
 use crate::view::quorum::Quorum;
+use crate::view::ranked::Ranked;
 use crate::view::regions::RegionTable;
 use crate::view::standing;
 use crate::view::steps::{self, Block};
@@ -43,6 +44,8 @@ pub(crate) struct ContestView {
     pub(crate) turnout: Option<String>,
     pub(crate) regions: Option<RegionTable>,
     pub(crate) map: Option<MapView>,
+    /// Whether its ballots are counted in rounds, so that stations and regions have first preferences.
+    pub(crate) is_ranked: bool,
 }
 
 /// One constituency, decided.
@@ -77,6 +80,8 @@ pub(crate) struct Decided {
     pub(crate) lens: Option<(String, usize, Lens)>,
     /// What is certain while stations are missing.
     pub(crate) certain: Option<Certain>,
+    /// The rounds of a ranked count; `options` has its first preferences.
+    pub(crate) ranked: Option<Ranked>,
     pub(crate) steps: Vec<Block>,
     pub(crate) flags: Vec<(String, String)>,
 }
@@ -153,6 +158,7 @@ impl ContestView {
             constituencies,
             regions,
             map: MapView::of(record, contest, sums, only, words),
+            is_ranked: contest.ranked_reading().is_some(),
         })
     }
 
@@ -226,6 +232,7 @@ impl Decided {
         let base = stated
             .or((contest.round != Round::First && reported).then_some(base_number))
             .map(|base| words.say("base-of", &Values::default().number("base", base, words)));
+        let base = contest.ranked_reading().map(|_| words.plain("ranked-first-only")).or(base);
         let bar = bar.map(|comparison| {
             let text = wording::bar(comparison.bar, words);
             let least = comparison.bar.least(comparison.whole);
@@ -259,6 +266,7 @@ impl Decided {
             bar,
             lens,
             certain: closeness::certain(record, &contest.id, determination, words),
+            ranked: Ranked::of(record, contest, determination, words),
             steps: steps::blocks(steps, &names, words),
             flags: flags
                 .iter()

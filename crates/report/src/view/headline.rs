@@ -207,7 +207,11 @@ fn of_one(record: &Record, contest: &Contest, determination: &Determination, wor
         return Headline {
             first,
             then: then("then-over-so-far", "then-short-so-far"),
-            stand: vec![words.plain("stand-counting")],
+            stand: [Some("stand-counting"), contest.ranked_reading().map(|_| "ranked-first-only")]
+                .into_iter()
+                .flatten()
+                .map(|key| words.plain(key))
+                .collect(),
         };
     }
     let said = || wording::outcome(determination, &names, words);

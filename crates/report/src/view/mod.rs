@@ -18,6 +18,7 @@ pub(crate) mod margins;
 pub(crate) mod near_bar;
 pub(crate) mod palette;
 pub(crate) mod quorum;
+pub(crate) mod ranked;
 pub(crate) mod regions;
 pub(crate) mod rounds;
 pub(crate) mod since;

@@ -32,7 +32,8 @@ pub(crate) fn outcome(record: &Record, of: &Contest, determination: &Determinati
         (Some(_), None) => words.plain("leads-not-reported"),
         (Some(progress), Some(count)) => {
             let lead = of.constituency(id).map(|constituency| lead(constituency, count, words)).unwrap_or_default();
-            format!("{}. {lead}", status::progress(progress, words))
+            let by = of.ranked_reading().map(|_| format!(" {}", words.plain("ranked-first-only"))).unwrap_or_default();
+            format!("{}. {lead}{by}", status::progress(progress, words))
         }
     }
 }

@@ -9,7 +9,7 @@ const DECIDED_OTHERWISE = ["decided-by-lot", "decided-by-ruling", "reading-chose
 function comparisonsOf(contest, place, { outcome, steps }, parameters) {
   const { options } = place, step = (...keys) => steps.find(s => keys.includes(s.key)), at = id => options.findIndex(o => o.id === id);
   const unconfirmed = () => fail("audit-unconfirmed", `${contest.id}, ${place.id}`);
-  if ((contest.votes_each ?? 1) > 1 || contest.ranked || ["unresolved", "leads"].includes(outcome.kind) || step(...DECIDED_OTHERWISE)) unconfirmed();
+  if ((contest.votes_each ?? 1) > 1 || contest.ranked || isRanked(contest) || ["unresolved", "leads"].includes(outcome.kind) || step(...DECIDED_OTHERWISE)) unconfirmed();
   const ofValid = (steps.find(s => s.key.startsWith("base-"))?.key ?? "base-valid") === "base-valid";
   const weigh = (parts, ofBase = 0n, constant = 0n) => {
     const weights = [...options.map(() => ofBase), ofValid ? 0n : ofBase];

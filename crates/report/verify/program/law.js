@@ -75,7 +75,7 @@ class Case {
   }
   /** The recorded decision on a question, which must be about the very same options; where there is none, the question stays open. */
   answer(question, among, choose) {
-    const found = this.decisions.find(d => d.contest === this.contest.id && d.constituency === this.place.id && d.question === question);
+    const found = this.decisions.find(d => !d.used && d.contest === this.contest.id && d.constituency === this.place.id && d.question === question);
     if (!found) throw new Open({ kind: question, among, choose });
     const same = found.among.length === among.length && new Set(found.among).size === among.length && found.among.every(id => among.includes(id));
     if (!same) throw new Impossible("decision-about-others", { found: found.among, among });
@@ -679,6 +679,7 @@ function customRule(rule) {
     };
   }
   if (rule.rule === "count") return { first: c => leads(c, citation) };
+  if (isRanked({ kind: { custom: rule } })) return { first: c => inRounds(c, rule) };
   if (rule.rule === "plurality") return { first: c => plurality(c, c.place.seats ?? rule.seats, citation) };
   if (rule.rule === "party-list") {
     const seats = c => BigInt(c.place.seats ?? rule.seats);
@@ -725,10 +726,11 @@ function determine(c, decide, after) {
     c.flag(c.steps[0].citation, "against-all-unforeseen");
   }
   for (const option of c.ballot.filter(o => o.role === "withdrawn")) {
-    c.flag(c.steps[0].citation, "withdrawn-on-ballot", { option: value.option(option), votes: value.number(option.votes) });
+    if (isRanked(c.contest)) c.flag(CUSTOM, "withdrawn-passed-over", { option: value.option(option) });
+    else c.flag(c.steps[0].citation, "withdrawn-on-ballot", { option: value.option(option), votes: value.number(option.votes) });
   }
   const entitled_ = c.place.entitled === undefined ? c.account("on_list") : BigInt(c.place.entitled);
-  return { constituency: c.place.id, outcome, steps: c.steps, flags: c.flags, contenders: c.contenders, entitled: entitled_ };
+  return { constituency: c.place.id, outcome, steps: c.steps, flags: c.flags, rounds: c.rounds, contenders: c.contenders, entitled: entitled_ };
 }
 
 /** A contest is decided on one yes and one no, or on those who stand and at most one line against all; and most rules fill a number of seats of their own. */
@@ -766,6 +768,7 @@ function decideElection(record) {
     results.set(contest.id, contest.constituencies.map(place => {
       checkPaper(contest, place, parameters.get("list-seats").value);
       const c = new Case(contest, place, sum.constituencies[place.id], parameters, decisions, sum.regions[place.id] ?? {}, election);
+      c.paths = sum.paths?.[place.id];
       const first = before && before.find(d => d.constituency === place.id);
       // Ranked ballots are counted by their first preferences; whom the others elect is not known.
       if (contest.ranked) return determine(c, () => c.missing(CUSTOM, "preferences"));
@@ -779,6 +782,6 @@ function decideElection(record) {
   const unused = decisions.find(d => !d.used);
   if (unused) throw new Impossible("decision-not-asked", { contest: unused.contest, constituency: unused.constituency, question: unused.question });
   return election.contests.map(({ id }) => ({
-    contest: id, determinations: results.get(id).map(({ constituency, outcome, steps, flags }) => ({ constituency, outcome, steps, flags })),
+    contest: id, determinations: results.get(id).map(({ constituency, outcome, steps, flags, rounds }) => ({ constituency, outcome, steps, flags, ...(rounds && { rounds }) })),
   }));
 }

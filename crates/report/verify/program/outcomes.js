@@ -19,7 +19,7 @@ function checkLaw({ record }) {
     mine = decideElection(record);
   } catch (thrown) {
     if (!(thrown instanceof Impossible)) throw thrown;
-    return fail(`law-${thrown.reason}`, "record.decisions", undefined, shown(thrown.about));
+    return fail(`law-${thrown.reason}`, thrown.reason === "paths" ? "record.sums" : "record.decisions", undefined, shown(thrown.about));
   }
   let steps = 0, determinations = 0;
   mine.forEach(({ contest, determinations: list }, i) => list.forEach((expected, k) => {
@@ -31,6 +31,8 @@ function checkLaw({ record }) {
       const difference = new Difference("outcome", `${where}: ${wrong.path}`, shown(expected.outcome), shown(found.outcome));
       throw Object.assign(difference, { outcomes: { contest, constituency: expected.constituency, expected: expected.outcome, found: found.outcome } });
     }
+    const round = firstDifference(expected.rounds ?? null, found.rounds ?? null, `${path}.rounds`);
+    if (round) fail("round", `${where}: ${round.path}`, round.expected, round.found);
     for (const kind of ["steps", "flags"]) {
       for (let n = 0; n < Math.max(expected[kind].length, found[kind].length); n++) {
         const a = expected[kind][n], b = found[kind][n];

@@ -128,6 +128,9 @@ function checkSums(result) {
       addTo((sums.constituencies[constituency] ??= noCount(count.votes.length)), count, where);
       if (region !== undefined) addTo(((sums.regions[constituency] ??= table())[region] ??= noCount(count.votes.length)), count, where);
     }
+    // No station has paths: the law holds them against the sums of their constituencies.
+    const paths = Object.entries(record.sums[i]?.paths ?? {}).filter(([id]) => isRanked(contest) && sums.constituencies[id]);
+    if (paths.length) sums.paths = Object.fromEntries(paths);
     const wrong = firstDifference(sums, record.sums[i], `record.sums[${i}]`);
     if (wrong) fail("sum", wrong.path, wrong.expected, wrong.found);
     const expected = sumRows(result, contest, sums);

@@ -61,7 +61,10 @@ pub fn assertions(
     edition: &Edition,
     (contest, constituency): (&Id, Option<&Id>),
 ) -> Result<Vec<Assertion>, NoAssertions> {
-    if election.contest(contest).is_some_and(|contest| contest.votes_each > 1 || contest.ranked) {
+    if election
+        .contest(contest)
+        .is_some_and(|contest| contest.votes_each > 1 || contest.ranked || contest.ranked_reading().is_some())
+    {
         return Err(NoAssertions::SeveralMarks);
     }
     let wanted = |case: &Case, determination: &Determination| {

@@ -6,6 +6,7 @@ use super::Error;
 use crate::count::{ContestSums, Count};
 use crate::election::{BallotOption, Constituency, Contest, ContestKind, Role};
 use crate::outcome::Step;
+use crate::rules::ranked::Path;
 use crate::text::Id;
 
 /// One constituency of a contest and its sums. Options are named by their place on the ballot paper.
@@ -13,6 +14,7 @@ pub(super) struct Ballot<'a> {
     pub(super) contest: &'a Contest,
     pub(super) constituency: &'a Constituency,
     pub(super) count: Cow<'a, Count>,
+    pub(super) paths: Option<&'a [Path]>,
 }
 
 impl<'a> Ballot<'a> {
@@ -33,7 +35,7 @@ impl<'a> Ballot<'a> {
                 found: count.votes.len(),
             });
         }
-        Ok(Self { contest, constituency, count })
+        Ok(Self { contest, constituency, count, paths: sums.paths.get(&constituency.id).map(Vec::as_slice) })
     }
 
     pub(super) fn votes(&self) -> &[u64] {
@@ -100,7 +102,7 @@ impl<'a> Ballot<'a> {
         self.must(fits, "expected one option `yes` and one option `no`")
     }
 
-    fn must(&self, fits: bool, expected: &'static str) -> Result<(), Error> {
+    pub(super) fn must(&self, fits: bool, expected: &'static str) -> Result<(), Error> {
         if fits {
             return Ok(());
         }

@@ -149,7 +149,13 @@ pub(super) fn decide_on<'a>(
 }
 
 pub(super) fn determined(ballot: &Ballot, outcome: Outcome, course: Course) -> Determination {
-    Determination { constituency: ballot.constituency.id.clone(), outcome, steps: course.steps, flags: course.flags }
+    Determination {
+        constituency: ballot.constituency.id.clone(),
+        outcome,
+        steps: course.steps,
+        flags: course.flags,
+        rounds: Vec::new(),
+    }
 }
 
 fn word(outcome: &Outcome) -> Value {

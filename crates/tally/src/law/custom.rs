@@ -10,7 +10,7 @@ use super::most_votes::{leading, most_votes};
 use super::referendum::{adopted, enough};
 use super::replay::Replay;
 use super::rounds::{Before, DropOut, FirstRound, SecondRound, Then, first_round, second_round};
-use super::{Citation, Error};
+use super::{Citation, Error, ranked};
 use crate::election::Role;
 use crate::outcome::{Determination, Outcome};
 use crate::rules::{Base, Rule};
@@ -73,6 +73,10 @@ fn by_rule(ballot: &Ballot, rule: &Rule, replay: &mut Replay) -> Result<Determin
         Rule::Question { quorum, bar, base } => {
             ballot.must_be_a_question()?;
             question(ballot, (*quorum, *bar, *base), replay)
+        }
+        Rule::InstantRunoff { .. } | Rule::Stv { .. } => {
+            let unknown = || Error::RoundUnknown { contest: ballot.contest.id.clone() };
+            ranked::decide(ballot, ballot.contest.ranked_method(ballot.constituency).ok_or_else(unknown)?, replay)
         }
     }
 }

@@ -357,6 +357,12 @@ fn flag_unforeseen(ballot: &Ballot, edition: &Edition, determination: &mut Deter
         determination.flags.push(Step::new(citation.clone(), "against-all-unforeseen"));
     }
     for option in ballot.with_role(Role::Withdrawn) {
+        if ballot.contest.ranked_reading().is_some() {
+            determination
+                .flags
+                .push(Step::new(citation.clone(), "withdrawn-passed-over").with("option", ballot.id(option)));
+            continue;
+        }
         let step = Step::new(citation.clone(), "withdrawn-on-ballot").with("option", ballot.id(option));
         determination.flags.push(step.with("votes", ballot.votes_of(option)));
     }

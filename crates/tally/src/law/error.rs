@@ -140,6 +140,14 @@ pub enum Error {
         /// The options in the sums.
         found: usize,
     },
+    /// The paths of ranked ballots do not add up to the figures of the stations, or no count leaves them.
+    #[error("contest `{contest}`, constituency `{constituency}`: the paths are not those of a count of these ballots")]
+    Paths {
+        /// The contest.
+        contest: Id,
+        /// The constituency.
+        constituency: Id,
+    },
     /// A sum or a product is larger than the arithmetic holds.
     #[error("contest `{contest}`, constituency `{constituency}`: a number is larger than can be counted exactly")]
     Overflow {

@@ -82,7 +82,7 @@ pub(super) fn cases<'a>(
             Some((election.contest(contest)?, sums, &result.determinations[..]))
         };
         let Some((contest, sums, determinations)) = of(&result.contest) else { continue };
-        if contest.votes_each > 1 || contest.ranked {
+        if contest.votes_each > 1 || contest.ranked || contest.ranked_reading().is_some() {
             continue;
         }
         let first_round = match &contest.round {
@@ -209,6 +209,7 @@ impl<'a> Again<'a> {
             contest: self.contest.id.clone(),
             constituencies: [(constituency.clone(), count.clone())].into(),
             regions: regions.into_iter().collect(),
+            paths: [].into(),
         };
         let case = Case { contest: &self.contest, sums: &sums, ..*self.case };
         Some(decide(case, self.edition).ok()?.pop()?.outcome)

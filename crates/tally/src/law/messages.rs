@@ -59,6 +59,13 @@ pub const STEPS: &[(&str, &[&str])] = &[
     // Plurality: one step for each elected; `place` counts from 1.
     ("most-votes-elected", &["option", "votes", "place"]),
     ("equal-votes-for-seats", &["options", "votes", "choose"]),
+    // Ranked ballots; `ballots` are the valid ones, and the figures of each round stand beside the steps.
+    ("ranked-majority", &["ballots"]),
+    ("ranked-quota", &["ballots", "seats", "quota"]),
+    // `options` have equal votes in a `round`: earlier rounds leave only `left` of them, or a lot has to decide.
+    ("ranked-earlier-rounds", &["round", "options", "left"]),
+    ("ranked-tie", &["round", "options"]),
+    ("ranked-elected", &["option", "round"]),
     // Party lists, compares: one step for each list and phase.
     ("list-admitted", &["list", "votes"]),
     ("list-below-bar", &["list", "votes"]),
@@ -131,6 +138,9 @@ pub const FLAGS: &[(&str, &[&str])] = &[
     ("regions-not-counted", &["source"]),
     // Votes for a candidate who dropped out.
     ("withdrawn-on-ballot", &["option", "votes"]),
+    // In a ranked count: such a candidate is passed over; the names written in had as many first preferences as a leader.
+    ("withdrawn-passed-over", &["option"]),
+    ("write-ins-led", &["votes"]),
     // With the votes of both lists in the quota the next one would have `otherwise` seats.
     ("reduced-quota-reading", &["list", "seats", "otherwise"]),
     // More votes against all than for the contender who leads.

@@ -22,6 +22,7 @@ mod maslikhat;
 pub mod messages;
 mod most_votes;
 mod president;
+mod ranked;
 mod referendum;
 mod replay;
 mod rounds;
@@ -41,4 +42,5 @@ pub use edition::{
 pub use effect::{ChangedOutcome, Effect, effect};
 pub use error::Error;
 pub use margins::{Closeness, Margin, closeness};
+pub use ranked::keep_paths;
 pub use seat_range::SeatRange;

@@ -75,6 +75,7 @@ impl Case {
         let contest = id(0);
         Self {
             sums: ContestSums {
+                paths: [].into(),
                 contest: contest.clone(),
                 constituencies: [(Id::nation(), count)].into(),
                 regions: [].into(),

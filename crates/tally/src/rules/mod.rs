@@ -8,6 +8,7 @@ pub mod majority;
 pub mod party_list;
 pub mod plurality;
 pub mod quorum;
+pub mod ranked;
 pub mod supermajority;
 
 use serde::{Deserialize, Serialize};
@@ -56,6 +57,30 @@ pub enum Rule {
         bar: Bar,
         /// What the share is taken of.
         base: Base,
+    },
+    /// Ranked ballots fill one seat: the last is eliminated until somebody has more than half of the votes of a round.
+    InstantRunoff {
+        /// Whether those who cannot catch up are eliminated together.
+        batch: bool,
+        /// Whether the count goes on after a majority, until two are left.
+        until_two: bool,
+        /// What decides between equal votes.
+        ties: ranked::Ties,
+        /// What becomes of a ballot on which the voter slipped.
+        #[serde(flatten)]
+        reading: ranked::Reading,
+    },
+    /// Ranked ballots fill seats by the single transferable vote.
+    Stv {
+        /// How surpluses move.
+        method: ranked::StvMethod,
+        /// The seats to fill.
+        seats: u64,
+        /// What decides between equal votes.
+        ties: ranked::Ties,
+        /// What becomes of a ballot on which the voter slipped.
+        #[serde(flatten)]
+        reading: ranked::Reading,
     },
 }
 

@@ -80,7 +80,13 @@ mod tests {
             ListSeats { option: id("otan"), seats: 7, vacant: 0 },
         ];
         let outcome = Outcome::Seats { seats, vacant: 0 };
-        let lists = Determination { constituency: Id::nation(), outcome, steps: Vec::new(), flags: Vec::new() };
+        let lists = Determination {
+            constituency: Id::nation(),
+            outcome,
+            steps: Vec::new(),
+            flags: Vec::new(),
+            rounds: Vec::new(),
+        };
         let edition = Edition::named("2004").unwrap();
         let composition = majilis(edition, &[], Some(&lists), &Affiliations::new()).unwrap();
         let names = BTreeMap::from([(id("otan"), Text::same("Otan"))]);

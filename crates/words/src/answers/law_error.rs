@@ -53,6 +53,7 @@ fn message(error: &Error, words: &Words) -> String {
             ("ballot-length", values.text("found", found.to_string()))
         }
         Error::Overflow { contest, constituency } => ("overflow", at(contest, constituency)),
+        Error::Paths { contest, constituency } => ("paths", at(contest, constituency)),
         Error::DecisionNotAsked { contest, constituency, question } => {
             ("decision-not-asked", at(contest, constituency).text("question", question.name()))
         }

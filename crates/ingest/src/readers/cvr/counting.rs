@@ -13,6 +13,7 @@ use saylau_tally::text::Id;
 use super::meaning::meaning;
 use super::numbers::Numbers;
 use super::places::Places;
+use super::ranking::ranking;
 use crate::inputs::Inputs;
 use crate::readers::mapping;
 use crate::readers::selection::Selection;
@@ -229,7 +230,7 @@ impl<'a> Counting<'a> {
             known.options.push(found);
         }
         let located = &self.tallies[tally].located;
-        let mark = meaning(marks, scope.settings.election.contests[contest].votes_each, |choice| {
+        let place_of = |choice: usize| {
             let Some(option) = known.options[choice] else {
                 let Choice { name, id, .. } = &of_file[choice];
                 let called = [name.as_str(), id.as_str(), WRITE_IN].into_iter().find(|name| !name.is_empty());
@@ -239,7 +240,12 @@ impl<'a> Counting<'a> {
                 let reason = Reason::new(Code::OptionNotOnBallot).option("option", option.clone());
                 reason.text("constituency", located.constituency.as_str())
             })
-        })?;
+        };
+        let ours = &scope.settings.election.contests[contest];
+        let mark = match ours.ranked_reading() {
+            Some(reading) => ranking(marks, (reading, scope.ballot(contest, located.ballot)), place_of)?,
+            None => meaning(marks, ours.votes_each, place_of)?,
+        };
         known.overvoted += u64::from(mark == Mark::Overvoted && marks.verdict.is_none());
         let first = marks.votes.iter().map(|vote| vote.rank).min();
         known.skipped += u64::from(first > Some(1) && marks.verdict.is_none());
@@ -289,6 +295,25 @@ impl<'a> Counting<'a> {
         let (place, column) = (ballot.row.place, ballot.column);
         let station = self.columns.as_ref().map(|columns| columns.places.station.clone()).unwrap_or_default();
         self.refused.push(Refused { file: ballot.file, place, column, contest, station, reason });
+    }
+
+    /// Refuses to count rounds for somebody who the file says has withdrawn.
+    fn withdrawn_are_known(&self, contest: &Contest, known: &Known<'a>) -> Result<(), Error> {
+        let ranked = self.scope.settings.election.contests[known.contest].ranked_reading().is_some();
+        for &place in contest.withdrawn.iter().filter(|_| ranked) {
+            let id = option(self.scope, &self.choices, known, &contest.choices[place]);
+            let mut all =
+                (0..self.scope.ballots(known.contest)).flat_map(|ballot| self.scope.ballot(known.contest, ballot));
+            if let Some(standing) = all.find(|one| Some(&one.id) == id && one.role == Role::Contender) {
+                return Err(Error::new(
+                    ErrorKind::Setting,
+                    self.files[0],
+                    say!("by this file `{}` has withdrawn", standing.id),
+                )
+                .help(say!("write `role = \"withdrawn\"` in that option, or correct the file")));
+            }
+        }
+        Ok(())
     }
 
     /// What the files call everything, as a result tells it.
@@ -418,6 +443,7 @@ impl Take for Counting<'_> {
         for (contest, known) in contests.iter().zip(&self.contests) {
             let Some(known) = known else { continue };
             let ours = &of_election[known.contest];
+            self.withdrawn_are_known(contest, known)?;
             // Of ranked choices some files say how many there are.
             let ranked = contest.ranked || self.readings[0].ranked.contains(&known.contest);
             if let Some(votes) = contest.votes_each.filter(|votes| !ranked && *votes != ours.votes_each) {
@@ -433,7 +459,7 @@ impl Take for Counting<'_> {
                 || contest.votes_each.is_some()
                 || self.scope.settings.contests[known.contest].votes_said;
             for (code, ballots) in [
-                (Code::RanksSkipped, known.skipped),
+                (Code::RanksSkipped, if ours.ranked_reading().is_some() { 0 } else { known.skipped }),
                 (Code::VotesEachAssumed, if said { 0 } else { known.overvoted }),
                 (Code::MarksUndecided, known.undecided),
             ] {

@@ -4,6 +4,7 @@ mod counting;
 mod meaning;
 mod numbers;
 mod places;
+mod ranking;
 
 use std::path::Path;
 

@@ -157,7 +157,7 @@ impl Writer {
             choices
                 .votes_among(most)
                 .or(said)
-                .filter(|_| !choices.answers())
+                .filter(|_| !choices.answers() && !choices.counts_rounds())
                 .iter()
                 .for_each(|each| self.key("votes_each", &each.to_string()));
             self.rule(choices, titles(), several || contest.in_constituencies);

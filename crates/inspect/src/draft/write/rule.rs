@@ -26,13 +26,18 @@ impl Writer {
             return;
         };
         self.key("rule", &text(rule.name()));
-        if matches!(rule, DraftRule::PartyList | DraftRule::Plurality) {
+        if matches!(rule, DraftRule::PartyList | DraftRule::Plurality | DraftRule::Stv) {
             let seats = seats::of(titles, choices.seats, several);
             match (seats.number, seats.check) {
                 (Some(seats), Some(check)) => self.check(&format!("seats = {seats}"), check),
                 (Some(seats), None) => self.key("seats", &seats.to_string()),
                 (None, _) => self.open(Open::Seats, SEATS),
             }
+        }
+        if rule.is_ranked() {
+            choices.method.iter().for_each(|method| self.key("method", &text(method)));
+            choices.ranked.iter().for_each(|(key, value)| self.key(key, value));
+            return;
         }
         if rule != DraftRule::Plurality {
             match &choices.bar {

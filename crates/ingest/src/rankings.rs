@@ -1,0 +1,57 @@
+//! Ranked ballots, added up by constituency. No station keeps its rankings: a rare one would tell how somebody voted.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use rustc_hash::FxHashMap;
+use saylau_tally::count::Rankings;
+use saylau_tally::rules::ranked::{Path, Ranking};
+use saylau_tally::text::Id;
+
+use crate::assemble::ballots;
+use crate::readers::source_rows::Tally;
+use crate::scope::Scope;
+
+/// The rankings of each contest and constituency so far; nothing of one in which some ballot has none.
+#[derive(Default)]
+pub(crate) struct Added(BTreeMap<(usize, Id), Option<ByRanking>>);
+
+type ByRanking = FxHashMap<Arc<Ranking>, u64>;
+
+impl Added {
+    /// Takes the rankings out of a tally, if its contest is counted in rounds.
+    pub(crate) fn take(&mut self, scope: &Scope, tally: &mut Tally) {
+        if scope.settings.election.contests[tally.located.contest].ranked_reading().is_none() {
+            return;
+        }
+        let key = (tally.located.contest, tally.located.constituency.clone());
+        match self.0.entry(key).or_insert_with(|| Some(ByRanking::default())) {
+            sum if tally.rankings.is_empty() && ballots(tally) > 0 => *sum = None,
+            Some(sum) => {
+                for (ranking, ballots) in
+                    std::mem::take(&mut tally.rankings).into_iter().filter(|(_, ballots)| *ballots > 0)
+                {
+                    let sum = sum.entry(ranking).or_default();
+                    *sum = sum.saturating_add(ballots);
+                }
+            }
+            None => {}
+        }
+    }
+
+    /// Those of the contests whose files are `ranked`. One choice on each ballot is no ranking: the later ones may stand where nobody reads them.
+    pub(crate) fn finish(self, scope: &Scope, ranked: &BTreeSet<usize>) -> Rankings {
+        let mut all = Rankings::new();
+        for ((contest, constituency), sum) in self.0 {
+            let Some(sum) = sum.filter(|sum| ranked.contains(&contest) && !sum.is_empty()) else { continue };
+            let path = |(ranking, ballots): (Arc<Ranking>, u64)| {
+                let Ranking { through, end } = Arc::unwrap_or_clone(ranking);
+                Path { through, end, ballots }
+            };
+            let mut rankings: Vec<Path> = sum.into_iter().map(path).collect();
+            rankings.sort_unstable();
+            all.entry(scope.contest_id(contest).clone()).or_default().insert(constituency, rankings);
+        }
+        all
+    }
+}

@@ -1,0 +1,25 @@
+// What ranked.js uses of law.js, for the type checker.
+
+interface OnBallot { id: string; role: string; at: number; votes: bigint }
+
+interface RankedCase {
+  contest: { id: string };
+  place: { id: string; seats?: number };
+  ballot: OnBallot[];
+  stations: number;
+  votes: bigint;
+  paths?: Path[];
+  rounds?: object[];
+  steps: object[];
+  account(name: string): bigint | null;
+  step(citation: object, key: string, values?: object): void;
+  flag(citation: object, key: string, values?: object): void;
+  missing(citation: object, name: string): never;
+  choose(citation: object, question: string, options: OnBallot[], howMany: number): OnBallot[];
+}
+
+declare const CUSTOM: object;
+declare const value: { number(n: number | bigint): object; option(o: OnBallot): object; ids(list: string[]): object };
+declare class Impossible { constructor(reason: string, about: object) }
+declare function total(numbers: bigint[]): bigint;
+declare function outcomeOf<T>(c: RankedCase, decide: () => T): T | { kind: "unresolved" };

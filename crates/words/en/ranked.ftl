@@ -1,0 +1,43 @@
+# Ranked ballots: their rules, their questions and their rounds.
+
+rule-instant-runoff = instant runoff
+rule-stv-scotland = single transferable vote by the Scottish method, seats: { $seats }
+rule-stv-portland = single transferable vote by the Portland method, seats: { $seats }
+rule-ranked-batch = those who cannot catch up are eliminated together
+rule-ranked-until-two = the count goes on until two are left
+rule-ranked-lot = a lot decides ties
+rule-ranked-earlier-rounds = earlier rounds decide ties, and else a lot
+rule-ranked-overvote-ends = an overvote ends a ballot
+rule-ranked-overvote-ignored = an overvote is passed over
+rule-ranked-skipped = empty ranks allowed in a row: { $ranks }
+rule-ranked-skipped-any = empty ranks are passed over
+rule-ranked-repeated-ends = a repeated name ends a ballot
+
+question-elimination = who is eliminated ({ $choose } of { $among })
+question-surplus = whose surplus is transferred first ({ $choose } of { $among })
+refusal-figure-preferences = To count all preferences, use the rule instant-runoff or stv with files of ranked ballots. If first preferences decide under another rule, write ranks = "first" in the contest.
+
+ranked-first = first preferences
+ranked-first-preferences = First preferences
+ranked-first-only = These are first preferences; the rounds decide who is elected.
+ranked-rounds = Rounds
+ranked-round = Round { $round }
+ranked-in-round = { $option } in round { $round }
+ranked-led = Most first preferences: { $options } ({ $votes }).
+ranked-elected = Elected: { $list }.
+ranked-elected-without-quota = Elected without reaching the quota: { $list }.
+ranked-eliminated = Eliminated: { $list }.
+ranked-surplus = The surplus of { $option } is { $votes }.
+ranked-transfers = Transferred: { $list }.
+ranked-nobody = inactive
+ranked-mark-elected = elected in round { $round }
+ranked-mark-eliminated = eliminated in round { $round }
+ranked-legend = First preferences are solid, transfers lighter. The line is the quota of the last round: { $quota }. Figures are those of the round in which a candidate was elected or eliminated, or else of the last; shares are of that round’s active votes.
+ranked-no-margin = No margin is given: the gap in the last round does not say how many ballots would change the outcome.
+ranked-active = Active votes
+ranked-quota = Quota
+ranked-inactive-exhausted = Inactive: no further preference
+ranked-inactive-overvote = Inactive: overvote
+ranked-inactive-repeated = Inactive: repeated name
+ranked-inactive-skipped = Inactive: skipped ranks
+ranked-inactive-rounding = Lost to rounding
