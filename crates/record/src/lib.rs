@@ -54,4 +54,5 @@ pub mod state;
 mod texts;
 pub mod tree;
 pub mod votes_csv;
+mod windows;
 pub mod write;

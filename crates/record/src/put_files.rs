@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use crate::error::Error;
 use crate::staging::write_file;
 use crate::staging::{Staging, folder_to_sync, hold, parent, sync_names};
+use crate::windows::{rename, sync_name, when_free};
 
 /// Puts files in their places. A former file of the same name stands there until the new one is on the disk.
 ///
@@ -43,14 +44,16 @@ pub fn put_files(files: &[(&Path, &[u8])]) -> Result<(), Error> {
     let folders = ready.iter().map(opened).collect::<Result<Vec<_>, _>>()?;
     // The first one never stands beside others that were made for its predecessor.
     for (_, _, target) in ready.iter().skip(1) {
-        match fs::remove_file(target) {
+        match when_free(|| fs::remove_file(target)) {
             Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(failed(target, error)),
             _ => {}
         }
     }
     for ((_staging, fresh, target), folder) in ready.into_iter().zip(folders) {
-        fs::rename(fresh, &target).map_err(|source| failed(&target, source))?;
-        folder.map_or(Ok(()), |folder| sync_names(&folder)).map_err(|source| failed(&target, source))?;
+        rename(&fresh, &target).map_err(|source| failed(&target, source))?;
+        folder
+            .map_or_else(|| sync_name(&target), |folder| sync_names(&folder))
+            .map_err(|source| failed(&target, source))?;
     }
     Ok(())
 }
@@ -64,6 +67,8 @@ fn ordinary(path: &Path) -> io::Result<Option<PathBuf>> {
         Ok(metadata) if metadata.is_file() => match fs::canonicalize(path) {
             // Another run has just taken it away to put its own there.
             Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(Some(path.to_owned())),
+            // Some drives of Windows, virtual ones among them, do not tell the full name of a file.
+            Err(_) if cfg!(windows) => Ok(Some(path.to_owned())),
             place => place.map(Some),
         },
         Ok(_) => Ok(None),

@@ -1,7 +1,8 @@
 //! A folder beside the target, in which everything is made before it takes the target's name.
 //!
 //! A run holds its folder locked while it lives, and the system lets go of the lock however the run ends. So a folder of this kind that
-//! nobody holds was left by a run that was killed, and the next run beside it takes it away.
+//! nobody holds was left by a run that was killed, and the next run beside it takes it away. Where folders have no locks, as on
+//! Windows, it goes by their age.
 
 use std::fs::{self, File, TryLockError};
 use std::io;
@@ -13,6 +14,7 @@ use std::time::{Duration, Instant};
 use tempfile::TempDir;
 
 use crate::error::Error;
+use crate::windows::{lock_file_of, rename};
 
 /// How the names of such folders begin.
 const PREFIX: &str = ".saylau-new-";
@@ -106,12 +108,24 @@ fn take_away_what_is_left(parent: &Path) {
     for entry in fs::read_dir(parent).into_iter().flatten().flatten() {
         let ours = entry.file_name().to_str().is_some_and(|name| name.starts_with(PREFIX));
         // What is no folder, such as a link to one, was not left by this program.
-        if ours
-            && entry.file_type().is_ok_and(|kind| kind.is_dir())
-            && let Held::By(_lock) = held(&entry.path())
-        {
-            let _ = fs::remove_dir_all(entry.path());
+        if ours && entry.file_type().is_ok_and(|kind| kind.is_dir()) {
+            let held = held(&entry.path());
+            if is_left(&held, &entry.path()) {
+                let _ = fs::remove_dir_all(entry.path());
+            }
         }
+    }
+}
+
+/// No run writes into its folder for as long as this.
+const A_DAY: Duration = Duration::from_secs(24 * 60 * 60);
+
+fn is_left(held: &Held, folder: &Path) -> bool {
+    let age = || fs::metadata(folder).ok()?.modified().ok()?.elapsed().ok();
+    match held {
+        Held::By(_) => true,
+        Held::BySomebody => false,
+        Held::Never => age().is_some_and(|age| age > A_DAY),
     }
 }
 
@@ -125,12 +139,10 @@ pub fn hold(path: &Path) -> io::Result<Option<File>> {
 }
 
 fn hold_within(path: &Path, patience: Duration) -> io::Result<Option<File>> {
-    if !cfg!(unix) {
-        return Ok(None);
-    }
     let begun = Instant::now();
     loop {
-        let file = File::open(path)?;
+        let file = if cfg!(unix) { File::open(path).map(Some)? } else { lock_file_of(path).ok() };
+        let Some(file) = file else { return Ok(None) };
         match file.try_lock() {
             Ok(()) => {}
             Err(TryLockError::WouldBlock) if begun.elapsed() < patience => {
@@ -167,8 +179,8 @@ fn is_at(_file: &File, _path: &Path) -> io::Result<bool> {
 /// What stood there before is at `fresh` then. After an error it stands where it was.
 pub fn put(fresh: &Path, out: &Path, replaces: bool) -> Result<(), Error> {
     if !replaces {
-        fs::rename(fresh, out).map_err(|source| overtaken(out, source))?;
-        return flushed(out, || fs::rename(out, fresh));
+        rename(fresh, out).map_err(|source| overtaken(out, source))?;
+        return flushed(out, || rename(out, fresh));
     }
     match exchange(fresh, out) {
         Ok(()) => flushed(out, || exchange(fresh, out)),
@@ -205,11 +217,11 @@ pub(crate) fn replace(fresh: &Path, out: &Path) -> Result<(), Error> {
     let old = tempfile::Builder::new().prefix(".saylau-old-").tempdir_in(beside);
     let old = old.map_err(|source| failed(beside, source))?;
     let moved = old.path().join("result");
-    fs::rename(out, &moved).map_err(|source| overtaken(out, source))?;
-    let taken = fs::rename(fresh, out).map_err(|source| overtaken(out, source));
-    if let Err(error) = taken.and_then(|()| flushed(out, || fs::rename(out, fresh))) {
+    rename(out, &moved).map_err(|source| overtaken(out, source))?;
+    let taken = rename(fresh, out).map_err(|source| overtaken(out, source));
+    if let Err(error) = taken.and_then(|()| flushed(out, || rename(out, fresh))) {
         // The error that matters is the first one; what was there is put back where it was, unless another run put its own.
-        if fs::rename(&moved, out).is_err() {
+        if rename(&moved, out).is_err() {
             let _ = old.keep();
         }
         return Err(error);
@@ -283,6 +295,15 @@ mod tests {
         let _other = hold(&out).unwrap().unwrap();
         let error = hold_within(&out, Duration::from_millis(30)).unwrap_err().to_string();
         assert_eq!(error, format!("another program holds the folder {} locked", out.display()));
+    }
+
+    #[cfg(unix)]
+    #[test]
+    fn without_locks_a_folder_is_left_once_it_is_a_day_old() {
+        let folder = tempfile::tempdir().unwrap();
+        assert!(!is_left(&Held::Never, folder.path()));
+        File::open(folder.path()).unwrap().set_modified(std::time::SystemTime::now() - 2 * A_DAY).unwrap();
+        assert!(is_left(&Held::Never, folder.path()) && !is_left(&Held::BySomebody, folder.path()));
     }
 
     #[test]
