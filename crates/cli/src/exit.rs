@@ -105,6 +105,11 @@ impl Failure {
         false
     }
 
+    /// What went wrong, without its place in a file.
+    pub(crate) fn into_message(self) -> Message {
+        self.message
+    }
+
     /// The code to end with.
     pub(crate) fn exit(&self) -> Exit {
         if self.error.is::<Untold>() { Exit::Untold } else { Exit::BadInput }

@@ -34,6 +34,7 @@ mod messages;
 mod outcome;
 mod output;
 mod page;
+mod preview;
 mod procedure;
 mod profile;
 mod progress;
@@ -69,6 +70,14 @@ use crate::arguments::{Arguments, Command, Lang};
 use crate::exit::{Exit, Failure};
 use crate::messages::{MessageFormat, say_failure};
 use crate::output::Colour;
+#[doc(hidden)]
+pub use crate::preview::preview;
+
+/// The language of the locale, in which the desk speaks to its terminal too.
+#[doc(hidden)]
+pub fn language_of_locale() -> Language {
+    Lang::of_locale().into()
+}
 
 /// Runs the program with the arguments of its command line, its own name first, and returns its exit code.
 pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {

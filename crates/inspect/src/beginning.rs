@@ -6,6 +6,7 @@ use std::fmt::Write as _;
 use jiff::civil::Date;
 use saylau_tally::commission::Role;
 use saylau_tally::count::Account;
+use saylau_tally::text::Id;
 
 use crate::DraftKind;
 use crate::draft::text;
@@ -36,7 +37,8 @@ pub struct NewContest {
     pub title: String,
     /// All lines of its ballot papers, in their order.
     pub options: Vec<NewOption>,
-    /// Of a custom contest: so many with the most votes are elected. Where nobody says it, votes are counted and nobody is elected.
+    /// Of a custom contest: so many with the most votes are elected; where nobody says it, votes are counted and nobody is elected. Of a
+    /// maslikhat whose paper names no constituency: so many seats go to party lists.
     pub seats: Option<u64>,
 }
 
@@ -71,6 +73,19 @@ pub struct NewMember {
     pub key: String,
 }
 
+/// What a protocol says of a commission beside the names of its members.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[doc(hidden)]
+pub struct Signatories {
+    /// Its name; empty where the election's title stands for it.
+    pub commission: String,
+    /// The name of the member who is its secretary.
+    pub secretary: String,
+}
+
+/// The column of the register that puts every station into the one constituency of a maslikhat's lists.
+const LISTS: &str = "lists";
+
 /// The lines that a protocol has beside the votes (Law on Elections, Art. 43; Law on the Referendum, Art. 30).
 const LINES: [Account; 6] =
     [Account::OnList, Account::Received, Account::Issued, Account::Unused, Account::InBoxes, Account::Invalid];
@@ -79,6 +94,12 @@ impl Beginning {
     /// The files of the election's folder by their names: `election.toml`, the register, the corrections, and for each contest the
     /// protocols, all without a row of figures. `saylau_ingest::load` says whether they fit together.
     pub fn files(&self) -> Vec<(String, String)> {
+        self.files_signed_by(&Signatories::default())
+    }
+
+    /// The files of an election whose commission has a name and a secretary.
+    #[doc(hidden)]
+    pub fn files_signed_by(&self, signatories: &Signatories) -> Vec<(String, String)> {
         let mut toml = self.head();
         let mut files = Vec::new();
         for (contest, id) in self.contests.iter().zip(self.contest_ids()) {
@@ -86,9 +107,12 @@ impl Beginning {
             contest.describe(&id, &file, &mut toml);
             files.push((file, contest.header()));
         }
-        self.signers(&mut toml);
-        let register = self.stations.iter().map(|one| [&one.id, &one.name, &one.voters, &one.constituency]);
-        files.push(("stations.csv".to_owned(), table(&["station", "name", "voters", "constituency"], register)));
+        self.signers(signatories, &mut toml);
+        let columns = 4 + usize::from(self.has_lists());
+        let whole = Id::nation().to_string();
+        let register = self.stations.iter().map(|one| [&one.id, &one.name, &one.voters, &one.constituency, &whole]);
+        let header = &["station", "name", "voters", "constituency", LISTS][..columns];
+        files.push(("stations.csv".to_owned(), table(header, register.map(|row| row.into_iter().take(columns)))));
         let corrections = ["date", "author", "reason", "contest", "station", "figure", "old", "new", "constituency"];
         files.push(("corrections.csv".to_owned(), table(&corrections, [[""; 0]; 0])));
         // Whoever finds it finds everything it names.
@@ -97,10 +121,14 @@ impl Beginning {
     }
 
     fn head(&self) -> String {
-        let constituency = if self.contests.iter().any(|contest| !contest.constituencies().is_empty()) {
-            "constituency = \"constituency\"\n"
-        } else {
-            ""
+        let columns = self.contests.iter().zip(self.contest_ids()).filter_map(|(contest, id)| {
+            let own = (!contest.constituencies().is_empty()).then_some("constituency");
+            Some(format!("{id} = \"{}\"", contest.list_seats().map(|_| LISTS).or(own)?))
+        });
+        let constituency = match columns.collect::<Vec<_>>() {
+            columns if self.has_lists() => format!("constituency = {{ {} }}\n", columns.join(", ")),
+            columns if columns.is_empty() => String::new(),
+            _ => "constituency = \"constituency\"\n".to_owned(),
         };
         format!(
             "id = {}\ndate = {}\ntitle = {}\n\n[corrections]\nfile = \"corrections.csv\"\n\n[register]\nfile = \"stations.csv\"\n\
@@ -109,6 +137,10 @@ impl Beginning {
             self.date,
             text(&self.title),
         )
+    }
+
+    fn has_lists(&self) -> bool {
+        self.contests.iter().any(|contest| contest.list_seats().is_some())
     }
 
     /// Each contest is named by its kind, and by a number where there are several of one.
@@ -121,16 +153,24 @@ impl Beginning {
         self.contests.iter().enumerate().map(name).collect()
     }
 
-    fn signers(&self, toml: &mut String) {
+    fn signers(&self, signatories: &Signatories, toml: &mut String) {
         if self.commission.is_empty() {
             return;
         }
         // The first line of a commission's list is its chair.
-        let roles = std::iter::once(Role::Chairperson).chain(std::iter::repeat(Role::Member));
+        let letters = |name: &str| name.to_lowercase().replace(|letter: char| !letter.is_alphabetic(), "");
+        let is_secretary = |at: &usize| letters(&self.commission[*at].name) == letters(&signatories.secretary);
+        let secretary = (1..self.commission.len()).find(is_secretary).filter(|_| !signatories.secretary.is_empty());
+        let roles = (0..).map(|at| match at {
+            0 => Role::Chairperson,
+            _ if Some(at) == secretary => Role::Secretary,
+            _ => Role::Member,
+        });
         let member =
             |(NewMember { name, key }, role): (&NewMember, Role)| Member { name: name.clone(), role, key: key.clone() };
         let members = Members { title: None, all: self.commission.iter().zip(roles).map(member).collect() };
-        toml.push_str(&members.toml(Some(&self.title)));
+        let name = if signatories.commission.is_empty() { &self.title } else { &signatories.commission };
+        toml.push_str(&members.toml(Some(name)));
     }
 }
 
@@ -142,8 +182,13 @@ impl NewContest {
         named.filter(|name| !name.is_empty() && known.insert(*name)).collect()
     }
 
+    /// The seats of a maslikhat that go to party lists.
+    fn list_seats(&self) -> Option<u64> {
+        self.seats.filter(|_| self.kind == DraftKind::Maslikhat && self.constituencies().is_empty())
+    }
+
     fn describe(&self, id: &str, file: &str, toml: &mut String) {
-        let (title, kind) = (text(&self.title), text(self.kind.name()));
+        let (title, kind) = (text(&self.title), text(self.list_seats().map_or(self.kind.name(), |_| "maslikhat-list")));
         let _ = write!(toml, "\n[[contest]]\nid = \"{id}\"\ntitle = {title}\nkind = {kind}\n");
         if self.kind == DraftKind::Custom {
             let _ = match self.seats {
@@ -152,6 +197,10 @@ impl NewContest {
             };
         }
         self.paper("contest.option", "", toml);
+        if let Some(seats) = self.list_seats() {
+            let whole = Id::nation();
+            let _ = write!(toml, "\n[[contest.constituency]]\nid = \"{whole}\"\nname = {title}\nseats = {seats}\n");
+        }
         for constituency in self.constituencies() {
             let _ = write!(toml, "\n[[contest.constituency]]\nid = {}\n", text(constituency));
             // A bare number says nothing to whoever reads the result.

@@ -49,7 +49,7 @@ use saylau_tally::finding::ReadAs;
 
 #[doc(hidden)]
 pub use self::ballots::Hints;
-pub use self::beginning::{Beginning, NewContest, NewMember, NewOption, NewStation};
+pub use self::beginning::{Beginning, NewContest, NewMember, NewOption, NewStation, Signatories};
 pub use self::draft::{Assumed, Draft, DraftChoices, DraftError, DraftKind, DraftRule, Open};
 pub use self::forms::{Form, Turned};
 pub use self::inspected::inspect;

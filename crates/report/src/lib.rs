@@ -66,4 +66,6 @@ pub use terminal::verification::render_verification;
 pub use verify::{Check, CheckKind, Status, Verification, verify};
 pub use verify_audit::{AuditVerification, SLIPS, audited, is_audit, verify_audit};
 pub use verify_vote::{is_vote, verify_vote};
+#[doc(hidden)]
+pub use view::so_far::{Race, RaceLine, Rest, races};
 pub use vote_record::{Vote, VoteDigests, VoteDocuments, VoteRecord};

@@ -16,6 +16,7 @@ use saylau_tally::outcome::Determination;
 use saylau_tally::text::{Id, Language, Text};
 
 use super::packed::{self, Expected};
+use crate::view::decided::LeftOut;
 use crate::view::near_bar::NearBar;
 use crate::view::regions::all_ballots;
 use crate::view::titles::{self, in_all_languages};
@@ -161,7 +162,14 @@ fn pack(
     bytes: &mut Vec<u8>,
 ) -> ContestNames {
     let waited_for = record.expected.iter().filter(|expected| expected.contest == contest.id);
-    let missing: Vec<&MissingStation> = waited_for.flat_map(|expected| &expected.missing).collect();
+    let mut missing: Vec<&MissingStation> = waited_for.flat_map(|expected| &expected.missing).collect();
+    // Whoever looks for a station that the commission went without finds that it has no protocol.
+    let left_out = LeftOut::of(record, contest).map(|left_out| left_out.named).unwrap_or_default();
+    if !left_out.is_empty() {
+        let there = count.stations.iter().map(|one| &one.station).chain(missing.iter().map(|one| &one.station));
+        let there: BTreeSet<&Id> = there.collect();
+        missing.extend(left_out.iter().filter(|one| one.constituency.is_some() && !there.contains(&one.station)));
+    }
     let mut reported: BTreeSet<Account> =
         count.stations.iter().flat_map(|station| station.count.accounts.keys().copied()).collect();
     reported.extend(missing.iter().any(|station| station.on_list.is_some()).then_some(Account::OnList));

@@ -16,7 +16,7 @@ use saylau_words::{Values, Words};
 use crate::view::titles;
 
 /// The code of the finding about a station without a count.
-const MISSING: Code = Code::StationMissing;
+pub(crate) const MISSING: Code = Code::StationMissing;
 
 /// How many stations are named.
 const NAMED: usize = 10;
@@ -26,7 +26,7 @@ pub(crate) struct LeftOut {
     pub(crate) counted: u64,
     /// Those that are counted and those that are not.
     pub(crate) stations: u64,
-    named: Vec<MissingStation>,
+    pub(crate) named: Vec<MissingStation>,
 }
 
 impl LeftOut {
@@ -40,17 +40,8 @@ impl LeftOut {
             let alone = MissingStation { constituency: None, station, region: None, on_list: None };
             named.insert(alone.station.clone(), alone);
         }
-        for finding in listed(record, MISSING, &contest.id) {
-            let Some(station) = finding.station.clone() else { continue };
-            let on_list = match finding.values.get("on_list") {
-                Some(Value::Number(voters)) => Some(*voters),
-                _ => None,
-            };
-            let constituency = match finding.values.get("constituency") {
-                Some(Value::Text(constituency)) => Id::new(constituency.as_str()).ok(),
-                _ => None,
-            };
-            named.insert(station.clone(), MissingStation { constituency, station, region: None, on_list });
+        for station in listed(record, MISSING, &contest.id).filter_map(missing_station) {
+            named.insert(station.station.clone(), station);
         }
         let short = |finding: &Finding| match (finding.values.get("stations"), finding.values.get("counted")) {
             (Some(Value::Number(stations)), Some(Value::Number(counted))) => stations.saturating_sub(*counted),
@@ -100,6 +91,19 @@ impl LeftOut {
         let list = named.chain(more).collect::<Vec<_>>().join(", ");
         words.say("decided-without", &values.text("list", list))
     }
+}
+
+/// The station that a finding says is missing.
+pub(crate) fn missing_station(finding: &Finding) -> Option<MissingStation> {
+    let on_list = match finding.values.get("on_list") {
+        Some(Value::Number(voters)) => Some(*voters),
+        _ => None,
+    };
+    let constituency = match finding.values.get("constituency") {
+        Some(Value::Text(constituency)) => Id::new(constituency.as_str()).ok(),
+        _ => None,
+    };
+    Some(MissingStation { constituency, station: finding.station.clone()?, region: None, on_list })
 }
 
 /// The accepted findings of a code about a contest, as far as the record lists them.

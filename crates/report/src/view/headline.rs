@@ -11,7 +11,7 @@ use crate::view::chamber::Chamber;
 use crate::view::contest::{colour_of, is_open};
 use crate::view::decided;
 use crate::view::near_bar::NearBar;
-use crate::view::{assumed, standing, titles};
+use crate::view::{assumed, rounds, standing, titles};
 use saylau_record::record::Record;
 use saylau_record::state::State;
 use saylau_words::numbers;
@@ -32,6 +32,7 @@ impl Headline {
     /// The headline of an election, of the body it fills, else of all its contests; and what the commission decided for it.
     pub(crate) fn of(record: &Record, chamber: Option<&Chamber>, words: &Words) -> Self {
         let mut said = Self::of_result(record, chamber, words);
+        said.stand.extend(behind_against_all(record, words));
         said.stand.extend(assumed::conditions(record, words));
         said.stand.extend(decided::lines(record, words));
         said
@@ -67,6 +68,29 @@ impl Headline {
         }
         said
     }
+}
+
+/// So many winners with fewer votes than were cast against all are named beside the headline; each is with its constituency too.
+const BEHIND: usize = 5;
+
+/// A sentence for each who is elected though more voted against all.
+fn behind_against_all(record: &Record, words: &Words) -> Vec<String> {
+    let all = rounds::in_order(record).into_iter();
+    let all: Vec<_> =
+        all.flat_map(|(_, contest, of)| of.determinations.iter().map(move |one| (contest, one))).collect();
+    let remark = |(contest, one): &(&Contest, &Determination)| {
+        let id = &one.constituency;
+        let is_elected =
+            matches!(one.outcome, Outcome::Elected { .. }) && record.progress_in(&contest.id, id).is_none();
+        let flag = standing::against_all(one).filter(|_| is_elected)?;
+        let said = wording::step(flag, &Names::of(&record.election, &contest.id, id, words), words);
+        Some(if all.len() > 1 {
+            format!("{}: {said}", titles::place(&record.election, contest, id, words))
+        } else {
+            said
+        })
+    };
+    all.iter().filter_map(remark).take(BEHIND).collect()
 }
 
 /// What stands last of each constituency of a first round: its second round, once anything of that is counted.

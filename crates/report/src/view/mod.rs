@@ -22,6 +22,7 @@ pub(crate) mod ranked;
 pub(crate) mod regions;
 pub(crate) mod rounds;
 pub(crate) mod since;
+pub(crate) mod so_far;
 pub(crate) mod standing;
 pub(crate) mod status;
 pub(crate) mod steps;

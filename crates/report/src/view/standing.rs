@@ -2,7 +2,7 @@
 
 use saylau_tally::count::Count;
 use saylau_tally::election::{Constituency, Contest, Role};
-use saylau_tally::outcome::{Determination, Outcome};
+use saylau_tally::outcome::{Determination, Outcome, Step};
 use saylau_tally::text::Id;
 
 use crate::view::{rounds, status};
@@ -65,7 +65,13 @@ pub(crate) fn leaders<'a>(constituency: &'a Constituency, count: &Count) -> Vec<
     ranked.into_iter().map(|(option, votes)| (&option.id, *votes)).collect()
 }
 
-fn lead(constituency: &Constituency, count: &Count, words: &Words) -> String {
+/// The remark that more voted against all than for the leader, where it is so.
+pub(crate) fn against_all(determination: &Determination) -> Option<&Step> {
+    determination.flags.iter().find(|flag| flag.key == "against-all-leads")
+}
+
+/// Who leads, and by how much.
+pub(crate) fn lead(constituency: &Constituency, count: &Count, words: &Words) -> String {
     let name = |id: &Id| constituency.option(id).map_or("", |option| option.name.get(words.language())).to_owned();
     let ranked = leaders(constituency, count);
     let Some(&(first, most)) = ranked.first().filter(|(_, votes)| *votes > 0) else {
