@@ -1,7 +1,7 @@
 // Takes a town of 12 stations in 3 constituencies through its evening at the desk, in Russian and by the keyboard alone: a chair, a secretary and two
 // typists in four browsers. There are a misreading, a protocol that does not add up, a paper in the wrong folder, a late station, one that never comes,
 // a desk that dies while somebody types, a laptop that breaks after two members signed, and a correction. What the public page says is held
-// against what is so each time there is one.
+// against what is so each time there is one, and so is what the chair and the hall see before and after the late station.
 //
 //   cargo build -p saylau-desk --features desk && node tests/browser/desk.mjs
 //
@@ -58,7 +58,6 @@ async function person(address, code) {
   const self = {
     browser,
     write: text => page.ask("Input.insertText", { text }),
-    space: () => page.key(" ", "Space", { windowsVirtualKeyCode: 32, text: " " }),
     enter: () => page.key("Enter", "Enter", { windowsVirtualKeyCode: 13, text: "\r" }),
     /** Presses Tab until the focus is where it should be. */
     async tab(test) {
@@ -105,6 +104,15 @@ async function person(address, code) {
       throw new Error(`the page does not come to say ${text}: ${await self.text()}`);
     },
     value: expression => page.value(expression),
+    choose: page.choose,
+    /** The link to the hall in another window of the same browser, on a projector. */
+    async hall() {
+      const window = await browser.page();
+      await window.size(1920, 1080);
+      await window.go(await page.value("document.querySelector('a[href^=\"/hall\"]').href"));
+      await page.ask("Page.bringToFront");
+      return window;
+    },
     async receive(station) {
       await self.press("Приём");
       await self.write(station);
@@ -129,6 +137,7 @@ async function person(address, code) {
     },
     messages: page.heard.messages,
   };
+  await loaded();
   await self.write(code);
   await self.go();
   return self;
@@ -172,8 +181,7 @@ try {
   await chair.field("typists", "Елена Ким\nДанияр Омаров");
   const commission = readFileSync(join(COMMISSION, "election.toml"), "utf8");
   const publicKey = name => commission.match(new RegExp(`id = "${name}"[^\\[]*key = "([^"]+)"`))[1];
-  await chair.tab("element.matches('summary') && element.textContent.includes('Кто подписывает')");
-  await chair.enter();
+  await chair.field("commission-name", "Городская избирательная комиссия");
   await chair.field("commission", ["aigul", "bolat", "elena"].map((name, at) => `${["Айгуль Серикова", "Болат Нурланов", "Елена Ким"][at]}; ${publicKey(name)}`).join("\n"));
   await chair.picture("begin");
   await chair.press("Далее");
@@ -262,30 +270,73 @@ try {
       await second.type(station);
     }
   }
+  // Of constituency 3, stations 009 and 010 are in: 69 + 70 votes against 40, and 800 voters are missing.
+  const says = (text, ...all) => all.reduce((rest, said) => {
+    expect(rest.includes(said), `no ${said}, or not in its place: ${text}`);
+    return rest.slice(rest.indexOf(said) + said.length);
+  }, text.replace(/\s+/g, " "));
+  const early = ["Округ № 3", "Подсчитано участков: 2 из 4", "Впереди Д. Досова, голосов: 139", "Не подсчитаны участки: 011, 012. Их избиратели (800) ещё могут изменить исход."];
+  await chair.press("Ход подсчёта");
+  await chair.picture("count");
+  says(await chair.text(), "Округ № 1", "Подсчитано участков: 4 из 4", "А. Ахметов 250", "По нынешним числам: Считается избранным кандидат: А. Ахметов", ...early);
+  const hall = await chair.hall();
+  /** What the hall shows, once it has come to say this by itself. */
+  const inTheHall = async said => {
+    for (let tries = 0; tries < 300; tries += 1) {
+      const text = await hall.value("document.body.innerText");
+      if (text.includes(said)) return text;
+      await new Promise(resolve => setTimeout(resolve, 100));
+    }
+    throw new Error(`the hall does not come to say ${said}: ${await hall.value("document.body.innerText")}`);
+  };
+  const nobodyIsElected = async () => expect(!/избран/i.test(await hall.value("document.body.innerText")), "nobody is elected in the hall before the result");
+  says(await inTheHall("Предварительные данные"), "Впереди А. Ахметов, голосов: 250", ...early);
+  await nobodyIsElected();
+  expect(await hall.value("document.querySelectorAll('a, button, input, summary').length") === 0, "the hall has nothing to click");
+  expect(await hall.value("parseFloat(getComputedStyle(document.querySelector('td')).fontSize)") >= 32, "the figures in the hall are large");
+  await typist.board();
+  expect(!/Ход подсчёта|Впереди|Ахметов/.test(await typist.text()), "a typist sees no count");
   await chair.press("Завершение");
   await chair.picture("late-station");
   expect((await chair.text()).includes("Не поступило протоколов: 2"), "two stations are waited for");
   expect(await result(chair) === "", "nothing is public yet");
   // One is late, and the commission decides without the other.
+  await chair.press("Ход подсчёта");
   await secretary.receive("11");
   await secretary.type("11");
   await typist.type("11");
+  const late = ["Округ № 3", "Подсчитано участков: 3 из 4", "Впереди Д. Досова, голосов: 210", "Не подсчитаны участки: 012. Их избиратели (400) ещё могут изменить исход."];
+  await chair.until("3 из 4");
+  says(await chair.text(), ...late);
+  says(await inTheHall("3 из 4"), ...late);
+  if (PICTURES) writeFileSync(join(PICTURES, "hall.png"), await hall.picture());
   await chair.press("Завершение");
-  await chair.tab("element.name === 'sheet' && element.value.endsWith('012')");
-  await chair.space();
+  await chair.picture("warning");
+  says(await chair.text(), ...late, "Неподсчитанные участки могут изменить исход", "Почему комиссия решает без них", "Закрыть приём");
+  expect(await chair.value("document.querySelector('[name=sheet]').checked"), "the only station that is missing is ticked");
   await chair.field("reason", "Протокол сгорел, акт № 3");
   await chair.field("slip", code);
+  expect(await chair.value("document.activeElement.type") === "password", "the code is hidden while it is typed");
   await chair.press("Принять");
   await chair.tab("element.id === 'slipclose'");
   await chair.write(code);
   await chair.press("Закрыть приём");
   await chair.picture("before-certifying");
+  says(await chair.text(), ...late, "Неподсчитанные участки могут изменить исход", "Подвести итоги");
+  await hall.go(await hall.value("location.href"));
+  await nobodyIsElected();
   await chair.press("Подвести итоги");
   await chair.picture("result");
+  says(await inTheHall("Итоги подведены"), "Считается избранным кандидат: Д. Досова", "Их избиратели (400) могли бы изменить исход.");
+  expect(hall.heard.messages.length === 0, `the console of the hall says ${hall.heard.messages}`);
   let page = await result(chair);
   for (const said of ["Учтено участков: 11 из 12", "без участков: 012 (избирателей: 400)", "А. Ахметов"]) expect(page.includes(said), `the public page says ${said}: ${page.slice(0, 2000)}`);
   expect(!page.includes("всех участков"), "the public page does not say that all are in");
-  await sign(chair, ["aigul", "elena"]);
+  // One signs in the browser with the file of her key, and one in a terminal.
+  await chair.choose("#key-file", join(COMMISSION, "keys", "aigul"));
+  for (let tries = 0; tries < 100 && !await chair.value("document.querySelector('[name=key]').value"); tries += 1) await new Promise(resolve => setTimeout(resolve, 20));
+  await chair.press("Подписать");
+  await sign(chair, ["elena"]);
 
   // The laptop breaks. Another one goes on with the stick, with new slips and the signatures that are there.
   await chair.press("Завершение");

@@ -54,17 +54,26 @@ pub fn holds_election(folder: &Path) -> bool {
 /// Puts an election into a folder. Where its files do not fit together, nothing is written.
 pub fn begin(folder: &Path, beginning: &Beginning) -> Result<Definition, FolderError> {
     let definition = tried(beginning)?;
-    let files = beginning.files().into_iter();
-    let files: Vec<(PathBuf, String)> = files.map(|(name, content)| (folder.join(name), content)).collect();
-    let files: Vec<(&Path, &[u8])> = files.iter().map(|(path, content)| (path.as_path(), content.as_bytes())).collect();
-    put_files(&files)?;
+    put(folder, &beginning.files())?;
     Ok(definition)
+}
+
+/// Puts the files of an election into a folder by their names.
+pub(crate) fn put(folder: &Path, files: &[(String, String)]) -> Result<(), FolderError> {
+    let paths: Vec<PathBuf> = files.iter().map(|(name, _)| folder.join(name)).collect();
+    let files = paths.iter().zip(files).map(|(path, (_, content))| (path.as_path(), content.as_bytes()));
+    Ok(put_files(&files.collect::<Vec<_>>())?)
 }
 
 /// The election that the desk would have of it, before anything is written.
 pub fn tried(beginning: &Beginning) -> Result<Definition, FolderError> {
+    tried_files(&beginning.files())
+}
+
+/// The election that these files make.
+pub(crate) fn tried_files(files: &[(String, String)]) -> Result<Definition, FolderError> {
     let tried = tempfile::tempdir().map_err(|source| FolderError::Read { path: std::env::temp_dir(), source })?;
-    for (name, content) in beginning.files() {
+    for (name, content) in files {
         let path = tried.path().join(name);
         fs::write(&path, content).map_err(|source| FolderError::Read { path, source })?;
     }
@@ -182,6 +191,7 @@ fn register(path: &Path, definition: &Definition, evening: &Evening) -> Result<S
             "name" => station.name.clone(),
             "voters" => station.on_list.map(|voters| voters.to_string()).unwrap_or_default(),
             "constituency" => own.map(ToString::to_string).unwrap_or_default(),
+            "lists" => Id::nation().to_string(),
             _ => String::new(),
         };
         rows.push(header.iter().map(cell).collect());
@@ -234,6 +244,8 @@ fn corrections(definition: &Definition, evening: &Evening) -> String {
 
 /// The election's file with what the commission accepts at its end, and the result that the next one replaces at its beginning.
 fn with_acceptances(toml: &str, evening: &Evening) -> String {
+    // Editors of Windows begin a file with a byte order mark, which may stand nowhere else.
+    let toml = toml.trim_start_matches('\u{feff}');
     let (above, rest) = toml.split_once(FROM).unwrap_or((toml, ""));
     let below = rest.split_once(TO).map_or("", |(_, below)| below.trim());
     let above: Vec<&str> = above.trim_end().lines().filter(|line| !line.starts_with("replaces = ")).collect();

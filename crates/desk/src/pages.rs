@@ -7,6 +7,8 @@ pub mod begin;
 pub mod board;
 pub mod close;
 pub mod correct;
+#[cfg_attr(not(feature = "desk"), allow(dead_code, reason = "the program alone has a count"))]
+pub(crate) mod count;
 pub mod log;
 pub mod sheet;
 pub mod stations;
@@ -16,6 +18,7 @@ use askama::Template;
 use saylau_tally::text::{Id, Language};
 
 use crate::evening::{Evening, Person, Role, SheetId, Station};
+use crate::route::Route;
 use crate::words::Words;
 
 /// The style of all pages.
@@ -63,17 +66,18 @@ impl Frame<'_> {
     fn places(&self) -> Vec<(&'static str, &'static str)> {
         let role = self.person.map_or(Role::Typist, |person| person.role);
         let places = [
-            ("/", self.words.say("board"), Role::Typist),
-            ("/receive", self.words.say("receive"), Role::Typist),
-            ("/close", self.words.say("close"), Role::Chair),
-            ("/stations", self.words.say("begin-stations"), Role::Chair),
-            ("/correct", self.words.say("correct"), Role::Secretary),
-            ("/people", self.words.say("people"), Role::Chair),
-            ("/log", self.words.say("log"), Role::Secretary),
+            ("/", self.words.say("board")),
+            ("/receive", self.words.say("receive")),
+            ("/count", self.words.say("count")),
+            ("/close", self.words.say("close")),
+            ("/stations", self.words.say("begin-stations")),
+            ("/correct", self.words.say("correct")),
+            ("/people", self.words.say("people")),
+            ("/log", self.words.say("log")),
         ];
+        let may = |path| matches!(Route::of(false, path), Route::Page(page) if page.least() <= role);
         // Before the evening begins there is one page.
-        let places = places.into_iter().filter(|(_, _, least)| *least <= role && self.log.is_some());
-        places.map(|(path, name, _)| (path, name)).collect()
+        places.into_iter().filter(|(path, _)| may(*path) && self.log.is_some()).collect()
     }
 }
 

@@ -5,10 +5,12 @@ mod answers;
 mod certify;
 mod command_line;
 mod copying;
+mod counting;
 mod desk;
 mod manual;
 mod request;
 mod server;
+mod signing;
 mod store;
 
 #[doc(hidden)]

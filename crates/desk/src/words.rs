@@ -21,7 +21,8 @@ pub struct Words {
 }
 
 /// What a begin page offers, by its name in `election.toml`. The last decides nothing: the votes are counted.
-const KINDS: [&str; 6] = ["maslikhat", "akim", "kurultai-list", "president", "referendum", "custom"];
+const KINDS: [&str; 8] =
+    ["maslikhat", "maslikhat-list", "akim", "kurultai-list", "president", "referendum", "several", "custom"];
 
 impl Words {
     /// The words of `language`.
@@ -167,6 +168,9 @@ impl Words {
             Refusal::NobodyChosen => "no-nobody-chosen",
             Refusal::Certified => "no-certified",
             Refusal::NotCorrected => "no-not-corrected",
+            Refusal::Changed => "no-changed",
+            Refusal::Key => "no-key",
+            Refusal::LockedKey => "no-locked-key",
             Refusal::OwnCorrection => "no-own-correction",
         };
         self.say(key).to_owned()

@@ -47,12 +47,28 @@ if (typing) {
   });
 }
 
+// A key goes to the desk as the text of its file, and is kept nowhere.
+for (const chooser of document.querySelectorAll("input[data-into]")) {
+  chooser.addEventListener("change", async () => {
+    chooser.form.elements[chooser.dataset.into].value = await chooser.files[0]?.slice(0, 1 << 16).text() ?? "";
+  });
+}
+
+/** Nobody scrolls in the hall: shows the first constituency that is cut off, and after the last one the first. */
+const turnPage = () => {
+  const top = document.querySelector("header").offsetHeight;
+  const cut = [...document.querySelectorAll(".standings section")].map(one => one.getBoundingClientRect()).find(box => box.bottom > innerHeight + 1);
+  if (!cut) scrollTo(0, 0);
+  else scrollBy(0, cut.top > top + 1 ? cut.top - top : (innerHeight - top) * .8);
+};
+if (document.documentElement.matches(".hall")) setInterval(turnPage, 12000);
+
 const follow = async () => {
-  const answer = await ask("/now", { headers: { "X-Follow": "yes" } });
+  const answer = await ask(document.body.dataset.asks ?? "/now", { headers: { "X-Follow": "yes" } });
   const now = answer?.ok ? await answer.text() : document.body.dataset.now;
   if (now === document.body.dataset.now) return;
   // Whoever signed out elsewhere leaves no board behind that stands still.
-  if (now === "nobody" && document.getElementById("lists")) return location.reload();
+  if (now === "nobody" && document.querySelector("#lists, #count")) return location.reload();
   const page = await ask(location.href, { headers: { "X-Follow": "yes" } });
   if (!page?.ok) return;
   const fresh = new DOMParser().parseFromString(await page.text(), "text/html");

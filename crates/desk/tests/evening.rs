@@ -8,7 +8,7 @@ use crate::browser::{Browser, Page};
 use crate::{Desk, PROGRAM};
 
 /// An election whose commission has keys for tests.
-const COMMISSION: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../fixtures/oddities/a-commission-of-seven");
+pub const COMMISSION: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../fixtures/oddities/a-commission-of-seven");
 
 const BALLOT: &str = "1; A. Akhmetov\n1; B. Berik\n2; V. Vali\n2; G. Gali\n3\tD. Dosova\n3\tE. Erkin\n3\tAgainst all";
 

@@ -58,6 +58,7 @@ fn until(mut is_so: impl FnMut() -> bool) {
 fn the_stick_has_the_result_and_the_signatures_that_came_after_it() {
     let place = tempfile::tempdir().unwrap();
     let (town, stick) = (place.path().join("town"), place.path().join("stick"));
+    fs::create_dir(&stick).unwrap();
     let desk = Desk::run(Command::new(PROGRAM).arg(&town).args(["--port", "0", "--copy"]).arg(&stick));
     let [mut chair, mut secretary, mut typist] = begin(&desk);
     for number in 1..=12 {
@@ -86,6 +87,7 @@ fn the_stick_has_the_result_and_the_signatures_that_came_after_it() {
 fn another_laptop_goes_on_from_the_stick() {
     let place = tempfile::tempdir().unwrap();
     let (town, stick) = (place.path().join("town"), place.path().join("stick"));
+    fs::create_dir(&stick).unwrap();
     let start = || Desk::run(Command::new(PROGRAM).arg(&town).args(["--port", "0", "--copy"]).arg(&stick));
     let desk = start();
     let [mut chair, mut secretary, mut typist] = begin(&desk);
@@ -119,6 +121,12 @@ fn another_laptop_goes_on_from_the_stick() {
     let mut chair = desk.browser(&desk.code);
     receives(&mut chair, "003");
     drop(desk);
-    let both = Command::new(PROGRAM).arg(&town).args(["--port", "0", "--copy"]).arg(&stick).output().unwrap();
+    let both = Command::new(PROGRAM)
+        .env("LC_ALL", "C")
+        .arg(&town)
+        .args(["--port", "0", "--copy"])
+        .arg(&stick)
+        .output()
+        .unwrap();
     assert!(String::from_utf8_lossy(&both.stderr).contains("another evening, or a later one"), "{both:?}");
 }

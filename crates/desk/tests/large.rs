@@ -29,8 +29,18 @@ fn pages_stay_small_with_800_stations_and_40_candidates() {
     let page = chair.get("/receive?station=7");
     assert_eq!(chair.send(&page, "/receive", &[("contest", "kurultai-list")]).status, 303);
     let mut sizes = Vec::new();
-    for path in ["/", "/?find=school", "/close", "/type?station=7", "/stations", "/log", "/correct", "/blank?station=7"]
-    {
+    for path in [
+        "/",
+        "/?find=school",
+        "/close",
+        "/type?station=7",
+        "/stations",
+        "/log",
+        "/correct",
+        "/blank?station=7",
+        "/count",
+        "/hall",
+    ] {
         let begun = Instant::now();
         let page = chair.get(path);
         println!("{path}: {} KiB in {} ms", page.body.len() / 1024, begun.elapsed().as_millis());

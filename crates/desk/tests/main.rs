@@ -5,9 +5,11 @@
 
 mod browser;
 mod browsers;
+mod count;
 mod evening;
 mod first_evening;
 mod killed;
+mod laptop;
 mod large;
 mod lot;
 mod released;

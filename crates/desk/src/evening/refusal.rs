@@ -82,4 +82,13 @@ pub enum Refusal {
     /// A correction needs two people.
     #[error("somebody else confirms a correction than the person who found it")]
     OwnCorrection,
+    /// The figures are other ones than those that were looked at.
+    #[error("the figures have changed since the page was opened: look at the outcome again")]
+    Changed,
+    /// A file is no key and no signature of a member.
+    #[error("this file is neither the private key of a member nor a member's signature of this result")]
+    Key,
+    /// Only OpenSSH can sign with a key.
+    #[error("this key needs a passphrase or a token: sign with `saylau sign`")]
+    LockedKey,
 }

@@ -1,6 +1,8 @@
 //! Beginning an evening: the form, and what was understood of it before it counts.
 
 use askama::Template;
+use saylau_tally::election::ContestKind;
+use saylau_tally::rules::Rule;
 
 use super::{Frame, Named, Typed};
 use crate::evening::{Definition, Person, Station};
@@ -33,6 +35,8 @@ pub struct Review<'a> {
     stations: &'a [Station],
     in_all: String,
     people: Vec<Named>,
+    /// The name of the commission, and its members with their roles.
+    commission: Option<(String, Vec<(String, String)>)>,
     /// What may be a mistake.
     odd: Vec<String>,
 }
@@ -41,6 +45,7 @@ pub struct Review<'a> {
 struct Paper {
     contest: String,
     constituency: String,
+    seats: Option<String>,
     options: Vec<String>,
 }
 
@@ -60,6 +65,11 @@ impl<'a> Review<'a> {
             contest.constituencies.iter().map(move |constituency| Paper {
                 contest: contest.title.get(language).to_owned(),
                 constituency: if several { constituency.name.get(language).to_owned() } else { String::new() },
+                seats: match contest.kind {
+                    ContestKind::Custom(Rule::Plurality { seats }) => Some(seats),
+                    _ => constituency.seats,
+                }
+                .map(|seats| words.number("review-seats", seats)),
                 options: constituency.options.iter().map(|option| option.name.get(language).to_owned()).collect(),
             })
         });
@@ -73,9 +83,24 @@ impl<'a> Review<'a> {
             stations: &definition.stations,
             in_all: words.with("review-stations", &[&words.figure(stations), &words.figure(voters)]),
             people: people.iter().map(|person| Named::of(person, words)).collect(),
+            commission: None,
             odd,
             frame,
         }
+    }
+
+    /// The page with those who sign.
+    #[cfg(feature = "desk")]
+    pub(crate) fn signed_by(self, commission: Option<&saylau_tally::commission::Commission>) -> Self {
+        let language = self.frame.words.language();
+        let words = saylau_words::Words::of(language);
+        let commission = commission.map(|commission| {
+            let members = commission.members.iter().map(|member| {
+                (member.name.get(language).to_owned(), words.plain(&format!("role-{}", member.role.name())))
+            });
+            (commission.name.get(language).to_owned(), members.collect())
+        });
+        Self { commission, ..self }
     }
 
     /// The constituency of a station, where it has one of its own.

@@ -3,6 +3,7 @@
 use askama::Template;
 use saylau_tally::text::Id;
 
+use super::count::Count;
 use super::{Frame, Typed, query, station, title};
 use crate::evening::{Doubt, Evening, MISSING, SheetId};
 
@@ -17,6 +18,10 @@ pub struct Close<'a> {
     request: String,
     second_request: String,
     third_request: String,
+    /// The outcome that a decision would be about.
+    count: Count,
+    /// The digest of its figures: a form of this page decides about no others.
+    shown: String,
     /// Protocols that have not come, which the commission can go on without.
     missing: Vec<Missing>,
     missing_in_words: String,
@@ -147,7 +152,10 @@ impl<'a> Close<'a> {
                 named,
             }
         });
-        let missing: Vec<Missing> = missing.collect();
+        let mut missing: Vec<Missing> = missing.collect();
+        if let [only] = missing.as_mut_slice() {
+            only.ticked = true;
+        }
         let findings = evening.obstacles();
         let message = |finding| match evening.definition() {
             Some(definition) => words.findings(std::slice::from_ref(finding), &definition.election).join(" "),
@@ -186,6 +194,8 @@ impl<'a> Close<'a> {
             request: requests(),
             second_request: requests(),
             third_request: requests(),
+            count: Count::default(),
+            shown: String::new(),
             missing_in_words: words.about("close-missing", &missing.len().to_string()),
             missing,
             obstacles: obstacles.collect(),
@@ -199,6 +209,13 @@ impl<'a> Close<'a> {
             frame,
         }
     }
+
+    /// The page with the outcome above all its forms.
+    #[cfg(feature = "desk")]
+    pub(crate) fn showing(self, count: Count, shown: String) -> Self {
+        Self { count, shown, ..self }
+    }
+
     /// Whether anything stands in the way of a result.
     fn in_the_way(&self) -> bool {
         !(self.missing.is_empty() && self.obstacles.is_empty())

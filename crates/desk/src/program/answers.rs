@@ -5,14 +5,15 @@ mod doing;
 mod showing;
 
 use saylau_record::digest::sha256;
-use saylau_tally::message::ToMessage;
 use saylau_tally::text::{Id, Language};
 
 use super::access::{digest_of_code, new_secret};
 use super::desk::{CHAIR, Desk, Failed};
 use super::request::{Answer, Asked};
 use crate::evening::{Definition, Person, Refusal, SheetId, Station};
+use crate::pages::count::{HallPage, Watcher};
 use crate::pages::{Enter, Frame, KEPT, SCRIPT, STYLE, Typed};
+use crate::route::{Form, Hall, Open, Page, Route};
 use crate::words::Words;
 use askama::Template as _;
 
@@ -24,54 +25,82 @@ const WALL: i64 = 24 * 60 * 60;
 
 const LANGUAGE: &str = "language";
 
+/// Whom the session of the screen in the hall is of. No person has this name, so its cookie opens nothing else.
+const HALL: &str = "hall";
+
 /// The answer to a request. What goes wrong is said on the page it was asked from.
 pub fn answer(desk: &mut Desk, asked: &Asked) -> Answer {
-    match asked.path.as_str() {
-        "/desk.css" => return Answer::of(200, "text/css; charset=utf-8", STYLE),
-        // Browsers ask for it of their own accord.
-        "/favicon.ico" => return Answer::of(204, "image/x-icon", ""),
-        "/desk.js" => return Answer::of(200, "text/javascript; charset=utf-8", SCRIPT),
-        _ => {}
-    }
     let chosen = asked.query.get("lang");
     let code = if chosen.is_empty() { asked.cookie(LANGUAGE).unwrap_or_default() } else { chosen };
-    let language = Language::ALL.into_iter().find(|language| language.code() == code).unwrap_or(Language::Kazakh);
+    let language = Language::ALL.into_iter().find(|language| language.code() == code);
+    let language = language.or_else(|| asked.liked()).unwrap_or(Language::Kazakh);
     let words = Words::of(language);
-    let answer = answer_to_somebody(desk, asked, &words);
-    let answer = answer.unwrap_or_else(|failed| Answer::of(500, "text/plain; charset=utf-8", failed.to_string()));
-    if chosen.is_empty() { answer } else { answer.with_cookie(LANGUAGE, language.code()) }
+    let answer = routed(desk, asked, &words).unwrap_or_else(|failed| Answer::of(500, TEXT, failed.said(&words)));
+    // A page that follows by itself keeps its language, and leaves theirs to the other windows.
+    if chosen.is_empty() || asked.follows { answer } else { answer.with_cookie(LANGUAGE, language.code()) }
 }
 
-fn answer_to_somebody(desk: &mut Desk, asked: &Asked, words: &Words) -> Result<Answer, Failed> {
+fn routed(desk: &mut Desk, asked: &Asked, words: &Words) -> Result<Answer, Failed> {
+    let route = Route::of(asked.post, &asked.path);
     let session = asked.cookie(&desk.cookie).map(|cookie| sha256(cookie.as_bytes()));
-    let is_wall = asked.follows && !asked.post && matches!(asked.path.as_str(), "/" | "/now");
-    let idle = if is_wall { WALL } else { IDLE };
-    let person = match &session {
-        Some(digest) => desk.store.signed_in(digest, idle, asked.follows)?.and_then(|id| desk.person(&id)),
-        None => None,
+    let person = |desk: &Desk| -> Result<Option<Person>, Failed> {
+        let idle = if asked.follows && route.outlasts_the_lock() { WALL } else { IDLE };
+        let Some(digest) = &session else { return Ok(None) };
+        Ok(desk.store.signed_in(digest, idle, asked.follows)?.and_then(|id| desk.person(&id)))
     };
-    match (asked.post, asked.path.as_str(), person) {
-        (false, "/now", person) => Ok(Answer::of(200, "text/plain; charset=utf-8", now(desk, person.as_ref()))),
-        (true, "/enter", _) => enter(desk, asked, words),
-        (true, "/leave", _) => {
-            session.map_or(Ok(()), |digest| desk.store.sign_out(&digest))?;
+    match route {
+        Route::Open(Open::Style) => Ok(Answer::of(200, "text/css; charset=utf-8", STYLE)),
+        Route::Open(Open::Script) => Ok(Answer::of(200, "text/javascript; charset=utf-8", SCRIPT)),
+        // Browsers ask for it of their own accord.
+        Route::Open(Open::Icon) => Ok(Answer::of(204, "image/x-icon", "")),
+        Route::Open(Open::Now) => Ok(Answer::of(200, TEXT, now(desk, person(desk)?.is_some()))),
+        Route::Open(Open::Enter) => enter(desk, asked, words),
+        Route::Open(Open::Leave) => {
+            session.as_ref().map_or(Ok(()), |digest| desk.store.sign_out(digest))?;
             Ok(Answer::see("/"))
         }
-        (_, _, None) => door(desk, asked, words, None),
-        (true, _, Some(person)) => match doing::done(desk, asked, &person, words) {
-            Ok(answer) => Ok(answer),
-            Err(failed) => {
+        Route::Hall(Hall::Now) => Ok(Answer::of(200, TEXT, now(desk, is_hall(desk, asked)?))),
+        Route::Hall(Hall::Page) => hall(desk, asked, words, person(desk)?.as_ref()),
+        Route::Page(page) => {
+            let Some(person) = person(desk)? else { return door(desk, asked, words, None) };
+            showing::page(&Screen { desk, asked, words, person: &person, fields: &asked.query }, page, None)
+        }
+        Route::Form(form) => {
+            let Some(person) = person(desk)? else { return door(desk, asked, words, None) };
+            doing::done(desk, asked, form, &person, words).or_else(|failed| {
                 let status = if matches!(failed, Failed::Refused(_)) { 422 } else { 500 };
                 let screen = Screen { desk, asked, words, person: &person, fields: &asked.form };
-                let page = showing::page(&screen, asked.path.as_str(), Some(Told::wrong(&failed, words)))?;
-                Ok(Answer { status, ..page })
-            }
-        },
-        (false, path, Some(person)) => {
-            let screen = Screen { desk, asked, words, person: &person, fields: &asked.query };
-            showing::page(&screen, path, None)
+                Ok(Answer { status, ..showing::page(&screen, form.page(), Some(Told::wrong(&failed, words)))? })
+            })
         }
     }
+}
+
+/// The page for the hall. Whoever may see the count opens it; then it has a cookie of its own, and stays when they sign out.
+fn hall(desk: &Desk, asked: &Asked, words: &Words, person: Option<&Person>) -> Result<Answer, Failed> {
+    let opens = person.is_some_and(|person| person.role >= Page::Count.least()) && !asked.follows;
+    if desk.evening.definition().is_none() || !(opens || is_hall(desk, asked)?) {
+        let Some(person) = person else { return door(desk, asked, words, None) };
+        return showing::page(&Screen { desk, asked, words, person, fields: &asked.query }, Page::Count, None);
+    }
+    let frame = Frame { now: now(desk, true), ..frame(desk, asked, words, None, None) };
+    let page = Answer::of(200, HTML, HallPage { frame, count: desk.count(Watcher::Hall, words) }.render()?);
+    if !opens {
+        return Ok(page);
+    }
+    let cookie = new_secret()?;
+    desk.store.sign_in(&sha256(cookie.as_bytes()), HALL)?;
+    Ok(page.with_cookie(&cookie_of_the_hall(desk), &cookie))
+}
+
+fn cookie_of_the_hall(desk: &Desk) -> String {
+    format!("{}-{HALL}", desk.cookie)
+}
+
+/// Whether the page for the hall was opened in this browser.
+fn is_hall(desk: &Desk, asked: &Asked) -> Result<bool, Failed> {
+    let Some(cookie) = asked.cookie(&cookie_of_the_hall(desk)) else { return Ok(false) };
+    Ok(desk.store.signed_in(&sha256(cookie.as_bytes()), WALL, true)?.as_deref() == Some(HALL))
 }
 
 /// Asks for a code. A form that was sent when the screen had locked itself waits behind it.
@@ -85,14 +114,15 @@ fn door(desk: &Desk, asked: &Asked, words: &Words, told: Option<&'static str>) -
 /// The form that waits: the one that was just sent, or the one that the page of the code has with it.
 fn kept(asked: &Asked) -> Option<(String, Typed)> {
     let form = &asked.form;
-    match asked.path.as_str() {
-        "/enter" if form.has("then") => {
+    match Route::of(asked.post, &asked.path) {
+        Route::Open(Open::Enter) if form.has("then") => {
             let fields =
                 form.0.iter().filter_map(|(name, value)| Some((name.strip_prefix(KEPT)?.to_owned(), value.clone())));
             Some((form.get("then").to_owned(), Typed(fields.collect())))
         }
-        "/enter" | "/leave" => None,
-        path => asked.post.then(|| (path.to_owned(), Typed(form.0.clone()))),
+        // A private key is written into no page.
+        Route::Form(sent) if sent != Form::Sign => Some((asked.path.clone(), Typed(form.0.clone()))),
+        _ => None,
     }
 }
 
@@ -111,7 +141,7 @@ fn enter(desk: &mut Desk, asked: &Asked, words: &Words) -> Result<Answer, Failed
         return door(desk, asked, words, Some(said));
     };
     let cookie = new_secret()?;
-    desk.store.sign_in(&sha256(cookie.as_bytes()), &person.id)?;
+    desk.store.sign_in(&sha256(cookie.as_bytes()), person.id.as_str())?;
     // What a person typed is for nobody else to see.
     let before = match asked.cookie(&desk.cookie) {
         Some(before) => desk.store.session(&sha256(before.as_bytes()))?,
@@ -122,14 +152,15 @@ fn enter(desk: &mut Desk, asked: &Asked, words: &Words) -> Result<Answer, Failed
         return Ok(Answer::see("/").with_cookie(&desk.cookie, &cookie));
     };
     let again = asked.again(path, form);
+    let page = if let Route::Form(form) = Route::of(true, &again.path) { form.page() } else { Page::Board };
     let screen = Screen { desk, asked: &again, words, person: &person, fields: &again.form };
     let told = Told { text: words.say("enter-again").to_owned(), wrong: false };
-    Ok(showing::page(&screen, &again.path, Some(told))?.with_cookie(&desk.cookie, &cookie))
+    Ok(showing::page(&screen, page, Some(told))?.with_cookie(&desk.cookie, &cookie))
 }
 
 /// What differs whenever a page may show something else.
-fn now(desk: &Desk, person: Option<&Person>) -> String {
-    if person.is_none() {
+fn now(desk: &Desk, is_let_in: bool) -> String {
+    if !is_let_in {
         return "nobody".to_owned();
     }
     let copied = if desk.no_copy.is_some() { "no copy" } else { "" };
@@ -137,6 +168,7 @@ fn now(desk: &Desk, person: Option<&Person>) -> String {
 }
 
 const HTML: &str = "text/html; charset=utf-8";
+const TEXT: &str = "text/plain; charset=utf-8";
 
 /// All that a page is made of.
 struct Screen<'a> {
@@ -156,14 +188,7 @@ struct Told {
 
 impl Told {
     fn wrong(failed: &Failed, words: &Words) -> Self {
-        let text = match failed {
-            Failed::Refused(refusal) => words.refusal(refusal),
-            Failed::Store(error) => error.to_message().get(words.language()).to_owned(),
-            Failed::Folder(error) => error.to_message().get(words.language()).to_owned(),
-            Failed::Random(error) => error.to_message().get(words.language()).to_owned(),
-            Failed::Other(message) => message.get(words.language()).to_owned(),
-        };
-        Self { text, wrong: true }
+        Self { text: failed.said(words), wrong: true }
     }
 }
 
@@ -193,8 +218,8 @@ fn frame<'a>(
         query: if query.is_empty() { query } else { format!("{query}&") },
         wrong: told.as_ref().is_some_and(|told| told.wrong),
         told: told.map(|told| told.text),
-        no_copy: desk.no_copy.clone(),
-        now: now(desk, person),
+        no_copy: desk.no_copy.as_ref().map(|why| why.get(words.language()).to_owned()),
+        now: now(desk, person.is_some()),
         log: (*number > 0).then(|| (*number, digest.get(..8).unwrap_or_default().to_owned())),
     }
 }

@@ -8,17 +8,16 @@ use saylau_definition::announced;
 use saylau_ingest::{Options, load};
 use saylau_record::digest::sha256;
 use saylau_record::signatures::{SignatureFiles, Signatures};
-use saylau_tally::finding::{Code, Finding, Severity};
+use saylau_tally::finding::{Finding, Severity};
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::{Id, Language};
 use serde_json::Value;
 
 use super::desk::{Desk, Failed};
-use crate::evening::{Deed, Refusal, SheetId};
-use crate::folder::FolderError;
+use crate::evening::{Deed, Refusal};
+use crate::folder::{self, FolderError};
 use crate::pages::Typed;
-use crate::pages::close::{Asked, Remark, Stop, Written};
-use crate::words::Words;
+use crate::pages::close::{Asked, Stop, Written};
 
 /// The first argument by which this program is `saylau`.
 pub const AS_SAYLAU: &str = "--as-saylau";
@@ -35,6 +34,8 @@ impl Desk {
             return Ok(Vec::new());
         }
         self.evening.decide(person, self.store.now()?, Deed::Certify { record: String::new() })?;
+        // A table that was open in another program when its protocol was counted has the figures of before.
+        folder::write(&self.folder, &self.evening)?;
         let out = self.result(self.evening.records().len() + 1);
         let (folder, out) = (self.folder.as_os_str(), out.as_os_str());
         let output = saylau(&[
@@ -70,21 +71,6 @@ impl Desk {
         Ok(Deed::AcceptFound { code, contest, station, reason })
     }
 
-    /// What `saylau certify` would write into the result as doubtful, though it stands in no way.
-    pub fn warnings(&self, words: &Words) -> Vec<Remark> {
-        // What keeps the folder from being read at all is said when it is certified.
-        let Ok(loaded) = load(&self.folder, &Options::default()) else { return Vec::new() };
-        // The desk itself looks for papers that are alike, and asks about them earlier.
-        let warnings = loaded.findings.iter().filter(|finding| finding.severity == Severity::Warning);
-        let warnings = warnings.filter(|finding| finding.code != Code::ProtocolsAlike);
-        let said = warnings.map(|finding| {
-            let sheet = finding.station.clone().zip(finding.contest.clone());
-            let sheet = sheet.map(|(station, contest)| SheetId { station, contest });
-            Remark::of(sheet.as_ref(), words.findings(std::slice::from_ref(finding), &loaded.election).join(" "))
-        });
-        said.collect()
-    }
-
     /// The last result; nothing where there is none, or where somebody took its folder away.
     pub fn written(&self) -> Option<Written> {
         let number = self.evening.records().len();
@@ -103,7 +89,7 @@ impl Desk {
         });
         let members = members.collect();
         let out = saylau_report::shell_word(&out);
-        let command = format!("saylau sign {out} --key ~/.ssh/id_ed25519 --digest {digest}");
+        let command = format!("saylau sign {out} --key KEY --digest {digest}");
         Some(Written { number, digest, members, command, pdf: cfg!(feature = "pdf") })
     }
 

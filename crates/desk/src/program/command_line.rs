@@ -6,8 +6,10 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Parser;
+use saylau_tally::message::{Message, say};
 
 use super::{manual, open};
+use crate::words::Words;
 
 const EXAMPLE: &str = "\
 Example:
@@ -27,7 +29,7 @@ pub(super) struct Arguments {
     /// The folder of the election; a new one begins an election
     #[arg(required_unless_present = "manual")]
     folder: Option<PathBuf>,
-    /// Write everything into this folder too, on a stick, say; if this laptop breaks, `saylau-desk` goes on in the copy
+    /// Write everything into this folder on a stick too; if this laptop breaks, `saylau-desk` goes on in the copy
     #[arg(long, value_name = "FOLDER")]
     copy: Option<PathBuf>,
     /// The port of this machine on which browsers find the desk
@@ -49,28 +51,33 @@ pub fn run() -> ExitCode {
         return saylau_cli::run([OsString::from("saylau")].into_iter().chain(given));
     }
     let arguments = Arguments::parse_from([program].into_iter().chain(given));
+    let words = Words::of(saylau_cli::language_of_locale());
     let done = match (&arguments.manual, arguments.folder) {
-        (Some(folder), _) => manual::write(folder).map_err(|error| format!("{}: {error}", folder.display())),
-        (None, folder) => serve(folder.unwrap_or_default(), arguments.copy, arguments.port),
+        (Some(folder), _) => {
+            manual::write(folder).map_err(|error| Message::same(format!("{}: {error}", folder.display())))
+        }
+        (None, folder) => serve(folder.unwrap_or_default(), arguments.copy, arguments.port, &words),
     };
     match done {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
-            eprintln!("error: {error}");
+            eprintln!("{}", say!("error: {}", error).get(words.language()));
             ExitCode::from(2)
         }
     }
 }
 
 /// Serves the evening of a folder until the program is ended.
-fn serve(folder: PathBuf, copy: Option<PathBuf>, port: u16) -> Result<(), String> {
+fn serve(folder: PathBuf, copy: Option<PathBuf>, port: u16, words: &Words) -> Result<(), Message> {
     let place = folder.display().to_string();
-    for folder in [Some(&folder), copy.as_ref()].into_iter().flatten() {
-        std::fs::create_dir_all(folder).map_err(|error| format!("cannot make {}: {error}", folder.display()))?;
+    std::fs::create_dir_all(&folder).map_err(|error| say!("cannot make {}: {error}", folder.display()))?;
+    let desk = open(folder, copy, port).map_err(|error| Message::same(format!("{place}: {}", error.said(words))))?;
+    if desk.desk.copies_to_its_own_disk() {
+        eprintln!("{}", words.say("copy-same-disk"));
     }
-    let desk = open(folder, copy, port).map_err(|error| format!("{place}: {error}"))?;
+    let code = say!("Code of the chair: {}", desk.code);
     // Where nobody reads what is printed, nobody can come in; and whoever has a slip needs none of it.
-    let _ = writeln!(std::io::stdout(), "{}\nCode of the chair: {}", desk.address, desk.code);
+    let _ = writeln!(std::io::stdout(), "{}\n{}", desk.address, code.get(words.language()));
     desk.serve();
     Ok(())
 }

@@ -7,6 +7,8 @@ use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
 use saylau_record::put_files::put_files;
+use saylau_record::staging::parent;
+use saylau_tally::message::{Message, say};
 
 use crate::folder::FolderError;
 
@@ -14,14 +16,35 @@ use crate::folder::FolderError;
 pub struct Copy {
     /// That folder. It is not made anew: where a stick is out, its files must not land on the laptop.
     pub to: PathBuf,
+    /// Whether it was on another disk than the election when the program started.
+    pub is_elsewhere: bool,
     /// What was copied, and how long and how old it was then, so that looking whether anything is new reads no file.
     done: BTreeMap<PathBuf, (u64, SystemTime)>,
 }
 
 impl Copy {
-    /// A copy that has nothing yet.
-    pub fn into(to: PathBuf) -> Self {
-        Self { to, done: BTreeMap::new() }
+    /// A copy of `folder` that has nothing yet. Its own folder is made only on another disk: the place of a stick that is not there is no
+    /// folder, or an empty one of the laptop.
+    pub fn of(folder: &Path, to: PathBuf) -> Result<Self, Message> {
+        let there = if to.is_dir() { to.as_path() } else { parent(&to) };
+        let is_elsewhere = are_on_two_disks(there, folder);
+        if !to.is_dir() {
+            // The election may be on a disk of its own, and `/media` is on that of the system all the same.
+            if !is_elsewhere || (cfg!(unix) && !are_on_two_disks(there, Path::new("/"))) {
+                return Err(say!(
+                    "there is no stick at {}: put it in and start again, or make this folder yourself if the copy is to be on the disk of the election",
+                    to.display()
+                ));
+            }
+            fs::create_dir(&to).map_err(|error| say!("cannot make {}: {error}", to.display()))?;
+        }
+        Ok(Self { to, is_elsewhere, done: BTreeMap::new() })
+    }
+
+    /// An error where the stick is out, and its place is a folder of the laptop now.
+    pub fn is_there(&self, folder: &Path) -> Result<(), Message> {
+        let is_gone = self.is_elsewhere && !are_on_two_disks(&self.to, folder);
+        if is_gone { Err(say!("there is no stick at {} any more", self.to.display())) } else { Ok(()) }
     }
 
     /// Copies what is new: the tables, the election's file, and each result as it stands.
@@ -62,6 +85,24 @@ impl Copy {
         self.done.insert(path.to_owned(), now);
         Ok(())
     }
+}
+
+/// Whether both folders are there, and on different disks.
+fn are_on_two_disks(one: &Path, other: &Path) -> bool {
+    disk(one).zip(disk(other)).is_some_and(|(one, other)| one != other)
+}
+
+#[cfg(unix)]
+fn disk(folder: &Path) -> Option<u64> {
+    fs::metadata(folder).ok().map(|folder| std::os::unix::fs::MetadataExt::dev(&folder))
+}
+
+/// The letter of the drive, or the share of a network.
+#[cfg(not(unix))]
+fn disk(folder: &Path) -> Option<String> {
+    let whole = std::path::absolute(folder).ok().filter(|whole| whole.is_dir())?;
+    let drive = whole.components().next()?.as_os_str().to_string_lossy().to_uppercase();
+    Some(drive.trim_start_matches(r"\\?\").to_owned())
 }
 
 /// All files in a folder and in those within it, but for what is just being written there.

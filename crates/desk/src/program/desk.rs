@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
-use saylau_tally::message::Message;
+use saylau_tally::message::{Message, ToMessage};
 use saylau_tally::text::Id;
 
 use super::access::{NoRandom, digest_of_code};
@@ -11,6 +11,7 @@ use super::copying::Copy;
 use super::store::{Store, StoreError};
 use crate::evening::{Deed, Evening, Person, Refusal, Role};
 use crate::folder::{self, FolderError};
+use crate::words::Words;
 
 /// The chair, who begins the evening and is the first in the log.
 pub const CHAIR: &str = "1";
@@ -39,6 +40,25 @@ pub enum Failed {
     Other(Message),
 }
 
+impl Failed {
+    /// What went wrong, in the language of these words.
+    pub(super) fn said(&self, words: &Words) -> String {
+        let message = match self {
+            Self::Refused(refusal) => return words.refusal(refusal),
+            Self::Store(error) => error.to_message(),
+            Self::Folder(error) => error.to_message(),
+            Self::Random(error) => error.to_message(),
+            Self::Other(message) => message.clone(),
+        };
+        message.get(words.language()).to_owned()
+    }
+
+    /// An error of another crate, in all its languages.
+    pub(super) fn of(error: impl ToMessage) -> Self {
+        Self::Other(error.to_message())
+    }
+}
+
 impl From<askama::Error> for Failed {
     fn from(error: askama::Error) -> Self {
         Self::Other(Message::same(error.to_string()))
@@ -56,7 +76,7 @@ pub struct Desk {
     /// Another folder that gets all of it too, on a stick, say.
     copy: Option<Copy>,
     /// Why that has not got all.
-    pub no_copy: Option<String>,
+    pub no_copy: Option<Message>,
     /// Where a browser finds it.
     pub address: String,
     /// The cookie of its sessions. All ports of a machine share their cookies, so two desks on it need two names.
@@ -70,16 +90,17 @@ pub struct Desk {
 impl Desk {
     /// The evening of a folder, as far as it had come; what it had collected is in the files again.
     pub fn open(folder: PathBuf, copy: Option<PathBuf>, port: u16, first_code: String) -> Result<Self, Failed> {
+        let copy = copy.map(|to| Copy::of(&folder, to)).transpose().map_err(Failed::Other)?;
         let store = Store::open(&folder)?;
         let events = store.events()?;
         let evening = Evening::of(events.iter().map(|(_, event)| event));
         let (address, cookie) = (format!("http://127.0.0.1:{port}/"), format!("desk-{port}"));
-        let (copy, no_copy, wrong_codes) = (copy.map(Copy::into), None, Vec::new());
+        let (no_copy, wrong_codes) = (None, Vec::new());
         let mut desk = Self { folder, store, evening, copy, no_copy, address, cookie, first_code, wrong_codes };
         desk.write()?;
         match desk.no_copy.take() {
             None => Ok(desk),
-            Some(why) => Err(Failed::Other(Message::same(why))),
+            Some(why) => Err(Failed::Other(why)),
         }
     }
 
@@ -94,9 +115,15 @@ impl Desk {
     /// Brings the copy up to date: members sign beside the desk, and a stick that was out comes back, without anybody doing a step here.
     pub fn copy(&mut self) {
         let Some(copy) = &mut self.copy else { return };
-        let copied = self.store.write_log(&copy.to).map_err(|error| error.to_string());
-        let copied = copied.and_then(|()| copy.bring(&self.folder).map_err(|error| error.to_string()));
+        let copied = copy.is_there(&self.folder);
+        let copied = copied.and_then(|()| self.store.write_log(&copy.to).map_err(|error| error.to_message()));
+        let copied = copied.and_then(|()| copy.bring(&self.folder).map_err(|error| error.to_message()));
         self.no_copy = copied.err();
+    }
+
+    /// Whether there is a copy that would be lost together with the election.
+    pub fn copies_to_its_own_disk(&self) -> bool {
+        self.copy.as_ref().is_some_and(|copy| !copy.is_elsewhere)
     }
 
     /// Does something for a person, once for each number of a request.

@@ -1,6 +1,9 @@
 //! A request as the pages need it, and an answer. What a foreign page in the same browser sends does not get further than this.
 
+use std::cmp::Reverse;
 use std::io::Read as _;
+
+use saylau_tally::text::Language;
 
 use crate::pages::Typed;
 
@@ -20,6 +23,8 @@ pub struct Asked {
     /// Whether a page asks by itself, and nobody sits before it perhaps.
     pub follows: bool,
     cookies: String,
+    /// The languages that the browser asks for.
+    languages: String,
 }
 
 impl Asked {
@@ -46,6 +51,7 @@ impl Asked {
         }
         let follows = header("X-Follow").is_some();
         let cookies = header("Cookie").unwrap_or_default();
+        let languages = header("Accept-Language").unwrap_or_default();
         let (path, query) = request.url().split_once('?').unwrap_or((request.url(), ""));
         let (path, query) = (path.to_owned(), typed(query.as_bytes()));
         let mut body = Vec::new();
@@ -55,13 +61,26 @@ impl Asked {
         if u64::try_from(body.len()).unwrap_or(u64::MAX) > LARGEST {
             return Err(413);
         }
-        Ok(Self { post, path, query, form: typed(&body), follows, cookies })
+        Ok(Self { post, path, query, form: typed(&body), follows, cookies, languages })
     }
 
     /// The same browser with a form that it sent before.
     pub fn again(&self, path: String, form: Typed) -> Self {
-        let cookies = self.cookies.clone();
-        Self { post: true, path, query: Typed::default(), form, follows: false, cookies }
+        let (cookies, languages) = (self.cookies.clone(), self.languages.clone());
+        Self { post: true, path, query: Typed::default(), form, follows: false, cookies, languages }
+    }
+
+    /// The language of ours that the browser likes best.
+    pub fn liked(&self) -> Option<Language> {
+        let liked = self.languages.split(',').filter_map(|one| {
+            let (tag, weight) = one.split_once(';').unwrap_or((one, "q=1"));
+            let code = tag.trim().split('-').next()?.to_lowercase();
+            // Weights run from 0 to 1, so that their digits sort as their values do.
+            let weight = weight.trim().strip_prefix("q=")?.replace('.', "").trim_end_matches('0').to_owned();
+            let language = Language::ALL.into_iter().find(|language| language.code() == code)?;
+            (!weight.is_empty()).then_some((weight, language))
+        });
+        liked.min_by_key(|(weight, _)| Reverse(weight.clone())).map(|(_, language)| language)
     }
 
     /// The value of a cookie.

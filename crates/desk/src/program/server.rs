@@ -23,7 +23,7 @@ const COPIED_EACH: Duration = Duration::from_secs(2);
 /// A desk that listens and does not answer yet.
 pub struct Opened {
     server: Server,
-    desk: Desk,
+    pub(super) desk: Desk,
     hosts: Vec<String>,
     /// Where a browser finds it.
     pub address: String,

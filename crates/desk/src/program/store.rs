@@ -1,7 +1,7 @@
 //! The database of an evening: its log, which is only added to, what is being typed, and who may come in.
 
 use std::fs;
-use std::io::{self, Write as _};
+use std::io::{self, Seek as _, Write as _};
 use std::path::Path;
 
 use jiff::civil::DateTime;
@@ -169,11 +169,14 @@ impl Store {
         if more.is_empty() {
             return Ok(());
         }
-        let written = fs::OpenOptions::new().create(true).append(true).open(&path).and_then(|mut file| {
-            file.set_len(u64::try_from(whole).unwrap_or(u64::MAX))?;
-            file.write_all(more)?;
-            file.sync_data()
-        });
+        // Not opened for appending: Windows does not shorten such a file.
+        let written =
+            fs::OpenOptions::new().create(true).write(true).truncate(false).open(&path).and_then(|mut file| {
+                file.set_len(u64::try_from(whole).unwrap_or(u64::MAX))?;
+                file.seek(io::SeekFrom::End(0))?;
+                file.write_all(more)?;
+                file.sync_data()
+            });
         written.map_err(|error| StoreError::Unwritten(name(), error))
     }
 
@@ -278,10 +281,10 @@ impl Store {
         Ok(found.optional()?)
     }
 
-    /// Lets a person in with a cookie of this digest.
-    pub fn sign_in(&self, digest: &str, person: &Id) -> Result<(), StoreError> {
+    /// Lets somebody in with a cookie of this digest.
+    pub fn sign_in(&self, digest: &str, who: &str) -> Result<(), StoreError> {
         let now = self.seconds()?;
-        self.db.execute("INSERT INTO session VALUES (?1, ?2, ?3)", params![digest, person.as_str(), now])?;
+        self.db.execute("INSERT INTO session VALUES (?1, ?2, ?3)", params![digest, who, now])?;
         Ok(())
     }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use jiff::civil::Date;
-use saylau_inspect::{Beginning, DraftKind, NewContest, NewMember, NewOption, NewStation};
+use saylau_inspect::{Beginning, DraftKind, NewContest, NewMember, NewOption, NewStation, Signatories};
 use saylau_tally::election::Election;
 use saylau_tally::text::Id;
 
@@ -15,6 +15,21 @@ use crate::words::Words;
 
 /// What can be voted on whose papers are typed into one form.
 const CONTESTS: std::ops::RangeInclusive<usize> = 1..=3;
+
+/// The kinds of contest whose seats the chair states.
+const LISTS: &str = "maslikhat-list";
+const SEVERAL: &str = "several";
+
+/// The seats of a contest, where they are a number that can be.
+fn seats(form: &Typed, number: usize) -> Option<u64> {
+    form.get(&format!("seats{number}")).trim().parse().ok().filter(|seats| (1..1000).contains(seats))
+}
+
+/// The name of the commission, and who of its members is the secretary.
+pub fn signatories(form: &Typed) -> Signatories {
+    let field = |name| form.get(name).trim().to_owned();
+    Signatories { commission: field("commission-name"), secretary: field("secretary") }
+}
 
 /// The rows of a pasted text with the numbers of their lines: cells behind each other by `;` or, out of a table, by a tab.
 fn rows(text: &str) -> impl Iterator<Item = (usize, Vec<String>)> {
@@ -41,17 +56,20 @@ pub fn election(form: &Typed, words: &Words) -> Result<Beginning, Failed> {
     let title = form.get("title").trim().to_owned();
     let contest = |number: usize| {
         let kind = form.get(&format!("kind{number}"));
-        // An akim is elected by the most votes, and by no law that is known here.
-        let is_akim = kind == "akim";
-        let known = DraftKind::ALL.iter().find(|known| known.name() == kind).copied();
-        let known = if is_akim { DraftKind::Custom } else { known? };
+        let (known, seats) = match kind {
+            // An akim is elected by the most votes, and by no law that is known here.
+            "akim" => (DraftKind::Custom, Some(1)),
+            SEVERAL => (DraftKind::Custom, seats(form, number)),
+            LISTS => (DraftKind::Maslikhat, seats(form, number)),
+            _ => (*DraftKind::ALL.iter().find(|known| known.name() == kind)?, None),
+        };
         let options: Vec<_> = rows(form.get(&format!("ballot{number}"))).map(|(_, cells)| option(cells)).collect();
         let name = match kind {
-            "custom" => title.clone(),
+            "custom" | SEVERAL => title.clone(),
             "akim" => words.say("akim").to_owned(),
             kind => words.say(&format!("kind-{kind}")).to_owned(),
         };
-        let contest = NewContest { kind: known, title: name, options, seats: is_akim.then_some(1) };
+        let contest = NewContest { kind: known, title: name, options, seats };
         (!contest.options.is_empty()).then_some(contest)
     };
     let member = |cells: Vec<String>| {
@@ -72,14 +90,15 @@ pub fn mistakes(form: &Typed, words: &Words) -> Vec<String> {
     let mut mistakes = Vec::new();
     let (mut constituencies, mut whole) = (BTreeSet::new(), false);
     for number in CONTESTS {
-        let mut known = BTreeSet::new();
+        let (mut known, kind) = (BTreeSet::new(), form.get(&format!("kind{number}")));
         for (line, cells) in rows(form.get(&format!("ballot{number}"))) {
             let option = option(cells);
             whole |= option.constituency.is_empty();
             constituencies.insert(option.constituency.clone());
-            let in_constituencies = form.get(&format!("kind{number}")) == DraftKind::Maslikhat.name();
-            let what = if in_constituencies && option.constituency.is_empty() {
+            let what = if kind == DraftKind::Maslikhat.name() && option.constituency.is_empty() {
                 words.say("begin-constituency-first").to_owned()
+            } else if kind == LISTS && !option.constituency.is_empty() {
+                words.say("begin-party-alone").to_owned()
             } else if !known.insert((option.constituency, option.name.clone())) {
                 words.about("begin-twice", &option.name)
             } else {
@@ -87,6 +106,16 @@ pub fn mistakes(form: &Typed, words: &Words) -> Vec<String> {
             };
             mistakes.push(words.with("begin-at-ballot", &[&number.to_string(), &line.to_string(), &what]));
         }
+        let has_seats = !form.get(&format!("seats{number}")).trim().is_empty();
+        match kind {
+            _ if known.is_empty() => {}
+            LISTS | SEVERAL if seats(form, number).is_some() => {}
+            LISTS | SEVERAL => mistakes.push(words.about("begin-no-seats", &number.to_string())),
+            _ => mistakes.extend(has_seats.then(|| words.about("begin-own-seats", &number.to_string()))),
+        }
+    }
+    if !signatories(form).commission.is_empty() && rows(form.get("commission")).next().is_none() {
+        mistakes.push(words.say("begin-no-members").to_owned());
     }
     if constituencies.is_empty() {
         mistakes.push(words.say("begin-no-ballot").to_owned());

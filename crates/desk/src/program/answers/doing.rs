@@ -1,14 +1,15 @@
 //! What a form does. Each ends with the way to a page, so that loading that again does nothing again.
 
 use askama::Template as _;
+use saylau_definition::announced;
 use saylau_record::digest::sha256;
 use saylau_tally::count::Account;
 use saylau_tally::message::Message;
 use saylau_tally::text::Id;
 
-use super::begin::{election, mistakes, more_stations, odd, people, person};
+use super::begin::{election, mistakes, more_stations, odd, people, person, signatories};
 use super::showing::typed_lines;
-use super::{HTML, Screen, frame, sheet, showing, station};
+use super::{HTML, Screen, TEXT, frame, sheet, showing, station};
 use crate::evening::{Correction, Deed, Doubt, Person, Refusal, Role, SheetId, State};
 use crate::folder::{self, FolderError};
 use crate::pages::begin::Review;
@@ -18,14 +19,15 @@ use crate::pages::{Named, People, Typed};
 use crate::program::access::{digest_of_code, new_code, new_secret};
 use crate::program::desk::{Desk, Failed};
 use crate::program::request::{Answer, Asked};
+use crate::route::{Form, Sender};
 use crate::words::Words;
 
-/// Does what a form asks for.
-pub fn done(desk: &mut Desk, asked: &Asked, who: &Person, words: &Words) -> Result<Answer, Failed> {
-    let form = &asked.form;
-    let decides =
-        matches!(asked.path.as_str(), "/accept" | "/accept-found" | "/without" | "/close" | "/reopen" | "/confirm");
-    if decides {
+/// Whether somebody may send a form, and about the figures that they were shown.
+fn admitted(desk: &mut Desk, sent: Form, form: &Typed, who: &Person) -> Result<(), Failed> {
+    if who.role < sent.sender().least() {
+        return Err(Refusal::NotYours.into());
+    }
+    if sent.sender() == Sender::ChairWithCode {
         if desk.must_wait(who.id.as_str()) {
             return Err(Refusal::Wait.into());
         }
@@ -34,16 +36,26 @@ pub fn done(desk: &mut Desk, asked: &Asked, who: &Person, words: &Words) -> Resu
             return Err(Refusal::Code.into());
         }
     }
+    if form.has("shown") && form.get("shown") != desk.counted() && !desk.store.has_answered(form.get("request"))? {
+        return Err(Refusal::Changed.into());
+    }
+    Ok(())
+}
+
+/// Does what a form asks for.
+pub fn done(desk: &mut Desk, asked: &Asked, sent: Form, who: &Person, words: &Words) -> Result<Answer, Failed> {
+    let form = &asked.form;
+    admitted(desk, sent, form, who)?;
     let reason = || form.get("reason").trim().to_owned();
-    let (deed, then) = match asked.path.as_str() {
-        "/begin" => return begun(desk, asked, who, words),
-        "/people" => {
+    let (deed, then) = match sent {
+        Form::Begin => return begun(desk, asked, who, words),
+        Form::Invite => {
             let role = Role::ALL.into_iter().find(|role| role.name() == form.get("role")).ok_or(Refusal::People)?;
             let person = person(desk.evening.people().len(), form.get("name"), role).ok_or(Refusal::People)?;
             (Deed::Invite(person), "/people".to_owned())
         }
-        "/slips" => return slips(desk, asked, who, words),
-        "/receive" => {
+        Form::Slips => return slips(desk, asked, who, words),
+        Form::Receive => {
             let contests = form.0.iter().filter(|(name, _)| name == "contest");
             let contests = contests.map(|(_, contest)| Id::new(contest.as_str()).map_err(|_| Refusal::NoSheet));
             let definition = desk.evening.definition().ok_or(Refusal::NotBegun)?;
@@ -52,9 +64,9 @@ pub fn done(desk: &mut Desk, asked: &Asked, who: &Person, words: &Words) -> Resu
             let then = format!("/receive?{said}={station}");
             (Deed::Receive { station, contests: contests.collect::<Result<_, _>>()?, reason: reason() }, then)
         }
-        "/type" => return typed(desk, asked, who, words),
-        "/say" => return said(desk, asked, who, words),
-        "/send-back" => {
+        Form::Type => return typed(desk, asked, who, words),
+        Form::Say => return said(desk, asked, who, words),
+        Form::SendBack => {
             let sheet = sheet(form)?;
             let query = form_urlencoded::Serializer::new(String::new())
                 .append_pair("station", sheet.station.as_str())
@@ -62,13 +74,13 @@ pub fn done(desk: &mut Desk, asked: &Asked, who: &Person, words: &Words) -> Resu
                 .finish();
             (Deed::SendBack { sheet, reason: reason() }, format!("/sheet?{query}"))
         }
-        "/accept" => {
+        Form::Accept => {
             let code = form.get("code").to_owned();
             (Deed::Accept { sheet: sheet(form)?, code, reason: reason() }, "/close".to_owned())
         }
-        "/accept-found" => (desk.accepts_found(form, reason())?, "/close".to_owned()),
-        "/without" => (Deed::GoWithout { sheets: ticked(desk, form)?, reason: reason() }, "/close".to_owned()),
-        "/stations" => {
+        Form::AcceptFound => (desk.accepts_found(form, reason())?, "/close".to_owned()),
+        Form::Without => (Deed::GoWithout { sheets: ticked(desk, form)?, reason: reason() }, "/close".to_owned()),
+        Form::Enlist => {
             let definition = desk.evening.definition().ok_or(Refusal::NotBegun)?;
             match more_stations(form.get("stations"), &definition.election, &definition.stations, words) {
                 Ok(stations) => (Deed::Enlist { stations }, "/stations".to_owned()),
@@ -78,22 +90,22 @@ pub fn done(desk: &mut Desk, asked: &Asked, who: &Person, words: &Words) -> Resu
                 }
             }
         }
-        "/strike" => {
+        Form::Strike => {
             let station = station(desk.evening.definition().ok_or(Refusal::NotBegun)?, form.get("station"))?;
             (Deed::Strike { station: station.id.clone(), reason: reason() }, "/stations".to_owned())
         }
-        "/decide" => (decision(form)?, "/close".to_owned()),
-        "/close" => (Deed::Close, "/close".to_owned()),
-        "/reopen" => (Deed::Reopen { reason: reason() }, "/".to_owned()),
-        "/certify" => {
+        Form::Decide => (decision(form)?, "/close".to_owned()),
+        Form::Close => (Deed::Close, "/close".to_owned()),
+        Form::Reopen => (Deed::Reopen { reason: reason() }, "/".to_owned()),
+        Form::Certify => {
             let stops = desk.certify(&who.id, form.get("request"), words.language())?;
             if stops.is_empty() {
-                return Ok(Answer::see("/close"));
+                return Ok(Answer::see("/close#result"));
             }
             let screen = Screen { desk, asked, words, person: who, fields: form };
             return Ok(Answer { status: 422, ..showing::close(&screen, None, stops)? });
         }
-        "/correct" => {
+        Form::Correct => {
             let correction = correction(desk, form)?;
             desk.evening.decide(&who.id, desk.store.now()?, Deed::Correct(correction.clone()))?;
             if let Some(asks) = asks(&desk.evening.doubts_of_correction(&correction), form, desk, words) {
@@ -102,14 +114,17 @@ pub fn done(desk: &mut Desk, asked: &Asked, who: &Person, words: &Words) -> Resu
             }
             (Deed::Correct(correction), "/correct".to_owned())
         }
-        "/confirm" => {
+        Form::Confirm => {
             let found = form.get("number").parse().ok().and_then(|at: usize| desk.evening.corrections().get(at));
             // The list may be another one since the page was made; then what was looked at is not what would be confirmed.
             let new = |found: &Correction| found.new.map(|new| new.to_string()).unwrap_or_default();
             let found = found.map(|found| &found.correction).filter(|found| new(found) == form.get("new"));
             (Deed::Confirm(found.ok_or(Refusal::NotCorrected)?.clone()), "/correct".to_owned())
         }
-        _ => return Ok(Answer::of(404, "text/plain; charset=utf-8", words.say("unknown"))),
+        Form::Sign => {
+            desk.sign(form.get("key"), form.get("digest"))?;
+            return Ok(Answer::see("/close#signatures"));
+        }
     };
     desk.does(&who.id, &request(asked)?, deed)?;
     Ok(Answer::see(then))
@@ -160,9 +175,6 @@ fn request(asked: &Asked) -> Result<String, Failed> {
 
 /// New codes, for one person or for everybody but the chair, who is in.
 fn slips(desk: &Desk, asked: &Asked, who: &Person, words: &Words) -> Result<Answer, Failed> {
-    if who.role != Role::Chair {
-        return Err(Refusal::NotYours.into());
-    }
     let wanted = asked.form.get("person");
     let mut slips = Vec::new();
     for person in desk.evening.people() {
@@ -192,16 +204,16 @@ fn begun(desk: &mut Desk, asked: &Asked, who: &Person, words: &Words) -> Result<
     if people.len() < 3 {
         return Err(Refusal::People.into());
     }
-    let (beginning, definition) = if showing::is_made_by_hand(desk)? {
+    let (files, definition) = if showing::is_made_by_hand(desk)? {
         (None, folder::read(&folder)?)
     } else {
         let mistakes = mistakes(form, words);
         if !mistakes.is_empty() {
             return Ok(Answer { status: 422, ..showing::begin(&screen, None, mistakes)? });
         }
-        let beginning = election(form, words)?;
-        match folder::tried(&beginning) {
-            Ok(definition) => (Some(beginning), definition),
+        let files = election(form, words)?.files_signed_by(&signatories(form));
+        match folder::tried_files(&files) {
+            Ok(definition) => (Some(files), definition),
             // Where it stands in the file says nothing to whoever filled in a form.
             Err(FolderError::Election(error)) => {
                 let mistake = error.message_in(words.language()).to_owned();
@@ -213,17 +225,20 @@ fn begun(desk: &mut Desk, asked: &Asked, who: &Person, words: &Words) -> Result<
     if form.get("checked") != "yes" {
         let odd = odd(&definition.stations, words);
         let frame = frame(desk, asked, words, Some(who), None);
-        return Ok(Answer::of(200, HTML, Review::of(frame, &definition, &people, odd, form).render()?));
+        let toml = files.iter().flatten().find(|(name, _)| name == "election.toml");
+        let announced = toml.and_then(|(name, toml)| announced(name, toml.as_bytes()).ok()?);
+        let review = Review::of(frame, &definition, &people, odd, form);
+        return Ok(Answer::of(200, HTML, review.signed_by(announced.as_ref().map(|one| &one.commission)).render()?));
     }
     let deed = Deed::Begin { definition: Box::new(definition), people };
     // Nothing is written over an evening that is under way.
     desk.evening.decide(&who.id, desk.store.now()?, deed.clone())?;
-    if let Some(beginning) = beginning {
+    if let Some(files) = files {
         let fields: Vec<_> =
             form.0.iter().filter(|(name, _)| !matches!(name.as_str(), "request" | "checked")).collect();
         let typed = serde_json::to_string(&fields).map_err(|error| Failed::Other(Message::same(error.to_string())))?;
         desk.store.keep_beginning(&typed)?;
-        folder::begin(&folder, &beginning)?;
+        folder::put(&folder, &files)?;
     }
     desk.store.keep_out_all_but(&who.id)?;
     desk.does(&who.id, &request, deed)?;
@@ -267,7 +282,7 @@ fn said(desk: &Desk, asked: &Asked, who: &Person, words: &Words) -> Result<Answe
         desk.store.keep_draft(&who.id, &sheet, paper, &typed)?;
     }
     let doubts = doubts(desk, &sheet, &asked.form, false);
-    Ok(Answer::of(200, "text/plain; charset=utf-8", words.doubts(&doubts, &desk.evening).join("\n")))
+    Ok(Answer::of(200, TEXT, words.doubts(&doubts, &desk.evening).join("\n")))
 }
 
 /// What is doubtful in the figures of a form. In a third reading there is nothing to hold its lines against that the person may know, but an

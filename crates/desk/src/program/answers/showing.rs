@@ -1,20 +1,20 @@
 //! What an address shows.
 
 use std::cell::Cell;
-use std::fs;
 
 use askama::Template as _;
+use saylau_record::result_file::result_file;
 use saylau_report::{compare, protocol_page, render_comparison};
-use saylau_tally::message::Message;
 use saylau_tally::text::Id;
 
-use super::{HTML, Screen, Told, frame, sheet, station};
-use crate::evening::{Deed, Figures, Refusal, Role, SheetId};
+use super::{HTML, Screen, TEXT, Told, frame, sheet, station};
+use crate::evening::{Deed, Figures, Refusal, SheetId};
 use crate::folder;
 use crate::pages::begin::Begin;
 use crate::pages::board::Board;
 use crate::pages::close::{Close, Stop};
 use crate::pages::correct::Correct;
+use crate::pages::count::{CountPage, Watcher};
 use crate::pages::log::Log;
 use crate::pages::sheet::SheetPage;
 use crate::pages::stations::{Blank, Stations};
@@ -23,69 +23,64 @@ use crate::pages::{Frame, Named, People, Typed};
 use crate::program::access::new_secret;
 use crate::program::desk::{Desk, Failed};
 use crate::program::request::Answer;
+use crate::route::Page;
 
 /// What is made of a result has styles and scripts of its own, which run apart from those of the desk and cannot ask it anything.
 const SANDBOX: &str = "sandbox allow-scripts allow-downloads allow-modals allow-popups";
 
-/// The page of a path, or the one that a refused form stood on.
-pub fn page(screen: &Screen, path: &str, told: Option<Told>) -> Result<Answer, Failed> {
+/// A page, for whoever may look at it.
+pub fn page(screen: &Screen, page: Page, told: Option<Told>) -> Result<Answer, Failed> {
     let evening = &screen.desk.evening;
     if evening.definition().is_none() {
         return begin(screen, told, Vec::new());
     }
-    let least = match path {
-        "/close" | "/accept" | "/accept-found" | "/without" | "/decide" | "/certify" | "/reopen" | "/people"
-        | "/slips" | "/begin" | "/stations" | "/strike" => Role::Chair,
-        "/sheet" | "/send-back" | "/correct" | "/confirm" | "/log" | "/blank" => Role::Secretary,
-        _ => Role::Typist,
-    };
-    if screen.person.role < least {
+    if screen.person.role < page.least() {
         return board(screen, Some(Told::wrong(&Refusal::NotYours.into(), screen.words)));
     }
-    match path {
-        "/" => board(screen, told),
-        "/receive" => receive(screen, told),
-        "/type" => typing(screen, told),
-        "/sheet" | "/send-back" => {
+    match page {
+        Page::Board => board(screen, told),
+        Page::Count => {
+            let count = screen.desk.count(Watcher::Commission, screen.words);
+            Ok(Answer::of(200, HTML, CountPage { frame: framed(screen, told), count }.render()?))
+        }
+        Page::Receive => receive(screen, told),
+        Page::Type => typing(screen, told),
+        Page::Sheet => {
             let sheet = sheet(screen.fields)?;
             let page = SheetPage::of(framed(screen, told), evening, &sheet, new_secret()?, screen.desk.store.now()?);
             Ok(Answer::of(200, HTML, page.ok_or(Refusal::NoSheet)?.render()?))
         }
-        "/begin" if !evening.has_papers() => begin(screen, told, Vec::new()),
-        "/begin" => board(screen, Some(Told::wrong(&Refusal::Begun.into(), screen.words))),
-        "/stations" | "/strike" => stations(screen, told, Vec::new()),
-        "/blank" => {
+        Page::Begin if !evening.has_papers() => begin(screen, told, Vec::new()),
+        Page::Begin => board(screen, Some(Told::wrong(&Refusal::Begun.into(), screen.words))),
+        Page::Stations => stations(screen, told, Vec::new()),
+        Page::Blank => {
             let definition = evening.definition().ok_or(Refusal::NotBegun)?;
             let only = station(definition, screen.fields.get("station")).map(|station| &station.id).ok();
             let page = Blank::of(framed(screen, told), definition, |one| only.is_none_or(|only| *only == one.id));
             Ok(Answer::of(200, HTML, page.render()?))
         }
-        "/close" | "/accept" | "/accept-found" | "/without" | "/decide" | "/certify" | "/reopen" => {
-            close(screen, told, Vec::new())
-        }
-        "/correct" | "/confirm" => correct(screen, told, Default::default()),
-        "/protocol" => {
+        Page::Close => close(screen, told, Vec::new()),
+        Page::Correct => correct(screen, told, Default::default()),
+        Page::Protocol => {
             let page = protocol_page(&screen.desk.result(evening.records().len()), screen.words.language());
-            let page = page.map_err(|error| Failed::Other(Message::same(error.to_string())))?;
+            let page = page.map_err(Failed::of)?;
             Ok(Answer { headers: vec![("Content-Security-Policy", SANDBOX.to_owned())], ..Answer::of(200, HTML, page) })
         }
-        "/people" | "/slips" => people(screen, told),
-        "/log" => {
+        Page::People => people(screen, told),
+        Page::Log => {
             let events = screen.desk.store.events()?;
             Ok(Answer::of(200, HTML, Log::of(framed(screen, told), evening, &events).render()?))
         }
-        "/protocol.pdf" => Ok(Answer::of(200, "application/pdf", screen.desk.protocol(screen.words.language())?)),
-        "/changes" => {
+        Page::Pdf => Ok(Answer::of(200, "application/pdf", screen.desk.protocol(screen.words.language())?)),
+        Page::Changes => {
             let results = evening.records().len();
             let both = compare(&screen.desk.result(results.saturating_sub(1)), &screen.desk.result(results));
-            let both = both.map_err(|error| Failed::Other(Message::same(error.to_string())))?;
+            let both = both.map_err(Failed::of)?;
             let said = render_comparison(&both, screen.words.language());
-            Ok(Answer::of(200, "text/plain; charset=utf-8", said))
+            Ok(Answer::of(200, TEXT, said))
         }
-        _ => match path.strip_prefix("/result/") {
-            Some(name) => Ok(of_result(screen, name)),
-            None => Ok(nothing(screen)),
-        },
+        Page::Result(name) => Ok(of_result(screen, name)),
+        Page::Unknown => Ok(nothing(screen)),
     }
 }
 
@@ -94,7 +89,7 @@ fn framed<'a>(screen: &Screen<'a>, told: Option<Told>) -> Frame<'a> {
 }
 
 fn nothing(screen: &Screen) -> Answer {
-    Answer::of(404, "text/plain; charset=utf-8", screen.words.say("unknown"))
+    Answer::of(404, TEXT, screen.words.say("unknown"))
 }
 
 /// Whether the folder holds an election that nobody typed here.
@@ -213,10 +208,10 @@ fn numbered() -> Result<impl Fn() -> String, Failed> {
 /// The end of the evening, with what `saylau certify` said.
 pub fn close(screen: &Screen, told: Option<Told>, stops: Vec<Stop>) -> Result<Answer, Failed> {
     let desk = screen.desk;
-    let warnings = if desk.evening.is_certified() { Vec::new() } else { desk.warnings(screen.words) };
+    let (count, warnings) = desk.count_with_warnings(screen.words);
     let result = (stops, desk.written());
     let page = Close::of(framed(screen, told), &desk.evening, warnings, result, screen.fields, numbered()?);
-    Ok(Answer::of(200, HTML, page.render()?))
+    Ok(Answer::of(200, HTML, page.showing(count, desk.counted()).render()?))
 }
 
 /// The corrections; `asks` is what a new one would make doubtful.
@@ -256,12 +251,13 @@ fn people(screen: &Screen, told: Option<Told>) -> Result<Answer, Failed> {
 fn of_result(screen: &Screen, name: &str) -> Answer {
     let is_plain = name.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-'));
     let folder = screen.desk.result(screen.desk.evening.records().len());
-    let Some(bytes) = fs::read(folder.join(name)).ok().filter(|_| is_plain) else { return nothing(screen) };
+    // Only an ordinary file is opened: on Windows `con` is the terminal in every folder, and reading it waits for keys.
+    let Some(Ok(bytes)) = is_plain.then(|| result_file(&folder.join(name))) else { return nothing(screen) };
     let kind = match name.rsplit('.').next() {
         Some("html") => HTML,
         Some("json") => "application/json",
         Some("csv") => "text/csv; charset=utf-8",
-        _ => "text/plain; charset=utf-8",
+        _ => TEXT,
     };
     Answer { headers: vec![("Content-Security-Policy", SANDBOX.to_owned())], ..Answer::of(200, kind, bytes) }
 }
