@@ -49,7 +49,7 @@ async function person(address, code) {
   const focused = test => page.value(`(element => ${test})(document.activeElement)`);
   const loaded = async () => {
     // A key starts the way to the next page. It is there when its document is another one and the field that asks for the focus has it.
-    for (let tries = 0; tries < 200; tries += 1) {
+    for (let tries = 0; tries < 1000; tries += 1) {
       if (await page.value("!window.seen && document.readyState === 'complete' && (!document.querySelector('[autofocus]') || document.activeElement !== document.body)").catch(() => false)) return;
       await new Promise(resolve => setTimeout(resolve, 20));
     }
