@@ -164,6 +164,16 @@ fn ranks_give_first_preferences_in_a_column_for_each_rank_or_each_candidate() {
 }
 
 #[test]
+fn a_replaced_answer_is_in_no_round_of_a_runoff() {
+    // Ash leads with 4 of 9, and Cole's two ballots elect Beech. The first answer of v7 would have elected Ash.
+    let text = "Voter,Rank 1,Rank 2\nv7,Cole,Ash\nv1,Ash,\nv2,Ash,\nv3,Ash,\nv4,Beech,\nv5,Beech,\nv8,Beech,\nv6,Ash,\n\
+                v9,Cole,Beech\nv7,Cole,Beech\n";
+    let elected = |keep| tally(text, &["--date=2024-06-09", "--rule=instant-runoff", keep]);
+    says(&elected("--keep=last"), &["Beech is elected"]);
+    says(&elected("--keep=first"), &["Ash is elected"]);
+}
+
+#[test]
 fn names_without_a_header_may_be_ranks_or_several_votes() {
     let text = "Ash,Beech,Cole\nAsh,Beech\nBeech,Ash\nAsh,Cole,Beech\nCole,Beech\n";
     asks(text, &[], &["--column rank=1-3", "--column choice=1-3"]);

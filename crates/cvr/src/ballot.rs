@@ -68,7 +68,7 @@ pub struct Answer {
 }
 
 /// The marks in a contest.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Marks {
     /// Those that count.
     pub votes: Vec<Vote>,
@@ -84,7 +84,7 @@ pub struct Marks {
 }
 
 /// A mark that counts.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Vote {
     /// The choice, by its place in the contest.
     pub choice: usize,
@@ -95,7 +95,7 @@ pub struct Vote {
 }
 
 /// What a voting system says of marks that are no vote.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Verdict {
     /// There are more than the voter has votes.
     Overvoted,

@@ -16,7 +16,8 @@ use crate::scope::Scope;
 #[derive(Default)]
 pub(crate) struct Added(BTreeMap<(usize, Id), Option<ByRanking>>);
 
-type ByRanking = FxHashMap<Arc<Ranking>, u64>;
+/// A ballot may be taken out by one tally before it is entered by another.
+type ByRanking = FxHashMap<Arc<Ranking>, i128>;
 
 impl Added {
     /// Takes the rankings out of a tally, if its contest is counted in rounds.
@@ -25,17 +26,16 @@ impl Added {
             return;
         }
         let key = (tally.located.contest, tally.located.constituency.clone());
-        match self.0.entry(key).or_insert_with(|| Some(ByRanking::default())) {
-            sum if tally.rankings.is_empty() && ballots(tally) > 0 => *sum = None,
-            Some(sum) => {
-                for (ranking, ballots) in
-                    std::mem::take(&mut tally.rankings).into_iter().filter(|(_, ballots)| *ballots > 0)
-                {
-                    let sum = sum.entry(ranking).or_default();
-                    *sum = sum.saturating_add(ballots);
+        match (self.0.entry(key).or_insert_with(|| Some(ByRanking::default())), tally.rankings.take()) {
+            (sum, None) if ballots(tally) > 0 => *sum = None,
+            (Some(sum), Some(held)) => {
+                for (rankings, sign) in [(held.entered, 1), (held.removed, -1)] {
+                    for (ranking, ballots) in rankings {
+                        *sum.entry(ranking).or_default() += sign * i128::from(ballots);
+                    }
                 }
             }
-            None => {}
+            _ => {}
         }
     }
 
@@ -43,10 +43,14 @@ impl Added {
     pub(crate) fn finish(self, scope: &Scope, ranked: &BTreeSet<usize>) -> Rankings {
         let mut all = Rankings::new();
         for ((contest, constituency), sum) in self.0 {
-            let Some(sum) = sum.filter(|sum| ranked.contains(&contest) && !sum.is_empty()) else { continue };
-            let path = |(ranking, ballots): (Arc<Ranking>, u64)| {
+            let Some(mut sum) = sum.filter(|_| ranked.contains(&contest)) else { continue };
+            sum.retain(|_, ballots| *ballots > 0);
+            if sum.is_empty() {
+                continue;
+            }
+            let path = |(ranking, ballots): (Arc<Ranking>, i128)| {
                 let Ranking { through, end } = Arc::unwrap_or_clone(ranking);
-                Path { through, end, ballots }
+                Path { through, end, ballots: u64::try_from(ballots).unwrap_or(u64::MAX) }
             };
             let mut rankings: Vec<Path> = sum.into_iter().map(path).collect();
             rankings.sort_unstable();

@@ -371,7 +371,7 @@ impl ScanPlan {
             for (name, figures) in scanned.stations.iter().zip(&counted.stations) {
                 let Some(figures) = figures else { continue };
                 tallies.push(Tally {
-                    rankings: rustc_hash::FxHashMap::default(),
+                    rankings: None,
                     located: located(scope, *contest, figures.ballot, name)?,
                     votes: figures.votes.clone(),
                     valid: figures.votes.iter().sum(),

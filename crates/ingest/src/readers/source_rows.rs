@@ -5,7 +5,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use rustc_hash::FxHashMap;
 use saylau_tally::count::Account;
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::mapping::Mapping;
@@ -204,22 +203,22 @@ pub(crate) struct Tally {
     pub invalid: u64,
     /// Ballots with more marks than the voter has votes.
     pub overvoted: u64,
-    /// The same ballots by their rankings, where they are counted in rounds.
-    pub rankings: FxHashMap<Arc<Ranking>, u64>,
+    /// Present where its ballots are counted in rounds.
+    pub rankings: Option<Box<RankingsHeld>>,
+}
+
+/// Rankings are added up by constituency, or memory would grow with every ballot. One tally of it holds them for all.
+#[derive(Default)]
+pub(crate) struct RankingsHeld {
+    pub entered: Vec<(Arc<Ranking>, u64)>,
+    /// Those of this station that were taken out again.
+    pub removed: Vec<(Arc<Ranking>, u64)>,
 }
 
 impl Tally {
     /// No ballots yet, for a paper with this many options.
     pub(crate) fn of_options(located: Located, options: usize) -> Self {
-        Self {
-            located,
-            votes: vec![0; options],
-            valid: 0,
-            blank: 0,
-            invalid: 0,
-            overvoted: 0,
-            rankings: FxHashMap::default(),
-        }
+        Self { located, votes: vec![0; options], valid: 0, blank: 0, invalid: 0, overvoted: 0, rankings: None }
     }
 
     /// Enters ballots that all say the same.
@@ -229,6 +228,9 @@ impl Tally {
 
     /// Takes ballots out again; nothing where they were never entered.
     pub(crate) fn remove(&mut self, mark: &Mark, ballots: u64) -> Option<()> {
+        if let Mark::Ranked(ranking) = mark {
+            self.rankings.as_mut()?.removed.push((Arc::clone(ranking), ballots));
+        }
         let mut all_there = true;
         self.each(mark, |number| match number.checked_sub(ballots) {
             Some(rest) => *number = rest,
@@ -242,15 +244,12 @@ impl Tally {
         let places = match mark {
             Mark::Vote(place) => std::slice::from_ref(place),
             Mark::Votes(places) => places,
-            Mark::Ranked(ranking) => {
-                change(self.rankings.entry(Arc::clone(ranking)).or_default());
-                match (ranking.through.first(), ranking.end) {
-                    (Some(first), _) => std::slice::from_ref(first),
-                    (None, End::Blank) => return change(&mut self.blank),
-                    (None, End::Overvote) => return change(&mut self.overvoted),
-                    (None, _) => return change(&mut self.invalid),
-                }
-            }
+            Mark::Ranked(ranking) => match (ranking.through.first(), ranking.end) {
+                (Some(first), _) => std::slice::from_ref(first),
+                (None, End::Blank) => return change(&mut self.blank),
+                (None, End::Overvote) => return change(&mut self.overvoted),
+                (None, _) => return change(&mut self.invalid),
+            },
             Mark::Blank => return change(&mut self.blank),
             Mark::Invalid => return change(&mut self.invalid),
             Mark::Overvoted => return change(&mut self.overvoted),

@@ -13,7 +13,7 @@ use saylau_tally::text::Id;
 use super::meaning::meaning;
 use super::numbers::Numbers;
 use super::places::Places;
-use super::ranking::ranking;
+use super::ranking::{Rankings, ranking};
 use crate::inputs::Inputs;
 use crate::readers::mapping;
 use crate::readers::selection::Selection;
@@ -27,7 +27,7 @@ use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::form::Keep;
 use saylau_sheets::nearest::did_you_mean;
 use saylau_sheets::reason::Reason;
-use saylau_sheets::sheet::{Row, RowPlace, Sheet, text};
+use saylau_sheets::sheet::{RowPlace, Sheet, text};
 
 /// How many contests that nobody asked for a note names.
 const LISTED: usize = 20;
@@ -43,6 +43,7 @@ pub(super) struct Counting<'a> {
     /// For each contest of the file, what it is in the election.
     contests: Vec<Option<Known<'a>>>,
     tallies: Vec<Tally>,
+    rankings: Rankings,
     numbers: Numbers<'a>,
     numbered: Vec<Numbered>,
     /// What the last ballot says, and the tallies that it went to.
@@ -120,6 +121,7 @@ impl<'a> Counting<'a> {
             numbers,
             entered: Vec::new(),
             tallies: Vec::new(),
+            rankings: Rankings::default(),
             numbered: Vec::new(),
             refused: Vec::new(),
             readings: usages.iter().map(reading).collect(),
@@ -142,6 +144,7 @@ impl<'a> Counting<'a> {
         }
         if let Some(first) = self.readings.first_mut() {
             // The figures of all files are together; which reading holds them does not matter.
+            self.rankings.finish(&mut self.tallies);
             first.tallies = self.tallies;
             first.numbered = self.numbered;
         }
@@ -206,7 +209,7 @@ impl<'a> Counting<'a> {
     }
 
     /// Enters what a ballot says in a contest; the tally it went to, and the mark.
-    fn enter(&mut self, contests: &[Contest], answer: &Answer, row: &Row) -> Result<(usize, Mark), Reason> {
+    fn enter(&mut self, contests: &[Contest], answer: &Answer, ballot: &Ballot) -> Result<(usize, Mark), Reason> {
         let (scope, choices) = (self.scope, &self.choices);
         let Some(known) = &mut self.contests[answer.contest] else { return Err(Reason::new(Code::ContestUnknown)) };
         let contest = known.contest;
@@ -219,7 +222,7 @@ impl<'a> Counting<'a> {
         let tally = if let Some(tally) = *places.tally(contest) {
             tally
         } else {
-            let located = places.locator.locate(scope, contest, &places.station, row)?;
+            let located = places.locator.locate(scope, contest, &places.station, ballot.row)?;
             let options = scope.ballot(contest, located.ballot).len();
             self.tallies.push(Tally::of_options(located, options));
             *places.tally(contest).insert(self.tallies.len() - 1)
@@ -243,7 +246,10 @@ impl<'a> Counting<'a> {
         };
         let ours = &scope.settings.election.contests[contest];
         let mark = match ours.ranked_reading() {
-            Some(reading) => ranking(marks, (reading, scope.ballot(contest, located.ballot)), place_of)?,
+            Some(reading) => {
+                let read = || ranking(marks, (reading, scope.ballot(contest, located.ballot)), place_of);
+                self.rankings.add((tally, &self.tallies[tally]), (marks, ballot.times), read)?
+            }
             None => meaning(marks, ours.votes_each, place_of)?,
         };
         known.overvoted += u64::from(mark == Mark::Overvoted && marks.verdict.is_none());
@@ -399,7 +405,7 @@ impl Take for Counting<'_> {
         let mut whole = true;
         for answer in answers {
             let Some(contest) = self.contests[answer.contest].as_ref().map(|known| known.contest) else { continue };
-            match self.enter(contests, answer, ballot.row) {
+            match self.enter(contests, answer, ballot) {
                 Ok((tally, mark)) => {
                     self.tallies[tally].enter(&mark, ballot.times);
                     self.entered.push((tally, mark));

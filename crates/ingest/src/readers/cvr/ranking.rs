@@ -2,20 +2,77 @@
 
 use std::sync::Arc;
 
+use rustc_hash::FxHashMap;
 use saylau_cvr::ballot::{Marks, Verdict};
 use saylau_sheets::reason::Reason;
 use saylau_tally::election::{BallotOption, Role};
 use saylau_tally::finding::Code;
 use saylau_tally::rules::ranked::{AtRank, End, Ranking, Reading};
+use saylau_tally::text::Id;
 
-use crate::readers::source_rows::Mark;
+use crate::readers::source_rows::{Mark, Tally};
+
+/// The ballots of each constituency by their marks, so that each ranking is worked out and held once.
+#[derive(Default)]
+pub(super) struct Rankings {
+    constituencies: FxHashMap<(usize, Id), usize>,
+    /// The constituency of each tally that has one here.
+    of_tallies: Vec<Option<usize>>,
+    piles: Vec<Pile>,
+}
+
+struct Pile {
+    /// The first tally of the constituency.
+    tally: usize,
+    ballots: FxHashMap<Marks, (Arc<Ranking>, u64)>,
+}
+
+impl Rankings {
+    /// Adds so many `ballots` with these marks to the constituency of the tally at a place. New marks are what `read` makes of them.
+    pub(super) fn add(
+        &mut self,
+        (at, tally): (usize, &Tally),
+        (marks, ballots): (&Marks, u64),
+        read: impl FnOnce() -> Result<Ranking, Reason>,
+    ) -> Result<Mark, Reason> {
+        if self.of_tallies.len() <= at {
+            self.of_tallies.resize(at + 1, None);
+        }
+        let pile = *self.of_tallies[at].get_or_insert_with(|| {
+            *self.constituencies.entry((tally.located.contest, tally.located.constituency.clone())).or_insert_with(
+                || {
+                    self.piles.push(Pile { tally: at, ballots: FxHashMap::default() });
+                    self.piles.len() - 1
+                },
+            )
+        });
+        let known = &mut self.piles[pile].ballots;
+        if let Some((ranking, sum)) = known.get_mut(marks) {
+            *sum = sum.saturating_add(ballots);
+            return Ok(Mark::Ranked(Arc::clone(ranking)));
+        }
+        let ranking = Arc::new(read()?);
+        known.insert(marks.clone(), (Arc::clone(&ranking), ballots));
+        Ok(Mark::Ranked(ranking))
+    }
+
+    /// Hands them to the tallies.
+    pub(super) fn finish(self, tallies: &mut [Tally]) {
+        for (tally, _) in tallies.iter_mut().zip(self.of_tallies).filter(|(_, pile)| pile.is_some()) {
+            tally.rankings.get_or_insert_default();
+        }
+        for Pile { tally, ballots } in self.piles {
+            tallies[tally].rankings.get_or_insert_default().entered = ballots.into_values().collect();
+        }
+    }
+}
 
 /// What the marks mean by the rule of the contest; `option` says the place on the ballot `paper` that a choice stands for.
 pub(super) fn ranking(
     marks: &Marks,
     (reading, paper): (Reading, &[BallotOption]),
     option: impl Fn(usize) -> Result<usize, Reason>,
-) -> Result<Mark, Reason> {
+) -> Result<Ranking, Reason> {
     let votes = || marks.votes.iter().filter(|vote| vote.number > 0).map(|vote| (vote.rank, Some(vote.choice)));
     let mut all = Vec::with_capacity(marks.votes.len() + marks.passed_over.len());
     // Some files give the rank 0 to those whom the voter left out.
@@ -35,6 +92,5 @@ pub(super) fn ranking(
         Some(Verdict::Invalid) => Some(nobody(End::Exhausted)),
         None => (marks.voided && all.is_empty()).then(|| nobody(End::Exhausted)),
     };
-    let ranking = ranking.unwrap_or_else(|| reading.ranking(&mut all, |place| paper[place].role == Role::Withdrawn));
-    Ok(Mark::Ranked(Arc::new(ranking)))
+    Ok(ranking.unwrap_or_else(|| reading.ranking(&mut all, |place| paper[place].role == Role::Withdrawn)))
 }
