@@ -1,4 +1,4 @@
-//! No link of the manual is dead.
+//! No link of the manual is dead, and no document is missing that a message, a help text or a stored result names.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -46,6 +46,13 @@ fn leads_somewhere(page: &Path, link: &str) -> bool {
     target.exists() && (part.is_empty() || fs::read_to_string(target).is_ok_and(has_part))
 }
 
+/// The files of `docs/` that a text names.
+fn documents(text: &str) -> Vec<&str> {
+    let words = text.split(|letter: char| !letter.is_ascii_alphanumeric() && !"/.-_".contains(letter));
+    let paths = words.map(|word| word.trim_matches(['.', '/']));
+    paths.filter(|path| path.starts_with("docs/") && Path::new(path).extension().is_some()).collect()
+}
+
 #[test]
 fn every_link_leads_to_a_file_and_a_heading() {
     let mut dead = Vec::new();
@@ -72,4 +79,25 @@ fn the_index_leads_to_every_page() {
     let pages = ["docs/guides", "docs/reference", "docs/development"].map(|part| files(&root().join(part), &["md"]));
     let left_out: Vec<_> = pages.iter().flatten().filter(|page| !listed.contains(page)).collect();
     assert!(left_out.is_empty(), "add to docs/README.md: {left_out:#?}");
+}
+
+#[test]
+fn every_document_that_the_program_or_a_stored_result_names_is_there() {
+    let endings = ["rs", "ftl", "html", "js", "typ", "toml", "json", "txt"];
+    let mut missing = Vec::new();
+    let mut all = 0;
+    for file in ["crates", "fixtures/released"].iter().flat_map(|folder| files(&root().join(folder), &endings)) {
+        for document in documents(&String::from_utf8_lossy(&fs::read(&file).unwrap())) {
+            all += 1;
+            if !root().join(document).is_file() {
+                missing.push(format!("{}: {document}", file.display()));
+            }
+        }
+    }
+    assert_eq!(missing, [""; 0]);
+    assert!(all > 100, "{all}");
+    // What the messages and the help of releases up to 0.2.0 name.
+    for name in ["audit", "describing", "export", "protocol", "record", "vote-toml"] {
+        assert!(root().join(format!("docs/{name}.md")).is_file(), "{name}");
+    }
 }
