@@ -341,7 +341,7 @@ fn columns_are_what_a_person_says_they_are() {
     };
     for (wrong, said) in [
         ("station", "expected ROLE=COLUMNS"),
-        ("voter=1", "the roles are station"),
+        ("turnout=1", "the roles are station"),
         ("option=9", "there is no column `9`"),
         ("option=y-z", "there is no column `y-z`"),
     ] {

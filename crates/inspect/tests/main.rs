@@ -12,6 +12,7 @@ mod formats;
 mod hostile;
 mod lists;
 mod odd_ballots;
+mod passes;
 mod profiles;
 mod published;
 mod tally;
