@@ -603,6 +603,8 @@ GROUPS.audits = () => {
   }
   let checked = 0, refused = 0, nth = 0;
   for (const name of [...results.keys(), ...elections()]) {
+    // A ranked count has no audit.
+    if (name.startsWith("oddities/ranked-")) continue;
     if (/^(oddities|inputs)/.test(name) && !process.env.SECOND_PROGRAM_ALL && nth++ % 5) continue;
     const files = resultOf(name), folder = join(work, name.replace("/", "-"));
     if (!files || /"/.test(new TextDecoder().decode(files.get("results.csv")))) continue;
