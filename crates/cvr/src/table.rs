@@ -248,7 +248,7 @@ pub(crate) fn read(
             );
         }
         give(papers.answers(row, |found| {
-            found.extend(all.filter_map(|(at, (contest, marks))| answer(at, contest, marks, row)))
+            found.extend(all.filter_map(|(at, (contest, marks))| answer(at, contest, marks, row)));
         }))
     })?;
     take.end(&sheet, &columns.contests)
