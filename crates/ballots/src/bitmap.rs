@@ -2,7 +2,7 @@
 //!
 //! A series is a contest, the text before the digits and the number of digits, so each number of it is spelled in one way.
 //! Its bits come in pages; a page whose numbers have all been met is dropped, so a file whose numbers are in order takes
-//! next to nothing. Pages that would be mostly empty are refused for good, and their numbers are kept in full elsewhere.
+//! next to nothing. Pages that would be mostly empty are refused for good, and their numbers are hashed.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Mutex, OnceLock, PoisonError};
@@ -220,6 +220,9 @@ pub(super) struct Spelled<'t> {
 }
 
 impl<'t> Spelled<'t> {
+    /// No longer number is of a series.
+    pub(super) const LONGEST: usize = 2 * LONGEST;
+
     /// Takes a number apart; `None` where it does not end in digits, or is too long.
     pub(super) fn read(text: &'t [u8]) -> Option<Self> {
         let digits = text.iter().rev().take_while(|byte| byte.is_ascii_digit()).count();

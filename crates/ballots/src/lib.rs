@@ -45,7 +45,7 @@
 //! # Ballot numbers
 //!
 //! A number may be counted once in each contest, over all inputs together; the first row by input and line counts. Only rows
-//! that are otherwise in order take a number. Every number is compared exactly, in a bitmap or in full.
+//! that are otherwise in order take a number. Every number is compared exactly: in a bitmap, or in full where its hash is that of another.
 //!
 //! # Memory
 //!
@@ -61,6 +61,7 @@
 //! ones. `reference` is the same count by the `csv` crate and plain maps, against which all of this is tested.
 //!
 //! `groups` reads the same blocks without a plan: it counts rows by what they say, for files whose names nobody knows yet or that have several choices a row.
+//! `lines` and `seen` lend the scanner and the comparison of numbers to the readers of cast vote records.
 
 mod aside;
 mod bitmap;
@@ -69,12 +70,14 @@ mod bytes;
 #[cfg(test)]
 mod differential;
 mod error;
-mod full_numbers;
 #[doc(hidden)]
 pub mod groups;
+mod hashed;
 mod known_rows;
 mod layout;
 pub mod limit;
+#[doc(hidden)]
+pub mod lines;
 mod memo;
 mod names;
 mod numbering;

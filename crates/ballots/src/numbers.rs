@@ -9,7 +9,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use super::bitmap::{Budget, PAGE, Series, Spelled, number_before, two_digits};
 use super::error::Error;
-use super::full_numbers::{FullNumbers, SHARES, hash, write_number};
+use super::hashed::{Hashes, SHARES, hash, share_of};
 use super::names::{Start, WHOLE};
 use super::numbering::{Numbers, Place, QuickCheck, Settled};
 use super::plan::Settings;
@@ -17,7 +17,7 @@ use super::repeated::Repeated;
 use super::scattered::{Gathered, Scattered};
 use super::view::Cell;
 
-/// How many series are kept as bits; numbers of further ones are kept in full.
+/// How many series are kept as bits; numbers of further ones are hashed.
 const MOST_SERIES: usize = 256;
 
 /// The series met so far, and where each is found: by contest and number of digits, then by the text before them.
@@ -31,14 +31,13 @@ struct Met {
 pub(super) struct Ledger {
     series: Mutex<Met>,
     budget: Budget,
-    full_numbers: FullNumbers,
+    hashes: Hashes,
 }
 
 impl Ledger {
     pub(super) fn new(settings: &Settings) -> Self {
         let half = settings.memory_limit / 2;
-        let full_numbers = FullNumbers::new(half, settings.scratch.clone());
-        Self { series: Mutex::default(), budget: Budget::new(half), full_numbers }
+        Self { series: Mutex::default(), budget: Budget::new(half), hashes: Hashes::new(half, settings) }
     }
 
     /// The series a number belongs to; a new one where there is room.
@@ -61,7 +60,7 @@ impl Ledger {
     pub(super) fn repeated(self) -> Result<Repeated, Error> {
         let mut series = self.series.into_inner().unwrap_or_else(PoisonError::into_inner).all;
         series.retain(|series| series.has_repeated());
-        Ok(Repeated { series, full_numbers: self.full_numbers.repeated()? })
+        Ok(Repeated { series, hashes: self.hashes.repeated()? })
     }
 }
 
@@ -192,7 +191,7 @@ pub(super) struct Marker<'l> {
     /// Numbers of the series around that stand in no order.
     scattered: Scattered,
     rows: u64,
-    shares: Vec<Vec<u8>>,
+    shares: Vec<Vec<u64>>,
 }
 
 impl<'l> Marker<'l> {
@@ -311,7 +310,7 @@ impl<'l> Marker<'l> {
         self.exchange(at);
     }
 
-    /// Keeps a number of the series in full.
+    /// Keeps the hash of a number of the series.
     fn keep_number(&mut self, number: u64) {
         let Some(series) = &self.around.series else { return };
         let number = format!("{number:0width$}", width = series.digits);
@@ -319,12 +318,20 @@ impl<'l> Marker<'l> {
         self.keep(contest, &text);
     }
 
-    /// Keeps a number in full.
+    /// Keeps the hash of a number.
     fn keep(&mut self, contest: usize, number: &[u8]) {
         let hash = hash(contest, number);
-        let share = usize::try_from(hash % SHARES as u64).unwrap_or(0);
-        if let Some(share) = self.shares.get_mut(share) {
-            write_number(share, hash, contest, number);
+        self.shares[share_of(hash)].push(hash);
+    }
+
+    /// Marks a number that is known to be text, without quotes around it.
+    #[inline(always)]
+    #[expect(clippy::inline_always, reason = "the hot path of numbered ballots")]
+    pub(super) fn note(&mut self, contest: usize, number: Cell) {
+        if number.length() > Spelled::LONGEST {
+            self.keep(contest, number.text());
+        } else if self.quick_check(contest, number) != QuickCheck::Count {
+            self.mark_other(contest, number.text());
         }
     }
 
@@ -412,13 +419,8 @@ impl Numbers for Marker<'_> {
         self.flush_words();
         (0..self.others.len()).for_each(|at| self.flush_other(at));
         self.ledger.budget.rows(std::mem::take(&mut self.rows));
-        for (number, share) in self.shares.iter_mut().enumerate() {
-            if !share.is_empty() {
-                self.ledger.full_numbers.add(number, share)?;
-                share.clear();
-            }
-        }
-        Ok(())
+        let mut shares = self.shares.iter_mut().enumerate().filter(|(_, hashes)| !hashes.is_empty());
+        shares.try_for_each(|(share, hashes)| self.ledger.hashes.add(share, hashes))
     }
 
     fn finish(&mut self) -> Result<(), Error> {

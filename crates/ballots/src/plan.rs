@@ -150,7 +150,7 @@ pub struct Settings {
     /// Bytes read at a time.
     pub block_size: usize,
     /// Bytes that ballot numbers may take in memory before they go to temporary files. Numbers that count up densely take
-    /// two bits a ballot at most, others about as much as they are long plus 16 bytes.
+    /// two bits a ballot at most, others eight bytes.
     pub memory_limit: usize,
     /// Where temporary files are made; `None` takes the system's directory for them.
     pub scratch: Option<PathBuf>,

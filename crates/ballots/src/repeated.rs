@@ -1,34 +1,37 @@
 //! The numbers that came more than once, and their rows: found by reading the inputs once more, in order.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
 use super::bitmap::{Met, Series, Spelled};
 use super::error::Error;
-use super::full_numbers::entry;
+use super::hashed::hash;
 use super::numbering::{Numbers, Place, QuickCheck, Settled};
 use super::view::Cell;
 
 /// How many first places of repeated numbers are remembered.
 const MOST_FIRSTS: usize = 1_000_000;
 
-/// The numbers that came more than once.
+/// The numbers that came more than once, and the very few that share a hash with another.
 #[derive(Default)]
 pub(super) struct Repeated {
     pub series: Vec<Arc<Series>>,
-    /// Numbers kept in full, and whether one has been met in the second reading.
-    pub full_numbers: BTreeMap<Vec<u8>, bool>,
+    /// Those of no series, in their order.
+    pub hashes: Vec<u64>,
 }
 
 impl Repeated {
     pub(super) fn is_empty(&self) -> bool {
-        self.series.is_empty() && self.full_numbers.is_empty()
+        self.series.is_empty() && self.hashes.is_empty()
     }
 
     /// Whether a number is one of them.
     pub(super) fn has(&self, contest: usize, text: &[u8]) -> bool {
-        self.in_series(contest, text).is_some()
-            || !self.full_numbers.is_empty() && self.full_numbers.contains_key(&entry(contest, text))
+        self.in_series(contest, text).is_some() || self.has_hash(contest, text)
+    }
+
+    fn has_hash(&self, contest: usize, text: &[u8]) -> bool {
+        !self.hashes.is_empty() && self.hashes.binary_search(&hash(contest, text)).is_ok()
     }
 
     /// The series in which a number came more than once.
@@ -43,7 +46,9 @@ impl Repeated {
 pub(super) struct Finder<'l> {
     repeated: Repeated,
     met: Met,
-    firsts: HashMap<Vec<u8>, (usize, u64)>,
+    /// The numbers of no series that were met, each with its contest.
+    met_in_full: HashSet<(usize, Vec<u8>)>,
+    firsts: HashMap<(usize, Vec<u8>), (usize, u64)>,
     /// For each input and block the number of its first line.
     starts: &'l [Vec<u64>],
     /// Rows found to be repeated, by input.
@@ -56,6 +61,7 @@ impl<'l> Finder<'l> {
         Self {
             repeated: repeated.unwrap_or_default(),
             met: Met::default(),
+            met_in_full: HashSet::new(),
             firsts: HashMap::new(),
             starts,
             repeated_rows: vec![0; starts.len()],
@@ -76,11 +82,11 @@ impl Numbers for Finder<'_> {
     }
 
     fn settle(&mut self, contest: usize, number: &[u8], place: Place) -> Settled {
-        let key = entry(contest, number);
+        let key = (contest, number.to_vec());
         let before = if let Some((series, number)) = self.repeated.in_series(contest, number) {
             self.met.note(series, number)
-        } else if let Some(met) = self.repeated.full_numbers.get_mut(&key) {
-            std::mem::replace(met, true)
+        } else if self.repeated.has_hash(contest, number) {
+            !self.met_in_full.insert(key.clone())
         } else {
             return Settled::Pass;
         };
@@ -99,5 +105,19 @@ impl Numbers for Finder<'_> {
 
     fn end_block(&mut self) -> Result<(), Error> {
         Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_hash_that_came_twice_makes_no_ballot_a_repeat() {
+        let repeated = Repeated { series: Vec::new(), hashes: vec![hash(0, b"ab-cd")] };
+        let starts = [vec![0]];
+        let mut finder = Finder::new(Some(repeated), &starts);
+        let mut settle = |lines| finder.settle(0, b"ab-cd", Place { input: 0, block: 0, lines });
+        assert_eq!([settle(4), settle(9)], [Settled::Pass, Settled::Repeated(Some((0, 5)))]);
     }
 }

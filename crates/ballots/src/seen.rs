@@ -22,7 +22,7 @@ pub struct Noting<'s> {
     noted: u32,
 }
 
-/// The numbers that came more than once.
+/// The numbers that came more than once. Rarely another is among them, so whoever sets a ballot aside compares its number in full.
 pub struct Twice(Repeated);
 
 impl Seen {

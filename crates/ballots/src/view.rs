@@ -118,6 +118,7 @@ impl<'d> Cell<'d> {
     }
 
     /// The bytes.
+    #[inline]
     pub(super) fn text(self) -> &'d [u8] {
         self.view.bytes.get(self.start..self.end).unwrap_or_default()
     }
@@ -132,7 +133,27 @@ impl<'d> Cell<'d> {
         Key { low: low & low_mask, high: high & high_mask, length }
     }
 
+    /// Whether it has a digit near its end, and neither a space, a quote nor anything beyond ASCII: true of nearly every ballot number.
+    #[inline(always)]
+    #[expect(clippy::inline_always, reason = "a few instructions on the hot path")]
+    pub(super) fn is_code(self) -> bool {
+        const ONES: u64 = u64::from_le_bytes([1; 8]);
+        let (high_bits, zeros) = (ONES * 0x80, ONES * u64::from(b'0'));
+        let odd = |word: u64| word | word.wrapping_sub(ONES * u64::from(b'#'));
+        let odd = if let Some((low_mask, high_mask)) = MASKS.get(self.length()) {
+            let (low, high) = self.head();
+            odd(low & low_mask | zeros & !low_mask) | odd(high & high_mask | zeros & !high_mask)
+        } else {
+            let words = self.text().as_chunks().0.iter().map(|word| u64::from_le_bytes(*word));
+            words.fold(odd(self.tail().1), |all, word| all | odd(word))
+        };
+        let digits = !(self.tail().1 & !high_bits ^ zeros).wrapping_add(ONES * 0x76) & high_bits;
+        let own = MASKS[self.length().min(8)].0.swap_bytes();
+        odd & high_bits == 0 && digits & own != 0
+    }
+
     /// The cell without its quotes, if it starts and ends with one. Quotes within are left as they stand.
+    #[inline]
     pub(super) fn bare(self) -> Self {
         let quote = |at: usize| self.view.bytes.get(at) == Some(&b'"');
         let quoted = self.start + 1 < self.end && quote(self.start) && quote(self.end - 1);
@@ -169,6 +190,24 @@ mod tests {
         assert_eq!(*view.after(u16::MAX), data[last + 1..][..WIDTH]);
         assert_eq!(cell(9, 3).text(), b"");
         assert!(cell(9, 3).length() > WHOLE);
+    }
+
+    #[test]
+    fn a_code_has_a_digit_among_its_last_eight_bytes_and_no_odd_byte_anywhere() {
+        for length in 0..40 {
+            for (at, byte, fill) in (0..length).flat_map(|at| {
+                [0, b' ', b'"', b'#', b'/', b'0', b'9', b':', 0x7f, 0x80, 0xb0, 0xff]
+                    .into_iter()
+                    .flat_map(move |byte| [(at, byte, b'x'), (at, byte, b'7')])
+            }) {
+                let mut text = vec![fill; length];
+                text[at] = byte;
+                let is_code = text.iter().all(|byte| (b'#'..0x80).contains(byte))
+                    && text.iter().rev().take(8).any(u8::is_ascii_digit);
+                assert_eq!(with_cell(&text, |cell| cell.is_code()), is_code, "{text:?}");
+            }
+        }
+        assert!(!with_cell(b"", |cell| cell.is_code()));
     }
 
     #[test]

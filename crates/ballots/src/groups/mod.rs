@@ -13,9 +13,9 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
 
 use self::table::Table;
-use self::walk::{Cutter, Number, Row, Walker};
+use self::walk::{Cutter, Number, Row, Visit, Walker};
 use crate::blocks::{Block, count_lines};
-use crate::numbering::{Numbers, Place, QuickCheck};
+use crate::numbering::{Numbers, Place};
 use crate::numbers::{Ledger, Marker};
 use crate::pass::{Pass, starts};
 use crate::repeated::Repeated;
@@ -92,11 +92,8 @@ pub fn group(
     let hand_over = |own: &mut Table| all.lock().unwrap_or_else(PoisonError::into_inner).take(own);
     let begin = |_| (Walker::new(pass.instructions), Table::default(), Marker::new(&ledger));
     let (done, threads) = pass.run(false, progress, begin, |(walker, own, marker), block| {
-        let figures = walker.walk(block, &cutters[block.input], |row| {
-            let rank = row.number.as_ref().map_or(u64::MAX, Number::rank);
-            own.add(row.key, (block.index as u64) << 32 | row.bytes.start as u64, rank);
-            mark(marker, 0, row);
-        });
+        let figures = walker.walk(block, &cutters[block.input], Grouper { block: block.index, table: own, marker });
+        own.settle();
         marker.end_block()?;
         // Where stations stand in no order, every thread would come to hold all groups.
         if own.is_large() {
@@ -113,12 +110,29 @@ pub fn group(
     Ok(Groups { pass, done, cutters, table, order, has_repeats })
 }
 
+/// Adds the rows of a block to their groups.
+struct Grouper<'g, 'l> {
+    block: usize,
+    table: &'g mut Table,
+    marker: &'g mut Marker<'l>,
+}
+
+impl Visit for Grouper<'_, '_> {
+    #[inline(always)]
+    #[expect(clippy::inline_always, reason = "the body of a hot loop")]
+    fn visit(&mut self, row: &Row) {
+        let rank = row.number.as_ref().map_or(u64::MAX, Number::rank);
+        self.table.add(row.key, (self.block as u64) << 32 | row.bytes.start as u64, rank);
+        mark(self.marker, 0, row);
+    }
+}
+
 #[inline(always)]
 #[expect(clippy::inline_always, reason = "the body of a hot loop")]
 fn mark(marker: &mut Marker, series: usize, row: &Row) {
     match &row.number {
-        Some(Number::Cell(cell)) if marker.quick_check(series, *cell) == QuickCheck::Count => {}
-        Some(number) => drop(marker.settle(series, number.text(), Place { input: 0, block: 0, lines: 0 })),
+        Some(Number::Cell(cell)) => marker.note(series, *cell),
+        Some(Number::Text(text)) => drop(marker.settle(series, text, Place { input: 0, block: 0, lines: 0 })),
         None => {}
     }
 }
@@ -134,7 +148,7 @@ impl Groups {
         self.order.is_empty()
     }
 
-    /// Whether any ballot number stands twice in all inputs together.
+    /// Whether any ballot number stands twice in all inputs together, or two have the same hash.
     pub fn has_repeats(&self) -> bool {
         self.has_repeats
     }
@@ -224,7 +238,7 @@ impl Groups {
         let begin = |_| (Walker::new(self.pass.instructions), begin());
         let (done, threads) = self.pass.again(&self.done)?.run(false, &|_| {}, begin, |(walker, own), block| {
             let mut all_known = true;
-            let figures = walker.walk(block, &self.cutters[block.input], |row| match self.table.find(row.key) {
+            let figures = walker.walk(block, &self.cutters[block.input], |row: &Row| match self.table.find(row.key) {
                 Some(group) => each(own, block, group, row),
                 None => all_known = false,
             });

@@ -5,6 +5,7 @@ use std::sync::LazyLock;
 
 use super::Group;
 use crate::Error;
+use crate::scanner::prefetch;
 
 /// Rows that make more groups, or longer ones together, have a column that differs in nearly all of them.
 const MOST_GROUPS: usize = 1 << 23;
@@ -14,7 +15,7 @@ const MOST_TEXT: usize = 1 << 29;
 static SEED: LazyLock<u64> = LazyLock::new(|| RandomState::new().hash_one(0));
 
 /// What the rows of a group have in common.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy)]
 pub(super) struct Key<'k> {
     /// Twice the input, and one more where the bytes are a whole row.
     tag: u32,
@@ -33,6 +34,17 @@ impl<'k> Key<'k> {
 
     pub(super) fn is_whole(self) -> bool {
         self.tag & 1 == 1
+    }
+
+    #[inline(always)]
+    #[expect(clippy::inline_always, reason = "the body of a hot loop")]
+    fn is(self, other: Self) -> bool {
+        let differ = |all: u128, (one, other): (u128, u128)| all | one ^ other;
+        (self.tag, self.bytes.len()) == (other.tag, other.bytes.len())
+            && match self.bytes.len() {
+                SHORTEST..=LONGEST => pieces(self.bytes).into_iter().zip(pieces(other.bytes)).fold(0, differ) == 0,
+                _ => self.bytes == other.bytes,
+            }
     }
 
     #[inline(always)]
@@ -75,11 +87,16 @@ fn pieces(bytes: &[u8]) -> [u128; 4] {
 }
 
 /// How many entries are remembered by the ends of their hashes.
-const RECENT: usize = 1 << 13;
+const RECENT: usize = 1 << 11;
 
+/// So many rows wait until their groups are looked up together.
+const WAITING: usize = 32;
+
+/// Some rows with one key.
 struct Entry {
     hash: u32,
     tag: u32,
+    /// Where the bytes of the key stand.
     start: u32,
     end: u32,
     rows: u64,
@@ -88,27 +105,53 @@ struct Entry {
     lowest: u64,
 }
 
+impl Entry {
+    #[inline(always)]
+    #[expect(clippy::inline_always, reason = "the body of a hot loop")]
+    fn key<'t>(&self, text: &'t [u8]) -> Key<'t> {
+        Key { tag: self.tag, bytes: &text[self.start as usize..self.end as usize] }
+    }
+
+    #[inline(always)]
+    #[expect(clippy::inline_always, reason = "the body of a hot loop")]
+    fn add(&mut self, rows: u64, first: u64, lowest: u64) {
+        (self.rows, self.first, self.lowest) = (self.rows + rows, self.first.min(first), self.lowest.min(lowest));
+    }
+}
+
+/// The hash of an entry, and its place.
+#[derive(Clone, Copy)]
+struct Slot {
+    hash: u32,
+    at: u32,
+}
+
+const FREE: Slot = Slot { hash: 0, at: u32::MAX };
+
 pub(super) struct Table {
-    /// For each slot one more than the place of its entry; 0 where it is free. At most half are taken.
-    slots: Vec<u32>,
-    /// The places of the entries met last. The groups of one station follow each other, and are found here at the first try.
-    recent: Vec<u32>,
+    /// At most half are taken.
+    slots: Vec<Slot>,
+    /// The entries met last. The groups of one station follow each other, and are found here at the first try.
+    recent: Box<[Slot; RECENT]>,
     entries: Vec<Entry>,
     text: Vec<u8>,
+    /// Rows that were not, with the text of their keys. Where stations stand in no order, their groups are in no cache, and memory answers many
+    /// questions as soon as one.
+    waiting: (Vec<Entry>, Vec<u8>),
     seed: u64,
 }
 
 impl Default for Table {
     fn default() -> Self {
-        Self { slots: vec![0; 1 << 10], recent: vec![0; RECENT], entries: Vec::new(), text: Vec::new(), seed: *SEED }
+        let (entries, text, waiting) = Default::default();
+        Self { slots: vec![FREE; 1 << 10], recent: Box::new([FREE; RECENT]), entries, text, waiting, seed: *SEED }
     }
 }
 
 impl Table {
     #[inline]
     pub(super) fn key(&self, at: usize) -> Key<'_> {
-        let Entry { tag, start, end, .. } = self.entries[at];
-        Key { tag, bytes: &self.text[start as usize..end as usize] }
+        self.entries[at].key(&self.text)
     }
 
     pub(super) fn group(&self, index: usize, start: usize) -> Group {
@@ -120,65 +163,95 @@ impl Table {
     }
 
     /// The place of the entry with this key, else the free slot where it belongs.
-    #[inline(always)]
-    #[expect(clippy::inline_always, reason = "the body of a hot loop")]
+    #[inline]
     fn look_up(&self, key: Key, hash: u32) -> Result<usize, usize> {
+        self.probe(hash, |at| self.key(at).is(key))
+    }
+
+    /// The same of the first entry with this hash that `fits`.
+    #[inline]
+    fn probe(&self, hash: u32, fits: impl Fn(usize) -> bool) -> Result<usize, usize> {
         let mut slot = hash as usize;
         loop {
             slot &= self.slots.len() - 1;
-            let at = (self.slots[slot] as usize).checked_sub(1).ok_or(slot)?;
-            if self.entries[at].hash == hash && self.key(at) == key {
-                return Ok(at);
+            match self.slots[slot] {
+                Slot { at, .. } if at == FREE.at => return Err(slot),
+                Slot { hash: own, at } if own == hash && fits(at as usize) => return Ok(at as usize),
+                Slot { .. } => slot += 1,
             }
-            slot += 1;
         }
     }
 
-    /// Counts a row that stands at a `place` and whose number has this `rank`.
+    /// Counts a row that stands at a `place` and whose number has this `rank`. It may wait until the table is [settled](Self::settle).
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the body of a hot loop")]
     pub(super) fn add(&mut self, key: Key, place: u64, rank: u64) {
-        let entry = self.entry(key, key.hash(self.seed));
-        (entry.rows, entry.first, entry.lowest) = (entry.rows + 1, entry.first.min(place), entry.lowest.min(rank));
-    }
-
-    #[inline(always)]
-    #[expect(clippy::inline_always, reason = "the body of a hot loop")]
-    fn entry(&mut self, key: Key, hash: u32) -> &mut Entry {
-        let mut at = self.recent[hash as usize % RECENT] as usize;
-        if !self.entries.get(at).is_some_and(|entry| entry.hash == hash && self.key(at) == key) {
-            at = self.recall(key, hash);
+        let hash = key.hash(self.seed);
+        let recent = self.recent[hash as usize % RECENT];
+        match self.entries.get_mut(recent.at as usize) {
+            Some(entry) if recent.hash == hash && entry.key(&self.text).is(key) => entry.add(1, place, rank),
+            _ => self.wait(key, hash, place, rank),
         }
-        &mut self.entries[at]
     }
 
     #[inline(never)]
+    #[expect(clippy::cast_possible_truncation, reason = "a few rows are far shorter than 32 bits can count")]
+    fn wait(&mut self, Key { tag, bytes }: Key, hash: u32, first: u64, lowest: u64) {
+        prefetch(&self.slots, hash as usize & (self.slots.len() - 1));
+        let (rows, text) = &mut self.waiting;
+        let start = text.len() as u32;
+        text.extend_from_slice(bytes);
+        rows.push(Entry { hash, tag, start, end: text.len() as u32, rows: 1, first, lowest });
+        if rows.len() == WAITING {
+            self.settle();
+        }
+    }
+
+    /// Counts the rows that wait.
+    pub(super) fn settle(&mut self) {
+        let (mut rows, mut text) = std::mem::take(&mut self.waiting);
+        self.merge(&rows, &text);
+        rows.clear();
+        text.clear();
+        self.waiting = (rows, text);
+    }
+
+    /// Adds up to [`WAITING`] entries whose keys stand in another text.
     #[expect(clippy::cast_possible_truncation, reason = "groups are bounded far below 32 bits")]
-    fn recall(&mut self, key: Key, hash: u32) -> usize {
-        let at = self.look_up(key, hash).unwrap_or_else(|slot| self.insert(key, hash, slot));
-        self.recent[hash as usize % RECENT] = at as u32;
-        at
+    fn merge(&mut self, others: &[Entry], text: &[u8]) {
+        let mut likely = [usize::MAX; WAITING];
+        for (likely, other) in likely.iter_mut().zip(others) {
+            *likely = self.probe(other.hash, |_| true).unwrap_or(usize::MAX);
+            prefetch(&self.entries, *likely);
+            prefetch(&self.entries, likely.wrapping_add(1));
+        }
+        for entry in likely.iter().filter_map(|at| self.entries.get(*at)) {
+            prefetch(&self.text, entry.start as usize);
+            prefetch(&self.text, (entry.end as usize).wrapping_sub(1));
+        }
+        for other in others {
+            let (key, hash) = (other.key(text), other.hash);
+            let at = self.look_up(key, hash).unwrap_or_else(|slot| self.insert(key, hash, slot));
+            self.recent[hash as usize % RECENT] = Slot { hash, at: at as u32 };
+            self.entries[at].add(other.rows, other.first, other.lowest);
+        }
     }
 
     #[expect(clippy::cast_possible_truncation, reason = "groups and their text are bounded far below 32 bits")]
     fn insert(&mut self, Key { tag, bytes }: Key, hash: u32, slot: usize) -> usize {
-        let start = self.text.len() as u32;
+        let (start, at) = (self.text.len() as u32, self.entries.len());
         self.text.extend_from_slice(bytes);
         let end = self.text.len() as u32;
         self.entries.push(Entry { hash, tag, start, end, rows: 0, first: u64::MAX, lowest: u64::MAX });
-        self.slots[slot] = self.entries.len() as u32;
+        self.slots[slot] = Slot { hash, at: at as u32 };
         if 2 * self.entries.len() > self.slots.len() {
-            self.slots = vec![0; 2 * self.slots.len()];
-            let mask = self.slots.len() - 1;
-            for (number, entry) in (1..).zip(&self.entries) {
-                let mut slot = entry.hash as usize & mask;
-                while self.slots[slot] != 0 {
-                    slot = (slot + 1) & mask;
-                }
-                self.slots[slot] = number;
+            let more = vec![FREE; 2 * self.slots.len()];
+            for taken in std::mem::replace(&mut self.slots, more).into_iter().filter(|slot| slot.at != FREE.at) {
+                let (Ok(free) | Err(free)) = self.probe(taken.hash, |_| false);
+                self.slots[free] = taken;
             }
         }
-        self.entries.len() - 1
+        at
     }
 
     /// Whether it has grown so far that a thread should hand it over.
@@ -186,17 +259,15 @@ impl Table {
         self.entries.len() > MOST_GROUPS / 32 || self.text.len() > MOST_TEXT / 32
     }
 
-    /// Takes all groups out of another table.
+    /// Takes all groups out of another table, which is settled.
     pub(super) fn take(&mut self, other: &mut Self) -> Result<(), Error> {
         let other = std::mem::take(other);
         if self.entries.is_empty() {
             *self = other;
             return Ok(());
         }
-        for (at, more) in other.entries.iter().enumerate() {
-            let entry = self.entry(other.key(at), more.hash);
-            entry.rows += more.rows;
-            (entry.first, entry.lowest) = (entry.first.min(more.first), entry.lowest.min(more.lowest));
+        for entries in other.entries.chunks(WAITING) {
+            self.merge(entries, &other.text);
         }
         if self.entries.len() > MOST_GROUPS || self.text.len() > MOST_TEXT {
             return Err(Error::TooManyGroups { limit: MOST_GROUPS });

@@ -25,6 +25,17 @@ pub(super) struct Row<'r> {
     pub bytes: Range<usize>,
 }
 
+/// Takes rows. Where every instruction counts it is no closure, for those cannot be made a part of the loop.
+pub(super) trait Visit {
+    fn visit(&mut self, row: &Row);
+}
+
+impl<F: FnMut(&Row)> Visit for F {
+    fn visit(&mut self, row: &Row) {
+        self(row);
+    }
+}
+
 /// A ballot number without quotes and spaces around it.
 pub(super) enum Number<'r> {
     Cell(Cell<'r>),
@@ -112,9 +123,20 @@ impl Cutter {
         Key::new(block.input, true, room)
     }
 
+    /// The number in a cell, without quotes and spaces around it, where it stands there in one piece and is a usual one.
+    #[inline(never)]
+    fn usual<'v>(&self, view: View<'v>, cell: Bounds) -> Option<Cell<'v>> {
+        let mut bounds = view.text_of(cell)?;
+        while view.cell(bounds).text().first().is_some_and(u8::is_ascii_whitespace) {
+            bounds.before += 1;
+        }
+        while view.cell(bounds).text().last().is_some_and(u8::is_ascii_whitespace) {
+            bounds.after -= 1;
+        }
+        Some(view.cell(bounds)).filter(|number| self.is_usual(number.text()) && is_text(number.text()))
+    }
+
     /// Whether a number makes no group of its own.
-    #[inline(always)]
-    #[expect(clippy::inline_always, reason = "the body of a hot loop")]
     fn is_usual(&self, number: &[u8]) -> bool {
         number.iter().rev().any(u8::is_ascii_digit) || !(number.is_empty() || self.grouping.keeps_words)
     }
@@ -134,17 +156,16 @@ impl Walker {
     }
 
     /// Gives each row of a block to `each`, in their order.
-    pub(super) fn walk(&mut self, block: &Block, cutter: &Cutter, mut each: impl FnMut(&Row)) -> Figures {
+    pub(super) fn walk(&mut self, block: &Block, cutter: &Cutter, mut each: impl Visit) -> Figures {
         let mut separators = std::mem::take(&mut self.separators);
         let (data, Grouping { delimiter, width, .. }) = (block.data.as_slice(), &cutter.grouping);
         let (mut at, mut lines) = (block.rows.start, count_lines(&data[block.text..block.rows.start]));
         while at < block.rows.end {
             let span = Span { from: at, to: block.rows.end.min(at + WINDOW), origin: at - 1 };
             let found = index(self.instructions, data, span, *delimiter, &mut { Carry::RECORD }, &mut separators[1..]);
-            let is_line_end = |position: &u16| data[span.origin + usize::from(*position)] == b'\n';
-            let rows = separators[..=found.separators].get(..=found.rows * width).filter(|rows| {
-                !(found.odd_quote || found.lone_return || found.rows == 0)
-                    && rows.iter().step_by(*width).skip(1).all(is_line_end)
+            let ends_line = |row: usize| data[span.origin + usize::from(separators[row * width])] == b'\n';
+            let rows = separators[..=found.separators].get(..=found.rows * width).filter(|_| {
+                !(found.odd_quote || found.lone_return || found.rows == 0) && (1..=found.rows).all(ends_line)
             });
             let from = at;
             if let Some((rows, view)) = rows.zip(View::new(data, span.origin)) {
@@ -164,7 +185,7 @@ impl Walker {
 
     /// Takes rows that all have the right number of cells. The first of the separators stands before them.
     #[inline(never)]
-    fn by_separators(&mut self, block: &Block, cutter: &Cutter, view: View, all: &[u16], each: &mut impl FnMut(&Row)) {
+    fn by_separators(&mut self, block: &Block, cutter: &Cutter, view: View, all: &[u16], each: &mut impl Visit) {
         let (data, Grouping { width, number, left_out, .. }) = (block.data.as_slice(), &cutter.grouping);
         for separators in all.windows(width + 1).step_by(*width) {
             let last = separators[*width];
@@ -175,13 +196,15 @@ impl Walker {
             if bytes.is_empty() {
                 continue;
             }
-            let number = number.map(|column| view.text_of(bounds(column)).map(|text| trimmed(view, text)));
-            let is_usual = |number: Cell| cutter.is_usual(number.text()) && is_text(number.text());
-            if number.is_none_or(|number| number.is_some_and(is_usual))
+            let number = number.map(|column| {
+                let code = Some(view.cell(bounds(column)).bare()).filter(|cell| cell.is_code());
+                code.or_else(|| cutter.usual(view, bounds(column)))
+            });
+            if number.is_none_or(|number| number.is_some())
                 && left_out.iter().all(|column| is_text(&data[cell(*column)]))
             {
                 let number = number.flatten().map(Number::Cell);
-                each(&Row { key: cutter.key(block, cell, &mut self.room), number, bytes });
+                each.visit(&Row { key: cutter.key(block, cell, &mut self.room), number, bytes });
             } else {
                 self.by_the_book(block, cutter, bytes.start, each);
             }
@@ -190,7 +213,7 @@ impl Walker {
 
     /// Takes one row, whatever it is like, and gives its end.
     #[inline(never)]
-    fn by_the_book(&mut self, block: &Block, cutter: &Cutter, from: usize, each: &mut dyn FnMut(&Row)) -> usize {
+    fn by_the_book(&mut self, block: &Block, cutter: &Cutter, from: usize, each: &mut dyn Visit) -> usize {
         let (data, Grouping { delimiter, width, number, .. }) = (block.data.as_slice(), &cutter.grouping);
         let Some(record) = next_record(data, from, block.rows.end, *delimiter, &mut self.cells) else {
             return block.rows.end;
@@ -198,7 +221,7 @@ impl Walker {
         let (bytes, cell) = (record.start..record.end, |column: usize| self.cells[column].clone());
         let is_readable = |column: usize| cutter.kept[column] || is_text(&data[cell(column)]);
         if record.unclosed || self.cells.len() != *width || !(0..*width).all(is_readable) {
-            each(&Row { key: Key::new(block.input, true, &data[bytes.clone()]), number: None, bytes });
+            each.visit(&Row { key: Key::new(block.input, true, &data[bytes.clone()]), number: None, bytes });
             return record.next;
         }
         let written = number.map(|column| &data[cell(column)]);
@@ -213,22 +236,9 @@ impl Walker {
         };
         // Spaces alone are a number to a reader that keeps spaces, so they are compared like one.
         let number = text.zip(written).filter(|(_, written)| !unquote(written).is_empty());
-        each(&Row { key, number: number.map(|(text, _)| Number::Text(text)), bytes });
+        each.visit(&Row { key, number: number.map(|(text, _)| Number::Text(text)), bytes });
         record.next
     }
-}
-
-/// A cell without the spaces around it.
-#[inline(always)]
-#[expect(clippy::inline_always, reason = "the body of a hot loop")]
-fn trimmed(view: View, mut bounds: Bounds) -> Cell {
-    while view.cell(bounds).text().first().is_some_and(u8::is_ascii_whitespace) {
-        bounds.before += 1;
-    }
-    while view.cell(bounds).text().last().is_some_and(u8::is_ascii_whitespace) {
-        bounds.after -= 1;
-    }
-    view.cell(bounds)
 }
 
 #[inline(always)]
