@@ -5,15 +5,15 @@ use std::io::{Cursor, Write};
 use saylau_ingest::Options;
 use saylau_inspect::{DraftChoices, InspectOptions, Tally, TallyError, tally};
 use saylau_tally::finding::Severity;
-use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
+use zip::{CompressionMethod, ZipWriter};
 
 use crate::tally::told;
 
 fn zipped(members: &[(&str, &str)]) -> Vec<u8> {
     let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
     for (name, text) in members {
-        zip.start_file(*name, SimpleFileOptions::default()).unwrap();
+        zip.start_file(*name, SimpleFileOptions::default().compression_method(CompressionMethod::Stored)).unwrap();
         zip.write_all(text.as_bytes()).unwrap();
     }
     zip.finish().unwrap().into_inner()
@@ -110,6 +110,14 @@ fn hidden_rows_columns_and_sheets_are_named() {
             assert!(said.contains(remark), "{remark}: {said}");
         }
     }
+}
+
+#[test]
+fn a_workbook_that_is_as_long_as_the_one_before_has_its_own_figures() {
+    let books = [10, 90].map(|votes| xlsx("", "", &format!("<c><v>{votes}</v></c>")));
+    assert_eq!(books[0].len(), books[1].len());
+    let [first, second] = books.map(|book| told(&count(&book, &[]).unwrap()).concat());
+    assert!(first.ends_with("Lake 160") && second.ends_with("Lake 240"), "{first} {second}");
 }
 
 #[test]

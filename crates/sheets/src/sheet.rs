@@ -322,6 +322,14 @@ impl<'a> Sheet<'a> {
         self.records.skip_past(row);
     }
 
+    /// Goes on at a byte of that text, between two rows, up to which somebody else has read.
+    #[doc(hidden)]
+    pub fn skip_to(&mut self, at: usize) {
+        let read = self.content.len() - self.unread();
+        let line = self.records.line() + line_ends(&self.content[read..at]);
+        self.records.skip_past(RowPlace { line, start: at, end: at });
+    }
+
     /// Whether all text so far is UTF-8.
     pub fn is_utf8(&self) -> bool {
         self.all_utf8
@@ -688,7 +696,7 @@ fn without_mark(bytes: &Bytes) -> Result<&[u8], Error> {
 }
 
 pub(crate) fn line_ends(bytes: &[u8]) -> u64 {
-    memchr::memchr_iter(b'\n', bytes).map(|_| 1).sum()
+    memchr::memchr_iter(b'\n', bytes).count() as u64
 }
 
 fn line_number(line: u64) -> usize {

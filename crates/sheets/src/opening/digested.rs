@@ -1,6 +1,7 @@
 //! Hashes a file on the way, below whatever unpacks it.
 
 use std::io::{self, Read};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use saylau_tally::digest::{Hasher, hexadecimal};
@@ -16,17 +17,23 @@ pub struct Digest {
 
 /// Where the digest of a file appears once all of it has been read.
 #[derive(Clone, Default)]
-pub struct Stamp(Arc<Mutex<Option<Digest>>>);
+pub struct Stamp(Arc<(Mutex<Option<Digest>>, AtomicBool)>);
 
 impl Stamp {
     /// The digest of a file that has been read.
     pub fn of(digest: Digest) -> Self {
-        Self(Arc::new(Mutex::new(Some(digest))))
+        Self(Arc::new((Mutex::new(Some(digest)), AtomicBool::new(false))))
     }
 
     /// The digest; nothing as long as the file has not been read to its end.
     pub fn take(&self) -> Option<Digest> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).clone()
+        self.0.0.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    /// Says that nobody will see the digest. Unless the file has been read already, it is left empty and only the length is taken.
+    #[doc(hidden)]
+    pub fn forgo(&self) {
+        self.0.1.store(true, Ordering::Relaxed);
     }
 }
 
@@ -51,12 +58,20 @@ impl Read for Digested {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let read = self.source.read(buffer)?;
         if let Some(hasher) = &mut self.hasher {
-            hasher.update(&buffer[..read]);
+            let is_wanted = !self.stamp.0.1.load(Ordering::Relaxed);
+            if is_wanted {
+                hasher.update(&buffer[..read]);
+            }
             self.length += u64::try_from(read).unwrap_or(u64::MAX);
             if read == 0 && !buffer.is_empty() {
-                let sha256 = self.hasher.take().map(|hasher| hexadecimal(&hasher.finish())).unwrap_or_default();
+                let sha256 = self
+                    .hasher
+                    .take()
+                    .filter(|_| is_wanted)
+                    .map(|hasher| hexadecimal(&hasher.finish()))
+                    .unwrap_or_default();
                 let digest = Digest { sha256, length: self.length };
-                *self.stamp.0.lock().unwrap_or_else(PoisonError::into_inner) = Some(digest);
+                *self.stamp.0.0.lock().unwrap_or_else(PoisonError::into_inner) = Some(digest);
             }
         }
         Ok(read)

@@ -182,6 +182,12 @@ fn of_seekable(name: &str, mut raw: Box<dyn Seekable>, length: u64, wanted: &Wan
         refuse_long_gzip(name, &mut raw, most_of(length, wanted))?;
     }
     raw.rewind().map_err(|error| explain(name, error))?;
+    if has_parts(&head) {
+        if let Some(opened) = workbook::open_again(name, &mut raw, length, wanted) {
+            return opened;
+        }
+        raw.rewind().map_err(|error| explain(name, error))?;
+    }
     match kind {
         Kind::Zip => {
             let archive = archive::look(name, &mut raw)?;
@@ -248,7 +254,7 @@ fn encoding_of(name: &str, head: &[u8], wanted: &Wanted) -> Result<Encoding, Err
     if found == Encoding::Windows1251 && wanted.guesses {
         return Ok(encoding::instead_of_cyrillic(head).unwrap_or(found));
     }
-    match guess(head, wanted.guesses).filter(|_| found == Encoding::Utf8) {
+    match (found == Encoding::Utf8).then(|| guess(head, wanted.guesses)).flatten() {
         None => Ok(found),
         Some(guess) if wanted.guesses => Ok(guess),
         Some(guess) => {

@@ -7,6 +7,7 @@ use std::io::{self, Read};
 use super::encoding::{Encoding, Table};
 use super::failure::{Failure, fail};
 use crate::error::{ErrorKind, Spot};
+use crate::sheet::BYTE_ORDER_MARK;
 use saylau_tally::message::{Message, say};
 
 /// How many bytes are decoded at a time.
@@ -22,14 +23,14 @@ pub(super) struct Transcoder<R> {
     decoder: Option<encoding_rs::Decoder>,
     /// Bytes of a letter that has not come as a whole.
     rest: Vec<u8>,
-    text: String,
+    text: Vec<u8>,
     given: usize,
     ended: bool,
     /// What is wrong behind the text that was decoded before it.
     failure: Option<Failure>,
     line: usize,
     /// The start of the line that was not ended in the texts given before.
-    line_start: String,
+    line_start: Vec<u8>,
     first: bool,
 }
 
@@ -41,12 +42,12 @@ impl<R: Read> Transcoder<R> {
             encoding,
             decoder: encoding.decoder(),
             rest: Vec::new(),
-            text: String::new(),
+            text: Vec::new(),
             given: 0,
             ended: false,
             failure: None,
             line: 1,
-            line_start: String::new(),
+            line_start: Vec::new(),
             first: true,
         }
     }
@@ -74,8 +75,8 @@ impl<R: Read> Transcoder<R> {
         };
         if self.first && !self.text.is_empty() {
             self.first = false;
-            if self.text.starts_with('\u{feff}') {
-                self.text.remove(0);
+            if self.text.starts_with(BYTE_ORDER_MARK) {
+                self.text.drain(..BYTE_ORDER_MARK.len());
             }
         }
         if let Some(wrong) = wrong {
@@ -86,49 +87,45 @@ impl<R: Read> Transcoder<R> {
 
     /// Decodes pairs of bytes; what is wrong, where something is.
     fn two_bytes_a_letter(&mut self, bytes: &[u8]) -> Option<Message> {
-        let unit = if self.encoding == Encoding::Utf16Be { u16::from_be_bytes } else { u16::from_le_bytes };
         let (pairs, odd) = bytes.as_chunks::<2>();
-        let whole = match pairs.last() {
-            // The first half of a letter of four bytes waits for the second.
-            Some(&last) if !self.ended && (0xd800..0xdc00).contains(&unit(last)) => pairs.len() - 1,
-            _ => pairs.len(),
-        };
-        for letter in char::decode_utf16(pairs[..whole].iter().map(|&pair| unit(pair))) {
-            match letter {
-                Ok(letter) => self.text.push(letter),
-                Err(error) => {
-                    return Some(say!("{} is half of a character", format_args!("{:04x}", error.unpaired_surrogate())));
-                }
-            }
+        let mut units: Vec<u16> = pairs.iter().map(|pair| u16::from_le_bytes(*pair)).collect();
+        if self.encoding == Encoding::Utf16Be {
+            units.iter_mut().for_each(|unit| *unit = unit.swap_bytes());
+        }
+        // The first half of a letter of four bytes waits for the second.
+        units.pop_if(|last| !self.ended && (0xd800..0xdc00).contains(last));
+        let (valid, wrong) = units.split_at(encoding_rs::mem::utf16_valid_up_to(&units));
+        self.text.resize(3 * valid.len(), 0);
+        let length = encoding_rs::mem::convert_utf16_to_utf8(valid, &mut self.text);
+        self.text.truncate(length);
+        if let Some(half) = wrong.first() {
+            return Some(say!("{} is half of a character", format_args!("{half:04x}")));
         }
         if self.ended && !odd.is_empty() {
             return Some(say!("the text ends in the middle of a character"));
         }
-        self.rest.extend_from_slice(&bytes[whole * 2..]);
+        self.rest.extend_from_slice(&bytes[units.len() * 2..]);
         None
     }
 
     /// Keeps the start of the line that the next text goes on with.
     fn remember_line(&mut self) {
-        self.line += memchr::memchr_iter(b'\n', self.text.as_bytes()).count();
-        match self.text.rfind('\n') {
-            Some(end) => {
-                self.line_start.clear();
-                self.line_start.push_str(&self.text[end + 1..]);
-            }
-            None if self.line_start.len() < LINE => self.line_start.push_str(&self.text),
+        self.line += memchr::memchr_iter(b'\n', &self.text).count();
+        match memchr::memrchr(b'\n', &self.text) {
+            Some(end) => self.text[end + 1..].clone_into(&mut self.line_start),
+            None if self.line_start.len() < LINE => self.line_start.extend_from_slice(&self.text),
             None => {}
         }
     }
 
     /// The failure at the end of what was decoded.
-    fn failure(&mut self, wrong: &Message) -> Failure {
-        let (mut line, mut text) = (self.line, self.line_start.clone());
-        line += memchr::memchr_iter(b'\n', self.text.as_bytes()).count();
-        match self.text.rfind('\n') {
-            Some(end) => self.text[end + 1..].clone_into(&mut text),
-            None => text.push_str(&self.text),
-        }
+    fn failure(&self, wrong: &Message) -> Failure {
+        let line = self.line + memchr::memchr_iter(b'\n', &self.text).count();
+        let text = match memchr::memrchr(b'\n', &self.text) {
+            Some(end) => self.text[end + 1..].to_vec(),
+            None => [&self.line_start[..], &self.text].concat(),
+        };
+        let text = String::from_utf8_lossy(&text).into_owned();
         let span = text.len()..text.len();
         let name = self.encoding.name();
         Failure::new(ErrorKind::NotUtf8, say!("this is not {name} text: {wrong}"))
@@ -138,14 +135,19 @@ impl<R: Read> Transcoder<R> {
 }
 
 /// Decodes bytes as the Encoding Standard does; what is wrong, where something is.
-fn by_the_standard(bytes: &[u8], decoder: &mut encoding_rs::Decoder, last: bool, text: &mut String) -> Option<Message> {
+fn by_the_standard(
+    bytes: &[u8],
+    decoder: &mut encoding_rs::Decoder,
+    last: bool,
+    text: &mut Vec<u8>,
+) -> Option<Message> {
     let enough = decoder.max_utf8_buffer_length_without_replacement(bytes.len()).unwrap_or(bytes.len() * 4 + 16);
-    text.reserve(enough);
-    let start = text.len();
-    let (result, read) = decoder.decode_to_string_without_replacement(bytes, text, last);
+    text.resize(enough, 0);
+    let (result, read, written) = decoder.decode_to_utf8_without_replacement(bytes, text, last);
+    text.truncate(written);
     // The standard has a control character for a byte without a letter.
-    if let Some(at) = text[start..].find(|letter| ('\u{80}'..='\u{9f}').contains(&letter)) {
-        text.truncate(start + at);
+    if let Some(at) = memchr::memchr_iter(0xc2, text).find(|at| text.get(at + 1).is_some_and(|next| *next < 0xa0)) {
+        text.truncate(at);
         return Some(say!("one byte is no character"));
     }
     match result {
@@ -158,18 +160,27 @@ fn by_the_standard(bytes: &[u8], decoder: &mut encoding_rs::Decoder, last: bool,
 }
 
 /// Decodes bytes of which each is a letter; what is wrong, where something is.
-fn one_byte_a_letter(bytes: &[u8], table: &Table, text: &mut String) -> Option<Message> {
-    for &byte in bytes {
-        let letter = match byte.checked_sub(128) {
-            None => Some(char::from(byte)),
-            Some(above) => table[usize::from(above)],
-        };
-        let Some(letter) = letter else {
-            return Some(say!("the byte {} is no character", format_args!("{byte:02x}")));
-        };
-        text.push(letter);
+fn one_byte_a_letter(bytes: &[u8], table: &Table, text: &mut Vec<u8>) -> Option<Message> {
+    // Each letter is written with four bytes and the next over what is too much, so that nothing depends on how long it is.
+    let mut letters = [([0; 4], 0); 256];
+    for ((written, length), letter) in
+        letters.iter_mut().zip((0..128_u8).map(|byte| Some(char::from(byte))).chain(*table))
+    {
+        *length = letter.map_or(0, |letter| letter.encode_utf8(written).len());
     }
-    None
+    text.resize(4 * bytes.len(), 0);
+    let (mut end, mut wrong) = (0, None);
+    for &byte in bytes {
+        let (written, length) = &letters[usize::from(byte)];
+        if *length == 0 {
+            wrong = Some(say!("the byte {} is no character", format_args!("{byte:02x}")));
+            break;
+        }
+        text[end..][..4].copy_from_slice(written);
+        end += length;
+    }
+    text.truncate(end);
+    wrong
 }
 
 impl<R: Read> Read for Transcoder<R> {
@@ -184,7 +195,7 @@ impl<R: Read> Read for Transcoder<R> {
             }
             self.refill()?;
         }
-        let waiting = &self.text.as_bytes()[self.given..];
+        let waiting = &self.text[self.given..];
         let taken = waiting.len().min(buffer.len());
         buffer[..taken].copy_from_slice(&waiting[..taken]);
         self.given += taken;

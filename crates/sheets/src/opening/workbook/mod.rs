@@ -5,6 +5,7 @@
 
 mod cell;
 mod compound;
+mod last;
 mod ods;
 pub mod text;
 pub mod unseen;
@@ -13,16 +14,18 @@ mod xls_texts;
 mod xlsb;
 mod xlsx;
 
+use std::borrow::Cow;
 use std::io::{Cursor, Read};
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, PoisonError};
 
-use calamine::{Reader, Sheet, SheetType, SheetVisible, Xlsb, Xlsx};
+use calamine::{Reader, Sheet, SheetType, SheetVisible, Xlsb, XlsbError, Xlsx, XlsxError};
 use saylau_tally::finding::ReadAs;
 use saylau_tally::message::{ToMessage, say};
 
+use self::last::{Book, Taken};
 use super::archive::refuse_bomb;
-use super::digested::{Digest, Digested};
+use super::digested::{Digested, Stamp};
 use super::{MOST_TEXT, Opened, Seekable, Wanted, bounded, explain};
 use crate::error::{Error, ErrorKind};
 use crate::nearest::did_you_mean;
@@ -56,32 +59,31 @@ impl Format {
     }
 }
 
-/// A sheet that was chosen, and its text.
-type Chosen = (String, SheetText);
-
-/// The text of a sheet that was taken out of a workbook.
-#[derive(Clone)]
-struct Taken {
-    of: (Option<Digest>, Wanted),
-    sheet: String,
-    text: Arc<[u8]>,
-}
-
-impl Taken {
-    /// Whether it is what is wanted of a workbook. The sheet that was chosen is asked for by its name afterwards.
-    fn is(&self, (digest, wanted): &(Option<Digest>, Wanted)) -> bool {
-        let by_name = Wanted { sheet: Some(self.sheet.clone()), ..self.of.1.clone() };
-        self.of.0 == *digest && (self.of.1 == *wanted || by_name == *wanted)
-    }
-}
-
-/// The last sheet: a file that nobody described is looked at several times, and taking a workbook apart is most of the work.
-static LAST: Mutex<Option<Taken>> = Mutex::new(None);
-/// The longest text that is kept for the next look.
-const KEPT: usize = 64 << 20;
+/// The sheets of a workbook, and what reads one by its name.
+type Library<'l> = (Vec<Sheet>, Box<dyn FnMut(&str) -> Result<SheetText, Error> + 'l>);
 
 /// Opens a workbook: the sheet that is asked for, or the first that is not empty.
 pub(super) fn open(name: &str, raw: Box<dyn Seekable>, format: Format, wanted: &Wanted) -> Result<Opened, Error> {
+    refuse_settings(name, wanted)?;
+    let (file, stamp) = Digested::new(raw);
+    let mut content = Vec::new();
+    let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
+    bounded::Bounded::new(file, most).read_to_end(&mut content).map_err(|error| explain(name, error))?;
+    let digest = stamp.take().ok_or_else(|| Error::internal("a file was read without its digest"))?;
+    opened(name, &Book::new(content, digest, format, wanted), wanted)
+}
+
+/// The same, if a file of this length is the workbook that was opened last.
+pub(super) fn open_again(
+    name: &str,
+    raw: &mut dyn Read,
+    length: u64,
+    wanted: &Wanted,
+) -> Option<Result<Opened, Error>> {
+    Book::last(raw, length, wanted).map(|book| refuse_settings(name, wanted).and_then(|()| opened(name, &book, wanted)))
+}
+
+fn refuse_settings(name: &str, wanted: &Wanted) -> Result<(), Error> {
     if let Some(member) = &wanted.member {
         let message = say!("there is no member `{member}`: the file is a workbook");
         return Err(Error::new(ErrorKind::Setting, name, message).help(say!("name its sheet by `sheet = \"…\"`")));
@@ -90,39 +92,60 @@ pub(super) fn open(name: &str, raw: Box<dyn Seekable>, format: Format, wanted: &
         return Err(Error::new(ErrorKind::Setting, name, say!("a workbook says itself what encoding it has"))
             .help(say!("leave out `encoding`")));
     }
-    let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
-    let (file, stamp) = Digested::new(raw);
-    let mut content = Vec::new();
-    bounded::Bounded::new(file, most).read_to_end(&mut content).map_err(|error| explain(name, error))?;
-    // Nothing is guessed of a workbook, whoever asks.
-    let of = (stamp.take(), Wanted { guesses: false, ..wanted.clone() });
-    let last = LAST.lock().unwrap_or_else(PoisonError::into_inner).clone();
-    let taken = match last.filter(|last| last.is(&of)) {
-        Some(last) => last,
-        None => take_apart(name, content, format, of)?,
-    };
-    let read_as = ReadAs { container: Some(format.name().to_owned()), part: Some(taken.sheet), ..ReadAs::default() };
-    Ok(Opened { text: Box::new(Cursor::new(taken.text)), read_as: Some(read_as), stamp })
+    Ok(())
 }
 
-fn take_apart(name: &str, mut content: Vec<u8>, format: Format, of: (Option<Digest>, Wanted)) -> Result<Taken, Error> {
-    let wanted = &of.1;
-    let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
+fn opened(name: &str, book: &Book, wanted: &Wanted) -> Result<Opened, Error> {
+    let taken = &mut *book.taken.lock().unwrap_or_else(PoisonError::into_inner);
+    let sheet = wanted.sheet.as_ref().or(taken.chosen.as_ref());
+    let (sheet, text) = if let Some((sheet, text)) = sheet.and_then(|sheet| taken.texts.get_key_value(sheet)) {
+        (sheet.clone(), Arc::clone(text))
+    } else {
+        if !taken.sheets.is_empty() {
+            names(name, &taken.sheets, wanted)?;
+        }
+        let chosen = catch_unwind(AssertUnwindSafe(|| take_apart(name, book, taken, wanted)));
+        chosen.map_err(|_| broken(name, book.format, &say!("it cannot be read")))??
+    };
+    if wanted.sheet.is_none() {
+        taken.chosen = Some(sheet.clone());
+    }
+    let read_as = ReadAs { container: Some(book.format.name().to_owned()), part: Some(sheet), ..ReadAs::default() };
+    Ok(Opened { text: Box::new(Cursor::new(text)), read_as: Some(read_as), stamp: Stamp::of(book.digest.clone()) })
+}
+
+/// The name and the text of the sheet that is wanted.
+fn take_apart(name: &str, book: &Book, taken: &mut Taken, wanted: &Wanted) -> Result<(String, Arc<[u8]>), Error> {
+    let (most, format) = (wanted.max_bytes.unwrap_or(MOST_TEXT), book.format);
+    let mut content = Cow::from(&book.content[..]);
     match format {
-        Format::Xls => sanitise(name, &mut content, most)?,
-        Format::Xlsx | Format::Xlsb | Format::Ods => refuse_bomb(name, &content, most)?,
+        Format::Xls => sanitise(name, content.to_mut(), most)?,
+        _ if taken.is_checked => {}
+        Format::Xlsx | Format::Ods => refuse_bomb(name, &content, most)?,
+        Format::Xlsb => refuse_bomb(name, &content, most).and_then(|()| refuse_busy(name, &content))?,
     }
-    if format == Format::Xlsb {
-        refuse_busy(name, &content)?;
+    taken.is_checked = true;
+    let (all, mut read) = match format {
+        Format::Xlsx => of_xlsx(name, &content, wanted.delimiter, most)?,
+        Format::Xlsb => of_xlsb(name, &content, wanted.delimiter, most)?,
+        Format::Xls => xls::read(name, &content, wanted.delimiter, most)?,
+        Format::Ods => {
+            let (sheet, text) = ods::read(name, Cursor::new(&content), wanted, most)?;
+            return book.finish(taken, name, &sheet, text).map(|text| (sheet, text));
+        }
+    };
+    taken.sheets = all;
+    let (sheet, text) = choose(name, &taken.sheets, wanted, &mut read)?;
+    let is_second = !taken.texts.is_empty() && !std::mem::replace(&mut taken.is_read_ahead, true);
+    let text = book.finish(taken, name, &sheet, text)?;
+    // Whoever asks for a second sheet is going through all. What is wrong with another is said when it is asked for.
+    for other in if is_second { names(name, &taken.sheets, &Wanted::default())? } else { Vec::new() } {
+        if taken.has_room() && !taken.texts.contains_key(&other) {
+            let Ok(Ok(text)) = catch_unwind(AssertUnwindSafe(|| read(&other))) else { break };
+            _ = (!text.is_empty()).then(|| book.finish(taken, name, &other, text));
+        }
     }
-    let chosen = catch_unwind(AssertUnwindSafe(|| read(name, &content, format, wanted, most)));
-    let (sheet, mut text) = chosen.map_err(|_| broken(name, format, &say!("it cannot be read")))??;
-    text.take_unseen().keep(of.0.as_ref().map_or("", |digest| &digest.sha256), &sheet);
-    let taken = Taken { sheet, text: text.finish(name)?.into_bytes().into(), of };
-    if taken.text.len() <= KEPT {
-        *LAST.lock().unwrap_or_else(PoisonError::into_inner) = Some(taken.clone());
-    }
-    Ok(taken)
+    Ok((sheet, text))
 }
 
 /// The error about a workbook that cannot be read.
@@ -131,41 +154,44 @@ pub(super) fn broken(name: &str, format: Format, why: &dyn ToMessage) -> Error {
         .help(say!("save it again in a spreadsheet program, or as CSV"))
 }
 
-fn read(name: &str, content: &[u8], format: Format, wanted: &Wanted, most: u64) -> Result<Chosen, Error> {
-    let failed = |error: &dyn std::fmt::Display| broken(name, format, &error.to_string());
-    let (bytes, content) = (content, Cursor::new(content));
-    match format {
-        Format::Xlsx => {
-            let mut book = Xlsx::new(content).map_err(|error| failed(&error))?;
-            choose(name, book.sheets_metadata().to_vec(), wanted, |sheet| {
-                let (mut text, marks) =
-                    (SheetText::new(wanted.delimiter, most), xlsx::marks(bytes, sheet).unwrap_or_default());
-                let mut cells = book.worksheet_cells_reader(sheet).map_err(|error| failed(&error))?;
-                while let Some(cell) = cells.next_cell().map_err(|error| failed(&error))? {
-                    let (row, column) = cell.get_position();
-                    let footnoted = marks.footnoted.get(&(row, column)).map(Into::into);
-                    text.put(name, row, column, &footnoted.unwrap_or_else(|| self::text(cell.get_value())))?;
-                }
-                marks.formulas.into_iter().for_each(|(row, column)| text.unseen.add_formula(row, column));
-                text.hidden = marks.hidden;
-                Ok(text)
-            })
+fn of_xlsx<'l>(name: &'l str, content: &'l [u8], delimiter: u8, most: u64) -> Result<Library<'l>, Error> {
+    let failed = move |error: XlsxError| broken(name, Format::Xlsx, &error.to_string());
+    let (mut book, mut parts) = (Xlsx::new(Cursor::new(content)).map_err(failed)?, xlsx::Parts::of(content));
+    let all = book.sheets_metadata().to_vec();
+    let read = move |sheet: &str| {
+        let marks = parts.as_mut().and_then(|parts| parts.marks(sheet)).unwrap_or_default();
+        let (mut text, mut cells) =
+            (SheetText::new(delimiter, most), book.worksheet_cells_reader(sheet).map_err(failed)?);
+        while let Some(cell) = cells.next_cell().map_err(failed)? {
+            let (row, column) = cell.get_position();
+            let footnoted = marks.footnoted.get(&(row, column)).map(Into::into);
+            text.put(name, row, column, &footnoted.unwrap_or_else(|| self::text(cell.get_value())))?;
         }
-        Format::Ods => crate::opening::workbook::ods::read(name, content, wanted, most),
-        Format::Xlsb => {
-            let mut book = Xlsb::new(content).map_err(|error| failed(&error))?;
-            choose(name, book.sheets_metadata().to_vec(), wanted, |sheet| {
-                let mut text = SheetText::new(wanted.delimiter, most);
-                let mut cells = book.worksheet_cells_reader(sheet).map_err(|error| failed(&error))?;
-                while let Some(cell) = cells.next_cell().map_err(|error| failed(&error))? {
-                    let (row, column) = cell.get_position();
-                    text.put(name, row, column, &self::text(cell.get_value()))?;
-                }
-                Ok(text)
-            })
+        marks.formulas.into_iter().for_each(|(row, column)| text.unseen.add_formula(row, column));
+        text.hidden = marks.hidden;
+        Ok(text)
+    };
+    Ok((all, Box::new(read)))
+}
+
+fn of_xlsb<'l>(name: &'l str, content: &'l [u8], delimiter: u8, most: u64) -> Result<Library<'l>, Error> {
+    let failed = move |error: XlsbError| broken(name, Format::Xlsb, &error.to_string());
+    let mut book = Xlsb::new(Cursor::new(content)).map_err(failed)?;
+    let all = book.sheets_metadata().to_vec();
+    let read = move |sheet: &str| {
+        let (mut text, mut cells) =
+            (SheetText::new(delimiter, most), book.worksheet_cells_reader(sheet).map_err(failed)?);
+        while let Some(cell) = cells.next_cell().map_err(failed)? {
+            let (row, column) = cell.get_position();
+            text.put(name, row, column, &self::text(cell.get_value()))?;
         }
-        Format::Xls => xls::read(name, bytes, wanted, most),
-    }
+        Ok(text)
+    };
+    Ok((all, Box::new(read)))
+}
+
+fn is_hidden(sheet: &Sheet) -> bool {
+    sheet.typ == SheetType::WorkSheet && sheet.visible != SheetVisible::Visible
 }
 
 /// The sheets that may be meant, in their order.
@@ -191,15 +217,14 @@ pub(super) fn one_of(name: &str, asked: &str, all: &[&str]) -> Result<String, Er
 }
 
 /// The sheet that is wanted, or the first with anything in it but notes.
-#[expect(clippy::needless_pass_by_value, reason = "`text` needs the workbook that the list is part of")]
 fn choose(
     name: &str,
-    all: Vec<Sheet>,
+    all: &[Sheet],
     wanted: &Wanted,
     mut text: impl FnMut(&str) -> Result<SheetText, Error>,
-) -> Result<Chosen, Error> {
-    let sheets = names(name, &all, wanted)?;
-    let mut chosen: Option<Chosen> = None;
+) -> Result<(String, SheetText), Error> {
+    let sheets = names(name, all, wanted)?;
+    let mut chosen: Option<(String, SheetText)> = None;
     let mut alike = Vec::new();
     for sheet in sheets {
         let text = text(&sheet)?;
@@ -219,11 +244,5 @@ fn choose(
             say!("to count them all, write a source for each, with `sheet = \"…\"`; to look at one of them, name it with --sheet"),
         ));
     }
-    if let Some((sheet, mut text)) = chosen {
-        let hidden =
-            all.iter().filter(|other| other.typ == SheetType::WorkSheet && other.visible != SheetVisible::Visible);
-        text.unseen.sheets = hidden.map(|other| other.name.clone()).filter(|other| *other != sheet).collect();
-        return Ok((sheet, text));
-    }
-    Err(Error::new(ErrorKind::Empty, name, say!("there is nothing in the sheets of the workbook")))
+    chosen.ok_or_else(|| Error::new(ErrorKind::Empty, name, say!("there is nothing in the sheets of the workbook")))
 }

@@ -13,9 +13,8 @@ use super::compound::Refusal::{self, Broken, TooLarge};
 use super::compound::{CUT, four, size, two, workbook};
 use super::text::{Hidden, SheetText};
 use super::xls_texts::shared_texts;
-use super::{Chosen, Format, broken, choose};
+use super::{Format, Library, broken};
 use crate::error::Error;
-use crate::opening::Wanted;
 use crate::opening::bounded::too_large;
 
 /// The bytes that the library takes for a cell, whether or not anything is in it.
@@ -36,24 +35,25 @@ pub(super) fn sanitise(name: &str, content: &mut [u8], most: u64) -> Result<(), 
 }
 
 /// Reads a workbook that was sanitised. The library holds its sheets as a whole.
-pub(super) fn read(name: &str, content: &[u8], wanted: &Wanted, most: u64) -> Result<Chosen, Error> {
-    let failed = |error: calamine::XlsError| broken(name, Format::Xls, &error.to_string());
+pub(super) fn read<'l>(name: &'l str, content: &'l [u8], delimiter: u8, most: u64) -> Result<Library<'l>, Error> {
+    let failed = move |error: calamine::XlsError| broken(name, Format::Xls, &error.to_string());
     let mut options = XlsOptions::default();
     options.max_cells = usize::try_from(most / CELL).unwrap_or(usize::MAX);
     let mut book = Xls::new_with_options(Cursor::new(content), options).map_err(failed)?;
-    let names = book.sheet_names();
-    choose(name, book.sheets_metadata().to_vec(), wanted, |sheet| {
+    let (names, all, stream) = (book.sheet_names(), book.sheets_metadata().to_vec(), workbook(content).ok());
+    let read = move |sheet: &str| {
         let range = book.worksheet_range(sheet).map_err(failed)?;
-        let mut text = SheetText::new(wanted.delimiter, most);
+        let mut text = SheetText::new(delimiter, most);
         let (top, left) = range.start().unwrap_or_default();
         for (row, column, cell) in range.used_cells() {
             let at = |from: u32, more: usize| from.saturating_add(u32::try_from(more).unwrap_or(u32::MAX));
             text.put(name, at(top, row), at(left, column), &text_of_owned(cell))?;
         }
         let number = names.iter().position(|other| other == sheet);
-        text.hidden = number.and_then(|number| hidden(&workbook(content).ok()?.bytes, number)).unwrap_or_default();
+        text.hidden = number.and_then(|number| hidden(&stream.as_ref()?.bytes, number)).unwrap_or_default();
         Ok(text)
-    })
+    };
+    Ok((all, Box::new(read)))
 }
 
 /// The hidden rows and columns of the sheet with this number.
@@ -196,6 +196,7 @@ fn sheet(stream: &[u8], place: usize, texts: &[u64]) -> Result<(u64, usize), Ref
 mod tests {
     use super::*;
     use crate::error::ErrorKind;
+    use crate::opening::Wanted;
 
     const BOOK: &[u8] = include_bytes!("../../../../../fixtures/inputs/an-old-workbook/protocols.xls");
 
@@ -242,7 +243,7 @@ mod tests {
 
     #[test]
     fn the_cells_that_the_library_lays_out_are_bounded() {
-        let read = |most| read("book.xls", BOOK, &Wanted::default(), most).map(drop).map_err(|error| error.kind());
+        let read = |most| read("book.xls", BOOK, b',', most).map(drop).map_err(|error| error.kind());
         assert_eq!((read(1 << 20), read(10 * CELL)), (Ok(()), Err(ErrorKind::Broken)));
     }
 

@@ -23,18 +23,34 @@ pub(super) struct Marks {
 
 type Book<'c> = ZipArchive<Cursor<&'c [u8]>>;
 
-/// Those of a sheet. What is broken in the workbook is told by the library.
-pub(super) fn marks(content: &[u8], sheet: &str) -> Option<Marks> {
-    let mut book = ZipArchive::new(Cursor::new(content)).ok()?;
-    let id = attribute_of(&member(&mut book, "xl/workbook.xml")?, ("sheet", "name", sheet), "id")?;
-    let target =
-        attribute_of(&member(&mut book, "xl/_rels/workbook.xml.rels")?, ("Relationship", "Id", &id), "Target")?;
-    let xml = member(&mut book, &target.strip_prefix('/').map_or_else(|| format!("xl/{target}"), str::to_owned))?;
-    let shared =
-        member(&mut book, "xl/sharedStrings.xml").filter(|xml| has(xml, "superscript")).map(|xml| shared(&xml));
-    // Most sheets have none of all this, and are not taken apart twice.
-    let has_any = ["hidden=\"1", "hidden=\"t", "hidden='", "superscript", "f>"].iter().any(|word| has(&xml, word));
-    (has_any || shared.is_some()).then(|| of_sheet(&xml, &shared.unwrap_or_default()))
+/// Where the sheets of a workbook lie, and what they share. What is broken in it is told by the library.
+pub(super) struct Parts<'c> {
+    book: Book<'c>,
+    /// The relationship of each sheet, and the member of each relationship.
+    sheets: BTreeMap<String, String>,
+    targets: BTreeMap<String, String>,
+    /// The shared texts with footnotes, where anything is raised.
+    shared: Option<BTreeMap<usize, String>>,
+}
+
+impl<'c> Parts<'c> {
+    pub(super) fn of(content: &'c [u8]) -> Option<Self> {
+        let mut book = ZipArchive::new(Cursor::new(content)).ok()?;
+        let sheets = pairs(&member(&mut book, "xl/workbook.xml")?, "sheet", ("name", "id"));
+        let targets = pairs(&member(&mut book, "xl/_rels/workbook.xml.rels")?, "Relationship", ("Id", "Target"));
+        let shared = member(&mut book, "xl/sharedStrings.xml").filter(|xml| has(xml, "superscript"));
+        Some(Self { book, sheets, targets, shared: shared.as_deref().map(self::shared) })
+    }
+
+    /// Those of a sheet.
+    pub(super) fn marks(&mut self, sheet: &str) -> Option<Marks> {
+        let target = self.targets.get(self.sheets.get(sheet)?)?;
+        let xml =
+            member(&mut self.book, &target.strip_prefix('/').map_or_else(|| format!("xl/{target}"), str::to_owned))?;
+        // Most sheets have none of all this, and are not taken apart twice.
+        let has_any = ["hidden=\"1", "hidden=\"t", "hidden='", "superscript", "f>"].iter().any(|word| has(&xml, word));
+        (has_any || self.shared.is_some()).then(|| of_sheet(&xml, self.shared.as_ref().unwrap_or(&BTreeMap::new())))
+    }
 }
 
 fn has(xml: &[u8], word: &str) -> bool {
@@ -59,14 +75,15 @@ fn attribute(start: &BytesStart, key: &str) -> Option<String> {
     Some(found.normalized_value(quick_xml::XmlVersion::Implicit1_0).ok()?.into_owned())
 }
 
-/// An attribute of the element of some name, in which another attribute has some value.
-fn attribute_of(xml: &[u8], (element, key, value): (&str, &str, &str), wanted: &str) -> Option<String> {
-    events(xml).find_map(|event| match event {
-        Event::Start(start) if start.local_name().as_ref() == element && attribute(&start, key)? == value => {
-            attribute(&start, wanted)
+/// Of each element of some name one attribute by another. The first of two with the same key counts.
+fn pairs(xml: &[u8], element: &str, (key, value): (&str, &str)) -> BTreeMap<String, String> {
+    let pair = |event| match event {
+        Event::Start(start) if start.local_name().as_ref() == element => {
+            attribute(&start, key).zip(attribute(&start, value))
         }
         _ => None,
-    })
+    };
+    events(xml).filter_map(pair).collect::<Vec<_>>().into_iter().rev().collect()
 }
 
 /// The runs of a text while they come, each with whether it is raised.

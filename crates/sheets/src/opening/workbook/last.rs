@@ -1,0 +1,95 @@
+//! The last workbook. A file that nobody described is opened several times, and then once for each sheet; taking it apart is most of the work.
+
+use std::collections::BTreeMap;
+use std::io::Read;
+use std::sync::{Arc, Mutex, PoisonError};
+
+use calamine::Sheet;
+
+use super::Format;
+use super::text::SheetText;
+use crate::error::Error;
+use crate::opening::{Digest, MOST_TEXT, Wanted};
+
+/// No longer file is kept, and no more of its text.
+const KEPT: usize = 64 << 20;
+
+static LAST: Mutex<Option<Arc<Book>>> = Mutex::new(None);
+
+/// A workbook, and what has been taken out of it.
+pub(super) struct Book {
+    pub content: Vec<u8>,
+    pub digest: Digest,
+    pub format: Format,
+    /// The delimiter of its texts, and how long they may be.
+    how: (u8, u64),
+    pub taken: Mutex<Taken>,
+}
+
+#[derive(Default)]
+pub(super) struct Taken {
+    /// Whether the library may be trusted with it.
+    pub is_checked: bool,
+    /// Whether the sheets that nobody has asked for yet have been read.
+    pub is_read_ahead: bool,
+    /// None before the library has listed them.
+    pub sheets: Vec<Sheet>,
+    /// The one that is meant where none is named.
+    pub chosen: Option<String>,
+    pub texts: BTreeMap<String, Arc<[u8]>>,
+    bytes: usize,
+}
+
+fn how(wanted: &Wanted) -> (u8, u64) {
+    (wanted.delimiter, wanted.max_bytes.unwrap_or(MOST_TEXT))
+}
+
+impl Book {
+    /// Another workbook, which is the last one from now on.
+    pub(super) fn new(content: Vec<u8>, digest: Digest, format: Format, wanted: &Wanted) -> Arc<Self> {
+        let book = Arc::new(Self { content, digest, format, how: how(wanted), taken: Mutex::default() });
+        *LAST.lock().unwrap_or_else(PoisonError::into_inner) = (book.content.len() <= KEPT).then(|| Arc::clone(&book));
+        book
+    }
+
+    /// The last one, if a file of this length has its bytes.
+    pub(super) fn last(file: &mut dyn Read, length: u64, wanted: &Wanted) -> Option<Arc<Self>> {
+        let last = LAST.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        let book = last.filter(|book| (book.how, book.digest.length) == (how(wanted), length))?;
+        let mut room = vec![0; 1 << 16];
+        let is_same = book.content.chunks(room.len()).all(|part| {
+            let room = &mut room[..part.len()];
+            file.read_exact(room).is_ok() && room == part
+        });
+        is_same.then_some(book)
+    }
+
+    /// The text of a sheet. It is kept where there is room.
+    pub(super) fn finish(
+        &self,
+        taken: &mut Taken,
+        name: &str,
+        sheet: &str,
+        mut text: SheetText,
+    ) -> Result<Arc<[u8]>, Error> {
+        let hidden = taken.sheets.iter().filter(|other| super::is_hidden(other) && other.name != sheet);
+        text.unseen.sheets.extend(hidden.map(|other| other.name.clone()));
+        text.take_unseen().keep(&self.digest.sha256, sheet);
+        let text: Arc<[u8]> = text.finish(name)?.into_bytes().into();
+        if taken.bytes + text.len() > KEPT && text.len() <= KEPT {
+            (taken.texts, taken.bytes) = (BTreeMap::new(), 0);
+        }
+        if text.len() <= KEPT {
+            taken.bytes += text.len();
+            taken.texts.insert(sheet.to_owned(), Arc::clone(&text));
+        }
+        Ok(text)
+    }
+}
+
+impl Taken {
+    /// Whether further sheets are worth reading before anybody asks for them.
+    pub(super) fn has_room(&self) -> bool {
+        self.bytes < KEPT / 2
+    }
+}
