@@ -165,8 +165,11 @@ fn shown(text: &str) -> String {
 fn say_what_was_read(plan: &Plan, loaded: &Loaded, decided: bool, words: &Words) -> io::Result<()> {
     let mut err = io::stderr().lock();
     let Loaded { sources, findings, set_aside, election, .. } = loaded;
+    let mut paths = BTreeSet::new();
+    let twice: BTreeSet<&String> =
+        sources.iter().map(|source| &source.path).filter(|path| !paths.insert(*path)).collect();
     for source in sources.iter().filter(|source| source.path != "election.toml" && !quiet()) {
-        let again = sources.iter().filter(|other| other.path == source.path).count() > 1;
+        let again = twice.contains(&source.path);
         let sheet = source.read_as.as_ref().and_then(|read_as| read_as.part.as_ref()).filter(|_| again);
         let path = sheet.map_or_else(|| source.path.clone(), |sheet| format!("{}, {sheet}", source.path));
         let values = Values::default().text("file", shown(&path)).number("rows", source.rows_counted, words);

@@ -8,6 +8,7 @@ use std::sync::Arc;
 use saylau_columns::words;
 use saylau_cvr::{BEGINNINGS, System, is_table, sets};
 use saylau_reading::{Grid, Table, grid};
+use saylau_sheets::blocks::Blocks;
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::opening::{
     self, Digest, Encoding, Members, Opened, Unseen, Wanted, explain, is_workbook, refuse_long,
@@ -26,6 +27,9 @@ use crate::{BYTES, DraftChoices, InspectOptions, OF_LONG, TallyError, files};
 
 /// So much of a text shows what it is.
 const HEAD: u64 = 256 << 10;
+
+/// So much is held where a table is gone through for some of its rows.
+const BLOCK: usize = 256 << 10;
 
 /// Of a longer list of ballots, the beginning shows whether it is a table of results after all.
 const OF_LIST: u64 = 2 << 20;
@@ -325,26 +329,29 @@ impl File {
         let Some(&last) = lines.last() else { return BTreeMap::new() };
         let is_near = last <= memchr::memchr_iter(b'\n', &self.beginning).count() as u64
             || self.text_bytes <= (self.beginning.len() + BYTE_ORDER_MARK.len()) as u64;
-        let mut again = Vec::new();
-        if !is_near && let Ok(opened) = opening::stream(&self.name, &self.path, &self.wanted) {
-            // Whatever is wrong with the file was said when it was read first.
-            let _ = opened.text.take(self.text_bytes).read_to_end(&mut again);
-            mend_line_ends(&mut again);
-        }
-        let text = if is_near { &self.beginning } else { again.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&again) };
-        let (mut records, mut record, mut rows) =
-            (Records::new(text, self.delimiter, 1), Record::default(), BTreeMap::new());
-        while let Some(place) = records.next(&mut record).filter(|place| place.line <= last) {
-            if lines.contains(&place.line) {
-                let cells = record.iter().map(|cell| String::from_utf8_lossy(cell).trim().to_owned()).collect();
-                rows.insert(
-                    place.line,
-                    Row {
-                        text: String::from_utf8_lossy(&text[place.start..place.end]).into_owned(),
-                        cells,
-                        is_open: record.is_open(),
-                    },
-                );
+        let text: Box<dyn Read> = if is_near {
+            Box::new(&self.beginning[..])
+        } else {
+            let Ok(opened) = opening::stream(&self.name, &self.path, &self.wanted) else { return BTreeMap::new() };
+            opened.stamp.forgo();
+            Box::new(opened.text.take(self.text_bytes))
+        };
+        let (mut blocks, mut block, mut record) = (Blocks::new(text, self.delimiter), Vec::new(), Record::default());
+        let (mut rows, mut line) = (BTreeMap::new(), 1);
+        // Whatever is wrong with the file was said when it was read first.
+        while line <= last && blocks.read(&mut block, BLOCK).is_ok() && !block.is_empty() {
+            mend_line_ends(&mut block);
+            let text = block.strip_prefix(BYTE_ORDER_MARK).filter(|_| line == 1).unwrap_or(&block);
+            let mut records = Records::new(text, self.delimiter, line);
+            let first = line;
+            line += memchr::memchr_iter(b'\n', text).count() as u64;
+            let Some(&last) = lines.range(first..=line).next_back() else { continue };
+            while let Some(place) = records.next(&mut record).filter(|place| place.line <= last) {
+                if lines.contains(&place.line) {
+                    let cells = record.iter().map(|cell| String::from_utf8_lossy(cell).trim().to_owned()).collect();
+                    let text = String::from_utf8_lossy(&text[place.start..place.end]).into_owned();
+                    rows.insert(place.line, Row { text, cells, is_open: record.is_open() });
+                }
             }
         }
         rows

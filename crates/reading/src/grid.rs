@@ -397,6 +397,9 @@ pub fn delimiter(text: &[u8]) -> u8 {
 
 /// How much a delimiter makes a table of a text: how many rows are equally wide, of how many, and how wide.
 fn regularity(text: &[u8], delimiter: u8) -> u128 {
+    if !text.contains(&delimiter) {
+        return 0;
+    }
     let mut widths: FxHashMap<usize, u128> = FxHashMap::default();
     let mut rows = 0;
     let (mut records, mut record) = (Records::new(text, delimiter, 1), Record::default());

@@ -274,16 +274,13 @@ impl Sheet<'_> {
                 put_number(number, &mut self.bytes);
             }
         }
-        let mut votes = vec![None; self.columns.options.len()];
-        for (place, number) in places.iter().zip(&count.votes) {
-            votes[*place] = Some(*number);
+        let (votes, mut written): (BTreeMap<&usize, &u64>, _) = (places.iter().zip(&count.votes).collect(), 0);
+        for (place, number) in votes {
+            self.bytes.resize(self.bytes.len() + place + 1 - written, b',');
+            put_number(*number, &mut self.bytes);
+            written = place + 1;
         }
-        for number in votes {
-            self.bytes.push(b',');
-            if let Some(number) = number {
-                put_number(number, &mut self.bytes);
-            }
-        }
+        self.bytes.resize(self.bytes.len() + self.columns.options.len() - written, b',');
         self.bytes.push(b'\n');
         Ok(())
     }

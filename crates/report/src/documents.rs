@@ -55,6 +55,7 @@ pub(crate) const SECOND_PROGRAM: &str = include_str!(concat!(env!("OUT_DIR"), "/
 pub struct Documents {
     record: Record,
     told: Vec<Finding>,
+    stations: html::Stations,
     pub(crate) bundle: Bundle,
 }
 
@@ -137,7 +138,7 @@ impl Documents {
             (record.closeness, record.certainty) = record.nearness(edition);
         }
         let bytes = record.to_bytes()?;
-        let page = html::render_with(&record, stations, &[])?;
+        let page = html::render_with(&record, stations.clone(), &[])?;
         let files = vec![
             ("findings.csv", findings),
             ("inputs.sha256", inputs),
@@ -147,7 +148,7 @@ impl Documents {
             ("results.csv", results),
             ("verify.html", SECOND_PROGRAM.as_bytes().to_vec()),
         ];
-        Ok(Self { record, told, bundle: Bundle::seal(&ELECTION, files) })
+        Ok(Self { record, told, stations, bundle: Bundle::seal(&ELECTION, files) })
     }
 
     /// The record.
@@ -172,8 +173,7 @@ impl Documents {
 
     /// The page for whoever gets no other file of the result.
     pub fn page_alone(&self) -> Result<Vec<u8>, Error> {
-        let results = self.file("results.csv").unwrap_or_default();
-        html::render_alone(&self.record, &counts_of(results, &self.record)?)
+        html::render_alone(&self.record, self.stations.clone())
     }
 
     /// The SHA-256 digest of `record.json`: the one number that stands for the whole result.
@@ -184,11 +184,9 @@ impl Documents {
 
 /// The page of a result that these members have signed, from its record and its `results.csv`.
 pub(crate) fn page(record: &Record, results: &[u8], signed: &[Id]) -> Result<Vec<u8>, Error> {
-    html::render(record, &counts_of(results, record)?, signed)
-}
-
-fn counts_of(results: &[u8], record: &Record) -> Result<Vec<ContestCount>, Error> {
-    results_csv::read(results, record).map_err(|reason| Error::Document { file: "report.html", reason })
+    let counts =
+        results_csv::read(results, record).map_err(|reason| Error::Document { file: "report.html", reason })?;
+    html::render(record, &counts, signed)
 }
 
 /// The rows as they are published: those that tell how somebody voted are merged with others, where that is asked for.

@@ -62,7 +62,7 @@ impl Groups {
         if self.count() == rows || !self.rows().any(|row| self.differs(row, &value)) {
             return self.clone();
         }
-        if let Some(pairs) = self.count().checked_mul(values).filter(|pairs| *pairs <= rows.max(1 << 12)) {
+        if let Some(pairs) = self.count().checked_mul(values).filter(|pairs| *pairs <= (2 * rows).max(1 << 12)) {
             return Self::listed(rows, pairs, |row| self.of[row] * index(values) + value(row));
         }
         let mut first = Vec::new();

@@ -1,6 +1,6 @@
 //! Which columns of figures may be choices together: those that make a stated sum, or all that no whole header calls something else.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::doubts::{own_words, shared_words};
 use super::evidence::are_parties;
@@ -430,40 +430,42 @@ fn by_heading(columns: Vec<&Column>) -> Vec<Group<'_>> {
     apart.unwrap_or_else(|| vec![Group { title: String::new(), columns }])
 }
 
-/// Puts a column into the group of this title, or begins one.
-pub(super) fn put<'t>(groups: &mut Vec<Group<'t>>, title: &str, column: &'t Column) {
-    match groups.iter_mut().find(|group| group.title == title) {
-        Some(group) => group.columns.push(column),
-        None => groups.push(Group { title: title.to_owned(), columns: vec![column] }),
+/// Columns by their titles, in the order in which these first come.
+pub(super) fn grouped<'t>(columns: impl IntoIterator<Item = (String, &'t Column)>) -> Vec<Group<'t>> {
+    let (mut groups, mut known) = (Vec::<Group>::new(), BTreeMap::new());
+    for (title, column) in columns {
+        let at = *known.entry(title).or_insert_with_key(|title| {
+            groups.push(Group { title: title.clone(), columns: Vec::new() });
+            groups.len() - 1
+        });
+        groups[at].columns.push(column);
     }
+    groups
 }
 
 /// The choices of each year or round, told apart by the number that ends their headers: `Trump 2020` and `Clinton 2016`, `Royal` and `Royal2`. About as
 /// many vote in each, if they are no years.
 fn by_number<'t>(columns: &[&'t Column]) -> Option<Vec<Group<'t>>> {
-    let mut groups: Vec<Group> = Vec::new();
-    for &column in columns {
+    let groups = grouped(columns.iter().map(|&column| {
         let name = column.name.trim_end();
-        let number = words::election_of(name)
-            .unwrap_or_else(|| name[name.trim_end_matches(|letter: char| letter.is_ascii_digit()).len()..].to_owned());
-        put(&mut groups, &number, column);
-    }
+        let number = || name[name.trim_end_matches(|letter: char| letter.is_ascii_digit()).len()..].to_owned();
+        (words::election_of(name).unwrap_or_else(number), column)
+    }));
     // `Lab 2019` may stand beside `Lab`.
-    let is_dated = |column: &&Column| words::election_of(&column.name).is_some();
-    let has_twin = |column: &&&Column| {
-        !is_dated(column) && columns.iter().any(|other| is_dated(other) && other.name.contains(&column.name))
-    };
-    let years = columns.iter().all(is_dated) || columns.iter().filter(has_twin).count() > 1;
+    let (dated, others): (Vec<&Column>, Vec<&Column>) =
+        columns.iter().partition(|column| words::election_of(&column.name).is_some());
+    let has_twin = |column: &&&Column| dated.iter().any(|other| other.name.contains(&column.name));
+    let years = || others.is_empty() || others.iter().filter(has_twin).nth(1).is_some();
     let several = groups.len() > 1 && groups.iter().all(|group| group.columns.len() > 1);
-    (several && (years || vote_alike(&groups))).then_some(groups)
+    (several && (years() || vote_alike(&groups))).then_some(groups)
 }
 
 /// The choices behind each title that is no party: `Mayor - Lee`, `Clerk: Day`.
 fn by_prefix<'t>(columns: &[&'t Column]) -> Option<Vec<Group<'t>>> {
-    let mut groups: Vec<Group> = Vec::new();
-    for &column in columns {
-        put(&mut groups, column.name.split_once(" - ").or(column.name.split_once(": "))?.0, column);
-    }
+    let titled = |&column: &&'t Column| {
+        Some((column.name.split_once(" - ").or(column.name.split_once(": "))?.0.to_owned(), column))
+    };
+    let groups = grouped(columns.iter().map(titled).collect::<Option<Vec<_>>>()?);
     (groups.len() > 1
         && groups
             .iter()
@@ -482,12 +484,11 @@ pub(super) fn vote_alike(groups: &[Group]) -> bool {
 
 /// The choices of each contest, where every header begins with one: `president_ash`, `president_birch`, `prop1_yes`, `prop1_no`. About as many vote in each.
 fn by_question<'t>(columns: &[&'t Column]) -> Option<Vec<Group<'t>>> {
-    let mut groups: Vec<Group> = Vec::new();
-    for &column in columns {
+    let titled = |&column: &&'t Column| {
         let said = words::norm(&column.name);
-        let (title, _) = said.split_once(' ').filter(|(title, _)| !words::is_way(title))?;
-        put(&mut groups, title, column);
-    }
+        said.split_once(' ').filter(|(title, _)| !words::is_way(title)).map(|(title, _)| (title.to_owned(), column))
+    };
+    let mut groups = grouped(columns.iter().map(titled).collect::<Option<Vec<_>>>()?);
     // `governor_total` beside `governor_ash`: some who stood may lack a column.
     for group in &mut groups {
         let is_total =

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_tally::message::say;
 
-use super::choice_columns::{Group, Is, Side, put, sides, vote_alike};
+use super::choice_columns::{Group, Is, Side, grouped, sides, vote_alike};
 use super::doubts::lacks_losers;
 use super::wide::read;
 use super::{Proof, Proposal};
@@ -154,11 +154,12 @@ fn by_tag<'t>(columns: &[&'t Column], last: bool) -> Vec<Group<'t>> {
         let [one, other] = <[&str; 2]>::from(said.split_at(at)).map(|half| half.trim().to_owned());
         Some(if last { (other, one) } else { (one, other) })
     };
-    let (mut groups, mut names) = (Vec::new(), BTreeMap::<String, BTreeSet<String>>::new());
+    let (mut tagged, mut names) = (Vec::new(), BTreeMap::<String, BTreeSet<String>>::new());
     for (column, (tag, name)) in columns.iter().filter_map(|column| Some((*column, split(column)?))) {
-        put(&mut groups, &tag, column);
+        tagged.push((tag.clone(), column));
         names.entry(tag).or_default().insert(name);
     }
+    let mut groups = grouped(tagged);
     names.retain(|tag, names| names.len() > 2 && !words::is_before(tag));
     groups.retain(|Group { title, .. }| {
         names

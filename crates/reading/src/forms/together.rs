@@ -1,6 +1,6 @@
 //! Several columns that may hold the votes of one choice: those of parties that stand together, or of men and of women.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_tally::message::say;
 
@@ -16,7 +16,8 @@ const WORDS: usize = 2;
 /// `A_B_C` beside `A`, `B` and `C`: ballots for several of them together.
 pub(super) fn joint(columns: &[&Column], facts: &Facts) -> Option<Doubt> {
     let names: Vec<String> = columns.iter().map(|column| words::norm(&column.name)).collect();
-    let at = |word: &str| names.iter().position(|name| name == word);
+    let first: BTreeMap<&str, usize> = names.iter().map(String::as_str).zip(0..names.len()).rev().collect();
+    let at = |word: &str| first.get(word).copied();
     let members = |name: &String| -> Option<Vec<usize>> {
         // A word for a coalition may stand before them.
         let words = name.split(' ').enumerate().filter(|(number, word)| *number > 0 || at(word).is_some());
@@ -51,7 +52,8 @@ pub(super) fn one_name(columns: &[&Column], facts: &Facts) -> Option<Doubt> {
         Some(words::key(column.name.strip_suffix(')')?.split_once('(')?.0)).filter(|name| name.contains(' '))
     };
     let people: Vec<Option<String>> = columns.iter().map(|column| person(column)).collect();
-    let first = |at: usize| people[..at].iter().position(|other| other.is_some() && *other == people[at]);
+    let first =
+        |at: usize| people[at].as_ref().and_then(|_| people[..at].iter().position(|other| *other == people[at]));
     let team: Vec<usize> = (0..columns.len()).map(|at| first(at).unwrap_or(at)).collect();
     let again = (0..columns.len()).find(|at| team[*at] != *at)?;
     Some(Doubt {

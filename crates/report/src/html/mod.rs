@@ -186,8 +186,8 @@ pub(crate) fn render_with(record: &Record, stations: Stations, signed: &[Id]) ->
 }
 
 /// The same page without what needs the other files of the result.
-pub(crate) fn render_alone(record: &Record, counts: &[impl Borrow<ContestCount>]) -> Result<Vec<u8>, Error> {
-    whole(record, stations(record, counts)?, &[], true)
+pub(crate) fn render_alone(record: &Record, stations: Stations) -> Result<Vec<u8>, Error> {
+    whole(record, stations, &[], true)
 }
 
 fn whole(record: &Record, stations: Stations, signed: &[Id], alone: bool) -> Result<Vec<u8>, Error> {

@@ -49,6 +49,7 @@ const WORDS: [&str; 19] = [
 ];
 
 /// What a page holds about stations.
+#[derive(Clone, Debug)]
 pub(crate) struct Stations {
     /// The names, as JSON.
     pub(super) names: String,

@@ -1,5 +1,7 @@
 //! Values that may be no candidate: unlike the other names, or very like one of them. Counted as a name, each would take votes from somebody.
 
+use std::collections::BTreeSet;
+
 use saylau_sheets::alike::fold;
 use saylau_sheets::nearest::{distance, nearest};
 use saylau_tally::message::{Message, say};
@@ -40,6 +42,7 @@ impl Names<'_> {
     pub(super) fn ask(&self, listed: Option<&[Candidate]>, is_marked: bool, known: &Known) -> Result<(), Stop> {
         let is_said =
             |name: &str| self.asking.hints.same.iter().any(|(spelling, said)| said == name && spelling == name);
+        let constituencies = self.values.keys().map(|(_, constituency)| constituency).collect::<BTreeSet<_>>().len();
         let doubts = self.votes.keys().filter_map(|name| match listed {
             _ if self.asking.choices.answers() => words::answer(name).is_none().then(|| Doubt {
                 name,
@@ -57,7 +60,7 @@ impl Names<'_> {
                 meant: nearest(name, listed.iter().map(|one| one.name.as_str())),
                 may_stand: false,
             }),
-            None if !is_marked && !is_said(name) => self.misspelt(name).or_else(|| self.unlike(name)),
+            None if !is_marked && !is_said(name) => self.misspelt(name).or_else(|| self.unlike(name, constituencies)),
             _ => None,
         });
         let doubts: Vec<Doubt> = doubts.take(ASKED).collect();
@@ -119,6 +122,9 @@ impl Names<'_> {
 
     /// A name that is nearly that of a rival, and much rarer or never found in the same station.
     fn misspelt<'d>(&'d self, name: &'d str) -> Option<Doubt<'d>> {
+        if self.votes.len() > MOST_COMPARED {
+            return None;
+        }
         let (own, folded) = (self.ballots(name), fold(name));
         let words = |name: &str| {
             name.split(|letter: char| !letter.is_alphanumeric())
@@ -158,13 +164,12 @@ impl Names<'_> {
                 || (own <= 2 && 3 * own <= most)
                 || (own > 2 && times < 100 && self.never_meet(name, other))
         };
-        let rivals = self.votes.keys().filter(|_| self.votes.len() <= MOST_COMPARED);
-        let meant = rivals.filter(is_like).max_by_key(|other| self.ballots(other))?;
+        let meant = self.votes.keys().filter(is_like).max_by_key(|other| self.ballots(other))?;
         Some(Doubt { name, why: say!("it is nearly “{meant}”"), meant: Some(meant), may_stand: true })
     }
 
     /// A value that is written as the other names are not, or found where they are not.
-    fn unlike<'d>(&'d self, name: &'d str) -> Option<Doubt<'d>> {
+    fn unlike<'d>(&'d self, name: &'d str, constituencies: usize) -> Option<Doubt<'d>> {
         let is_by_law = self.asking.choices.kind != DraftKind::Custom;
         let people = || self.votes.keys().filter(|other| *other != name && role(other).is_none());
         let most_are = |fits: &dyn Fn(&str) -> bool| {
@@ -176,8 +181,6 @@ impl Names<'_> {
         let has_letters = |name: &str| name.contains(char::is_alphabetic);
         let is_one_word = |name: &str| name.split_whitespace().count() == 1;
         let is_of_people = is_by_law && !self.asking.elects_lists() && self.contest.vote != super::Vote::List;
-        let constituencies =
-            self.values.keys().map(|(_, constituency)| constituency).collect::<std::collections::BTreeSet<_>>().len();
         let is_everywhere = self.votes[name].len() > 2.max(constituencies / 4)
             || (self.votes[name].len() == constituencies && constituencies > 1);
         let why = match role(name) {
