@@ -69,6 +69,21 @@ fn a_voter_who_answers_again_stops_the_count_until_it_is_said_which_answer_count
 }
 
 #[test]
+fn a_voter_who_answers_again_in_a_file_with_other_columns_stops_the_count_too() {
+    let scratch = tempfile::tempdir().unwrap();
+    let with = |other: &str| {
+        let files = ["first.csv", "other.csv"].map(|name| scratch.path().join(name));
+        fs::write(&files[0], "Timestamp,Email,Chair\n2024-06-09 10:00:00,a@example.org,Ann Hill\n2024-06-09 10:01:00,b@example.org,Bo Lake\n2024-06-09 10:02:00,c@example.org,Ann Hill\n").unwrap();
+        fs::write(&files[1], format!("Email,Timestamp,Chair\nd@example.org,2024-06-09 11:00:00,Bo Lake\n{other}@example.org,2024-06-09 11:01:00,Bo Lake\n")).unwrap();
+        saylau([Path::new("tally"), &files[0], &files[1]])
+    };
+    says(&with("e"), &["Bo Lake is 1 vote ahead of Ann Hill"]);
+    let again = with("b");
+    says(&again, &["other.csv has other columns", "voters who answer twice"]);
+    assert_eq!((again.code, again.stdout.as_str()), (Some(2), ""));
+}
+
+#[test]
 fn the_last_answer_is_the_latest_also_where_it_stands_first() {
     let (header, rows) = TWICE.split_once('\n').unwrap();
     let newest_first = format!("{header}\n{}\n", rows.lines().rev().collect::<Vec<_>>().join("\n"));

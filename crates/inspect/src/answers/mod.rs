@@ -12,12 +12,13 @@ mod numbers;
 mod questions;
 mod shown;
 
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use saylau_cvr::describe::FileContest;
 use saylau_cvr::{System, votes_in};
 use saylau_ingest::Loaded;
-use saylau_sheets::form::{Form, Holds};
+use saylau_sheets::form::{self, Form, Holds, Question};
 use saylau_sheets::sheet::BYTE_ORDER_MARK;
 use saylau_tally::finding::Code;
 use saylau_tally::message::{Message, say};
@@ -61,42 +62,67 @@ pub(crate) fn plan(request: &Request) -> Result<Option<Plan>, TallyError> {
     };
     let file = first.path.display().to_string();
     let asked = Asked { file: &file, delimiter: first.lie.delimiter, choices, hints, insists };
-    let mut rows = rows_of(&first, GLANCE);
-    if rows.first().is_some_and(|row| row[0] == "META") && rows.iter().any(|row| row[0] == "PROJECTS") {
+    let glance = rows_of(&first, GLANCE);
+    if glance.first().is_some_and(|row| row[0] == "META") && glance.iter().any(|row| row[0] == "PROJECTS") {
         return Err(asked
             .ask(say!("This is a participatory budget. Saylau has no rule that spends a budget on projects."), [])
             .into());
     }
-    let Some(header) = Header::of(&rows, first.headers.iter().any(|cell| !cell.is_empty())) else { return Ok(None) };
-    let above = rows[header.skip..][..header.rows].to_vec();
-    let answers = |rows: &mut Vec<Vec<String>>| {
-        rows.drain(..(header.skip + header.rows).min(rows.len()));
-        rows.retain(|row| !above.contains(row) && row.iter().any(|cell| !cell.is_empty()));
-        for row in rows {
-            row.resize(header.headings.len(), String::new());
-        }
-    };
-    answers(&mut rows);
-    if matches!(guessed(&header, &rows, &first, &asked), Ok(None)) {
+    let Some((header, above)) = header_of(&first, &glance) else { return Ok(None) };
+    if matches!(guessed(&header, &answers(glance, &header, &above), &first, &asked), Ok(None)) {
         return Ok(None);
     }
-    rows.clear();
+    let mut rows = Vec::new();
     for (at, path) in paths.iter().enumerate() {
         let other = if at == 0 { None } else { head(path) };
-        let Some(head) = other.as_ref().or((at == 0).then_some(&first)) else { return Ok(None) };
-        let mut more = rows_of(head, ROWS.saturating_sub(rows.len()).max(header.skip + header.rows));
-        if head.lie != first.lie || more.get(header.skip..header.skip + header.rows) != Some(&above) {
+        let Some(own) = other.as_ref().or((at == 0).then_some(&first)) else { return Ok(None) };
+        let more = rows_of(own, ROWS.saturating_sub(rows.len()).max(header.skip + header.rows));
+        if own.lie != first.lie || more.get(header.skip..header.skip + header.rows) != Some(&above) {
             let question = say!(
-                "{} has other columns than this form. Count each form by itself.",
+                "{} has other columns or another encoding than this form, so weights and voters who answer twice would be missed. Save both in the same way, or count each by itself.",
                 visible(&path.display().to_string())
             );
-            return if insists { Err(asked.ask(question, []).into()) } else { Ok(None) };
+            let is_needed = insists || would_be_miscounted(paths.iter().filter_map(head), &asked);
+            return if is_needed { Err(asked.ask(question, []).into()) } else { Ok(None) };
         }
-        answers(&mut more);
-        rows.append(&mut more);
+        rows.append(&mut answers(more, &header, &above));
     }
     let Some((sample, guess)) = guessed(&header, &rows, &first, &asked)? else { return Ok(None) };
     counted(&sample, guess, &paths, &asked, request).map(Some)
+}
+
+/// The header among the first rows of a file, and its own rows.
+fn header_of(head: &Head, rows: &[Vec<String>]) -> Option<(Header, Vec<Vec<String>>)> {
+    let header = Header::of(rows, head.headers.iter().any(|cell| !cell.is_empty()))?;
+    let above = rows[header.skip..][..header.rows].to_vec();
+    Some((header, above))
+}
+
+/// The first rows of a file without those `above` the answers, each with a cell for every heading.
+fn answers(mut rows: Vec<Vec<String>>, header: &Header, above: &[Vec<String>]) -> Vec<Vec<String>> {
+    rows.drain(..(header.skip + header.rows).min(rows.len()));
+    rows.retain(|row| !above.contains(row) && row.iter().any(|cell| !cell.is_empty()));
+    for row in &mut rows {
+        row.resize(header.headings.len(), String::new());
+    }
+    rows
+}
+
+/// Whether files that are each a form of their own have weights, or a voter who answers one question twice. No other reader knows of either.
+fn would_be_miscounted(mut heads: impl Iterator<Item = Head>, asked: &Asked) -> bool {
+    let mut answered = BTreeSet::new();
+    heads.any(|head| {
+        let rows = rows_of(&head, ROWS);
+        let Some((header, above)) = header_of(&head, &rows) else { return false };
+        let rows = answers(rows, &header, &above);
+        let Ok(Some((_, Guess { form, .. }))) = guessed(&header, &rows, &head, asked) else { return false };
+        let mut is_again = |row: &Vec<String>, question: &Question| {
+            let voter = form::voter(form.voter.iter().map(|at| row[at.0].as_str()));
+            let contest = question.contest.map(|at| row[at.0].clone());
+            !voter.is_empty() && !answered.insert((voter, question.title.clone(), contest))
+        };
+        form.weight.is_some() || rows.iter().any(|row| form.questions.iter().any(|question| is_again(row, question)))
+    })
 }
 
 fn rows_of(head: &Head, most: usize) -> Vec<Vec<String>> {
