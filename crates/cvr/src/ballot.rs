@@ -103,6 +103,16 @@ pub enum Verdict {
     Invalid,
 }
 
+/// What is read of a row beside its marks.
+#[doc(hidden)]
+#[derive(Default)]
+pub struct Needs {
+    /// The columns that tell places apart.
+    pub columns: Vec<usize>,
+    /// That of the ballot's number.
+    pub number: Option<usize>,
+}
+
 /// Takes the ballots of an export, one after another.
 pub trait Take {
     /// Before the first ballot: the header of the columns, and those of them that say where a ballot comes from.
@@ -111,9 +121,29 @@ pub trait Take {
     /// A ballot, and the contests that are known so far.
     fn ballot(&mut self, contests: &[Contest], ballot: &Ballot) -> Result<(), Error>;
 
-    /// Whoever has seen enough of where ballots come from may be spared those with the marks of an earlier one: they are only added to this number.
-    fn spared(&mut self) -> Option<&mut u64> {
+    /// What it reads of the rows of a table, if it can count some by their likeness to earlier ones.
+    #[doc(hidden)]
+    fn needs(&self) -> Option<Needs> {
         None
+    }
+
+    /// Others may be like the last ballot: its place and its paper have these numbers, each a known one or the next. Says how many bytes it keeps of
+    /// the paper; nothing where it has to see those others.
+    #[doc(hidden)]
+    fn remember(&mut self, _place: usize, _paper: usize) -> Option<usize> {
+        None
+    }
+
+    /// A ballot with a place and a paper that were remembered, and its number. Says whether that was enough to count it.
+    #[doc(hidden)]
+    fn again(&mut self, _place: usize, _paper: usize, _number: &[u8]) -> Result<bool, Error> {
+        Ok(false)
+    }
+
+    /// Whether anybody will see the digest of a table.
+    #[doc(hidden)]
+    fn needs_digest(&self) -> bool {
+        true
     }
 
     /// After some rows of a table: their places refer to this sheet, whose text is gone afterwards.

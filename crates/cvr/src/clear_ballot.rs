@@ -69,6 +69,10 @@ impl Status {
         Self { status: column("Status"), remade: column("Remade") }
     }
 
+    pub(crate) fn columns(&self) -> impl Iterator<Item = usize> {
+        self.status.into_iter().chain(self.remade)
+    }
+
     /// Whether the marks of a card are known: 0 says that the scanner read it, and -1 that it could not. Then somebody may have made it anew. Any other
     /// number says that something lies upon the card.
     pub(crate) fn is_read(&self, row: &Row) -> bool {

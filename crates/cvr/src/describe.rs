@@ -2,7 +2,7 @@
 
 use csv::{Writer, WriterBuilder};
 
-use super::ballot::{Ballot, Contest, Take};
+use super::ballot::{Ballot, Contest, Needs, Take};
 use super::{ExportFile, System, read_by};
 use saylau_sheets::error::Error;
 use saylau_sheets::folder::ReadFile;
@@ -51,7 +51,7 @@ const NUMBER: &str = "№";
 /// Reads the files of an export to their end, and keeps up to `most` bytes of what says where its ballots come from. Nothing where they are
 /// no cast vote records.
 pub fn describe(files: Vec<ExportFile>, wanted: &Wanted, most: u64) -> Result<Option<Described>, Error> {
-    Ok(survey(None, files, wanted, most)?.map(|survey| survey.described))
+    Ok(surveyed(None, files, wanted, (most, true))?.map(|survey| survey.described))
 }
 
 /// What an export holds, and how much of it.
@@ -62,7 +62,7 @@ pub struct Survey {
     pub ballots: u64,
 }
 
-/// The same as [`describe`], also of a form, with the number of ballots.
+/// The same as [`describe`], also of a form, with the number of ballots. The digest of a table is left empty.
 #[doc(hidden)]
 pub fn survey(
     form: Option<&Form>,
@@ -70,13 +70,24 @@ pub fn survey(
     wanted: &Wanted,
     most: u64,
 ) -> Result<Option<Survey>, Error> {
+    surveyed(form, files, wanted, (most, false))
+}
+
+fn surveyed(
+    form: Option<&Form>,
+    files: Vec<ExportFile>,
+    wanted: &Wanted,
+    (most, needs_digest): (u64, bool),
+) -> Result<Option<Survey>, Error> {
     let most = usize::try_from(most).unwrap_or(usize::MAX);
     let table = WriterBuilder::new().from_writer(Vec::new());
     let mut describing = Describing {
         members: Vec::new(),
         table,
         most,
+        needs_digest,
         ballots: 0,
+        was_read: false,
         filled: Vec::new(),
         met: Vec::new(),
         contests: Vec::new(),
@@ -123,7 +134,10 @@ struct Describing {
     members: Vec<usize>,
     table: Writer<Vec<u8>>,
     most: usize,
+    needs_digest: bool,
     ballots: u64,
+    /// Whether the marks of the last ballot could be told.
+    was_read: bool,
     /// The members that no ballot in the table lacks.
     filled: Vec<usize>,
     /// For each contest that is on some ballot, whether any ranks its choices.
@@ -146,6 +160,7 @@ impl Take for Describing {
     }
 
     fn ballot(&mut self, _: &[Contest], ballot: &Ballot) -> Result<(), Error> {
+        self.was_read = ballot.answers.is_ok();
         for answer in ballot.answers.as_ref().map(|answers| *answers).unwrap_or_default() {
             if self.met.len() <= answer.contest {
                 self.met.resize(answer.contest + 1, None);
@@ -173,8 +188,21 @@ impl Take for Describing {
         written
     }
 
-    fn spared(&mut self) -> Option<&mut u64> {
-        (self.members.is_empty() || self.table.get_ref().len() > self.most).then_some(&mut self.ballots)
+    fn needs(&self) -> Option<Needs> {
+        Some(Needs::default())
+    }
+
+    fn remember(&mut self, _: usize, _: usize) -> Option<usize> {
+        (self.was_read && (self.members.is_empty() || self.table.get_ref().len() > self.most)).then_some(0)
+    }
+
+    fn again(&mut self, _: usize, _: usize, _: &[u8]) -> Result<bool, Error> {
+        self.ballots += 1;
+        Ok(true)
+    }
+
+    fn needs_digest(&self) -> bool {
+        self.needs_digest
     }
 
     fn end(&mut self, _: &Sheet, contests: &[Contest]) -> Result<(), Error> {

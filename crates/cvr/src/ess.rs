@@ -164,9 +164,9 @@ pub(crate) fn read(header: &[Vec<String>], mut sheet: Sheet, rest: Rows, take: &
     let count = header.iter().position(|header| is(header, COUNT));
     take.begin(&sheet, &members)?;
     let mut papers = Papers::new(of_contests.iter().copied());
-    rest.read(&mut sheet, papers.first(), take, |row, take| {
+    rest.read(&mut sheet, (papers.columns(), count.as_slice()), take, |row: &Row, take: &mut dyn Take| {
         if is_no_ballot(row) {
-            return Ok(());
+            return Ok(false);
         }
         let times = count.map_or(Some(1), |column| row.whole_number(row.cell(column)));
         let wrong = || {
@@ -179,7 +179,8 @@ pub(crate) fn read(header: &[Vec<String>], mut sheet: Sheet, rest: Rows, take: &
             }
         });
         let answers = times.map(|_| answers).ok_or_else(wrong);
-        take.ballot(&contests, &Ballot { file: 0, row, column: None, times: times.unwrap_or(0), answers })
+        take.ballot(&contests, &Ballot { file: 0, row, column: None, times: times.unwrap_or(0), answers })?;
+        Ok(true)
     })?;
     for (contest, cells) in contests.iter_mut().zip(&cells) {
         cells.count_votes(contest);

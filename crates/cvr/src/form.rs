@@ -22,6 +22,9 @@ const HIGHEST: u64 = 1000;
 /// Reads every ballot of a file.
 pub(crate) fn read(file: &ExportFile, wanted: &Wanted, form: &Form, take: &mut dyn Take) -> Result<ReadFile, Error> {
     let Opened { text, read_as, stamp } = opening::stream(&file.name, &file.path, wanted)?;
+    if !take.needs_digest() {
+        stamp.forgo();
+    }
     let (first, rest) = Rows::open(&file.name, text, form.delimiter, read_as.clone())?;
     if form.keep == Some(Keep::Together) {
         let whole = rest.whole(&first, wanted)?;
@@ -37,12 +40,16 @@ pub(crate) fn read(file: &ExportFile, wanted: &Wanted, form: &Form, take: &mut d
         let (mut sheet, mut reader) = Reader::open(&first, form)?;
         let mut papers = Papers::new(form.questions.iter().flat_map(Question::positions));
         take.begin(&sheet, &[])?;
-        rest.read(&mut sheet, papers.first(), take, |row, take| {
+        let markers = form.not_ballots.iter().map(|marker| marker.column.0);
+        let needed: Vec<usize> = markers.chain(form.weight.map(|weight| weight.column.0)).collect();
+        rest.read(&mut sheet, (papers.columns(), &needed), take, |row: &Row, take: &mut dyn Take| {
             if !reader.is_ballot(row) {
-                return Ok(());
+                return Ok(false);
             }
             let answers = papers.answers(row, |answers| reader.answers(row, answers));
-            give(form, row, &reader.found.contests, answers, take)
+            give(form, row, &reader.found.contests, answers, take)?;
+            // Beside another first cell, figures may be sums.
+            Ok(!form.questions.iter().any(|question| has_figures(question, row)))
         })?;
         take.end(&sheet, &reader.found.contests)?;
     }
@@ -59,6 +66,12 @@ fn give(form: &Form, row: &Row, contests: &[Contest], answers: &[Answer], take: 
     // Whoever was absent may have no weight.
     let answers = if answers.is_empty() { Ok(answers) } else { times.clone().map(|_| answers) };
     take.ballot(contests, &Ballot { file: 0, row, column: None, times: times.unwrap_or(0), answers })
+}
+
+/// Whether a row has figures where a question has names.
+fn has_figures(question: &Question, row: &Row) -> bool {
+    let is_figure = |column: usize| column > 0 && row.whole_number(row.cell(column)).is_some();
+    question.holds == Holds::Names && question.positions().all(is_figure)
 }
 
 /// What a cell says.
@@ -129,11 +142,8 @@ impl<'f> Reader<'f> {
 
     /// Whether a row is a ballot, and neither the header again, a preview, nor a sum that somebody wrote below.
     fn is_ballot(&self, row: &Row) -> bool {
-        let is_figure = |column: usize| row.whole_number(row.cell(column)).is_some();
         let is_sum = |(at, question): (usize, &Question)| {
-            question.holds == Holds::Names
-                && question.positions().all(|column| column > 0 && is_figure(column))
-                && self.found.choices.contains_key(&(at, key(text(row.cell(0)))))
+            has_figures(question, row) && self.found.choices.contains_key(&(at, key(text(row.cell(0)))))
         };
         let is_empty = || row.cells.iter().all(|cell| cell.trim_ascii().is_empty());
         // Somebody may be called Sumner, and give points.

@@ -19,6 +19,7 @@
 
 #![forbid(unsafe_code)]
 
+mod alike;
 pub mod ballot;
 mod blt;
 pub mod boxes;
@@ -151,6 +152,9 @@ pub fn read(
     {
         let opened = file.opened.take().map_or_else(|| opening::stream(&file.name, &file.path, wanted), Ok)?;
         let Opened { mut text, read_as, stamp } = opened;
+        if !take.needs_digest() {
+            stamp.forgo();
+        }
         let mut head = Vec::new();
         (&mut text).take(HEAD).read_to_end(&mut head).map_err(|error| explain(&file.name, error))?;
         let first =

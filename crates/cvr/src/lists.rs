@@ -395,10 +395,10 @@ pub(crate) fn read(list: List, mut sheet: Sheet, rest: Rows, take: &mut dyn Take
     let mut most = vec![0; marks.len()];
     let of_marks = marks.iter().flatten().map(|mark| mark.column);
     let mut papers = Papers::new(of_marks.chain(cells.iter().flat_map(Cells::positions)));
-    rest.read(&mut sheet, papers.first(), take, |row, take| {
+    rest.read(&mut sheet, (papers.columns(), &[]), take, |row: &Row, take: &mut dyn Take| {
         let is_one = is_ballot_row(row) && !above.iter().any(|header| is_header(row, header));
         if !is_one || is_sum(row, &contests[of_names..], &cells) {
-            return Ok(());
+            return Ok(false);
         }
         let answers = papers.answers(row, |all| {
             for (at, marks) in marks.iter().enumerate() {
@@ -416,7 +416,9 @@ pub(crate) fn read(list: List, mut sheet: Sheet, rest: Rows, take: &mut dyn Take
                 all.push(Answer { contest: 0, marks: Ok(Marks::default()) });
             }
         });
-        take.ballot(&contests, &Ballot { file: 0, row, column: None, times: 1, answers: Ok(answers) })
+        take.ballot(&contests, &Ballot { file: 0, row, column: None, times: 1, answers: Ok(answers) })?;
+        // Beside another first cell, a figure may be a sum.
+        Ok(!cells.iter().any(|cells| has_figure(row, cells)))
     })?;
     for (contest, cells) in contests[of_names..].iter_mut().zip(&cells) {
         cells.count_votes(contest);
@@ -429,9 +431,11 @@ pub(crate) fn read(list: List, mut sheet: Sheet, rest: Rows, take: &mut dyn Take
 
 /// Whether a row is what somebody counted by hand for one of those who stand: `Jane Doe,5`.
 fn is_sum(row: &Row, named: &[Contest], cells: &[Cells]) -> bool {
-    let is_figure = |cell: &[u8]| cell.iter().take(4).any(u8::is_ascii_digit) && is_number(text(cell).trim());
     let is_first = |choice: &Choice| choice.name.to_lowercase() == folded(text(row.cell(0))).to_lowercase();
-    named.iter().zip(cells).any(|(contest, cells)| {
-        cells.positions().any(|column| is_figure(row.cell(column))) && contest.choices.iter().any(is_first)
-    })
+    named.iter().zip(cells).any(|(contest, cells)| has_figure(row, cells) && contest.choices.iter().any(is_first))
+}
+
+fn has_figure(row: &Row, cells: &Cells) -> bool {
+    let is_figure = |cell: &[u8]| cell.iter().take(4).any(u8::is_ascii_digit) && is_number(text(cell).trim());
+    cells.positions().any(|column| is_figure(row.cell(column)))
 }

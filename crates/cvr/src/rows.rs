@@ -1,4 +1,4 @@
-//! The rows of a table of any length: one block is counted while the next is read, and what a ballot says is worked out once for all like it.
+//! The rows of a table of any length: some blocks are counted while the next are read and skimmed, and what a ballot says is worked out once for all like it.
 
 use std::io::Read;
 use std::ops::Range;
@@ -11,6 +11,7 @@ use saylau_sheets::opening::{Wanted, explain, read_whole};
 use saylau_sheets::sheet::{Row, Sheet};
 use saylau_tally::finding::ReadAs;
 
+use super::alike::{Block, Cut, Met, Numbered, Reader};
 use super::ballot::{Answer, Take};
 
 /// So many bytes stay in the cache between being read and being counted.
@@ -20,7 +21,7 @@ const BLOCK: usize = 512 << 10;
 const LINES: usize = 4000;
 
 /// So many bytes are spent on remembering ballots, and each takes about so many beside its cells and marks.
-const ROOM: usize = 48 << 20;
+const ROOM: usize = 32 << 20;
 const ENTRY: usize = 128;
 
 /// The rows behind the beginning of a table.
@@ -60,91 +61,78 @@ impl<'t> Rows<'t> {
         Ok(Bytes { path: self.path, content, read_as: first.read_as.clone(), ..Bytes::default() })
     }
 
-    /// Gives every row to `each`, from those of the `sheet` that the beginning was opened as. The marks stand in the columns from `marks` on.
+    /// Counts every row, from those of the `sheet` that the beginning was opened as. `read` looks at the marks between two columns, and at those
+    /// that are `needed` beside them.
     pub(crate) fn read(
         mut self,
         sheet: &mut Sheet,
-        marks: usize,
+        (marks, needed): ((usize, usize), &[usize]),
         take: &mut dyn Take,
-        mut each: impl FnMut(&Row, &mut dyn Take) -> Result<(), Error>,
+        mut read: impl Reader,
     ) -> Result<(), Error> {
-        let mut count = |rows: &mut Sheet, take: &mut dyn Take| {
-            while let Some(row) = rows.next_row()? {
-                each(&row, take)?;
-            }
-            take.leave(rows);
-            Ok::<_, Error>(())
-        };
-        count(sheet, take)?;
-        let mut sieve = Sieve { separator: self.separator, marks, met: FxHashMap::default(), room: ROOM };
-        let (mut block, mut next) = (Vec::new(), Vec::new());
-        self.fill(&mut block)?;
-        while !block.is_empty() {
-            let mut filled = Ok(());
+        rest(sheet, take, &mut read)?;
+        let cut = take.needs().zip(sheet.width()).and_then(|(mut needs, width)| {
+            needs.columns.extend_from_slice(needed);
+            Cut::new(self.separator, width, marks, &needs)
+        });
+        let blocks = || std::iter::repeat_with(Block::default).take(2 * rayon::current_num_threads()).collect();
+        let (mut now, mut next): (Vec<Block>, Vec<Block>) = (blocks(), blocks());
+        let (mut papers, mut met, mut filled) = (Numbered::default(), Met::default(), Ok(true));
+        loop {
+            let goes_on = matches!(filled, Ok(true));
+            let (rows, filling, into, cut, known) = (&mut self, &mut filled, &mut next, cut.as_ref(), &papers);
             rayon::in_place_scope(|scope| {
-                scope.spawn(|_| filled = self.fill(&mut next));
-                if let Some(spared) = take.spared() {
-                    *spared += sieve.thin(&mut block);
+                if goes_on {
+                    scope.spawn(move |scope| *filling = rows.fill_all(into, cut, known, scope));
                 }
-                sheet.go_on(&block, |rows| count(rows, take))
+                now.iter().filter(|block| !block.text.is_empty()).try_for_each(|block| {
+                    sheet.go_on(&block.text, |sheet| {
+                        cut.iter().try_for_each(|cut| met.count((cut, known), block, sheet, take, &mut read))?;
+                        rest(sheet, take, &mut read)
+                    })
+                })
             })?;
-            filled?;
-            std::mem::swap(&mut block, &mut next);
-        }
-        Ok(())
-    }
-}
-
-/// Takes the rows out of blocks whose marks came before, without taking them apart.
-struct Sieve {
-    separator: u8,
-    /// How many cells stand before the marks.
-    marks: usize,
-    /// The ends of rows, each with the cells before it that were empty.
-    met: FxHashMap<Box<[u8]>, u64>,
-    room: usize,
-}
-
-impl Sieve {
-    /// Says how many rows it took out. Where there are quotes, a line may be no row.
-    fn thin(&mut self, block: &mut Vec<u8>) -> u64 {
-        if memchr::memchr(b'"', block).is_some() {
-            return 0;
-        }
-        let (mut kept, mut start, mut taken) = (Vec::new(), 0, 0);
-        for end in memchr::memchr_iter(b'\n', block) {
-            let line = &block[start..=end];
-            if self.came_before(line) {
-                taken += 1;
-            } else {
-                kept.extend_from_slice(line);
+            if !goes_on {
+                return filled.map(drop);
             }
-            start = end + 1;
+            papers.extend(std::mem::take(&mut met.fresh));
+            std::mem::swap(&mut now, &mut next);
         }
-        block.splice(..start, kept);
-        taken
     }
 
-    fn came_before(&mut self, line: &[u8]) -> bool {
-        let (mut marks, mut empty) = (line, 0_u64);
-        for _ in 0..self.marks {
-            let Some(length) = marks.iter().position(|byte| *byte == self.separator) else { return false };
-            (marks, empty) = (&marks[length + 1..], empty << 1 | u64::from(length == 0));
+    /// Reads the next blocks and has them skimmed. Says whether others may follow.
+    fn fill_all<'s>(
+        &mut self,
+        blocks: &'s mut [Block],
+        cut: Option<&'s Cut>,
+        papers: &'s Numbered,
+        scope: &rayon::Scope<'s>,
+    ) -> Result<bool, Error> {
+        blocks.iter_mut().for_each(Block::clear);
+        for block in blocks {
+            self.fill(&mut block.text).inspect_err(|_| block.clear())?;
+            if block.text.is_empty() {
+                return Ok(false);
+            }
+            if let Some(cut) = cut {
+                scope.spawn(|_| cut.skim(block, papers));
+            }
         }
-        if let Some(known) = self.met.get_mut(marks) {
-            return std::mem::replace(known, empty) == empty && line.len() > 2;
-        }
-        if let Some(room) = self.room.checked_sub(marks.len() + ENTRY) {
-            self.room = room;
-            self.met.insert(marks.into(), empty);
-        }
-        false
+        Ok(true)
     }
+}
+
+/// Reads the rows that are left of a sheet.
+fn rest(sheet: &mut Sheet, take: &mut dyn Take, read: &mut impl Reader) -> Result<(), Error> {
+    while let Some(row) = sheet.next_row()? {
+        read(&row, take)?;
+    }
+    take.leave(sheet);
+    Ok(())
 }
 
 /// What ballots say, by the cells of their contests.
 pub(crate) struct Papers {
-    /// The first and the last of those columns.
     columns: (usize, usize),
     /// Where the answers of each stand among those `kept`.
     known: FxHashMap<Box<[u8]>, Range<usize>>,
@@ -161,9 +149,9 @@ impl Papers {
         Self { columns, known: FxHashMap::default(), kept: Vec::new(), room: ROOM, fresh: Vec::new() }
     }
 
-    /// The first of the columns.
-    pub(crate) fn first(&self) -> usize {
-        self.columns.0
+    /// The first and the last of the columns.
+    pub(crate) fn columns(&self) -> (usize, usize) {
+        self.columns
     }
 
     /// The answers of a row. Unless the same cells came before, they are what `read` makes of them.

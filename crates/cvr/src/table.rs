@@ -232,9 +232,10 @@ pub(crate) fn read(
     take.begin(&sheet, &columns.members)?;
     let status = (system == System::ClearBallot).then(|| clear_ballot::Status::of(&names));
     let mut papers = Papers::new(columns.marks.iter().flatten().map(|mark| mark.column));
-    rest.read(&mut sheet, papers.first(), take, |row, take| {
+    let needed: Vec<usize> = status.iter().flat_map(clear_ballot::Status::columns).collect();
+    rest.read(&mut sheet, (papers.columns(), &needed), take, |row: &Row, take: &mut dyn Take| {
         if columns.members.first().is_some_and(|&number| is_total(row.cell(number))) {
-            return Ok(());
+            return Ok(false);
         }
         let unread = status.as_ref().is_some_and(|status| !status.is_read(row));
         let mut give = |answers: &[Answer]| {
@@ -243,13 +244,13 @@ pub(crate) fn read(
         };
         let all = columns.contests.iter().zip(&columns.marks).enumerate();
         if let Some(ballots) = columns.members.iter().find_map(|&member| ballots_together(row.cell(member))) {
-            return give(
-                &all.filter_map(|(at, (contest, marks))| sum(at, contest, marks, row, ballots)).collect::<Vec<_>>(),
-            );
+            let sums: Vec<_> = all.filter_map(|(at, (contest, marks))| sum(at, contest, marks, row, ballots)).collect();
+            return give(&sums).map(|()| false);
         }
         give(papers.answers(row, |found| {
             found.extend(all.filter_map(|(at, (contest, marks))| answer(at, contest, marks, row)));
-        }))
+        }))?;
+        Ok(true)
     })?;
     take.end(&sheet, &columns.contests)
 }

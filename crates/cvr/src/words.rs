@@ -154,6 +154,11 @@ pub(crate) fn speaks_of_sums(cell: &str) -> bool {
     begins_with_any(cell, &["total", "sum", "итог", "всего", "барлығы", "жиыны"])
 }
 
+/// Whether a cell begins as those do by which a row is known to be a sum.
+pub(crate) fn begins_as_a_sum(cell: &str) -> bool {
+    speaks_of_sums(cell) || begins_with_any(cell, &["grand"])
+}
+
 /// Whether a header speaks of votes, so that numbers below it are some.
 pub(crate) fn speaks_of_votes(header: &str) -> bool {
     let letters = letters(header);

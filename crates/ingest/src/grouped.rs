@@ -1,5 +1,6 @@
 //! Files of ballots whose rows the scanner has grouped. Whoever drafts an election from the groups hands them on, and the files are not read again.
 
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -34,8 +35,19 @@ pub struct BallotFile {
 pub enum Digests {
     /// They are a part of what is written.
     Wanted,
-    /// That of a single file is left empty. Several files need theirs, which show whether one is the copy of another.
+    /// They may be left empty, unless they have to show whether one file is the copy of another.
     Unseen,
+}
+
+/// What is known of files to somebody who has just drafted their election.
+#[derive(Clone, Copy)]
+pub(crate) struct Drafted<'a> {
+    pub grouped: Option<&'a Grouped>,
+    pub digests: Digests,
+}
+
+impl Drafted<'_> {
+    pub(crate) const NOT: Self = Self { grouped: None, digests: Digests::Wanted };
 }
 
 /// Files with their groups.
@@ -50,11 +62,12 @@ pub struct Grouped {
 impl Grouped {
     /// Reads the files once, on all threads.
     pub fn of(files: Vec<BallotFile>, options: &Options, digests: Digests) -> Result<Self, Error> {
+        let digests = if may_be_copies(&files) { Digests::Wanted } else { digests };
         let input = |BallotFile { path, opening, head, grouping }: &BallotFile| {
             let (again, unpacked) = if head.read_as.is_none() {
                 (Again::File(path.clone()), None)
             } else {
-                let (open, unpacked) = Unpacked::of(&head.path, path.clone(), opening);
+                let (open, unpacked) = Unpacked::of(&head.path, path.clone(), opening, digests);
                 (Again::Open(open), Some(unpacked))
             };
             let content = Content::Seen(head.content[..head.content.len().min(SEEN)].to_vec(), again);
@@ -64,7 +77,7 @@ impl Grouped {
         let settings = Settings {
             threads: options.threads.unwrap_or(0),
             scanner: options.scanner,
-            digest: digests == Digests::Wanted || files.len() > 1,
+            digest: digests == Digests::Wanted,
             memory_limit: NUMBERS_IN_MEMORY,
             set_aside_limit: SET_ASIDE_LIMIT,
             ..Settings::default()
@@ -89,4 +102,11 @@ impl Grouped {
         };
         file.ok_or_else(|| Error::internal("a file was counted without its digest"))
     }
+}
+
+/// Whether two of these files may have the same text, as far as their lengths tell.
+fn may_be_copies(files: &[BallotFile]) -> bool {
+    let mut lengths = BTreeSet::new();
+    let length = |file: &BallotFile| Some(file.path.metadata().ok()?.len()).filter(|_| file.head.read_as.is_none());
+    files.len() > 1 && !files.iter().all(|file| length(file).is_some_and(|length| lengths.insert(length)))
 }

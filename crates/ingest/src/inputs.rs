@@ -10,7 +10,7 @@ use toml::Spanned;
 
 use crate::assemble::Usage;
 use crate::described::{self, Described};
-use crate::grouped::Grouped;
+use crate::grouped::Drafted;
 use crate::load::Options;
 use crate::readers::mapping::Known;
 use crate::readers::selection::rows_read;
@@ -115,7 +115,7 @@ impl Inputs {
         folder: &Folder,
         options: &Options,
         described: Described,
-        grouped: Option<&Grouped>,
+        drafted: Drafted,
     ) -> Result<(Vec<ReadFile>, Vec<SourceRows>), Error> {
         let scanned = ballot_source::plans(scope, folder, self, options)?;
         let sources = || (0..scope.settings.sources.len()).zip(&scope.settings.sources);
@@ -126,7 +126,7 @@ impl Inputs {
         let apart = scanned.iter().flat_map(ballot_source::ScanPlan::usages);
         let mut apart =
             apart.chain(of_records.iter().chain(&of_tables).flat_map(|&source| self.of_source(source))).collect();
-        let mut read_apart = ballot_groups::count(scope, folder, self, &apart, grouped, options)?;
+        let mut read_apart = ballot_groups::count(scope, folder, self, &apart, drafted.grouped, options)?;
         apart.extend(read_apart.iter().map(|(usage, ..)| *usage));
         let mut files = Vec::new();
         let mut readings = Vec::new();
@@ -139,7 +139,7 @@ impl Inputs {
         for plan in scanned {
             read_apart.extend(plan.count(scope, folder, self, options)?);
         }
-        read_apart.extend(cvr::count(scope, folder, self, &of_records, options)?);
+        read_apart.extend(cvr::count(scope, folder, self, &of_records, options, drafted.digests)?);
         for (usage, file, reading) in read_apart {
             let place = &mut files[self.usages[usage].file];
             place.iter().try_for_each(|other| unchanged(self.path(usage), &other.sha256, &file.sha256))?;
@@ -156,7 +156,7 @@ impl Inputs {
     /// Refuses a source that has one file under two names, for its votes would count twice.
     fn no_file_twice(&self, scope: &Scope, files: &[ReadFile], readings: &[SourceRows]) -> Result<(), Error> {
         let from_name = |column: &Spanned<ColumnName>| matches!(column.get_ref(), ColumnName::File(_));
-        let mut first: BTreeMap<(usize, &str), &str> = BTreeMap::new();
+        let mut first: BTreeMap<(usize, &str, u64), &str> = BTreeMap::new();
         for reading in readings.iter().filter(|reading| reading.rows > 0) {
             let Usage { file, source } = self.usages[reading.usage];
             let settings = &scope.settings.sources[source];
@@ -166,7 +166,7 @@ impl Inputs {
                 continue;
             }
             let path = self.path(reading.usage);
-            let other = *first.entry((source, &files[file].sha256)).or_insert(path);
+            let other = *first.entry((source, &files[file].sha256, files[file].length)).or_insert(path);
             if other != path {
                 return Err(Error::held_twice(path, other));
             }

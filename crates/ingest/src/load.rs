@@ -21,7 +21,7 @@ use saylau_tally::text::{Id, Text};
 use crate::assemble::{Assembled, Entry, Group, assemble, place};
 use crate::described::Described;
 use crate::doubts::{alike, assumed, cells, checks, completeness, copies, expected, lines, skipped, uncounted};
-use crate::grouped::Grouped;
+use crate::grouped::{Digests, Drafted, Grouped};
 use crate::inputs::{Inputs, Rows};
 use crate::readers::mapping::Mappings;
 use crate::readers::source_rows::SourceRows;
@@ -40,7 +40,7 @@ use toml::Spanned;
 pub struct Options<'a> {
     /// How many threads to use; as many as the machine has cores where absent. The result does not depend on it.
     pub threads: Option<usize>,
-    /// How files of ballots that name their choice are read. The result does not depend on it.
+    /// How tables of ballots are read. The result does not depend on it.
     pub scanner: Scanner,
     /// The most bytes of text that one file may give. Where absent, 512 MiB; of a file that is read as a stream, as those of
     /// ballots are, and packed, 250 times its length if that is more.
@@ -105,33 +105,35 @@ pub fn load(dir: &Path, options: &Options) -> Result<Loaded, Error> {
                 "an election's folder holds a file of this name; `saylau init FILES --out FOLDER` begins one"
             ))
         })?;
-        read(&folder, &toml, None, options)
+        read(&folder, &toml, Drafted::NOT, options)
     })
 }
 
 /// Reads files that lie anywhere, by what an `election.toml` says that nobody has saved; each file has the name it has in that.
 pub fn load_files(toml: &str, files: &[(PathBuf, String)], options: &Options) -> Result<Loaded, Error> {
-    load_unsaved(toml, files, None, options)
+    load_unsaved(toml, files, Drafted::NOT, options)
+}
+
+impl Digests {
+    /// Does what [`load_files`] does, and takes the digests if they are wanted.
+    pub fn load(self, toml: &str, files: &[(PathBuf, String)], options: &Options) -> Result<Loaded, Error> {
+        load_unsaved(toml, files, Drafted { grouped: None, digests: self }, options)
+    }
 }
 
 impl Grouped {
     /// Reads an election as [`load`] would read a folder with this `election.toml` and these files. Those that are grouped are not read again.
     pub fn load(&self, toml: &str, files: &[(PathBuf, String)], options: &Options) -> Result<Loaded, Error> {
-        load_unsaved(toml, files, Some(self), options)
+        load_unsaved(toml, files, Drafted { grouped: Some(self), ..Drafted::NOT }, options)
     }
 }
 
-fn load_unsaved(
-    toml: &str,
-    files: &[(PathBuf, String)],
-    grouped: Option<&Grouped>,
-    options: &Options,
-) -> Result<Loaded, Error> {
+fn load_unsaved(toml: &str, files: &[(PathBuf, String)], drafted: Drafted, options: &Options) -> Result<Loaded, Error> {
     on_threads(options, || {
         let folder = Folder::of_files(files.iter().map(|(path, name)| (name.clone(), path.clone())));
         let (sha256, length) = (digest(toml.as_bytes()), toml.len() as u64);
         let toml = Bytes { path: FILE.to_owned(), content: toml.into(), sha256, length, read_as: None };
-        read(&folder, &toml, grouped, options)
+        read(&folder, &toml, drafted, options)
     })
 }
 
@@ -154,7 +156,7 @@ pub fn load_by_profile(
             read = Some(described).filter(|_| settings.sources.iter().all(described::is_read_without_contests));
         }
         let toml = Bytes { path: FILE.to_owned(), content: profile.to_vec(), ..Bytes::default() };
-        read_by(&folder, &toml, &file, settings, read, None, options)
+        read_by(&folder, &toml, &file, settings, read, Drafted::NOT, options)
     })
 }
 
@@ -167,10 +169,10 @@ fn on_threads(options: &Options, read: impl FnOnce() -> Result<Loaded, Error> + 
     pool.install(read)
 }
 
-fn read(folder: &Folder, toml: &Bytes, grouped: Option<&Grouped>, options: &Options) -> Result<Loaded, Error> {
+fn read(folder: &Folder, toml: &Bytes, drafted: Drafted, options: &Options) -> Result<Loaded, Error> {
     let file = ElectionFile::new(&toml.content)?;
     let settings = file.settings()?;
-    read_by(folder, toml, &file, settings, None, grouped, options)
+    read_by(folder, toml, &file, settings, None, drafted, options)
 }
 
 /// Reads what the settings name, but for the described files that are `read` already; `file` is the text that the settings stand in.
@@ -180,7 +182,7 @@ fn read_by(
     file: &ElectionFile,
     mut settings: Settings,
     read: Option<Described>,
-    grouped: Option<&Grouped>,
+    drafted: Drafted,
     options: &Options,
 ) -> Result<Loaded, Error> {
     let mut sources = vec![source(toml, 0, 0)];
@@ -207,7 +209,7 @@ fn read_by(
     };
     described::fill_in(&mut settings, file, &inputs, &described)?;
     let scope = Scope::new(&settings, file, registered.as_ref());
-    let (mut files, readings) = inputs.read(&scope, folder, options, described, grouped)?;
+    let (mut files, readings) = inputs.read(&scope, folder, options, described, drafted)?;
     votes_are_said(&scope, &inputs, &readings)?;
     let mut rows_of = |reading: &SourceRows| Rows {
         read: reading.rows,

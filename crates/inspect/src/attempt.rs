@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_ingest::{Loaded, load_files};
+use saylau_ingest::Loaded;
 use saylau_reading::words;
 use saylau_sheets::error::Error;
 use saylau_tally::count::{Account, Count};
@@ -35,9 +35,9 @@ impl Attempt {
         let mut draft = draft::of_sources(sources, assumed, &request.choices, Use::Kept)?;
         draft.toml.push_str(request.commission);
         let count = if is_countable(&draft) {
-            load_files(&draft.toml, &draft.files, &request.options)
+            request.digests.load(&draft.toml, &draft.files, &request.options)
         } else {
-            load_files(
+            request.digests.load(
                 &draft::of_sources(sources, assumed, &request.choices.only_counting(), Use::Counted)?.toml,
                 &draft.files,
                 &request.options,

@@ -99,7 +99,7 @@ impl Export {
         let files = paths.iter().zip(read).enumerate().map(|(at, (path, read))| FileRead {
             path: path.display().to_string(),
             read_as: read.read_as,
-            sha256: Some(read.sha256),
+            sha256: Some(read.sha256).filter(|sha256| !sha256.is_empty()),
             text_bytes: read.length,
             rows: if at == 0 { ballots } else { 0 },
             whole: true,

@@ -4,6 +4,8 @@ mod beginnings;
 mod statistics;
 
 use std::collections::BTreeSet;
+use std::fs::File;
+use std::io::Read;
 use std::path::{Path, PathBuf};
 
 use csv::ByteRecord;
@@ -16,6 +18,7 @@ use saylau_sheets::blocks::Blocks;
 use saylau_sheets::error::Error;
 use saylau_sheets::opening::{self, Opened, explain};
 use saylau_sheets::records::{Record, Records, mend_line_ends};
+use saylau_tally::digest::{Hasher, hexadecimal};
 
 use self::beginnings::Beginnings;
 use self::statistics::described;
@@ -265,8 +268,22 @@ fn of_markup(path: &str) -> Inspected {
 
 fn of_export(export: Export) -> Inspected {
     let (columns, matrix) = export.columns();
-    let (roles, Export { system, contests, files, .. }) = (export::roles(export.system, &columns), export);
+    let (roles, Export { system, contests, mut files, .. }) = (export::roles(export.system, &columns), export);
+    for file in files.iter_mut().filter(|file| file.sha256.is_none()) {
+        file.sha256 = digest_of(Path::new(&file.path));
+    }
     Inspected { form: Form::Records { system, contests }, ..described(files, columns, &matrix, roles) }
+}
+
+/// Nothing where the file cannot be read again.
+fn digest_of(path: &Path) -> Option<String> {
+    let (mut file, mut hasher, mut block) = (File::open(path).ok()?, Hasher::default(), vec![0; BLOCK]);
+    loop {
+        match file.read(&mut block).ok()? {
+            0 => return Some(hexadecimal(&hasher.finish())),
+            read => hasher.update(&block[..read]),
+        }
+    }
 }
 
 /// Ballots are looked at as they come, for there may be millions.

@@ -3,6 +3,7 @@
 // In a test an unwrap that fails is a failed test.
 #![allow(clippy::unwrap_used)]
 
+mod alike;
 mod beside_ballots;
 mod exports;
 #[allow(dead_code, reason = "the tests of that crate use the rest")]

@@ -179,6 +179,17 @@ impl Mark {
         }
     }
 
+    /// What it is to a station, which counts first preferences.
+    pub(crate) fn at_station(&self) -> Self {
+        let Self::Ranked(ranking) = self else { return self.clone() };
+        match (ranking.through.first(), ranking.end) {
+            (Some(first), _) => Self::Vote(*first),
+            (None, End::Blank) => Self::Blank,
+            (None, End::Overvote) => Self::Overvoted,
+            (None, _) => Self::Invalid,
+        }
+    }
+
     /// What marks for the options at these places are to a voter with so many votes.
     pub(crate) fn of_marks(places: &[usize], votes_each: u64) -> Self {
         match u64::try_from(places.len()) {
@@ -244,12 +255,7 @@ impl Tally {
         let places = match mark {
             Mark::Vote(place) => std::slice::from_ref(place),
             Mark::Votes(places) => places,
-            Mark::Ranked(ranking) => match (ranking.through.first(), ranking.end) {
-                (Some(first), _) => std::slice::from_ref(first),
-                (None, End::Blank) => return change(&mut self.blank),
-                (None, End::Overvote) => return change(&mut self.overvoted),
-                (None, _) => return change(&mut self.invalid),
-            },
+            Mark::Ranked(_) => return self.each(&mark.at_station(), change),
             Mark::Blank => return change(&mut self.blank),
             Mark::Invalid => return change(&mut self.invalid),
             Mark::Overvoted => return change(&mut self.overvoted),

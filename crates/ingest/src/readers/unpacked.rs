@@ -9,17 +9,22 @@ use saylau_tally::finding::ReadAs;
 use saylau_sheets::folder::ReadFile;
 use saylau_sheets::opening::{self, Stamp, Wanted};
 
+use crate::grouped::Digests;
+
 /// What is found out about such a file while it is read.
 #[derive(Default)]
 pub struct Unpacked(Mutex<Option<(Stamp, Option<ReadAs>)>>);
 
 impl Unpacked {
     /// What opens a file, called `name` in messages, and what will be known of it.
-    pub fn of(name: &str, path: PathBuf, wanted: &Wanted) -> (saylau_ballots::Open, Arc<Self>) {
+    pub fn of(name: &str, path: PathBuf, wanted: &Wanted, digests: Digests) -> (saylau_ballots::Open, Arc<Self>) {
         let found = Arc::new(Self::default());
         let (name, wanted, told) = (name.to_owned(), wanted.clone(), Arc::clone(&found));
         let open = move || -> io::Result<Box<dyn Read + Send>> {
             let opened = opening::stream(&name, &path, &wanted).map_err(io::Error::other)?;
+            if digests == Digests::Unseen {
+                opened.stamp.forgo();
+            }
             // A second reading looks at a few rows only; the first one goes to the end and has the digest.
             told.0.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert((opened.stamp, opened.read_as));
             Ok(opened.text)

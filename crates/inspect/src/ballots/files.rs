@@ -324,7 +324,7 @@ pub(super) fn no_file_twice(grouped: &Grouped) -> Result<(), Error> {
     let mut first = BTreeMap::new();
     for (input, file) in grouped.files.iter().enumerate() {
         let (sha256, length) = grouped.groups.digest(input);
-        let other = first.entry(sha256).or_insert(&file.path);
+        let other = first.entry((sha256, length)).or_insert(&file.path);
         if **other != file.path && length > LONG + file.head.content.len() as u64 {
             return Err(Error::held_twice(file.path.display().to_string(), &other.display().to_string()));
         }

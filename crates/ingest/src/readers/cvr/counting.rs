@@ -10,21 +10,24 @@ use saylau_tally::message::say;
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
+use super::alike::{Alike, Doubts, Said, Whence};
 use super::meaning::meaning;
 use super::numbers::Numbers;
 use super::places::Places;
 use super::ranking::{Rankings, ranking};
+use crate::grouped::Digests;
 use crate::inputs::Inputs;
 use crate::readers::mapping;
 use crate::readers::selection::Selection;
 use crate::readers::source_rows::{CellPlace, Mark, Numbered, SourceRows, Tally, ToldBy, malformed};
 use crate::scope::{Locator, Scope};
-use saylau_cvr::ballot::{Answer, Ballot, Choice, Contest, Take, folded};
+use saylau_ballots::Scanner;
+use saylau_cvr::ballot::{Answer, Ballot, Choice, Contest, Needs, Take, folded};
 use saylau_cvr::describe::WRITE_IN;
 use saylau_cvr::words::is_hidden;
 use saylau_definition::{ContestsInFile, Layout, SourceSettings};
 use saylau_sheets::error::{Error, ErrorKind};
-use saylau_sheets::form::Keep;
+use saylau_sheets::form::{Form, Keep};
 use saylau_sheets::nearest::did_you_mean;
 use saylau_sheets::reason::Reason;
 use saylau_sheets::sheet::{RowPlace, Sheet, text};
@@ -48,7 +51,10 @@ pub(super) struct Counting<'a> {
     numbered: Vec<Numbered>,
     /// What the last ballot says, and the tallies that it went to.
     entered: Vec<(usize, Mark)>,
+    alike: Alike,
     refused: Vec<Refused>,
+    digests: Digests,
+    scanner: Scanner,
     readings: Vec<SourceRows>,
     /// The names of all contests of the file.
     found: Vec<String>,
@@ -73,12 +79,7 @@ struct Known<'a> {
     options: Vec<Option<&'a Id>>,
     /// Whether any ballot has a rank behind the first.
     is_ranked: bool,
-    /// Ballots with more marks than the voter is taken to have votes.
-    overvoted: u64,
-    /// Ballots whose first rank is empty and a later one is not.
-    skipped: u64,
-    /// Ballots whose marks count although nobody has decided on them.
-    undecided: u64,
+    doubts: Doubts,
 }
 
 /// What cannot be counted of a ballot, and why.
@@ -99,6 +100,7 @@ impl<'a> Counting<'a> {
         inputs: &'a Inputs,
         usages: &[usize],
         numbers: Numbers<'a>,
+        (digests, scanner): (Digests, Scanner),
     ) -> Result<Self, Error> {
         let Layout::Cvr { contests, choices, .. } = &source.layout else {
             return Err(Error::internal("not a source of cast vote records"));
@@ -119,7 +121,10 @@ impl<'a> Counting<'a> {
             columns: None,
             contests: Vec::new(),
             numbers,
+            digests,
+            scanner,
             entered: Vec::new(),
+            alike: Alike::default(),
             tallies: Vec::new(),
             rankings: Rankings::default(),
             numbered: Vec::new(),
@@ -202,9 +207,7 @@ impl<'a> Counting<'a> {
             write_in,
             options: Vec::new(),
             is_ranked: false,
-            overvoted: 0,
-            skipped: 0,
-            undecided: 0,
+            doubts: Doubts::default(),
         }
     }
 
@@ -245,26 +248,42 @@ impl<'a> Counting<'a> {
             })
         };
         let ours = &scope.settings.election.contests[contest];
-        let mark = match ours.ranked_reading() {
+        let (mark, piled) = match ours.ranked_reading() {
             Some(reading) => {
                 let read = || ranking(marks, (reading, scope.ballot(contest, located.ballot)), place_of);
-                self.rankings.add((tally, &self.tallies[tally]), (marks, ballot.times), read)?
+                let (mark, piled) = self.rankings.add((tally, &self.tallies[tally]), (marks, ballot.times), read)?;
+                (mark, Some(piled))
             }
-            None => meaning(marks, ours.votes_each, place_of)?,
+            None => (meaning(marks, ours.votes_each, place_of)?, None),
         };
-        known.overvoted += u64::from(mark == Mark::Overvoted && marks.verdict.is_none());
         let first = marks.votes.iter().map(|vote| vote.rank).min();
-        known.skipped += u64::from(first > Some(1) && marks.verdict.is_none());
-        known.undecided += u64::from(marks.undecided);
+        let doubts = Doubts {
+            overvoted: u64::from(mark == Mark::Overvoted && marks.verdict.is_none()),
+            skipped: u64::from(first > Some(1) && marks.verdict.is_none()),
+            undecided: u64::from(marks.undecided),
+        };
+        known.doubts.add(doubts);
+        self.alike.said.push(Said {
+            in_file: answer.contest,
+            contest,
+            ballot: located.ballot,
+            mark: mark.at_station(),
+            piled,
+            doubts,
+        });
         Ok((tally, mark))
+    }
+
+    /// The form, where its voters tell one ballot from another.
+    fn by_voters(&self) -> Option<&'a Form> {
+        self.source.ballots.form.as_ref().filter(|form| !form.voter.is_empty() && form.keep != Some(Keep::Every))
     }
 
     /// Keeps the ballot that was entered last, if another may have its voter or its `number`.
     fn keep(&mut self, ballot: &Ballot, number: Option<&[u8]>, whole: bool) -> Result<(), Error> {
         let Some((first, _)) = self.entered.first() else { return Ok(()) };
         let mut contest = self.tallies[*first].located.contest;
-        let form =
-            self.source.ballots.form.as_ref().filter(|form| !form.voter.is_empty() && form.keep != Some(Keep::Every));
+        let form = self.by_voters();
         let voter = form.map(|form| form.voter_of(ballot.row));
         let number = voter.as_ref().map_or(number, |voter| Some(voter.as_bytes()));
         let Some(number) = number.filter(|number| !number.is_empty()) else { return Ok(()) };
@@ -377,6 +396,7 @@ impl Take for Counting<'_> {
     }
 
     fn ballot(&mut self, contests: &[Contest], ballot: &Ballot) -> Result<(), Error> {
+        self.alike.last = None;
         if contests.len() > self.contests.len() {
             self.look_at(contests)?;
         }
@@ -401,7 +421,10 @@ impl Take for Counting<'_> {
             self.refuse(ballot, None, reason);
             return Ok(());
         }
+        let whence = Whence { place: columns.places.at, times: ballot.times };
+        let is_told_apart = number.is_some() || columns.ballot.is_none();
         self.entered.clear();
+        self.alike.said.clear();
         let mut whole = true;
         for answer in answers {
             let Some(contest) = self.contests[answer.contest].as_ref().map(|known| known.contest) else { continue };
@@ -418,7 +441,55 @@ impl Take for Counting<'_> {
         }
         let reading = &mut self.readings[ballot.file];
         reading.counted_apart = reading.counted_apart.map(|counted| counted + u64::from(whole));
+        self.alike.last = Some(whence).filter(|_| whole && is_told_apart);
         self.keep(ballot, number.map(|(_, number)| number), whole)
+    }
+
+    fn needs(&self) -> Option<Needs> {
+        let columns = self.columns.as_ref().filter(|_| self.scanner != Scanner::Csv && self.by_voters().is_none())?;
+        let needed = columns.places.columns.iter().copied().chain(columns.selection.columns()).collect();
+        (columns.ballot.is_none() || !self.numbers.keeps_all())
+            .then_some(Needs { columns: needed, number: columns.ballot })
+    }
+
+    fn remember(&mut self, place: usize, paper: usize) -> Option<usize> {
+        self.alike.remember(place, paper)
+    }
+
+    fn again(&mut self, place: usize, paper: usize, number: &[u8]) -> Result<bool, Error> {
+        let Some(Columns { places, .. }) = &self.columns else { return Ok(false) };
+        let (Whence { place, times }, all) = self.alike.get(place, paper);
+        // The same marks are another vote on the ballot paper of another constituency.
+        let fits = |said: &Said| {
+            places.known_tally(place, said.contest).is_some_and(|tally| {
+                self.tallies[tally].located.ballot == said.ballot
+                    && said.piled.is_none_or(|piled| self.rankings.is_of(piled, tally))
+            })
+        };
+        if !all.iter().all(fits) || (!number.is_empty() && self.numbers.keeps(number)?) {
+            return Ok(false);
+        }
+        for said in all {
+            let (Some(tally), Some(known)) =
+                (places.known_tally(place, said.contest), &mut self.contests[said.in_file])
+            else {
+                return Err(Error::internal("a ballot is like one that was not counted"));
+            };
+            self.tallies[tally].enter(&said.mark, times);
+            known.doubts.add(said.doubts);
+            if let Some(piled) = said.piled {
+                self.rankings.add_again(piled, times);
+            }
+        }
+        let reading = &mut self.readings[0];
+        reading.selected.get_or_insert_default().push(true);
+        reading.rows += 1;
+        reading.counted_apart = reading.counted_apart.map(|counted| counted + 1);
+        Ok(true)
+    }
+
+    fn needs_digest(&self) -> bool {
+        self.digests == Digests::Wanted
     }
 
     fn leave(&mut self, sheet: &Sheet) {
@@ -465,9 +536,9 @@ impl Take for Counting<'_> {
                 || contest.votes_each.is_some()
                 || self.scope.settings.contests[known.contest].votes_said;
             for (code, ballots) in [
-                (Code::RanksSkipped, if ours.ranked_reading().is_some() { 0 } else { known.skipped }),
-                (Code::VotesEachAssumed, if said { 0 } else { known.overvoted }),
-                (Code::MarksUndecided, known.undecided),
+                (Code::RanksSkipped, if ours.ranked_reading().is_some() { 0 } else { known.doubts.skipped }),
+                (Code::VotesEachAssumed, if said { 0 } else { known.doubts.overvoted }),
+                (Code::MarksUndecided, known.doubts.undecided),
             ] {
                 if ballots > 0 {
                     let place = Place { file: self.files[0].to_owned(), line: 1, column: None };

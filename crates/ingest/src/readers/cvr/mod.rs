@@ -1,5 +1,6 @@
 //! Cast vote records: what the marks on the ballots of an export mean in the contests of an election, and how many there are.
 
+mod alike;
 mod counting;
 mod meaning;
 mod numbers;
@@ -13,7 +14,7 @@ use saylau_tally::message::say;
 
 use self::counting::Counting;
 use self::numbers::{Keeping, Numbers};
-use crate::grouped::NUMBERS_IN_MEMORY;
+use crate::grouped::{Digests, NUMBERS_IN_MEMORY};
 use crate::inputs::Inputs;
 use crate::load::Options;
 use crate::readers::ballot_source::cannot_count;
@@ -36,9 +37,11 @@ pub(crate) fn count(
     inputs: &Inputs,
     sources: &[usize],
     options: &Options,
+    digests: Digests,
 ) -> Result<Counted, Error> {
+    let digests = if inputs.usages.len() > 1 { Digests::Wanted } else { digests };
     let all = |keeping: Keeping, options: &Options| {
-        let each = sources.iter().map(|&source| count_source(scope, folder, inputs, source, keeping, options));
+        let each = sources.iter().map(|&source| count_source(scope, folder, inputs, source, keeping, options, digests));
         Ok(each.collect::<Result<Vec<_>, Error>>()?.into_iter().flatten().collect())
     };
     let is_other =
@@ -64,6 +67,7 @@ fn count_source(
     source: usize,
     keeping: Keeping,
     options: &Options,
+    digests: Digests,
 ) -> Result<Counted, Error> {
     let settings = &scope.settings.sources[source];
     let Layout::Cvr { without_contest, .. } = &settings.layout else {
@@ -87,7 +91,8 @@ fn count_source(
         let files: Vec<ExportFile> = set.iter().map(file).collect();
         let of_set: Vec<usize> = set.iter().map(|&at| usages[at]).collect();
         let first = files[0].name.clone();
-        let mut counting = Counting::new(scope, settings, inputs, &of_set, Numbers::new(keeping, series))?;
+        let mut counting =
+            Counting::new(scope, settings, inputs, &of_set, Numbers::new(keeping, series), (digests, options.scanner))?;
         let wanted = &inputs.file(of_set[0]).opening;
         let Some((system, read)) = read_by(form, files, wanted, blank_without, &mut counting)? else {
             return Err(Error::new(ErrorKind::Setting, first, say!("no voting system that is known writes such a file"))

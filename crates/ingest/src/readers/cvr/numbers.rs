@@ -29,6 +29,11 @@ impl<'a> Numbers<'a> {
         Self { keeping, noting: None, series }
     }
 
+    /// Whether every ballot is kept.
+    pub(super) fn keeps_all(&self) -> bool {
+        matches!(self.keeping, Keeping::All)
+    }
+
     /// Whether the ballot with this number is kept.
     pub(super) fn keeps(&mut self, number: &[u8]) -> Result<bool, Error> {
         match self.keeping {

@@ -11,7 +11,7 @@ use crate::scope::Locator;
 pub(super) struct Places {
     pub locator: Locator,
     /// The columns that say where a ballot belongs, and all that stand beside the marks.
-    columns: Vec<usize>,
+    pub columns: Vec<usize>,
     members: Vec<usize>,
     known: FxHashMap<Vec<u8>, usize>,
     /// For each place the tally of each contest of the election, as far as it has any.
@@ -20,7 +20,7 @@ pub(super) struct Places {
     last: Option<Vec<u8>>,
     next: Vec<u8>,
     /// The place of the last ballot, and the name of its station.
-    at: usize,
+    pub at: usize,
     pub station: String,
 }
 
@@ -64,7 +64,12 @@ impl Places {
         hidden.map(|hidden| hidden.clone_into(&mut self.station)).ok_or(reason)
     }
 
-    /// The tally of a contest at that place.
+    /// The tally of a contest at any place that was met, where it has one.
+    pub(super) fn known_tally(&self, place: usize, contest: usize) -> Option<usize> {
+        *self.tallies[place].get(contest)?
+    }
+
+    /// The tally of a contest at the place of the last ballot.
     pub(super) fn tally(&mut self, contest: usize) -> &mut Option<usize> {
         let tallies = &mut self.tallies[self.at];
         if tallies.len() <= contest {

@@ -24,7 +24,15 @@ pub(super) struct Rankings {
 struct Pile {
     /// The first tally of the constituency.
     tally: usize,
-    ballots: FxHashMap<Marks, (Arc<Ranking>, u64)>,
+    known: FxHashMap<Marks, usize>,
+    ballots: Vec<(Arc<Ranking>, u64)>,
+}
+
+/// A ranking in its constituency.
+#[derive(Clone, Copy)]
+pub(super) struct Piled {
+    pile: usize,
+    at: usize,
 }
 
 impl Rankings {
@@ -34,26 +42,37 @@ impl Rankings {
         (at, tally): (usize, &Tally),
         (marks, ballots): (&Marks, u64),
         read: impl FnOnce() -> Result<Ranking, Reason>,
-    ) -> Result<Mark, Reason> {
+    ) -> Result<(Mark, Piled), Reason> {
         if self.of_tallies.len() <= at {
             self.of_tallies.resize(at + 1, None);
         }
         let pile = *self.of_tallies[at].get_or_insert_with(|| {
             *self.constituencies.entry((tally.located.contest, tally.located.constituency.clone())).or_insert_with(
                 || {
-                    self.piles.push(Pile { tally: at, ballots: FxHashMap::default() });
+                    self.piles.push(Pile { tally: at, known: FxHashMap::default(), ballots: Vec::new() });
                     self.piles.len() - 1
                 },
             )
         });
-        let known = &mut self.piles[pile].ballots;
-        if let Some((ranking, sum)) = known.get_mut(marks) {
-            *sum = sum.saturating_add(ballots);
-            return Ok(Mark::Ranked(Arc::clone(ranking)));
+        let Pile { known, ballots: all, .. } = &mut self.piles[pile];
+        let at = known.get(marks).copied().unwrap_or(all.len());
+        if at == all.len() {
+            all.push((Arc::new(read()?), 0));
+            known.insert(marks.clone(), at);
         }
-        let ranking = Arc::new(read()?);
-        known.insert(marks.clone(), (Arc::clone(&ranking), ballots));
-        Ok(Mark::Ranked(ranking))
+        let mark = Mark::Ranked(Arc::clone(&all[at].0));
+        self.add_again(Piled { pile, at }, ballots);
+        Ok((mark, Piled { pile, at }))
+    }
+
+    /// Whether a ranking is of the constituency of a tally.
+    pub(super) fn is_of(&self, piled: Piled, tally: usize) -> bool {
+        self.of_tallies.get(tally) == Some(&Some(piled.pile))
+    }
+
+    pub(super) fn add_again(&mut self, Piled { pile, at }: Piled, ballots: u64) {
+        let (_, sum) = &mut self.piles[pile].ballots[at];
+        *sum = sum.saturating_add(ballots);
     }
 
     /// Hands them to the tallies.
@@ -61,8 +80,8 @@ impl Rankings {
         for (tally, _) in tallies.iter_mut().zip(self.of_tallies).filter(|(_, pile)| pile.is_some()) {
             tally.rankings.get_or_insert_default();
         }
-        for Pile { tally, ballots } in self.piles {
-            tallies[tally].rankings.get_or_insert_default().entered = ballots.into_values().collect();
+        for Pile { tally, ballots, .. } in self.piles {
+            tallies[tally].rankings.get_or_insert_default().entered = ballots;
         }
     }
 }

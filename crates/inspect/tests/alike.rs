@@ -1,0 +1,136 @@
+//! Behind the beginning of a long table, ballots that are like earlier ones are counted without being read. That must change nothing.
+
+use std::fmt::Write;
+
+use jiff::civil::date;
+use saylau_ballots::Scanner;
+use saylau_ingest::{Loaded, Options, load_files};
+use saylau_inspect::{DraftChoices, DraftRule, InspectOptions, settled};
+
+use crate::folder::folder;
+
+/// With names this long, so many rows are some blocks.
+const ROWS: usize = 14_000;
+const NAMES: [&str; 4] =
+    ["Ann Hill of the Northern Harbour", "Bo Lake of the Southern Meadows", "Cy Moor", "Sumner Vale"];
+
+/// A table whose later rows are now and then `odd`. `row` is given the number of a ballot, its station and three dice.
+fn table(header: &str, row: impl Fn(usize, usize, [usize; 3]) -> String, odd: &[&str]) -> String {
+    let (mut text, mut seed) = (format!("{header}\n"), 7_u64);
+    let mut below = |most: usize| {
+        seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        usize::try_from(seed >> 33).unwrap() % most
+    };
+    for ballot in 1..=ROWS {
+        let station = if below(10) == 0 { below(ROWS / 500) } else { ballot / 500 };
+        writeln!(
+            text,
+            "{}{}",
+            row(ballot, station, [below(4), below(4), below(4)]),
+            if below(9) == 0 { "\r" } else { "" }
+        )
+        .unwrap();
+        if ballot > ROWS * 2 / 3 && ballot % 100 == 0 {
+            let odd = odd[ballot / 100 % odd.len()];
+            writeln!(text, "{}", odd.replace('#', &(ROWS + ballot).to_string()).replace('^', header)).unwrap();
+        }
+    }
+    assert!(text.len() > 1 << 20, "{}", text.len());
+    text
+}
+
+/// The count by the election that is drafted of a file, which is the same if every row is read.
+fn counted(text: &str, choices: &DraftChoices, change: impl Fn(String) -> String) -> Loaded {
+    let dir = folder(&[("ballots.csv", text)]);
+    let (draft, _) =
+        settled(&[dir.path().join("ballots.csv")], &InspectOptions::default(), choices, &Options::default()).unwrap();
+    let toml = change(draft.toml);
+    assert!(toml.contains("layout = \"cvr\"") || toml.contains("layout = \"form\""), "{toml}");
+    let [by_likeness, row_by_row] = [Scanner::Fastest, Scanner::Csv]
+        .map(|scanner| load_files(&toml, &draft.files, &Options { scanner, ..Options::default() }).unwrap());
+    assert!(by_likeness == row_by_row, "{toml}");
+    by_likeness
+}
+
+fn by(rule: DraftRule) -> DraftChoices {
+    DraftChoices { rule: Some(rule), seats: Some(1), date: Some(date(2024, 6, 9)), ..DraftChoices::default() }
+}
+
+fn rows(loaded: &Loaded) -> (u64, u64) {
+    let file = loaded.sources.iter().find(|source| source.path != "election.toml").unwrap();
+    (file.rows_counted, file.rows_set_aside)
+}
+
+#[test]
+fn ranked_ballots_are_counted_alike_in_their_constituencies_whatever_stands_between_them() {
+    let header = "Cast Vote Record,Precinct,Ballot Style,Mayor 1st Choice,Mayor 2nd Choice,Mayor 3rd Choice";
+    let row = |ballot, station: usize, dice: [usize; 3]| {
+        let [one, two, three] = dice.map(|die| if die == 2 && ballot % 5 == 0 { "undervote" } else { NAMES[die] });
+        format!("{ballot},Precinct {station},Ward {},{one},{two},\"{three}\"", station % 3)
+    };
+    let odd = [
+        "^",
+        "",
+        "Total,Precinct 1,Ward 1,Cy Moor,Cy Moor,\"Cy Moor\"",
+        "13999,Precinct 1,Ward 1,Cy Moor,Cy Moor,\"Cy Moor\"",
+        "Redacted 7,Precinct 1,Ward 1,Cy Moor,Cy Moor,\"Cy Moor\"",
+        " # ,Precinct 1,Ward 1,Cy Moor,Cy Moor,\"Cy Moor\"",
+        "#,Precinct 1,Ward 1,Cy Moor",
+        "#,Precinct 1,Ward 1,Cy Moor,Cy Moor,Cy Moor,Cy Moor",
+        "#,Precinct 1,Ward 1,Cy Moor,Cy Moor,\"Cy\nMoor\"",
+        "#,Precinct 1,Ward 1,overvote,Cy Moor,Cy Moor\r#1,Precinct 1,Ward 1,Cy Moor,,",
+    ];
+    let text = table(header, row, &odd);
+    for rule in [DraftRule::Plurality, DraftRule::InstantRunoff] {
+        let columns = vec!["constituency=3".to_owned()];
+        let (counted, set_aside) = rows(&counted(&text, &DraftChoices { columns, ..by(rule) }, |toml| toml));
+        assert!(counted > ROWS as u64 && set_aside > 0, "{counted} {set_aside}");
+    }
+}
+
+#[test]
+fn marks_are_counted_alike_beside_numbers_that_are_formulas_and_rows_that_hold_several_ballots() {
+    let header = "General,5.10,,,,,\n,,,,Mayor (Vote For=1),Mayor (Vote For=1),Mayor (Vote For=1)\n,,,,Ann Hill,Bo Lake,Cy Moor\n\
+                  CvrNumber,ImprintedId,PrecinctPortion,BallotType,,,";
+    let row = |ballot: usize, station, dice: [usize; 3]| {
+        let [one, two, three] = dice.map(|die| u8::from(die == 0));
+        format!(
+            "=\"{ballot}\",=\"1-{}-{}\",Precinct {station},{},{one},{two},{three}",
+            ballot / 100,
+            ballot % 100,
+            NAMES[0].repeat(2)
+        )
+    };
+    let odd = [
+        "#,Redacted 10 Ballots,Precinct 1,Type 1,1,0,0",
+        "#,Redacted 1,Precinct 1,Type 1,1,0,0",
+        "#,1-1-1,Precinct 1,Type 1,7,0,0",
+    ];
+    let (counted, set_aside) = rows(&counted(&table(header, row, &odd), &by(DraftRule::Plurality), |toml| toml));
+    assert!(counted > ROWS as u64 && set_aside > 0, "{counted} {set_aside}");
+}
+
+#[test]
+fn weights_and_the_rows_of_other_sources_are_told_apart() {
+    let row = |ballot, station, [one, two, shares]: [usize; 3]| {
+        format!(
+            "2024-06-09 10:{:02}:00,Hall {station},{},{},{}",
+            ballot % 60,
+            1 + 5 * shares,
+            NAMES[one],
+            NAMES[two % 2]
+        )
+    };
+    let text =
+        table("Timestamp,Station,Shares,Chair,Treasurer", row, &["2024-06-09 11:00:00,Hall 1,,Cy Moor,", ",,,,"]);
+    let choices = DraftChoices { columns: vec!["weight=3".to_owned()], ..by(DraftRule::Plurality) };
+    assert_eq!(rows(&counted(&text, &choices, |toml| toml)).0, ROWS as u64);
+
+    let row = |ballot, station, [one, two, _]: [usize; 3]| {
+        format!("{ballot},Precinct {station},Box {},{},{}", ballot % 2, NAMES[one], NAMES[two % 2])
+    };
+    let text = table("Cast Vote Record,Precinct,Ballot Style,Mayor 1st Choice,Mayor 2nd Choice", row, &[""]);
+    let only =
+        |toml: String| toml.replace("layout = \"cvr\"", "layout = \"cvr\"\nwhere = { \"Ballot Style\" = [\"Box 1\"] }");
+    assert_eq!(rows(&counted(&text, &by(DraftRule::Plurality), only)).0, ROWS as u64 / 2);
+}
