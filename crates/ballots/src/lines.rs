@@ -74,7 +74,7 @@ mod tests {
     fn pairs(text: &str) -> Vec<[&str; 2]> {
         let mut found = Vec::new();
         scan(&[text.as_bytes(), &[b','; PADDING]].concat(), b',', 2, |line| {
-            found.push([0, 1].map(|at| &text[line.span(at, at)]))
+            found.push([0, 1].map(|at| &text[line.span(at, at)]));
         });
         found
     }

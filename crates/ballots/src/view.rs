@@ -135,7 +135,6 @@ impl<'d> Cell<'d> {
 
     /// Whether it has a digit near its end, and neither a space, a quote nor anything beyond ASCII: true of nearly every ballot number.
     #[inline(always)]
-    #[expect(clippy::inline_always, reason = "a few instructions on the hot path")]
     pub(super) fn is_code(self) -> bool {
         const ONES: u64 = u64::from_le_bytes([1; 8]);
         let (high_bits, zeros) = (ONES * 0x80, ONES * u64::from(b'0'));
@@ -204,10 +203,10 @@ mod tests {
                 text[at] = byte;
                 let is_code = text.iter().all(|byte| (b'#'..0x80).contains(byte))
                     && text.iter().rev().take(8).any(u8::is_ascii_digit);
-                assert_eq!(with_cell(&text, |cell| cell.is_code()), is_code, "{text:?}");
+                with_cell(&text, |cell| assert_eq!(cell.is_code(), is_code, "{text:?}"));
             }
         }
-        assert!(!with_cell(b"", |cell| cell.is_code()));
+        with_cell(b"", |cell| assert!(!cell.is_code()));
     }
 
     #[test]

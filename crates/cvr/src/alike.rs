@@ -80,7 +80,6 @@ impl Side {
 
     /// Whether the side of another row differs in nothing but such digits, as in most rows that follow each other. The text goes on behind both.
     #[inline(always)]
-    #[expect(clippy::inline_always, reason = "the body of a hot loop")]
     fn is_like(&self, text: &[u8], other: &Range<usize>) -> bool {
         const ONES: u64 = u64::from_le_bytes([1; 8]);
         const LOW: u64 = ONES * 0x7f;
@@ -176,10 +175,10 @@ impl Cut {
 fn stem(cell: &[u8]) -> Option<(&[u8], bool)> {
     let inner = cell.strip_suffix(b"\"");
     let (stem, digits) = inner.unwrap_or(cell).split_at(cell.iter().position(u8::is_ascii_digit)?);
-    let is_serial = |byte: &u8| (b' '..=b'~').contains(byte) & (*byte != b'"') & (*byte | 0x20 != b's');
+    let is_serial = |byte: &u8| (b' '..=b'~').contains(byte) && !matches!(byte, b'"' | b's' | b'S');
     let quotes = stem.iter().take_while(|byte| matches!(byte, b'=' | b'"')).count();
     let stem = if stem[quotes..].iter().all(u8::is_ascii_hexdigit) { &stem[..quotes] } else { stem };
-    digits.iter().fold(true, |all, byte| all & is_serial(byte)).then_some((stem, inner.is_some()))
+    digits.iter().all(is_serial).then_some((stem, inner.is_some()))
 }
 
 /// A cell without the quotes and spaces around it.

@@ -90,7 +90,9 @@ impl<R: Read> Transcoder<R> {
         let (pairs, odd) = bytes.as_chunks::<2>();
         let mut units: Vec<u16> = pairs.iter().map(|pair| u16::from_le_bytes(*pair)).collect();
         if self.encoding == Encoding::Utf16Be {
-            units.iter_mut().for_each(|unit| *unit = unit.swap_bytes());
+            for unit in &mut units {
+                *unit = unit.swap_bytes();
+            }
         }
         // The first half of a letter of four bytes waits for the second.
         units.pop_if(|last| !self.ended && (0xd800..0xdc00).contains(last));
