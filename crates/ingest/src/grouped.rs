@@ -67,7 +67,7 @@ impl Grouped {
             let (again, unpacked) = if head.read_as.is_none() {
                 (Again::File(path.clone()), None)
             } else {
-                let (open, unpacked) = Unpacked::of(&head.path, path.clone(), opening, digests);
+                let (open, unpacked) = Unpacked::with(&head.path, path.clone(), opening, digests);
                 (Again::Open(open), Some(unpacked))
             };
             let content = Content::Seen(head.content[..head.content.len().min(SEEN)].to_vec(), again);

@@ -15,7 +15,6 @@ use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 use toml::Spanned;
 
-use crate::grouped::Digests;
 use crate::inputs::{InputFile, Inputs};
 use crate::load::Options;
 use crate::readers::mapping;
@@ -286,7 +285,7 @@ impl ScanPlan {
                 unpacked.push(None);
                 Again::File(path)
             } else {
-                let (open, found) = Unpacked::of(&file.path, path, &file.opening, Digests::Wanted);
+                let (open, found) = Unpacked::of(&file.path, path, &file.opening);
                 unpacked.push(Some(found));
                 Again::Open(open)
             };

@@ -17,7 +17,17 @@ pub struct Unpacked(Mutex<Option<(Stamp, Option<ReadAs>)>>);
 
 impl Unpacked {
     /// What opens a file, called `name` in messages, and what will be known of it.
-    pub fn of(name: &str, path: PathBuf, wanted: &Wanted, digests: Digests) -> (saylau_ballots::Open, Arc<Self>) {
+    pub fn of(name: &str, path: PathBuf, wanted: &Wanted) -> (saylau_ballots::Open, Arc<Self>) {
+        Self::with(name, path, wanted, Digests::Wanted)
+    }
+
+    /// The same, with a digest only if it is wanted.
+    pub(crate) fn with(
+        name: &str,
+        path: PathBuf,
+        wanted: &Wanted,
+        digests: Digests,
+    ) -> (saylau_ballots::Open, Arc<Self>) {
         let found = Arc::new(Self::default());
         let (name, wanted, told) = (name.to_owned(), wanted.clone(), Arc::clone(&found));
         let open = move || -> io::Result<Box<dyn Read + Send>> {
