@@ -251,16 +251,17 @@ fn votes(printed: &Value) -> BTreeSet<BTreeSet<String>> {
 
 #[test]
 fn every_key_that_tally_and_inspect_printed_is_still_there() {
-    let folder = fixtures().join("released/a50d1edf/json");
-    let calls = fs::read_to_string(folder.join("calls.txt")).unwrap();
-    assert_eq!(calls.lines().count(), 10);
-    for (call, printed) in calls.lines().map(|line| line.split_once(" > ").unwrap()) {
-        let mut words: Vec<String> = call.split(' ').skip(1).map(str::to_owned).collect();
-        words[1] = folder.join(&words[1]).display().to_string();
-        let now: Value = serde_json::from_str(&done(words).stdout).unwrap();
-        let then: Value = serde_json::from_slice(&fs::read(folder.join(printed)).unwrap()).unwrap();
-        let lost: Vec<String> = keys(&then, "").difference(&keys(&now, "")).cloned().collect();
-        assert_eq!((lost, votes(&now)), (Vec::new(), votes(&then)), "{call}");
+    for (release, lines) in [("a50d1edf", 10), ("54a2a695", 11)] {
+        let folder = fixtures().join("released").join(release).join("json");
+        let calls = fs::read_to_string(folder.join("calls.txt")).unwrap();
+        assert_eq!(calls.lines().count(), lines);
+        for (call, printed) in calls.lines().map(|line| line.split_once(" > ").unwrap()) {
+            let in_folder = |word: &str| if folder.join(word).is_file() { folder.join(word) } else { word.into() };
+            let now: Value = serde_json::from_str(&done(call.split(' ').skip(1).map(in_folder)).stdout).unwrap();
+            let then: Value = serde_json::from_slice(&fs::read(folder.join(printed)).unwrap()).unwrap();
+            let lost: Vec<String> = keys(&then, "").difference(&keys(&now, "")).cloned().collect();
+            assert_eq!((lost, votes(&now)), (Vec::new(), votes(&then)), "{call}");
+        }
     }
 }
 
