@@ -306,3 +306,33 @@ fn what_is_not_offered_is_refused_by_name() {
     asks(TWICE, &["--date=2024-06-09", "--rule=majority", "--seats=10"], &["--rule majority does not use --seats"]);
     asks(TWICE, &[PLURALITY, &["--threshold=50"]].concat(), &["--rule plurality does not use --threshold"]);
 }
+
+#[test]
+fn an_export_with_many_measures_is_no_form() {
+    let mut text = "Town election,5.10.11.24,,,,,,,,,,,,,\n,,,,,,".to_owned();
+    for contest in ["Mayor", "Measure A", "Measure B", "Measure C"] {
+        write!(text, ",{contest} (Vote For=1),{contest} (Vote For=1)").unwrap();
+    }
+    text += "\n,,,,,,,Ash,Beech,Yes,No,Yes,No,Yes,No\n\
+        CvrNumber,TabulatorNum,BatchId,RecordId,ImprintedId,PrecinctPortion,BallotType,,,,,,,,\n";
+    for (number, marks) in (1..).zip(["1,0,1,0,0,1,1,0", "1,0,1,0,0,1,0,1", "0,1,1,0,0,1,1,0"]) {
+        writeln!(text, "{number},1,1,{number},1-1-{number},P1,A,{marks}").unwrap();
+    }
+    assert_eq!(votes(&text, PLURALITY), ["Ash 2; Beech 1", "No 0; Yes 3", "No 3; Yes 0", "No 1; Yes 2"]);
+}
+
+#[test]
+fn voters_of_several_counties_are_counted_in_their_own() {
+    let mut text = "Voter ID,County,Candidate\n".to_owned();
+    for at in 0..20 {
+        writeln!(text, "{},{},{}", 70_000 + 7 * at, ["Hill", "Dale"][at % 2], ["Ash", "Ash", "Beech"][at % 3]).unwrap();
+    }
+    assert_eq!(votes(&text, PLURALITY), ["Ash 14; Beech 6"]);
+}
+
+#[test]
+fn no_ballot_is_taken_for_a_sum_where_voters_and_choices_are_both_numbers() {
+    let rows = (1..).zip([4, 5, 5, 4, 4, 5, 4, 5, 4, 5, 4]).map(|(voter, choice)| format!("{voter},{choice}\n"));
+    let text: String = ["Voter ID,Candidate\n".to_owned()].into_iter().chain(rows).collect();
+    assert_eq!(votes(&text, PLURALITY), ["4 6; 5 5"]);
+}

@@ -142,8 +142,11 @@ impl<'f> Reader<'f> {
 
     /// Whether a row is a ballot, and neither the header again, a preview, nor a sum that somebody wrote below.
     fn is_ballot(&self, row: &Row) -> bool {
+        // Voters and choices may both be numbered, so only a name shows a sum.
         let is_sum = |(at, question): (usize, &Question)| {
-            has_figures(question, row) && self.found.choices.contains_key(&(at, key(text(row.cell(0)))))
+            has_figures(question, row)
+                && row.whole_number(row.cell(0)).is_none()
+                && self.found.choices.contains_key(&(at, key(text(row.cell(0)))))
         };
         let is_empty = || row.cells.iter().all(|cell| cell.trim_ascii().is_empty());
         // Somebody may be called Sumner, and give points.

@@ -62,6 +62,10 @@ pub(crate) fn plan(request: &Request) -> Result<Option<Plan>, TallyError> {
     };
     let file = first.path.display().to_string();
     let asked = Asked { file: &file, delimiter: first.lie.delimiter, choices, hints, insists };
+    let system = first.as_records().ok().flatten().map(|records| records.system);
+    if !matches!(system, None | Some(System::List | System::Qualtrics | System::Ess)) {
+        return Ok(None);
+    }
     let glance = rows_of(&first, GLANCE);
     if glance.first().is_some_and(|row| row[0] == "META") && glance.iter().any(|row| row[0] == "PROJECTS") {
         return Err(asked
@@ -312,7 +316,8 @@ fn members(sample: &Sample) -> Members {
         columns: sample.columns.iter().enumerate().map(|one| (role(one), Why::Header)).collect(),
         station: Vec::new(),
     };
-    roles.station = roles.of(Role::Station);
+    let places = [Role::Station, Role::Constituency, Role::Region].map(|role| roles.of(role));
+    roles.station = places.into_iter().find(|columns| !columns.is_empty()).unwrap_or_default();
     Members { columns: Vec::new(), roles }
 }
 
