@@ -8,7 +8,7 @@ use saylau_ballots::Scanner;
 use saylau_ingest::Options;
 use saylau_ingest::grouped::Digests;
 use saylau_inspect::{
-    Draft, DraftChoices, DraftError, DraftKind, DraftRule, Open, Plan, Purpose, Request, TallyError, plan,
+    Draft, DraftChoices, DraftError, DraftKind, DraftRule, Open, Plan, Purpose, Request, RowFilter, TallyError, plan,
 };
 use saylau_report::finding_messages;
 use saylau_tally::finding::{Code, Finding, Severity};
@@ -41,10 +41,19 @@ pub(crate) struct Drafting {
     pub(crate) title: Option<String>,
     #[command(flatten)]
     pub(crate) told: Told,
+    /// Count only the rows with this value in a column, such as status=cast; repeat it for several values
+    #[arg(long, value_name = "COLUMN=VALUE", value_parser = |given: &str| filter(given, RowFilter::only))]
+    only: Vec<RowFilter>,
+    /// Leave out the rows with this value in a column, such as mode=test; the result says how many they are
+    #[arg(long, value_name = "COLUMN=VALUE", value_parser = |given: &str| filter(given, RowFilter::skip))]
+    skip: Vec<RowFilter>,
+    /// Guess nothing: every column has a documented header or a --column, --candidates gives the ballot paper, and any loose end stops the command
+    #[arg(long)]
+    strict: bool,
     #[command(flatten)]
     pub(crate) opening: Opening,
     /// How the files are described: a publisher's name, a file of `[[source]]` tables as in election.toml, or `none`
-    #[arg(long, value_name = "NAME", conflicts_with_all = ["contest", "columns", "encoding", "member", "sheet", "reading", "Ballots"])]
+    #[arg(long, value_name = "NAME", conflicts_with_all = ["contest", "columns", "encoding", "member", "sheet", "reading", "only", "skip", "strict", "Ballots"])]
     pub(crate) profile: Option<String>,
     /// Answer a question with the number of one of the readings listed
     #[arg(long, value_name = "N")]
@@ -53,6 +62,12 @@ pub(crate) struct Drafting {
     pub(crate) ballots: Ballots,
     #[command(flatten)]
     pub(crate) ranked: Ranked,
+}
+
+fn filter(given: &str, make: fn(&str, &str) -> RowFilter) -> Result<RowFilter, &'static str> {
+    let both = given.split_once('=').filter(|(column, _)| !column.trim().is_empty());
+    both.map(|(column, value)| make(column, value))
+        .ok_or("write the column and the value with = between them, such as status=cancelled")
 }
 
 /// What a command wants of files.
@@ -150,7 +165,7 @@ impl Drafting {
 
     /// Whether anything is said of the election or its files.
     pub(crate) fn is_said(&self) -> bool {
-        self.choices() != DraftChoices::default() || self.ballots.is_said() || self.profile.is_some()
+        self.choices() != DraftChoices::default() || self.tells_columns() || self.profile.is_some()
     }
 
     /// What a person has to say before anybody can be elected.
@@ -170,6 +185,8 @@ impl Drafting {
         self.told.contest.is_some()
             || !self.told.columns.is_empty()
             || self.reading.is_some()
+            || !(self.only.is_empty() && self.skip.is_empty())
+            || self.strict
             || self.opening.is_said()
             || self.ballots.is_said()
     }
@@ -188,7 +205,8 @@ impl Drafting {
         let is_told = self.tells_columns() || (self.told.votes_each.is_some() && purpose == Purpose::Sums);
         let (hints, profile) = (&self.ballots.hints(), &profile::chosen(self.profile.as_deref(), is_told)?);
         let request = Request::new(files, &self.opening.look(), &self.choices(), &options);
-        plan(&Request { hints, profile, purpose, digests, commission, ..request })
+        let filters = &[&self.only[..], &self.skip].concat();
+        plan(&Request { hints, filters, is_strict: self.strict, profile, purpose, digests, commission, ..request })
             .map_err(|error| uncounted(files, error))
     }
 }

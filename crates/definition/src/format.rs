@@ -48,6 +48,8 @@ pub(crate) struct ElectionFormat {
     pub acceptance: Vec<AcceptanceFormat>,
     #[serde(default)]
     pub assumption: Vec<AssumptionFormat>,
+    #[serde(default)]
+    pub warning: Vec<AssumptionFormat>,
     pub calendar: Option<CalendarFormat>,
     pub commission: Option<Spanned<CommissionFormat>>,
     pub corrections: Option<CorrectionsFormat>,

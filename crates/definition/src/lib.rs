@@ -35,6 +35,7 @@ mod versions;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
+use std::sync::OnceLock;
 
 use jiff::civil::Date;
 use saylau_tally::commission::Commission;
@@ -153,13 +154,16 @@ pub enum Constituencies {
 }
 
 /// The text of `election.toml`, to point into.
-pub struct ElectionFile(TomlText);
+pub struct ElectionFile {
+    text: TomlText,
+    warnings: OnceLock<Vec<Text>>,
+}
 
 impl std::ops::Deref for ElectionFile {
     type Target = TomlText;
 
     fn deref(&self) -> &TomlText {
-        &self.0
+        &self.text
     }
 }
 
@@ -171,7 +175,13 @@ impl ElectionFile {
 
     /// The same of a definition that has another name.
     fn named(name: &str, content: &[u8]) -> Result<Self, Error> {
-        TomlText::new(name, content).map(Self)
+        TomlText::new(name, content).map(|text| Self { text, warnings: OnceLock::new() })
+    }
+
+    /// What its `[[warning]]` tables say, once its settings have been read.
+    #[doc(hidden)]
+    pub fn warnings(&self) -> &[Text] {
+        self.warnings.get().map_or(&[], Vec::as_slice)
     }
 
     /// A place in the file, as findings name it.
@@ -203,6 +213,8 @@ impl ElectionFile {
         let decisions = decisions::decisions(self, &format.decision, &election, &contest_settings)?;
         let acceptances = decisions::acceptances(self, &format.acceptance, &election)?;
         let assumptions = format.assumption.iter().map(|one| self.name(&one.text)).collect::<Result<_, _>>()?;
+        let warnings = format.warning.iter().map(|one| self.name(&one.text)).collect::<Result<_, _>>()?;
+        self.warnings.get_or_init(|| warnings);
         let date = format.date.span();
         let calendar = format.calendar.map(|format| calendar::read(self, format, date)).transpose()?;
         let commission = format.commission.map(|format| commission::read(self, &format)).transpose()?;

@@ -4,29 +4,13 @@ use saylau_reading::column::{Figure, Kind};
 use saylau_reading::hints::{ColumnHints, Is};
 use saylau_reading::words::{self, Header};
 use saylau_reading::{Reading, Table};
-use saylau_sheets::nearest::did_you_mean;
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
 use crate::ballots::words::is_address;
 use crate::draft::options::visible;
+use crate::told::Told;
 use crate::{DraftChoices, DraftError, Role};
-
-/// The roles that a person can give to columns, beside the accounts.
-const ROLES: [(&str, Role); 12] = [
-    ("station", Role::Station),
-    ("region", Role::Region),
-    ("place", Role::Place),
-    ("constituency", Role::Constituency),
-    ("contest", Role::Contest),
-    ("version", Role::Version),
-    ("ballot", Role::Ballot),
-    ("choice", Role::Choice),
-    ("party", Role::Party),
-    ("votes", Role::Votes),
-    ("option", Role::Option),
-    ("none", Role::Beside),
-];
 
 /// One `--column`.
 #[derive(Clone)]
@@ -44,12 +28,6 @@ impl Given {
     }
 }
 
-/// What `--column` calls a role.
-pub(crate) fn name(role: Role) -> &'static str {
-    let named = || ROLES.iter().find(|(_, other)| *other == role).map_or("none", |(name, _)| name);
-    role.account().map_or_else(named, Account::name)
-}
-
 /// The role of a column, where a person names one. That it is a part of the station's name comes last.
 pub(crate) fn role_of(given: &[Given], column: usize) -> Option<Role> {
     let roles = given.iter().filter(|given| given.columns.contains(&column)).map(|given| given.role);
@@ -63,22 +41,8 @@ pub(crate) fn columns(given: &[Given], role: Role) -> Vec<usize> {
 
 /// Reads `ROLE=COLUMNS`, of columns with these names and whole headers.
 pub(crate) fn parsed(text: &str, names: &[[&str; 2]]) -> Result<Given, DraftError> {
-    let no_role = || {
-        let all: Vec<&str> = ROLES
-            .iter()
-            .map(|(name, _)| *name)
-            .chain(["round"])
-            .chain(crate::answers::own_roles())
-            .chain(Account::ALL.map(Account::name))
-            .collect();
-        let meant = did_you_mean(text.split('=').next().unwrap_or_default().trim(), all.iter().copied());
-        DraftError::NoRole { given: text.to_owned(), meant, roles: all.join(", ") }
-    };
-    let (role, columns) = text.split_once('=').ok_or_else(no_role)?;
-    let known = ROLES.iter().find(|(name, _)| *name == role.trim()).map(|(_, role)| *role);
-    let role = known.or_else(|| Account::from_name(role.trim()).map(Role::Account)).ok_or_else(no_role)?;
-    let columns = positions(names, text, columns)?.into_iter().map(|position| position - 1).collect();
-    Ok(Given { text: text.to_owned(), role, columns })
+    let told = Told::parse(text)?;
+    Ok(Given { text: text.to_owned(), role: told.role, columns: told.find(names)? })
 }
 
 /// What is said of a table. Of two roles of a column the later one holds, but a place may have several.
@@ -196,7 +160,8 @@ pub(crate) fn obeyed(all: &[Given], table: &Table, reading: &Reading) -> Result<
         Role::Ballot => are_ballots,
         Role::Party => !is_wide && !are_ballots,
         Role::Account(_) => !are_ballots && !roles.choices.contains(at) && !roles.votes.contains(at),
-        Role::Beside | Role::Version => true,
+        Role::Beside | Role::Version | Role::Status | Role::Time => true,
+        Role::Voter | Role::Weight | Role::Round | Role::Rank | Role::Score => false,
         _ if table.told.columns.contains(&(*at, Is::Header(Header::Contest))) => roles.contests.contains(at),
         _ => roles.places.contains(at) && !roles.contests.contains(at),
     };
@@ -211,41 +176,4 @@ pub(crate) fn obeyed(all: &[Given], table: &Table, reading: &Reading) -> Result<
     Err(given.refused(say!(
         "{rows}, and there a column cannot have this role; if the rows are something else, add --column choice=… --column votes=…, or --column option=…"
     )))
-}
-
-/// Positions such as `3,5-9`, or headers, among columns with these names and whole headers.
-pub(crate) fn positions(names: &[[&str; 2]], given: &str, columns: &str) -> Result<Vec<usize>, DraftError> {
-    let missing = |column: &str| {
-        let meant = did_you_mean(column, names.iter().flatten().copied().filter(|name| !name.is_empty()));
-        DraftError::NoColumn { given: given.to_owned(), column: column.to_owned(), meant }
-    };
-    // A header may hold a comma itself.
-    if let Some(position) = by_header(names, columns).filter(|_| columns.trim().parse::<usize>().is_err()) {
-        return Ok(vec![position]);
-    }
-    let mut positions = Vec::new();
-    for one in columns.split(',').map(str::trim) {
-        let position = one.parse().ok().filter(|position| (1..=names.len()).contains(position));
-        if let (Some(position), Some(headed)) = (position, by_header(names, one))
-            && position != headed
-        {
-            return Err(DraftError::TwoColumns { given: given.to_owned(), position, headed });
-        }
-        let number = |text: &str| text.trim().parse::<usize>().ok();
-        let range = one.split_once('-').and_then(|(first, last)| Some((number(first)?, number(last)?)));
-        let found: Vec<usize> = match (by_header(names, one), one.parse::<usize>(), range) {
-            (Some(position), _, _) | (None, Ok(position), _) => vec![position],
-            (None, _, Some((first, last))) => (first..=last.min(names.len() + 1)).collect(),
-            _ => return Err(missing(one)),
-        };
-        if found.is_empty() || found.iter().any(|position| !(1..=names.len()).contains(position)) {
-            return Err(missing(one));
-        }
-        positions.extend(found);
-    }
-    Ok(positions)
-}
-
-fn by_header(names: &[[&str; 2]], name: &str) -> Option<usize> {
-    names.iter().position(|both| both.contains(&name.trim())).filter(|at| !names[*at][0].is_empty()).map(|at| at + 1)
 }

@@ -28,6 +28,7 @@ mod forms;
 mod given;
 mod grade;
 mod inspected;
+mod ledger;
 mod members;
 mod open;
 mod originals;
@@ -43,6 +44,7 @@ mod tables;
 mod taken;
 mod tally;
 mod texts;
+mod told;
 mod typed_lists;
 
 use saylau_tally::finding::ReadAs;
@@ -63,6 +65,8 @@ pub use self::profiles::Profile;
 pub use self::roles::{Layout, Role, Roles, Why};
 pub use self::tables::sheets_with_votes;
 pub use self::tally::{Proven, Settled, Tally, TallyError, draft, settled, tally};
+#[doc(hidden)]
+pub use self::told::RowFilter;
 pub use saylau_columns::cell::Written;
 pub use saylau_columns::column::{Column, ColumnType};
 pub use saylau_columns::relations::{Compared, Relation};

@@ -19,6 +19,7 @@ use crate::ballots::{self, Hints};
 use crate::export::Export;
 use crate::originals::Originals;
 use crate::taken::TableRoles;
+use crate::told::{RowFilter, Told};
 use crate::{
     Draft, DraftChoices, DraftError, DraftKind, InspectOptions, Profile, TallyError, answers, files, shown, tables,
 };
@@ -34,6 +35,10 @@ pub struct Request<'a> {
     pub choices: DraftChoices,
     /// What is said of ballots.
     pub hints: &'a Hints,
+    /// Which of their rows count.
+    pub filters: &'a [RowFilter],
+    /// Whether nothing may be guessed, and no loose end may stay.
+    pub is_strict: bool,
     /// Which profile describes them.
     pub profile: &'a ByProfile,
     /// How the engine reads.
@@ -110,6 +115,8 @@ impl<'a> Request<'a> {
             look: InspectOptions { described: choices.describe_votes(), max_bytes: options.max_bytes, ..*look },
             choices,
             hints: &UNSAID,
+            filters: &[],
+            is_strict: false,
             profile: &ByProfile::No,
             options: *options,
             purpose: Purpose::Sums,
@@ -156,6 +163,7 @@ impl Plan {
 
 /// Reads files, drafts their election and counts it.
 pub fn plan(request: &Request) -> Result<Plan, TallyError> {
+    request.choices.columns.iter().try_for_each(|text| Told::parse(text).map(drop))?;
     let is_kept = matches!(request.purpose, Purpose::Draft | Purpose::Result);
     if is_kept && request.paths.iter().any(|path| is_pipe(path)) {
         return Err(DraftError::StandardInput.into());

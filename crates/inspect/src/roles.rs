@@ -80,6 +80,20 @@ pub enum Role {
     Option,
     /// A mark of a preference after the first.
     LaterPreference,
+    /// Who cast the ballot.
+    Voter,
+    /// How many times the ballot counts.
+    Weight,
+    /// The first round or the runoff.
+    Round,
+    /// Whether the ballot is valid.
+    Status,
+    /// A preference: its number, or the name that has it.
+    Rank,
+    /// The points of a candidate.
+    Score,
+    /// The day or the moment of voting.
+    Time,
     /// The number of the row.
     RowNumber,
     /// Something that is no figure of the count.
@@ -91,6 +105,10 @@ pub enum Role {
 }
 
 impl Role {
+    pub(crate) fn is_place(self) -> bool {
+        matches!(self, Self::Station | Self::Region | Self::Constituency | Self::Place)
+    }
+
     /// The name used in files and words, without the account.
     pub fn name(self) -> &'static str {
         match self {
@@ -108,6 +126,13 @@ impl Role {
             Self::Part(_) => "part",
             Self::Option => "option",
             Self::LaterPreference => "later-preference",
+            Self::Voter => "voter",
+            Self::Weight => "weight",
+            Self::Round => "round",
+            Self::Status => "status",
+            Self::Rank => "rank",
+            Self::Score => "score",
+            Self::Time => "time",
             Self::RowNumber => "row-number",
             Self::Beside => "beside",
             Self::Empty => "empty",

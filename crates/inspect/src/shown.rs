@@ -14,7 +14,7 @@ use crate::register::Register;
 use crate::roles::in_mapping;
 use crate::source::{Holds, Source};
 use crate::taken::Taken;
-use crate::{DraftChoices, Role, Roles, given, grade};
+use crate::{DraftChoices, Role, Roles, grade};
 
 /// Longer headers and cells are cut.
 const WIDEST: usize = 32;
@@ -221,7 +221,7 @@ fn options(taken: &Taken, choices: &DraftChoices) -> Option<String> {
         None => roles.push((name, vec![at])),
     };
     for (at, (role, _)) in taken.roles().columns.into_iter().enumerate().filter(|(_, (role, _))| *role != Role::Empty) {
-        add(given::name(role), at);
+        add(crate::told::name(role), at);
     }
     roles.sort_by_key(|(name, _)| *name == "none");
     let range = |run: &[usize]| match run {

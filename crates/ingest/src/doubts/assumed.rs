@@ -13,9 +13,11 @@ use saylau_tally::text::{Language, Text};
 use crate::doubts::completeness::regions_on;
 use crate::scope::Scope;
 
-/// A note for each assumption, and for the day of a second round.
+/// A finding for each assumption and warning, and for the day of a second round.
 pub(crate) fn look(scope: &Scope, election: &Election, expected: &[Expected]) -> Vec<Finding> {
-    let mut findings: Vec<Finding> = scope.settings.assumptions.iter().map(in_words).collect();
+    let assumptions = scope.settings.assumptions.iter().map(|text| in_words(text, Severity::Note));
+    let warnings = scope.file.warnings().iter().map(|text| in_words(text, Severity::Warning));
+    let mut findings: Vec<Finding> = assumptions.chain(warnings).collect();
     for (contest, settings) in election.contests.iter().zip(&scope.settings.contests) {
         let day = settings.date.map(|date| note(Code::SecondRoundDay).with("date", Value::Date(date)));
         let is_stated = || expected.iter().any(|of| of.contest == contest.id && of.stations.is_some());
@@ -48,11 +50,11 @@ fn note(code: Code) -> Finding {
 }
 
 /// The text stands among the values in each language, for no other program knows the sentence.
-fn in_words(text: &Text) -> Finding {
+fn in_words(text: &Text, severity: Severity) -> Finding {
     let with = |finding: Finding, language: Language| {
         finding.with(language.code(), Value::Text(text.get(language).to_owned()))
     };
-    Language::ALL.into_iter().fold(note(Code::ReadingAssumed), with)
+    Language::ALL.into_iter().fold(Finding::new(Code::ReadingAssumed, severity), with)
 }
 
 /// The Law on Elections of the day was not read whole. For a maslikhat that is the very rule that elects, for the Constitution has none.

@@ -9,7 +9,7 @@ use saylau_sheets::form::{self, Position};
 use super::header::{Header, Heading};
 use crate::DraftError;
 use crate::ballots::words::{Hint, counts, has, is_address, is_all};
-use crate::given::positions;
+use crate::told::positions;
 
 /// What a column is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -20,10 +20,10 @@ use super::words::Hint;
 use super::{Asking, Stop};
 use crate::InspectOptions;
 use crate::draft::{Assumed, DraftError, place};
-use crate::given::positions;
 use crate::open;
 use crate::source::Source;
 use crate::tables::{self, Beside, sheets_with_votes};
+use crate::told::positions;
 
 /// Further files are sampled until there are so many rows.
 const ROWS: usize = 2000;

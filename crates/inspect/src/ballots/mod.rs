@@ -144,7 +144,9 @@ struct Read {
 /// Once a reading has shown that the rows `are_marks`, what is unclear in them is asked.
 pub(crate) fn plan(request: &Request, are_marks: bool) -> Result<Option<Plan>, TallyError> {
     let Request { choices, hints, .. } = request;
-    let is_said = **hints != Hints::default() || files::are_of_ballots_alone(&choices.columns);
+    // What is said of names holds for totals too.
+    let of_ballots = Hints { candidates: None, invalid: Vec::new(), same: Vec::new(), ..(*hints).clone() };
+    let is_said = of_ballots != Hints::default() || files::are_of_ballots_alone(&choices.columns);
     match drafted(request, are_marks) {
         Ok(plan) => Ok(Some(plan)),
         Err(Stop::Error(error)) => Err(error),

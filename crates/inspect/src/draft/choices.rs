@@ -165,8 +165,7 @@ impl DraftChoices {
 
     /// Whether they say which columns have the votes.
     pub fn describe_votes(&self) -> bool {
-        let role = |given: &String| given.split('=').next().unwrap_or_default().trim().to_owned();
-        self.columns.iter().any(|given| matches!(role(given).as_str(), "choice" | "option" | "votes"))
+        self.tells(&[crate::Role::Choice, crate::Role::Option, crate::Role::Votes])
     }
 
     /// What the election is called where nobody gives it a title.

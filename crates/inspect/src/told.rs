@@ -1,0 +1,184 @@
+//! The options that speak of columns: `--column` gives them a role, `--only` and `--skip` choose rows by their cells. Every kind of file takes them from here.
+
+use saylau_sheets::nearest::did_you_mean;
+use saylau_sheets::sheet::one_line;
+use saylau_tally::count::Account;
+use saylau_tally::message::{Message, say};
+
+use crate::{DraftChoices, DraftError, Role};
+
+/// The roles that `--column` can give, beside the accounts. Of two names of a role the first is the one that is printed.
+const ROLES: [(&str, Role); 20] = [
+    ("station", Role::Station),
+    ("region", Role::Region),
+    ("place", Role::Place),
+    ("constituency", Role::Constituency),
+    ("contest", Role::Contest),
+    ("round", Role::Round),
+    ("version", Role::Version),
+    ("ballot", Role::Ballot),
+    ("voter", Role::Voter),
+    ("status", Role::Status),
+    ("time", Role::Time),
+    ("choice", Role::Choice),
+    ("party", Role::Party),
+    ("votes", Role::Votes),
+    ("count", Role::Votes),
+    ("weight", Role::Weight),
+    ("option", Role::Option),
+    ("rank", Role::Rank),
+    ("score", Role::Score),
+    ("none", Role::Beside),
+];
+
+/// What `--column` calls a role.
+pub(crate) fn name(role: Role) -> &'static str {
+    let named = || ROLES.iter().find(|(_, other)| *other == role).map_or("none", |(name, _)| name);
+    role.account().map_or_else(named, Account::name)
+}
+
+/// The role of this name.
+pub(crate) fn role(name: &str) -> Option<Role> {
+    let known = ROLES.iter().find(|(other, _)| *other == name).map(|(_, role)| *role);
+    known.or_else(|| Account::from_name(name).map(Role::Account))
+}
+
+/// One `--column`, before its columns are looked for in a file.
+#[derive(Clone, Copy)]
+pub(crate) struct Told<'t> {
+    /// As it was typed.
+    pub text: &'t str,
+    pub role: Role,
+    /// Headers or positions.
+    pub columns: &'t str,
+}
+
+impl<'t> Told<'t> {
+    pub(crate) fn parse(text: &'t str) -> Result<Self, DraftError> {
+        let (name, columns) = text.split_once('=').unzip();
+        let told = name.and_then(|name| role(name.trim())).zip(columns);
+        told.map(|(role, columns)| Self { text, role, columns }).ok_or_else(|| {
+            let all: Vec<&str> = ROLES.iter().map(|(name, _)| *name).chain(Account::ALL.map(Account::name)).collect();
+            let meant = did_you_mean(name.unwrap_or(text).trim(), all.iter().copied());
+            DraftError::NoRole { given: text.to_owned(), meant, roles: all.join(", ") }
+        })
+    }
+
+    /// Its columns, 0 for the first, among columns with these names and whole headers.
+    pub(crate) fn find(&self, names: &[[&str; 2]]) -> Result<Vec<usize>, DraftError> {
+        Ok(positions(names, self.text, self.columns)?.into_iter().map(|position| position - 1).collect())
+    }
+}
+
+impl DraftChoices {
+    /// Every `--column` that names a role. Any other is refused before a file is opened.
+    pub(crate) fn told(&self) -> impl Iterator<Item = Told<'_>> {
+        self.columns.iter().filter_map(|text| Told::parse(text).ok())
+    }
+
+    /// Whether a `--column` gives one of these roles.
+    pub(crate) fn tells(&self, roles: &[Role]) -> bool {
+        self.told().any(|told| roles.contains(&told.role))
+    }
+}
+
+/// One `--only` or `--skip`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RowFilter {
+    column: String,
+    value: String,
+    is_only: bool,
+}
+
+impl RowFilter {
+    /// Only rows with this value in a column count, or with that of another such filter on the column.
+    pub fn only(column: &str, value: &str) -> Self {
+        Self { column: column.trim().to_owned(), value: value.trim().to_owned(), is_only: true }
+    }
+
+    /// Rows with this value in a column do not count.
+    pub fn skip(column: &str, value: &str) -> Self {
+        Self { is_only: false, ..Self::only(column, value) }
+    }
+
+    /// The option as it is typed.
+    pub(crate) fn option(&self) -> String {
+        let Self { column, value, is_only } = self;
+        format!("--{} {}", if *is_only { "only" } else { "skip" }, shell_word(&format!("{column}={value}")))
+    }
+
+    /// Its column, 0 for the first, where a file with these names and whole headers has it.
+    pub(crate) fn find(&self, names: &[[&str; 2]]) -> Option<usize> {
+        match positions(names, "", &self.column).ok()?[..] {
+            [position] => Some(position - 1),
+            _ => None,
+        }
+    }
+
+    /// Whether a cell has its value, in whatever case.
+    pub(crate) fn fits(&self, cell: &str) -> bool {
+        one_line(cell.trim()).to_lowercase() == self.value.to_lowercase()
+    }
+
+    pub(crate) fn is_only(&self) -> bool {
+        self.is_only
+    }
+
+    /// The error where no row has its value, or no file its column.
+    pub(crate) fn unmet(&self, values: Option<&Message>) -> DraftError {
+        let question = match values {
+            Some(values) => say!("no row has this value; the column has {values}"),
+            None => say!("there is no such column; `saylau inspect` lists them with their positions"),
+        };
+        DraftError::Unclear { file: format!("`{}`", self.option()), question, readings: Message::default() }
+    }
+}
+
+/// Whether the filters of one column leave out a row with this cell.
+pub(crate) fn leaves_out(filters: &[&RowFilter], cell: &str) -> bool {
+    let fitting = |is_only: bool| filters.iter().any(|filter| filter.is_only == is_only && filter.fits(cell));
+    fitting(false) || (filters.iter().any(|filter| filter.is_only) && !fitting(true))
+}
+
+/// A text as one word of a command, in quotes only where it needs them.
+pub(crate) fn shell_word(text: &str) -> String {
+    let is_plain = text.chars().all(|letter| letter.is_alphanumeric() || "=_-.".contains(letter));
+    if is_plain && !text.is_empty() { text.to_owned() } else { crate::ballots::quoted(text) }
+}
+
+/// Positions such as `3,5-9`, or headers, among columns with these names and whole headers.
+pub(crate) fn positions(names: &[[&str; 2]], given: &str, columns: &str) -> Result<Vec<usize>, DraftError> {
+    let missing = |column: &str| {
+        let meant = did_you_mean(column, names.iter().flatten().copied().filter(|name| !name.is_empty()));
+        DraftError::NoColumn { given: given.to_owned(), column: column.to_owned(), meant }
+    };
+    // A header may hold a comma itself.
+    if let Some(position) = by_header(names, columns).filter(|_| columns.trim().parse::<usize>().is_err()) {
+        return Ok(vec![position]);
+    }
+    let mut positions = Vec::new();
+    for one in columns.split(',').map(str::trim) {
+        let position = one.parse().ok().filter(|position| (1..=names.len()).contains(position));
+        if let (Some(position), Some(headed)) = (position, by_header(names, one))
+            && position != headed
+        {
+            return Err(DraftError::TwoColumns { given: given.to_owned(), position, headed });
+        }
+        let number = |text: &str| text.trim().parse::<usize>().ok();
+        let range = one.split_once('-').and_then(|(first, last)| Some((number(first)?, number(last)?)));
+        let found: Vec<usize> = match (by_header(names, one), one.parse::<usize>(), range) {
+            (Some(position), _, _) | (None, Ok(position), _) => vec![position],
+            (None, _, Some((first, last))) => (first..=last.min(names.len() + 1)).collect(),
+            _ => return Err(missing(one)),
+        };
+        if found.is_empty() || found.iter().any(|position| !(1..=names.len()).contains(position)) {
+            return Err(missing(one));
+        }
+        positions.extend(found);
+    }
+    Ok(positions)
+}
+
+fn by_header(names: &[[&str; 2]], name: &str) -> Option<usize> {
+    names.iter().position(|both| both.contains(&name.trim())).filter(|at| !names[*at][0].is_empty()).map(|at| at + 1)
+}
