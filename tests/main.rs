@@ -34,4 +34,5 @@ mod second_program;
 mod secrecy;
 mod signatures;
 mod strangers;
+mod totals;
 mod vote_record;

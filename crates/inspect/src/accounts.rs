@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::headers::{self, Says};
 use saylau_reading::column::{Column, Columns, Figure, Groups, Kind};
+use saylau_reading::hints::Is;
 use saylau_reading::tolerance::Tolerance;
 use saylau_reading::{Reading, Table, words};
 use saylau_tally::count::{Account, Count};
@@ -22,6 +23,10 @@ const ROWS: usize = 2000;
 /// Among more unexplained columns, two would make a sum by chance.
 const PAIRED: usize = 20;
 
+/// A station has fewer voters, and fewer ballots, than so many for each of its votes.
+const VOTERS_A_VOTE: u128 = 5;
+const BALLOTS_A_VOTE: u128 = 2;
+
 /// The accounts of a table: those that a person names, those that headers name, and those that make a sum with the votes.
 pub(crate) fn of(table: &Table, reading: &Reading, given: &[Given]) -> Accounts {
     let roles = &reading.roles;
@@ -34,6 +39,7 @@ pub(crate) fn of(table: &Table, reading: &Reading, given: &[Given]) -> Accounts 
     let is_free = |column: &&Column| {
         column.kind == Kind::Figure
             && Some(column.at) != away
+            && !table.told.columns.contains(&(column.at, Is::Account(words::Account::Other)))
             && role_of(given, column.at).is_none()
             && used.iter().all(|used| !used.contains(&column.at))
     };
@@ -195,10 +201,17 @@ fn in_every_row(table: &Table, reading: &Reading, free: &[&Column]) -> Accounts 
     let accounts = free.iter().rev().filter_map(|column| Some((line_of(&column.name, column.account)?, column)));
     // The voters of a region may stand beside each of its stations.
     let of_more = |column: &Column| {
+        let once_each =
+            |groups: &Groups| groups.first.iter().map(|row| u128::from(column.number(*row as usize))).sum::<u128>();
+        let votes =
+            reading.contests.iter().flat_map(|contest| &contest.options).map(|(.., votes)| u128::from(*votes)).sum();
+        // Stations may also have the same figure by chance: then it is too small for their region, and of the size of their own votes.
+        let most = if column.account == Some(words::Account::Electors) { VOTERS_A_VOTE } else { BALLOTS_A_VOTE };
+        let is_own = |areas: &Groups| once_each(areas) < votes && once_each(&places) < most * votes;
         let areas = named.iter().map(|one| Groups::by(&[one], table.rows()));
-        areas
-            .chain([Groups::one(table.rows())])
-            .any(|areas| areas.count() < places.count() && areas.determines(column, Tolerance::Exactly))
+        areas.chain([Groups::one(table.rows())]).any(|areas| {
+            areas.count() < places.count() && areas.determines(column, Tolerance::Exactly) && !is_own(&areas)
+        })
     };
     accounts
         .filter(|(_, column)| {

@@ -10,6 +10,7 @@ use saylau_tally::message::{Message, say};
 use crate::ballots::words::is_address;
 use crate::draft::options::visible;
 use crate::told::Told;
+use crate::totals::headed;
 use crate::{DraftChoices, DraftError, Role};
 
 /// One `--column`.
@@ -23,6 +24,12 @@ pub(crate) struct Given {
 }
 
 impl Given {
+    /// What another option says of some columns, 0 for the first.
+    pub(crate) fn of(role: Role, columns: Vec<usize>) -> Self {
+        let positions: Vec<String> = columns.iter().map(|at| (at + 1).to_string()).collect();
+        Self { text: format!("{}={}", crate::told::name(role), positions.join(",")), role, columns }
+    }
+
     pub(crate) fn refused(&self, why: Message) -> DraftError {
         DraftError::Unclear { file: format!("`--column {}`", self.text), question: why, readings: Message::default() }
     }
@@ -103,8 +110,13 @@ fn is_possible(given: &Given, all: &[Given], table: &Table) -> Result<(), DraftE
     Ok(())
 }
 
-/// The table with all that is said of it.
-pub(crate) fn applied(mut table: Table, given: &[Given], choices: &DraftChoices) -> Result<Table, DraftError> {
+/// The table with all that is said of it, by a person or by its headers. Its rows were chosen by the columns that are `filtered`.
+pub(crate) fn applied(
+    mut table: Table,
+    given: &[Given],
+    filtered: &[usize],
+    choices: &DraftChoices,
+) -> Result<Table, DraftError> {
     if let Some(versions) = given.iter().find(|given| given.role == Role::Version) {
         table = table.latest(versions.columns[0]).ok_or_else(|| {
             versions.refused(say!("its cells do not show which version is the latest; they have to be numbers, days, or words such as “provisional” and “final”"))
@@ -141,12 +153,18 @@ pub(crate) fn applied(mut table: Table, given: &[Given], choices: &DraftChoices)
         column.header == Some(Header::Contest) && words::is_constituency(&column.name) && role_of(given, *at).is_none()
     };
     let together = (0..table.columns.len()).filter(|_| !choices.splits() && !table.turned).filter(is_constituency);
-    let together: Vec<(usize, Is)> = together.map(|at| (at, is(Role::Constituency))).collect();
-    if together.is_empty() {
-        return Ok(table);
+    let together = together.map(|at| (at, is(Role::Constituency)));
+    let headed = together.chain(headed::bound(&table, filtered, choices)).collect();
+    Ok(with_roles(table, headed))
+}
+
+/// The table with the roles of some more columns.
+pub(crate) fn with_roles(table: Table, roles: Vec<(usize, Is)>) -> Table {
+    if roles.is_empty() {
+        return table;
     }
-    let told = ColumnHints { columns: [table.told.columns.clone(), together].concat(), votes_each: choices.votes_each };
-    Ok(table.told(told))
+    let told = ColumnHints { columns: [table.told.columns.clone(), roles].concat(), ..table.told };
+    table.told(told)
 }
 
 /// Refuses a reading in which a column has not the role that it was given.

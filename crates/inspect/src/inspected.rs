@@ -27,6 +27,7 @@ use crate::export::{self, Export};
 use crate::open::{self, OpenTable};
 use crate::plan::{Plan, Request, of_files};
 use crate::taken::{TableRoles, Taken};
+use crate::totals::said::Said;
 use crate::{
     DraftChoices, FileRead, Form, InspectOptions, Inspected, Layout, OddRows, Role, Roles, TallyError, Turned, Unnamed,
     Why,
@@ -74,7 +75,7 @@ pub fn view(request: &Request) -> Result<View, Error> {
     let (ballots, others): (Vec<&PathBuf>, Vec<&PathBuf>) = beginnings.paths.iter().partition(is_ballots);
     let mut groups = of_ballots(&ballots, &request.look, &counted)?;
     let others: Vec<PathBuf> = others.into_iter().cloned().collect();
-    let opened = |choices| open::open(&others, &request.look, choices, true);
+    let opened = |choices| open::open_as_said(&others, &request.look, choices, Said::of(request), true);
     let untold = DraftChoices::default();
     // What is wrong with an option is said with the plan.
     let opened = match if others.is_empty() {

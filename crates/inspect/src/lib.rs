@@ -45,6 +45,7 @@ mod taken;
 mod tally;
 mod texts;
 mod told;
+mod totals;
 mod typed_lists;
 
 use saylau_tally::finding::ReadAs;

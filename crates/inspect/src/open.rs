@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use saylau_columns::words;
 use saylau_cvr::{BEGINNINGS, System, is_table, sets};
+use saylau_reading::hints::Is;
 use saylau_reading::{Grid, Table, grid};
 use saylau_sheets::blocks::Blocks;
 use saylau_sheets::error::{Error, ErrorKind};
@@ -23,6 +24,8 @@ use crate::export::Export;
 use crate::given::{self, Given};
 use crate::profiles::named;
 use crate::register::Register;
+use crate::totals::headed;
+use crate::totals::said::{Applied, Said};
 use crate::{BYTES, DraftChoices, InspectOptions, OF_LONG, TallyError, files};
 
 /// So much of a text shows what it is.
@@ -69,6 +72,8 @@ pub(crate) struct OpenTable {
     pub given: Vec<Given>,
     /// Whether columns of the file were put below each other, so that no position of the table is one of the file.
     pub is_rearranged: bool,
+    /// What came of the options that choose rows and give names.
+    pub applied: Applied,
 }
 
 /// All files that were named, by what they are.
@@ -90,6 +95,17 @@ pub(crate) fn open(
     choices: &DraftChoices,
     may_be_long: bool,
 ) -> Result<OpenFiles, TallyError> {
+    open_as_said(paths, look, choices, Said::default(), may_be_long)
+}
+
+/// The same with what a person has `said` of their rows and names.
+pub(crate) fn open_as_said(
+    paths: &[PathBuf],
+    look: &InspectOptions,
+    choices: &DraftChoices,
+    said: Said,
+    may_be_long: bool,
+) -> Result<OpenFiles, TallyError> {
     let files = named(&files::of(paths)?);
     let left = look.max_bytes.map_or(BYTES, |most| most.min(BYTES));
     let mut opener = Opener { look, may_be_long, left, grids: Vec::new(), opened: OpenFiles::default() };
@@ -106,11 +122,11 @@ pub(crate) fn open(
     let Opener { grids, mut opened, .. } = opener;
     if !opened.are_sheets {
         first?;
-        opened.tables = tables(grids, choices, opened.exports.is_empty())?;
+        opened.tables = tables(grids, choices, said, opened.exports.is_empty())?;
         return Ok(opened);
     }
     for grid in grids {
-        opened.tables.extend(tables(vec![grid], choices, false)?);
+        opened.tables.extend(tables(vec![grid], choices, said, false)?);
     }
     Ok(opened)
 }
@@ -219,7 +235,12 @@ impl Opener<'_> {
 }
 
 /// The tables that files make. What a person says of columns is said of the first that is no register, if these files are `meant`.
-fn tables(grids: Vec<(Grid, File)>, choices: &DraftChoices, meant: bool) -> Result<Vec<OpenTable>, TallyError> {
+fn tables(
+    grids: Vec<(Grid, File)>,
+    choices: &DraftChoices,
+    said: Said,
+    meant: bool,
+) -> Result<Vec<OpenTable>, TallyError> {
     let (grids, files): (Vec<_>, Vec<File>) =
         grids.into_iter().map(|(grid, file)| ((grid, file.name.clone()), file)).unzip();
     let mut files: BTreeMap<String, File> = files.into_iter().map(|file| (file.name.clone(), file)).collect();
@@ -227,13 +248,20 @@ fn tables(grids: Vec<(Grid, File)>, choices: &DraftChoices, meant: bool) -> Resu
     let first = joined.iter().position(|table| Register::of(table).is_none()).unwrap_or(0);
     let finished = |(at, table): (usize, Table)| {
         let files: Vec<File> = table.files.iter().filter_map(|file| files.remove(&file.name)).collect();
-        let given = if meant && at == first { given::of_table(&table, choices)? } else { Vec::new() };
+        let mut applied = Applied::default();
+        let table = said.filtered(table, &mut applied);
+        let mut given = if meant && at == first { given::of_table(&table, choices)? } else { Vec::new() };
+        said.invalid_columns(&table, &mut given);
         let names = |table: &Table| table.columns.iter().map(|column| column.name.clone()).collect::<Vec<_>>();
         let untold = names(&table);
-        let table = given::applied(table, &given, choices)?;
+        let mut table = given::applied(table, &given, &applied.filtered, choices)?;
         let is_rearranged = table.has_people_side_by_side() || table.columns.len() < untold.len();
         let headers = if given.is_empty() { names(&table) } else { untold };
-        Ok(OpenTable { table, files, headers, given, is_rearranged })
+        said.rename(&mut table, &mut applied);
+        headed::join_contests(&mut table);
+        let apart = headed::spelt_twice(&table, choices).map(|at| (at, Is::Header(words::Header::Contest)));
+        let table = given::with_roles(table, apart.into_iter().collect());
+        Ok(OpenTable { table, files, headers, given, is_rearranged, applied })
     };
     joined.into_iter().enumerate().map(finished).collect()
 }

@@ -114,6 +114,7 @@ pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices
             say!("  --reading {number}    {}: {}", plain(&reading.says), plain(&reading.leaders()))
         })
         .collect();
+    lines.extend(crate::totals::joined::way_out(open));
     lines.push(Message::default());
     match offered.into_iter().next() {
         Some((number, reading)) => lines.extend(shown::offered(&Taken::new(open, reading, false), number, choices)),
@@ -202,7 +203,7 @@ fn another_table(taken: &Taken) -> Option<DraftError> {
         file: taken.open.files[file].name.clone(),
         question: plain(&say!("Another table begins at line {line}: “{text}”. Are its votes of another contest?")),
         readings: say!(
-            "\n  No option can settle this. Save each table as a file of its own, and count them one at a time."
+            "\n  No option can settle this. Save each table as a file of its own, and count them one at a time, or together if they are of one contest."
         ),
     })
 }

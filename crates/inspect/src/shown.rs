@@ -8,6 +8,7 @@ use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::{Language, is_control, shell_word};
 
+use crate::draft::Described;
 use crate::draft::options::visible;
 use crate::open::OpenTable;
 use crate::register::Register;
@@ -221,7 +222,8 @@ fn options(taken: &Taken, choices: &DraftChoices) -> Option<String> {
         None => roles.push((name, vec![at])),
     };
     for (at, (role, _)) in taken.roles().columns.into_iter().enumerate().filter(|(_, (role, _))| *role != Role::Empty) {
-        add(crate::told::name(role), at);
+        let is_district = choices.kind.in_constituencies() && Described::district(taken) == Some(at + 1);
+        add(crate::told::name(if is_district { Role::Constituency } else { role }), at);
     }
     roles.sort_by_key(|(name, _)| *name == "none");
     let range = |run: &[usize]| match run {

@@ -22,6 +22,8 @@ use crate::questions::{self, answered};
 use crate::register::Register;
 use crate::source::{Holds, Source};
 use crate::taken::{TableRoles, Taken};
+use crate::totals::said::Said;
+use crate::totals::{self, Looked};
 use crate::{DraftChoices, DraftError, InspectOptions, TallyError, ballots, copy, grade, shown, typed_lists};
 
 /// The tables of some files, by what they are.
@@ -31,12 +33,17 @@ struct Sorted<'t> {
     registers: Vec<(&'t OpenTable, Register)>,
     /// What is said of those that are not counted.
     left_out: Vec<Message>,
+    /// Those that have no reading.
+    unread: Vec<&'t OpenTable>,
 }
 
 pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
     let Request { paths, look, choices, .. } = request;
     let may_be_long = look.described || request.purpose == Purpose::Draft;
-    let mut opened = open::open(paths, look, choices, may_be_long)?;
+    let mut opened = open::open_as_said(paths, look, choices, Said::of(request), may_be_long)?;
+    if opened.exports.is_empty() && !opened.tables.is_empty() {
+        Said::of(request).are_met(&opened.tables.iter().collect::<Vec<_>>())?;
+    }
     if let Some(question) = opened.tables.iter().filter(|_| !look.described).find_map(questions::formulas) {
         return Err(question.into());
     }
@@ -188,6 +195,7 @@ fn of_sheets(opened: &OpenFiles) -> Option<Sorted<'_>> {
             Verdict::Ask(question) => {
                 asked += usize::from(!question.readings.is_empty());
                 let why = question.text;
+                sorted.unread.push(open);
                 sorted
                     .left_out
                     .push(shown::plain(&say!("the sheet “{sheet}” is not counted; look at it with --sheet: {why}")));
@@ -203,9 +211,12 @@ fn sorted<'t>(opened: &'t OpenFiles, choices: &DraftChoices, others: bool) -> Re
     sorted.left_out.extend(opened.markup.iter().map(|file| not_counted(file, &say!("it is no table"))));
     let (mut told, mut lacking) = (choices.clone(), None);
     for open in &opened.tables {
-        if let Some(register) =
+        if let Some(mut register) =
             Register::of(&open.table).filter(|_| open.given.is_empty() && sorted.registers.is_empty())
         {
+            for (column, cells) in &open.applied.skipped {
+                register.totals.entry(*column).or_default().extend(cells.iter().cloned());
+            }
             sorted.registers.push((open, register));
             continue;
         }
@@ -217,6 +228,7 @@ fn sorted<'t>(opened: &'t OpenFiles, choices: &DraftChoices, others: bool) -> Re
                     && (question.readings.is_empty() || question.readings[0].facts.ballots) =>
             {
                 sorted.left_out.push(not_counted(&open.called(), &question.text));
+                sorted.unread.push(open);
                 first_without.get_or_insert((open, question, check));
             }
             verdict => match answered(open, Checked { verdict, check }, &told) {
@@ -271,9 +283,38 @@ fn sources_of(exports: &mut [Export], choices: &DraftChoices) -> Result<Vec<Sour
     exports.iter_mut().enumerate().map(source).collect()
 }
 
+/// Settles the loose ends of results, and counts them with the warnings that remain.
+fn of_tables(mut sorted: Sorted, exports: &[Source], request: &Request) -> Result<Plan, TallyError> {
+    let Some(first) = sorted.results.first().filter(|_| exports.is_empty()) else {
+        return counted(sorted, exports, request);
+    };
+    let registers = sorted.registers.iter().map(|(open, _)| *open);
+    let opened: Vec<&OpenTable> = sorted.results.iter().map(|taken| taken.open).chain(registers).collect();
+    Said::of(request).are_met(&opened)?;
+    let together = sorted.results.len() == 1 || belong_together(&sorted.results, &request.choices);
+    let mut ledger = match totals::look(&sorted.results, together, &sorted.unread, request)? {
+        Looked::Ledger(ledger) => ledger,
+        Looked::Again(hints, lines) => {
+            let mut plan = plan(&Request { hints: &hints, ..request.clone() })?;
+            plan.reading.extend(lines);
+            return Ok(plan);
+        }
+    };
+    for left_out in &sorted.left_out {
+        ledger.guess(left_out.clone());
+    }
+    ledger.settled(&first.open.called(), request.is_strict)?;
+    let skipped: Vec<Message> = opened.iter().flat_map(|open| open.applied.left_out.clone()).collect();
+    sorted.left_out.extend(skipped.clone());
+    let commission = ledger.toml() + request.commission;
+    let mut plan = counted(sorted, exports, &Request { commission: &commission, ..request.clone() })?;
+    plan.reading.extend(skipped.into_iter().chain(ledger.lines()));
+    Ok(plan)
+}
+
 /// Counts results, or else `exports` with the results that check them.
-fn of_tables(sorted: Sorted, exports: &[Source], request: &Request) -> Result<Plan, TallyError> {
-    let Sorted { mut results, registers, mut left_out } = sorted;
+fn counted(sorted: Sorted, exports: &[Source], request: &Request) -> Result<Plan, TallyError> {
+    let Sorted { mut results, registers, mut left_out, .. } = sorted;
     let choices = &request.choices;
     let mut beside: Vec<Source> = exports.to_vec();
     beside.extend(registers.iter().map(|(open, register)| Source::of_register(open, register.clone())));
@@ -378,7 +419,7 @@ pub(crate) fn beside(paths: &[PathBuf], look: &InspectOptions, choices: &DraftCh
     // What is said of columns is said of the ballots.
     let choices = &DraftChoices { columns: Vec::new(), contest: None, ..choices.clone() };
     let opened = open::open(paths, &InspectOptions { described: false, ..*look }, choices, false)?;
-    let Sorted { results, registers, left_out } = sorted(&opened, choices, true)?;
+    let Sorted { results, registers, left_out, .. } = sorted(&opened, choices, true)?;
     let is_used = |open: &&OpenTable| {
         results
             .iter()

@@ -75,6 +75,8 @@ pub struct Column {
     /// In how many rows it holds something.
     pub filled: usize,
     pub(crate) filled_down: bool,
+    /// The names that a person says to be ballots without a valid vote.
+    spoilt: Vec<u32>,
 }
 
 impl Column {
@@ -162,6 +164,7 @@ impl Column {
             distinct,
             filled,
             filled_down: false,
+            spoilt: Vec::new(),
             cells,
             texts,
         };
@@ -203,6 +206,57 @@ impl Column {
     /// The same column with other cells.
     pub(crate) fn with_cells(&self, cells: Vec<u32>) -> Self {
         Self::new(self.at, self.name.clone(), self.above.clone(), cells, self.texts.clone())
+    }
+
+    /// The same column with these rows alone, and with no text of the others.
+    pub(crate) fn of_rows(&self, rows: &[usize]) -> Self {
+        let (mut codes, mut texts) = (vec![0; self.texts.len()], vec![self.texts[0].clone()]);
+        let mut cells = Vec::with_capacity(rows.len());
+        for code in rows.iter().map(|row| self.cells[*row] as usize) {
+            if code > 0 && codes[code] == 0 {
+                codes[code] = index(texts.len());
+                texts.push(self.texts[code].clone());
+            }
+            cells.push(codes[code]);
+        }
+        let column = Self::new(self.at, self.name.clone(), self.above.clone(), cells, texts);
+        let header = column.header.or(self.header.filter(|_| column.kind == Kind::Text));
+        Self { filled_down: self.filled_down, header, ..column }
+    }
+
+    /// Gives each text the name that it is `meant` to be. The cells stay as they are written.
+    #[doc(hidden)]
+    pub fn rename(&mut self, meant: impl Fn(&str) -> Option<String>) {
+        let names: Vec<Option<String>> =
+            self.texts.iter().map(|text| meant(text).filter(|_| !text.is_empty())).collect();
+        let mut codes: FxHashMap<String, u32> = FxHashMap::default();
+        for (code, name) in names.into_iter().enumerate().filter_map(|(code, name)| Some((code, name?))) {
+            // A text of its own, for one that a cell has may itself be meant to be another.
+            self.same[code] = *codes.entry(name).or_insert_with_key(|name| {
+                let own = index(self.texts.len());
+                self.texts.push(name.as_str().into());
+                self.same.push(own);
+                self.spelling.push(own);
+                self.figures.push(Figure::Nothing);
+                own
+            });
+        }
+        if !codes.is_empty() {
+            let names = self.cells.iter().map(|cell| self.same[*cell as usize]).filter(|name| *name > 0);
+            self.distinct = names.collect::<rustc_hash::FxHashSet<u32>>().len();
+        }
+    }
+
+    /// Makes ballots without a valid vote of the texts that are `meant` so.
+    #[doc(hidden)]
+    pub fn spoil(&mut self, meant: impl Fn(&str) -> bool) {
+        self.spoilt =
+            self.texts.iter().zip(&self.same).filter(|(text, _)| meant(text)).map(|(_, name)| *name).collect();
+    }
+
+    /// Whether a person says that a row counts ballots without a valid vote.
+    pub(crate) fn is_spoilt(&self, row: usize) -> bool {
+        self.spoilt.contains(&self.name_code(row))
     }
 
     /// Whether its empty cells were given the name above them, as merged cells mean it.

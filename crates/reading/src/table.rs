@@ -193,6 +193,16 @@ impl Table {
         Self { lines: rows.iter().map(|&row| self.lines[row]).collect(), columns, ..self }
     }
 
+    /// The table with these rows alone, as if its file had no others. It has to be [`finished`](Self::finished).
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of_rows(self, rows: &[usize]) -> Self {
+        let mut columns: Vec<Column> = self.columns.iter().map(|column| column.of_rows(rows)).collect();
+        mark_answers(&mut columns);
+        few_are_invalid(&mut columns);
+        self.rebuilt(columns, rows)
+    }
+
     /// Whether a line of its file has several people, who have a row each here.
     pub fn has_people_side_by_side(&self) -> bool {
         self.lines.par_windows(2).with_min_len(ROWS).any(|pair| pair[0] == pair[1])

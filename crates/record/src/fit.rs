@@ -75,7 +75,7 @@ fn is_digest(text: &str) -> bool {
 }
 
 /// What a file may have been taken out of.
-const CONTAINERS: [&str; 7] = ["gzip", "zstd", "zip", "xlsx", "xlsb", "xls", "ods"];
+const CONTAINERS: [&str; 8] = ["gzip", "zstd", "zip", "xlsx", "xlsb", "xls", "ods", "jsonl"];
 
 /// Where stations are merged no input has a digest, which would let everybody try what the figures of a hidden one were; elsewhere each has one.
 fn digests(record: &Record) -> Option<Difference> {

@@ -82,6 +82,8 @@ pub(crate) struct Described {
     /// Rows that are sums of others, and others that hold no votes.
     pub(super) total: Cells,
     pub(super) drop: Cells,
+    /// Rows that a person leaves out.
+    pub(super) skipped: Cells,
 }
 
 impl Described {
@@ -91,7 +93,10 @@ impl Described {
         let roles = &reading.roles;
         let several_counts = table.others.iter().any(|(_, class)| *class == Class::OtherCount);
         let side_by_side = taken.open.is_rearranged || (roles.contests.is_empty() && reading.facts.contests.len() > 1);
-        if reading.facts.ballots || several_counts || side_by_side {
+        // No file has the column that names the files.
+        let skips_files =
+            table.file_column().is_some_and(|file| taken.open.applied.skipped.contains_key(&(file.at + 1)));
+        if reading.facts.ballots || several_counts || side_by_side || skips_files {
             return None;
         }
         let positions = |columns: &[usize]| columns.iter().map(|at| at + 1).collect::<Vec<_>>();
@@ -117,6 +122,7 @@ impl Described {
             total: totals(table, reading)?,
             empty: empty(table, votes).chain(taken.account_gaps().into_keys().map(str::to_owned)).collect(),
             blank: reading.missing.0,
+            skipped: taken.open.applied.skipped.clone(),
             votes_a_ballot: taken.votes_a_ballot(),
             ..Self::of_lines(taken.open)
         };

@@ -463,6 +463,11 @@ impl<'t> Reader<'t, '_> {
             apart_by.clear();
         }
         let mut choices: Vec<Name> = names.first.iter().map(|&row| Name::new(said(&called, row))).collect();
+        for (choice, row) in choices.iter_mut().zip(&names.first) {
+            if called.iter().any(|column| column.is_spoilt(*row as usize)) {
+                choice.account = Some(Account::Invalid);
+            }
+        }
         lines_among(&mut choices);
         let numbers = numbers_among(&called, &names, &mut choices);
         let labels: Vec<String> = parties.first.iter().map(|&row| said(&around.parties, row)).collect();

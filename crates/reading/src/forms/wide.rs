@@ -100,6 +100,10 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
     let mut found = Vec::new();
     let apart = years(&figures, &kinds).or_else(|| {
         found = sides(&figures, &kinds);
+        // Invalid ballots that are known to be so are no candidate, however many they are.
+        let is_invalid =
+            |column: &&Column| table.told.columns.contains(&(column.at, hints::Is::Account(Account::Invalid)));
+        found.retain(|side| !side.groups.iter().flat_map(|group| &group.columns).any(is_invalid));
         if let Some(side) = tagged(&figures, &kinds, &found) {
             found = vec![side];
         }

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use rustc_hash::{FxHashMap, FxHashSet};
+use saylau_columns::headers::{self, Says};
 use saylau_tally::message::{Message, say};
 
 use super::{Change, Doubt, Judged, Sums};
@@ -10,6 +11,9 @@ use crate::facts::Facts;
 use crate::sums::{BIT, Marks, bits, may_be_total, of_runs};
 use crate::tolerance::{HALF, NEARLY_ALL, RARE, TRACE, ratio};
 use crate::words::{self, Account, Word};
+
+/// A digit too many makes a figure about so many times as large.
+const MISTYPED: u64 = 10;
 
 /// More choices of a contest are not compared with each other.
 const COMPARED: usize = 60;
@@ -357,9 +361,11 @@ fn contest(facts: &Facts, group: &[Choice], all: u128, usual: bool) -> (Sums, Ve
         {
             return None;
         }
-        // Voters are at least as many as the votes of anybody. Where they aren't, it's a name.
+        // Voters are at least as many as the votes of anybody. Where they aren't, it's a name, or a figure beside a line of the protocol is mistyped.
         let fits = !matches!(account, Account::Electors | Account::Ballots) || choice.votes >= most;
-        (fits || Word::Away.is(&name(choice).text)).then_some(account)
+        let is_line =
+            || matches!(headers::read(&name(choice).text), Some(Says::Account(_))) && choice.votes >= most / MISTYPED;
+        (fits || is_line() || Word::Away.is(&name(choice).text)).then_some(account)
     };
     let mut total = total(facts, &rest);
     // In a single place one may have as many votes as all others by chance.

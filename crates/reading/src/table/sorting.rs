@@ -185,8 +185,19 @@ impl<'g> Sorting<'g> {
                 && words::names_choice(cells[0])
                 && rows[1..].iter().all(|row| words::header(self.grid.stores[0].text(*row)).is_none())
         };
+        // pandas heads the sizes of its groups `0`.
+        let heads_sizes = || {
+            let is_own =
+                |(at, cell): (usize, &&str)| rows[1..].iter().all(|row| self.grid.stores[at].text(*row) != *cell);
+            cells.split_last().is_some_and(|(last, names)| {
+                *last == "0"
+                    && names.iter().any(|name| words::header(name).is_some())
+                    && names.iter().all(|name| name.contains(char::is_alphabetic))
+                    && names.iter().enumerate().all(is_own)
+            })
+        };
         // Lists may have numbers for names, but two words above figures are a header, and so are years above what is none.
-        let years = || above.is_empty() && (self.are_years(rows, numeric) || heads_names());
+        let years = || above.is_empty() && (self.are_years(rows, numeric) || heads_names() || heads_sizes());
         if 10 * digits > 3 * numeric.len() && (!above.is_empty() || there < digits + 2) && !years() {
             return false;
         }

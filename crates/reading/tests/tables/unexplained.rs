@@ -457,7 +457,7 @@ fn rows_may_end_with_their_last_candidate_however_many_stand() {
         format!("{},20000,{}", name(500 + at), people.collect::<Vec<_>>().join(","))
     };
     let found = results("results.csv", &table("Constituency,Electors,Number,Candidate,Votes", 30, row)).unwrap();
-    assert_eq!(found.values().map(|people| people.len() as u64).sum::<u64>(), (0..30).map(standing).sum());
+    assert_eq!(found.values().map(|people| people.len() as u64).sum::<u64>(), (0..30).map(standing).sum::<u64>());
 }
 
 #[test]

@@ -3,7 +3,7 @@
 //! A file may be a bare text, a text packed by `gzip`, `zstd` or `zip`, or a workbook. What it is shows in its first bytes; its
 //! name says nothing that could be trusted. Bare and packed texts are given as a stream of UTF-8 bytes, in bounded memory; a
 //! sheet of a workbook is given as the same text a spreadsheet program would save it as, a line a row, so that everything
-//! behind this floor knows rows of text and nothing else.
+//! behind this floor knows rows of text and nothing else. So are flat JSON lines.
 //!
 //! The digest is the one of the file as it lies there, taken from the very bytes that were unpacked, whatever is done to them
 //! afterwards: a reader hashes below, the decoders stand above.
@@ -13,6 +13,7 @@ mod bounded;
 mod digested;
 mod encoding;
 mod failure;
+mod json_lines;
 mod kind;
 mod transcode;
 mod workbook;
@@ -115,7 +116,7 @@ pub(crate) fn whole(name: &str, raw: Vec<u8>, wanted: &Wanted) -> Result<Text, E
             return Err(too_large(name, most));
         }
         let encoding = encoding_of(name, &raw, wanted)?;
-        if encoding == Encoding::Utf8 {
+        if encoding == Encoding::Utf8 && json_lines::keys(&raw[..raw.len().min(HEAD)]).is_none() {
             return Ok(Text { content: raw, read_as: None });
         }
         return read_all(name, Box::new(Cursor::new(raw)), length, wanted);
@@ -236,11 +237,17 @@ fn decoded(
     }
     let encoding = encoding_of(name, &head, wanted)?;
     read_as.encoding = (encoding != Encoding::Utf8).then(|| encoding.name().to_ascii_lowercase());
+    let keys = json_lines::keys(&head);
     let all = Cursor::new(head).chain(text);
-    let text: Box<dyn Read + Send> = match encoding {
+    let mut text: Box<dyn Read + Send> = match encoding {
         Encoding::Utf8 => Box::new(all),
         encoding => Box::new(Transcoder::new(all, encoding)),
     };
+    if let Some(keys) = keys {
+        read_as.container.get_or_insert_with(|| "jsonl".to_owned());
+        let table = json_lines::Table::new(text, keys, wanted.delimiter);
+        text = Box::new(Bounded::new(table, wanted.max_bytes.unwrap_or(u64::MAX / MOST_TIMES)));
+    }
     Ok(Opened { text, read_as: (read_as != ReadAs::default()).then_some(read_as), stamp })
 }
 

@@ -105,8 +105,14 @@ impl Writer {
         if !described.total.is_empty() {
             self.key("total", &described.rules(&described.total));
         }
+        let mut drop = described.drop.clone();
+        for (column, cells) in &described.skipped {
+            drop.entry(*column).or_default().extend(cells.iter().cloned());
+        }
         if !described.drop.is_empty() {
-            self.passed_over(&format!("drop = {}", described.rules(&described.drop)), &described.drop);
+            self.passed_over(&format!("drop = {}", described.rules(&drop)), &described.drop);
+        } else if !drop.is_empty() {
+            self.key("drop", &described.rules(&drop));
         }
     }
 }

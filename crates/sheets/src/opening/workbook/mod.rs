@@ -168,7 +168,7 @@ fn of_xlsx<'l>(name: &'l str, content: &'l [u8], delimiter: u8, most: u64) -> Re
             text.put(name, row, column, &footnoted.unwrap_or_else(|| self::text(cell.get_value())))?;
         }
         marks.formulas.into_iter().for_each(|(row, column)| text.unseen.add_formula(row, column));
-        text.hidden = marks.hidden;
+        (text.hidden, text.unseen.zeros) = (marks.hidden, marks.zeros);
         Ok(text)
     };
     Ok((all, Box::new(read)))

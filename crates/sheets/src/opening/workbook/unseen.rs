@@ -18,6 +18,8 @@ pub struct Unseen {
     pub(super) sheets: Vec<String>,
     /// How many formulas have no value, and the row and column of the first.
     pub(super) formulas: Option<(u64, (u32, u32))>,
+    /// The row and column of each formula that was never calculated, and is saved as 0.
+    pub(super) zeros: Vec<(u32, u32)>,
 }
 
 /// What was found in each sheet that has been read, by the digest of its workbook and its name. Whoever reads a text gets nothing but the text.
@@ -45,6 +47,14 @@ impl Unseen {
         let (count, (row, column)) = self.formulas?;
         let cell = format!("{}{}", letters(column), u64::from(row) + 1);
         Some(say!("formulas without a saved value are read as empty cells ({count}, the first in {cell})"))
+    }
+
+    /// What is said of formulas that were never calculated and are saved as 0, in the rows and columns that `matter`.
+    pub fn saved_as_zero(&self, matter: impl Fn(u32, u32) -> bool) -> Option<Message> {
+        let mut cells = self.zeros.iter().filter(|(row, column)| matter(*row, *column));
+        let (row, column) = cells.next()?;
+        let (cell, count) = (format!("{}{}", letters(*column), u64::from(*row) + 1), 1 + cells.count());
+        Some(say!("formulas that were never calculated are saved as 0 ({count}, the first in {cell})"))
     }
 
     /// All that a reader of the result has to know, a sentence each.

@@ -17,6 +17,8 @@ pub(super) struct Marks {
     pub hidden: Hidden,
     /// The cells with a formula and no value.
     pub formulas: Vec<(u32, u32)>,
+    /// Those with a formula and the value 0, where the workbook says that nothing is calculated yet.
+    pub zeros: Vec<(u32, u32)>,
     /// The text of each figure with a footnote.
     pub footnoted: BTreeMap<(u32, u32), String>,
 }
@@ -31,15 +33,21 @@ pub(super) struct Parts<'c> {
     targets: BTreeMap<String, String>,
     /// The shared texts with footnotes, where anything is raised.
     shared: Option<BTreeMap<usize, String>>,
+    /// Whether all formulas are to be calculated when it is opened: a script that writes a workbook saves 0 for each.
+    is_uncalculated: bool,
 }
 
 impl<'c> Parts<'c> {
     pub(super) fn of(content: &'c [u8]) -> Option<Self> {
         let mut book = ZipArchive::new(Cursor::new(content)).ok()?;
-        let sheets = pairs(&member(&mut book, "xl/workbook.xml")?, "sheet", ("name", "id"));
+        let workbook = member(&mut book, "xl/workbook.xml")?;
+        let sheets = pairs(&workbook, "sheet", ("name", "id"));
+        let is_uncalculated = events(&workbook).any(|event| {
+            matches!(event, Event::Start(start) if matches!(attribute(&start, "fullCalcOnLoad").as_deref(), Some("1" | "true")))
+        });
         let targets = pairs(&member(&mut book, "xl/_rels/workbook.xml.rels")?, "Relationship", ("Id", "Target"));
         let shared = member(&mut book, "xl/sharedStrings.xml").filter(|xml| has(xml, "superscript"));
-        Some(Self { book, sheets, targets, shared: shared.as_deref().map(self::shared) })
+        Some(Self { book, sheets, targets, shared: shared.as_deref().map(self::shared), is_uncalculated })
     }
 
     /// Those of a sheet.
@@ -49,7 +57,10 @@ impl<'c> Parts<'c> {
             member(&mut self.book, &target.strip_prefix('/').map_or_else(|| format!("xl/{target}"), str::to_owned))?;
         // Most sheets have none of all this, and are not taken apart twice.
         let has_any = ["hidden=\"1", "hidden=\"t", "hidden='", "superscript", "f>"].iter().any(|word| has(&xml, word));
-        (has_any || self.shared.is_some()).then(|| of_sheet(&xml, self.shared.as_ref().unwrap_or(&BTreeMap::new())))
+        let mut marks = (has_any || self.shared.is_some())
+            .then(|| of_sheet(&xml, self.shared.as_ref().unwrap_or(&BTreeMap::new())))?;
+        marks.zeros.retain(|_| self.is_uncalculated);
+        Some(marks)
     }
 }
 
@@ -170,6 +181,7 @@ fn of_sheet(xml: &[u8], shared: &BTreeMap<usize, String>) -> Marks {
             Event::End(end) if end.local_name().as_ref() == "c" => {
                 let place = (row.saturating_sub(1), column.saturating_sub(1));
                 marks.formulas.extend((cell.has_formula && cell.value.is_none()).then_some(place));
+                marks.zeros.extend((cell.has_formula && cell.value.as_deref() == Some("0")).then_some(place));
                 let number = cell
                     .value
                     .as_ref()

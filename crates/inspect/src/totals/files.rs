@@ -1,0 +1,139 @@
+//! Files and sheets that are not counted, have no rows or seem to be cut, and those that make more contests than the law has.
+
+use saylau_reading::column::Kind;
+use saylau_reading::grid::Class;
+use saylau_tally::message::{Message, say};
+
+use crate::ledger::Ledger;
+use crate::open::{File, OpenTable};
+use crate::shown::plain;
+use crate::taken::Taken;
+use crate::told::shell_word;
+use crate::{DraftChoices, tables};
+
+/// A last figure that is so many times less than the others of its candidate may have lost a digit.
+const CUT: u64 = 5;
+
+/// So many contests are offered.
+const OFFERED: usize = 8;
+
+pub(super) fn look(results: &[Taken], unread: &[&OpenTable], ledger: &mut Ledger) {
+    for open in unread {
+        let table = &open.table;
+        let cells: Vec<&str> = match table.rows() {
+            0 => open.headers.iter().map(String::as_str).collect(),
+            _ => table.columns.iter().map(|column| column.text(0)).collect(),
+        };
+        let is_header = |taken: &Taken| {
+            taken.table.head.last().is_some_and(|head| head.iter().all(|name| cells.contains(&name.as_str())))
+        };
+        let name = open.files[0].sheet().unwrap_or(&open.files[0].name);
+        if table.rows() <= open.files.len() && results.iter().any(is_header) {
+            without_rows(&open.files[0], ledger);
+        } else if table.columns.iter().any(|column| column.kind == Kind::Figure && !column.coded()) {
+            ledger.warn(plain(&say!("“{name}” has figures, and is not counted")));
+        }
+    }
+    for taken in results {
+        let table = taken.table;
+        for (at, file) in taken.open.files.iter().enumerate() {
+            let end = table.lines.partition_point(|line| table.place(*line).0 <= at);
+            match end.checked_sub(1).filter(|row| table.place(table.lines[*row]).0 == at) {
+                Some(row) => cut(taken, file, row).into_iter().for_each(|warning| ledger.warn(warning)),
+                None if taken.open.applied.skipped.is_empty() && table.versions.is_none() && table.notes.is_empty() => {
+                    without_rows(file, ledger)
+                }
+                None => {}
+            }
+            saved_as_zero(taken, at, ledger);
+        }
+    }
+}
+
+fn without_rows(file: &File, ledger: &mut Ledger) {
+    if let Some(sheet) = file.sheet() {
+        ledger.warn(plain(&say!("the sheet “{sheet}” has a header and no rows")));
+    } else {
+        let way = say!("If so, get the whole file. If not, leave it out of the command.");
+        ledger.ask(&file.path.display().to_string(), say!("The file has a header and no rows. Are they lost?"), [way]);
+    }
+}
+
+/// What is said of a file that ends without a line end, in a figure that is far too small or in the first cell of another row.
+fn cut(taken: &Taken, file: &File, last: usize) -> Option<Message> {
+    let (table, roles) = (taken.table, &taken.reading.roles);
+    if file.beginning.len() as u64 + 3 < file.text_bytes
+        || file.beginning.ends_with(b"\n")
+        || table.turned
+        || file.sheet().is_some()
+    {
+        return None;
+    }
+    let end = String::from_utf8_lossy(file.beginning.rsplit(|byte| *byte == b'\n').next()?).into_owned();
+    let line = table.lines[last];
+    let is_begun = table.others.contains(&(line + 1, Class::Note))
+        && (end.bytes().all(|byte| byte.is_ascii_digit())
+            || table.columns[0].texts.iter().any(|text| text.starts_with(&end)));
+    let votes = &table.columns[*roles.votes.last().or(roles.choices.last())?];
+    let is_same = |row: &usize| {
+        taken.is_wide() || table.at(&roles.choices).iter().all(|name| name.name_code(*row) == name.name_code(last))
+    };
+    let least = (0..table.rows()).filter(|row| *row != last).filter(is_same).map(|row| votes.number(row)).min();
+    let is_short = end.rsplit(char::from(file.delimiter)).next() == Some(votes.text(last))
+        && least.is_some_and(|least| (1..=least / CUT).contains(&votes.number(last)));
+    (is_begun || is_short)
+        .then(|| plain(&say!("{} may be cut short: it ends in “{end}”, without a line end", file.name)))
+}
+
+/// Formulas in the place of votes, in the file of this number.
+fn saved_as_zero(taken: &Taken, at: usize, ledger: &mut Ledger) {
+    let (table, file, roles) = (taken.table, &taken.open.files[at], &taken.reading.roles);
+    let is_total = |line: u64| taken.reading.classes.contains(&(line, Class::Total));
+    let votes = if taken.is_wide() { &roles.choices } else { &roles.votes };
+    let holds_votes = |row: u32, column: u32| {
+        let line = table.files[at].before + u64::from(if table.turned { column } else { row }) + 1;
+        // On its side, a table has the lines of its file for columns only roughly.
+        table.lines.binary_search(&line).is_ok()
+            && !is_total(line)
+            && (table.turned || votes.contains(&(column as usize)))
+    };
+    match file.unseen().saved_as_zero(holds_votes) {
+        Some(said) if table.turned => ledger.warn(said),
+        Some(said) => {
+            let way = say!("Open the workbook in a spreadsheet program, have it calculate them, and save it.");
+            ledger.ask(&file.path.display().to_string(), say!("{said}, in the place of votes."), [way]);
+        }
+        None => {}
+    }
+}
+
+/// One presidency has one first round, and the lists of one election share the seats once.
+pub(super) fn one_contest(results: &[Taken], together: bool, choices: &DraftChoices, ledger: &mut Ledger) {
+    let mut titles: Vec<&str> =
+        results.iter().flat_map(Taken::contests).map(|contest| contest.title.as_str()).collect();
+    if together {
+        titles.sort_unstable();
+        titles.dedup();
+    }
+    if !super::is_one_contest(choices) || titles.len() < 2 {
+        return;
+    }
+    let option = |name: &str, value: &str| say!("{}    count this one", format!("--{name} {}", shell_word(value)));
+    let mut ways: Vec<Message> = if together {
+        titles.iter().filter(|title| !title.is_empty()).map(|title| option("contest", title)).collect()
+    } else if results.iter().all(|taken| taken.open.files[0].path == results[0].open.files[0].path) {
+        results.iter().map(|taken| option("sheet", &tables::label(taken))).collect()
+    } else {
+        Vec::new()
+    };
+    ways.truncate(OFFERED);
+    let apart: Vec<String> =
+        results[0].reading.roles.contests.iter().map(|at| crate::shown::column_word(results[0].open, *at)).collect();
+    ways.push(if together && !apart.is_empty() {
+        say!("{}    they are places of one contest", crate::shown::option("place", &apart.join(",")))
+    } else {
+        say!("To add tables up, save each as a file, with the same candidates under the same names.")
+    });
+    let question = say!("The tables hold {} contests, and this election is one. Which is meant?", titles.len());
+    ledger.ask(&results[0].open.called(), question, ways.iter().map(plain));
+}

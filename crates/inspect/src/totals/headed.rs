@@ -1,0 +1,158 @@
+//! Headers first: a known header fixes the role of its column as `--column` does. Figures that contradict it are a finding about the figures.
+
+use std::collections::BTreeMap;
+
+use saylau_columns::headers::{self, Says};
+use saylau_reading::Table;
+use saylau_reading::column::{Column, Kind};
+use saylau_reading::hints::Is;
+use saylau_reading::words::{self, Header, Word};
+use saylau_sheets::alike::fold;
+use saylau_tally::count::Account;
+use saylau_tally::message::say;
+
+use super::said::values;
+use crate::ballots::words::{has, is_all};
+use crate::ledger::documented;
+use crate::{DraftChoices, DraftKind, Role};
+
+/// The roles that headers give to the columns that nobody has told. Rows are chosen by those that are `filtered`.
+pub(crate) fn bound(table: &Table, filtered: &[usize], choices: &DraftChoices) -> Vec<(usize, Is)> {
+    let is_open = |column: &&Column| {
+        column.kind == Kind::Figure && column.header.is_none() && column.account.is_none() && !column.coded()
+    };
+    let rivals = table.columns.iter().filter(is_open).filter(|column| !counts_a_way(&column.name)).count();
+    let is_long = table.columns.iter().any(|column| column.kind == Kind::Text && chooses(column));
+    let has_contests = table.columns.iter().any(|column| column.header == Some(Header::Contest));
+    let role = |column: &Column| {
+        let (is_figure, says) = (column.kind == Kind::Figure, headers::read(&column.name));
+        let is_unknown = is_figure && column.header.is_none() && column.account.is_none() && !column.answers;
+        let describes = || matches!(documented(&column.name), Some(Role::Round | Role::Status));
+        Some(match (column.account, says) {
+            (Some(account @ words::Account::Electors), Some(Says::Account(Account::OnList)))
+            | (Some(account @ words::Account::Ballots), Some(Says::Account(Account::InBoxes)))
+                if is_figure && (choices.decides() || documented(&column.name).is_some()) =>
+            {
+                Is::Account(account)
+            }
+            (Some(account @ words::Account::Invalid), _)
+                if is_figure && choices.decides() && counts_invalid(&column.name) =>
+            {
+                Is::Account(account)
+            }
+            _ if is_unknown && counts_invalid(&column.name) && !table.grouped => Is::Account(words::Account::Invalid),
+            _ if is_unknown && rivals > 1 && !is_long && counts_a_way(&column.name) => {
+                Is::Account(words::Account::Other)
+            }
+            _ if is_unknown && column.distinct == 1 && (filtered.contains(&column.at) || describes()) => {
+                Is::Account(words::Account::Other)
+            }
+            _ if is_unknown && is_flag(column) => Is::Account(words::Account::Other),
+            // The electors of each region choose its senator.
+            (_, Some(Says::Region)) if choices.kind == DraftKind::Senate && !has_contests => {
+                Is::Header(Header::Contest)
+            }
+            _ if is_long && column.header == Some(Header::Place) && super::is_one_contest(choices) => {
+                Is::Header(Header::Place)
+            }
+            _ => return None,
+        })
+    };
+    let is_untold = |at: usize| table.told.columns.iter().all(|(told, _)| *told != at);
+    let roles = table.columns.iter().filter_map(|column| Some((column.at, role(column)?)));
+    roles.chain(counts(table, choices).into_iter().flatten()).filter(|(at, _)| is_untold(*at)).collect()
+}
+
+/// Whether ones and zeros say which rows count, as under `is_test`. Under `cancelled` they count ballots.
+pub(super) fn is_flag(column: &Column) -> bool {
+    column.kind == Kind::Figure
+        && words::header_account(&column.name).is_none()
+        && ["state", "void", "admits"].iter().any(|meaning| has(&column.name, meaning))
+        && (0..column.cells.len()).all(|row| column.number(row) < 2)
+}
+
+fn chooses(column: &Column) -> bool {
+    matches!(column.header, Some(Header::Choice | Header::Party | Header::List))
+}
+
+/// Ballots that a program has grouped: the choice, and beside it how many have it, as in `precinct,vote,count`.
+fn counts(table: &Table, choices: &DraftChoices) -> Option<Vec<(usize, Is)>> {
+    let counts = |column: &&Column| {
+        column.kind == Kind::Figure
+            && column.account.is_none()
+            && !column.name.is_empty()
+            && (column.header == Some(Header::Votes)
+                || is_all(&column.name, "sizes")
+                || (column.header.is_none() && !column.coded()))
+    };
+    let [votes] = table.columns.iter().filter(counts).collect::<Vec<_>>()[..] else { return None };
+    let is_size = is_all(&votes.name, "sizes");
+    let is_told = |header| table.told.columns.iter().any(|(_, is)| *is == Is::Header(header) || *is == Is::Option);
+    if !(is_size || votes.header == Some(Header::Votes)) || is_told(Header::Votes) {
+        return None;
+    }
+    let votes = (votes.at, Is::Header(Header::Votes));
+    match table.columns.iter().find(|column| chooses(column)) {
+        // Parties have members too, so only an election makes votes of a mere count.
+        Some(choice) => (is_size && (choices.decides() || is_all(&choice.name, "chosen"))).then(|| vec![votes]),
+        None => {
+            let choice =
+                table.columns.iter().find(|column| column.kind == Kind::Text && is_all(&column.name, "chosen"))?;
+            Some(vec![votes, (choice.at, Is::Header(Header::Choice))])
+        }
+    }
+}
+
+/// Whether a heading is that of invalid ballots, in whatever phrase. A party may have such a word in its name.
+pub(super) fn counts_invalid(heading: &str) -> bool {
+    headers::read(heading) == Some(Says::Account(Account::Invalid))
+        && !Word::Refusal.is(heading)
+        && !Word::Share.is_in(heading)
+        && !heading.contains('%')
+        && is_mostly_known(heading)
+}
+
+/// Whether a heading counts those who voted in some way, such as early: their votes are among those of the candidates. `Early` alone may be a surname.
+pub(super) fn counts_a_way(heading: &str) -> bool {
+    let is_surname =
+        heading.is_ascii() && heading.starts_with(char::is_uppercase) && heading.chars().all(char::is_alphabetic);
+    let is_known = |word: &str| has(word, "way") || has(word, "of-lines");
+    !is_surname && has(heading, "way") && words::norm(heading).split(' ').all(is_known)
+}
+
+/// Whether most words of a heading are those of protocols: “Free Voters” is a name.
+pub(super) fn is_mostly_known(heading: &str) -> bool {
+    let is_known = |word: &str| {
+        has(word, "of-lines")
+            || Word::Kind.has(word)
+            || matches!(headers::read(word), Some(Says::Account(_) | Says::Part(_)))
+    };
+    let said = heading.to_lowercase();
+    let all: Vec<&str> = said.split(|letter: char| !letter.is_alphabetic()).filter(|word| !word.is_empty()).collect();
+    2 * all.iter().filter(|word| is_known(word)).count() > all.len()
+}
+
+/// Makes one of the constituencies or contests that differ only by what the eye passes over, and says so.
+pub(crate) fn join_contests(table: &mut Table) {
+    for column in table.columns.iter_mut().filter(|column| column.header == Some(Header::Contest)) {
+        let mut values = values(column);
+        values.sort_by_key(|(_, rows)| std::cmp::Reverse(*rows));
+        let mut usual: BTreeMap<String, String> = BTreeMap::new();
+        let mut others = Vec::new();
+        for (text, _) in values.into_iter().filter(|(text, _)| !fold(text).is_empty()) {
+            let name = usual.entry(fold(text)).or_insert_with(|| text.to_owned());
+            others.extend((words::key(name) != words::key(text)).then(|| (text.to_owned(), name.clone())));
+        }
+        if !others.is_empty() {
+            column.rename(|text| usual.get(&fold(text)).cloned());
+            table.notes.extend(others.iter().map(|(written, name)| say!("“{written}” is counted as “{name}”.")));
+        }
+    }
+}
+
+/// The only column of constituencies, where one of these is written in two ways: a count by the cells would make two of it.
+pub(crate) fn spelt_twice(table: &Table, choices: &DraftChoices) -> Option<usize> {
+    let is_contest = |column: &&Column| column.header == Some(Header::Contest) && choices.kind.in_constituencies();
+    let [column] = table.columns.iter().filter(is_contest).collect::<Vec<_>>()[..] else { return None };
+    (values(column).iter().filter(|(text, _)| !words::is_nothing(text)).count() > column.distinct).then_some(column.at)
+}

@@ -1,0 +1,255 @@
+//! One candidate has one name, and a heading that is no person or party is never elected.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_columns::headers::{self, Says};
+use saylau_reading::words::{self, Header, Word};
+use saylau_sheets::alike::fold;
+use saylau_sheets::nearest::distance;
+use saylau_tally::message::{Message, say};
+
+use super::headed::{counts_a_way, is_mostly_known};
+use super::papers::{Paper, Place};
+use super::said::{invalid_option, same_option};
+use crate::DraftKind;
+use crate::ballots::words::has;
+use crate::draft::options::{role, visible};
+use crate::ledger::Ledger;
+use crate::plan::Request;
+use crate::shown::{column_word, joined, plain};
+use crate::told::RowFilter;
+
+/// Among more names than this, none is compared with each of the others.
+const MOST_COMPARED: usize = 300;
+
+/// A name of so many letters may have one wrong letter, and one of twice as many two.
+const LETTERS_A_SLIP: usize = 4;
+
+/// Whether a person has said what a name is.
+pub(super) fn is_said(name: &str, request: &Request) -> bool {
+    request.hints.same.iter().any(|(written, _)| words::key(written) == words::key(name))
+}
+
+impl Paper<'_> {
+    /// Whether each name is one cell or one header, so that `--same` can speak of it.
+    pub(super) fn has_plain_names(&self) -> bool {
+        self.places.iter().all(|place| place.taken.is_wide() || place.taken.reading.roles.choices.len() == 1)
+    }
+
+    /// The names that are alike and have votes in no place together, the rarer or later one first. Two on one ballot paper are two, however alike.
+    fn alike(&self, are_alike: fn(&str, &str) -> bool) -> Vec<(usize, usize)> {
+        if self.names.len() > MOST_COMPARED || self.places.len() < 2 {
+            return Vec::new();
+        }
+        let mut places = vec![Vec::new(); self.names.len()];
+        for (at, place) in self.places.iter().enumerate() {
+            for figure in place.figures.iter().filter(|figure| figure.votes > 0 || !place.taken.is_wide()) {
+                places[figure.name].push(at);
+            }
+        }
+        let mut order: Vec<usize> = (0..self.names.len()).filter(|name| self.votes[*name] > 0).collect();
+        order.sort_by_key(|name| std::cmp::Reverse(places[*name].len()));
+        let meet =
+            |one: usize, other: usize| places[one].iter().any(|place| places[other].binary_search(place).is_ok());
+        let like = |(at, one): (usize, &usize)| {
+            let other = order[..at]
+                .iter()
+                .find(|other| !meet(*one, **other) && are_alike(self.names[*one], self.names[**other]))?;
+            Some((*one, *other))
+        };
+        order.iter().enumerate().filter_map(like).collect()
+    }
+}
+
+/// The names that differ from another only by what the eye passes over, each with that one.
+pub(super) fn spellings(papers: &[Paper], request: &Request) -> BTreeMap<String, String> {
+    let mut all = BTreeMap::new();
+    // The readings of a question are those of the names as they are written.
+    for paper in papers.iter().filter(|paper| paper.has_plain_names() && request.choices.reading.is_none()) {
+        for (one, other) in paper.alike(|one, other| !fold(one).is_empty() && fold(one) == fold(other)) {
+            let (written, name) = (paper.names[one], paper.names[other]);
+            if !is_said(written, request) && !is_said(name, request) && !all.contains_key(name) {
+                all.insert(written.to_owned(), name.to_owned());
+            }
+        }
+    }
+    all
+}
+
+fn folded_words(name: &str) -> BTreeSet<String> {
+    name.split(|letter: char| !letter.is_alphanumeric()).map(fold).filter(|word| !word.is_empty()).collect()
+}
+
+/// Whether two names have the same words in another order, or one has fewer words, initials, a cut end or a wrong letter.
+pub(super) fn may_be_one(one: &str, other: &str) -> bool {
+    let (mine, theirs) = (folded_words(one), folded_words(other));
+    let only = |ones: &BTreeSet<String>, others| ones.difference(others).cloned().collect::<Vec<String>>();
+    let (only_mine, only_theirs) = (only(&mine, &theirs), only(&theirs, &mine));
+    // Numbers and initials are there to tell two apart.
+    let tells = |words: &[String]| {
+        !words.is_empty() && words.iter().all(|word| word.chars().count() < 2 || word.contains(char::is_numeric))
+    };
+    if tells(&only_mine) && tells(&only_theirs) {
+        return false;
+    }
+    let begin =
+        |short: &[String], long: &[String]| short.iter().all(|word| long.iter().any(|whole| whole.starts_with(word)));
+    let shares = mine.intersection(&theirs).any(|word| word.chars().count() > 2);
+    let (one, other) = (fold(one), fold(other));
+    let slips = (one.chars().count().min(other.chars().count()) / LETTERS_A_SLIP).min(2);
+    (shares && (begin(&only_mine, &only_theirs) || begin(&only_theirs, &only_mine)))
+        || (slips > 0 && (one.starts_with(&other) || other.starts_with(&one) || distance(&one, &other) <= slips))
+}
+
+pub(super) fn look(papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+    for paper in papers {
+        // A list of candidates has settled every name.
+        if request.hints.candidates.is_none() {
+            alike(paper, request, ledger);
+            nobody(paper, request, ledger);
+        }
+    }
+    in_stations(papers, request, ledger);
+}
+
+fn ways(pairs: &[(&str, &str)]) -> [Message; 2] {
+    let options = |option: fn(&(&str, &str)) -> String| pairs.iter().map(option).collect::<Vec<_>>().join(" ");
+    [
+        plain(&say!("{}    yes, add them up", options(|(one, other)| same_option(one, other)))),
+        plain(&say!("{}    no, each stands alone", options(|(one, _)| same_option(one, one)))),
+    ]
+}
+
+fn paired(pairs: &[(&str, &str)]) -> Message {
+    plain(&joined(pairs.iter().map(|(one, other)| say!("“{one}” and “{other}”")), "; "))
+}
+
+fn alike(paper: &Paper, request: &Request, ledger: &mut Ledger) {
+    let mut votes = paper.votes.clone();
+    let mut pairs: Vec<(&str, &str)> = Vec::new();
+    let mut meant: Vec<usize> = (0..votes.len()).collect();
+    let is_kept = |name: &str| request.hints.same.iter().any(|(written, meant)| written == name && meant == name);
+    for (one, other) in paper
+        .alike(may_be_one)
+        .into_iter()
+        .filter(|(one, other)| !is_kept(paper.names[*one]) && !is_kept(paper.names[*other]))
+    {
+        let other = meant[other];
+        (meant[one], votes[other], votes[one]) = (other, votes[other].saturating_add(votes[one]), 0);
+        pairs.push((paper.names[one], paper.names[other]));
+    }
+    if pairs.is_empty() {
+        return;
+    }
+    let names = paired(&pairs);
+    if paper.has_plain_names() && paper.differs(&votes, paper.invalid()) {
+        let question =
+            say!("No place has both of these names, and the outcome depends on it: {names}. Are they the same?");
+        ledger.ask(&paper.file(), question, ways(&pairs));
+    } else {
+        ledger.warn(say!("these names are counted apart, though they are alike and no place has both: {names}"));
+    }
+}
+
+/// Stations that write the names in another order seem to have candidates of their own, and so to be contests.
+fn in_stations(papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+    let is_station = |paper: &&Paper| {
+        let (table, roles) = (paper.places[0].taken.table, &paper.places[0].taken.reading.roles);
+        let columns = table.at(&[&roles.contests[..], &roles.regions].concat());
+        !columns.is_empty() && columns.iter().all(|column| column.header == Some(Header::Place))
+    };
+    let (mut usual, mut pairs) = (BTreeMap::new(), BTreeSet::new());
+    for paper in papers.iter().filter(is_station).filter(|paper| paper.has_plain_names()) {
+        for name in paper.names.iter().filter(|name| !is_said(name, request)) {
+            let first = *usual.entry(folded_words(name)).or_insert(*name);
+            pairs.extend((first != *name).then_some((*name, first)));
+        }
+    }
+    let pairs: Vec<(&str, &str)> = pairs.into_iter().collect();
+    if !pairs.is_empty() && request.choices.decides() {
+        let names = paired(&pairs);
+        let question =
+            say!("No place has both of these names, and the outcome depends on it: {names}. Are they the same?");
+        ledger.ask(&papers[0].file(), question, ways(&pairs));
+    }
+}
+
+/// Whether a heading seems to be a line of the protocol, or some of the votes beside it.
+fn is_line(name: &str) -> bool {
+    let counts = matches!(headers::read(name), Some(Says::Account(_) | Says::Part(_) | Says::Ballots | Says::Beside));
+    (counts && is_mostly_known(name) && !crate::copy::abstains(name) && !words::is_answer(name))
+        || (Word::Remark.begins(name) && has(name, "of-which"))
+        || counts_a_way(&name.to_lowercase())
+}
+
+/// The option by which the figures of a name are not counted.
+pub(super) fn without(paper: &Paper, name: usize) -> Option<String> {
+    let has_it = |place: &&Place| place.figures.iter().any(|figure| figure.name == name);
+    let Place { taken, figures, .. } = paper.places.iter().find(has_it)?;
+    let columns = taken.table.at(&taken.reading.roles.choices);
+    if taken.is_wide() {
+        let column = columns.iter().find(|column| column.name == paper.names[name])?;
+        return Some(crate::shown::option("none", &column_word(taken.open, column.at)));
+    }
+    let (column, figure) = (columns.last()?, figures.iter().find(|figure| figure.name == name)?);
+    Some(RowFilter::skip(&column_word(taken.open, column.at), &visible(column.text(figure.row))).option())
+}
+
+fn nobody(paper: &Paper, request: &Request, ledger: &mut Ledger) {
+    let choices = &request.choices;
+    let is_about_one =
+        paper.places[0].taken.table.columns.iter().any(|column| {
+            column.header == Some(Header::Choice) && column.distinct == 1 && paper.places[0].taken.is_wide()
+        });
+    let elects = !choices.answers() && (choices.kind != DraftKind::Custom || is_about_one);
+    for (at, name) in
+        paper.names.iter().enumerate().filter(|(at, name)| paper.votes[*at] > 0 && !is_said(name, request))
+    {
+        let mut others = paper.votes.clone();
+        let own = std::mem::take(&mut others[at]);
+        let wins = || paper.differs(&others, paper.invalid().saturating_add(own));
+        let stands = || say!("{}    a candidate or list of this name", same_option(name, name));
+        if Word::Rest.is(name) && wins() {
+            let question =
+                say!("“{name}” would be elected or take part in a runoff. Is it several who are counted together?");
+            let way = say!("{}    yes: the ballots were cast, and elect nobody", invalid_option(name));
+            ledger.ask(&paper.file(), plain(&question), [way, stands()].iter().map(plain));
+        } else if elects && matches!(role(name), Some("yes" | "no")) && wins() {
+            let question =
+                say!("“{name}” would be elected or take part in a runoff, but it is an answer. What was voted on?");
+            let ways = [
+                say!("--rule question    for or against one person; leave out --kind and any other --rule"),
+                say!("{}    votes against all candidates", same_option(name, "Against all")),
+                stands(),
+            ];
+            ledger.ask(&paper.file(), plain(&question), ways.iter().map(plain));
+        } else if is_line(name) && paper.differs(&others, paper.invalid()) {
+            let question =
+                say!("“{name}” is counted as a candidate or list, and the outcome depends on it. What is it?");
+            let out = without(paper, at).map(|option| say!("{option}    no votes of its own"));
+            let ways = out.into_iter().chain([say!("{}    a spoilt ballot", invalid_option(name)), stands()]);
+            ledger.ask(&paper.file(), plain(&question), ways.map(|way| plain(&way)));
+        } else if is_line(name) {
+            ledger.warn(plain(&say!(
+                "“{name}” is counted as a candidate or list, though it sounds like a line of the protocol"
+            )));
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_may_be_one_by_their_words_or_by_a_letter() {
+        for other in ["Belova Irina", "Belova I.", "Irina Belova (2)", "Irina Bel", "Irina Belowa", "Belova"] {
+            assert!(may_be_one("Irina Belova", other), "{other}");
+        }
+        for (one, other) in
+            [("Belova I.", "Belova A."), ("List 1", "List 2"), ("Irina Belova", "Irina Kim"), ("Kim", "Lim")]
+        {
+            assert!(!may_be_one(one, other), "{one} {other}");
+        }
+    }
+}

@@ -1,0 +1,180 @@
+//! The figures of each ballot paper, place by place, so that a loose end can be weighed: would the outcome be another without it?
+
+use std::collections::BTreeMap;
+
+use rustc_hash::FxHashMap;
+use saylau_reading::words;
+use saylau_tally::count::Account;
+
+use crate::draft::Described;
+use crate::ledger::standing;
+use crate::taken::Taken;
+use crate::{DraftChoices, DraftKind, DraftRule, accounts};
+
+/// A contest, or a constituency that decides for itself.
+pub(super) struct Paper<'p> {
+    pub title: String,
+    pub names: Vec<&'p str>,
+    pub votes: Vec<u64>,
+    pub places: Vec<Place<'p>>,
+    choices: &'p DraftChoices,
+}
+
+/// What one place reports for it.
+pub(super) struct Place<'p> {
+    pub taken: &'p Taken<'p>,
+    /// Its first row.
+    pub row: usize,
+    pub figures: Vec<Figure>,
+    pub invalid: u64,
+    pub on_list: Option<u64>,
+}
+
+/// The votes in a row for one of the names.
+#[derive(Clone, Copy)]
+pub(super) struct Figure {
+    pub row: usize,
+    pub name: usize,
+    pub votes: u64,
+}
+
+pub(super) fn sum(numbers: impl IntoIterator<Item = u64>) -> u64 {
+    numbers.into_iter().fold(0, u64::saturating_add)
+}
+
+impl<'p> Paper<'p> {
+    /// Those of some tables. Contests of one title are one, where the tables are counted `together`.
+    pub(super) fn all(results: &'p [Taken<'p>], together: bool, choices: &'p DraftChoices) -> Vec<Self> {
+        let mut all: Vec<Self> = Vec::new();
+        let mut titled: BTreeMap<(usize, u32, String), usize> = BTreeMap::new();
+        let mut named: FxHashMap<(usize, String), usize> = FxHashMap::default();
+        let is_one = together && results.len() > 1;
+        for (number, taken) in results.iter().enumerate().filter(|(_, taken)| taken.open.is_whole()) {
+            let facts = &taken.reading.facts;
+            let district = Described::district(taken).filter(|_| choices.kind.in_constituencies());
+            let district = district.map(|position| &taken.table.columns[position - 1]);
+            let contests: FxHashMap<u32, _> = taken.contests().map(|contest| (contest.number, contest)).collect();
+            let (mut papers, mut places, mut names) =
+                (FxHashMap::default(), FxHashMap::default(), FxHashMap::default());
+            for run in facts.list.chunk_by(|one, next| (one.contest, one.place) == (next.contest, next.place)) {
+                let (Some(contest), row) = (contests.get(&run[0].contest), run[0].row as usize) else { continue };
+                let at = *papers.entry((contest.number, district.map(|column| column.name_code(row)))).or_insert_with(
+                    || {
+                        let title = format!("{} {}", contest.title, district.map_or("", |column| column.name_of(row)));
+                        let (table, contest) = if is_one { (0, 0) } else { (number, contest.number) };
+                        *titled.entry((table, contest, words::key(&title))).or_insert_with(|| {
+                            let title = title.trim().to_owned();
+                            all.push(Self { title, names: Vec::new(), votes: Vec::new(), places: Vec::new(), choices });
+                            all.len() - 1
+                        })
+                    },
+                );
+                let paper = &mut all[at];
+                let place = *places.entry((at, run[0].place)).or_insert_with(|| {
+                    paper.places.push(Place::new(taken, row));
+                    paper.places.len() - 1
+                });
+                for fact in run {
+                    let name = *names.entry((at, fact.choice)).or_insert_with(|| {
+                        let (_, name, _) = contest.options.iter().find(|(choice, ..)| *choice == fact.choice)?;
+                        Some(
+                            *named
+                                .entry((at, if is_one { words::key(name) } else { name.clone() }))
+                                .or_insert_with(|| paper.add(name)),
+                        )
+                    });
+                    let place = &mut paper.places[place];
+                    match (name, facts.choices[fact.choice as usize].account) {
+                        (Some(name), _) => {
+                            place.figures.push(Figure { row: fact.row as usize, name, votes: fact.figure });
+                            paper.votes[name] = paper.votes[name].saturating_add(fact.figure);
+                        }
+                        (None, Some(words::Account::Invalid)) => {
+                            place.invalid = place.invalid.saturating_add(fact.figure)
+                        }
+                        (None, Some(words::Account::Electors)) => place.on_list = place.on_list.max(Some(fact.figure)),
+                        _ => {}
+                    }
+                }
+            }
+        }
+        all.retain(|paper| !paper.names.is_empty());
+        all
+    }
+
+    fn add(&mut self, name: &'p str) -> usize {
+        self.names.push(name);
+        self.votes.push(0);
+        self.names.len() - 1
+    }
+
+    /// The file that a question about it names.
+    pub(super) fn file(&self) -> String {
+        self.places[0].taken.open.called()
+    }
+
+    pub(super) fn invalid(&self) -> u64 {
+        sum(self.places.iter().map(|place| place.invalid))
+    }
+
+    /// What the rule makes of some votes and invalid ballots.
+    pub(super) fn standing(&self, votes: &[u64], invalid: u64) -> Vec<u64> {
+        let DraftChoices { kind, rule, .. } = self.choices;
+        let are_lists =
+            matches!(kind, DraftKind::MajilisList | DraftKind::KurultaiList) || *rule == Some(DraftRule::PartyList);
+        standing(votes, sum(votes.iter().copied().chain([invalid])), are_lists, self.choices)
+    }
+
+    /// Whether the outcome would be another by these. A sum has none.
+    pub(super) fn differs(&self, votes: &[u64], invalid: u64) -> bool {
+        self.choices.decides() && self.standing(votes, invalid) != self.standing(&self.votes, self.invalid())
+    }
+
+    /// Whether it would be another without some figures. Without all of them there is no contest, and so no other outcome.
+    pub(super) fn depends_on(&self, is_meant: impl Fn(&Place, &Figure) -> bool) -> bool {
+        let (mut votes, mut invalid) = (vec![0_u64; self.votes.len()], 0_u64);
+        for place in self.places.iter().filter(|_| self.choices.decides()) {
+            let mut left = place.figures.iter().filter(|figure| !is_meant(place, figure)).peekable();
+            invalid = invalid.saturating_add(if left.peek().is_some() { place.invalid } else { 0 });
+            left.for_each(|figure| votes[figure.name] = votes[figure.name].saturating_add(figure.votes));
+        }
+        votes.iter().any(|votes| *votes > 0) && self.differs(&votes, invalid)
+    }
+}
+
+impl<'p> Place<'p> {
+    fn new(taken: &'p Taken<'p>, row: usize) -> Self {
+        let account = |account| accounts::figure(taken.table, taken.accounts.get(&account)?, row);
+        Self {
+            taken,
+            row,
+            figures: Vec::new(),
+            invalid: account(Account::Invalid).unwrap_or(0),
+            on_list: account(Account::OnList),
+        }
+    }
+
+    pub(super) fn votes(&self) -> u64 {
+        sum(self.figures.iter().map(|figure| figure.votes))
+    }
+
+    /// The cells that name its station.
+    pub(super) fn station(&self) -> Vec<&'p str> {
+        let file = self.taken.table.file_column().map(|column| column.at);
+        let own = self.taken.station.iter().filter(|at| Some(**at) != file);
+        own.map(|at| self.taken.table.columns[*at].text(self.row)).filter(|cell| !cell.is_empty()).collect()
+    }
+
+    /// Its file by its number among those of its table, and its first line there.
+    pub(super) fn line(&self) -> (usize, u64) {
+        self.taken.table.place(self.taken.table.lines[self.row])
+    }
+
+    /// What a message calls it.
+    pub(super) fn called(&self) -> String {
+        let (file, line) = self.line();
+        let at = format!("{}:{line}", self.taken.open.files[file].name);
+        let station = self.station().join(" ");
+        crate::draft::options::visible(&if station.is_empty() { at } else { format!("“{station}” ({at})") })
+    }
+}

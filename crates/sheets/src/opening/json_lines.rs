@@ -1,0 +1,148 @@
+//! A flat JSON object in each line is a table: the keys are its header, and each object is a row.
+
+use std::fmt;
+use std::io::{self, BufRead, BufReader, Cursor, Read};
+
+use serde::de::{Deserialize, Deserializer, MapAccess, Visitor};
+use serde_json::Value;
+
+use crate::sheet::BYTE_ORDER_MARK;
+use crate::width::{LONGEST_HEADER, MOST_COLUMNS};
+
+/// So many lines show what a text is. One object alone is a document, such as the manifest of an export.
+const TELLING: usize = 2;
+
+/// The members of an object in the order in which they are written.
+struct Object(Vec<(String, Value)>);
+
+impl<'de> Deserialize<'de> for Object {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_map(Self(Vec::new()))
+    }
+}
+
+impl<'de> Visitor<'de> for Object {
+    type Value = Self;
+
+    fn expecting(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
+        formatter.write_str("an object")
+    }
+
+    fn visit_map<A: MapAccess<'de>>(mut self, mut members: A) -> Result<Self, A::Error> {
+        while let Some(member) = members.next_entry()? {
+            self.0.push(member);
+        }
+        Ok(self)
+    }
+}
+
+fn object(line: &[u8]) -> Option<Vec<(String, Value)>> {
+    serde_json::from_slice::<Object>(line.strip_prefix(BYTE_ORDER_MARK).unwrap_or(line)).ok().map(|object| object.0)
+}
+
+/// The keys in the beginning of a text, as they first come; nothing where it is no flat JSON lines.
+pub(super) fn keys(head: &[u8]) -> Option<Vec<String>> {
+    let lines = || head.split(|byte| *byte == b'\n').filter(|line| !line.trim_ascii().is_empty());
+    let is_flat = |members: Vec<(String, Value)>| {
+        !members.is_empty() && members.iter().all(|(_, value)| !value.is_object() && !value.is_array())
+    };
+    if lines().take(TELLING).take_while(|line| object(line).is_some_and(is_flat)).count() < TELLING {
+        return None;
+    }
+    let mut keys = Vec::new();
+    for (key, _) in lines().filter_map(object).flatten() {
+        if keys.len() <= MOST_COLUMNS && !keys.contains(&key) {
+            keys.push(key);
+        }
+    }
+    Some(keys)
+}
+
+/// The text of the table: its header, then a line for each line of the file.
+pub(super) struct Table<R> {
+    lines: BufReader<R>,
+    keys: Vec<String>,
+    delimiter: char,
+    line: Vec<u8>,
+    row: Cursor<Vec<u8>>,
+}
+
+impl<R: Read> Table<R> {
+    pub(super) fn new(lines: R, keys: Vec<String>, delimiter: u8) -> Self {
+        let delimiter = char::from(delimiter);
+        let row = row(&keys, delimiter);
+        Self { lines: BufReader::new(lines), keys, delimiter, line: Vec::new(), row }
+    }
+
+    /// A line that is no object, or has a key that the header lacks, gets a cell too many: so it is reported, and never counted in part.
+    fn cells(&self) -> Vec<String> {
+        let mut cells = vec![String::new(); self.keys.len()];
+        let Some(members) = object(&self.line) else {
+            let text = String::from_utf8_lossy(self.line.trim_ascii()).into_owned();
+            return if text.is_empty() {
+                Vec::new()
+            } else {
+                [vec![text.clone()], cells.split_off(1), vec![text]].concat()
+            };
+        };
+        for (key, value) in members {
+            let text = match value {
+                Value::Null => String::new(),
+                Value::String(text) => text,
+                other => other.to_string(),
+            };
+            match self.keys.iter().position(|known| *known == key).filter(|at| cells[*at].is_empty()) {
+                Some(at) => cells[at] = text,
+                None => cells.push(format!("{key}: {text}")),
+            }
+        }
+        cells
+    }
+}
+
+fn row(cells: &[String], delimiter: char) -> Cursor<Vec<u8>> {
+    let written = |cell: &String| {
+        let cell = cell.replace(['\r', '\n'], " ");
+        if cell.contains([delimiter, '"']) { format!("\"{}\"", cell.replace('"', "\"\"")) } else { cell }
+    };
+    let cells: Vec<String> = cells.iter().map(written).collect();
+    // The only cell of a row would be an empty line, which is no row.
+    let text = if cells == [""] { "\"\"".to_owned() } else { cells.join(&delimiter.to_string()) };
+    Cursor::new((text + "\n").into_bytes())
+}
+
+impl<R: Read> Read for Table<R> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        if self.row.fill_buf()?.is_empty() {
+            self.line.clear();
+            if (&mut self.lines).take(LONGEST_HEADER as u64).read_until(b'\n', &mut self.line)? == 0 {
+                return Ok(0);
+            }
+            self.row = row(&self.cells(), self.delimiter);
+        }
+        self.row.read(buffer)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn table(text: &str) -> Option<String> {
+        io::read_to_string(Table::new(text.as_bytes(), keys(text.as_bytes())?, b',')).ok()
+    }
+
+    #[test]
+    fn every_key_is_a_column_and_a_broken_line_fits_none() {
+        let text = "{\"n\":1,\"for\":\"Ash, A\"}\n{\"for\":null,\"n\":2,\"test\":true}\n\n{\"n\":3";
+        let rows = "n,for,test\n1,\"Ash, A\",\n2,,true\n\n\"{\"\"n\"\":3\",,,\"{\"\"n\"\":3\"\n";
+        assert_eq!(table(text).as_deref(), Some(rows));
+    }
+
+    #[test]
+    fn documents_stay_as_they_are() {
+        for text in ["{\"a\":1}\n", "{\n\"a\":1\n}\n", "{\"a\":[1]}\n{\"a\":[2]}\n", "[1]\n[2]\n", "a,b\n1,2\n"] {
+            assert_eq!(table(text), None, "{text}");
+        }
+    }
+}
