@@ -10,7 +10,7 @@ use saylau_tally::message::say;
 use super::headed::is_flag;
 use super::papers::{Figure, Paper, Place};
 use super::said::values;
-use crate::ballots::words::{has, is_address};
+use crate::ballots::words::{has, is_address, is_all};
 use crate::given::role_of;
 use crate::ledger::{Ledger, LooseColumn, documented};
 use crate::plan::Request;
@@ -111,7 +111,11 @@ fn ask_ids(taken: &Taken, ids: &Column, rows: &[usize], papers: &[Paper], ledger
 fn weigh(taken: &Taken, column: &Column, role: Role, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
     let (table, header) = (taken.table, column.name.as_str());
     let is_day = headers::read(header) == Some(Says::Day) || documented(header) == Some(Role::Time) || column.time;
+    // A state is a region, unless its cells are those of a status.
+    let is_region = words::norm(header).split(' ').any(|word| word == "state")
+        && !column.texts.iter().any(|text| is_all(text, "counts") || is_all(text, "void"));
     let is_remark = column.header.is_none()
+        && !is_region
         && (Word::Notes.heads(header)
             || ["state", "void", "admits", "remarks"].iter().any(|meaning| has(header, meaning)));
     // Parties, winners and their like have any words in their names.
@@ -131,6 +135,7 @@ fn weigh(taken: &Taken, column: &Column, role: Role, papers: &[Paper], request: 
     }
     let role = match role {
         _ if is_day => Some(Role::Time),
+        _ if is_region => Some(Role::Place),
         Role::Beside if column.header != Some(Header::Place) => None,
         _ if is_remark => None,
         role => Some(role),

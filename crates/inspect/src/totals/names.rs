@@ -68,7 +68,15 @@ pub(super) fn spellings(papers: &[Paper], request: &Request) -> BTreeMap<String,
     for paper in papers.iter().filter(|paper| paper.has_plain_names() && request.choices.reading.is_none()) {
         for (one, other) in paper.alike(|one, other| !fold(one).is_empty() && fold(one) == fold(other)) {
             let (written, name) = (paper.names[one], paper.names[other]);
-            if !is_said(written, request) && !is_said(name, request) && !all.contains_key(name) {
+            // Whoever gave each a column of its own may have meant two.
+            let has_both = |place: &Place| {
+                [written, name].iter().all(|name| place.taken.open.headers.iter().any(|header| header == name))
+            };
+            if !paper.places.iter().any(has_both)
+                && !is_said(written, request)
+                && !is_said(name, request)
+                && !all.contains_key(name)
+            {
                 all.insert(written.to_owned(), name.to_owned());
             }
         }
@@ -128,12 +136,19 @@ fn alike(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     let mut votes = paper.votes.clone();
     let mut pairs: Vec<(&str, &str)> = Vec::new();
     let mut meant: Vec<usize> = (0..votes.len()).collect();
-    let is_kept = |name: &str| request.hints.same.iter().any(|(written, meant)| written == name && meant == name);
-    for (one, other) in paper
-        .alike(may_be_one)
-        .into_iter()
-        .filter(|(one, other)| !is_kept(paper.names[*one]) && !is_kept(paper.names[*other]))
-    {
+    let is_kept = |name: usize| {
+        request.hints.same.iter().any(|(written, meant)| written == paper.names[name] && meant == written)
+    };
+    // Columns of zeros say that each stands elsewhere, so only the same words make one of two such.
+    let have_zeros = |one: usize, other: usize| {
+        let has = |place: &Place, name| place.figures.iter().any(|figure| figure.name == name);
+        let (mine, theirs) = (paper.names[one], paper.names[other]);
+        fold(mine) != fold(theirs)
+            && folded_words(mine) != folded_words(theirs)
+            && paper.places.iter().any(|place| has(place, one) && has(place, other))
+    };
+    let is_open = |(one, other): &(usize, usize)| !is_kept(*one) && !is_kept(*other) && !have_zeros(*one, *other);
+    for (one, other) in paper.alike(may_be_one).into_iter().filter(is_open) {
         let other = meant[other];
         (meant[one], votes[other], votes[one]) = (other, votes[other].saturating_add(votes[one]), 0);
         pairs.push((paper.names[one], paper.names[other]));
