@@ -222,6 +222,13 @@ fn one_candidate_has_one_name() {
 }
 
 #[test]
+fn a_subtotal_without_the_word_is_not_added() {
+    let table =
+        "station,Ash,Elm\nS1,620,410\nS2,580,395\nS3,655,430\nThe town,1855,1235\nS4,300,720\nS5,280,690\nS6,350,505\n";
+    assert_eq!(Election::of(&CLUB, table).answered("is a sum", &["--reading", "1"]), "Ash 2785, Elm 3150");
+}
+
+#[test]
 fn one_constituency_has_one_name() {
     let table = "constituency,station,candidate,votes\n7,1,Ash,340\n7,1,Elm,270\n07,2,Ash,100\n07,2,Elm,230\n8,3,Fir,90\n8,3,Oak,70\n7,1,invalid,1\n07,2,invalid,2\n8,3,invalid,4\n";
     assert_eq!(Election::of(&DEPUTIES, table).votes(&[]), "Ash 440, Elm 500, Fir 90, Oak 70");

@@ -158,7 +158,10 @@ impl Check<'_, '_> {
         let (totals, others): (Vec<_>, Vec<_>) =
             loaded.findings.iter().filter(stands_in_the_way).partition(|finding| finding.code == Code::TotalNotOfRows);
         if !totals.is_empty()
-            && self.results.iter().all(|taken| taken.reading.misfit.is_none() && taken.kept().totals.len() != 1)
+            && self
+                .results
+                .iter()
+                .all(|taken| taken.reading.misfit.is_none() && (taken.is_chosen || taken.kept().totals.len() != 1))
         {
             return Some(Flaw::Subtotals);
         }

@@ -292,14 +292,15 @@ fn of_tables(mut sorted: Sorted, exports: &[Source], request: &Request) -> Resul
     let opened: Vec<&OpenTable> = sorted.results.iter().map(|taken| taken.open).chain(registers).collect();
     Said::of(request).are_met(&opened)?;
     let together = sorted.results.len() == 1 || belong_together(&sorted.results, &request.choices);
-    let mut ledger = match totals::look(&sorted.results, together, &sorted.unread, request)? {
-        Looked::Ledger(ledger) => ledger,
-        Looked::Again(hints, lines) => {
-            let mut plan = plan(&Request { hints: &hints, ..request.clone() })?;
-            plan.reading.extend(lines);
-            return Ok(plan);
+    let Looked { again, mut ledger } = totals::look(&sorted.results, together, &sorted.unread, request)?;
+    if let Some((hints, lines)) = again {
+        match plan(&Request { hints: &hints, ..request.clone() }) {
+            Ok(plan) => return Ok(Plan { reading: [plan.reading, lines].concat(), ..plan }),
+            // No `--reading` can choose among readings that the names as they are written do not have. The ledger asks about these.
+            Err(error) if error.to_string().contains("--reading") && hints.candidates.is_none() => {}
+            Err(error) => return Err(error),
         }
-    };
+    }
     for left_out in &sorted.left_out {
         ledger.guess(left_out.clone());
     }

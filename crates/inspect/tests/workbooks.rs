@@ -59,7 +59,7 @@ fn xlsx(columns: &str, row: &str, cell: &str) -> Vec<u8> {
         ),
         (
             "xl/workbook.xml",
-            "<workbook xmlns:r=\"x/relationships\"><sheets><sheet name=\"Votes\" r:id=\"r1\"/><sheet name=\"Trial\" state=\"hidden\" r:id=\"r2\"/></sheets></workbook>",
+            "<workbook xmlns:r=\"x/relationships\"><sheets><sheet name=\"Votes\" r:id=\"r1\"/><sheet name=\"Trial\" state=\"hidden\" r:id=\"r2\"/></sheets><calcPr fullCalcOnLoad=\"1\"/></workbook>",
         ),
         ("xl/_rels/workbook.xml.rels", &format!("<Relationships>{}{}</Relationships>", relation(1), relation(2))),
         (
@@ -130,6 +130,12 @@ fn a_footnote_is_no_digit_of_its_figure() {
         assert_eq!(told(&tally), ["contest: Hill 260, Lake 150"]);
         assert!(warnings(&tally).contains("95¹"), "{}", warnings(&tally));
     }
+}
+
+#[test]
+fn votes_that_a_script_has_saved_as_zero_are_asked_about() {
+    let question = count(&xlsx("", "", "<c><f>80+100</f><v>0</v></c>"), &[]).err().unwrap().to_string();
+    assert!(question.contains("never calculated") && question.contains("C4"), "{question}");
 }
 
 #[test]

@@ -28,11 +28,11 @@ use crate::{DraftChoices, DraftError, DraftKind, TallyError};
 const MANY_FIGURES: usize = 100_000;
 
 /// What a look at the readings comes to.
-pub(crate) enum Looked {
-    /// Some names are others: the tables have to be read again with these hints, and the lines say so.
-    Again(Box<Hints>, Vec<Message>),
-    /// The loose ends.
-    Ledger(Ledger),
+pub(crate) struct Looked {
+    /// Where some names are others: the hints with which the tables are read again, and the lines that say so.
+    pub again: Option<(Hints, Vec<Message>)>,
+    /// The loose ends of the tables as they are read now.
+    pub ledger: Ledger,
 }
 
 /// Looks at the `results`, which may be counted `together`, and at the tables beside them that are `unread`.
@@ -50,11 +50,9 @@ pub(crate) fn look(
     };
     let mut ledger = Ledger::default();
     let spellings = names::spellings(&papers, request);
-    if !spellings.is_empty() {
-        let lines =
-            spellings.iter().map(|(written, name)| crate::shown::plain(&say!("“{written}” is counted as “{name}”.")));
-        return Ok(Looked::Again(Box::new(said::with_spellings(request.hints, &spellings)), lines.collect()));
-    }
+    let lines =
+        spellings.iter().map(|(written, name)| crate::shown::plain(&say!("“{written}” is counted as “{name}”.")));
+    let again = (!spellings.is_empty()).then(|| (said::with_spellings(request.hints, &spellings), lines.collect()));
     files::look(results, unread, &mut ledger);
     for taken in results {
         columns::look(taken, &papers, request, &mut ledger);
@@ -64,7 +62,7 @@ pub(crate) fn look(
     for paper in &papers {
         places::look(paper, request, &mut ledger);
     }
-    Ok(Looked::Ledger(ledger))
+    Ok(Looked { again, ledger })
 }
 
 /// Whether long tables are only added up, and have no two names that are one: then nobody waits for a look at each of their places.
