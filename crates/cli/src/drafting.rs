@@ -246,7 +246,9 @@ pub(crate) fn notes(plan: &Plan, language: Language) -> Vec<String> {
     let findings = plan.count.iter().flat_map(|loaded| &loaded.findings);
     let unused: Vec<_> = findings.filter(|finding| is_told(finding)).cloned().collect();
     let unused = finding_messages(&unused, &[], None, language).into_iter().map(|one| one.message);
-    copy.chain(profile).chain(unused).collect()
+    let private =
+        say!("The election's folder says who voted how. It is not for publishing; the result names no voter.");
+    copy.chain(profile).chain(unused).chain(plan.names_voters.then(|| private.get(language).to_owned())).collect()
 }
 
 /// Refuses a draft in which a person has to fill something in.

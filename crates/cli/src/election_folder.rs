@@ -121,8 +121,8 @@ fn put(out: &Path, draft: &Draft, copied: &[(PathBuf, PathBuf)], large: Large) -
         if large == Large::Linked && link(from, &place(to)).is_ok_and(|linked| linked) {
             continue;
         }
-        let mut source = File::open(from).map_err(|error| cannot(&say!("read"), from, &error))?;
-        make(&place(to), &mut source).map_err(|error| cannot(&say!("copy"), from, &error))?;
+        let source = File::open(from).map_err(|error| cannot(&say!("read"), from, &error))?;
+        copy(source, &place(to)).map_err(|error| cannot(&say!("copy"), from, &error))?;
     }
     make(&place(&toml), &mut draft.toml.as_bytes()).map_err(|error| cannot(&say!("write"), &toml, &error))?;
     if is_new {
@@ -145,6 +145,20 @@ fn link(from: &Path, to: &Path) -> io::Result<bool> {
     }
     fs::create_dir_all(parent(to))?;
     fs::hard_link(from, to).map(|()| true)
+}
+
+/// Copies a file to a new one that nobody can read who cannot read the first: it may say who voted how. Its owner can always correct it.
+fn copy(mut from: File, to: &Path) -> io::Result<()> {
+    fs::create_dir_all(parent(to))?;
+    let mut options = File::options();
+    #[cfg(unix)]
+    {
+        use std::os::unix::fs::{OpenOptionsExt, PermissionsExt};
+        options.mode(from.metadata()?.permissions().mode() & 0o666 | 0o600);
+    }
+    let mut file = options.write(true).create_new(true).open(to)?;
+    io::copy(&mut from, &mut file)?;
+    file.sync_all()
 }
 
 /// Writes a new file, its folders too, and flushes it to the disk.

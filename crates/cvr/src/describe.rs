@@ -3,6 +3,7 @@
 use csv::{Writer, WriterBuilder};
 
 use super::ballot::{Ballot, Contest, Needs, Take};
+use super::sums::{Beside, Summing, Sums};
 use super::{ExportFile, System, read_by};
 use saylau_sheets::error::Error;
 use saylau_sheets::folder::ReadFile;
@@ -51,7 +52,7 @@ const NUMBER: &str = "№";
 /// Reads the files of an export to their end, and keeps up to `most` bytes of what says where its ballots come from. Nothing where they are
 /// no cast vote records.
 pub fn describe(files: Vec<ExportFile>, wanted: &Wanted, most: u64) -> Result<Option<Described>, Error> {
-    Ok(surveyed(None, files, wanted, (most, true))?.map(|survey| survey.described))
+    Ok(surveyed(None, files, wanted, (most, true), &|_, _| Vec::new())?.map(|survey| survey.described))
 }
 
 /// What an export holds, and how much of it.
@@ -60,17 +61,21 @@ pub struct Survey {
     pub described: Described,
     /// How many ballots there are, also behind those whose members are kept.
     pub ballots: u64,
+    pub sums: Sums,
+    /// The names of the contest and the choice for each choice of the sums. That of no choice is empty.
+    pub names: Vec<(String, String)>,
 }
 
-/// The same as [`describe`], also of a form, with the number of ballots. The digest of a table is left empty.
+/// The same as [`describe`], also of a form, with the sums of its ballots by the cells `beside` their marks. The digest of a table is left empty.
 #[doc(hidden)]
 pub fn survey(
     form: Option<&Form>,
     files: Vec<ExportFile>,
     wanted: &Wanted,
     most: u64,
+    beside: Beside,
 ) -> Result<Option<Survey>, Error> {
-    surveyed(form, files, wanted, (most, false))
+    surveyed(form, files, wanted, (most, false), beside)
 }
 
 fn surveyed(
@@ -78,6 +83,7 @@ fn surveyed(
     files: Vec<ExportFile>,
     wanted: &Wanted,
     (most, needs_digest): (u64, bool),
+    beside: Beside,
 ) -> Result<Option<Survey>, Error> {
     let most = usize::try_from(most).unwrap_or(usize::MAX);
     let table = WriterBuilder::new().from_writer(Vec::new());
@@ -91,16 +97,24 @@ fn surveyed(
         filled: Vec::new(),
         met: Vec::new(),
         contests: Vec::new(),
+        beside,
+        summing: Summing::default(),
     };
     let Some((system, read)) = read_by(form, files, wanted, None, &mut describing)? else { return Ok(None) };
-    let Describing { table, contests, met, ballots, .. } = describing;
+    let Describing { table, contests, met, ballots, summing: Summing { sums, .. }, .. } = describing;
     let members = table.into_inner().map_err(|_| Error::internal("a table cannot be written to memory"))?;
     let named = |name: &str| contests.iter().filter(|contest| contest.name == name).count();
     // Systems list the contests of a whole state; who counts these ballots has nothing of those that are on none.
     let on_ballots =
         contests.iter().enumerate().filter(|(at, _)| met.is_empty() || met.get(*at).is_some_and(Option::is_some));
+    let names = |&(contest, choice): &(usize, Option<usize>)| {
+        let Contest { name, id, choices, .. } = &contests[contest];
+        let choice = choice.map(|at| if choices[at].write_in { WRITE_IN } else { &choices[at].name });
+        (if named(name) == 1 { name } else { id }.clone(), choice.unwrap_or_default().to_owned())
+    };
+    let names = sums.choices.iter().map(names).collect();
     let contests = on_ballots.map(|(_, contest)| of_file(system, contest, named(&contest.name) == 1)).collect();
-    Ok(Some(Survey { described: Described { system, contests, members, read }, ballots }))
+    Ok(Some(Survey { described: Described { system, contests, members, read }, ballots, sums, names }))
 }
 
 fn of_file(system: System, contest: &Contest, only: bool) -> FileContest {
@@ -130,7 +144,7 @@ fn of_file(system: System, contest: &Contest, only: bool) -> FileContest {
     }
 }
 
-struct Describing {
+struct Describing<'b> {
     members: Vec<usize>,
     table: Writer<Vec<u8>>,
     most: usize,
@@ -143,17 +157,22 @@ struct Describing {
     /// For each contest that is on some ballot, whether any ranks its choices.
     met: Vec<Option<bool>>,
     contests: Vec<Contest>,
+    beside: Beside<'b>,
+    summing: Summing,
 }
 
-impl Describing {
+impl Describing<'_> {
     fn write<'c>(&mut self, cells: impl Iterator<Item = &'c [u8]>) -> Result<(), Error> {
         self.table.write_record(cells).map_err(|_| Error::internal("a table cannot be written to memory"))
     }
 }
 
-impl Take for Describing {
+impl Take for Describing<'_> {
     fn begin(&mut self, sheet: &Sheet, members: &[usize]) -> Result<(), Error> {
         (self.members, self.filled) = (members.to_vec(), members.to_vec());
+        if self.summing.sums.headers.is_empty() {
+            self.summing.begin(sheet.headers(), members, self.beside);
+        }
         let names: Vec<&str> = members.iter().map(|&column| sheet.headers()[column].as_str()).collect();
         // Where nothing says where ballots come from, they are numbered, so that it is seen how many there are.
         self.write(names.iter().copied().chain(names.is_empty().then_some(NUMBER)).map(str::as_bytes))
@@ -173,6 +192,7 @@ impl Take for Describing {
             return Ok(());
         }
         self.ballots += 1;
+        self.summing.add(ballot);
         let (held, is_filled) = (self.table.get_ref().len(), |column: &usize| !ballot.row.cell(*column).is_empty());
         // A member that late ballots lack can be neither their number nor their station, so some of them are kept too.
         if held <= self.most {
@@ -189,15 +209,17 @@ impl Take for Describing {
     }
 
     fn needs(&self) -> Option<Needs> {
-        Some(Needs::default())
+        Some(Needs { columns: self.summing.columns(), number: None })
     }
 
-    fn remember(&mut self, _: usize, _: usize) -> Option<usize> {
-        (self.was_read && (self.members.is_empty() || self.table.get_ref().len() > self.most)).then_some(0)
+    fn remember(&mut self, place: usize, paper: usize) -> Option<usize> {
+        let is_held = self.members.is_empty() || self.table.get_ref().len() > self.most;
+        (self.was_read && is_held).then(|| self.summing.remember(place, paper))
     }
 
-    fn again(&mut self, _: usize, _: usize, _: &[u8]) -> Result<bool, Error> {
+    fn again(&mut self, place: usize, paper: usize, _: &[u8]) -> Result<bool, Error> {
         self.ballots += 1;
+        self.summing.again(place, paper);
         Ok(true)
     }
 

@@ -39,6 +39,8 @@ mod mark_rows;
 mod nist;
 mod ranks;
 mod rows;
+#[doc(hidden)]
+pub mod sums;
 mod table;
 mod texts;
 pub mod words;

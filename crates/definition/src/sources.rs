@@ -96,6 +96,17 @@ pub struct BallotRules {
     pub number_optional: bool,
     /// The columns in each of whose values the ballot numbers begin anew.
     pub within: Vec<Spanned<ColumnName>>,
+    /// Other spellings of stations, constituencies and regions, each with the name that it means.
+    #[doc(hidden)]
+    pub places: BTreeMap<String, String>,
+    /// Whether ballot numbers are compared although voters are.
+    #[doc(hidden)]
+    pub distinct_numbers: bool,
+    /// The choices of an export or a form that are none: those of a blank ballot, and of a spoilt one.
+    #[doc(hidden)]
+    pub blank: Vec<String>,
+    #[doc(hidden)]
+    pub invalid: Vec<String>,
     /// What the columns hold, where the ballots are the answers of a form.
     #[doc(hidden)]
     pub form: Option<Form>,
@@ -403,7 +414,9 @@ impl Reading<'_> {
                 let what = if accounts { say!("option or account") } else { say!("option") };
                 return Err(self.file.unknown(&what, meaning, known));
             }
-            if is_known(spelling.get_ref()) && spelling.get_ref() != meaning.get_ref() {
+            // Among the contests of an export, a spelling in one may be an option of another.
+            let is_one = !matches!(contest, ContestOf::File) || self.contests.len() == 1;
+            if is_one && is_known(spelling.get_ref()) && spelling.get_ref() != meaning.get_ref() {
                 let message = say!("`{}` is itself the identifier of another option", spelling.get_ref());
                 return Err(self.file.complain(spelling.span(), message));
             }

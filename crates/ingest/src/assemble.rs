@@ -3,7 +3,7 @@
 //! Everything is put into the order of (file, source, line) before two rows are compared, so the answer to "which of the two
 //! came first" does not depend on which file was read first.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use rayon::prelude::*;
 use saylau_tally::count::{Account, Count, StationCount};
@@ -157,6 +157,21 @@ impl Work<'_> {
             numbered
                 .extend(std::mem::take(&mut reading.numbered).into_iter().map(|ballot| (ballot.contest, at, ballot)));
         }
+        // An answer that a later one of its voter replaces does not repeat a number any more.
+        let (by_number, by_voter): (Vec<_>, Vec<_>) =
+            numbered.into_iter().partition(|(.., ballot)| ballot.told_by == ToldBy::Number);
+        let removed = self.remove_repeats(by_voter, readings)?;
+        let by_number = by_number.into_iter().filter(|(.., ballot)| !removed.contains(&ballot.origin)).collect();
+        self.remove_repeats(by_number, readings).map(drop)
+    }
+
+    /// Of these ballots, each with its contest and its reading, leaves one for each number or voter. Gives the rows of the others.
+    fn remove_repeats(
+        &mut self,
+        mut numbered: Vec<(usize, usize, Numbered)>,
+        readings: &mut [SourceRows],
+    ) -> Result<BTreeSet<Origin>, Error> {
+        let mut removed = BTreeSet::new();
         numbered.sort_by(|(contest, _, a), (other, _, b)| {
             (contest, &a.within, &a.number, a.origin).cmp(&(other, &b.within, &b.number, b.origin))
         });
@@ -188,12 +203,13 @@ impl Work<'_> {
                     ToldBy::Voter(_) => Reason::new(Code::VoterRepeated).text("counted", &kept),
                 };
                 self.refuse(&[ballot.origin], *contest, &station, &reason);
+                removed.insert(ballot.origin);
                 if let Some(place) = self.assembled.findings.last_mut().and_then(|finding| finding.place.as_mut()) {
                     place.column = ballot.column;
                 }
             }
         }
-        Ok(())
+        Ok(removed)
     }
 
     /// Brings the rows of one station from all files together.

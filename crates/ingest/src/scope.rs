@@ -156,6 +156,8 @@ pub(crate) struct Locator {
     station_else: Vec<usize>,
     region: Option<usize>,
     constituency: Option<usize>,
+    /// Other spellings of places, each with its name.
+    spellings: BTreeMap<String, String>,
 }
 
 enum ContestIn {
@@ -183,7 +185,14 @@ impl Locator {
             station_else: source.station_else.iter().map(|name| sheet.column(name, file)).collect::<Result<_, _>>()?,
             region: one(&source.region)?,
             constituency: one(&source.constituency)?,
+            spellings: source.ballots.places.clone(),
         })
+    }
+
+    /// The name of the place in a cell.
+    fn place<'r>(&'r self, row: &'r Row, column: usize) -> &'r str {
+        let cell = text(row.cell(column));
+        self.spellings.get(cell).map_or(cell, String::as_str)
     }
 
     /// The contest of a row: by one cell, or by several with `/` between those that are filled.
@@ -247,7 +256,7 @@ impl Locator {
             if at > 0 {
                 name.push('/');
             }
-            let part = text(row.cell(column));
+            let part = self.place(row, column);
             // A town without wards names none between itself and its stations.
             if part.is_empty() && (at == 0 || at + 1 == columns.len()) {
                 return Err(Reason::at(Code::CellEmpty, column));
@@ -263,7 +272,7 @@ impl Locator {
 
     /// Where the row with this contest and station belongs.
     pub(crate) fn locate(&self, scope: &Scope, contest: usize, name: &str, row: &Row) -> Result<Located, Reason> {
-        let cell = |column: Option<usize>| column.map(|column| (column, text(row.cell(column))));
+        let cell = |column: Option<usize>| column.map(|column| (column, self.place(row, column)));
         let told =
             Told { station: self.station_column(), constituency: cell(self.constituency), region: cell(self.region) };
         told.locate(scope, contest, name).map_err(|reason| match self.unusable(row) {

@@ -1,6 +1,7 @@
 //! Cast vote records, and lists that people type: their contests, and which of the other columns number the ballots and name their stations.
 
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use csv::ReaderBuilder;
 use saylau_columns::column::Column;
@@ -9,6 +10,7 @@ use saylau_columns::matrix::{At, CELLS_HELD, Matrix};
 use saylau_columns::rows::Rows;
 use saylau_columns::words::{self, Word};
 use saylau_cvr::describe::{FileContest, Survey, WRITE_IN, survey};
+use saylau_cvr::sums::{Beside, Sums};
 use saylau_cvr::words::list_ballots_alone;
 use saylau_cvr::{Described, ExportFile, System};
 use saylau_sheets::error::Error;
@@ -16,7 +18,8 @@ use saylau_sheets::form::Form;
 use saylau_sheets::opening::Wanted;
 use saylau_tally::message::say;
 
-use crate::given::{self, Given};
+use crate::describe::words::{is_all, is_flag};
+use crate::told::Told;
 use crate::{DraftChoices, DraftError, FileRead, Layout, Role, Roles, Why};
 
 /// What numbers the ballots, in the order in which it is looked for.
@@ -31,6 +34,9 @@ const BALLOT: [&str; 9] = [
     "BallotID",
     "CvrGuid",
 ];
+
+/// Those of them that no system gives to two records.
+const RECORD_NUMBER: [&str; 3] = ["Cast Vote Record", "CvrNumber", "UniqueId"];
 
 /// What names the place they come from.
 const STATION: [&str; 7] = [
@@ -52,10 +58,19 @@ pub(crate) struct Export {
     pub system: System,
     pub contests: Vec<FileContest>,
     pub files: Vec<FileRead>,
-    /// What the columns hold, where they are the answers of a form.
-    pub form: Option<Form>,
     /// What says where each ballot comes from: for each file that has ballots its place among `files`, and a table with a header.
     members: Vec<(usize, Vec<u8>)>,
+    /// The files that are read together, with their sums.
+    pub parts: Vec<Arc<Part>>,
+}
+
+/// Files of an export that are read together.
+pub(crate) struct Part {
+    pub paths: Vec<PathBuf>,
+    wanted: Wanted,
+    pub sums: Sums,
+    /// The contest and the name of each choice of the sums.
+    pub names: Vec<(String, String)>,
 }
 
 /// What the members of an export hold and mean.
@@ -68,18 +83,41 @@ pub(crate) struct Members {
 impl Export {
     /// Reads files that belong together; nothing where they are no cast vote records.
     pub(crate) fn of(paths: &[&Path], wanted: &Wanted) -> Result<Option<Self>, Error> {
-        Self::read(paths, wanted, None)
+        Self::read(paths, wanted, None, &beside)
     }
 
-    pub(crate) fn of_form(path: &Path, wanted: &Wanted, form: &Form) -> Result<Option<Self>, Error> {
-        Self::read(&[path], wanted, Some(form))
+    /// Reads the answers of a form, and adds them up by these `columns`.
+    pub(crate) fn of_form(
+        path: &Path,
+        wanted: &Wanted,
+        form: &Form,
+        columns: &[(usize, bool)],
+    ) -> Result<Option<Self>, Error> {
+        let within =
+            |headers: &[String], _: &[usize]| columns.iter().copied().filter(|(at, _)| *at < headers.len()).collect();
+        Self::read(&[path], wanted, Some(form), &within)
     }
 
-    fn read(paths: &[&Path], wanted: &Wanted, form: Option<&Form>) -> Result<Option<Self>, Error> {
+    /// Adds its ballots up anew, by all values of these columns too.
+    pub(crate) fn sum_by(&mut self, columns: &[usize]) -> Result<(), Error> {
+        let more = |headers: &[String], members: &[usize]| {
+            let others = beside(headers, members).into_iter().filter(|(at, _)| !columns.contains(at));
+            others.chain(columns.iter().filter(|at| **at < headers.len()).map(|at| (*at, true))).collect()
+        };
+        let mut parts = Vec::new();
+        for part in &self.parts {
+            let paths: Vec<&Path> = part.paths.iter().map(PathBuf::as_path).collect();
+            parts.extend(Self::read(&paths, &part.wanted, None, &more)?.into_iter().flat_map(|again| again.parts));
+        }
+        self.parts = parts;
+        Ok(())
+    }
+
+    fn read(paths: &[&Path], wanted: &Wanted, form: Option<&Form>, beside: Beside) -> Result<Option<Self>, Error> {
         let file =
             |path: &&Path| ExportFile { name: path.display().to_string(), path: path.to_path_buf(), opened: None };
-        let Some(Survey { described: Described { system, mut contests, members, read }, ballots }) =
-            survey(form, paths.iter().map(file).collect(), wanted, MEMBERS)?
+        let Some(Survey { described: Described { system, mut contests, members, read }, ballots, sums, names }) =
+            survey(form, paths.iter().map(file).collect(), wanted, MEMBERS, beside)?
         else {
             return Ok(None);
         };
@@ -88,6 +126,7 @@ impl Export {
             Word::Poll.is(name)
                 || Word::Notes.is(name)
                 || words::is_way(name)
+                || says_which_rows_count(name)
                 || words::account(name) == Some(words::Account::Valid)
         };
         if form.is_none()
@@ -104,7 +143,10 @@ impl Export {
             rows: if at == 0 { ballots } else { 0 },
             whole: true,
         });
-        Ok(Some(Self { system, contests, files: files.collect(), form: form.cloned(), members: vec![(0, members)] }))
+        let part =
+            Part { paths: paths.iter().map(|path| path.to_path_buf()).collect(), wanted: wanted.clone(), sums, names };
+        let (files, members, parts) = (files.collect(), vec![(0, members)], vec![part.into()]);
+        Ok(Some(Self { system, contests, files, members, parts }))
     }
 
     pub(crate) fn paths(&self) -> impl Iterator<Item = PathBuf> {
@@ -127,6 +169,7 @@ impl Export {
     pub(crate) fn add(&mut self, other: Self) {
         self.members.extend(other.members.into_iter().map(|(file, table)| (self.files.len() + file, table)));
         self.files.extend(other.files);
+        self.parts.extend(other.parts);
         for contest in other.contests {
             match self.contests.iter_mut().find(|known| known.name == contest.name) {
                 Some(known) => add(known, &contest),
@@ -157,12 +200,16 @@ impl Export {
         let mut roles = roles(self.system, &columns);
         let names: Vec<[&str; 2]> = columns.iter().map(|column| [column.name.as_str(); 2]).collect();
         let mut picked = Vec::new();
-        for text in &choices.columns {
-            let of_contest = text.split_once('=').map(|(role, name)| (role.trim(), name.trim()));
-            match of_contest.filter(|(_, name)| self.contests.iter().any(|contest| contest.name == *name)) {
-                Some(("choice", name)) => picked.push(name),
-                Some(("none", name)) => self.contests.retain(|contest| contest.name != name),
-                _ => give(&mut roles, &given::parsed(text, &names)?)?,
+        let sheet: Vec<[&str; 2]> = self.parts[0].sums.headers.iter().map(|header| [header.as_str(); 2]).collect();
+        for told in choices.told() {
+            let name = told.columns.trim();
+            let is_contest = self.contests.iter().any(|contest| contest.name == name);
+            match (told.role, told.find(&names)) {
+                (Role::Choice, _) if is_contest => picked.push(name),
+                (Role::Beside, _) if is_contest => self.contests.retain(|contest| contest.name != name),
+                // A status may stand among the contests.
+                (Role::Beside | Role::Status, Err(_)) if told.find(&sheet).is_ok() => {}
+                (_, columns) => give(&mut roles, told, &columns?)?,
             }
         }
         self.contests.retain(|contest| picked.is_empty() || picked.contains(&contest.name.as_str()));
@@ -170,13 +217,27 @@ impl Export {
     }
 }
 
+/// The columns by which the ballots of an export are added up: its members, and any status that somebody has added. Of places all values are wanted.
+fn beside(headers: &[String], members: &[usize]) -> Vec<(usize, bool)> {
+    let is_place = |header: &str| {
+        STATION.iter().any(|name| header.replace(' ', "").eq_ignore_ascii_case(name))
+            || headers::read(header) == Some(Says::Station)
+    };
+    let is_beside = |(at, header): &(usize, &String)| members.contains(at) || says_which_rows_count(header);
+    headers.iter().enumerate().filter(is_beside).map(|(at, header)| (at, is_place(header))).collect()
+}
+
+fn says_which_rows_count(header: &str) -> bool {
+    is_flag(header) || is_all(header, "state")
+}
+
 /// Gives members the role that a person names, and takes it from the others.
-fn give(roles: &mut Roles, given: &Given) -> Result<(), DraftError> {
-    let positions: Vec<usize> = given.columns.iter().map(|at| at + 1).collect();
+fn give(roles: &mut Roles, given: Told, columns: &[usize]) -> Result<(), DraftError> {
+    let positions: Vec<usize> = columns.iter().map(|at| at + 1).collect();
     match (given.role, positions.len()) {
         (Role::Station, _) => roles.station.clone_from(&positions),
         (Role::Beside, _) => roles.station.retain(|position| !positions.contains(position)),
-        (Role::Ballot | Role::Region | Role::Constituency, 1) => {}
+        (Role::Ballot | Role::Region | Role::Constituency | Role::Status | Role::Time, 1) => {}
         _ => {
             return Err(given.refused(say!(
                 "cast vote records name their contests and choices themselves; a column beside them can be a station, a region, a constituency, the ballot number or none"
@@ -184,12 +245,12 @@ fn give(roles: &mut Roles, given: &Given) -> Result<(), DraftError> {
         }
     }
     roles.columns.iter_mut().filter(|(role, _)| *role == given.role).for_each(|(role, _)| *role = Role::Beside);
-    given.columns.iter().for_each(|at| roles.columns[*at] = (given.role, Why::Person));
+    columns.iter().for_each(|at| roles.columns[*at] = (given.role, Why::Person));
     Ok(())
 }
 
 /// Adds what another file says of a contest.
-fn add(contest: &mut FileContest, other: &FileContest) {
+pub(crate) fn add(contest: &mut FileContest, other: &FileContest) {
     contest.votes_each = contest.votes_each.max(other.votes_each);
     contest.votes_found |= other.votes_found;
     contest.ranked |= other.ranked;
@@ -223,6 +284,13 @@ pub(crate) fn roles(system: System, columns: &[Column]) -> Roles {
     // Files that each begin with ballot 1 do not number their ballots together.
     let differs = |column: &Column| column.more_distinct || column.distinct * 10 >= column.filled * 9;
     let ballot = filled(&BALLOT, &differs).or_else(|| called(Says::Ballot, &differs));
+    // A batch that was sent twice, or a cell left empty, takes no header its meaning.
+    let numbers = |column: &&Column| {
+        let is_headed = RECORD_NUMBER.contains(&column.header.as_str())
+            || (system == System::List && headers::read(&column.header) == Some(Says::Ballot));
+        is_headed && 3 * column.distinct > 2 * (column.filled + column.blank)
+    };
+    let ballot = ballot.or_else(|| Some(columns.iter().find(numbers)?.position));
     let station = filled(&STATION, &|_| true).or_else(|| called(Says::Station, &|_| true));
     let role = |column: &Column| match Some(column.position) {
         position if position == ballot => (Role::Ballot, Why::Header),

@@ -7,7 +7,7 @@ use saylau_reading::{Reading, Table};
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
-use crate::ballots::words::is_address;
+use crate::describe::words::is_address;
 use crate::draft::options::visible;
 use crate::told::Told;
 use crate::totals::headed;

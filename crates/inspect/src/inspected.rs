@@ -22,7 +22,7 @@ use saylau_tally::digest::{Hasher, hexadecimal};
 
 use self::beginnings::Beginnings;
 use self::statistics::described;
-use crate::ballots::heads::Head;
+use crate::describe::heads::Head;
 use crate::export::{self, Export};
 use crate::open::{self, OpenTable};
 use crate::plan::{Plan, Request, of_files};
@@ -59,7 +59,7 @@ pub fn view(request: &Request) -> Result<View, Error> {
     let beginnings = Beginnings::of(request.paths, &request.look)?;
     let request = &Request { paths: &beginnings.paths, ..request.clone() };
     let planned = of_files(request);
-    let are_ballots = planned.as_ref().map_or_else(|unplanned| unplanned.are_ballots, |plan| plan.is_closed.is_some());
+    let are_ballots = planned.as_ref().map_or_else(|unplanned| unplanned.are_ballots, |plan| plan.are_grouped);
     let plan = planned.map_err(|unplanned| unplanned.error);
     if let Some(forms) = plan.as_ref().ok().map(|plan| &plan.forms).filter(|forms| !forms.is_empty()) {
         let mut groups: Vec<Inspected> = forms.iter().cloned().map(of_export).collect();

@@ -16,11 +16,11 @@
 //! ```
 
 mod accounts;
-mod answers;
 mod attempt;
 mod ballots;
 mod beginning;
 mod copy;
+mod describe;
 mod draft;
 mod export;
 mod files;

@@ -11,7 +11,7 @@ use saylau_tally::public_key::PublicKey;
 
 use crate::InspectOptions;
 use crate::ballots::lists::List;
-use crate::ballots::words;
+use crate::describe::words;
 use crate::draft::options::visible;
 use crate::draft::{in_three_languages, text};
 

@@ -1,6 +1,6 @@
 //! The one way in. Whatever a person asks of files, they get one [`Plan`]: how they are read, the text of their election, and the count by that text.
 //!
-//! A profile that fits comes first, then the answers of forms, then ballots that name or mark their choice, then exports of voting systems and tables.
+//! A profile that fits comes first. Any other file is described once: it holds ballots, or else totals or the export of a voting system.
 
 use std::env;
 use std::fs::File;
@@ -17,12 +17,11 @@ use tempfile::TempDir;
 use crate::attempt::is_countable;
 use crate::ballots::{self, Hints};
 use crate::export::Export;
+use crate::ledger::Ledger;
 use crate::originals::Originals;
 use crate::taken::TableRoles;
 use crate::told::{RowFilter, Told};
-use crate::{
-    Draft, DraftChoices, DraftError, DraftKind, InspectOptions, Profile, TallyError, answers, files, shown, tables,
-};
+use crate::{Draft, DraftChoices, DraftError, DraftKind, InspectOptions, Profile, TallyError, files, shown, tables};
 
 /// Files, and all that a person says of them.
 #[derive(Clone)]
@@ -84,7 +83,11 @@ pub struct Plan {
     pub reading: Vec<Message>,
     /// The name of the profile that was recognised.
     pub profile: Option<String>,
-    /// Of ballots that name or mark their choice: whether a person gave every ballot paper.
+    /// Whether the files say who cast each ballot, so that the election's folder is not for publishing.
+    pub names_voters: bool,
+    /// Whether the scanner has grouped its ballots.
+    pub(crate) are_grouped: bool,
+    /// Of ballots: whether a person gave every ballot paper.
     pub is_closed: Option<bool>,
     /// Whether it has a second round of which nobody has said the day.
     pub lacks_second_date: bool,
@@ -133,6 +136,8 @@ impl Plan {
             count,
             reading: Vec::new(),
             profile: None,
+            names_voters: false,
+            are_grouped: false,
             is_closed: None,
             lacks_second_date: false,
             are_tables: false,
@@ -141,6 +146,22 @@ impl Plan {
             originals: None,
             folders: Vec::new(),
         }
+    }
+
+    /// What `--strict` asks of every kind of file: that a person says who stands, and what the letters are.
+    fn guesses_nothing(&self, Request { paths, choices, hints, .. }: &Request) -> Result<(), DraftError> {
+        let mut ledger = Ledger::default();
+        if hints.candidates.is_none() && !choices.answers() && (self.is_closed != Some(true) || self.are_grouped) {
+            ledger.guess(say!("--candidates FILE    the ballot paper, which is taken from the files otherwise"));
+        }
+        let sources = self.count.iter().flat_map(|loaded| &loaded.sources).filter(|_| choices.encoding.is_none());
+        for encoding in sources
+            .filter_map(|source| source.read_as.as_ref()?.encoding.as_ref())
+            .filter(|name| !name.starts_with("utf-"))
+        {
+            ledger.guess(say!("--encoding {encoding}    the letters are not UTF-8"));
+        }
+        ledger.settled(&paths[0].display().to_string(), true)
     }
 
     /// Takes the count out. That of tables speaks of the files as a person named them, and not of an election that nobody keeps.
@@ -171,6 +192,9 @@ pub fn plan(request: &Request) -> Result<Plan, TallyError> {
     let copies = tempfile::tempdir().map_err(|error| explain(&env::temp_dir().display().to_string(), error))?;
     let paths = alone(request.paths)?.iter().map(|path| kept(path, &copies)).collect::<Result<Vec<_>, _>>()?;
     let mut plan = of_files(&Request { paths: &paths, ..request.clone() }).map_err(|unplanned| unplanned.error)?;
+    if request.is_strict {
+        plan.guesses_nothing(request)?;
+    }
     plan.folders.push(copies);
     Ok(plan)
 }
@@ -186,9 +210,6 @@ pub(crate) struct Unplanned {
 pub(crate) fn of_files(request: &Request) -> Result<Plan, Unplanned> {
     let other = |error| Unplanned { error, are_ballots: false };
     if let Some(plan) = by_profile(request).map_err(other)? {
-        return Ok(plan);
-    }
-    if let Some(plan) = answers::plan(request).map_err(other)? {
         return Ok(plan);
     }
     let ballots = ballots::plan(request, false).map_err(|error| Unplanned { error, are_ballots: true })?;

@@ -10,10 +10,10 @@ use saylau_tally::text::{Language, is_control, shell_word};
 
 use crate::draft::Described;
 use crate::draft::options::visible;
+use crate::export::{Export, Members};
 use crate::open::OpenTable;
 use crate::register::Register;
 use crate::roles::in_mapping;
-use crate::source::{Holds, Source};
 use crate::taken::Taken;
 use crate::{DraftChoices, Role, Roles, grade};
 
@@ -71,9 +71,8 @@ pub(crate) fn register(open: &OpenTable, register: &Register) -> Vec<Message> {
     [vec![first], columns(of_table(open, Some(&register.roles(open.headers.len()))))].concat()
 }
 
-pub(crate) fn export(source: &Source) -> Vec<Message> {
-    let Holds::Ballots(export, members) = &source.holds else { return Vec::new() };
-    let file = visible(&source.files[0].path.file_name().unwrap_or_default().to_string_lossy());
+pub(crate) fn export(export: &Export, members: &Members) -> Vec<Message> {
+    let file = visible(&export.parts[0].paths[0].file_name().unwrap_or_default().to_string_lossy());
     let names: Vec<String> =
         export.contests.iter().take(LINES).map(|contest| format!("“{}”", cut(&contest.name))).collect();
     let more = if export.contests.len() > LINES { ", …" } else { "" };

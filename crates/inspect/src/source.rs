@@ -5,7 +5,6 @@ use std::path::PathBuf;
 
 use crate::draft::reported::Remarks;
 use crate::draft::{Described, Numbers, headers};
-use crate::export::{Export, Members};
 use crate::open::OpenTable;
 use crate::register::Register;
 
@@ -36,7 +35,8 @@ pub(crate) struct Opening {
 #[derive(Clone)]
 pub(crate) enum Holds {
     Results(Box<Described>),
-    Ballots(Box<Export>, Members),
+    /// Those of a form or an export.
+    Ballots(Box<crate::ballots::sources::Source>),
     Register(Register, Written),
 }
 
@@ -66,14 +66,6 @@ impl Source {
             header_rows: open.header_rows(),
         };
         Self::of_table(open, Remarks::default(), Holds::Register(register, written))
-    }
-
-    pub(crate) fn of_export(export: Export, members: Members, sheet: Option<&str>) -> Self {
-        let encoding = export.files.iter().find_map(|file| file.read_as.as_ref()?.encoding.clone());
-        let delimiter = export.form.as_ref().map_or(b',', |form| form.delimiter);
-        let opening = Opening { encoding, delimiter, sheet: sheet.map(str::to_owned) };
-        let files = export.paths().map(|path| SourceFile { path, opening: opening.clone() }).collect();
-        Self { files, remarks: Remarks::default(), holds: Holds::Ballots(export.into(), members) }
     }
 
     pub(crate) fn described(&self) -> Option<&Described> {

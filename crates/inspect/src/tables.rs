@@ -47,7 +47,7 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
     if let Some(question) = opened.tables.iter().filter(|_| !look.described).find_map(questions::formulas) {
         return Err(question.into());
     }
-    let (lists, mut exports): (Vec<_>, Vec<_>) =
+    let (lists, exports): (Vec<_>, Vec<_>) =
         std::mem::take(&mut opened.exports).into_iter().partition(Export::lacks_votes);
     if let Some(list) = lists.first().filter(|_| exports.is_empty() && opened.tables.is_empty()) {
         return Err(DraftError::NoVotes(list.files[0].path.clone()).into());
@@ -76,12 +76,11 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
     if let Some(reading) = choices.reading.filter(|_| opened.tables.is_empty()) {
         return Err(DraftError::NoReading(reading).into());
     }
-    let exports = sources_of(&mut exports, choices)?;
     of_tables(sorted(&opened, choices, !exports.is_empty())?, &exports, request)
 }
 
 /// Files with the same columns, which may be a list of ballots that somebody typed.
-fn of_one_table(opened: &OpenFiles, mut lists: Vec<Export>, request: &Request) -> Result<Plan, TallyError> {
+fn of_one_table(opened: &OpenFiles, lists: Vec<Export>, request: &Request) -> Result<Plan, TallyError> {
     let (choices, open) = (&request.choices, &opened.tables[0]);
     if open.given.is_empty() && list_ballots_alone(open.headers.iter().map(String::as_str)) {
         return Err(DraftError::NoVotes(open.called()).into());
@@ -102,7 +101,10 @@ fn of_one_table(opened: &OpenFiles, mut lists: Vec<Export>, request: &Request) -
     }
     let contests: Vec<_> = lists.iter().flat_map(|list| list.contests.clone()).collect();
     if choices.reading.is_none() && typed_lists::are_ballots(table, &verdict, &contests) {
-        let plan = of_tables(Sorted::default(), &sources_of(&mut lists, choices)?, request);
+        let plan = ballots::of_exports(&lists, &[], &[], request);
+        if let Err(TallyError::Draft(DraftError::Unclear { .. })) = plan {
+            return plan;
+        }
         let counted = plan.as_ref().ok().and_then(|plan| plan.count.as_ref().ok());
         let is_blank =
             counted.is_some_and(|loaded| matches!(verdict, Verdict::Ask(_)) && typed_lists::are_blank(table, loaded));
@@ -273,18 +275,8 @@ pub(crate) fn label(taken: &Taken) -> String {
     }
 }
 
-/// What is said of columns is said of the first export.
-fn sources_of(exports: &mut [Export], choices: &DraftChoices) -> Result<Vec<Source>, DraftError> {
-    let untold = DraftChoices::default();
-    let source = |(at, export): (usize, &mut Export)| {
-        let members = export.members(if at == 0 { choices } else { &untold })?;
-        Ok(Source::of_export(export.clone(), members, choices.sheet.as_deref()))
-    };
-    exports.iter_mut().enumerate().map(source).collect()
-}
-
 /// Settles the loose ends of results, and counts them with the warnings that remain.
-fn of_tables(mut sorted: Sorted, exports: &[Source], request: &Request) -> Result<Plan, TallyError> {
+fn of_tables(mut sorted: Sorted, exports: &[Export], request: &Request) -> Result<Plan, TallyError> {
     let Some(first) = sorted.results.first().filter(|_| exports.is_empty()) else {
         return counted(sorted, exports, request);
     };
@@ -314,11 +306,11 @@ fn of_tables(mut sorted: Sorted, exports: &[Source], request: &Request) -> Resul
 }
 
 /// Counts results, or else `exports` with the results that check them.
-fn counted(sorted: Sorted, exports: &[Source], request: &Request) -> Result<Plan, TallyError> {
+fn counted(sorted: Sorted, exports: &[Export], request: &Request) -> Result<Plan, TallyError> {
     let Sorted { mut results, registers, mut left_out, .. } = sorted;
     let choices = &request.choices;
-    let mut beside: Vec<Source> = exports.to_vec();
-    beside.extend(registers.iter().map(|(open, register)| Source::of_register(open, register.clone())));
+    let mut beside: Vec<Source> =
+        registers.iter().map(|(open, register)| Source::of_register(open, register.clone())).collect();
     let together = results.len() == 1 || belong_together(&results, choices);
     let assumed = |left_out: &[Message], together: bool| -> Vec<Assumed> {
         let apart = (!together && have_same_choices(&results)).then(|| {
@@ -348,22 +340,34 @@ fn counted(sorted: Sorted, exports: &[Source], request: &Request) -> Result<Plan
         }
     } else {
         beside.extend(checks(&results, choices)?);
-        Attempt::of(&beside, &assumed(&left_out, true), request)?
+        let mut plan = ballots::of_exports(exports, &beside, &assumed(&left_out, true), request)?;
+        plan.reading.extend(results.iter().flat_map(|taken| shown::counted(taken, None, choices)));
+        plan.tables = results.iter().map(Taken::kept).collect();
+        return Ok(plan.with_registers(&registers));
     };
     for taken in &mut results {
         taken.accounts.retain(|account, _| !attempt.mistaken.contains(account));
     }
-    let counted = attempt.count.as_ref().ok().filter(|_| exports.is_empty());
-    let mut reading: Vec<Message> = exports.iter().flat_map(shown::export).collect();
-    reading.extend(results.iter().flat_map(|taken| shown::counted(taken, counted.filter(|_| together), choices)));
-    reading.extend(registers.iter().flat_map(|(open, register)| shown::register(open, register)));
-    let of_register = |(open, register): &(&OpenTable, Register)| TableRoles {
-        file: open.key(),
-        roles: register.roles(open.table.columns.len()),
-        totals: Vec::new(),
-    };
-    let tables = results.iter().map(Taken::kept).chain(registers.iter().map(of_register)).collect();
-    Ok(Plan { reading, tables, are_tables: exports.is_empty(), ..attempt.plan() })
+    let counted = attempt.count.as_ref().ok();
+    let reading =
+        results.iter().flat_map(|taken| shown::counted(taken, counted.filter(|_| together), choices)).collect();
+    let tables = results.iter().map(Taken::kept).collect();
+    Ok(Plan { reading, tables, are_tables: true, ..attempt.plan() }.with_registers(&registers))
+}
+
+impl Plan {
+    /// The same with the reading of the registers beside its files.
+    fn with_registers(mut self, registers: &[(&OpenTable, Register)]) -> Self {
+        for (open, register) in registers {
+            self.reading.extend(shown::register(open, register));
+            self.tables.push(TableRoles {
+                file: open.key(),
+                roles: register.roles(open.table.columns.len()),
+                totals: Vec::new(),
+            });
+        }
+        self
+    }
 }
 
 /// Whether tables with different columns hold parts of the same contests: these have titles, or the same choices, or are the constituencies of a law.

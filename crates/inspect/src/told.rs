@@ -64,6 +64,11 @@ impl<'t> Told<'t> {
         })
     }
 
+    /// The error where it cannot be obeyed.
+    pub(crate) fn refused(&self, why: Message) -> DraftError {
+        DraftError::Unclear { file: format!("`--column {}`", self.text), question: why, readings: Message::default() }
+    }
+
     /// Its columns, 0 for the first, among columns with these names and whole headers.
     pub(crate) fn find(&self, names: &[[&str; 2]]) -> Result<Vec<usize>, DraftError> {
         Ok(positions(names, self.text, self.columns)?.into_iter().map(|position| position - 1).collect())
@@ -147,7 +152,7 @@ pub(crate) fn shell_word(text: &str) -> String {
 }
 
 /// Positions such as `3,5-9`, or headers, among columns with these names and whole headers.
-pub(crate) fn positions(names: &[[&str; 2]], given: &str, columns: &str) -> Result<Vec<usize>, DraftError> {
+fn positions(names: &[[&str; 2]], given: &str, columns: &str) -> Result<Vec<usize>, DraftError> {
     let missing = |column: &str| {
         let meant = did_you_mean(column, names.iter().flatten().copied().filter(|name| !name.is_empty()));
         DraftError::NoColumn { given: given.to_owned(), column: column.to_owned(), meant }

@@ -87,7 +87,8 @@ pub enum Fits {
 
 impl Fits {
     /// Whether a cell is such a one.
-    pub(crate) fn fits(&self, cell: &[u8]) -> bool {
+    #[doc(hidden)]
+    pub fn fits(&self, cell: &[u8]) -> bool {
         match self {
             Self::Equals(texts) => texts.iter().any(|text| text.as_bytes() == cell),
             Self::StartsWith(texts) => texts.iter().any(|text| cell.starts_with(text.as_bytes())),

@@ -5,6 +5,7 @@ use std::mem::take;
 
 use saylau_sheets::column_name::ColumnName;
 use saylau_sheets::error::Error;
+use saylau_sheets::row_rules::RowRules;
 use saylau_tally::message::say;
 use serde::Deserialize;
 use toml::Spanned;
@@ -26,6 +27,8 @@ layout! {
         trim: bool,
         #[serde(default)]
         number_optional: bool,
+        #[serde(default)]
+        places: BTreeMap<String, String>,
     }
     struct ChoiceColumns {
         ballot: Option<Spanned<ColumnName>>,
@@ -58,7 +61,8 @@ pub(super) fn choice((reading, span): Within, mut format: Choice) -> Result<Sour
         trim: format.trim,
         number_optional: format.number_optional,
         within: many(format.columns.get_mut().ballot_within.take()),
-        form: None,
+        places: take(&mut format.places),
+        ..BallotRules::default()
     };
     let source = format.settings((reading, span), |format, contest| {
         let (columns_at, columns) = (format.columns.span(), format.columns.get_mut());
@@ -76,6 +80,8 @@ layout! {
         marks: Option<Spanned<MarkCells>>,
         #[serde(default)]
         number_optional: bool,
+        #[serde(default)]
+        places: BTreeMap<String, String>,
     }
     struct MarkedColumns {
         ballot: Option<Spanned<ColumnName>>,
@@ -99,7 +105,8 @@ pub(super) fn marks((reading, span): Within, mut format: Marked) -> Result<Sourc
         trim: true,
         number_optional: format.number_optional,
         within: many(format.columns.get_mut().ballot_within.take()),
-        form: None,
+        places: take(&mut format.places),
+        ..BallotRules::default()
     };
     let source = format.settings((reading, span), |format, contest| {
         let options = reading.options(format.options.take(), contest)?;
@@ -128,10 +135,30 @@ layout! {
         contest_in_file: Option<Spanned<String>>,
         /// An earlier spelling of the contest's `ranks`.
         ranks: Option<Ranks>,
+        #[serde(default)]
+        marks: NoVote,
+        #[serde(default)]
+        number_optional: bool,
+        #[serde(default)]
+        places: BTreeMap<String, String>,
     }
     struct CvrColumns {
         ballot: Option<Spanned<ColumnName>>,
+        ballot_within: Option<OneOrMany<ColumnName>>,
     }
+}
+
+/// The choices of an export or a form that choose nobody.
+#[derive(Default, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub(super) struct NoVote {
+    pub blank: Vec<String>,
+    pub invalid: Vec<String>,
+}
+
+/// Whether nothing is said of the cells of rows. Which rows are passed over may be.
+pub(super) fn has_plain_cells(source: &SourceSettings) -> bool {
+    RowRules { skip: Vec::new(), ..source.rules.clone() }.are_default()
 }
 
 pub(super) fn cvr((reading, span): Within, mut format: Cvr) -> Result<SourceSettings, Error> {
@@ -143,11 +170,19 @@ pub(super) fn cvr((reading, span): Within, mut format: Cvr) -> Result<SourceSett
             without_contest: format.without_contest,
         })
     })?;
-    if !source.rules.are_default() || format.header_rows.is_some() {
-        let message = say!("`header_rows`, `skip_rows`, `skip`, `numbers` and `cells` have no meaning in this layout");
+    if !has_plain_cells(&source) || format.header_rows.is_some() {
+        let message = say!("`header_rows`, `skip_rows`, `numbers` and `cells` have no meaning in this layout");
         return Err(reading.file.complain(format.layout.span(), message));
     }
-    Ok(source)
+    let ballots = BallotRules {
+        number_optional: format.number_optional,
+        within: many(format.columns.into_inner().ballot_within),
+        places: format.places,
+        blank: format.marks.blank,
+        invalid: format.marks.invalid,
+        ..BallotRules::default()
+    };
+    Ok(SourceSettings { ballots, ..source })
 }
 
 impl Cvr {

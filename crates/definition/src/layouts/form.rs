@@ -9,7 +9,7 @@ use saylau_sheets::form::{Form, Keep, Marker, Position, Question, Weight};
 use saylau_tally::message::say;
 use toml::Spanned;
 
-use super::ballots::contests_in_file;
+use super::ballots::{NoVote, contests_in_file, has_plain_cells};
 use super::{Spellings, Within};
 use crate::sources::{BallotRules, ContestOf, Layout, SourceSettings};
 use crate::values::{OneOrMany, many};
@@ -28,8 +28,17 @@ layout! {
         #[serde(default)]
         not_ballots: Vec<Marker>,
         question: Vec<Spanned<Question>>,
+        #[serde(default)]
+        marks: NoVote,
+        #[serde(default)]
+        number_optional: bool,
+        #[serde(default)]
+        distinct_numbers: bool,
+        #[serde(default)]
+        places: BTreeMap<String, String>,
     }
     struct AnswerColumns {
+        ballot_within: Option<OneOrMany<ColumnName>>,
         ballot: Option<Spanned<ColumnName>>,
     }
 }
@@ -44,8 +53,8 @@ pub(super) fn form((reading, span): Within, mut format: Answers) -> Result<Sourc
             without_contest: None,
         })
     })?;
-    if !source.rules.are_default() {
-        let message = say!("`skip`, `numbers` and `cells` have no meaning in this layout");
+    if !has_plain_cells(&source) {
+        let message = say!("`numbers` and `cells` have no meaning in this layout");
         return Err(reading.file.complain(format.layout.span(), message));
     }
     if let Some(keep) = format.keep.as_ref().filter(|_| format.voter.is_empty()) {
@@ -80,5 +89,15 @@ pub(super) fn form((reading, span): Within, mut format: Answers) -> Result<Sourc
         not_ballots: format.not_ballots,
         questions: format.question.into_iter().map(Spanned::into_inner).collect(),
     };
-    Ok(SourceSettings { ballots: BallotRules { form: Some(form), ..BallotRules::default() }, ..source })
+    let ballots = BallotRules {
+        trim: false,
+        number_optional: format.number_optional,
+        distinct_numbers: format.distinct_numbers,
+        within: many(format.columns.into_inner().ballot_within),
+        places: format.places,
+        blank: format.marks.blank,
+        invalid: format.marks.invalid,
+        form: Some(form),
+    };
+    Ok(SourceSettings { ballots, ..source })
 }

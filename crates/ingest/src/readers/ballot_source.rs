@@ -127,6 +127,7 @@ fn plan(scope: &Scope, source: &SourceSettings, options: &Options) -> Option<Pla
         || !source.only.is_empty()
         || source.leaves_out_others
         || source.ballots.trim
+        || !source.ballots.places.is_empty()
         || source.ballots.number_optional
         || !source.ballots.within.is_empty()
         || !source.station_else.is_empty();

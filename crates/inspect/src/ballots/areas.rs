@@ -3,9 +3,10 @@
 use std::cmp::Reverse;
 
 use super::table::At;
-use super::words::{self, Hint};
 use super::{Asking, Read};
 use crate::DraftKind;
+use crate::Role;
+use crate::describe::words;
 
 /// Of a thousand ballots, so many choose a name that stays in its constituency. The others are for namesakes, or spoilt in unknown words.
 pub(super) const STAY: u64 = 800;
@@ -46,18 +47,21 @@ impl Read {
 
     fn area(&self, asking: &Asking) -> Option<usize> {
         let (columns, roles) = (&self.table.columns, &self.roles);
-        let hinted = |hint: Hint, is_told: bool| {
+        let hinted = |hint: Role, is_told: bool| {
             let fits = |at: &&usize| columns[**at].hint == Some(hint) && columns[**at].is_told == is_told;
             roles.places.iter().filter(fits).copied().max_by_key(|at| columns[*at].values.len())
         };
         let (is_senate, is_custom) =
             (asking.choices.kind == DraftKind::Senate, asking.choices.kind == DraftKind::Custom);
-        let of_senate = |is_told| hinted(Hint::Region, is_told).filter(|_| is_senate);
-        let named = hinted(Hint::Constituency, true).or(of_senate(true)).or(of_senate(false));
+        let of_senate = |is_told| hinted(Role::Region, is_told).filter(|_| is_senate);
+        let named = hinted(Role::Constituency, true).or(of_senate(true)).or(of_senate(false));
         if let Some(named) =
-            named.or(hinted(Hint::Constituency, false).filter(|at| !is_custom || self.elect_their_own(*at)))
+            named.or(hinted(Role::Constituency, false).filter(|at| !is_custom || self.elect_their_own(*at)))
         {
             return Some(named);
+        }
+        if self.survey.is_some() {
+            return hinted(Role::Constituency, false);
         }
         let in_rows = asking.has_two_votes() && roles.choices.len() == 1;
         let is_local = |paper: &usize| match roles.stations {

@@ -4,17 +4,21 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashMap;
 use saylau_columns::words::key;
+use saylau_cvr::describe::FileContest;
 use saylau_ingest::grouped::Grouped;
+use saylau_sheets::alike::fold;
 use saylau_tally::message::{Message, say};
 
 use super::lists::{Candidate, List};
 use super::names::{self, Meaning, Paper};
 use super::table::Column;
 use super::table::NEARLY_ALL;
-use super::words::{self, Hint};
 use super::{Asking, Read, Stop, areas, lines, roles, some};
+use crate::Role;
+use crate::describe::words;
 use crate::draft::options::{can_be_id, visible};
 use crate::draft::{Assumed, DraftError, DraftKind, DraftRule};
+use crate::ledger::Ledger;
 
 /// The identifier of the only contest.
 const CONTEST: &str = "contest";
@@ -46,6 +50,8 @@ pub(crate) struct Contest {
     pub is_closed: bool,
     /// Whether all of its ballots have numbers.
     pub is_numbered: bool,
+    /// What the reader of an export or a form says of it.
+    pub in_file: Option<FileContest>,
     pub(super) parts: Vec<Part>,
     pub(super) meanings: BTreeMap<String, Meaning>,
 }
@@ -94,23 +100,29 @@ struct Cell {
 /// The contests of all tables, with their ballot papers.
 pub(super) fn of(
     all: &[Read],
-    grouped: &Grouped,
+    grouped: Option<&Grouped>,
     candidates: Option<&List>,
+    ledger: &mut Ledger,
     asking: &Asking,
 ) -> Result<Election, Stop> {
     let areas = areas::of(all, asking);
     let mut cells: Vec<Cell> = (0..all.len()).flat_map(|table| cells(all, table, areas[table], asking)).collect();
-    if asking.has_two_votes() {
+    if asking.has_two_votes() && all.iter().all(|read| read.survey.is_none()) {
         tell_votes_apart(&mut cells, all, asking);
     }
     let mut contests = together(wanted(cells, asking)?, all, asking)?;
-    let listed: Option<Vec<Candidate>> = candidates.map(|list| list.candidates(all)).transpose()?;
+    let (chosen, places) = chosen_and_places(all);
+    let listed: Option<Vec<Candidate>> = candidates.map(|list| list.candidates(&chosen, &places)).transpose()?;
+    if let Some(list) = candidates {
+        let layout = list.layout(&chosen, &places)?;
+        list.unused(&layout.columns(), layout.has_header, ledger);
+    }
     let mut election = Election { contests: Vec::new(), areas, assumed: Vec::new() };
     let mut ids = names::Ids::default();
     for mut contest in contests.drain(..) {
         let first = election.contests.iter().find(|first| Some(&first.id) == contest.follows.as_ref());
         let known = names::Known { listed: listed.as_deref(), first, grouped };
-        names::enter(&mut contest, all, &known, &mut ids, &mut election.assumed, asking)?;
+        election.assumed.extend(names::enter(&mut contest, all, &known, &mut ids, ledger, asking)?);
         has_one_paper_each(&contest, all, asking)?;
         election.contests.push(contest);
     }
@@ -119,9 +131,20 @@ pub(super) fn of(
     Ok(election)
 }
 
+/// The values of all choices and of all places above the stations, as names are compared.
+pub(super) fn chosen_and_places(all: &[Read]) -> (BTreeSet<String>, BTreeSet<String>) {
+    let values = |columns: &dyn Fn(&Read) -> Vec<usize>| {
+        let columns = all.iter().flat_map(|read| columns(read).into_iter().map(|at| &read.table.columns[at]));
+        columns.flat_map(|column| &column.values).map(|value| fold(words::whole(value))).collect()
+    };
+    let places =
+        |read: &Read| read.roles.places.iter().copied().filter(|at| Some(*at) != read.roles.stations).collect();
+    (values(&|read| read.roles.choices.clone()), values(&places))
+}
+
 /// Splits the groups of a table by all that may tell contests apart.
 fn cells(all: &[Read], at: usize, area: Option<usize>, asking: &Asking) -> Vec<Cell> {
-    let read @ Read { files, table, roles } = &all[at];
+    let read @ Read { files, table, roles, .. } = &all[at];
     let mut found = Vec::new();
     for &choice in &roles.choices {
         let is_custom = asking.choices.kind == DraftKind::Custom;
@@ -133,8 +156,10 @@ fn cells(all: &[Read], at: usize, area: Option<usize>, asking: &Asking) -> Vec<C
         };
         let region = roles.region.filter(restarts).filter(|_| asking.choices.kind != DraftKind::Majilis);
         let paper = roles.paper.filter(|paper| Some(*paper) != area || asking.has_two_votes()).or(region);
-        let by_file =
-            asking.has_two_votes() && roles.choices.len() == 1 && paper.is_none_or(|at| !table.columns[at].varies());
+        let by_file = asking.has_two_votes()
+            && read.survey.is_none()
+            && roles.choices.len() == 1
+            && paper.is_none_or(|at| !table.columns[at].varies());
         let code = |column: Option<usize>, group| column.map_or(0, |column| table.columns[column].code(group));
         let round = roles.round.as_ref();
         let mut parts: BTreeMap<(usize, bool, u32), Vec<u32>> = BTreeMap::new();
@@ -151,7 +176,7 @@ fn cells(all: &[Read], at: usize, area: Option<usize>, asking: &Asking) -> Vec<C
             let is_title = is_custom
                 && paper.is_none()
                 && header.contains(char::is_alphabetic)
-                && Hint::of(header).is_none_or(|hint| hint == Hint::Paper);
+                && Role::of_header(header).is_none_or(|hint| hint == Role::Contest);
             let column = (roles.choices.len() > 1 || is_title).then(|| table.columns[choice].called());
             let name = paper.map(|paper| table.columns[paper].values[code].clone()).into_iter().chain(column);
             let name = name.collect::<Vec<_>>().join(" ");
@@ -177,7 +202,7 @@ fn tell_votes_apart(cells: &mut [Cell], all: &[Read], asking: &Asking) {
         homes.entry(name).or_default().insert(constituency);
     }
     for (cell, found) in cells.iter_mut().zip(&found) {
-        let Read { table, roles, files } = &all[cell.part.table];
+        let Read { table, roles, files, .. } = &all[cell.part.table];
         let named = || found.iter().filter(|(_, found)| found.spoilt.is_none());
         let crosses = |name: &str| homes.get(name).is_some_and(|homes| homes.len() > 1);
         let crossing: u64 = named().filter(|((name, _), _)| crosses(name)).map(|(_, found)| found.ballots).sum();
@@ -188,7 +213,7 @@ fn tell_votes_apart(cells: &mut [Cell], all: &[Read], asking: &Asking) {
         let is_said = match cell.part.paper.filter(|paper| Some(*paper) == roles.paper) {
             Some(_) if roles.choices.len() == 1 => words::has(&cell.name, "lists"),
             _ => {
-                files.hints.get(cell.part.choice) == Some(&Some(Hint::Party))
+                files.hints.get(cell.part.choice) == Some(&Some(Role::Party))
                     || (roles.choices.len() == 1 && words::has(file, "lists"))
             }
         };
@@ -277,7 +302,7 @@ fn together(cells: Vec<Cell>, all: &[Read], asking: &Asking) -> Result<Vec<Conte
             None => found[at].1.push(part),
         }
     }
-    if all.iter().all(|read| read.roles.choices.len() == 1) {
+    if all.iter().all(|read| read.roles.choices.len() == 1 && read.survey.is_none()) {
         found.sort_by(|(one, _), (other, _)| one.cmp(other));
     }
     found.sort_by_key(|((is_second, vote, _), _)| (*is_second, *vote));
@@ -310,8 +335,9 @@ fn together(cells: Vec<Cell>, all: &[Read], asking: &Asking) -> Result<Vec<Conte
             title: title(&name, vote, (has_rounds && vote != Vote::List).then_some(is_second), asking),
             follows: first.filter(|_| has_runoff).map(|first| first.id.clone()),
             in_constituencies: is_local || parts.iter().any(|part| part.area.is_some()),
-            is_numbered: parts.iter().all(|part| all[part.table].files.serial.number.is_some()),
+            is_numbered: parts.iter().all(|part| all[part.table].finds_repeats()),
             is_closed: false,
+            in_file: in_file(&parts, all),
             papers: Vec::new(),
             meanings: BTreeMap::new(),
             name,
@@ -320,6 +346,14 @@ fn together(cells: Vec<Cell>, all: &[Read], asking: &Asking) -> Result<Vec<Conte
         });
     }
     Ok(contests)
+}
+
+/// What the readers of exports and forms say of the contest of these parts.
+fn in_file(parts: &[Part], all: &[Read]) -> Option<FileContest> {
+    let mut said = parts.iter().filter_map(|part| all[part.table].contest_in_file(part.groups().next()?));
+    let mut contest = said.next()?.clone();
+    said.for_each(|more| crate::export::add(&mut contest, more));
+    Some(contest)
 }
 
 /// What a contest is called: by its name in the files, by its vote, and by its round where there are two.
@@ -431,7 +465,7 @@ fn has_one_paper_each(contest: &Contest, all: &[Read], asking: &Asking) -> Resul
 /// Refuses a column of constituencies that a person names where the contests have none.
 fn obeys(election: &Election, all: &[Read], asking: &Asking) -> Result<(), Stop> {
     let mut columns = all.iter().flat_map(|read| &read.table.columns);
-    match columns.find(|column| column.is_told && column.hint == Some(Hint::Constituency)) {
+    match columns.find(|column| column.is_told && column.hint == Some(Role::Constituency)) {
         Some(column) if election.contests.iter().all(|contest| !contest.in_constituencies) => Err(asking.refuse(say!(
             "`--column constituency={}`: this vote is counted in the nation as a whole; leave the option out",
             column.option()
@@ -446,7 +480,7 @@ fn places_assumed(election: &Election, all: &[Read], asking: &Asking) -> Option<
     if election.contests.iter().any(is_one) {
         return Some(say!("no column names a constituency, so all ballots are taken to be of one").into());
     }
-    let is_district = |column: &&super::table::Column| column.hint == Some(Hint::Constituency) && column.varies();
+    let is_district = |column: &&super::table::Column| column.hint == Some(Role::Constituency) && column.varies();
     let added_up = asking.choices.splits() && election.contests.iter().all(|contest| !contest.in_constituencies);
     let option = format!(
         "constituency={}",

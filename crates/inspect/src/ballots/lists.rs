@@ -1,5 +1,6 @@
 //! The small tables that a person gives beside the ballots: who stands, how many may vote, and who signs.
 
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
@@ -9,11 +10,12 @@ use saylau_sheets::opening::{self, read_whole};
 use saylau_sheets::sheet::BYTE_ORDER_MARK;
 use saylau_tally::message::{Message, say};
 
-use super::Read;
-use super::heads::{self, Head, Lie};
-use super::words::{self, Hint, has_digit};
 use crate::InspectOptions;
+use crate::Role;
+use crate::describe::heads::{self, Head, Lie};
+use crate::describe::words::{self, has_digit};
 use crate::draft::options::visible;
+use crate::ledger::{Ledger, documented};
 
 /// Such a table.
 pub(crate) struct List {
@@ -29,8 +31,10 @@ pub(crate) struct List {
 
 /// A line of the ballot paper.
 #[derive(Clone)]
-pub(super) struct Candidate {
+pub(crate) struct Candidate {
     pub name: String,
+    /// What the files have in the place of the name.
+    pub code: Option<String>,
     pub constituency: Option<String>,
     pub party: Option<String>,
 }
@@ -56,7 +60,7 @@ impl List {
     }
 
     /// All cells, as names are compared.
-    pub(super) fn folded(&self) -> BTreeSet<String> {
+    pub(crate) fn folded(&self) -> BTreeSet<String> {
         self.rows.iter().flatten().map(|cell| fold(cell)).collect()
     }
 
@@ -65,8 +69,8 @@ impl List {
     }
 
     /// What the first cell of a column says, if it is a header.
-    pub(super) fn hint(&self, column: usize) -> Option<Hint> {
-        Hint::of(&self.rows[0][column])
+    pub(super) fn hint(&self, column: usize) -> Option<Role> {
+        Role::of_header(&self.rows[0][column])
     }
 
     /// How many cells of a column are among some folded values.
@@ -78,56 +82,128 @@ impl List {
         Error::new(ErrorKind::Setting, self.path.display().to_string(), why).help(help)
     }
 
-    /// Who stands. The names are in the column that has most of those on the ballots.
-    pub(super) fn candidates(&self, all: &[Read]) -> Result<Vec<Candidate>, Error> {
-        let values = |columns: &dyn Fn(&Read) -> Vec<usize>| -> BTreeSet<String> {
-            all.iter()
-                .flat_map(|read| columns(read).into_iter().flat_map(|at| &read.table.columns[at].values))
-                .map(|value| fold(value))
-                .collect()
+    /// Enters the columns that are not `used`. One that says of a row that it does not count is asked about.
+    pub(crate) fn unused(&self, used: &[usize], has_header: bool, ledger: &mut Ledger) {
+        let (file, rows) = (self.path.display().to_string(), &self.rows[usize::from(has_header)..]);
+        for at in self.columns().filter(|at| !used.contains(at) && rows.iter().any(|row| !row[*at].is_empty())) {
+            let header = if has_header { visible(&self.rows[0][at]) } else { (at + 1).to_string() };
+            let is_void = |row: &&Vec<String>| match words::is_marked(&row[at]).filter(|_| !row[at].is_empty()) {
+                Some(is_yes) => words::has(&header, if is_yes { "void" } else { "admits" }),
+                None => !row[at].is_empty() && (words::has(&row[at], "void") || words::is_all(&header, "void")),
+            };
+            if let Some(row) = rows.iter().find(is_void).filter(|_| !self.hint(at).is_some_and(Role::is_place)) {
+                let question = say!(
+                    "“{}” has “{}” under “{header}”. Does this row count?",
+                    visible(&row[used[0]]),
+                    visible(&row[at])
+                );
+                ledger.ask(
+                    &file,
+                    question,
+                    [say!("If not, take the row out of the table. If it does, take the column out.")],
+                );
+            } else if documented(&header).is_none() {
+                ledger.note(say!("{}: the column “{header}” is not used.", visible(&file)));
+            }
+        }
+    }
+
+    /// Who stands, where the files have these `chosen` values and these `places`, all folded.
+    pub(crate) fn candidates(
+        &self,
+        chosen: &BTreeSet<String>,
+        places: &BTreeSet<String>,
+    ) -> Result<Vec<Candidate>, Error> {
+        let layout = self.layout(chosen, places)?;
+        let cell = |row: &[String], at: Option<usize>| at.map(|at| visible(&row[at])).filter(|cell| !cell.is_empty());
+        // The row of a list may have its name under the party.
+        let of = |row: &Vec<String>| {
+            Some(Candidate {
+                name: cell(row, Some(layout.name)).or_else(|| cell(row, layout.party))?,
+                code: cell(row, layout.code),
+                constituency: cell(row, layout.constituency),
+                party: cell(row, layout.party),
+            })
         };
-        let chosen = values(&|read| read.roles.choices.clone());
-        let is_named = |at: &usize| self.hint(*at) == Some(Hint::Choice) || words::has(&self.rows[0][*at], "name");
-        let name = self
-            .columns()
-            .filter(|at| self.among(*at, &chosen) > 0)
-            .max_by_key(|at| (is_named(at), self.among(*at, &chosen)));
-        let name = name.ok_or_else(|| {
-            self.wrong(
-                say!("none of the names on the ballots is in this list"),
-                say!("write a row for each candidate, with the name as the ballots have it"),
-            )
-        })?;
-        let others = || self.columns().filter(move |at| *at != name);
-        let hinted = |hint: Hint| others().find(|at| self.hint(*at) == Some(hint));
-        let places =
-            values(&|read| read.roles.places.iter().copied().filter(|at| Some(*at) != read.roles.stations).collect());
+        let mut all: Vec<Candidate> = self.rows.iter().skip(usize::from(layout.has_header)).filter_map(of).collect();
+        let rivals =
+            |one: &Candidate, other: &Candidate| one.code != other.code && one.constituency == other.constituency;
+        if let Some(twice) = all
+            .iter()
+            .find(|one| all.iter().any(|other| one.code.is_some() && one.code == other.code && one.name != other.name))
+        {
+            return Err(self.wrong(
+                say!("the code “{}” stands for two names", twice.code.as_deref().unwrap_or_default()),
+                say!("give each candidate a code of their own, here and in the files"),
+            ));
+        }
+        // Two codes are two people, whatever they are called.
+        let namesakes: Vec<bool> =
+            all.iter().map(|one| all.iter().any(|other| one.name == other.name && rivals(one, other))).collect();
+        for (one, _) in all.iter_mut().zip(namesakes).filter(|(_, is_namesake)| *is_namesake) {
+            one.name = format!("{} ({})", one.name, one.code.as_deref().unwrap_or_default());
+        }
+        Ok(all)
+    }
+
+    /// The columns of a table of candidates. The files have the cells of one of them: the names, or codes for them.
+    pub(crate) fn layout(&self, chosen: &BTreeSet<String>, places: &BTreeSet<String>) -> Result<Layout, Error> {
+        let first = &self.rows[0];
+        let is_named = |at: &usize| self.hint(*at) == Some(Role::Choice) || words::has(&first[*at], "name");
+        let is_coded = |at: &usize| self.rows[1..].iter().all(|row| has_digit(&row[*at])) && self.rows.len() > 1;
+        let is_code = |at: &usize| is_coded(at) || words::has(&first[*at], "row-number");
+        let is_placed = |at: &usize| self.hint(*at).is_some_and(Role::is_place);
+        let key = self.columns().filter(|at| self.among(*at, chosen) > 0);
+        let key = key
+            .max_by_key(|at| {
+                (!is_placed(at), is_named(at) && !is_code(at), self.among(*at, chosen), is_code(at), Reverse(*at))
+            })
+            .ok_or_else(|| {
+                self.wrong(
+                    say!("none of the names on the ballots is in this list"),
+                    say!("write a row for each candidate, with the name as the ballots have it"),
+                )
+            })?;
+        let texts =
+            || self.columns().filter(|at| *at != key && !is_code(at) && !is_placed(at) && !first[*at].is_empty());
+        let named = texts()
+            .find(is_named)
+            .or_else(|| texts().find(|at| self.hint(*at) == Some(Role::Party)))
+            .or_else(|| texts().next().filter(|_| is_coded(&key)));
+        let (name, code) = named.filter(|_| is_code(&key)).map_or((key, None), |name| (name, Some(key)));
+        let others = || self.columns().filter(move |at| *at != name && *at != key);
+        let hinted = |hint: Role| others().find(|at| self.hint(*at) == Some(hint));
         // The places on the ballot paper are numbers too, but they do not come again.
         let is_place = |at: &usize| {
             let distinct: BTreeSet<&String> = self.rows.iter().map(|row| &row[*at]).collect();
             self.hint(*at).is_none()
                 && distinct.len() < self.rows.len()
-                && 2 * self.among(*at, &places) >= self.rows.len()
+                && 2 * self.among(*at, places) >= self.rows.len()
         };
-        let constituency = [Hint::Constituency, Hint::Place, Hint::Region]
+        let constituency = [Role::Constituency, Role::Place, Role::Region]
             .into_iter()
             .find_map(hinted)
             .or_else(|| others().find(is_place));
-        let party = hinted(Hint::Party);
-        let first = &self.rows[0];
-        let is_header = !chosen.contains(&fold(&first[name]))
+        let has_header = !chosen.contains(&fold(&first[key]))
             && (is_named(&name)
                 || self.hint(name).is_some()
                 || (first.len() > 1 && !first.iter().any(|cell| has_digit(cell))));
-        let cell = |row: &[String], at: Option<usize>| at.map(|at| visible(&row[at])).filter(|cell| !cell.is_empty());
-        // The row of a list may have its name under the party.
-        let of = |row: &Vec<String>| {
-            Some(Candidate {
-                name: cell(row, Some(name)).or_else(|| cell(row, party))?,
-                constituency: cell(row, constituency),
-                party: cell(row, party),
-            })
-        };
-        Ok(self.rows.iter().skip(usize::from(is_header)).filter_map(of).collect())
+        Ok(Layout { name, code, constituency, party: hinted(Role::Party), has_header })
+    }
+}
+
+/// Which columns of a table of candidates are used.
+pub(crate) struct Layout {
+    name: usize,
+    code: Option<usize>,
+    constituency: Option<usize>,
+    party: Option<usize>,
+    pub has_header: bool,
+}
+
+impl Layout {
+    /// All of them, that of the names first.
+    pub(crate) fn columns(&self) -> Vec<usize> {
+        [Some(self.name), self.code, self.constituency, self.party].into_iter().flatten().collect()
     }
 }

@@ -1,8 +1,9 @@
 //! Ballots with a column of marks for each candidate. They get one more column, which names whoever is marked, and are like all others from then on.
 
 use super::table::{At, Column, Table};
-use super::words::{self, Hint, Spoilt};
 use super::{Asking, Stop};
+use crate::Role;
+use crate::describe::words::{self, Spoilt};
 use saylau_tally::message::say;
 
 /// Adds a column of choices for the columns of marks: two of them where a row may have `two_votes`, and does. Gives them, or none.
@@ -25,7 +26,7 @@ pub(super) fn as_choices(table: &mut Table, two_votes: bool, asking: &Asking) ->
         let column = &table.columns[at];
         let beside = |group| has(table, at, group) && all.iter().any(|other| *other != at && has(table, *other, group));
         column.is_told
-            || column.hint.is_none_or(|hint| matches!(hint, Hint::Party | Hint::Choice))
+            || column.hint.is_none_or(|hint| matches!(hint, Role::Party | Role::Choice))
             || 2 * ballots(table, &beside) < ballots(table, &|group| has(table, at, group))
     });
     let count = |table: &Table, columns: &[usize], group| columns.iter().filter(|at| has(table, **at, group)).count();
@@ -71,7 +72,7 @@ pub(super) fn as_choices(table: &mut Table, two_votes: bool, asking: &Asking) ->
                 most = paper.len()
             )));
         }
-        choice.hint = Some(Hint::Marks);
+        choice.hint = Some(Role::Option);
         table.columns.push(choice);
         added.push(table.columns.len() - 1);
     }
@@ -81,14 +82,15 @@ pub(super) fn as_choices(table: &mut Table, two_votes: bool, asking: &Asking) ->
 /// The columns that a person names, else those that hold little but marks, where there are several.
 fn of_marks(table: &Table, asking: &Asking) -> Vec<usize> {
     let cells = || table.columns.iter().enumerate().take(table.file());
-    let told: Vec<usize> = cells().filter(|(_, column)| column.hint == Some(Hint::Marks)).map(|(at, _)| at).collect();
-    if !told.is_empty() || cells().any(|(_, column)| column.is_told && column.hint == Some(Hint::Choice)) {
+    let told: Vec<usize> = cells().filter(|(_, column)| column.hint == Some(Role::Option)).map(|(at, _)| at).collect();
+    if !told.is_empty() || cells().any(|(_, column)| column.is_told && column.hint == Some(Role::Choice)) {
         return told;
     }
     let may_be = |column: &Column| {
-        let is_placed = column.hint.is_some_and(|hint| hint.is_place() || matches!(hint, Hint::Round | Hint::Paper));
+        let is_placed = column.hint.is_some_and(|hint| hint.is_place() || matches!(hint, Role::Round | Role::Contest));
         !(column.is_told
-            || column.hint == Some(Hint::Status)
+            || matches!(column.hint, Some(Role::Status | Role::Weight | Role::Voter))
+            || words::is_flag(&column.header)
             || column.header.is_empty()
             || column.values.is_empty()
             || (is_placed && !column.values.iter().any(|value| words::is_marked(value) == Some(false))))
@@ -115,7 +117,7 @@ fn of_marks(table: &Table, asking: &Asking) -> Vec<usize> {
     let found: Vec<usize> =
         cells().filter(|(_, column)| may_be(column) && holds_marks(column)).map(|(at, _)| at).collect();
     let names_choice =
-        |(at, column): (usize, &Column)| column.hint == Some(Hint::Choice) && !found.contains(&at) && column.varies();
+        |(at, column): (usize, &Column)| column.hint == Some(Role::Choice) && !found.contains(&at) && column.varies();
     if found.len() < 2 || cells().any(names_choice) {
         return Vec::new();
     }

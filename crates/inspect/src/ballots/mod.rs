@@ -1,44 +1,50 @@
-//! From files of ballots to an election: group first, then think.
+//! From files of ballots to an election: describe, add up, then draft.
 //!
-//! The beginning of a national file holds one region and one constituency, so it cannot say what the columns are. The whole file, grouped, is small.
-//! `heads` and `sample` take from the first rows only how they lie and which columns differ in nearly every row. One pass of the scanner counts the rows by
-//! the other columns. From these groups `roles` finds the places and the choices, `contests` the constituencies and rounds, `names` each ballot paper, and
-//! `numbering` where the numbers begin anew. What comes out is the text of an `election.toml`, and the count by it takes the same groups.
+//! The beginning of a national file holds one region and one constituency, so it cannot say who stands where. The whole file, added up, is small. `describe`
+//! gives each column its role. Then one pass makes a `table` of groups: the scanner for ballots that name or mark their choice (`groups`), or the reader of a
+//! form or an export (`surveyed`). From there all ballots go one way: `roles` completes the places and choices, `contests` finds the constituencies and rounds,
+//! `names` each ballot paper, and `loose` whatever is left over. What comes out is the text of an `election.toml`, and the count by it.
 
 mod areas;
 pub(crate) mod contests;
-mod files;
-pub(crate) mod heads;
+mod counted;
+mod groups;
 pub(crate) mod lists;
+mod loose;
 mod marks;
 mod names;
 mod numbering;
+mod places;
 mod roles;
-mod sample;
 mod shown;
 pub(crate) mod sources;
+mod surveyed;
 pub(crate) mod table;
 mod voters;
-pub(crate) mod words;
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use jiff::civil::{Date, date};
+use jiff::civil::Date;
 use saylau_ingest::grouped::Grouped;
 use saylau_sheets::form::Keep;
 use saylau_tally::law::Edition;
 use saylau_tally::message::{Message, say};
 
-use self::files::{Files, Opened};
+use self::lists::List;
 pub(crate) use self::names::{Standing, quoted};
 use self::roles::Roles;
+use self::surveyed::Survey;
 use self::table::Table;
 pub(crate) use self::voters::Register;
-use crate::TallyError;
-use crate::draft::{self, DraftChoices, DraftError, DraftKind, DraftRule};
+use crate::describe::{self, Described, Files, serial};
+use crate::draft::{self, Assumed, DraftChoices, DraftError, DraftKind, DraftRule, place};
+use crate::export::Export;
+use crate::ledger::Ledger;
 use crate::plan::{Plan, Request};
 use crate::shown::joined;
+use crate::source::Source;
+use crate::{Role, TallyError};
 
 /// What a person says of ballots, beyond what can be said of any file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -62,7 +68,7 @@ pub struct Hints {
 }
 
 /// Why there is no plan.
-enum Stop {
+pub(crate) enum Stop {
     /// The rows are something else, or ballots of a sort that another reader knows better.
     NoBallots,
     Error(TallyError),
@@ -76,16 +82,16 @@ impl<E: Into<TallyError>> From<E> for Stop {
 
 /// All that a person has said, and the files that a question would be about.
 #[derive(Clone)]
-struct Asking<'a> {
-    choices: &'a DraftChoices,
-    hints: &'a Hints,
+pub(crate) struct Asking<'a> {
+    pub choices: &'a DraftChoices,
+    pub hints: &'a Hints,
     /// Whether what was said is about ballots of an election: then what is unclear is asked, and not left to the readers of forms and tables.
-    insists: bool,
+    pub insists: bool,
     /// Whether the reading of the table has shown that its rows are ballots with marks.
-    are_marks: bool,
+    pub are_marks: bool,
     /// The cells of the list of candidates, folded.
-    listed: &'a BTreeSet<String>,
-    file: String,
+    pub listed: &'a BTreeSet<String>,
+    pub file: String,
 }
 
 impl Asking<'_> {
@@ -95,12 +101,12 @@ impl Asking<'_> {
     }
 
     /// The same, unless another reader may know the answer.
-    fn unclear(&self, question: Message, readings: Message) -> Stop {
+    pub(crate) fn unclear(&self, question: Message, readings: Message) -> Stop {
         if self.insists { self.ask(question, readings) } else { Stop::NoBallots }
     }
 
     /// Something that was said cannot be done.
-    fn refuse(&self, why: Message) -> Stop {
+    pub(crate) fn refuse(&self, why: Message) -> Stop {
         self.ask(why, Message::default())
     }
 
@@ -138,16 +144,28 @@ struct Read {
     files: Files,
     table: Table,
     roles: Roles,
+    /// Present where another reader than the scanner has made the groups.
+    survey: Option<Survey>,
 }
 
-/// Drafts and counts the election of some files; nothing where they hold no ballots that name or mark their choice.
+/// All ballots added up, and what was named beside them.
+struct Summed {
+    all: Vec<Read>,
+    grouped: Option<Grouped>,
+    /// Registers and protocols.
+    others: Vec<Source>,
+    assumed: Vec<Assumed>,
+    ledger: Ledger,
+}
+
+/// Drafts and counts the election of some files; nothing where they hold totals or the export of a voting system.
 /// Once a reading has shown that the rows `are_marks`, what is unclear in them is asked.
 pub(crate) fn plan(request: &Request, are_marks: bool) -> Result<Option<Plan>, TallyError> {
     let Request { choices, hints, .. } = request;
-    // What is said of names holds for totals too.
+    // What is said of names holds for totals and exports too.
     let of_ballots = Hints { candidates: None, invalid: Vec::new(), same: Vec::new(), ..(*hints).clone() };
-    let is_said = of_ballots != Hints::default() || files::are_of_ballots_alone(&choices.columns);
-    match drafted(request, are_marks) {
+    let is_said = of_ballots != Hints::default() || tells_of_ballots(choices);
+    match drafted(request, are_marks, &|asking| summed(request, asking)) {
         Ok(plan) => Ok(Some(plan)),
         Err(Stop::Error(error)) => Err(error),
         Err(Stop::NoBallots) if is_said || choices.kind == DraftKind::Majilis => Err(DraftError::NoBallots.into()),
@@ -155,50 +173,141 @@ pub(crate) fn plan(request: &Request, are_marks: bool) -> Result<Option<Plan>, T
     }
 }
 
-fn drafted(request: &Request, are_marks: bool) -> Result<Plan, Stop> {
-    let &Request { paths, ref look, ref choices, hints, ref options, digests, .. } = request;
-    let candidates = hints.candidates.as_deref().map(|path| lists::List::read(path, look)).transpose()?;
-    let listed = candidates.as_ref().map(lists::List::folded).unwrap_or_default();
-    let is_told = choices.describe_votes() || files::are_of_ballots_alone(&choices.columns);
-    let insists = are_marks || choices.kind != DraftKind::Custom || *hints != Hints::default() || is_told;
-    let asking = Asking { choices, hints, insists, are_marks, listed: &listed, file: String::new() };
-    let Opened { files, ballots, others, mut assumed } = files::open(paths, look, &asking, options)?;
-    let asking = Asking { file: files[0].called.clone(), ..asking };
-    let grouped = Grouped::of(ballots, options, digests)?;
-    files::no_file_twice(&grouped)?;
+/// Drafts and counts the election of exports, with the registers and protocols beside them. What is said of columns is said of the first.
+pub(crate) fn of_exports(
+    exports: &[Export],
+    others: &[Source],
+    assumed: &[Assumed],
+    request: &Request,
+) -> Result<Plan, TallyError> {
+    let untold = DraftChoices { columns: Vec::new(), ..request.choices.clone() };
+    let summed = |_: &Asking| {
+        let read = |(at, export): (usize, &Export)| {
+            Read::of_export(export.clone(), if at == 0 { &request.choices } else { &untold }, request)
+        };
+        let all = exports.iter().enumerate().map(read).collect::<Result<_, _>>()?;
+        Ok(Summed { all, grouped: None, others: others.to_vec(), assumed: assumed.to_vec(), ledger: Ledger::default() })
+    };
+    drafted(request, false, &summed).map_err(|stop| match stop {
+        Stop::Error(error) => error,
+        Stop::NoBallots => DraftError::NothingToCount.into(),
+    })
+}
+
+/// Whether `--column` gives a role that no table of totals has.
+fn tells_of_ballots(choices: &DraftChoices) -> bool {
+    choices.tells(&[Role::Round, Role::Voter, Role::Weight, Role::Rank, Role::Score])
+        || (choices.tells(&[Role::Party]) && !choices.tells(&[Role::Votes]))
+}
+
+/// Describes the files, and adds up their ballots.
+fn summed(request: &Request, asking: &Asking) -> Result<Summed, Stop> {
+    let mut ledger = Ledger::default();
+    let Described { ballots, others, assumed } = describe::all(request, asking, &mut ledger)?;
+    let (forms, plain): (Vec<_>, Vec<_>) = ballots.into_iter().partition(|(files, _)| files.form.is_some());
     let mut all = Vec::new();
-    for files in files {
-        let mut table = Table::of(&files, &grouped, &hints.invalid)?;
+    let stored: Vec<Source> = others
+        .iter()
+        .cloned()
+        .chain(forms.iter().map(|(files, _)| files.as_source(sources::Source::default())))
+        .collect();
+    let (sets, grouped) =
+        (!plain.is_empty()).then(|| groups::of(plain, place::taken(&stored), request)).transpose()?.unzip();
+    for (files, grouped) in sets.into_iter().flatten().zip(grouped.iter().cycle()) {
+        let mut table = Table::of(&files, grouped, request)?;
         let ballots = usize::try_from(table.ballots.iter().sum::<u64>()).unwrap_or(usize::MAX);
-        if ballots == 0 || (files.serial.is_doubtful && !sample::repeat(table.ballots.len(), ballots)) {
+        let is_filtered = !table.left_out.is_empty();
+        if (ballots == 0 && !is_filtered) || (files.serial.is_doubtful && !serial::repeat(table.ballots.len(), ballots))
+        {
             return Err(Stop::NoBallots);
         }
-        let roles = Roles::of(&mut table, &Asking { file: files.called.clone(), ..asking.clone() })?;
-        all.push(Read { files, table, roles });
+        let insists =
+            asking.insists || is_filtered || !files.voters.columns.is_empty() || files.voters.weight.is_some();
+        let roles = if ballots == 0 {
+            Roles::default()
+        } else {
+            Roles::of(&mut table, &Asking { file: files.called.clone(), insists, ..asking.clone() })?
+        };
+        all.push(Read { files, table, roles, survey: None });
     }
-    let mut election = contests::of(&all, &grouped, candidates.as_ref(), &asking)?;
-    let register = voters::enter(&mut election, &all, look, &asking)?;
-    let within = numbering::within(&all, &election, &grouped);
-    let sources = sources::of(&election, &all, &within, &grouped, &asking);
-    assumed.append(&mut election.assumed);
-    let mut files: Vec<_> = grouped.files.iter().map(|file| (file.path.clone(), file.head.path.clone())).collect();
+    for (files, heads) in forms {
+        all.push(Read::of_form(files, &heads, request)?);
+    }
+    all.sort_by_key(|read| read.files.is_second);
+    Ok(Summed { all, grouped, others, assumed, ledger })
+}
+
+/// The one way from ballots that were added up to their election and its count.
+fn drafted(request: &Request, are_marks: bool, summed: &dyn Fn(&Asking) -> Result<Summed, Stop>) -> Result<Plan, Stop> {
+    let &Request { ref look, ref choices, hints, .. } = request;
+    let candidates = hints.candidates.as_deref().map(|path| List::read(path, look)).transpose()?;
+    let listed = candidates.as_ref().map(List::folded).unwrap_or_default();
+    let is_told = choices.describe_votes() || tells_of_ballots(choices);
+    let insists = are_marks || choices.kind != DraftKind::Custom || *hints != Hints::default() || is_told;
+    let asking = Asking { choices, hints, insists, are_marks, listed: &listed, file: String::new() };
+    let Summed { mut all, grouped, others, mut assumed, mut ledger } = summed(&asking)?;
+    let insists = insists || all.iter().any(|read| read.survey.is_some() || !read.files.voters.columns.is_empty());
+    let asking = Asking { file: all[0].files.called.clone(), insists, ..asking };
+    let left_out = loose::left_out(&all, request)?;
+    if all.iter().all(|read| read.table.ballots.is_empty()) {
+        return Err(if left_out.is_empty() {
+            Stop::NoBallots
+        } else {
+            asking.refuse(say!("--only and --skip leave no row to count"))
+        });
+    }
+    counted::weigh_alike(&mut all, &asking)?;
+    let voters = voters::table(hints, look)?;
+    let places = places::join(&mut all, voters.as_ref(), &asking)?;
+    let mut election = contests::of(&all, grouped.as_ref(), candidates.as_ref(), &mut ledger, &asking)?;
+    let register = voters::enter(&mut election, &all, voters, &mut ledger, &asking)?;
+    let within = numbering::within(&all, &election, grouped.as_ref());
+    loose::Loose { election: &election, all: &all, within: &within, request, asking: &asking }.enter(&mut ledger);
+    ledger.settled(&asking.file, request.is_strict)?;
+    assumed.extend(all.iter().flat_map(|read| read.files.voters.assumed.clone()).map(Assumed::from));
+    assumed.extend(left_out.into_iter().chain(places::assumed(&places)).chain(std::mem::take(&mut election.assumed)));
+    let mut files: Vec<_> = grouped
+        .iter()
+        .flat_map(|grouped| &grouped.files)
+        .map(|file| (file.path.clone(), file.head.path.clone()))
+        .collect();
     files.dedup();
-    let titles = all[0].files.titles.clone();
-    let found = draft::Ballots { contests: &election.contests, sources, register, files, others, titles, assumed };
-    let mut draft = draft::of_ballots(&found, choices, hints)?;
-    draft.toml.push_str(request.commission);
-    // A count needs neither a day nor a rule.
-    let stand_in = if choices.kind == DraftKind::KurultaiList { date(2026, 7, 1) } else { date(2000, 1, 1) };
-    let to_count = DraftChoices { date: choices.date.or(Some(stand_in)), rule: None, ..choices.clone() };
-    let undated = Hints { second_date: None, ..hints.clone() };
-    let to_count = (!draft.open.is_empty()).then(|| draft::of_ballots(&found, &to_count, &undated)).transpose()?;
-    let count = grouped.load(&to_count.as_ref().unwrap_or(&draft).toml, &draft.files, options)?;
+    let names_voters =
+        all.iter().any(|read| read.files.hints.iter().chain(&read.files.told).any(|role| *role == Some(Role::Voter)));
+    let attempt = |scans_voters: bool| {
+        let shared = sources::Shared { within: &within, places: &places, scans_voters };
+        let found = draft::Ballots {
+            contests: &election.contests,
+            sources: grouped
+                .iter()
+                .flat_map(|grouped| sources::of_groups(&election, &all, &shared, grouped, &asking))
+                .collect(),
+            register: register.as_ref(),
+            files: &files,
+            others: [others.clone(), sources::of_surveys(&election, &all, &shared)].concat(),
+            titles: if all[0].survey.is_none() { &all[0].files.titles } else { &[] },
+            assumed: &assumed,
+            names_voters,
+        };
+        counted::of(&found, &ledger, grouped.as_ref(), request)
+    };
+    let (mut draft, mut count) = attempt(true)?;
+    if all.iter().any(Read::numbers_voters) && counted::has_repeats(&count) {
+        (draft, count) = attempt(false)?;
+    }
+    if let Ok(loaded) = &count {
+        counted::doubts(loaded, &draft, &all, &asking)?;
+    }
+    let is_form = |read: &&Read| read.files.form.is_some();
     Ok(Plan {
-        reading: shown::reading(&election, &all, &within),
+        reading: shown::reading(&election, &all, &within).into_iter().chain(ledger.lines()).collect(),
         is_closed: Some(election.contests.iter().all(|contest| contest.is_closed)),
         lacks_second_date: hints.second_date.is_none()
             && election.contests.iter().any(|contest| contest.follows.is_some()),
-        ..Plan::of(draft, Ok(count))
+        names_voters,
+        are_grouped: grouped.is_some(),
+        forms: all.iter().filter(is_form).filter_map(|read| Some(read.survey.as_ref()?.export.clone())).collect(),
+        ..Plan::of(draft, count)
     })
 }
 

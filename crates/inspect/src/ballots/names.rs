@@ -5,9 +5,9 @@ mod strange;
 use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashMap;
+use saylau_columns::words::key;
 use saylau_cvr::words::{is_abstention, is_hidden};
 use saylau_ingest::grouped::Grouped;
-use saylau_sheets::alike::fold;
 use saylau_sheets::natural::natural;
 use saylau_tally::message::{Message, say};
 
@@ -15,10 +15,11 @@ pub(crate) use self::strange::quoted;
 use super::contests::{Contest, ONLY, Part, Vote};
 use super::lists::Candidate;
 use super::table::At;
-use super::words::{self, Spoilt};
 use super::{Asking, Read, Stop, some};
+use crate::describe::words::{self, Spoilt, likeness};
 use crate::draft::options::{can_be_id, role, visible};
 use crate::draft::{Assumed, DraftKind};
+use crate::ledger::Ledger;
 
 /// What the engine can take for the sign between several names in one cell.
 const SEPARATORS: [char; 2] = ['|', ';'];
@@ -69,7 +70,7 @@ pub(super) struct Known<'k> {
     pub listed: Option<&'k [Candidate]>,
     /// The first round of a second one.
     pub first: Option<&'k Contest>,
-    pub grouped: &'k Grouped,
+    pub grouped: Option<&'k Grouped>,
 }
 
 /// The identifier of each name: the same in all contests, so that a second round has those of the first.
@@ -115,45 +116,60 @@ pub(super) fn found<'a>(part: &Part, all: &'a [Read]) -> Values<'a> {
         found.spoilt = choice.spoilt[code];
         found.party = party.map(|party| party.values[party.code(group)].as_str()).filter(|party| !party.is_empty());
     }
+    let read = &all[part.table];
+    let in_file = part.groups().next().and_then(|group| read.contest_in_file(group));
+    if let Some(contest) = in_file.filter(|contest| read.prints(contest)) {
+        let areas: BTreeSet<&str> = values.keys().map(|(_, area)| *area).collect();
+        for value in areas.into_iter().flat_map(|area| contest.choices.iter().map(move |name| (name.as_str(), area))) {
+            values.entry(value).or_default();
+        }
+    }
     values
 }
 
 impl Read {
+    /// Whether the files themselves list who stands on the ballots of a part: in their headers, or as a voting system does.
+    fn has_printed_paper(&self, part: &Part) -> bool {
+        let in_file = part.groups().next().and_then(|group| self.contest_in_file(group));
+        matches!(self.table.columns[part.choice].at, At::Marks(_))
+            || in_file.is_some_and(|contest| self.prints(contest))
+    }
+
     /// Whether the column of the status says that the ballots of a group are spoilt.
     pub(super) fn is_spoilt(&self, group: usize) -> bool {
         self.roles.status.as_ref().is_some_and(|(at, spoilt)| spoilt[self.table.columns[*at].code(group)])
     }
 }
 
-/// Gives a contest its ballot papers, and the meaning of each value.
+/// Gives a contest its ballot papers, and the meaning of each value. Says which spellings it takes for one.
 pub(super) fn enter(
     contest: &mut Contest,
     all: &[Read],
     known: &Known,
     ids: &mut Ids,
-    assumed: &mut Vec<Assumed>,
+    ledger: &mut Ledger,
     asking: &Asking,
-) -> Result<(), Stop> {
+) -> Result<Vec<Assumed>, Stop> {
     let mut values = Values::new();
-    for (key, more) in contest.parts.iter().flat_map(|part| found(part, all)) {
-        let found = values.entry(key).or_default();
+    for (value, more) in contest.parts.iter().flat_map(|part| found(part, all)) {
+        let found = values.entry(value).or_default();
         *found = Found { ballots: found.ballots + more.ballots, party: found.party.or(more.party), ..more };
     }
     let listed = listed(contest, &values, known, asking);
-    let is_marked =
-        contest.parts.iter().all(|part| matches!(all[part.table].table.columns[part.choice].at, At::Marks(_)));
+    let is_marked = contest.parts.iter().all(|part| all[part.table].has_printed_paper(part));
     let mut names = Names { contest, all, meanings: BTreeMap::new(), votes: BTreeMap::new(), values: &values, asking };
     names.take_words(listed.as_deref());
-    if !is_marked {
+    if !is_marked && contest.in_file.is_none() {
         names.take_several()?;
     }
+    let mut assumed = names.take_truths();
     names.count();
     assumed.extend(names.take_spellings(listed.is_some() || is_marked));
-    names.ask(listed.as_deref(), is_marked, known)?;
+    names.ask(listed.as_deref(), is_marked, known, ledger)?;
     let papers = names.papers(listed.as_deref().filter(|_| known.first.is_none()), known.first, ids)?;
     (contest.meanings, contest.papers) = (names.meanings, papers);
     contest.is_closed = listed.is_some() || is_marked || asking.choices.answers();
-    Ok(())
+    Ok(assumed)
 }
 
 /// Who may stand in a contest, where a person or the first round says it.
@@ -162,6 +178,12 @@ fn listed(contest: &Contest, values: &Values, known: &Known, asking: &Asking) ->
         let of_paper = |paper: &Paper| {
             let of = |one: &Standing| Candidate {
                 name: one.name.clone(),
+                code: known
+                    .listed
+                    .into_iter()
+                    .flatten()
+                    .find(|listed| listed.name == one.name)
+                    .and_then(|listed| listed.code.clone()),
                 constituency: Some(paper.constituency.clone()),
                 party: one.party.clone(),
             };
@@ -170,8 +192,9 @@ fn listed(contest: &Contest, values: &Values, known: &Known, asking: &Asking) ->
         return Some(first.papers.iter().flat_map(of_paper).collect());
     }
     let listed = known.listed?;
-    let found: BTreeSet<String> = values.keys().map(|(value, _)| fold(value)).collect();
-    let is_found = |one: &Candidate| found.contains(&fold(&one.name));
+    let found: BTreeSet<String> = values.keys().map(|(value, _)| likeness(value)).collect();
+    let is_found =
+        |one: &Candidate| [&one.name].into_iter().chain(&one.code).any(|called| found.contains(&likeness(called)));
     let is_placed = listed.iter().any(|one| one.constituency.is_some());
     let is_own = |one: &&Candidate| match contest.vote {
         Vote::Only if contest.name.is_empty() => {
@@ -204,12 +227,21 @@ impl Names<'_> {
         let listed: BTreeMap<String, &String> = listed
             .into_iter()
             .flatten()
-            .flat_map(|one| [(fold(&one.name), &one.name), (one.name.clone(), &one.name)])
+            .flat_map(|one| {
+                [likeness(&one.name), one.name.clone()]
+                    .into_iter()
+                    .chain(one.code.as_deref().map(likeness))
+                    .map(|called| (called, &one.name))
+            })
             .collect();
         // Where answers are only added up, an abstention is one of them.
         let has_answers =
             !self.asking.choices.answers() && self.values.keys().any(|(value, _)| words::answer(value) == Some(true));
-        let is_nobody = |name: &str| (is_abstention(name) && !has_answers) || (!self.asking.insists && is_hidden(name));
+        // The reader of an export or a form knows its own words for that.
+        let is_nobody = |name: &str| {
+            self.contest.in_file.is_none()
+                && ((is_abstention(name) && !has_answers) || (!self.asking.insists && is_hidden(name)))
+        };
         for ((value, _), found) in self.values {
             let same = hints
                 .same
@@ -220,7 +252,7 @@ impl Names<'_> {
             let is_invalid = hints.invalid.iter().any(|word| word.trim() == name);
             let spoilt =
                 if same.is_some() { Spoilt::of(&name).filter(|_| name != visible(value)) } else { found.spoilt };
-            let meaning = match (listed.get(&name).or_else(|| listed.get(&fold(&name))), spoilt) {
+            let meaning = match (listed.get(&name).or_else(|| listed.get(&likeness(&name))), spoilt) {
                 _ if is_invalid => Meaning::Spoilt(Spoilt::Invalid),
                 (Some(name), _) if !value.is_empty() => Meaning::Name((*name).clone()),
                 (_, Some(spoilt)) => Meaning::Spoilt(spoilt),
@@ -231,18 +263,44 @@ impl Names<'_> {
         }
     }
 
+    /// Makes yes and no of what a database writes for true and false, unless the header asks who is against.
+    fn take_truths(&mut self) -> Vec<Assumed> {
+        let header = |part: &Part| &self.all[part.table].table.columns[part.choice].header;
+        let mut titles = self.contest.parts.iter().map(header).chain([&self.contest.name]);
+        let is_truth = |meaning: &Meaning| !matches!(meaning, Meaning::Name(name) if words::truth(name).or(words::answer(name)).is_none());
+        if !self.asking.choices.answers()
+            || titles.any(|title| words::has(title, "opposes"))
+            || !self.meanings.values().all(is_truth)
+        {
+            return Vec::new();
+        }
+        let mut assumed = Vec::new();
+        for meaning in self.meanings.values_mut() {
+            if let Meaning::Name(name) = meaning
+                && let Some(is_yes) = words::truth(name).filter(|_| words::answer(name).is_none())
+            {
+                let answer = if is_yes { "Yes" } else { "No" };
+                assumed.push(say!("“{}” is taken to be “{}”", name.as_str(), answer).into());
+                answer.clone_into(name);
+            }
+        }
+        assumed
+    }
+
     /// Finds the cells that name several: spoilt ballots where a voter has one vote.
     fn take_several(&mut self) -> Result<(), Stop> {
         let choices = self.asking.choices;
-        let alone: BTreeSet<String> = self.meanings.keys().map(|value| fold(value)).collect();
+        let alone: BTreeSet<String> = self.meanings.keys().map(|value| likeness(value)).collect();
         let votes_each = choices.votes_each.unwrap_or(1);
         let mut several = BTreeSet::new();
         for (value, meaning) in
             self.meanings.iter_mut().filter(|(value, meaning)| **meaning == Meaning::Name(visible(value)))
         {
             let are_names = |sign: &char| {
-                let known =
-                    value.split(*sign).filter(|part| alone.contains(&fold(part)) && !fold(part).is_empty()).count();
+                let known = value
+                    .split(*sign)
+                    .filter(|part| alone.contains(&likeness(part)) && !likeness(part).is_empty())
+                    .count();
                 // A name may hold a comma or a slash.
                 value.contains(*sign)
                     && (known == value.split(*sign).count()
@@ -250,7 +308,7 @@ impl Names<'_> {
                         || (*sign == ';' && (known > 0 || votes_each > 1)))
             };
             let is_said = self.asking.hints.same.iter().any(|(_, name)| *name == *value)
-                || self.asking.listed.contains(&fold(value));
+                || self.asking.listed.contains(&saylau_sheets::alike::fold(value));
             if let Some(sign) = BETWEEN.into_iter().find(are_names).filter(|_| !is_said) {
                 several.insert(value.clone());
                 *meaning = if votes_each > 1 { Meaning::Several(sign) } else { Meaning::Spoilt(Spoilt::Overvoted) };
@@ -340,7 +398,7 @@ impl Names<'_> {
         let kind = |name: &str| match (role(name), words::answer(name).filter(|_| answers)) {
             (Some(role @ "against-all"), _) => role.to_owned(),
             (_, Some(answer)) => answer.to_string(),
-            _ => fold(name),
+            _ => likeness(name),
         };
         let mut alike: BTreeMap<String, Vec<&String>> = BTreeMap::new();
         self.votes
@@ -350,11 +408,11 @@ impl Names<'_> {
         let is_a_name = |name: &str| name.starts_with(char::is_uppercase) && name.contains(char::is_lowercase);
         let usual =
             |kind: &str| alike.get(kind)?.iter().copied().max_by_key(|name| (is_a_name(name), self.ballots(name)));
-        let letters = |name: &str| name.to_lowercase().replace(|letter: char| !letter.is_alphanumeric(), "");
+        let letters = |name: &str| key(words::whole(name)).replace(|letter: char| !letter.is_alphanumeric(), "");
         let mut same = BTreeMap::new();
         for name in self.votes.keys().filter(|name| !self.asking.hints.same.iter().any(|(_, said)| said == *name)) {
             let is_sure = |usual: &str| {
-                fold(name) != fold(usual) || (letters(name) == letters(usual) && !letters(name).is_empty())
+                likeness(name) != likeness(usual) || (letters(name) == letters(usual) && !letters(name).is_empty())
             };
             let is_slip = |usual: &str| {
                 self.stand_together(name, usual)
@@ -362,7 +420,7 @@ impl Names<'_> {
             };
             // A party may stand behind the name in brackets.
             let bare = || {
-                usual(&fold(name.strip_suffix(')')?.rsplit_once('(')?.0))
+                usual(&likeness(name.strip_suffix(')')?.rsplit_once('(')?.0))
                     .filter(|usual| self.stand_together(name, usual) && self.never_meet(name, usual))
             };
             let usual = usual(&kind(name)).filter(|usual| *usual != name && (is_sure(usual) || is_slip(usual)));
@@ -385,13 +443,13 @@ impl Names<'_> {
             self.values.keys().map(|(_, constituency)| (*constituency, Vec::new())).collect();
         let is_alone = names.len() == 1;
         let mut parties: BTreeMap<&str, String> = BTreeMap::new();
-        for Candidate { name, constituency, party } in listed.into_iter().flatten() {
+        for Candidate { name, constituency, party, .. } in listed.into_iter().flatten() {
             parties.extend(party.clone().map(|party| (name.as_str(), party)));
             let is_placed = constituency.is_some() && self.contest.parts.iter().any(|part| part.area.is_some());
             let has_votes = |here: &str| self.votes.get(name).is_some_and(|votes| votes.contains_key(here));
             for (here, names) in &mut names {
                 let stands = if is_placed {
-                    constituency.as_deref().map(fold) == Some(fold(here))
+                    constituency.as_deref().map(likeness) == Some(likeness(here))
                 } else {
                     is_alone || has_votes(here)
                 };
@@ -413,6 +471,12 @@ impl Names<'_> {
         let mut papers = Vec::new();
         for (constituency, mut names) in names.into_iter().filter(|(constituency, _)| !constituency.is_empty()) {
             self.in_order(&mut names, listed.is_some());
+            // A voting system may have a line for names written in where the law has none, and nobody has used it.
+            names.retain(|name| {
+                role(name) != Some("write-in")
+                    || self.role(name).is_some()
+                    || self.votes.get(*name).is_some_and(|_| self.ballots(name) > 0)
+            });
             if names.is_empty() {
                 let why = say!(
                     "nobody is chosen on the ballots of “{}”; list who stands there with --candidates FILE",
@@ -443,6 +507,11 @@ impl Names<'_> {
         if matches!(choice.at, At::Marks(_)) && !is_listed {
             names.sort_by_cached_key(|name| choice.values.iter().position(|value| visible(value) == *name));
         }
+        if let Some(in_file) = self.contest.in_file.as_ref().filter(|_| !is_listed) {
+            let places: BTreeMap<String, usize> = in_file.choices.iter().map(|name| visible(name)).zip(0..).collect();
+            let is_no = |name: &str| self.asking.choices.answers() && words::answer(name) == Some(false);
+            names.sort_by_key(|name| (is_no(name), places.get(*name).copied().unwrap_or(usize::MAX)));
+        }
         let is_russian = names.iter().any(|name| !name.is_ascii());
         for (answer, words) in [(true, ["Yes", "Да"]), (false, ["No", "Нет"])] {
             if self.asking.choices.answers() && names.iter().all(|name| words::answer(name) != Some(answer)) {
@@ -454,6 +523,9 @@ impl Names<'_> {
     fn role(&self, name: &str) -> Option<&'static str> {
         if self.asking.choices.answers() {
             return words::answer(name).map(|yes| if yes { "yes" } else { "no" });
+        }
+        if self.contest.in_file.iter().flat_map(|contest| &contest.withdrawn).any(|gone| visible(gone) == name) {
+            return Some("withdrawn");
         }
         role(name).filter(|role| {
             *role == "against-all" || (*role == "write-in" && self.asking.choices.kind == DraftKind::Custom)

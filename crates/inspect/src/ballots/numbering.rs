@@ -7,17 +7,23 @@ use saylau_ingest::grouped::Grouped;
 
 use super::Read;
 use super::contests::Election;
-use super::words::Hint;
+use crate::Role;
 
 /// For each table the columns in each of whose values the numbers begin anew; none where they run through.
-pub(super) fn within(all: &[Read], election: &Election, grouped: &Grouped) -> Vec<Vec<usize>> {
+pub(super) fn within(all: &[Read], election: &Election, grouped: Option<&Grouped>) -> Vec<Vec<usize>> {
     let lowest: Vec<_> = all.iter().map(|read| (read.files.is_second, read.table.lowest.iter().min())).collect();
     let of = |(at, read): (usize, &Read)| {
-        let Read { files, table, roles } = read;
+        let Read { files, table, roles, survey } = read;
+        if survey.is_some() {
+            return Vec::from_iter(files.within);
+        }
         let is_told =
-            |column: &usize| files.told[*column] == Some(Hint::Number) && Some(*column) != files.serial.number;
+            |column: &usize| files.told[*column] == Some(Role::Ballot) && Some(*column) != files.serial.number;
         let told: Vec<usize> = (0..files.told.len()).filter(is_told).collect();
-        if !told.is_empty() || files.serial.number.is_none() || !grouped.groups.has_repeats() {
+        if !told.is_empty()
+            || files.serial.scanned().is_none()
+            || !grouped.is_some_and(|grouped| grouped.groups.has_repeats())
+        {
             return told;
         }
         // Two files with the same stations may be one and its copy, and without stations two files do not show that they are not.

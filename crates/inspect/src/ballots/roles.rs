@@ -10,9 +10,10 @@ use saylau_sheets::alike::fold;
 use saylau_tally::message::{Message, say};
 
 use super::table::{At, Column, NEARLY_ALL, Table};
-use super::words::{self, Hint, has_digit};
 use super::{Asking, Stop, lines, marks};
 use crate::DraftKind;
+use crate::Role;
+use crate::describe::words::{self, has_digit};
 
 /// So many ballots in one station do not all choose alike by chance.
 const MANY: u64 = 20;
@@ -44,13 +45,26 @@ impl Roles {
         let is_filled =
             |at: &usize| table.columns[*at].values.iter().any(|value| !value.is_empty()) || table.columns[*at].is_told;
         let mut free: Vec<usize> = (0..table.file())
+            .filter(|at| !matches!(table.columns[*at].hint, Some(Role::Voter | Role::Weight | Role::Time)))
             .filter(|at| !is_marks(at) && is_filled(at) && !table.columns[*at].values.is_empty())
             .collect();
         for column in table.columns.iter_mut().filter(|column| !column.is_told && matches!(column.at, At::Cell(_))) {
             // A question may be the header of its answers.
-            if asking.choices.answers() && column.hint != Some(Hint::Status) && are_answers(column) {
-                column.hint = Some(Hint::Choice);
+            let says_else = column.hint == Some(Role::Status) || words::is_flag(&column.header);
+            if asking.choices.answers() && !says_else && are_answers(column) {
+                column.hint = Some(Role::Choice);
             }
+        }
+        let is_truth = |at: &&usize| {
+            let column = &table.columns[**at];
+            column.hint.is_none()
+                && column.mostly(|code, value| words::truth(value).is_some() || column.spoilt[code].is_some())
+        };
+        let is_open = asking.choices.answers()
+            && roles.choices.is_empty()
+            && free.iter().all(|at| table.columns[*at].hint != Some(Role::Choice));
+        if let (&[only], true) = (&free.iter().filter(is_truth).copied().collect::<Vec<_>>()[..], is_open) {
+            table.columns[only].hint = Some(Role::Choice);
         }
         doubt_headers(table, &free, asking)?;
         roles.find_places(table, &mut free, asking)?;
@@ -76,16 +90,16 @@ impl Roles {
         let finest = |found: &mut dyn Iterator<Item = &usize>| {
             found.copied().max_by_key(|at| (columns[*at].values.len(), std::cmp::Reverse(*at)))
         };
-        let hinted = |hint: Hint| {
+        let hinted = |hint: Role| {
             let told = all.iter().filter(|at| columns[**at].hint == Some(hint) && columns[**at].is_told);
             let headed = all.iter().filter(|at| columns[**at].hint == Some(hint) && !columns[**at].values.is_empty());
             finest(&mut told.clone()).or_else(|| finest(&mut headed.clone()))
         };
         let told: Vec<usize> =
-            all.iter().copied().filter(|at| columns[*at].is_told && columns[*at].hint == Some(Hint::Station)).collect();
+            all.iter().copied().filter(|at| columns[*at].is_told && columns[*at].hint == Some(Role::Station)).collect();
         let may_be = |at: &&usize| {
             let column = &columns[**at];
-            let is_open = column.hint.is_none_or(|hint| matches!(hint, Hint::RowNumber | Hint::Number | Hint::Place));
+            let is_open = column.hint.is_none_or(|hint| matches!(hint, Role::RowNumber | Role::Ballot | Role::Place));
             let is_last = self.choices.is_empty() && free.len() == 1;
             is_open
                 && !column.is_told
@@ -95,11 +109,11 @@ impl Roles {
                 && rounds(column).is_none()
                 && !is_chosen(column, asking)
         };
-        let station = hinted(Hint::Station).or_else(|| finest(&mut free.iter().filter(may_be)));
-        self.region = hinted(Hint::Region);
+        let station = hinted(Role::Station).or_else(|| finest(&mut free.iter().filter(may_be)));
+        self.region = hinted(Role::Region);
         self.station = if told.is_empty() { station.into_iter().collect() } else { told };
         let is_headed =
-            |at: &usize| columns[*at].hint.is_some_and(Hint::is_place) && columns[*at].hint != Some(Hint::Station);
+            |at: &usize| columns[*at].hint.is_some_and(Role::is_place) && columns[*at].hint != Some(Role::Station);
         if let Some(station) = station.filter(|station| !columns[*station].is_told) {
             // Stations may be numbered anew in each region.
             let mut above: Vec<usize> = all
@@ -123,7 +137,7 @@ impl Roles {
         let stays = |at: &usize| {
             matches!(
                 table.columns[*at].hint,
-                Some(Hint::Choice | Hint::Party | Hint::Paper | Hint::Round | Hint::Status)
+                Some(Role::Choice | Role::Party | Role::Contest | Role::Round | Role::Status)
             )
         };
         let is_fixed = |at: &usize| self.stations.is_some_and(|stations| table.fixes(stations, *at));
@@ -132,7 +146,8 @@ impl Roles {
                 || headed.contains(at)
                 || (!stays(at) && !is_chosen(&table.columns[*at], asking) && is_fixed(at))
         };
-        self.places = free.extract_if(.., is_place).filter(|at| table.columns[*at].hint != Some(Hint::Aside)).collect();
+        self.places =
+            free.extract_if(.., is_place).filter(|at| table.columns[*at].hint != Some(Role::Beside)).collect();
         let may_be_region = |at: &usize| {
             let column = &table.columns[*at];
             column.hint.is_none() && column.varies() && !column.is_coded() && !self.station.contains(at)
@@ -142,7 +157,7 @@ impl Roles {
         });
         match free
             .iter()
-            .find(|at| table.columns[**at].hint == Some(Hint::Choice) && !table.columns[**at].is_told && is_fixed(at))
+            .find(|at| table.columns[**at].hint == Some(Role::Choice) && !table.columns[**at].is_told && is_fixed(at))
         {
             Some(&fixed)
                 if self.is_large(table) && free.iter().any(|at| !is_fixed(at) && table.columns[*at].hint.is_none()) =>
@@ -177,7 +192,7 @@ impl Roles {
         };
         let is_doubtful = |at: &usize| {
             let column = &table.columns[*at];
-            let is_headed = matches!(Hint::of(&column.header), Some(Hint::Choice | Hint::Party))
+            let is_headed = matches!(Role::of_header(&column.header), Some(Role::Choice | Role::Party))
                 || matches!(column.at, At::Marks(_));
             let is_rare = column.ballots.iter().sum::<u64>() < 4 * column.values.len() as u64;
             // Among several contests, an empty cell may say that one is not on the ballot.
@@ -198,13 +213,13 @@ impl Roles {
     fn find_choices(&mut self, table: &Table, free: &mut Vec<usize>, asking: &Asking) -> Result<(), Stop> {
         let column = |at: &usize| &table.columns[*at];
         let is_open = |at: &usize| {
-            !column(at).is_told && column(at).hint.is_none_or(|hint| hint.is_place() || hint == Hint::RowNumber)
+            !column(at).is_told && column(at).hint.is_none_or(|hint| hint.is_place() || hint == Role::RowNumber)
         };
         let told: Vec<usize> =
-            free.iter().copied().filter(|at| column(at).is_told && column(at).hint == Some(Hint::Choice)).collect();
+            free.iter().copied().filter(|at| column(at).is_told && column(at).hint == Some(Role::Choice)).collect();
         let is_settled = !(told.is_empty() && self.choices.is_empty());
         self.choices.extend(told);
-        let is_headed = |at: &usize| matches!(column(at).hint, Some(Hint::Choice | Hint::Party));
+        let is_headed = |at: &usize| matches!(column(at).hint, Some(Role::Choice | Role::Party));
         let is_likely = |at: &usize| is_headed(at) || (is_open(at) && is_chosen(column(at), asking));
         let is_possible = |at: &usize| {
             is_likely(at)
@@ -214,7 +229,7 @@ impl Roles {
             free.iter().copied().filter(|at| is_possible(at) && !self.choices.contains(at)).collect();
         // Of two columns that fix each other, the choice is the one that is headed so, or holds names and not their numbers.
         let merit = |at: &usize| {
-            (column(at).hint == Some(Hint::Choice), !column(at).is_coded(), is_likely(at), column(at).values.len())
+            (column(at).hint == Some(Role::Choice), !column(at).is_coded(), is_likely(at), column(at).values.len())
         };
         let fixes = |one: &usize, other: &usize| {
             column(other).varies() && table.fixed_by(*one, *other, Some(&column(one).names())) >= NEARLY_ALL
@@ -230,12 +245,12 @@ impl Roles {
         };
         let beside: Vec<(usize, usize)> = found.iter().filter_map(|at| Some((*at, owner(at)?))).collect();
         found.retain(|at| {
-            beside.iter().all(|(other, _)| other != at) && (column(at).hint != Some(Hint::Party) || !column(at).is_told)
+            beside.iter().all(|(other, _)| other != at) && (column(at).hint != Some(Role::Party) || !column(at).is_told)
         });
         if !is_settled {
             let is_paper = |at: &usize| {
                 column(at).varies()
-                    && (column(at).hint == Some(Hint::Paper)
+                    && (column(at).hint == Some(Role::Contest)
                         || beside.iter().any(|(other, _)| other == at && column(at).hint.is_none()))
             };
             self.choices = pick(table, &found, &is_likely, free.iter().any(is_paper), asking).ok_or_else(|| {
@@ -248,7 +263,7 @@ impl Roles {
             })?;
         }
         free.retain(|at| !self.choices.contains(at));
-        let is_party = |at: &usize| column(at).hint == Some(Hint::Party);
+        let is_party = |at: &usize| column(at).hint == Some(Role::Party);
         for (at, of) in beside.into_iter().filter(|(at, _)| is_party(at)) {
             let Some(place) = self.choices.iter().position(|choice| *choice == of) else { continue };
             if asking.elects_lists() && !is_settled {
@@ -268,7 +283,7 @@ impl Roles {
     fn find_status(&mut self, table: &Table, free: &mut Vec<usize>) {
         let status = |at: &usize| {
             let column = &table.columns[*at];
-            let is_headed = column.hint == Some(Hint::Status);
+            let is_headed = column.hint == Some(Role::Status);
             // Yes under `Spoilt` is no under `Valid`.
             let yes_is_bad = words::has(&column.header, "spoilt");
             let is_spoilt = |(value, spoilt): (&String, &Option<words::Spoilt>)| match words::is_marked(value)
@@ -290,7 +305,7 @@ impl Roles {
 
     /// Finds the column of the round: it is headed so, or it numbers or dates two rounds, the second of which has two of the names.
     fn find_round(&mut self, table: &Table, free: &mut Vec<usize>, asking: &Asking) -> Result<(), Stop> {
-        if let Some(&at) = free.iter().find(|at| table.columns[**at].hint == Some(Hint::Round)) {
+        if let Some(&at) = free.iter().find(|at| table.columns[**at].hint == Some(Role::Round)) {
             let column = &table.columns[at];
             let odd = || say!("“{}” is headed as the round, and does not hold 1 and 2. What is it?", column.called());
             let way_out = || {
@@ -337,7 +352,7 @@ impl Roles {
             self.choices.iter().all(|choice| table.fixed_by(*choice, *at, Some(&names(choice))) >= NEARLY_ALL)
         };
         let is_by_law = asking.choices.kind != DraftKind::Custom && !asking.choices.answers();
-        let headed: Vec<usize> = free.iter().copied().filter(|at| column(at).hint == Some(Hint::Paper)).collect();
+        let headed: Vec<usize> = free.iter().copied().filter(|at| column(at).hint == Some(Role::Contest)).collect();
         let told: Vec<usize> = headed.iter().copied().filter(|at| column(at).is_told).collect();
         // `Ballot type` may also say postal or in person.
         let varying: Vec<usize> =
@@ -396,7 +411,7 @@ fn doubt_headers(table: &mut Table, free: &[usize], asking: &Asking) -> Result<(
     for &at in free {
         let column = &table.columns[at];
         if column.is_told
-            || column.hint != Some(Hint::Choice)
+            || column.hint != Some(Role::Choice)
             || !column.is_coded()
             || column.spoilt.iter().any(Option::is_some)
         {
@@ -404,7 +419,7 @@ fn doubt_headers(table: &mut Table, free: &[usize], asking: &Asking) -> Result<(
         }
         let is_rival = |other: &usize| {
             let rival = &table.columns[*other];
-            matches!(rival.hint, None | Some(Hint::Choice | Hint::Party))
+            matches!(rival.hint, None | Some(Role::Choice | Role::Party))
                 && !rival.is_coded()
                 && !table.fixes(at, *other)
         };
@@ -412,11 +427,11 @@ fn doubt_headers(table: &mut Table, free: &[usize], asking: &Asking) -> Result<(
         let is_proven = |rival: &Column| {
             let spoilt: u64 =
                 rival.ballots.iter().zip(&rival.spoilt).filter_map(|(ballots, spoilt)| spoilt.and(Some(ballots))).sum();
-            (rival.is_told && rival.hint == Some(Hint::Choice))
+            (rival.is_told && rival.hint == Some(Role::Choice))
                 || are_answers(rival)
                 || (spoilt > 0 && 2 * spoilt < rival.ballots.iter().sum())
         };
-        if free.iter().any(|other| table.columns[*other].hint == Some(Hint::Station)) {
+        if free.iter().any(|other| table.columns[*other].hint == Some(Role::Station)) {
             break;
         } else if rivals.iter().any(|rival| is_proven(&table.columns[*rival])) {
             table.columns[at].hint = None;
@@ -440,10 +455,10 @@ fn pick(
     asking: &Asking,
 ) -> Option<Vec<usize>> {
     let only = |fits: &dyn Fn(&usize) -> bool| found.iter().copied().filter(fits).collect::<Vec<_>>();
-    let hinted = |hint: Hint| only(&|at| table.columns[*at].hint == Some(hint));
+    let hinted = |hint: Role| only(&|at| table.columns[*at].hint == Some(hint));
     let varying = only(&|at| table.columns[*at].varies());
     let likely = only(&|at| is_likely(at) && (table.columns[*at].varies() || varying.is_empty()));
-    let (candidates, parties) = (hinted(Hint::Choice), hinted(Hint::Party));
+    let (candidates, parties) = (hinted(Role::Choice), hinted(Role::Party));
     let tried = match asking.choices.kind {
         // A further column of names may be a further contest: only a header says that it is not.
         DraftKind::Custom if found.len() > likely.len() && candidates.len() != 1 => {

@@ -2,46 +2,38 @@
 
 use std::collections::BTreeSet;
 
+use saylau_sheets::form::{Form, Holds, Position, Question};
 use saylau_tally::message::{Message, say};
 
 use super::contests::{Election, Vote};
 use super::names::Meaning;
+use super::surveyed::Survey;
 use super::table::At;
 use super::{Read, joined, some};
+use crate::Role;
+use crate::describe::questions::UNTITLED;
 use crate::draft::options::visible;
+use crate::shown::cut;
 
 /// Longer headers are not aligned with the others.
 const WIDEST: usize = 24;
 
-/// The lines that show it. `within` has for each table where its numbers begin anew.
+/// More columns than this that are not used share one line.
+const UNUSED: usize = 3;
+
+/// The lines that show it. `within` has for each table where its numbers begin anew. No cell of a voter is shown.
 pub(super) fn reading(election: &Election, all: &[Read], within: &[Vec<usize>]) -> Vec<Message> {
     let mut lines = Vec::new();
     for (at, read) in all.iter().enumerate() {
-        let Read { files, table, .. } = read;
-        lines.push(say!("{}: each row is a ballot. Its columns:", visible(&files.called)));
-        let roles = |column: usize| read.roles_of(column, at, election, &within[at]);
-        let width = files.headers.iter().map(|header| visible(header).chars().count()).max().unwrap_or(0).min(WIDEST);
-        for (column, header) in files.headers.iter().enumerate() {
-            let roles = Some(roles(column)).filter(|roles| !roles.is_empty()).unwrap_or_else(|| vec![say!("not used")]);
-            lines.push(joined(
-                [Message::same(format!("{:>4}  {:width$}", column + 1, visible(header))), joined(roles, ", ")],
-                "  ",
-            ));
+        match &read.survey {
+            Some(Survey { export, members: Some(members) }) => lines.extend(crate::shown::export(export, members)),
+            _ => lines.extend(read.columns(&|column| read.roles_of(column, at, election, &within[at]))),
         }
-        for (column, name) in
-            [(table.file(), say!("the name of the file")), (table.file() + 1, say!("the name of its folder"))]
-        {
-            lines.extend(
-                Some(roles(column))
-                    .filter(|roles| !roles.is_empty())
-                    .map(|roles| say!("      {name}: {}", joined(roles, ", "))),
-            );
-        }
-        if files.serial.number.is_none() {
-            lines.push(say!("No column numbers the ballots, so repeated ones cannot be found."));
-        }
+        lines.extend(read.files.form.iter().flat_map(|guess| cells(&guess.form)));
     }
-    let meanings = election.contests.iter().flat_map(|contest| &contest.meanings);
+    let meanings = election.contests.iter().flat_map(|contest| {
+        contest.meanings.iter().filter(|(value, _)| contest.in_file.is_none() || !value.is_empty())
+    });
     let spoilt = meanings.filter(|(_, meaning)| matches!(meaning, Meaning::Spoilt(_))).map(|(value, _)| value.as_str());
     let spoilt: BTreeSet<&str> = spoilt.collect();
     let words =
@@ -52,9 +44,91 @@ pub(super) fn reading(election: &Election, all: &[Read], within: &[Vec<usize>]) 
     lines
 }
 
+/// What the cells of a form are taken for that name nobody, or somebody in another spelling.
+fn cells(form: &Form) -> Vec<Message> {
+    let questions = || form.questions.iter().filter(|one| !one.holds.is_by_candidate());
+    let cells = |list: fn(&Question) -> Vec<String>| {
+        let all: BTreeSet<String> = questions().flat_map(list).collect();
+        (!all.is_empty()).then(|| some(all.iter().map(String::as_str)))
+    };
+    let lines = [
+        cells(|question| question.blank.clone()).map(|cells| say!("Counted as blank ballots: {cells}.")),
+        cells(|question| [&question.invalid[..], &question.overvoted].concat())
+            .map(|cells| say!("Counted as spoilt ballots: {}.", cells)),
+        cells(|question| question.absent.clone()).map(|cells| say!("No ballots at all: {cells}.")),
+        cells(|question| question.same.iter().map(|(spelling, name)| format!("{spelling} = {name}")).collect())
+            .map(|cells| say!("Counted as one: {}.", cells)),
+    ];
+    lines.into_iter().flatten().collect()
+}
+
+/// What a column of a form holds, where it belongs to a question.
+fn of_question(form: &Form, column: usize) -> Option<(Role, Message)> {
+    let is = |position: Option<Position>| position == Some(Position(column));
+    let question = form.questions.iter().find(|question| question.positions().any(|at| at == column))?;
+    let Some(place) = question.columns.iter().position(|at| at.0 == column) else {
+        return Some(if is(question.rank) { (Role::Rank, say!("rank")) } else { (Role::Contest, say!("contest")) });
+    };
+    let (role, said) = match question.holds {
+        Holds::Names if question.order.is_some() => (Role::Choice, say!("choices in the order of preference")),
+        Holds::Names if question.separator.is_some() => (Role::Choice, say!("several choices")),
+        Holds::Names => (Role::Choice, say!("choice")),
+        Holds::Preferences => (Role::Rank, say!("preference {}", place + 1)),
+        Holds::Marks => (Role::Option, say!("marks for {}", cut(&question.candidates[place]))),
+        Holds::Ranks => (Role::Rank, say!("rank of {}", cut(&question.candidates[place]))),
+        Holds::Scores => (Role::Score, say!("points for {}", cut(&question.candidates[place]))),
+    };
+    let is_titled = form.questions.len() > 1 && question.columns.len() > 1 && question.title != UNTITLED;
+    Some((
+        role,
+        joined([said].into_iter().chain(is_titled.then(|| Message::same(format!("({})", cut(&question.title))))), " "),
+    ))
+}
+
 impl Read {
+    /// A line for each column, with what it is used for.
+    fn columns(&self, roles_of: &dyn Fn(usize) -> Vec<(Role, Message)>) -> Vec<Message> {
+        let Self { files, table, .. } = self;
+        let said = |column: usize| {
+            Some(roles_of(column))
+                .filter(|roles| !roles.is_empty())
+                .map(|roles| joined(roles.into_iter().map(|(_, said)| said), ", "))
+        };
+        let mut columns: Vec<(usize, String, Option<Message>)> =
+            files.headers.iter().enumerate().map(|(at, header)| (at + 1, cut(header), said(at))).collect();
+        let are_many = columns.iter().filter(|(.., said)| said.is_none()).count() > UNUSED;
+        let unused: Vec<String> = columns
+            .extract_if(.., |(.., said)| are_many && said.is_none())
+            .map(|(at, header, _)| format!("{at} {header}"))
+            .collect();
+        let width = columns.iter().map(|(_, header, _)| header.chars().count()).max().unwrap_or(0).min(WIDEST);
+        let mut lines = vec![say!("{}: each row is a ballot. Its columns:", visible(&files.called))];
+        for (at, header, said) in columns {
+            lines.push(joined(
+                [Message::same(format!("{at:>4}  {header:width$}")), said.unwrap_or_else(|| say!("not used"))],
+                "  ",
+            ));
+        }
+        lines.extend(are_many.then(|| say!("      not counted: {}", unused.join(", "))));
+        for (column, name) in
+            [(table.file(), say!("the name of the file")), (table.file() + 1, say!("the name of its folder"))]
+        {
+            lines.extend(said(column).map(|said| say!("      {name}: {}", said)));
+        }
+        if !self.finds_repeats() {
+            lines.push(say!("No column numbers the ballots or names the voter, so repeated ones cannot be found."));
+        }
+        lines
+    }
+
     /// All that a column of this table, which is the one at a place, is used for.
-    fn roles_of(&self, column: usize, table: usize, election: &Election, within: &[usize]) -> Vec<Message> {
+    pub(super) fn roles_of(
+        &self,
+        column: usize,
+        table: usize,
+        election: &Election,
+        within: &[usize],
+    ) -> Vec<(Role, Message)> {
         let roles = &self.roles;
         let parts = election.contests.iter().flat_map(|contest| contest.parts.iter().map(move |part| (contest, part)));
         let parts = || parts.clone().filter(|(_, part)| part.table == table);
@@ -69,21 +143,36 @@ impl Read {
                 joined(within.iter().map(|at| say!("“{}”", self.table.columns[*at].called())), " + ")
             ),
         };
+        let voters = &self.files.voters;
+        let is_voter = voters.columns.last() == Some(&Position(column))
+            || (voters.columns.contains(&Position(column)) && self.table.columns[column].hint == Some(Role::Voter));
         let all = [
-            (self.files.serial.number == Some(column), number),
-            (roles.region == Some(column), say!("region")),
-            (parts().any(|(_, part)| part.area == Some(column)), say!("constituency")),
-            (self.station(election.areas[table]).contains(&column), say!("station")),
-            (parts().any(|(_, part)| part.paper == Some(column)), say!("contest")),
-            (roles.round.as_ref().is_some_and(|(round, _)| *round == column), say!("round")),
-            (votes.contains(&Vote::Only), say!("choice")),
-            (votes.contains(&Vote::Candidate), say!("vote for a candidate")),
-            (votes.contains(&Vote::List), say!("vote for a list")),
-            (parts().any(|(_, part)| is_marks(part.choice)), say!("marks for this choice")),
-            (roles.parties.values().any(|party| *party == column), say!("party of the candidate")),
-            (roles.status.as_ref().is_some_and(|(status, _)| *status == column), say!("whether the ballot is spoilt")),
-            (within.contains(&column) && self.files.told[column].is_some(), say!("where the numbers begin anew")),
+            (is_voter, Role::Voter, say!("voter, who is named nowhere in the result")),
+            (self.files.serial.number == Some(column) && !is_voter, Role::Ballot, number),
+            (voters.weight.is_some_and(|weight| weight.column.0 == column), Role::Weight, say!("weight")),
+            (roles.region == Some(column), Role::Region, say!("region")),
+            (parts().any(|(_, part)| part.area == Some(column)), Role::Constituency, say!("constituency")),
+            (self.station(election.areas[table]).contains(&column), Role::Station, say!("station")),
+            (parts().any(|(_, part)| part.paper == Some(column)), Role::Contest, say!("contest")),
+            (roles.round.as_ref().is_some_and(|(round, _)| *round == column), Role::Round, say!("round")),
+            (votes.contains(&Vote::Only), Role::Choice, say!("choice")),
+            (votes.contains(&Vote::Candidate), Role::Choice, say!("vote for a candidate")),
+            (votes.contains(&Vote::List), Role::Choice, say!("vote for a list")),
+            (parts().any(|(_, part)| is_marks(part.choice)), Role::Option, say!("marks for this choice")),
+            (roles.parties.values().any(|party| *party == column), Role::Party, say!("party of the candidate")),
+            (
+                roles.status.as_ref().is_some_and(|(status, _)| *status == column),
+                Role::Status,
+                say!("whether the ballot is spoilt"),
+            ),
+            (
+                within.contains(&column) && self.files.told[column].is_some(),
+                Role::Ballot,
+                say!("where the numbers begin anew"),
+            ),
+            (self.table.left_out.keys().any(|(at, _)| *at == column), Role::Status, say!("which rows count")),
         ];
-        all.into_iter().filter(|(is, _)| *is).map(|(_, role)| role).collect()
+        let asked = self.files.form.as_ref().and_then(|guess| of_question(&guess.form, column));
+        asked.into_iter().chain(all.into_iter().filter(|(is, ..)| *is).map(|(_, role, said)| (role, said))).collect()
     }
 }

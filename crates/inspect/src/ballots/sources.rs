@@ -3,16 +3,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_ingest::grouped::Grouped;
+use saylau_sheets::form::{Form, Holds, Keep, Marker, Position, Question};
 
 use super::contests::{Contest, Election, Part};
-use super::heads::Lie;
 use super::names::Meaning;
+use super::places::Spellings;
 use super::table::At;
-use super::words::{Spoilt, is_marked};
 use super::{Asking, Read};
+use crate::describe::Files;
+use crate::describe::heads::Lie;
+use crate::describe::questions::UNTITLED;
+use crate::describe::words::{Spoilt, is_marked};
 
 /// One `[[source]]`.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub(crate) struct Source {
     pub files: Vec<String>,
     pub lie: Lie,
@@ -33,22 +37,88 @@ pub(crate) struct Source {
     pub separator: Option<char>,
     /// How many ballots of its files lack their number.
     pub unnumbered: u64,
+    /// The cells by which `--only` and `--skip` leave rows out.
+    pub left_out: BTreeMap<usize, BTreeSet<String>>,
+    pub places: Spellings,
+    /// The reader that it needs, where the scanner is not enough.
+    pub reader: Option<Reader>,
 }
 
-/// The sources of all contests. `within` has for each table where its numbers begin anew.
-pub(super) fn of(
+/// How ballots are read that have voters, weights or a way of their own.
+#[derive(Clone, Default)]
+pub(crate) struct Reader {
+    /// Absent for an export.
+    pub form: Option<Form>,
+    /// Each contest by its name in the files, with its identifier.
+    pub contests: Vec<(String, String)>,
+    /// Whether some ballots may lack their number.
+    pub lacks_numbers: bool,
+}
+
+/// What holds for the sources of all files.
+pub(super) struct Shared<'s> {
+    /// For each table where its numbers begin anew.
+    pub within: &'s [Vec<usize>],
+    pub places: &'s Spellings,
+    /// Whether the scanner compares the codes of voters as it does numbers, where it can.
+    pub scans_voters: bool,
+}
+
+/// The source of each form and export.
+pub(super) fn of_surveys(election: &Election, all: &[Read], shared: &Shared) -> Vec<crate::source::Source> {
+    let of = |(at, read): (usize, &Read)| {
+        let parts = election.contests.iter().flat_map(|contest| contest.parts.iter().map(move |part| (contest, part)));
+        let mut reader = Reader {
+            form: read.files.form.as_ref().map(|guess| guess.form.clone()),
+            lacks_numbers: read.files.lacks_numbers,
+            contests: Vec::new(),
+        };
+        let mut whole: Option<Source> = None;
+        for (contest, part) in parts.filter(|(_, part)| part.table == at) {
+            let source = read.source(contest, part, election.areas[at], (&shared.within[at], shared.places));
+            let name = part.groups().next().and_then(|group| read.contest_in_file(group))?.name.clone();
+            reader.contests.push((name, contest.id.clone()));
+            let names: BTreeSet<&String> =
+                contest.papers.iter().flat_map(|paper| &paper.options).map(|one| &one.name).collect();
+            let whole = whole.get_or_insert_with(|| Source {
+                contest: None,
+                only: BTreeMap::new(),
+                spellings: BTreeMap::new(),
+                ..source.clone()
+            });
+            whole.spellings.extend(source.spellings.into_iter().filter(|(spelling, _)| !names.contains(spelling)));
+            source.marks.into_iter().for_each(|(key, cells)| whole.marks.entry(key).or_default().extend(cells));
+        }
+        let mut source = whole?;
+        source.marks.values_mut().for_each(|cells| _ = cells.remove(""));
+        // The rows of one voter are put together before any ballot is passed over.
+        if let Some(form) = reader.form.as_mut().filter(|form| form.keep == Some(Keep::Together)) {
+            let cells =
+                read.table.left_out.keys().map(|(at, cell)| Marker { column: Position(*at), equals: cell.clone() });
+            form.not_ballots.extend(cells);
+        }
+        Some(read.files.as_source(Source { reader: Some(reader), ..source }))
+    };
+    all.iter().enumerate().filter(|(_, read)| read.survey.is_some()).filter_map(of).collect()
+}
+
+/// The sources of all ballots that the scanner has grouped.
+pub(super) fn of_groups(
     election: &Election,
     all: &[Read],
-    within: &[Vec<usize>],
+    shared: &Shared,
     grouped: &Grouped,
     asking: &Asking,
 ) -> Vec<Source> {
     let mut sources = Vec::new();
-    for (at, read) in all.iter().enumerate() {
+    for (at, read) in all.iter().enumerate().filter(|(_, read)| read.survey.is_none()) {
+        let (within, needs_form) = (&shared.within[at], read.needs_form(&shared.within[at], shared.scans_voters));
         let parts = election.contests.iter().flat_map(|contest| contest.parts.iter().map(move |part| (contest, part)));
         let parts: Vec<(&Contest, &Part)> = parts.filter(|(_, part)| part.table == at).collect();
-        let each: Vec<Source> =
-            parts.iter().map(|(contest, part)| read.source(contest, part, election.areas[at], &within[at])).collect();
+        let each: Vec<Source> = parts
+            .iter()
+            .map(|(contest, part)| read.source(contest, part, election.areas[at], (within, shared.places)))
+            .collect();
         let inputs = |part: &Part| {
             let input = |group: &u32| read.table.inputs[*group as usize] as usize;
             part.groups
@@ -60,7 +130,7 @@ pub(super) fn of(
         // A file without a ballot that can be read is named too, so that its rows are accounted for.
         let mut idle: BTreeSet<usize> = read.files.inputs.clone().filter(|input| !counted.contains(input)).collect();
         let found: Vec<(Source, BTreeSet<usize>)> =
-            match Read::by_contest(&parts, &each).filter(|_| asking.choices.contest.is_none()) {
+            match Read::by_contest(&parts, &each).filter(|_| asking.choices.contest.is_none() && !needs_form) {
                 Some(all) => vec![(all, counted)],
                 None => each.into_iter().zip(parts.iter().map(|(_, part)| inputs(part))).collect(),
             };
@@ -73,6 +143,7 @@ pub(super) fn of(
                     .push(grouped.files[input].head.path.clone());
             }
             for source in read.by_status(source) {
+                let source = if needs_form { read.as_form(source) } else { source };
                 sources.extend(lies.iter().map(|(lie, files)| Source {
                     files: files.clone(),
                     lie: (*lie).clone(),
@@ -110,8 +181,14 @@ impl Read {
     }
 
     /// The source of one part, without its files.
-    fn source(&self, contest: &Contest, part: &Part, area: Option<usize>, within: &[usize]) -> Source {
-        let Self { files, table, roles } = self;
+    fn source(
+        &self,
+        contest: &Contest,
+        part: &Part,
+        area: Option<usize>,
+        (within, spelled): (&[usize], &Spellings),
+    ) -> Source {
+        let Self { files, table, roles, .. } = self;
         let places = |columns: &[usize]| columns.iter().map(|at| table.columns[*at].at.clone()).collect::<Vec<_>>();
         let choice = &table.columns[part.choice];
         let columns = [
@@ -122,21 +199,31 @@ impl Read {
             ("constituency", places(part.area.as_slice())),
             ("choice", places(Some(part.choice).filter(|_| matches!(choice.at, At::Cell(_))).as_slice())),
         ];
-        let values = |at: usize| (at, part.values(&table.columns[at]).map(str::to_owned).collect::<BTreeSet<_>>());
+        let values = |at: usize| {
+            let mut values: BTreeSet<String> = part.values(&table.columns[at]).map(str::to_owned).collect();
+            values.extend(
+                spelled
+                    .iter()
+                    .filter(|(_, usual)| values.contains(*usual))
+                    .map(|(cell, _)| cell.clone())
+                    .collect::<Vec<_>>(),
+            );
+            (at, values)
+        };
+        let mut left_out: BTreeMap<usize, BTreeSet<String>> = BTreeMap::new();
+        table.left_out.keys().for_each(|(at, cell)| _ = left_out.entry(*at).or_default().insert(cell.clone()));
         let told_apart = part.paper.into_iter().chain(roles.round.as_ref().map(|(round, _)| *round));
         let mut source = Source {
-            files: Vec::new(),
             lie: files.lies[0].clone(),
             headers: files.headers.clone(),
             contest: Some(contest.id.clone()),
             columns: columns.into_iter().filter(|(_, columns)| !columns.is_empty()).collect(),
             only: told_apart.filter(|at| table.columns[*at].varies()).map(values).collect(),
             skip: table.skip.clone(),
-            spellings: BTreeMap::new(),
-            options: Vec::new(),
-            marks: BTreeMap::new(),
-            separator: None,
             unnumbered: table.unnumbered,
+            left_out,
+            places: spelled.clone(),
+            ..Source::default()
         };
         let ids: BTreeMap<&String, &String> =
             contest.papers.iter().flat_map(|paper| &paper.options).map(|one| (&one.name, &one.id)).collect();
@@ -168,6 +255,69 @@ impl Read {
             }
         }
         source
+    }
+
+    /// Whether a number or a voter tells one ballot from another.
+    pub(super) fn finds_repeats(&self) -> bool {
+        self.files.serial.number.is_some() || !self.files.voters.columns.is_empty()
+    }
+
+    /// Whether the column that the scanner takes for the number is that of the voters.
+    pub(super) fn numbers_voters(&self) -> bool {
+        self.files.serial.number.is_some_and(|at| self.files.voters.columns.contains(&Position(at)))
+    }
+
+    /// Whether the ballots are more than the scanner can count. It compares bytes, and keeps no ballot of a voter rather than another.
+    pub(super) fn needs_form(&self, within: &[usize], scans_voters: bool) -> bool {
+        let Files { voters, serial, is_whole, .. } = &self.files;
+        let is_scanned =
+            self.numbers_voters() && voters.keep.is_none() && scans_voters && (!is_whole || !within.is_empty());
+        voters.weight.is_some() || serial.keeps_numbers || !(voters.columns.is_empty() || is_scanned)
+    }
+
+    /// The same source as a form with one question, for only the reader of forms knows voters and weights.
+    fn as_form(&self, mut source: Source) -> Source {
+        let voters = &self.files.voters;
+        let mut cells = |key: &str| {
+            source.marks.remove(key).into_iter().flatten().filter(|cell| !cell.is_empty()).collect::<Vec<_>>()
+        };
+        let mut question = Question {
+            title: UNTITLED.to_owned(),
+            same: cells("marked").into_iter().filter(|cell| cell != "1").map(|cell| (cell, "1".to_owned())).collect(),
+            blank: [cells("blank"), cells("unmarked")].concat(),
+            invalid: cells("invalid"),
+            overvoted: cells("overvoted"),
+            separator: source.separator.take().map(String::from),
+            ..Question::default()
+        };
+        for (id, at) in std::mem::take(&mut source.options) {
+            question.holds = Holds::Marks;
+            question.candidates.push(id);
+            question.columns.push(Position(at));
+        }
+        let choices = source.columns.extract_if(.., |(key, _)| *key == "choice").flat_map(|(_, columns)| columns);
+        question.columns.extend(choices.filter_map(|at| if let At::Cell(at) = at { Some(Position(at)) } else { None }));
+        let mut voter = voters.columns.clone();
+        if self.numbers_voters() {
+            let within =
+                source.columns.extract_if(.., |(key, _)| key.starts_with("ballot")).flat_map(|(_, columns)| columns);
+            voter = within
+                .filter_map(|at| if let At::Cell(at) = at { Some(Position(at)) } else { None })
+                .chain(voter)
+                .collect::<BTreeSet<_>>()
+                .into_iter()
+                .collect();
+            source.unnumbered = 0;
+        }
+        let form = Form {
+            header_rows: 1,
+            voter,
+            keep: voters.keep,
+            weight: voters.weight,
+            questions: vec![question],
+            ..Form::default()
+        };
+        Source { reader: Some(Reader { form: Some(form), ..Reader::default() }), ..source }
     }
 
     /// One source for all contests, where a column has the identifier of each. With thousands of contests, a source each would take long.

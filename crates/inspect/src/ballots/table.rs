@@ -9,9 +9,12 @@ use saylau_ingest::grouped::Grouped;
 use saylau_sheets::error::Error;
 use saylau_sheets::sheet::{Shape, Sheet, one_line, text};
 
-use super::Files;
-use super::words::{self, Hint, Spoilt, has_digit};
+use crate::Role;
+use crate::describe::Files;
+use crate::describe::words::{self, Spoilt, has_digit};
 use crate::draft::options::{role, visible};
+use crate::plan::Request;
+use crate::told::leaves_out;
 
 /// A column with more values is none of choices, and its values are not looked up in the vocabulary.
 const MOST_WORDS: usize = 5000;
@@ -27,6 +30,8 @@ pub(crate) enum At {
     Folder,
     /// Which of the cells at these positions is marked.
     Marks(Vec<usize>),
+    /// What the reader of an export or a form makes of the row: a contest, or a choice in it.
+    Reader,
 }
 
 /// One column.
@@ -34,7 +39,7 @@ pub(super) struct Column {
     pub at: At,
     pub header: String,
     /// What a person says it is, else its header.
-    pub hint: Option<Hint>,
+    pub hint: Option<Role>,
     pub is_told: bool,
     /// Its different values, in the order in which they first come.
     pub values: Vec<String>,
@@ -61,6 +66,37 @@ impl Column {
         self.ballots.resize(self.values.len(), 0);
         self.ballots[code] += ballots;
         self.codes.push(code as u32);
+    }
+
+    /// Finds the values that choose nobody: the usual words for that, and those that a person calls `invalid`.
+    fn read_words(&mut self, invalid: &[String]) {
+        let is_read =
+            |value: &str| self.values.len() <= MOST_WORDS && (value.contains(char::is_alphabetic) || !has_digit(value));
+        let spoilt = |value: &String| {
+            if invalid.iter().any(|word| word.trim() == one_line(value)) {
+                Some(Spoilt::Invalid)
+            } else {
+                is_read(value).then(|| Spoilt::of(value)).flatten()
+            }
+        };
+        self.spoilt = self.values.iter().map(spoilt).collect();
+    }
+
+    /// Makes one value of all that have the same `usual` spelling.
+    pub(super) fn respell(&mut self, usual: &BTreeMap<String, String>, ballots: &[u64]) {
+        let mut respelled = Self { hint: self.hint, is_told: self.is_told, ..Self::new(self.at.clone(), &self.header) };
+        let mut known = FxHashMap::default();
+        let code = |(value, spoilt): (&String, &Option<Spoilt>)| {
+            let value = usual.get(value).unwrap_or(value);
+            *known.entry(value.clone()).or_insert_with(|| {
+                respelled.values.push(value.clone());
+                respelled.spoilt.push(*spoilt);
+                respelled.values.len() - 1
+            })
+        };
+        let codes: Vec<usize> = self.values.iter().zip(&self.spoilt).map(code).collect();
+        self.codes.iter().zip(ballots).for_each(|(code, ballots)| respelled.push(codes[*code as usize], *ballots));
+        *self = respelled;
     }
 
     pub(super) fn varies(&self) -> bool {
@@ -99,7 +135,7 @@ impl Column {
     pub(super) fn option(&self) -> String {
         match &self.at {
             At::Cell(at) => (at + 1).to_string(),
-            At::File => "file".to_owned(),
+            At::File | At::Reader => "file".to_owned(),
             At::Folder => "folder".to_owned(),
             At::Marks(all) => all.iter().map(|at| (at + 1).to_string()).collect::<Vec<_>>().join(","),
         }
@@ -107,6 +143,7 @@ impl Column {
 }
 
 /// Files with the same header.
+#[derive(Default)]
 pub(super) struct Table {
     /// The cells by their positions, then the name of the file and that of its folder. Those that were left out of the groups have no values.
     pub columns: Vec<Column>,
@@ -115,6 +152,11 @@ pub(super) struct Table {
     pub lowest: Vec<u64>,
     pub indexes: Vec<u32>,
     pub inputs: Vec<u32>,
+    /// For each group: how many rows of the files it stands for, and its votes. They differ from its ballots where these are weighted or have several marks.
+    pub rows: Vec<u64>,
+    pub votes: Vec<u64>,
+    /// The cells by which `--only` or `--skip` leave rows out, each with its column and how many rows have it.
+    pub left_out: BTreeMap<(usize, String), u64>,
     /// How many ballots have an empty cell for their number.
     pub unnumbered: u64,
     /// The cells by which totals, headers that stand again and empty rows are passed over.
@@ -127,13 +169,10 @@ impl Table {
         clippy::cast_possible_truncation,
         reason = "the groups are bounded far below 32 bits, and each input has one"
     )]
-    pub(super) fn of(files: &Files, grouped: &Grouped, invalid: &[String]) -> Result<Self, Error> {
-        let width = files.headers.len();
-        let cells = files.headers.iter().enumerate().map(|(at, header)| Column::new(At::Cell(at), header));
-        let columns = cells.chain([Column::new(At::File, ""), Column::new(At::Folder, "")]).collect();
-        let (ballots, lowest, indexes, inputs, skip) = Default::default();
-        let mut table = Self { columns, ballots, lowest, indexes, inputs, unnumbered: 0, skip };
-        let is_kept = |at: &usize| Some(*at) != files.serial.number && !files.serial.left_out.contains(at);
+    pub(super) fn of(files: &Files, grouped: &Grouped, request: &Request) -> Result<Self, Error> {
+        let (width, number, filters) = (files.headers.len(), files.serial.scanned(), files.filters(request.filters));
+        let mut table = Self::empty(files);
+        let is_kept = |at: &usize| Some(*at) != number && !files.serial.left_out.contains(at);
         let kept: Vec<usize> = (0..width).filter(is_kept).collect();
         let mut known: Vec<FxHashMap<Vec<u8>, usize>> = vec![FxHashMap::default(); width + 2];
         let (mut strays, mut codes) = (BTreeSet::new(), Vec::new());
@@ -150,7 +189,7 @@ impl Table {
                 codes.extend(kept.iter().map(|at| known[*at].get(row.cell(*at)).copied()));
                 let is_whole = row.cells.len() == width
                     && (is_text || std::str::from_utf8(&rows[row.place.start..row.place.end]).is_ok());
-                let has_number = files.serial.number.is_none_or(|at| row.cell(at) == b"0");
+                let has_number = number.is_none_or(|at| row.cell(at) == b"0");
                 if !(is_whole && has_number && codes.iter().all(Option::is_some))
                     || kept.iter().all(|at| row.cell(*at).is_empty())
                 {
@@ -158,13 +197,18 @@ impl Table {
                     // Below the ballots, the sum of a candidate stands beside the name.
                     let is_name =
                         |cell: &str| !cell.is_empty() && kept.iter().any(|at| known[*at].contains_key(cell.as_bytes()));
-                    let is_sum = !has_number && files.serial.number.is_some_and(|at| is_name(&cells[at]));
+                    let is_sum = !has_number && number.is_some_and(|at| is_name(&cells[at]));
                     if files.is_stray(&cells, &kept, group.rows, is_sum) {
                         strays.insert(cells);
                         continue;
                     } else if !is_whole {
                         continue;
                     }
+                }
+                let mut cells = filters.iter().map(|(at, filters)| (*at, text(row.cell(*at)), filters));
+                if let Some((at, cell, _)) = cells.find(|(_, cell, filters)| leaves_out(filters, cell)) {
+                    *table.left_out.entry((at, cell.to_owned())).or_default() += group.rows;
+                    continue;
                 }
                 let named = [(width, of_name[0].as_bytes()), (width + 1, of_name[1].as_bytes())];
                 let cells = kept.iter().map(|at| (*at, row.cell(*at))).chain(named);
@@ -182,6 +226,8 @@ impl Table {
                 }
                 table.unnumbered +=
                     if files.serial.number.is_some_and(|at| row.cell(at).is_empty()) { group.rows } else { 0 };
+                let weight = files.voters.weight.and_then(|weight| weight.of(text(row.cell(weight.column.0))));
+                table.votes.push(group.rows.saturating_mul(weight.unwrap_or(1)));
                 table.ballots.push(group.rows);
                 table.lowest.push(group.lowest);
                 table.indexes.push(group.index as u32);
@@ -189,23 +235,21 @@ impl Table {
             }
         }
         for cells in strays {
-            table.pass_over(&cells, &kept, files.serial.number);
+            table.pass_over(&cells, &kept, number);
         }
-        for (at, column) in table.columns.iter_mut().enumerate() {
-            (column.hint, column.is_told) = (files.told[at].or(files.hints[at]), files.told[at].is_some());
-            let is_read = |value: &str| {
-                column.values.len() <= MOST_WORDS && (value.contains(char::is_alphabetic) || !has_digit(value))
-            };
-            let spoilt = |value: &String| {
-                if invalid.iter().any(|word| word.trim() == one_line(value)) {
-                    Some(Spoilt::Invalid)
-                } else {
-                    is_read(value).then(|| Spoilt::of(value)).flatten()
-                }
-            };
-            column.spoilt = column.values.iter().map(spoilt).collect();
-        }
+        table.rows.clone_from(&table.ballots);
+        table.columns.iter_mut().for_each(|column| column.read_words(&request.hints.invalid));
         Ok(table)
+    }
+
+    /// The columns of some files, without a group yet.
+    pub(super) fn empty(files: &Files) -> Self {
+        let cells = files.headers.iter().enumerate().map(|(at, header)| Column::new(At::Cell(at), header));
+        let mut columns: Vec<Column> = cells.chain([Column::new(At::File, ""), Column::new(At::Folder, "")]).collect();
+        for (at, column) in columns.iter_mut().enumerate() {
+            (column.hint, column.is_told) = (files.told[at].or(files.hints[at]), files.told[at].is_some());
+        }
+        Self { columns, ..Self::default() }
     }
 
     /// Finds a cell that a row without a ballot has, and no ballot.
@@ -276,11 +320,11 @@ pub(super) const NEARLY_ALL: u64 = 900;
 impl Files {
     /// Whether rows are no ballots: empty ones, the header or a title again, a total, a signature.
     fn is_stray(&self, cells: &[String], kept: &[usize], rows: u64, is_sum: bool) -> bool {
-        let is_numbered = self.serial.number.is_some_and(|at| cells[at] == "0");
+        let is_numbered = self.serial.scanned().is_some_and(|at| cells[at] == "0");
         let mut filled = cells
             .iter()
             .enumerate()
-            .filter(|(at, cell)| !(cell.is_empty() || (is_numbered && Some(*at) == self.serial.number)));
+            .filter(|(at, cell)| !(cell.is_empty() || (is_numbered && Some(*at) == self.serial.scanned())));
         let Some((_, first)) = filled.next() else {
             return !is_numbered && cells.len() > 1 + self.serial.left_out.len();
         };

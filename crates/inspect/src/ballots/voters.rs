@@ -4,17 +4,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use saylau_columns::words::begins_total;
-use saylau_sheets::alike::fold;
 use saylau_sheets::error::Error;
 use saylau_tally::message::say;
 
 use super::contests::Election;
-use super::heads::Lie;
 use super::lists::List;
 use super::table::Column;
-use super::words::{self, Hint};
-use super::{Asking, Read, Stop, some};
+use super::{Asking, Hints, Read, Stop, some};
 use crate::InspectOptions;
+use crate::Role;
+use crate::describe::heads::Lie;
+use crate::describe::words::{self, likeness};
+use crate::ledger::Ledger;
 
 /// A table of voters by station. It says which stations there are too, so that a missing one is found.
 pub(crate) struct Register {
@@ -26,20 +27,53 @@ pub(crate) struct Register {
     pub voters: usize,
     /// Whether its numbers have spaces between their thousands.
     pub has_spaces: bool,
+    /// Whether they end in `.0`.
+    pub has_points: bool,
     /// The cells by which its totals are passed over.
     pub skip: BTreeMap<usize, BTreeSet<String>>,
 }
 
-/// Gives each constituency its voters, or the election a register.
+/// The table of voters, unless one number is given.
+pub(super) fn table(hints: &Hints, look: &InspectOptions) -> Result<Option<List>, Error> {
+    let path = hints.voters.as_deref().filter(|given| number(given).is_none() || Path::new(given).exists());
+    path.map(|path| List::read(Path::new(path), look)).transpose()
+}
+
+/// Gives each constituency its voters, or the election a register. Where ballots are weighted, so are voters.
 pub(super) fn enter(
     election: &mut Election,
     all: &[Read],
-    look: &InspectOptions,
+    list: Option<List>,
+    ledger: &mut Ledger,
+    asking: &Asking,
+) -> Result<Option<Register>, Stop> {
+    let register = entered(election, all, list, ledger, asking)?;
+    if let Some(weight) = all.iter().find_map(|read| read.files.voters.weight).filter(|_| asking.hints.voters.is_some())
+    {
+        if register.is_some() && weight.decimals > 0 {
+            return Err(
+                asking.refuse(say!("weights have decimals, so give --voters the sum of all weights as one number"))
+            );
+        }
+        let papers = election.contests.iter_mut().flat_map(|contest| &mut contest.papers);
+        papers
+            .filter_map(|paper| paper.entitled.as_mut())
+            .for_each(|voters| *voters = voters.saturating_mul(10_u64.pow(weight.decimals.into())));
+        election.assumed.push(say!("--voters is taken for the weights of all who may vote, added up").into());
+    }
+    Ok(register)
+}
+
+fn entered(
+    election: &mut Election,
+    all: &[Read],
+    list: Option<List>,
+    ledger: &mut Ledger,
     asking: &Asking,
 ) -> Result<Option<Register>, Stop> {
     let Some(given) = &asking.hints.voters else { return Ok(None) };
     let asking = &Asking { file: format!("`--voters {given}`"), ..asking.clone() };
-    if let Some(voters) = number(given).filter(|_| !Path::new(given).exists()) {
+    let Some(list) = list else {
         if election.contests.iter().any(|contest| contest.papers.len() > 1) {
             return Err(asking.refuse(say!(
                 "each constituency has its own voters; give a table with a row for each, and its number of voters"
@@ -49,15 +83,17 @@ pub(super) fn enter(
             .contests
             .iter_mut()
             .flat_map(|contest| &mut contest.papers)
-            .for_each(|paper| paper.entitled = Some(voters));
+            .for_each(|paper| paper.entitled = number(given));
         return Ok(None);
-    }
-    let table = Voters::of(List::read(Path::new(given), look)?, all)?;
+    };
+    let table = Voters::of(list, all)?;
     let Read { table: ballots, roles, .. } = &all[0];
     let area = election.areas[0].map(|area| &ballots.columns[area]);
     let stations: Option<Vec<usize>> = roles.station.iter().map(|at| table.column_of(&ballots.columns[*at])).collect();
     if let Some(station) = stations.filter(|station| !station.is_empty() && roles.stations != election.areas[0]) {
-        return Ok(Some(table.register(station, area.and_then(|area| table.column_of(area)))));
+        let constituency = area.and_then(|area| table.column_of(area));
+        table.list.unused(&[&station[..], constituency.as_slice(), &[table.column]].concat(), table.has_header, ledger);
+        return Ok(Some(table.register(station, constituency)));
     }
     let region = roles.region.map(|region| &ballots.columns[region]);
     let (place, column) =
@@ -69,11 +105,13 @@ pub(super) fn enter(
                 )
             },
         )?;
+    table.list.unused(&[column, table.column], table.has_header, ledger);
+    table.has_each_place_once()?;
     let voters = table.by(column);
     let of = |name: &str| {
         let help = || say!("add a row for it");
         voters
-            .get(&fold(name))
+            .get(&likeness(name))
             .map(|(_, voters)| *voters)
             .ok_or_else(|| table.list.wrong(say!("the table has no voters for {}", some([name])), help()))
     };
@@ -83,6 +121,12 @@ pub(super) fn enter(
                 .papers
                 .iter_mut()
                 .try_for_each(|paper| of(&paper.constituency).map(|voters| paper.entitled = Some(voters)))?;
+            let found: BTreeSet<String> = contest.papers.iter().map(|paper| likeness(&paper.constituency)).collect();
+            let missing: Vec<&str> =
+                voters.iter().filter(|(name, _)| !found.contains(*name)).map(|(_, (name, _))| *name).collect();
+            if !missing.is_empty() && contest.follows.is_none() {
+                ledger.warn(say!("there are voters and no ballots for {}", some(missing)));
+            }
             continue;
         }
         let columns = all.iter().flat_map(|read| {
@@ -91,7 +135,7 @@ pub(super) fn enter(
         let found: BTreeSet<&String> =
             columns.flat_map(|column| &column.values).filter(|name| !name.is_empty()).collect();
         found.iter().try_for_each(|name| of(name).map(drop))?;
-        let found: BTreeSet<String> = found.into_iter().map(|name| fold(name)).collect();
+        let found: BTreeSet<String> = found.into_iter().map(|name| likeness(name)).collect();
         let missing: Vec<&str> =
             voters.iter().filter(|(name, _)| !found.contains(*name)).map(|(_, (name, _))| *name).collect();
         if !missing.is_empty() {
@@ -111,7 +155,7 @@ pub(super) fn enter(
 
 /// A whole number, with or without spaces between its thousands.
 fn number(text: &str) -> Option<u64> {
-    text.replace(char::is_whitespace, "").parse().ok().filter(|_| !text.starts_with('+'))
+    words::whole(&text.replace(char::is_whitespace, "")).parse().ok().filter(|_| !text.starts_with('+'))
 }
 
 /// A table of voters.
@@ -126,11 +170,11 @@ impl Voters {
     fn of(list: List, all: &[Read]) -> Result<Self, Error> {
         let places =
             all.iter().flat_map(|read| read.roles.places.iter().flat_map(|at| &read.table.columns[*at].values));
-        let places: BTreeSet<String> = places.map(|name| fold(name)).collect();
+        let places: BTreeSet<String> = places.map(|name| saylau_sheets::alike::fold(name)).collect();
         let is_figures =
             |at: &usize| 2 * list.rows.iter().filter(|row| number(&row[*at]).is_some()).count() >= list.rows.len();
         let is_other = |at: &usize| {
-            list.hint(*at).is_some_and(|hint| hint.is_place() || hint == Hint::RowNumber)
+            list.hint(*at).is_some_and(|hint| hint.is_place() || hint == Role::RowNumber)
                 || list.among(*at, &places) + 1 >= list.rows.len().max(2)
         };
         let (headed, others): (Vec<usize>, Vec<usize>) =
@@ -164,8 +208,8 @@ impl Voters {
 
     /// The column that has most of the places in a column of the ballots, and is not headed as another kind of place.
     fn column_of(&self, place: &Column) -> Option<usize> {
-        let names: BTreeSet<String> = place.values.iter().map(|name| fold(name)).collect();
-        let level = |hint: Option<Hint>| hint.filter(|hint| matches!(hint, Hint::Station | Hint::Constituency));
+        let names: BTreeSet<String> = place.values.iter().map(|name| likeness(name)).collect();
+        let level = |hint: Option<Role>| hint.filter(|hint| matches!(hint, Role::Station | Role::Constituency));
         let may_be = |at: &usize| {
             *at != self.column
                 && level(self.list.hint(*at)).zip(level(place.hint)).is_none_or(|(one, other)| one == other)
@@ -178,11 +222,27 @@ impl Voters {
             .filter(|at| 2 * found(at) >= names.len())
     }
 
+    /// Refuses two rows that nothing but their number of voters can tell apart: added up, they would raise the quorum.
+    fn has_each_place_once(&self) -> Result<(), Error> {
+        let is_name = |at: &usize| *at != self.column && self.list.hint(*at) != Some(Role::RowNumber);
+        let names: Vec<usize> = self.list.columns().filter(is_name).collect();
+        let mut seen = BTreeSet::new();
+        match self.rows().find(|row| {
+            !names.is_empty() && !seen.insert(names.iter().map(|at| likeness(&row[*at])).collect::<Vec<_>>())
+        }) {
+            Some(row) => Err(self.list.wrong(
+                say!("the table has two rows for {}", some(names.iter().map(|at| row[*at].as_str()))),
+                say!("leave one row for each place"),
+            )),
+            None => Ok(()),
+        }
+    }
+
     /// The name and the voters of each place in a column.
     fn by(&self, column: usize) -> BTreeMap<String, (&str, u64)> {
         let mut sums: BTreeMap<String, (&str, u64)> = BTreeMap::new();
         for row in self.rows() {
-            let (_, sum) = sums.entry(fold(&row[column])).or_insert((&row[column], 0));
+            let (_, sum) = sums.entry(likeness(&row[column])).or_insert((&row[column], 0));
             *sum = sum.saturating_add(number(&row[self.column]).unwrap_or(0));
         }
         sums
@@ -200,6 +260,7 @@ impl Voters {
             constituency,
             voters: self.column,
             has_spaces: self.rows().any(|row| row[self.column].contains(char::is_whitespace)),
+            has_points: self.rows().any(|row| row[self.column].ends_with(".0")),
             skip,
         }
     }

@@ -1,5 +1,6 @@
 //! Writes the text of a drafted `election.toml`.
 
+mod ballot_sources;
 mod ballots;
 mod copy;
 mod described;
@@ -21,7 +22,7 @@ pub(crate) use self::profile::by_profile;
 use super::contests::{self, CONTEST, Contest};
 use super::options::visible;
 use super::reported::Remarks;
-use super::{Assumed, BallotOption, Draft, DraftChoices, DraftError, DraftKind, DraftRule, Open, day, place};
+use super::{Assumed, BallotOption, Draft, DraftChoices, DraftError, DraftKind, Open, day, place};
 use crate::open::OpenTable;
 use crate::source::{Holds, Source};
 
@@ -54,8 +55,7 @@ pub(crate) fn of_sources(
     if contests.contests.is_empty() {
         return Err(DraftError::NothingToCount);
     }
-    let has_ballots = sources.iter().any(|source| matches!(source.holds, Holds::Ballots(..)));
-    let mut writer = Writer { has_ballots, used, ..Writer::default() };
+    let mut writer = Writer { used, ..Writer::default() };
     let counted = sources.iter().find(|source| !matches!(source.holds, Holds::Register(..))).unwrap_or(&sources[0]);
     let remarks: Vec<Remarks> = sources.iter().map(|source| source.remarks.clone()).collect();
     writer.head(&counted.files[0].path.to_string_lossy(), &remarks, assumed, choices);
@@ -64,7 +64,7 @@ pub(crate) fn of_sources(
     for contest in &contests.contests {
         writer.contest(contest, &Around { several: contests.contests.len() > 1, above, votes_a_ballot }, choices);
     }
-    writer.sources(sources, choices, &placed, &contests);
+    writer.sources(sources, choices, &placed);
     Ok(writer.finish(placed.files))
 }
 
@@ -200,20 +200,8 @@ impl Writer {
                     ),
                 ),
                 (1, _) => {}
-                (each, _) if contest.votes_found && choices.votes_each.is_none() => {
-                    self.check(
-                        &format!("votes_each = {each}"),
-                        say!("no ballot has more than {each} marks; if more are allowed, say --votes-each"),
-                    );
-                }
                 (each, _) => self.key("votes_each", &each.to_string()),
             }
-        }
-        if contest.ranked && !choices.counts_rounds() {
-            self.check(
-                "# ranks = \"first\"",
-                say!("the ballots are ranked, and only first preferences are counted; --rule instant-runoff or stv counts the others too"),
-            );
         }
         if contest.as_found {
             self.line("options = \"as-found\"  # whoever the files name");
@@ -229,7 +217,6 @@ impl Writer {
         }
         if choices.kind == DraftKind::Custom {
             let title = contest.title.as_ref().unwrap_or(&contest.id);
-            let choices = &self.with_seats_of_the_file(contest, choices);
             self.rule(choices, std::iter::once(title).chain(around.above).map(String::as_str), around.several || apart);
         }
         if choices.splits() && !contest.papers.is_empty() {
@@ -247,15 +234,6 @@ impl Writer {
             );
         }
         self.options("contest.option", &contest.options, choices);
-    }
-
-    /// A file may say how many seats its contest fills. A person who says otherwise is told.
-    fn with_seats_of_the_file(&mut self, contest: &Contest, choices: &DraftChoices) -> DraftChoices {
-        let told = if choices.rule == Some(DraftRule::InstantRunoff) { Some(1) } else { choices.seats };
-        if let Some((said, told)) = contest.seats.zip(told).filter(|(said, told)| said != told) {
-            self.check("", say!("the file is for {said} seats, and this count fills {told}"));
-        }
-        DraftChoices { seats: choices.seats.or(contest.seats), ..choices.clone() }
     }
 
     fn options(&mut self, table: &str, options: &[BallotOption], choices: &DraftChoices) {

@@ -5,7 +5,7 @@ use saylau_columns::words::{Word, is_way};
 use saylau_tally::message::{Message, say};
 
 use super::{Ledger, counted};
-use crate::ballots::words::{has, is_all, is_marked};
+use crate::describe::words::{has, is_all, is_marked};
 use crate::draft::options::visible;
 use crate::plan::Request;
 use crate::told::{self, RowFilter, shell_word};
@@ -42,7 +42,7 @@ impl Ledger {
         let is_few = (2..=FEW).contains(&column.values.len());
         let deciding = || column.values.iter().filter(|_| is_few).map(|(value, _)| *value).find(|value| decides(value));
         let unknown = column.those(|value| !(value.is_empty() || is_all(value, "counts") || is_way(value)));
-        let is_status = has(column.header(), "state") && column.role.is_none() && is_few && !unknown.is_empty();
+        let is_status = has(column.header(), "state") && column.is_free() && is_few && !unknown.is_empty();
         let is_by_law = request.choices.kind != DraftKind::Custom;
         if !void.is_empty() && void.len() < column.values.len() {
             let rows: u64 = void.iter().map(|(_, rows)| rows).sum();
@@ -66,7 +66,7 @@ impl Ledger {
             } else {
                 self.warn(say!("the day of voting is given as {date}, and “{header}” has {days}"));
             }
-        } else if !void.is_empty() && column.role.is_none() {
+        } else if !void.is_empty() && column.is_free() {
             self.warn(say!("all rows are counted, although “{header}” has {values}"));
         } else if is_status && deciding().is_some() {
             let question = say!("“{header}” has {values}, and the outcome depends on it. Which rows count?");
@@ -83,9 +83,30 @@ impl Ledger {
                 visible(value)
             ));
         } else if column.values.is_empty() || column.values.len() > FEW {
-            self.note(say!("“{header}” is not used ({}).", column.option()));
+            // The reading lists it among the columns.
+            self.guess(say!("“{header}” is not used ({}).", column.option()));
         } else {
             self.note(say!("“{header}” is not used ({}); it has {values}.", column.option()));
+        }
+    }
+
+    /// Weighs the `days` of the times under a header, each with the number of its rows. Machines are tested before the day, and their clocks may be wrong.
+    pub(crate) fn times(&mut self, header: &str, days: &[(&str, u64)], request: &Request) {
+        let Some(date) = request.choices.date.filter(|_| !has(header, "other-day")) else { return };
+        let rows =
+            |fits: &dyn Fn(&str) -> bool| days.iter().filter(|(day, _)| fits(day)).map(|(_, rows)| rows).sum::<u64>();
+        let is_usual = 2 * rows(&|day| days_in(day).any(|day| day == date)) > rows(&|_| true);
+        let is_early = |day: &str| {
+            is_usual
+                && days_in(day).next().is_some()
+                && days_in(day).all(|day| day != date)
+                && days_in(day).any(|day| day < date)
+        };
+        let others: Vec<(&str, u64)> =
+            days.iter().copied().filter(|(day, _)| is_other_day(day, request) || is_early(day)).collect();
+        if !others.is_empty() {
+            let (header, days) = (crate::shown::cut(header), counted(&others));
+            self.warn(say!("the day of voting is given as {date}, and “{header}” has {days}"));
         }
     }
 }
@@ -93,6 +114,11 @@ impl Ledger {
 impl<'c> LooseColumn<'c> {
     fn header(&self) -> &str {
         &self.headers[self.at]
+    }
+
+    /// Whether it has no use but to say which rows count.
+    fn is_free(&self) -> bool {
+        matches!(self.role, None | Some(Role::Status))
     }
 
     fn called(&self) -> String {
@@ -106,7 +132,7 @@ impl<'c> LooseColumn<'c> {
     /// Whether a value says that its row is not to be counted: `cancelled`, or yes under `is_test`, or no under `present`.
     fn voids(&self, value: &str) -> bool {
         let is_yes = is_marked(value).filter(|_| !value.is_empty() && self.values.len() <= FEW);
-        match (is_yes, self.role) {
+        match (is_yes, self.role.filter(|_| !self.is_free())) {
             (Some(true), None) => has(self.header(), "void"),
             (Some(false), None) => has(self.header(), "admits") && !has(self.header(), "void"),
             // A town may have any word in its name.
@@ -119,9 +145,9 @@ impl<'c> LooseColumn<'c> {
 
     /// Whether it tells the rows without a choice from the ballots, as a log tells other events from votes. A remark on a spoilt ballot does not.
     fn explains_empty_choices(&self) -> bool {
-        let is_remark = |value: &&str| crate::ballots::words::Spoilt::of(value).is_some() || has(value, "doubtful");
+        let is_remark = |value: &&str| crate::describe::words::Spoilt::of(value).is_some() || has(value, "doubtful");
         let empty: u64 = self.those(|value| self.without_choice.contains(&value)).iter().map(|(_, rows)| rows).sum();
-        self.role.is_none()
+        self.is_free()
             && empty > 1
             && (1..=2).contains(&(self.values.len() - self.without_choice.len()))
             && self.values.len() <= FEW

@@ -11,10 +11,11 @@ use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
 use super::alike::{Alike, Doubts, Said, Whence};
-use super::meaning::meaning;
+use super::meaning::{meaning, without_void};
 use super::numbers::Numbers;
 use super::places::Places;
 use super::ranking::{Rankings, ranking};
+use super::skip::Skip;
 use crate::grouped::Digests;
 use crate::inputs::Inputs;
 use crate::readers::mapping;
@@ -66,6 +67,8 @@ struct Columns<'a> {
     places: Places,
     selection: Selection<'a>,
     ballot: Option<usize>,
+    within: Vec<usize>,
+    skip: Skip<'a>,
 }
 
 /// A contest of the election in the file.
@@ -235,7 +238,12 @@ impl<'a> Counting<'a> {
             let found = option(scope, choices, known, choice);
             known.options.push(found);
         }
-        let located = &self.tallies[tally].located;
+        let rules = &self.source.ballots;
+        let name = |at: usize| {
+            known.options[at].is_none().then(|| if of_file[at].write_in { WRITE_IN } else { &of_file[at].name })
+        };
+        let cleared = without_void(marks, rules, name);
+        let (marks, located) = (cleared.as_ref().unwrap_or(marks), &self.tallies[tally].located);
         let place_of = |choice: usize| {
             let Some(option) = known.options[choice] else {
                 let Choice { name, id, .. } = &of_file[choice];
@@ -282,30 +290,39 @@ impl<'a> Counting<'a> {
     /// Keeps the ballot that was entered last, if another may have its voter or its `number`.
     fn keep(&mut self, ballot: &Ballot, number: Option<&[u8]>, whole: bool) -> Result<(), Error> {
         let Some((first, _)) = self.entered.first() else { return Ok(()) };
-        let mut contest = self.tallies[*first].located.contest;
+        let own = self.tallies[*first].located.contest;
         let form = self.by_voters();
-        let voter = form.map(|form| form.voter_of(ballot.row));
-        let number = voter.as_ref().map_or(number, |voter| Some(voter.as_bytes()));
-        let Some(number) = number.filter(|number| !number.is_empty()) else { return Ok(()) };
-        if !self.numbers.keeps(number)? {
-            return Ok(());
-        }
+        let number =
+            number.filter(|number| !number.is_empty() && (form.is_none() || self.source.ballots.distinct_numbers));
+        let voter = form.map(|form| form.voter_of(ballot.row)).filter(|voter| !voter.is_empty());
+        // No text has this byte, and so no voter is taken for the number of a ballot.
+        let before: &[u8] = if self.source.ballots.distinct_numbers { &[0xfe] } else { &[] };
+        let voter = voter.map(|voter| [before, voter.as_bytes()].concat());
         // An answer replaces the whole of another, also where it leaves the first question open.
-        if form.is_some_and(|form| form.questions.iter().all(|question| question.contest.is_none())) {
-            contest = self.contests.iter().flatten().next().map_or(contest, |known| known.contest);
+        let is_whole = form.is_some_and(|form| form.questions.iter().all(|question| question.contest.is_none()));
+        let first = self.contests.iter().flatten().next().filter(|_| is_whole).map_or(own, |known| known.contest);
+        let by_voter = ToldBy::Voter(form.and_then(|form| form.keep));
+        for (key, told_by, contest) in [(voter.as_deref(), by_voter, first), (number, ToldBy::Number, own)] {
+            let Some(key) = key else { continue };
+            if !self.numbers.keeps(key)? {
+                continue;
+            }
+            let cells = self.columns.iter().flat_map(|columns| &columns.within).map(|at| ballot.row.cell(*at));
+            self.numbered.push(Numbered {
+                number: key.into(),
+                told_by,
+                within: match told_by {
+                    ToldBy::Number => cells.flat_map(|cell| cell.iter().copied().chain([0xff])).collect(),
+                    ToldBy::Voter(_) => [0xfe].into(),
+                },
+                column: None,
+                origin: self.readings[ballot.file].origin(ballot.row.place),
+                contest,
+                entered: self.entered.clone(),
+                times: ballot.times,
+                whole,
+            });
         }
-        self.numbered.push(Numbered {
-            number: number.into(),
-            told_by: form.map_or(ToldBy::Number, |form| ToldBy::Voter(form.keep)),
-            // No place is written so, and so no voter is taken for the number of a ballot.
-            within: form.map(|_| [0xfe].into()).unwrap_or_default(),
-            column: None,
-            origin: self.readings[ballot.file].origin(ballot.row.place),
-            contest,
-            entered: self.entered.clone(),
-            times: ballot.times,
-            whole,
-        });
         Ok(())
     }
 
@@ -391,7 +408,9 @@ impl Take for Counting<'_> {
         let mut none = SourceRows::default();
         let selection = Selection::new(self.scope, self.source, sheet, &mut none)?;
         let ballot = ballot.as_ref().map(|name| sheet.column(name, self.scope.file)).transpose()?;
-        self.columns = Some(Columns { places: Places::new(locator, members), selection, ballot });
+        let within = self.source.ballots.within.iter().map(|name| sheet.column(name, self.scope.file));
+        let (within, skip) = (within.collect::<Result<_, _>>()?, Skip::new(self.source, sheet, self.scope.file)?);
+        self.columns = Some(Columns { places: Places::new(locator, members), selection, ballot, within, skip });
         Ok(())
     }
 
@@ -401,6 +420,9 @@ impl Take for Counting<'_> {
             self.look_at(contests)?;
         }
         let Some(columns) = &mut self.columns else { return Err(Error::internal("a ballot came before its header")) };
+        if columns.skip.passes_over(ballot.row, &mut self.readings[ballot.file].skipped) {
+            return Ok(());
+        }
         let wrong = malformed(ballot.row).or_else(|| ballot.answers.as_ref().err().cloned());
         let answers = ballot.answers.as_ref().map(|answers| *answers).unwrap_or_default();
         let is_known = |answer: &Answer| self.contests[answer.contest].is_some();
@@ -415,6 +437,7 @@ impl Take for Counting<'_> {
         let number = columns.ballot.map(|column| (column, ballot.row.cell(column)));
         let number =
             number.filter(|(_, number)| number.first().is_some_and(u8::is_ascii_digit) || !is_hidden(text(number)));
+        let number = number.filter(|(_, number)| !(number.is_empty() && self.source.ballots.number_optional));
         let unnumbered = number.filter(|(_, number)| number.is_empty());
         let unnumbered = unnumbered.map(|(column, _)| Reason::at(Code::CellEmpty, column));
         if let Some(reason) = wrong.or(columns.places.turn_to(ballot.row).err()).or(unnumbered) {
@@ -447,7 +470,14 @@ impl Take for Counting<'_> {
 
     fn needs(&self) -> Option<Needs> {
         let columns = self.columns.as_ref().filter(|_| self.scanner != Scanner::Csv && self.by_voters().is_none())?;
-        let needed = columns.places.columns.iter().copied().chain(columns.selection.columns()).collect();
+        let needed = columns
+            .places
+            .columns
+            .iter()
+            .copied()
+            .chain(columns.selection.columns())
+            .chain(columns.skip.columns())
+            .collect();
         (columns.ballot.is_none() || !self.numbers.keeps_all())
             .then_some(Needs { columns: needed, number: columns.ballot })
     }

@@ -5,7 +5,8 @@
 //! So a ballot with later ranks alone is blank.
 
 use crate::readers::source_rows::Mark;
-use saylau_cvr::ballot::{Marks, Verdict};
+use saylau_cvr::ballot::{Marks, Verdict, Vote};
+use saylau_definition::BallotRules;
 use saylau_sheets::reason::Reason;
 use saylau_tally::finding::Code;
 
@@ -39,10 +40,26 @@ pub(super) fn meaning(
     }
 }
 
+/// The marks without those for a choice that the source calls blank or invalid; nothing where they have none. `name` gives that of a choice which is no option.
+pub(super) fn without_void<'n>(
+    marks: &Marks,
+    rules: &BallotRules,
+    name: impl Fn(usize) -> Option<&'n str>,
+) -> Option<Marks> {
+    let is_in =
+        |cells: &[String], vote: &Vote| name(vote.choice).is_some_and(|name| cells.iter().any(|cell| cell == name));
+    let is_void = |vote: &Vote| is_in(&rules.blank, vote) || is_in(&rules.invalid, vote);
+    let mut cleared = marks.votes.iter().any(is_void).then(|| marks.clone())?;
+    cleared.votes.retain(|vote| !is_void(vote));
+    if marks.votes.iter().any(|vote| vote.rank == 1 && is_in(&rules.invalid, vote)) {
+        (cleared.votes, cleared.verdict) = (Vec::new(), Some(Verdict::Invalid));
+    }
+    Some(cleared)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use saylau_cvr::ballot::Vote;
 
     fn said(votes: &[(usize, u64)], votes_each: u64, verdict: Option<Verdict>) -> Result<Mark, Code> {
         let votes = votes.iter().map(|&(choice, rank)| Vote { choice, rank, number: 1 }).collect();

@@ -6,6 +6,7 @@ mod meaning;
 mod numbers;
 mod places;
 mod ranking;
+mod skip;
 
 use std::path::Path;
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use saylau_columns::words::Word;
 use saylau_sheets::alike::fold;
 use saylau_sheets::nearest::{distance, nearest};
 use saylau_tally::message::{Message, say};
@@ -9,12 +10,16 @@ use saylau_tally::message::{Message, say};
 use super::{Known, Meaning, Names};
 use crate::DraftKind;
 use crate::ballots::lists::Candidate;
-use crate::ballots::words::{self, has_digit};
 use crate::ballots::{Asking, Stop, joined, lines};
+use crate::describe::words::{self, has_digit};
 use crate::draft::options::role;
+use crate::ledger::Ledger;
 
 /// So many values are asked about at once.
 const ASKED: usize = 8;
+
+/// The search for them ends after so many.
+const MOST_DOUBTS: usize = 200;
 
 /// Among more names than this, none is compared with each of the others.
 const MOST_COMPARED: usize = 2000;
@@ -35,20 +40,32 @@ struct Doubt<'d> {
     meant: Option<&'d str>,
     /// Whether it can be a candidate after all.
     may_stand: bool,
+    /// Whether nothing but its looks speak against it. People write all sorts of things into a form, so there it is only a warning.
+    is_slight: bool,
 }
 
 impl Names<'_> {
     /// Asks about every name that is not `listed`, or where nobody is, about every strange one. Headers of columns of marks are never strange.
-    pub(super) fn ask(&self, listed: Option<&[Candidate]>, is_marked: bool, known: &Known) -> Result<(), Stop> {
+    pub(super) fn ask(
+        &self,
+        listed: Option<&[Candidate]>,
+        is_marked: bool,
+        known: &Known,
+        ledger: &mut Ledger,
+    ) -> Result<(), Stop> {
         let is_said =
             |name: &str| self.asking.hints.same.iter().any(|(spelling, said)| said == name && spelling == name);
         let constituencies = self.values.keys().map(|(_, constituency)| constituency).collect::<BTreeSet<_>>().len();
+        let is_by_law = self.asking.choices.kind != DraftKind::Custom;
+        let is_ranked = self.contest.in_file.as_ref().is_some_and(|contest| contest.ranked);
         let doubts = self.votes.keys().filter_map(|name| match listed {
+            _ if role(name) == Some("write-in") && self.ballots(name) == 0 => None,
             _ if self.asking.choices.answers() => words::answer(name).is_none().then(|| Doubt {
                 name,
                 why: say!("it is neither yes nor no"),
                 meant: None,
                 may_stand: false,
+                is_slight: false,
             }),
             Some(listed) if listed.iter().all(|one| one.name != *name) => Some(Doubt {
                 name,
@@ -59,11 +76,24 @@ impl Names<'_> {
                 },
                 meant: nearest(name, listed.iter().map(|one| one.name.as_str())),
                 may_stand: false,
+                is_slight: false,
             }),
-            None if !is_marked && !is_said(name) => self.misspelt(name).or_else(|| self.unlike(name, constituencies)),
+            None if is_said(name) => None,
+            None if is_by_law && role(name) == Some("write-in") => self.unlike(name, constituencies),
+            None if !is_marked => self.misspelt(name).or_else(|| self.unlike(name, constituencies)),
             _ => None,
         });
-        let doubts: Vec<Doubt> = doubts.take(ASKED).collect();
+        let is_slight = |doubt: &Doubt| {
+            self.contest.in_file.is_some() && !is_by_law && doubt.may_stand && (doubt.is_slight || is_ranked)
+        };
+        let (mut slight, mut doubts): (Vec<Doubt>, Vec<Doubt>) = doubts.take(MOST_DOUBTS).partition(is_slight);
+        slight.sort_by_key(|doubt| doubt.meant.is_none());
+        for Doubt { name, why, .. } in slight.into_iter().take(ASKED) {
+            ledger.warn(say!(
+                "“{name}” is counted as a choice of its own, although {why}; --same or --invalid says what it is"
+            ));
+        }
+        doubts.truncate(ASKED);
         let Some(first) = doubts.first() else { return Ok(()) };
         let file = self.place(first.name, known).unwrap_or_else(|| self.asking.file.clone());
         // No option may make a name or a spoilt ballot of the rows that a quote has swallowed.
@@ -108,16 +138,16 @@ impl Names<'_> {
 
     /// The file and line of the first ballot with a name.
     fn place(&self, name: &str, known: &Known) -> Option<String> {
-        let groups = &known.grouped.groups;
+        let (grouped, groups) = known.grouped.map(|grouped| (grouped, &grouped.groups))?;
         let index = self.contest.parts.iter().find_map(|part| {
             let table = &self.all[part.table].table;
             let choice = &table.columns[part.choice];
             let is_it = |group: &usize| matches!(self.meanings.get(&choice.values[choice.code(*group)]), Some(Meaning::Name(own)) if own == name);
-            Some(table.indexes[part.groups().find(is_it)?] as usize)
+            Some(*table.indexes.get(part.groups().find(is_it)?)? as usize)
         })?;
         let wanted: Vec<bool> = (0..groups.len()).map(|other| other == index).collect();
         let row = groups.pick(&wanted, &vec![None; groups.len()]).ok()?.into_iter().next()?;
-        Some(format!("{}:{}", known.grouped.files[row.input].path.display(), row.line))
+        Some(format!("{}:{}", grouped.files[row.input].path.display(), row.line))
     }
 
     /// A name that is nearly that of a rival, and much rarer or never found in the same station.
@@ -152,6 +182,8 @@ impl Names<'_> {
             let length = folded.chars().count();
             let is_part = !mine.is_empty() && (only_mine.is_empty() || only_theirs.is_empty());
             let times = match distance(&folded, &fold(other)) {
+                // The last line of a file may be cut off in a name.
+                _ if own == 1 && most > 1 && is_cut(name, other) => return true,
                 1 if length > 3 => 20,
                 2 if length > 6 => 100,
                 _ if is_part && only_mine.is_empty() && only_theirs.is_empty() => 1,
@@ -165,7 +197,9 @@ impl Names<'_> {
                 || (own > 2 && times < 100 && self.never_meet(name, other))
         };
         let meant = self.votes.keys().filter(is_like).max_by_key(|other| self.ballots(other))?;
-        Some(Doubt { name, why: say!("it is nearly “{meant}”"), meant: Some(meant), may_stand: true })
+        let is_slight =
+            distance(&folded, &fold(meant)) > 2 && !is_cut(name, meant) && words(name).len() != words(meant).len();
+        Some(Doubt { name, why: say!("it is nearly “{meant}”"), meant: Some(meant), may_stand: true, is_slight })
     }
 
     /// A value that is written as the other names are not, or found where they are not.
@@ -185,6 +219,8 @@ impl Names<'_> {
             || (self.votes[name].len() == constituencies && constituencies > 1);
         let why = match role(name) {
             Some("write-in") if is_by_law => say!("the law has no names written in"),
+            Some("yes" | "no") if is_by_law => say!("it is an answer, and no name"),
+            None if is_by_law && Word::Rest.is(name) => say!("it stands for several, and none of them is named"),
             None if words::has(name, "doubtful") && (is_by_law || words::is(name, "doubtful")) => {
                 say!("it sounds like a spoilt ballot")
             }
@@ -209,6 +245,11 @@ impl Names<'_> {
             }
             _ => return None,
         };
-        Some(Doubt { name, why, meant: None, may_stand: true })
+        Some(Doubt { name, why, meant: None, may_stand: true, is_slight: !words::is(name, "doubtful") })
     }
+}
+
+/// Whether a name is the beginning of another one, and ends within a word of it.
+fn is_cut(name: &str, other: &str) -> bool {
+    other.strip_prefix(name).is_some_and(|rest| rest.starts_with(char::is_alphabetic))
 }

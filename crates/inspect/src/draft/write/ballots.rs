@@ -7,27 +7,29 @@ use saylau_cvr::votes_in;
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::Language;
 
-use super::super::options::{can_be_id, visible};
-use super::super::{Assumed, Draft, DraftChoices, DraftError, DraftKind, contests, place};
-use super::{LONGEST_NAME, Writer, in_three_languages, list, stem, text};
+use super::super::options::can_be_id;
+use super::super::{Assumed, Draft, DraftChoices, DraftError, DraftKind, DraftRule, contests, place};
+use super::{Writer, in_three_languages, stem, text};
 use crate::ballots::contests::{Contest, Vote};
-use crate::ballots::heads::Lie;
 use crate::ballots::sources::Source;
-use crate::ballots::table::At;
 use crate::ballots::{Hints, Register, Standing};
+use crate::describe::heads::Lie;
+use crate::source::Holds;
 
 /// All that was found in files of ballots and beside them.
 pub(crate) struct Ballots<'b> {
     pub contests: &'b [Contest],
     pub sources: Vec<Source>,
-    pub register: Option<Register>,
+    pub register: Option<&'b Register>,
     /// Each file of ballots as it was given, and its name in the folder.
-    pub files: Vec<(PathBuf, String)>,
-    /// Registers and protocols.
+    pub files: &'b [(PathBuf, String)],
+    /// Registers and protocols, forms and exports.
     pub others: Vec<crate::source::Source>,
     /// What stands above the header of the first file.
-    pub titles: Vec<String>,
-    pub assumed: Vec<Assumed>,
+    pub titles: &'b [String],
+    pub assumed: &'b [Assumed],
+    /// Whether the files say who cast each ballot.
+    pub names_voters: bool,
 }
 
 /// The draft of their election.
@@ -36,7 +38,10 @@ pub(crate) fn of_ballots(found: &Ballots, choices: &DraftChoices, hints: &Hints)
     let of_others = DraftChoices { columns: Vec::new(), contest: None, ..choices.clone() };
     let (checks, placed) = (contests::of(&found.others, &of_others)?, place::of(&found.others));
     let protocols = found.others.iter().find(|source| source.described().is_some());
-    if let Some(file) = protocols.filter(|_| found.contests.len() > 1).and_then(|source| source.files.first()) {
+    if let Some(file) = protocols
+        .filter(|_| found.contests.len() > 1 && !found.files.is_empty())
+        .and_then(|source| source.files.first())
+    {
         let question = say!(
             "protocols can check the ballots of one contest only; leave this file out, or add it to election.toml with use = \"check\""
         );
@@ -46,37 +51,53 @@ pub(crate) fn of_ballots(found: &Ballots, choices: &DraftChoices, hints: &Hints)
             readings: Message::default(),
         });
     }
-    let mut files = [found.files.clone(), placed.files.clone()].concat();
+    let mut files = [found.files, &placed.files].concat();
     let mut writer = Writer { has_ballots: true, ..Writer::default() };
     let above = found.titles.iter().find(|title| title.split_whitespace().count() > 1).map(String::as_str);
+    let surveyed = found
+        .others
+        .iter()
+        .find(|source| matches!(source.holds, Holds::Ballots(_)))
+        .map(|source| &source.files[0].path);
     let by_kind = choices.kind != DraftKind::Custom && choices.title.is_none();
     let id = match choices.date {
         Some(date) if by_kind => format!("{}-{date}", choices.kind.name()),
-        _ => stem(&files[0].0.to_string_lossy()),
+        _ => stem(
+            &found
+                .files
+                .first()
+                .map(|(path, _)| path)
+                .or(surveyed)
+                .map(|path| path.to_string_lossy())
+                .unwrap_or_default(),
+        ),
     };
+    if found.names_voters {
+        writer.line("# NOT FOR PUBLISHING: the files beside this one say who voted how.");
+    }
     writer.opening(&id, above.filter(|_| !by_kind), choices);
-    for assumed in &found.assumed {
+    for assumed in found.assumed {
         writer.check_about("", assumed.why.clone(), assumed.about.clone());
     }
     let parties = writer.parties(found.contests);
     for contest in found.contests {
         writer.contest_of_ballots(contest, found, choices, hints);
-        let unseen = checks.contests.iter().flat_map(|check| &check.options).map(|one| Standing {
-            id: one.id.clone(),
-            name: one.name.clone(),
-            role: None,
-            party: None,
-        });
+        let unseen = checks
+            .contests
+            .iter()
+            .filter(|check| found.contests.len() == 1 || check.id == contest.id)
+            .flat_map(|check| &check.options)
+            .map(|one| Standing { id: one.id.clone(), name: one.name.clone(), role: None, party: None });
         writer.papers(contest, &unseen.collect::<Vec<_>>(), &parties, choices);
     }
-    if let Some(register) = &found.register {
+    if let Some(register) = found.register {
         let mut taken = files.iter().map(|(_, name)| name.to_lowercase()).collect();
         let name = place::free(&mut taken, None, &register.path);
         writer.voters(register, &name, found.contests, choices);
         files.push((register.path.clone(), name));
     }
-    found.sources.iter().for_each(|source| writer.source_of_ballots(source, &found.files, choices));
-    writer.sources(&found.others, &of_others, &placed, &checks);
+    found.sources.iter().for_each(|source| writer.source_of_ballots(source, found.files, choices));
+    writer.sources(&found.others, &of_others, &placed);
     Ok(writer.finish(files))
 }
 
@@ -148,20 +169,51 @@ impl Writer {
             (!contest.is_numbered, "no-repeats"),
         ];
         self.assumed_of_contest(assumed.into_iter().filter_map(|(is, name)| is.then_some(name)));
+        self.ranks(contest, choices);
         if choices.kind == DraftKind::Custom {
             let several = found.contests.len() > 1;
             let titles =
                 || std::iter::once(&contest.name).chain(found.titles.iter().filter(|_| !several)).map(String::as_str);
             let most = contest.papers.iter().map(|paper| paper.options.len() as u64).max().unwrap_or(0);
             let said = titles().filter_map(votes_in).find(|votes| *votes <= most);
-            choices
+            let in_file = contest.in_file.as_ref();
+            let found_there = in_file.map(|in_file| in_file.votes_each).filter(|each| *each > said.unwrap_or(1));
+            match choices
                 .votes_among(most)
+                .or(found_there)
                 .or(said)
                 .filter(|_| !choices.answers() && !choices.counts_rounds())
-                .iter()
-                .for_each(|each| self.key("votes_each", &each.to_string()));
+            {
+                Some(each) if choices.votes_each.is_none() && in_file.is_some_and(|in_file| in_file.votes_found) => {
+                    self.check(
+                        &format!("votes_each = {each}"),
+                        say!("no ballot has more than {each} marks; if more are allowed, say --votes-each"),
+                    )
+                }
+                Some(each) => self.key("votes_each", &each.to_string()),
+                None => {}
+            }
+            let choices = &self.with_seats_of_the_file(in_file.and_then(|in_file| in_file.seats), choices);
             self.rule(choices, titles(), several || contest.in_constituencies);
         }
+    }
+
+    fn ranks(&mut self, contest: &Contest, choices: &DraftChoices) {
+        if contest.in_file.as_ref().is_some_and(|in_file| in_file.ranked) && !choices.counts_rounds() {
+            self.check(
+                "# ranks = \"first\"",
+                say!("the ballots are ranked, and only first preferences are counted; --rule instant-runoff or stv counts the others too"),
+            );
+        }
+    }
+
+    /// A file may say how many `seats` its contest fills. A person who says otherwise is told.
+    fn with_seats_of_the_file(&mut self, seats: Option<u64>, choices: &DraftChoices) -> DraftChoices {
+        let told = if choices.rule == Some(DraftRule::InstantRunoff) { Some(1) } else { choices.seats };
+        if let Some((said, told)) = seats.zip(told).filter(|(said, told)| said != told) {
+            self.check("", say!("the file is for {said} seats, and this count fills {told}"));
+        }
+        DraftChoices { seats: choices.seats.or(seats), ..choices.clone() }
     }
 
     /// The ballot papers. Protocols may name some for whom no ballot is marked, who are `unseen`.
@@ -192,10 +244,13 @@ impl Writer {
                 self.line(&format!("\n[[{table}]]"));
                 self.named(id, name);
                 // A ballot paper has each role once.
-                let role =
-                    role.filter(|role| matches!(*role, "yes" | "no") == choices.answers() && roles.insert(*role));
-                if let Some(role) = role {
-                    self.key("role", &text(role));
+                let is_first = |role: &&'static str| *role == "withdrawn" || roles.insert(*role);
+                match role.filter(|role| matches!(*role, "yes" | "no") == choices.answers()).filter(is_first) {
+                    Some("against-all") if choices.counts_rounds() => {
+                        self.check("", say!("{} is counted like a candidate, and can win", name));
+                    }
+                    Some(role) => self.key("role", &text(role)),
+                    None => {}
                 }
                 if let Some(party) = party {
                     self.key("party", &text(&parties[party]));
@@ -209,8 +264,10 @@ impl Writer {
         self.key("file", &text(name));
         self.lie(&register.lie, &DraftChoices { member: None, encoding: None, ..choices.clone() });
         self.skip(&register.skip, &|at| (at + 1).to_string());
-        if register.has_spaces {
-            self.line("numbers = { thousands = \" \" }");
+        let marks = [(register.has_spaces, "thousands = \" \""), (register.has_points, "decimal = \".\"")];
+        let marks: Vec<&str> = marks.into_iter().filter_map(|(has, mark)| has.then_some(mark)).collect();
+        if !marks.is_empty() {
+            self.key("numbers", &format!("{{ {} }}", marks.join(", ")));
         }
         self.line("[register.columns]");
         self.key("station", &format!("{:?}", register.station.iter().map(|at| at + 1).collect::<Vec<_>>()));
@@ -222,78 +279,8 @@ impl Writer {
         self.key("on_list", &(register.voters + 1).to_string());
     }
 
-    fn source_of_ballots(&mut self, source: &Source, all: &[(PathBuf, String)], choices: &DraftChoices) {
-        let Source { files, lie, headers, .. } = source;
-        let cell = |at: usize| {
-            let name = &headers[at];
-            // A number would look like a position.
-            let is_plain = !name.is_empty()
-                && name.parse::<u64>().is_err()
-                && name.chars().count() <= LONGEST_NAME
-                && *name == visible(name);
-            if is_plain && lie.has_header && headers.iter().filter(|other| *other == name).count() == 1 {
-                text(name)
-            } else {
-                (at + 1).to_string()
-            }
-        };
-        let column = |at: &At| match at {
-            At::Cell(at) => cell(*at),
-            At::Folder => "{ file = \"folder\" }".to_owned(),
-            At::File | At::Marks(_) => "{ file = \"name\" }".to_owned(),
-        };
-        self.line("\n[[source]]\nkind = \"ballots\"");
-        self.key("layout", &text(if source.options.is_empty() { "choice" } else { "marks" }));
-        let folder = files[0].split_once('/').map(|(folder, _)| format!("{folder}/"));
-        match folder.filter(|folder| all.iter().filter(|(_, name)| name.starts_with(folder)).count() == files.len()) {
-            Some(folder) => self.key("files", &list([&format!("{folder}**")])),
-            None => self.key("files", &list(files)),
-        }
-        source.contest.iter().for_each(|contest| self.key("contest", &text(contest)));
-        self.lie(lie, choices);
-        if source.options.is_empty() {
-            self.line("trim = true");
-        }
-        if source.unnumbered > 0 {
-            let why = say!(
-                "ballots without a number are counted, and nothing shows whether they are repeated: {}",
-                source.unnumbered
-            );
-            self.check("number_optional = true", why);
-        }
-        self.skip(&source.skip, &cell);
-        self.line("[source.columns]");
-        for (key, columns) in &source.columns {
-            let named: Vec<String> = columns.iter().map(column).collect();
-            self.key(key, &if let [only] = &named[..] { only.clone() } else { format!("[{}]", named.join(", ")) });
-        }
-        self.table("source.where", source.only.iter().map(|(at, values)| (cell(*at), list(values))));
-        self.table("source.choices", source.spellings.iter().map(|(spelling, id)| (text(spelling), text(id))));
-        self.table("source.options", source.options.iter().map(|(id, at)| (text(id), cell(*at))));
-        let mut marks = source.marks.clone();
-        // An empty cell stays a blank ballot, unless somebody says that it is an invalid one.
-        let is_invalid = marks.get("invalid").is_some_and(|cells| cells.contains(""));
-        match marks.get_mut("blank") {
-            Some(blank) if !is_invalid => drop(blank.insert(String::new())),
-            None if is_invalid => drop(marks.insert("blank", BTreeSet::new())),
-            _ => {}
-        }
-        let separator = source.separator.map(|sign| ("separator".to_owned(), text(&sign.to_string())));
-        self.table("source.marks", marks.iter().map(|(key, cells)| ((*key).to_owned(), list(cells))).chain(separator));
-    }
-
-    /// A table of the file, unless it has no keys.
-    fn table(&mut self, name: &str, keys: impl Iterator<Item = (String, String)>) {
-        for (at, (key, value)) in keys.enumerate() {
-            if at == 0 {
-                self.line(&format!("[{name}]"));
-            }
-            self.key(&key, &value);
-        }
-    }
-
     /// How a file is opened, and where its data begin.
-    fn lie(&mut self, lie: &Lie, choices: &DraftChoices) {
+    pub(super) fn lie(&mut self, lie: &Lie, choices: &DraftChoices) {
         self.opened(
             lie.encoding.as_deref(),
             lie.delimiter,

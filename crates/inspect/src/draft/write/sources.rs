@@ -1,21 +1,18 @@
-//! Writes the register and the sources of cast vote records, and what all sources say of their rows.
+//! Writes the register and the sources, and what all sources say of their rows.
 
-use saylau_cvr::System;
 use saylau_tally::message::say;
 
-use super::super::contests::Contests;
 use super::super::place::Placed;
-use super::{LONGEST_NAME, Writer, list, text, visible};
+use super::{Writer, list, text};
+use crate::DraftChoices;
 use crate::draft::{Cells, Numbers};
-use crate::export::{Export, Members};
 use crate::register::Register;
 use crate::source::{Holds, Opening, Source, Written};
-use crate::{DraftChoices, Role};
 
 impl Writer {
     /// A table for each source, or for each way in which its files are opened.
-    pub(super) fn sources(&mut self, sources: &[Source], choices: &DraftChoices, placed: &Placed, contests: &Contests) {
-        for ((source, named), records) in sources.iter().zip(&placed.named).zip(&contests.records) {
+    pub(super) fn sources(&mut self, sources: &[Source], choices: &DraftChoices, placed: &Placed) {
+        for (source, named) in sources.iter().zip(&placed.named) {
             for (Opening { encoding, delimiter, sheet }, names) in named {
                 if let Holds::Register(..) = source.holds {
                     self.line("\n[register]");
@@ -27,7 +24,7 @@ impl Writer {
                 self.opened(encoding.as_deref(), *delimiter, &DraftChoices { sheet: sheet.clone(), ..choices.clone() });
                 match &source.holds {
                     Holds::Results(described) => self.described(described, choices),
-                    Holds::Ballots(export, members) => self.export(export, members, records, choices),
+                    Holds::Ballots(keys) => self.ballot_keys(keys),
                     Holds::Register(register, written) => self.register(register, written, choices),
                 }
             }
@@ -52,49 +49,6 @@ impl Writer {
         }
     }
 
-    /// `records` has each contest by its name in the files, with its identifier.
-    fn export(
-        &mut self,
-        export: &Export,
-        Members { columns, roles }: &Members,
-        records: &[(String, String)],
-        choices: &DraftChoices,
-    ) {
-        if export.system == System::List {
-            self.check("", say!("each row is taken for a ballot, and each column of choices or answers for a contest"));
-        }
-        self.key("kind", &text("ballots"));
-        self.key("layout", &text(if export.form.is_some() { "form" } else { "cvr" }));
-        export.form.iter().for_each(|form| self.form(form));
-        self.line("[source.columns]");
-        let name = |position: usize| {
-            let Some(name) = columns.get(position - 1).map(|column| &column.name) else { return position.to_string() };
-            // A number would look like a position.
-            let is_plain = name.parse::<u64>().is_err()
-                && (1..=LONGEST_NAME).contains(&name.chars().count())
-                && *name == visible(name);
-            let once = columns.iter().filter(|column| column.name == *name).count() == 1;
-            if is_plain && once { text(name) } else { position.to_string() }
-        };
-        let constituency = if choices.splits() { roles.of(Role::Constituency) } else { Vec::new() };
-        let named = [
-            ("station", roles.station.clone()),
-            ("region", roles.of(Role::Region)),
-            ("constituency", constituency),
-            ("ballot", roles.of(Role::Ballot)),
-        ];
-        for (key, positions) in named {
-            self.columns(key, positions.into_iter().map(name).collect());
-        }
-        if !records.is_empty() {
-            self.line("[source.contests]");
-        }
-        for (name, id) in records {
-            self.key(&text(name), &text(id));
-        }
-        export.form.iter().flat_map(|form| &form.questions).for_each(|question| self.question(question));
-    }
-
     /// A key with one column, or with several; nothing where it has none.
     #[expect(clippy::needless_pass_by_value, reason = "every caller makes the list for this alone")]
     pub(super) fn columns(&mut self, key: &str, names: Vec<String>) {
@@ -111,6 +65,12 @@ impl Writer {
             return;
         }
         self.passed_over("skip = [", cells);
+        self.skip_rules(cells, name);
+        self.line("]");
+    }
+
+    /// The lines of such a list.
+    pub(super) fn skip_rules(&mut self, cells: &Cells, name: &dyn Fn(usize) -> String) {
         for (column, cells) in cells {
             let column = name(*column);
             if cells.contains("") {
@@ -123,7 +83,6 @@ impl Writer {
                 several => self.line(&format!("    {{ column = {column}, equals = [{}] }},", several.join(", "))),
             }
         }
-        self.line("]");
     }
 
     /// A line by which the rows with these cells are not counted.

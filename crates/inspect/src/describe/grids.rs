@@ -7,7 +7,7 @@ use saylau_sheets::form::{Holds, Position, Question, Weight};
 use super::columns::{Column, Sample};
 use super::header::Numbered;
 use crate::ballots::Hints;
-use crate::ballots::words::{Spoilt, has, is_all, is_marked};
+use crate::describe::words::{Spoilt, has, is_all, is_marked};
 
 /// Nobody gives a candidate more points.
 const HIGHEST: u64 = 100;

@@ -6,24 +6,34 @@ use std::collections::BTreeSet;
 use saylau_sheets::form::{self, Form, Holds, Keep, Marker, Position, Question};
 use saylau_tally::message::{Message, say};
 
+use super::cells::{is_answer, takes_no_side};
 use super::columns::{Kind, Sample, Voter};
-use super::names::{is_answer, takes_no_side};
-use super::numbers::{self, Grid};
+use super::grids::Grid;
 use super::questions::{self, Unclear, is_voted_on};
-use crate::ballots::words::{Hint, counts, has, is_all};
+use super::voters::Voters;
+use crate::Role;
 use crate::ballots::{Hints, lines};
-use crate::draft::options::visible;
+use crate::describe::words::{counts, has, is_all};
+use crate::draft::options::{role, visible};
 use crate::shown::option;
 use crate::{DraftChoices, DraftError};
 
 /// A form as its first answers show it.
-pub(super) struct Guess {
+pub(crate) struct Guess {
     pub form: Form,
     pub assumed: Vec<Message>,
-    /// Whether no other reader would count it right: it has weights, ranks or scores, or a voter in several rows.
-    pub is_needed: bool,
     /// Whether the rows of a voter may be one ballot.
     pub may_join: bool,
+    /// For each question the votes of a voter, where its columns show them.
+    pub votes_each: Vec<Option<u64>>,
+}
+
+impl Guess {
+    /// Whether each row is a ballot with names or marks below one header, as the scanner can group them.
+    pub(super) fn is_plain(&self) -> bool {
+        let is_plain = |question: &Question| !question.is_ranked() && question.holds != Holds::Scores;
+        self.form.header_rows < 2 && self.form.keep != Some(Keep::Together) && self.form.questions.iter().all(is_plain)
+    }
 }
 
 /// All that a person has said of a file.
@@ -58,12 +68,14 @@ struct Around {
 impl Around {
     fn of(sample: &Sample, asked: &Asked) -> Self {
         let named = sample.voter().map(|(voter, _)| voter).filter(|voter| *voter >= Voter::Name);
-        let is_stamped = sample.all(Kind::Time).any(|at| has(&sample.columns[at].heading.text, "submitted"));
+        let is_stamped = sample.all(Kind::Is(Role::Time)).any(|at| has(&sample.columns[at].heading.text, "submitted"));
         let is_form = asked.insists || sample.header.is_survey || is_stamped || named >= Some(Voter::Headed);
         let is_place = |at: &usize| {
             let column = &sample.columns[*at];
-            matches!(column.kind, Kind::Station | Kind::Region | Kind::Constituency | Kind::Word)
-                && Hint::of(&column.heading.text).is_some_and(Hint::is_place)
+            matches!(
+                column.kind,
+                Kind::Is(Role::Station) | Kind::Is(Role::Region) | Kind::Is(Role::Constituency) | Kind::Word
+            ) && Role::of_header(&column.heading.text).is_some_and(Role::is_place)
                 && !column.is_told
         };
         let places: Vec<usize> = (0..sample.columns.len()).filter(is_place).collect();
@@ -95,7 +107,8 @@ impl Around {
             return figures <= most && (is_voted || asked.choices.decides()) && !self.may_be_protocols;
         }
         let columns = || questions.iter().flat_map(Question::positions).map(|at| &sample.columns[at]);
-        let is_weighed = sample.first(Kind::Weight).is_some_and(|at| !has(&sample.columns[at].heading.text, "portion"));
+        let is_weighed =
+            sample.first(Kind::Is(Role::Weight)).is_some_and(|at| !has(&sample.columns[at].heading.text, "portion"));
         let abstains = columns().any(|column| column.mostly(is_answer) && column.share(takes_no_side) > 0);
         // A reader of tables would take the number of each answer for a station, and publish it.
         let approves = sample.first(Kind::Voter(Voter::Response)).is_some()
@@ -126,17 +139,19 @@ pub(super) fn of(sample: &mut Sample, asked: &Asked) -> Result<Option<Guess>, Dr
         return Ok(None);
     }
     // A place with one voter would publish that voter's ballot.
-    around.own_places.into_iter().for_each(|at| sample.columns[at].kind = Kind::Aside);
-    // Whoever leaves the number or the place out has voted all the same.
+    around.own_places.into_iter().for_each(|at| sample.columns[at].kind = Kind::Is(Role::Beside));
+    // Whoever leaves the place out has voted all the same.
     for column in sample.columns.iter_mut().filter(|column| !column.is_told && column.filled < sample.rows.len()) {
-        if matches!(column.kind, Kind::Ballot | Kind::Station) {
-            column.kind = Kind::Aside;
+        if column.kind == Kind::Is(Role::Station) {
+            column.kind = Kind::Is(Role::Beside);
         }
     }
-    let columns =
-        columns.filter(|_| voter > Some(Voter::Response) || sample.first(Kind::Ballot).is_none()).unwrap_or_default();
+    let is_unnumbered = sample.first(Kind::Is(Role::Ballot)).is_none();
+    let columns = match columns.filter(|_| voter > Some(Voter::Response) || is_unnumbered) {
+        Some(columns) if voter >= Some(Voter::Name) || sample.compared().is_empty() => columns,
+        _ => sample.compared(),
+    };
     let mut guess = described(sample, questions, columns, asked)?;
-    guess.is_needed |= voters < rows;
     for at in figures.into_iter().filter(|at| sample.columns[*at].values.len() > 1 && guess.form.weight.is_none()) {
         let name = visible(&sample.columns[at].heading.text);
         guess.assumed.push(say!(
@@ -200,13 +215,13 @@ fn weighed(sample: &mut Sample, questions: &[Question], around: &Around, asked: 
     let heading = |at: usize| &sample.columns[at].heading.text;
     let votes: Vec<usize> =
         figures(sample).filter(|at| counts(heading(*at)) || is_all(heading(*at), "alike")).collect();
-    let is_weightless = sample.first(Kind::Weight).is_none();
+    let is_weightless = sample.first(Kind::Is(Role::Weight)).is_none();
     match votes[..] {
-        _ if sample.told.iter().any(|told| told.role == "votes") => {
+        _ if sample.told.iter().any(|told| told.role == Role::Votes) => {
             Ok(asked.insists || (around.named.is_some() && around.places.is_empty()))
         }
         [times] if is_weightless && around.named.is_none() && questions.iter().any(Question::is_ranked) => {
-            sample.columns[times].kind = Kind::Weight;
+            sample.columns[times].kind = Kind::Is(Role::Weight);
             Ok(true)
         }
         [at] if is_weightless
@@ -232,28 +247,12 @@ fn described(
     mut voter: Vec<Position>,
     asked: &Asked,
 ) -> Result<Guess, DraftError> {
-    let mut assumed = Vec::new();
-    let weight = sample.first(Kind::Weight).map(|at| {
-        numbers::weight(sample, at, asked.delimiter).map_err(|cell| {
-            let question = say!("“{}” under “{}” cannot be counted as a weight.", visible(cell), visible(&sample.columns[at].heading.text));
-            asked.ask(question, [
-                say!("Write every weight as a number with at most six decimals; fractions such as 1/3 become whole if all are multiplied alike."),
-                say!("--column none={}    each ballot is one vote", at + 1),
-            ])
-        })
-    });
-    let weight = weight.transpose()?;
-    if let Some(weight) = weight {
-        let column = &sample.columns[weight.column.0];
-        let (name, example) = (
-            visible(&column.heading.text),
-            column.values.keys().max_by_key(|cell| cell.len()).copied().unwrap_or_default(),
-        );
-        let units = weight.of(example).unwrap_or(0);
-        assumed.push(say!(
-            "each ballot counts as many times as its weight under “{name}” says: {example} counts as {units}"
-        ));
+    let is_ranked_by_rows = questions.iter().any(|question| question.rank.is_some());
+    if voter.is_empty() && is_ranked_by_rows {
+        voter.extend(sample.first(Kind::Is(Role::Ballot)).map(Position));
     }
+    let Voters { columns: voter, mut keep, weight, mut assumed } =
+        Voters::of(sample, voter, sample.first(Kind::Is(Role::Weight)), asked)?;
     let previews = |(at, column): (usize, &super::columns::Column)| {
         let cell = column.values.keys().filter(|cell| column.kind != Kind::Counted && is_all(cell, "preview"));
         cell.map(|cell| Marker { column: Position(at), equals: (*cell).to_owned() }).collect::<Vec<_>>()
@@ -276,40 +275,20 @@ fn described(
             _ => {}
         }
     }
-    let is_ranked_by_rows = questions.iter().any(|question| question.rank.is_some());
-    if voter.is_empty() && is_ranked_by_rows {
-        voter.extend(sample.first(Kind::Ballot).map(Position));
-    }
     let may_join = matches!(&questions[..], [only] if may_join(sample, only, &voter));
-    let keep = match asked.hints.keep {
-        Some(_) if voter.is_empty() => {
-            return Err(asked.ask(
-                say!("--keep needs a column that names the voter."),
-                [say!("--column voter=N    this one does")],
-            ));
-        }
-        Some(keep @ (Keep::First | Keep::Last)) if sample.is_newest_first() => {
-            assumed.push(say!("the times show that the latest answer stands first in the file"));
-            Some(if keep == Keep::First { Keep::Last } else { Keep::First })
-        }
-        None if !voter.is_empty() && (is_ranked_by_rows || (may_join && asked.choices.votes_each > Some(1))) => {
-            assumed.push(say!("the rows of one voter are one ballot"));
-            Some(Keep::Together)
-        }
-        keep => keep,
-    };
-    assumed.extend((keep == Some(Keep::Every)).then(|| say!("every answer counts, also where a voter gave several")));
-    let is_needed = weight.is_some()
-        || asked.insists
-        || questions.iter().any(|question| question.is_ranked() || question.holds == Holds::Scores);
+    if keep.is_none() && !voter.is_empty() && (is_ranked_by_rows || (may_join && asked.choices.votes_each > Some(1))) {
+        assumed.push(say!("the rows of one voter are one ballot"));
+        keep = Some(Keep::Together);
+    }
     let (skip_rows, header_rows) = (sample.header.skip, sample.header.rows);
+    let votes_each = questions.iter().map(|question| votes_each(sample, question)).collect();
     let form = Form { delimiter: asked.delimiter, skip_rows, header_rows, voter, keep, weight, not_ballots, questions };
-    Ok(Guess { form, assumed, is_needed, may_join })
+    Ok(Guess { form, assumed, may_join, votes_each })
 }
 
 /// Whether the rows of each voter were written at one time, and each name one other choice.
 fn may_join(sample: &Sample, question: &Question, voter: &[Position]) -> bool {
-    let (contest, time) = (question.contest.map(|at| at.0), sample.first(Kind::Time));
+    let (contest, time) = (question.contest.map(|at| at.0), sample.first(Kind::Is(Role::Time)));
     let different = |more: Option<usize>| {
         let key = |row: &'_ Vec<String>| {
             (
@@ -328,6 +307,19 @@ fn may_join(sample: &Sample, question: &Question, voter: &[Position]) -> bool {
         && different(None) < sample.rows.len()
         && different(time) == different(None)
         && different(Some(question.columns[0].0)) == sample.rows.len()
+}
+
+/// How many votes a voter has in a question, where its columns show it. A form takes no more ticks than that, and whoever types crosses or ones copies
+/// spoilt ballots too.
+fn votes_each(sample: &Sample, question: &Question) -> Option<u64> {
+    let columns: Vec<usize> = question.positions().collect();
+    let is_typed = |mark: &String| mark.chars().count() == 1 && role(mark).is_none();
+    match question.holds {
+        Holds::Scores => Some(Grid::of(sample, &columns).highest() * columns.len() as u64),
+        Holds::Names if columns.len() > 1 && question.separator.is_none() => Some(columns.len() as u64),
+        Holds::Marks if !sample.header.is_survey && question.same.keys().all(is_typed) => Some(1),
+        _ => None,
+    }
 }
 
 /// Columns as `--column` takes them.
@@ -366,7 +358,7 @@ fn ranks_or_choices(sample: &Sample, question: &Question, asked: &Asked) -> Draf
 /// Offers the columns that are not known to be something else.
 fn no_question(sample: &Sample, asked: &Asked) -> DraftError {
     let open = (0..sample.columns.len()).filter(|at| {
-        matches!(sample.columns[*at].kind, Kind::Open | Kind::Word | Kind::Aside)
+        matches!(sample.columns[*at].kind, Kind::Open | Kind::Word | Kind::Is(Role::Beside))
             && sample.columns[*at].filled > 0
             && !sample.columns[*at].has_figures()
     });

@@ -1,8 +1,11 @@
 //! The beginning of each file: how it is opened, what separates its cells, and where its header stands.
 
+use std::hash::BuildHasher;
 use std::io::{Cursor, Read};
 use std::path::{Path, PathBuf};
 
+use crate::Role;
+use rustc_hash::FxBuildHasher;
 use saylau_cvr::describe::Described;
 use saylau_cvr::{ExportFile, describe};
 use saylau_reading::grid;
@@ -11,8 +14,6 @@ use saylau_sheets::folder::Bytes;
 use saylau_sheets::opening::{self, Wanted, explain, is_workbook};
 use saylau_sheets::records::{Record, Records};
 use saylau_sheets::sheet::{BYTE_ORDER_MARK, one_line};
-
-use super::words::Hint;
 
 /// So much of a file shows how its rows lie, and whether a voting system wrote it.
 const SHAPE: usize = 64 << 10;
@@ -23,8 +24,11 @@ const SAMPLE: usize = 1 << 20;
 /// The header stands among so many rows.
 const ROWS: usize = 40;
 
+/// A longer cell is a comment.
+const LONGEST: usize = 4000;
+
 /// How the rows of a file lie. Files that lie alike can be one source.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Lie {
     pub delimiter: u8,
     /// How many rows stand above the header, or above the data where there is none.
@@ -49,6 +53,10 @@ pub(crate) struct Head {
     pub text: Bytes,
     /// Whether they are all.
     pub whole: bool,
+    /// A hash of its first rows, however they are saved.
+    pub order: u64,
+    /// Whether any row stands below the header.
+    pub has_rows: bool,
     /// How many of those bytes show the header, or the width of a file without one.
     pub length: usize,
 }
@@ -73,7 +81,7 @@ impl Head {
             !cell.is_empty() && rows[at + 1..].iter().any(|(_, row)| row.get(column) == Some(cell))
         };
         let is_known = |cell: &String| {
-            Hint::of(cell).is_some() && cell.split_whitespace().all(|word| !word.contains(char::is_numeric))
+            Role::of_header(cell).is_some() && cell.split_whitespace().all(|word| !word.contains(char::is_numeric))
         };
         let has_header = 2 * first.iter().enumerate().filter(|cell| comes_again(*cell)).count() < filled(first).min(3)
             || first.iter().filter(|cell| is_known(cell)).count() * 2 > filled(first);
@@ -98,6 +106,11 @@ impl Head {
             },
             headers,
             titles: titles.collect(),
+            order: FxBuildHasher.hash_one(rows[at..].iter().map(|(_, row)| row).collect::<Vec<_>>()),
+            has_rows: !has_header
+                || !whole
+                || rows[at + 1..].iter().any(|(_, row)| filled(row) > 0)
+                || rows.len() == ROWS,
             length: text.content.len() - content.len() + end,
             text,
             whole,
@@ -111,7 +124,7 @@ impl Head {
     }
 
     /// The first rows of data that have as many cells as the header, and whether they are all.
-    pub(super) fn sample(&self) -> Result<(Vec<Vec<String>>, bool), Error> {
+    pub(crate) fn sample(&self) -> Result<(Vec<Vec<String>>, bool), Error> {
         let again = self.is_short().then(|| beginning(&self.path, &self.opening, SAMPLE)).transpose()?;
         let (text, whole) = again.as_ref().map_or((&self.text, self.whole), |(text, whole)| (text, *whole));
         let content = text.content.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&text.content);
@@ -121,6 +134,16 @@ impl Head {
             row.len() == self.headers.len() && *row != self.headers && row.iter().any(|cell| !cell.is_empty())
         };
         Ok((rows.filter(is_data).collect(), whole))
+    }
+
+    /// The first rows as they stand, titles and header among them, with very long cells cut off.
+    pub(super) fn first_rows(&self, most: usize) -> Result<Vec<Vec<String>>, Error> {
+        let again = self.is_short().then(|| beginning(&self.path, &self.opening, SAMPLE)).transpose()?;
+        let text = &again.as_ref().map_or(&self.text, |(text, _)| text).content;
+        let cut =
+            |cell: String| cell.char_indices().nth(LONGEST).map(|(end, _)| cell[..end].to_owned()).unwrap_or(cell);
+        let rows = rows(text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text), self.lie.delimiter).take(most);
+        Ok(rows.map(|(_, row)| row.into_iter().map(cut).collect()).collect())
     }
 
     fn is_short(&self) -> bool {

@@ -1,9 +1,11 @@
-//! What headers and cells of ballot files say. They are the second witness: the groups are the first.
+//! What headers and cells of ballot files say. A known header fixes the role of its column.
 
 use std::sync::LazyLock;
 
+use crate::Role;
 use saylau_columns::headers::{self, Says};
 use saylau_columns::words::{self, Word, norm};
+use saylau_sheets::alike::fold;
 use saylau_tally::count::Account;
 
 /// A line of `words.txt`.
@@ -58,64 +60,24 @@ pub(crate) fn place_of(text: &str, meaning: &str) -> Option<usize> {
     LINES.iter().filter(|line| line.meaning == meaning).find_map(|line| line.sought.iter().position(is_it))
 }
 
-/// What a column is for, as its header or a person says.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Hint {
-    /// The number of the ballot.
-    Number,
-    /// A number of which nothing says what it numbers.
-    RowNumber,
-    Station,
-    Region,
-    Constituency,
-    /// Any other area.
-    Place,
-    /// Which ballot paper or question a row is.
-    Paper,
-    Round,
-    Choice,
-    Party,
-    /// The marks for one candidate.
-    Marks,
-    /// Whether the ballot is valid.
-    Status,
-    /// A preference, or whether a row is a mark at all: such rows are no ballots.
-    Rank,
-    /// Nothing to count.
-    Aside,
-}
-
-impl Hint {
-    /// The roles that `--column` can give.
-    pub(super) const ROLES: [(&str, Self); 11] = [
-        ("ballot", Self::Number),
-        ("station", Self::Station),
-        ("region", Self::Region),
-        ("constituency", Self::Constituency),
-        ("place", Self::Place),
-        ("contest", Self::Paper),
-        ("round", Self::Round),
-        ("choice", Self::Choice),
-        ("party", Self::Party),
-        ("option", Self::Marks),
-        ("none", Self::Aside),
-    ];
-
-    pub(crate) fn of(header: &str) -> Option<Self> {
+impl Role {
+    /// What the header of a column of ballots says it is for.
+    pub(crate) fn of_header(header: &str) -> Option<Self> {
         let named = |meaning: &str| {
             Some(match meaning {
                 "rank" => Self::Rank,
-                "number" => Self::Number,
+                "number" => Self::Ballot,
                 "row-number" => Self::RowNumber,
-                "paper" => Self::Paper,
+                "paper" => Self::Contest,
                 "status" => Self::Status,
-                "aside" => Self::Aside,
-                "round" | "station" | "party" | "choice" | "constituency" | "region" => {
-                    Self::ROLES.iter().find(|(name, _)| *name == meaning)?.1
-                }
+                "aside" => Self::Beside,
+                "round" | "station" | "party" | "choice" | "constituency" | "region" => crate::told::role(meaning)?,
                 _ => return None,
             })
         };
+        if is_flag(header) {
+            return Some(Self::Beside);
+        }
         let ours = meanings(header).find_map(named);
         let of_tables = || {
             Some(match headers::read(header)? {
@@ -123,21 +85,43 @@ impl Hint {
                 Says::Region => Self::Region,
                 Says::Constituency => Self::Constituency,
                 Says::Place => Self::Place,
-                Says::Ballot => Self::Number,
-                Says::Contest => Self::Paper,
+                Says::Ballot => Self::Ballot,
+                Says::Contest => Self::Contest,
                 Says::Choice => Self::Choice,
                 Says::Party => Self::Party,
                 Says::RowNumber | Says::Code => Self::RowNumber,
-                Says::Day | Says::Beside | Says::VotesInOneWay => Self::Aside,
+                Says::Day | Says::Beside | Says::VotesInOneWay => Self::Beside,
                 _ => return None,
             })
         };
         // `District no.` is a place.
         ours.filter(|hint| *hint != Self::RowNumber).or_else(of_tables).or(ours)
     }
+}
 
-    pub(crate) fn is_place(self) -> bool {
-        matches!(self, Self::Station | Self::Region | Self::Constituency | Self::Place)
+/// Whether yes or no under a header says if the row counts: `is_test`, `present`. Such a column holds no votes.
+pub(crate) fn is_flag(header: &str) -> bool {
+    let words = norm(header);
+    let words = words.split(' ').filter(|word| !is(word, "of-a-flag")).collect::<Vec<_>>().join(" ");
+    is_all(&words, "void") || is_all(&words, "flag")
+}
+
+/// What is left of a name or a place where case, spaces, Unicode form, look-alike letters and leading zeros do not matter.
+pub(crate) fn likeness(name: &str) -> String {
+    if name.is_ascii() { fold(whole(name)) } else { fold(&words::key(name)) }
+}
+
+/// A cell without the `.0` that some programs write behind a whole number.
+pub(crate) fn whole(cell: &str) -> &str {
+    cell.strip_suffix(".0").filter(|number| number.bytes().all(|byte| byte.is_ascii_digit())).unwrap_or(cell)
+}
+
+/// What a cell says that a database wrote for true or false.
+pub(crate) fn truth(cell: &str) -> Option<bool> {
+    match whole(cell).to_ascii_lowercase().as_str() {
+        "t" | "true" | "y" | "1" => Some(true),
+        "f" | "false" | "n" | "0" => Some(false),
+        _ => None,
     }
 }
 
@@ -164,9 +148,18 @@ impl Spoilt {
             return Some(Self::Blank);
         }
         // A surname may begin like a word for ballots without a choice.
-        let is_name = || {
-            words::account(cell).is_none() && cell.split_whitespace().all(|word| word.starts_with(char::is_uppercase))
-        };
+        let capitals = || cell.split_whitespace().filter(|word| word.starts_with(char::is_uppercase)).count();
+        let is_name = || words::account(cell).is_none() && capitals() == cell.split_whitespace().count();
+        // So may any word of a title: `Into the Void`.
+        if cell.is_ascii()
+            && cell.contains(char::is_lowercase)
+            && capitals() > 1
+            && words::account(cell).is_none()
+            && !has(cell, "of-ballots")
+            && saylau_cvr::words::mark(cell).is_none()
+        {
+            return None;
+        }
         let of_protocols = match headers::read(cell) {
             Some(Says::Account(account) | Says::Part(account)) if !is_name() && !Word::Refusal.is(cell) => {
                 Some(account)
@@ -209,7 +202,7 @@ pub(crate) fn answer(cell: &str) -> Option<bool> {
 }
 
 /// Whether a cell names the second round; nothing where it names neither.
-pub(super) fn is_second(cell: &str) -> Option<bool> {
+pub(crate) fn is_second(cell: &str) -> Option<bool> {
     match (has(cell, "first"), has(cell, "second")) {
         (true, false) => Some(false),
         (false, true) => Some(true),
@@ -222,7 +215,7 @@ pub(crate) fn is_address(cell: &str) -> bool {
     cell.split_once('@').is_some_and(|(_, host)| host.contains('.') && !host.contains(' '))
 }
 
-pub(super) fn has_digit(text: &str) -> bool {
+pub(crate) fn has_digit(text: &str) -> bool {
     text.bytes().any(|byte| byte.is_ascii_digit())
 }
 
@@ -233,15 +226,15 @@ mod tests {
     #[test]
     fn a_header_is_known_by_its_most_telling_word() {
         for (header, hint) in [
-            ("№ бюллетеня", Hint::Number),
-            ("Вид бюллетеня", Hint::Paper),
-            ("Кандидат по округу", Hint::Choice),
-            ("Партия кандидата", Hint::Party),
-            ("Сайлау учаскесі", Hint::Station),
-            ("District no.", Hint::Place),
-            ("Vote method", Hint::Aside),
+            ("№ бюллетеня", Role::Ballot),
+            ("Вид бюллетеня", Role::Contest),
+            ("Кандидат по округу", Role::Choice),
+            ("Партия кандидата", Role::Party),
+            ("Сайлау учаскесі", Role::Station),
+            ("District no.", Role::Place),
+            ("Vote method", Role::Beside),
         ] {
-            assert_eq!(Hint::of(header), Some(hint), "{header}");
+            assert_eq!(Role::of_header(header), Some(hint), "{header}");
         }
     }
 
@@ -251,7 +244,7 @@ mod tests {
         {
             assert_eq!(Spoilt::of(cell), Some(Spoilt::Invalid), "{cell}");
         }
-        for cell in ["Пустовалов И.", "Anna Blank", "Против всех", "7", "Свободные избиратели"]
+        for cell in ["Пустовалов И.", "Anna Blank", "Против всех", "7", "Свободные избиратели", "Into the Void"]
         {
             assert_eq!(Spoilt::of(cell), None, "{cell}");
         }

@@ -7,16 +7,17 @@ use saylau_cvr::boxes::{Marked, of_candidates};
 use saylau_cvr::votes_in;
 use saylau_sheets::form::{Holds, Position, Question};
 
+use super::cells::{self, is_answer, takes_no_side};
 use super::columns::{Column, Kind, Sample, Voter};
+use super::grids::{self, Cell, Grid};
 use super::header::Numbered;
-use super::names::{self, is_answer, takes_no_side};
-use super::numbers::{self, Cell, Grid};
 use crate::DraftChoices;
+use crate::Role;
 use crate::ballots::Hints;
-use crate::ballots::words::{Hint, counts, has, is, is_all, is_marked};
+use crate::describe::words::{counts, has, is, is_all, is_marked};
 
 /// The title of a contest above which nothing stands.
-pub(super) const UNTITLED: &str = "contest";
+pub(crate) const UNTITLED: &str = "contest";
 
 /// Columns of candidates that may hold ranks as well as scores.
 pub(super) struct Unclear(pub Vec<usize>);
@@ -42,7 +43,7 @@ pub(super) fn of(sample: &mut Sample, choices: &DraftChoices, hints: &Hints) -> 
     finder.rank();
     let Finder { sample, mut found, .. } = finder;
     found.sort_by_key(|question| question.columns.iter().min().copied());
-    let contest = sample.first(Kind::Contest).map(Position);
+    let contest = sample.first(Kind::Is(Role::Contest)).map(Position);
     let (is_only, mut titles) = (found.len() == 1, BTreeSet::new());
     for question in &mut found {
         if is_only && (contest.is_some() || names_the_choice(&question.title)) || question.title.is_empty() {
@@ -77,7 +78,7 @@ pub(super) fn is_voted_on(sample: &Sample, question: &Question) -> bool {
 
 impl Finder<'_, '_> {
     fn told(&mut self) {
-        let told: Vec<(&str, Vec<usize>)> =
+        let told: Vec<(Role, Vec<usize>)> =
             self.sample.told.iter().map(|told| (told.role, told.columns.clone())).collect();
         for (role, columns) in told {
             let are_candidates = columns.iter().all(|at| self.sample.columns[*at].may_be_a_candidates());
@@ -90,22 +91,24 @@ impl Finder<'_, '_> {
             let title = title(columns[0]);
             match role {
                 // The rank of the name beside it.
-                "rank" if columns.len() == 1 && are_candidates => {}
-                "rank" if are_candidates => self.add_candidates(title, &columns, Holds::Ranks),
-                "rank" => self.add_names(title, &columns, Holds::Preferences),
-                "score" => self.add_candidates(title, &columns, Holds::Scores),
-                "option"
+                Role::Rank if columns.len() == 1 && are_candidates => {}
+                Role::Rank if are_candidates => self.add_candidates(title, &columns, Holds::Ranks),
+                Role::Rank => self.add_names(title, &columns, Holds::Preferences),
+                Role::Score => self.add_candidates(title, &columns, Holds::Scores),
+                Role::Option
                     if are_candidates
                         && self.sample.voter().is_some_and(|(voter, _)| voter >= Voter::Headed)
                         && Grid::of(self.sample, &columns).highest() > 1 =>
                 {
                     self.add_candidates(title, &columns, Holds::Scores);
                 }
-                "option" if columns.len() > 1 || are_candidates || self.sample.columns[columns[0]].has_figures() => {
+                Role::Option
+                    if columns.len() > 1 || are_candidates || self.sample.columns[columns[0]].has_figures() =>
+                {
                     self.add_candidates(title, &columns, Holds::Marks);
                 }
-                "choice" if self.are_one_vote(&columns) => self.add_names(title, &columns, Holds::Names),
-                "choice" | "option" => columns.iter().for_each(|at| self.add_alone(*at)),
+                Role::Choice if self.are_one_vote(&columns) => self.add_names(title, &columns, Holds::Names),
+                Role::Choice | Role::Option => columns.iter().for_each(|at| self.add_alone(*at)),
                 _ => {}
             }
         }
@@ -114,7 +117,9 @@ impl Finder<'_, '_> {
     /// Where voters come again and again, the column in which each has every value once says what is voted on.
     fn motion(&mut self) {
         let sample = &*self.sample;
-        let Some((_, voter)) = sample.voter().filter(|_| sample.first(Kind::Contest).is_none()) else { return };
+        let Some((_, voter)) = sample.voter().filter(|_| sample.first(Kind::Is(Role::Contest)).is_none()) else {
+            return;
+        };
         let (voters, rows) = sample.voters(&voter);
         let is_vote =
             |at: &usize| sample.columns[*at].mostly(is_answer) || names_the_choice(&sample.columns[*at].heading.text);
@@ -129,7 +134,7 @@ impl Finder<'_, '_> {
         let may_be = 5 * voters < 3 * rows && sample.all(Kind::Open).any(|at| is_vote(&at));
         let found = sample.all(Kind::Open).chain(sample.all(Kind::Word)).filter(|_| may_be).find(tells_apart);
         if let Some(at) = found {
-            self.sample.columns[at].kind = Kind::Contest;
+            self.sample.columns[at].kind = Kind::Is(Role::Contest);
         }
     }
 
@@ -271,7 +276,7 @@ impl Finder<'_, '_> {
         for at in self.sample.all(Kind::Open).collect::<Vec<_>>() {
             let column = &self.sample.columns[at];
             let is_headed =
-                names_the_choice(&column.heading.text) && Hint::of(&column.heading.text) != Some(Hint::Rank);
+                names_the_choice(&column.heading.text) && Role::of_header(&column.heading.text) != Some(Role::Rank);
             let is_coded =
                 column.values.len() <= 12 && column.mostly(|cell| cell.len() < 3) && (is_survey || is_headed);
             if column.is_told || column.filled == 0 || (column.has_figures() && !is_coded) {
@@ -318,7 +323,7 @@ impl Finder<'_, '_> {
                 || self.hints.invalid.iter().any(|word| word == cell)
         };
         let (given, cells): (BTreeSet<&str>, BTreeSet<&str>) = cells.partition(is_given);
-        names::separate(&mut question, &cells, several);
+        cells::separate(&mut question, &cells, several);
         if let Some(sign) = question.separator.clone().or_else(|| question.order.clone()) {
             let said = self.hints.same.iter().map(|(spelling, _)| spelling.as_str());
             question.whole.extend(
@@ -345,14 +350,14 @@ impl Finder<'_, '_> {
     fn add_names(&mut self, title: String, columns: &[usize], holds: Holds) {
         let mut question = self.of_names(title, columns, holds);
         let (names, decided) = (self.names(&question), self.choices.decides());
-        names::explain(&mut question, &names, self.hints, decided);
+        cells::explain(&mut question, &names, self.hints, decided);
         self.add(question);
     }
 
     fn add_candidates(&mut self, title: String, columns: &[usize], holds: Holds) {
         let mut question =
             Question { title, columns: columns.iter().copied().map(Position).collect(), holds, ..Question::default() };
-        numbers::explain(&mut question, self.sample, self.hints);
+        grids::explain(&mut question, self.sample, self.hints);
         if question.title.is_empty() {
             question.candidates = columns.iter().map(|at| self.sample.columns[*at].heading.text.clone()).collect();
         }

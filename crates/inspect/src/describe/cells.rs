@@ -3,11 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::words::Word;
-use saylau_sheets::alike::fold;
 use saylau_sheets::form::Question;
 
 use crate::ballots::Hints;
-use crate::ballots::words::{self, Spoilt, is_all};
+use crate::describe::words::{self, Spoilt, is_all};
 
 /// Whether a cell says yes or no and nothing more.
 fn answer(cell: &str) -> Option<bool> {
@@ -20,7 +19,7 @@ fn answer(cell: &str) -> Option<bool> {
 }
 
 /// Whether a cell says that somebody abstained or was absent, or that nobody knows.
-pub(super) fn takes_no_side(cell: &str) -> bool {
+pub(crate) fn takes_no_side(cell: &str) -> bool {
     cell == "?" || is_all(cell, "abstains") || is_all(cell, "absent")
 }
 
@@ -87,7 +86,7 @@ fn with_commas(cells: &BTreeSet<&str>, several: bool) -> Vec<String> {
 }
 
 /// Says what these names, each with how often it stands there, mean. An abstention chooses nobody where people are voted for, or anything is `decided`.
-pub(super) fn explain(question: &mut Question, names: &BTreeMap<&str, usize>, hints: &Hints, decided: bool) {
+pub(crate) fn explain(question: &mut Question, names: &BTreeMap<&str, usize>, hints: &Hints, decided: bool) {
     let is_motion = 2 * names.iter().filter(|(name, _)| is_answer(name)).map(|(_, times)| times).sum::<usize>()
         > names.values().sum();
     let mut alike: BTreeMap<Result<bool, String>, Vec<(&str, usize)>> = BTreeMap::new();
@@ -103,7 +102,8 @@ pub(super) fn explain(question: &mut Question, names: &BTreeMap<&str, usize>, hi
             Some(Spoilt::Overvoted) if said.is_none() => &mut question.overvoted,
             _ => {
                 let meant = said.unwrap_or(name);
-                let kin = alike.entry(answer(meant).filter(|_| is_motion).ok_or_else(|| fold(meant))).or_default();
+                let kin =
+                    alike.entry(answer(meant).filter(|_| is_motion).ok_or_else(|| words::likeness(meant))).or_default();
                 kin.push((meant, times));
                 kin.extend((meant != name).then_some((name, 0)));
                 continue;

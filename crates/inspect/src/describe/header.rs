@@ -2,7 +2,7 @@
 
 use saylau_columns::words::norm;
 
-use crate::ballots::words::{has, is_all, place_of};
+use crate::describe::words::{has, is_all, place_of};
 
 /// The header stands among so many rows.
 const ROWS: usize = 40;

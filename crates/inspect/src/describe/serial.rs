@@ -3,15 +3,18 @@
 use rustc_hash::FxHashSet;
 use saylau_cvr::System;
 use saylau_cvr::describe::Described;
+use saylau_sheets::form::Position;
 
-use super::Asking;
-use super::words::{self, Hint, has_digit};
+use super::words::{self, has_digit};
+use crate::Role;
+use crate::ballots::Asking;
 
 /// Among fewer rows, names may all differ by chance.
 const FEW: usize = 20;
 
 /// How the rows of some files are grouped.
-pub(super) struct Serial {
+#[derive(Default)]
+pub(crate) struct Serial {
     /// The column of the ballot's number.
     pub number: Option<usize>,
     /// Whether its numbers have digits, so that a word among them is something else.
@@ -20,18 +23,31 @@ pub(super) struct Serial {
     pub left_out: Vec<usize>,
     /// Whether only the groups of all rows can show that these are ballots.
     pub is_doubtful: bool,
+    /// Whether the numbers are kept in the groups like any other cell, for `--only` or `--skip` asks for them.
+    pub keeps_numbers: bool,
+}
+
+impl Serial {
+    /// The column whose numbers the scanner compares.
+    pub(crate) fn scanned(&self) -> Option<usize> {
+        self.number.filter(|_| !self.keeps_numbers)
+    }
 }
 
 /// The first rows of files with the same header.
-pub(super) struct Sample<'s> {
+pub(super) struct Rows<'s> {
     pub headers: &'s [String],
     /// What the headers say.
-    pub hints: &'s [Option<Hint>],
+    pub hints: &'s [Option<Role>],
     /// What a person says.
-    pub told: &'s [Option<Hint>],
+    pub told: &'s [Option<Role>],
     pub rows: &'s [Vec<String>],
     /// Whether there are no other rows.
     pub whole: bool,
+    /// The columns by which voters are compared.
+    pub voter: &'s [Position],
+    /// Whether voters, times or weights have shown that they are ballots.
+    pub are_ballots: bool,
 }
 
 /// What the cells of one column are like.
@@ -53,7 +69,7 @@ struct Cells {
 
 impl Cells {
     fn of<'c>(cells: impl Iterator<Item = &'c str>) -> Self {
-        let cells: Vec<&str> = cells.filter(|cell| !cell.is_empty()).collect();
+        let cells: Vec<&str> = cells.filter(|cell| !cell.is_empty()).map(words::whole).collect();
         let count = |fits: &dyn Fn(&str) -> bool| cells.iter().filter(|cell| fits(cell)).count();
         let made_of =
             |cell: &str, signs: &str| has_digit(cell) && cell.chars().all(|c| c.is_ascii_digit() || signs.contains(c));
@@ -104,43 +120,51 @@ impl Cells {
     }
 }
 
-impl Sample<'_> {
+impl Rows<'_> {
     /// How the rows are grouped; nothing where they are no ballots. Unless a person insists, the answers of forms and lists of people are none either.
     pub(super) fn serial(&self, &Asking { insists, are_marks, .. }: &Asking) -> Option<Serial> {
         let columns = 0..self.headers.len();
         let cells: Vec<Cells> =
             columns.clone().map(|at| Cells::of(self.rows.iter().map(|row| row[at].as_str()))).collect();
         let number = self.number(&cells);
-        let is_numbered = number.is_some_and(|at| self.hints[at] == Some(Hint::Number));
-        let is_told = self.told.contains(&Some(Hint::Choice));
+        let is_numbered = number.is_some_and(|at| self.hints[at] == Some(Role::Ballot));
+        let number =
+            self.numbered_voter(&cells).filter(|_| !is_numbered && !self.told.contains(&Some(Role::Ballot))).or(number);
+        let is_told = self.told.contains(&Some(Role::Choice));
         let is_shuffled = number.is_none_or(|number| !cells[number].count_up());
         let (mut left_out, mut codes) = (Vec::new(), 0);
         for at in columns.clone().filter(|at| Some(*at) != number) {
             let (one, hint) = (&cells[at], self.hints[at]);
-            if self.told[at] == Some(Hint::Aside) || (self.told[at].is_none() && one.nearly_all(one.times)) {
+            let is_unused = matches!(self.told[at], Some(Role::Beside | Role::Time));
+            if is_unused
+                || self.told[at].or(hint) == Some(Role::Voter)
+                || (self.told[at].is_none() && one.nearly_all(one.times))
+            {
                 left_out.push(at);
                 continue;
             }
             let (is_number, is_marks) = (one.nearly_all(one.numbers), one.nearly_all(one.marks));
             if self.told[at].is_some()
-                || (is_marks && hint != Some(Hint::Rank) && !saylau_columns::headers::counts_votes(&self.headers[at]))
+                || hint == Some(Role::Weight)
+                || (is_marks && hint != Some(Role::Rank) && !saylau_columns::headers::counts_votes(&self.headers[at]))
             {
                 continue;
             }
-            let is_figures =
-                (is_number || one.shares > 0) && words::counts(&self.headers[at]) && !hint.is_some_and(Hint::is_place);
-            let is_placed = hint.is_some_and(|hint| hint.is_place() || matches!(hint, Hint::Paper | Hint::Round));
-            if is_figures || hint == Some(Hint::Rank) || (one.nearly_all(one.shares) && !is_placed && !is_told) {
+            let counts =
+                words::counts(&self.headers[at]) || (words::is_all(&self.headers[at], "alike") && !one.count_up());
+            let is_figures = (is_number || one.shares > 0) && counts && !hint.is_some_and(Role::is_place);
+            let is_placed = hint.is_some_and(|hint| hint.is_place() || matches!(hint, Role::Contest | Role::Round));
+            if is_figures || hint == Some(Role::Rank) || (one.nearly_all(one.shares) && !is_placed && !is_told) {
                 return None;
             }
             let like_number =
                 number.is_some_and(|number| 10 * one.distinct >= 9 * cells[number].distinct && one.distinct >= FEW);
             let is_serial = !is_placed && one.filled >= FEW && (one.all_differ() || like_number);
-            let is_named = matches!(hint, Some(Hint::Number | Hint::RowNumber | Hint::Aside));
+            let is_named = matches!(hint, Some(Role::Ballot | Role::RowNumber | Role::Beside));
             if is_serial {
                 let is_code =
                     if is_number { is_named || one.count_up() || one.is_even } else { one.nearly_all(one.with_digit) };
-                if !(is_code || is_told || ((insists || is_numbered) && !is_number && hint != Some(Hint::Choice))) {
+                if !(is_code || is_told || ((insists || is_numbered) && !is_number && hint != Some(Role::Choice))) {
                     return None;
                 }
                 left_out.push(at);
@@ -150,13 +174,19 @@ impl Sample<'_> {
             }
         }
         let is_marks = |at: &usize| cells[*at].nearly_all(cells[*at].marks);
-        let names = |at: &usize| cells[*at].filled > cells[*at].numbers || self.hints[*at] == Some(Hint::Choice);
-        let kept: Vec<usize> = columns.filter(|at| !left_out.contains(at) && Some(*at) != number).collect();
+        let names = |at: &usize| cells[*at].filled > cells[*at].numbers || self.hints[*at] == Some(Role::Choice);
+        let is_weight = |at: &usize| self.told[*at].or(self.hints[*at]) == Some(Role::Weight);
+        let kept: Vec<usize> =
+            columns.filter(|at| !left_out.contains(at) && Some(*at) != number && !is_weight(at)).collect();
+        if number.is_none() && self.voter.is_empty() && self.are_counted(&kept, &cells) {
+            return None;
+        }
         let has_choice = kept.iter().any(names) || kept.iter().filter(|at| is_marks(at)).count() > 1;
 
         let is_said = is_told
             || are_marks
-            || (is_numbered && self.hints.contains(&Some(Hint::Choice)))
+            || self.are_ballots
+            || (is_numbered && self.hints.contains(&Some(Role::Choice)))
             || (codes == 0 && self.headers.iter().any(|header| words::is(header, "chosen")));
         let keys: FxHashSet<Vec<&str>> =
             self.rows.iter().map(|row| kept.iter().map(|at| row[*at].as_str()).collect()).collect();
@@ -174,18 +204,48 @@ impl Sample<'_> {
             number,
             keeps_words,
             left_out,
-            is_doubtful: !is_said && !self.whole,
+            is_doubtful: !is_said && !self.whole && !(0..cells.len()).any(|at| is_weight(&at)),
+            keeps_numbers: false,
         })
+    }
+
+    /// Whether each row may be the sum of a choice in a place: numbers stand beside rows that are all different without them.
+    fn are_counted(&self, kept: &[usize], cells: &[Cells]) -> bool {
+        let is_count = |at: &usize| {
+            let one = &cells[*at];
+            self.told[*at].or(self.hints[*at]).is_none_or(|role| role == Role::RowNumber)
+                && one.numbers == self.rows.len()
+                && one.marks < one.filled
+                && !one.count_up()
+        };
+        let Some(count) = kept.iter().copied().rfind(is_count) else { return false };
+        let key = |row: &'_ Vec<String>| {
+            kept.iter().filter(|at| **at != count).map(|at| row[*at].clone()).collect::<Vec<_>>()
+        };
+        let mut seen = FxHashSet::default();
+        self.rows.iter().all(|row| seen.insert(key(row)))
+    }
+
+    /// The column of the voters, where they have codes. The scanner can compare those as it does numbers, and is far quicker than any other reader.
+    fn numbered_voter(&self, cells: &[Cells]) -> Option<usize> {
+        let [Position(at)] = *self.voter else { return None };
+        let is_code = |row: &Vec<String>| !row[at].contains(['@', ' ']);
+        (cells[at].nearly_all(cells[at].with_digit) && self.rows.iter().all(is_code)).then_some(at)
+    }
+
+    fn is_headed_as_counts(&self, at: usize) -> bool {
+        words::counts(&self.headers[at]) || words::is_all(&self.headers[at], "alike")
     }
 
     /// The column that numbers the ballots.
     fn number(&self, cells: &[Cells]) -> Option<usize> {
         let columns = || (0..cells.len()).rev();
-        let told = columns().filter(|at| self.told[*at] == Some(Hint::Number)).max_by_key(|at| cells[*at].distinct);
+        let told = columns().filter(|at| self.told[*at] == Some(Role::Ballot)).max_by_key(|at| cells[*at].distinct);
         let fits = |at: &usize| {
             let (one, hint) = (&cells[*at], self.hints[*at]);
-            let is_placed =
-                hint.is_some_and(|hint| hint.is_place() || matches!(hint, Hint::Paper | Hint::Round | Hint::Rank));
+            let is_placed = hint.is_some_and(|hint| {
+                hint.is_place() || matches!(hint, Role::Contest | Role::Round | Role::Rank | Role::Voter | Role::Weight)
+            });
             if self.told[*at].is_some()
                 || is_placed
                 || 2 * one.filled <= self.rows.len()
@@ -197,9 +257,9 @@ impl Sample<'_> {
             // Where a ballot has two rows, half of the numbers come again.
             let differ = 20 * one.distinct >= 9 * one.filled;
             match hint {
-                Some(Hint::Number) => one.count_up() || differ || (one.nearly_all(one.with_digit) && one.distinct > 9),
-                _ if !one.nearly_all(one.with_digit) || (words::counts(&self.headers[*at]) && !one.count_up()) => false,
-                Some(Hint::RowNumber) => one.count_up() || differ,
+                Some(Role::Ballot) => one.count_up() || differ || (one.nearly_all(one.with_digit) && one.distinct > 9),
+                _ if !one.nearly_all(one.with_digit) || (self.is_headed_as_counts(*at) && !one.count_up()) => false,
+                Some(Role::RowNumber) => one.count_up() || differ,
                 Some(_) => one.filled >= FEW && one.all_differ(),
                 None if one.count_up() => one.distinct > 3,
                 // Votes differ too, but among hundreds of rows some are the same, or they are of other lengths.
@@ -213,7 +273,7 @@ impl Sample<'_> {
         let merit = |at: &usize| {
             let is_row_number = cells[*at].numbers == cells[*at].filled && cells[*at].steps + 1 == cells[*at].filled;
             (
-                self.hints[*at] == Some(Hint::Number),
+                self.hints[*at] == Some(Role::Ballot),
                 cells[*at].all_differ() || cells[*at].count_up(),
                 !is_row_number,
                 cells[*at].distinct,
@@ -241,7 +301,7 @@ impl Sample<'_> {
         records.contests.iter().any(|contest| contest.ranked)
             || match records.system {
                 System::List => {
-                    let is_official = self.hints.iter().any(|hint| matches!(hint, Some(Hint::Number | Hint::Station)));
+                    let is_official = self.hints.iter().any(|hint| matches!(hint, Some(Role::Ballot | Role::Station)));
                     !insists && (!is_official || records.contests.iter().any(|contest| contest.votes_each > 1))
                 }
                 System::Ess => !records.contests.iter().all(is_plain),
@@ -251,6 +311,6 @@ impl Sample<'_> {
 }
 
 /// Whether rows that make so many groups say the same as often as ballots do. In a table of results no two do.
-pub(super) fn repeat(groups: usize, rows: usize) -> bool {
+pub(crate) fn repeat(groups: usize, rows: usize) -> bool {
     groups.saturating_mul(3) <= rows.saturating_mul(2)
 }

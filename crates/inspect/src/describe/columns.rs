@@ -1,4 +1,5 @@
-//! The kind of each column: who answered, when, with which weight, or what was answered. What a person says comes first, then the cells, then the header.
+//! What each column of a file of ballots is: who voted, when, where, with which weight, or what was chosen. What a person says comes first. Addresses and times
+//! are known by their cells, and all else by its header; only under an unknown one do the cells decide.
 
 use std::collections::BTreeMap;
 
@@ -7,24 +8,18 @@ use saylau_cvr::words::is_beside;
 use saylau_sheets::form::{self, Position};
 
 use super::header::{Header, Heading};
-use crate::DraftError;
-use crate::ballots::words::{Hint, counts, has, is_address, is_all};
-use crate::told::positions;
+use crate::Role;
+use crate::describe::words::{counts, has, is_address, is_all, is_flag};
+
+/// A column of statuses has no more values.
+const STATES: usize = 6;
 
 /// What a column is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     Voter(Voter),
-    Time,
-    Weight,
-    Ballot,
-    Station,
-    Region,
-    Constituency,
-    /// It says what each row votes on.
-    Contest,
-    /// Nothing to count; or a word that is a surname too, so that its cells have to show it.
-    Aside,
+    Is(Role),
+    /// Its header is a word about ballots and a surname too, so that its cells have to show which.
     Word,
     /// It may hold answers, or it does.
     Open,
@@ -46,31 +41,10 @@ pub(super) enum Voter {
     Told,
 }
 
-/// The roles that `--column` can give; the first four only here.
-const ROLES: [(&str, Kind); 13] = [
-    ("voter", Kind::Voter(Voter::Told)),
-    ("weight", Kind::Weight),
-    ("rank", Kind::Open),
-    ("score", Kind::Open),
-    ("votes", Kind::Weight),
-    ("choice", Kind::Open),
-    ("option", Kind::Open),
-    ("ballot", Kind::Ballot),
-    ("station", Kind::Station),
-    ("region", Kind::Region),
-    ("constituency", Kind::Constituency),
-    ("contest", Kind::Contest),
-    ("none", Kind::Aside),
-];
-
-/// The roles that only the answers of forms have.
-pub(crate) fn own_roles() -> impl Iterator<Item = &'static str> {
-    ROLES.iter().take(4).map(|(name, _)| *name)
-}
-
-/// One `--column`.
+/// The columns of one `--column`, 0 for the first. The name of the file and that of its folder come behind the last.
+#[derive(Clone)]
 pub(super) struct Told {
-    pub role: &'static str,
+    pub role: Role,
     pub columns: Vec<usize>,
 }
 
@@ -92,12 +66,7 @@ pub(super) struct Column<'s> {
 }
 
 impl<'s> Sample<'s> {
-    /// Nothing where a role is given that no form has.
-    pub(super) fn of(
-        header: &'s Header,
-        rows: &'s [Vec<String>],
-        given: &[String],
-    ) -> Result<Option<Self>, DraftError> {
+    pub(super) fn of(header: &'s Header, rows: &'s [Vec<String>], told: &[Told]) -> Self {
         let column = |(at, heading): (usize, &'s Heading)| {
             let mut values = BTreeMap::new();
             rows.iter()
@@ -110,26 +79,27 @@ impl<'s> Sample<'s> {
         let mut sample =
             Self { header, rows, columns: header.headings.iter().enumerate().map(column).collect(), told: Vec::new() };
         sample.doubt_voters();
-        let names: Vec<[&str; 2]> =
-            header.headings.iter().map(|heading| [heading.own.as_str(), heading.text.as_str()]).collect();
-        for text in given {
-            let (role, columns) = text.split_once('=').unwrap_or_default();
-            let Some(&(role, kind)) = ROLES.iter().find(|(name, _)| *name == role.trim()) else { return Ok(None) };
-            let columns: Vec<usize> =
-                positions(&names, text, columns)?.into_iter().map(|position| position - 1).collect();
+        for Told { role, columns } in told {
+            let kind = match role {
+                Role::Voter => Kind::Voter(Voter::Told),
+                Role::Votes => Kind::Is(Role::Weight),
+                Role::Choice | Role::Option | Role::Rank | Role::Score => Kind::Open,
+                role => Kind::Is(*role),
+            };
+            let columns: Vec<usize> = columns.iter().copied().filter(|at| *at < header.headings.len()).collect();
             for other in
                 sample.columns.iter_mut().filter(|other| other.kind == kind && kind != Kind::Open && !other.is_told)
             {
-                other.kind = Kind::Aside;
+                other.kind = Kind::Is(Role::Beside);
             }
             for at in &columns {
                 (sample.columns[*at].kind, sample.columns[*at].is_told) = (kind, true);
             }
             sample.told.iter_mut().for_each(|earlier| earlier.columns.retain(|at| !columns.contains(at)));
-            sample.told.push(Told { role, columns });
+            sample.told.push(Told { role: *role, columns });
         }
         sample.told.retain(|told| !told.columns.is_empty());
-        Ok(Some(sample))
+        sample
     }
 
     /// `Board member` and `Delegate` are offices where fewer people stand under them than vote.
@@ -177,26 +147,6 @@ impl<'s> Sample<'s> {
         all.dedup();
         (all.len(), rows)
     }
-
-    /// Whether the answers stand in the order from the latest to the first, as far as those of one day show it.
-    pub(super) fn is_newest_first(&self) -> bool {
-        let Some(at) = self.first(Kind::Time) else { return false };
-        let moment = |cell: &str| {
-            let (day, time) = cell.split_once([' ', 'T']).unwrap_or((cell, ""));
-            let parts = |text: &str| {
-                text.split(|c: char| !c.is_ascii_digit()).filter_map(|part| part.parse().ok()).collect::<Vec<u32>>()
-            };
-            let (day, mut clock) = (parts(day), parts(time));
-            if let Some(hour) = clock.first_mut().filter(|_| time.contains("AM") || time.contains("PM")) {
-                *hour = *hour % 12 + if time.contains("PM") { 12 } else { 0 };
-            }
-            // Only where the year comes first is it known which number is the month.
-            if day.first().is_some_and(|year| *year > 31) { (Vec::new(), [day, clock].concat()) } else { (day, clock) }
-        };
-        let moments: Vec<_> = self.rows.iter().map(|row| moment(&row[at])).collect();
-        let pairs = || moments.windows(2).filter(|pair| pair[0].0 == pair[1].0);
-        pairs().filter(|pair| pair[0] > pair[1]).count() > pairs().filter(|pair| pair[0] < pair[1]).count()
-    }
 }
 
 impl Column<'_> {
@@ -214,6 +164,15 @@ impl Column<'_> {
         2 * self.share(is_figure) > self.filled
     }
 
+    /// Whether its header says which rows count, as `is_test` does, or its cells, as `LIVE` and `TEST` do.
+    pub(super) fn says_which_rows_count(&self) -> bool {
+        let is_void = |cell: &&str| is_all(cell, "void");
+        is_flag(&self.heading.text)
+            || self.values.len() <= STATES
+                && self.values.keys().any(is_void)
+                && self.values.keys().all(|cell| is_void(cell) || is_all(cell, "counts"))
+    }
+
     fn seems(&self, rows: usize) -> Kind {
         let Heading { own, text, of } = self.heading;
         if text.is_empty() && self.filled == 0 {
@@ -221,7 +180,7 @@ impl Column<'_> {
         }
         let says = |meaning: &str| is_all(own, meaning) || is_all(text, meaning);
         let is_short = !text.contains('?') && of.is_none() && norm(text).split(' ').count() < 5;
-        let hint = Hint::of(text).filter(|_| is_short);
+        let hint = Role::of_header(text).filter(|_| is_short);
         let differs = self.values.len() > 1 && 10 * self.values.len() >= 7 * self.filled;
         let names = |meaning: &str| {
             has(text, meaning) && (is_all(text, meaning) || differs || (is_short && has(text, "response")))
@@ -229,47 +188,48 @@ impl Column<'_> {
         if 2 * self.share(is_address) > self.filled {
             Kind::Voter(Voter::Address)
         } else if self.mostly(is_time) {
-            Kind::Time
+            Kind::Is(Role::Time)
         } else if says("response") && !is_all(text, "chosen") && differs || ["#", "№"].contains(&text.as_str()) {
             Kind::Voter(Voter::Response)
         } else if is_short
             && (has(text, "weight") || has(text, "portion") || Word::Weight.heads(text))
             && self.has_figures()
         {
-            Kind::Weight
+            Kind::Is(Role::Weight)
         } else if says("beside")
+            || self.says_which_rows_count()
             || has(text, "free-text")
             || (has(text, "part-beside") && (is_short || !has(text, "elects")))
             || Word::Notes.heads(text)
             || (self.filled == 0 && of.as_ref().is_some_and(|(title, _)| is_all(title, "points")))
         {
-            Kind::Aside
-        } else if of.is_some() || hint == Some(Hint::Choice) && !differs {
+            Kind::Is(Role::Beside)
+        } else if of.is_some() || hint == Some(Role::Choice) && !differs {
             Kind::Open
         } else if names("voter") && !(self.has_figures() && counts(text)) {
             Kind::Voter(Voter::Headed)
-        } else if names("attendee") && hint != Some(Hint::Choice) && !(self.has_figures() && counts(text)) {
+        } else if names("attendee") && hint != Some(Role::Choice) && !(self.has_figures() && counts(text)) {
             Kind::Voter(Voter::Member)
-        } else if names("person") && hint.is_none_or(|hint| hint == Hint::Aside)
+        } else if names("person") && hint.is_none_or(|hint| hint == Role::Beside)
             || (is_short && differs && Word::Person.heads(text))
         {
             Kind::Voter(Voter::Name)
-        } else if (says("motion") || hint == Some(Hint::Paper))
+        } else if (says("motion") || hint == Some(Role::Contest))
             && self.values.len() > 1
             && !differs
-            && !self.mostly(super::names::is_answer)
+            && !self.mostly(super::cells::is_answer)
         {
-            Kind::Contest
+            Kind::Is(Role::Contest)
         } else {
             match hint {
-                Some(Hint::Number) if differs || self.has_figures() => Kind::Ballot,
-                Some(Hint::RowNumber) if differs => Kind::Voter(Voter::Response),
-                Some(Hint::Station) => Kind::Station,
-                Some(Hint::Region) => Kind::Region,
-                Some(Hint::Constituency) => Kind::Constituency,
-                Some(Hint::Choice | Hint::Rank) => Kind::Open,
+                Some(Role::Ballot) if differs || self.has_figures() => Kind::Is(Role::Ballot),
+                Some(Role::RowNumber) if differs => Kind::Voter(Voter::Response),
+                Some(Role::Station) => Kind::Is(Role::Station),
+                Some(Role::Region) => Kind::Is(Role::Region),
+                Some(Role::Constituency) => Kind::Is(Role::Constituency),
+                Some(Role::Choice | Role::Rank) => Kind::Open,
                 _ if is_beside(text)
-                    || hint.is_some_and(|hint| hint != Hint::RowNumber && norm(text).split(' ').count() < 3) =>
+                    || hint.is_some_and(|hint| hint != Role::RowNumber && norm(text).split(' ').count() < 3) =>
                 {
                     Kind::Word
                 }

@@ -1,0 +1,73 @@
+//! One pass of the scanner over all ballots that name or mark their choice, and the names that their files get in the election's folder.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
+
+use saylau_ballots::groups::Grouping;
+use saylau_ingest::grouped::{BallotFile, Grouped};
+use saylau_sheets::error::Error;
+
+use crate::Role;
+use crate::describe::Files;
+use crate::describe::heads::Head;
+use crate::draft::place;
+use crate::plan::Request;
+
+/// Two files with so many bytes are not the same by chance, as those of two tiny stations may be.
+const LONG: u64 = 200;
+
+/// Groups the rows of these files. Their names in the folder are none that is `taken`.
+pub(super) fn of(
+    all: Vec<(Files, Vec<Head>)>,
+    mut taken: BTreeSet<String>,
+    request: &Request,
+) -> Result<(Vec<Files>, Grouped), Error> {
+    let mut names = Vec::new();
+    for (is_second, folder) in [(false, "ballots"), (true, "second-round")] {
+        let of_round = all.iter().filter(|(files, _)| files.is_second == is_second);
+        let paths: BTreeSet<PathBuf> = of_round.flat_map(|(files, _)| files.paths.iter().cloned()).collect();
+        names.push(place::of_ballots(&mut taken, paths, folder));
+    }
+    let (mut sets, mut inputs) = (Vec::new(), Vec::new());
+    for (mut files, heads) in all {
+        // A column that chooses rows has to be seen in every group.
+        for (at, _) in files.filters(request.filters) {
+            if files.serial.left_out.contains(&at) {
+                files.serial.left_out.retain(|other| *other != at);
+                files.hints[at] = files.hints[at].filter(|role| *role == Role::Voter).or(Some(Role::Beside));
+            }
+            files.serial.keeps_numbers |= files.serial.number == Some(at);
+        }
+        files.inputs = inputs.len()..inputs.len() + heads.len();
+        for mut head in heads {
+            head.shorten();
+            head.text.path.clone_from(&names[usize::from(files.is_second)][&head.path]);
+            let grouping = Grouping {
+                delimiter: head.lie.delimiter,
+                header_rows: head.above(),
+                width: head.headers.len(),
+                number: files.serial.scanned(),
+                keeps_words: files.serial.keeps_words,
+                left_out: files.serial.left_out.clone(),
+            };
+            inputs.push(BallotFile { path: head.path, opening: head.opening, head: head.text, grouping });
+        }
+        sets.push(files);
+    }
+    let grouped = Grouped::of(inputs, &request.options, request.digests)?;
+    no_file_twice(&grouped)?;
+    Ok((sets, grouped))
+}
+
+/// Refuses a file that is there under two names, for its ballots would count twice.
+fn no_file_twice(grouped: &Grouped) -> Result<(), Error> {
+    let mut first = BTreeMap::new();
+    for (input, file) in grouped.files.iter().enumerate() {
+        let (sha256, length) = grouped.groups.digest(input);
+        let other = first.entry((sha256, length)).or_insert(&file.path);
+        if **other != file.path && length > LONG + file.head.content.len() as u64 {
+            return Err(Error::held_twice(file.path.display().to_string(), &other.display().to_string()));
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,248 @@
+//! The ballots of a form or an export as a table of groups. Their reader gives each mark its contest and its name, and from there they are like all others.
+
+use std::collections::BTreeMap;
+
+use saylau_cvr::ballot::folded;
+use saylau_cvr::describe::FileContest;
+use saylau_cvr::{System, votes_in};
+use saylau_sheets::form::{Form, Holds};
+use saylau_tally::message::{Message, say};
+
+use super::Read;
+use super::roles::Roles;
+use super::table::{At, Column, Table};
+use crate::describe::heads::{Head, Lie};
+use crate::describe::serial::Serial;
+use crate::describe::words::{self, Spoilt};
+use crate::describe::{Files, cells};
+use crate::draft::options::visible;
+use crate::export::{Export, Members, Part};
+use crate::plan::Request;
+use crate::told::leaves_out;
+use crate::{DraftChoices, DraftError, Role, TallyError, Why};
+
+/// What a reader has made of a form or an export.
+pub(super) struct Survey {
+    pub export: Export,
+    /// What stands beside the marks of an export.
+    pub members: Option<Members>,
+}
+
+impl Read {
+    /// Reads the answers of a form.
+    pub(super) fn of_form(mut files: Files, heads: &[Head], request: &Request) -> Result<Self, TallyError> {
+        let Some(mut guess) = files.form.take() else { return Err(DraftError::NothingToCount.into()) };
+        let filters = files.filters(request.filters);
+        let role = |at: usize| files.told[at].or(files.hints[at]);
+        let is_wanted = |at: usize| filters.contains_key(&at) || role(at).is_some_and(Role::is_place);
+        let is_asked =
+            |at: usize| guess.form.questions.iter().any(|question| question.positions().any(|own| own == at));
+        let is_summed = |at: &usize| {
+            is_wanted(*at) || !(is_asked(*at) || matches!(role(*at), Some(Role::Voter | Role::Weight | Role::Ballot)))
+        };
+        let columns: Vec<(usize, bool)> =
+            (0..files.headers.len()).filter(is_summed).map(|at| (at, is_wanted(at))).collect();
+        let surveyed = |form: &Form| {
+            let one = |head: &Head| {
+                Export::of_form(
+                    &head.path,
+                    &head.opening,
+                    &Form { delimiter: head.lie.delimiter, ..form.clone() },
+                    &columns,
+                )
+            };
+            let all =
+                heads.iter().map(one).collect::<Result<Vec<_>, _>>()?.into_iter().flatten().reduce(|mut all, one| {
+                    all.add(one);
+                    all
+                });
+            all.ok_or(TallyError::from(DraftError::NothingToCount))
+        };
+        let mut export = surveyed(&guess.form)?;
+        // Somebody may abstain only behind the rows that were looked at.
+        let late = export
+            .contests
+            .iter()
+            .flat_map(|contest| contest.choices.clone())
+            .filter(|name| cells::takes_no_side(name));
+        let late: Vec<String> = late.collect();
+        if !late.is_empty() && (request.choices.decides() || files.rows.len() as u64 != export.files[0].rows) {
+            for question in guess.form.questions.iter_mut().filter(|question| !question.holds.is_by_candidate()) {
+                cells::explain(question, &late.iter().map(|name| (name.as_str(), 1)).collect(), request.hints, true);
+            }
+            export = surveyed(&guess.form)?;
+        }
+        export.contests.iter_mut().for_each(|contest| fit_paper(contest, &guess.form, &guess.votes_each));
+        files.form = Some(guess);
+        Ok(Self::surveyed(files, Survey { export, members: None }, request))
+    }
+
+    /// The ballots of a voting system, or of a list that somebody typed.
+    pub(super) fn of_export(mut export: Export, choices: &DraftChoices, request: &Request) -> Result<Self, TallyError> {
+        let members = export.members(choices)?;
+        let sums = &export.parts[0].sums;
+        let (mut hints, mut told) = (vec![None; sums.headers.len() + 2], vec![None; sums.headers.len() + 2]);
+        for (at, (role, why)) in sums.members.iter().zip(&members.roles.columns) {
+            hints[*at] = Some(*role).filter(|role| !matches!(role, Role::Beside | Role::Empty));
+            told[*at] = Some(*role).filter(|_| *why == Why::Person);
+        }
+        let names: Vec<[&str; 2]> = sums.headers.iter().map(|header| [header.as_str(); 2]).collect();
+        for given in choices.told().filter(|given| matches!(given.role, Role::Beside | Role::Status)) {
+            given.find(&names).into_iter().flatten().for_each(|at| _ = told[at].get_or_insert(given.role));
+        }
+        let number = members
+            .roles
+            .columns
+            .iter()
+            .position(|(role, _)| *role == Role::Ballot)
+            .filter(|at| *at < sums.members.len());
+        let encoding = export.files.iter().find_map(|file| file.read_as.as_ref()?.encoding.clone());
+        let lie = Lie { delimiter: b',', has_header: true, encoding, sheet: choices.sheet.clone(), titles: 0 };
+        let files = Files {
+            called: export.files[0].path.clone(),
+            paths: export.paths().collect(),
+            lies: vec![lie; export.files.len()],
+            headers: sums.headers.clone(),
+            serial: Serial { number: number.map(|at| sums.members[at]), ..Serial::default() },
+            lacks_numbers: number.is_some_and(|at| members.columns[at].blank > 0),
+            hints,
+            told,
+            ..Files::default()
+        };
+        let is_told_place = |at: &usize| files.told[*at].is_some_and(Role::is_place);
+        let wanted: Vec<usize> =
+            (0..files.headers.len()).filter(is_told_place).chain(files.filters(request.filters).into_keys()).collect();
+        if !wanted.is_empty() {
+            export.sum_by(&wanted)?;
+        }
+        Ok(Self::surveyed(files, Survey { export, members: Some(members) }, request))
+    }
+
+    fn surveyed(mut files: Files, mut survey: Survey, request: &Request) -> Self {
+        survey.export.contests.retain(|contest| !contest.choices.is_empty());
+        if request.choices.answers() {
+            files.voters.assumed.extend(keep_motions(&mut survey.export.contests));
+        }
+        let mut table = table(&files, &survey.export, request);
+        let of = |role: Role| {
+            (0..files.headers.len())
+                .filter(|at| table.columns[*at].hint == Some(role) && !table.columns[*at].values.is_empty())
+                .collect::<Vec<_>>()
+        };
+        let (station, region, places) =
+            (of(Role::Station), of(Role::Region).pop(), [of(Role::Constituency), of(Role::Region)].concat());
+        let (paper, choices) = (Some(table.file() + 2), vec![table.file() + 3]);
+        let stations = (!station.is_empty()).then(|| table.join(&station));
+        let roles = Roles { station, stations, region, places, paper, choices, ..Roles::default() };
+        Self { files, table, roles, survey: Some(survey) }
+    }
+
+    /// What the reader says of the contest that a group is of.
+    pub(super) fn contest_in_file(&self, group: usize) -> Option<&FileContest> {
+        let contests = &self.survey.as_ref()?.export.contests;
+        contests.get(self.table.columns[self.roles.paper?].code(group))
+    }
+
+    /// Whether the files list who stands in a contest, so that no name in it is a voter's slip.
+    pub(super) fn prints(&self, contest: &FileContest) -> bool {
+        match (&self.files.form, self.survey.as_ref().map(|survey| survey.export.system)) {
+            (Some(guess), _) => guess
+                .form
+                .questions
+                .iter()
+                .any(|question| question.holds.is_by_candidate() && folded(&question.title) == contest.name),
+            (_, Some(System::Ess | System::List)) => {
+                contest.choices.iter().all(|name| self.files.headers.iter().any(|header| header.contains(name)))
+            }
+            _ => true,
+        }
+    }
+}
+
+/// A group for each set of cells and each choice that goes with it. Behind the columns of the files stand those of the contest and of the choice.
+fn table(files: &Files, export: &Export, request: &Request) -> Table {
+    let (mut table, filters, width) = (Table::empty(files), files.filters(request.filters), files.headers.len());
+    table.columns.extend([Column::new(At::Reader, ""), Column::new(At::Reader, "")]);
+    table.columns[width + 2].values = export.contests.iter().map(|contest| contest.name.clone()).collect();
+    let contests: BTreeMap<&String, usize> = export.contests.iter().map(|contest| &contest.name).zip(0..).collect();
+    let place_in =
+        |part: &Part, at: usize| part.sums.columns.iter().position(|cells| cells.at == at && !cells.values.is_empty());
+    let parts = || export.parts.iter().filter(|part| !part.sums.places.is_empty());
+    let kept: Vec<usize> = (0..width).filter(|at| parts().all(|part| place_in(part, *at).is_some())).collect();
+    let mut known: Vec<BTreeMap<String, usize>> = vec![BTreeMap::new(); width + 4];
+    let mut code = |table: &mut Table, at: usize, value: &str| {
+        known[at].get(value).copied().unwrap_or_else(|| {
+            table.columns[at].values.push(value.to_owned());
+            *known[at].entry(value.to_owned()).or_insert(table.columns[at].values.len() - 1)
+        })
+    };
+    for (part, input) in parts().zip(0..) {
+        let columns: Vec<(usize, usize)> = kept.iter().filter_map(|at| Some((*at, place_in(part, *at)?))).collect();
+        let name = part.paths[0].file_name().unwrap_or_default().to_string_lossy();
+        let mut choices = vec![None; part.names.len()];
+        for place in &part.sums.places {
+            let cells =
+                || columns.iter().map(|(at, own)| (*at, part.sums.columns[*own].values[place.codes[*own]].as_str()));
+            let found = place.marked.iter().enumerate().filter(|(_, (ballots, _))| *ballots > 0);
+            if let Some((at, cell)) =
+                cells().find(|(at, cell)| filters.get(at).is_some_and(|filters| leaves_out(filters, cell)))
+            {
+                *table.left_out.entry((at, cell.to_owned())).or_default() += place.rows;
+                continue;
+            }
+            let named = [(width, &*name), (width + 1, "")];
+            let codes: Vec<(usize, usize)> =
+                cells().chain(named).map(|(at, cell)| (at, code(&mut table, at, cell))).collect();
+            let mut rows = place.rows;
+            for (choice, &(ballots, votes)) in found {
+                let Some(&contest) = contests.get(&part.names[choice].0) else { continue };
+                let choice = *choices[choice].get_or_insert_with(|| code(&mut table, width + 3, &part.names[choice].1));
+                for (at, code) in codes.iter().copied().chain([(width + 2, contest), (width + 3, choice)]) {
+                    table.columns[at].push(code, ballots);
+                }
+                table.ballots.push(ballots);
+                table.votes.push(votes);
+                table.rows.push(std::mem::take(&mut rows));
+                table.inputs.push(input);
+            }
+        }
+    }
+    for column in &mut table.columns {
+        column.spoilt = column.values.iter().map(|value| value.is_empty().then_some(Spoilt::Blank)).collect();
+    }
+    table
+}
+
+/// Keeps the contests that are answered with yes or no, and says which are not.
+fn keep_motions(contests: &mut Vec<FileContest>) -> Vec<Message> {
+    let is_motion = |contest: &FileContest| {
+        contest.choices.iter().any(|name| words::answer(name).is_some())
+            || contest.choices.iter().all(|name| words::truth(name).is_some())
+    };
+    let has_motions = contests.iter().any(is_motion);
+    let others = contests.extract_if(.., |contest| has_motions && !is_motion(contest));
+    others
+        .map(|other| say!("“{}” is not answered with yes or no; count it by another rule", visible(&other.name)))
+        .collect()
+}
+
+/// Gives the contest of a form the order of its ranked candidates, and the votes of a voter: as its title says, else as its columns show.
+fn fit_paper(contest: &mut FileContest, form: &Form, votes_each: &[Option<u64>]) {
+    let mut questions = form.questions.iter().zip(votes_each);
+    let Some((question, shown)) = questions.find(|(question, _)| folded(&question.title) == contest.name) else {
+        return;
+    };
+    if question.holds == Holds::Ranks {
+        contest
+            .choices
+            .sort_by_key(|name| question.candidates.iter().position(|other| other == name).unwrap_or(usize::MAX));
+    }
+    let fits = |votes: &u64| !contest.ranked && *votes <= contest.choices.len() as u64;
+    let votes = match question.holds {
+        Holds::Scores => (*shown).max(Some(contest.votes_each)),
+        _ => votes_in(&contest.name).filter(fits).or(*shown),
+    };
+    if let Some(votes) = votes {
+        (contest.votes_each, contest.votes_found) = (votes, false);
+    }
+}

@@ -1,0 +1,182 @@
+//! Who cast each ballot, which of a voter's several ballots counts, and how much each weighs. These hold for ballots of every shape.
+
+use std::cmp::Ordering;
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_sheets::form::{self, Keep, Position, Weight};
+use saylau_tally::message::{Message, say};
+
+use super::columns::{Column, Kind, Sample, Voter};
+use super::form::Asked;
+use super::grids;
+use super::words::has;
+use crate::draft::options::visible;
+use crate::ledger::documented;
+use crate::{DraftError, Role};
+
+/// Among fewer rows, the names of candidates may all differ by chance.
+const FEW: usize = 20;
+
+/// The voters and weights of some files.
+#[derive(Clone, Default)]
+pub(crate) struct Voters {
+    /// The columns that together tell one voter from another.
+    pub columns: Vec<Position>,
+    pub keep: Option<Keep>,
+    pub weight: Option<Weight>,
+    pub assumed: Vec<Message>,
+}
+
+impl Voters {
+    /// Those of ballots whose voters stand in these `columns`, and whose weights in that one.
+    pub(super) fn of(
+        sample: &Sample,
+        mut columns: Vec<Position>,
+        weight: Option<usize>,
+        asked: &Asked,
+    ) -> Result<Self, DraftError> {
+        let mut assumed = Vec::new();
+        let weight = weight.map(|at| weighed(sample, at, asked, &mut assumed)).transpose()?;
+        // A voter may be known by a number on the list of the station.
+        if let [only] = columns[..]
+            && !sample.columns[only.0].is_told
+        {
+            columns.splice(0..0, sample.begins_anew(only.0).map(Position));
+        }
+        let keep = match asked.hints.keep {
+            Some(_) if columns.is_empty() => {
+                let question = say!("--keep needs a column that names the voter.");
+                return Err(asked.ask(question, [say!("--column voter=N    this one does")]));
+            }
+            Some(keep @ (Keep::First | Keep::Last)) if sample.is_newest_first(&columns, asked)? => {
+                assumed.push(say!("the times show that the latest answer stands first in the file"));
+                Some(if keep == Keep::First { Keep::Last } else { Keep::First })
+            }
+            keep => keep,
+        };
+        assumed
+            .extend((keep == Some(Keep::Every)).then(|| say!("every answer counts, also where a voter gave several")));
+        Ok(Self { columns, keep, weight, assumed })
+    }
+}
+
+fn weighed(sample: &Sample, at: usize, asked: &Asked, assumed: &mut Vec<Message>) -> Result<Weight, DraftError> {
+    let column = &sample.columns[at];
+    let name = visible(&column.heading.text);
+    let weight = grids::weight(sample, at, asked.delimiter).map_err(|cell| {
+        asked.ask(say!("“{}” under “{}” cannot be counted as a weight.", visible(cell), name), [
+            say!("Write every weight as a number with at most six decimals; fractions such as 1/3 become whole if all are multiplied alike."),
+            say!("--column none={}    each ballot is one vote", at + 1),
+        ])
+    })?;
+    let example = column.values.keys().max_by_key(|cell| cell.len()).copied().unwrap_or_default();
+    let units = weight.of(example).unwrap_or(0);
+    assumed
+        .push(say!("each ballot counts as many times as its weight under “{name}” says: {example} counts as {units}"));
+    Ok(weight)
+}
+
+impl Sample<'_> {
+    /// The columns that name people who vote. No such column is a place, and none of their cells is shown.
+    pub(super) fn personal(&self) -> Vec<usize> {
+        let has_choice = self.columns.iter().any(|column| Role::of_header(&column.heading.text) == Some(Role::Choice));
+        let is_personal = |column: &Column| {
+            let differ = |tenths: usize| 10 * column.values.len() >= tenths * column.filled;
+            match column.kind {
+                Kind::Voter(Voter::Told | Voter::Address) => true,
+                // `User` may be whoever typed the ballots in. A voter has one or two rows.
+                Kind::Voter(Voter::Headed) => differ(4) || documented(&column.heading.text) == Some(Role::Voter),
+                Kind::Voter(Voter::Name | Voter::Member | Voter::Unknown) => {
+                    differ(6)
+                        && (has_choice || self.rows.len() >= FEW)
+                        && !matches!(
+                            Role::of_header(&column.heading.text),
+                            Some(Role::Choice | Role::Party | Role::Ballot | Role::Station)
+                        )
+                }
+                _ => false,
+            }
+        };
+        (0..self.columns.len()).filter(|at| is_personal(&self.columns[*at])).collect()
+    }
+
+    /// Those of them by which voters are compared. An address counts even where few voters give one.
+    pub(super) fn compared(&self) -> Vec<Position> {
+        let personal = self.personal();
+        let usual = self
+            .voter()
+            .filter(|(voter, columns)| *voter >= Voter::Name && columns.iter().all(|at| personal.contains(&at.0)));
+        let is_sure = |at: &&usize| matches!(self.columns[**at].kind, Kind::Voter(voter) if voter >= Voter::Headed);
+        usual.map_or_else(
+            || personal.iter().filter(is_sure).take(1).copied().map(Position).collect(),
+            |(_, columns)| columns,
+        )
+    }
+
+    /// The column of weights. An area or a share is one only beside a voter.
+    pub(super) fn weight(&self) -> Option<usize> {
+        let is_weight = |at: &usize| {
+            let column = &self.columns[*at];
+            column.is_told || !has(&column.heading.text, "portion") || !self.compared().is_empty()
+        };
+        self.all(Kind::Is(Role::Weight)).find(is_weight)
+    }
+
+    /// The column of the places in each of which the numbers of a column begin anew: most of them have the same lowest one.
+    pub(super) fn begins_anew(&self, at: usize) -> Option<usize> {
+        let begin_alike = |place: &usize| {
+            let mut lowest: BTreeMap<&str, u64> = BTreeMap::new();
+            for (row, number) in self.rows.iter().filter_map(|row| Some((row, row[at].parse::<u64>().ok()?))) {
+                lowest.entry(&row[*place]).and_modify(|lowest| *lowest = number.min(*lowest)).or_insert(number);
+            }
+            let is_shared = |number: &&u64| lowest.values().filter(|other| other == number).count() > 1;
+            lowest.values().collect::<BTreeSet<_>>().len() < lowest.len()
+                && 2 * lowest.values().filter(is_shared).count() > lowest.len()
+        };
+        [Role::Station, Role::Constituency, Role::Region]
+            .into_iter()
+            .filter_map(|role| self.first(Kind::Is(role)))
+            .find(begin_alike)
+    }
+
+    /// Whether the later answer of a voter stands above the earlier one. The count goes by the order of the rows, so that has to be the same for all voters.
+    fn is_newest_first(&self, voter: &[Position], asked: &Asked) -> Result<bool, DraftError> {
+        let Some(at) = self.first(Kind::Is(Role::Time)) else { return Ok(false) };
+        let moments: Vec<_> = self.rows.iter().map(|row| moment(&row[at])).collect();
+        let order =
+            |one: usize, next: usize| (moments[one].0 == moments[next].0).then(|| moments[one].1.cmp(&moments[next].1));
+        let mut last = BTreeMap::new();
+        let voters = self.rows.iter().map(|row| form::voter(voter.iter().map(|at| row[at.0].as_str())));
+        let again = voters
+            .zip(0..)
+            .filter(|(voter, _)| !voter.is_empty())
+            .filter_map(|(voter, row)| order(last.insert(voter, row)?, row));
+        let again: Vec<Ordering> = again.collect();
+        let all = |wanted| (1..moments.len()).filter(|row| order(row - 1, *row) == Some(wanted)).count();
+        match (again.contains(&Ordering::Greater), again.contains(&Ordering::Less)) {
+            (true, true) => Err(asked.ask(
+                say!("The rows are not in the order of their times, and --keep goes by the order of the rows."),
+                [say!("Sort the file by “{}”, and run the command again.", visible(&self.columns[at].heading.text))],
+            )),
+            (false, false) => Ok(all(Ordering::Greater) > all(Ordering::Less)),
+            (is_newest_first, _) => Ok(is_newest_first),
+        }
+    }
+}
+
+/// What has to be the same in two times for their order to be known, and what gives that order.
+fn moment(cell: &str) -> (Vec<u32>, Vec<u32>) {
+    let (day, time) = cell.split_once([' ', 'T']).unwrap_or((cell, ""));
+    let parts = |text: &str| {
+        text.split(|c: char| !c.is_ascii_digit()).filter_map(|part| part.parse().ok()).collect::<Vec<u32>>()
+    };
+    let (mut date, mut clock) = (parts(day), parts(time));
+    if let Some(hour) = clock.first_mut().filter(|_| time.contains("AM") || time.contains("PM")) {
+        *hour = *hour % 12 + if time.contains("PM") { 12 } else { 0 };
+    }
+    // Between points the day comes first. Between slashes it may be the month.
+    if day.contains('.') && date.last().is_some_and(|year| *year > 31) {
+        date.reverse();
+    }
+    if date.first().is_some_and(|year| *year > 31) { (Vec::new(), [date, clock].concat()) } else { (date, clock) }
+}
