@@ -79,7 +79,7 @@ fn a_voter_who_answers_again_in_a_file_with_other_columns_stops_the_count_too() 
     };
     says(&with("e"), &["Bo Lake is 1 vote ahead of Ann Hill"]);
     let again = with("b");
-    says(&again, &["other.csv has other columns", "voters who answer twice"]);
+    says(&again, &["other.csv:3: This voter has answered before"]);
     assert_eq!((again.code, again.stdout.as_str()), (Some(2), ""));
 }
 

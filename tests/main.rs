@@ -14,6 +14,7 @@ mod corrections;
 mod deciding;
 mod dependencies;
 mod describing;
+mod electorate;
 mod findings_doc;
 #[path = "../crates/report/tests/fit.rs"]
 mod fit;
@@ -24,6 +25,7 @@ mod levels;
 mod limits;
 mod links;
 #[cfg(unix)]
+mod loose_ends;
 mod manual;
 mod one_way;
 mod program;

@@ -166,6 +166,9 @@ pub(super) fn enter(
     names.count();
     assumed.extend(names.take_spellings(listed.is_some() || is_marked));
     names.ask(listed.as_deref(), is_marked, known, ledger)?;
+    for name in names.votes.keys().filter(|name| names.is_written_in(name) && names.ballots(name) > 0) {
+        assumed.push(say!("the law has no names written in: the votes of {name} are not counted, and you have to say what they are").into());
+    }
     let papers = names.papers(listed.as_deref().filter(|_| known.first.is_none()), known.first, ids)?;
     (contest.meanings, contest.papers) = (names.meanings, papers);
     contest.is_closed = listed.is_some() || is_marked || asking.choices.answers();
@@ -471,12 +474,7 @@ impl Names<'_> {
         let mut papers = Vec::new();
         for (constituency, mut names) in names.into_iter().filter(|(constituency, _)| !constituency.is_empty()) {
             self.in_order(&mut names, listed.is_some());
-            // A voting system may have a line for names written in where the law has none, and nobody has used it.
-            names.retain(|name| {
-                role(name) != Some("write-in")
-                    || self.role(name).is_some()
-                    || self.votes.get(*name).is_some_and(|_| self.ballots(name) > 0)
-            });
+            names.retain(|name| !self.is_written_in(name));
             if names.is_empty() {
                 let why = say!(
                     "nobody is chosen on the ballots of “{}”; list who stands there with --candidates FILE",
@@ -518,6 +516,11 @@ impl Names<'_> {
                 names.push(words[usize::from(is_russian)]);
             }
         }
+    }
+
+    /// Whether a name is a voting system's line for names written in, where the rule knows none.
+    fn is_written_in(&self, name: &str) -> bool {
+        self.contest.in_file.is_some() && role(name) == Some("write-in") && self.role(name).is_none()
     }
 
     fn role(&self, name: &str) -> Option<&'static str> {

@@ -10,7 +10,7 @@ use saylau_tally::message::say;
 use super::headed::is_flag;
 use super::papers::{Figure, Paper, Place};
 use super::said::values;
-use crate::ballots::words::{has, is_address, is_all};
+use crate::describe::words::{has, is_address, is_all};
 use crate::given::role_of;
 use crate::ledger::{Ledger, LooseColumn, documented};
 use crate::plan::Request;

@@ -12,7 +12,7 @@ use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
 use super::said::values;
-use crate::ballots::words::{has, is_all};
+use crate::describe::words::{has, is_all};
 use crate::ledger::documented;
 use crate::{DraftChoices, DraftKind, Role};
 

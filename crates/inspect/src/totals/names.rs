@@ -12,7 +12,7 @@ use super::headed::{counts_a_way, is_mostly_known};
 use super::papers::{Paper, Place};
 use super::said::{invalid_option, same_option};
 use crate::DraftKind;
-use crate::ballots::words::has;
+use crate::describe::words::has;
 use crate::draft::options::{role, visible};
 use crate::ledger::Ledger;
 use crate::plan::Request;

@@ -59,7 +59,12 @@ impl Names<'_> {
         let is_by_law = self.asking.choices.kind != DraftKind::Custom;
         let is_ranked = self.contest.in_file.as_ref().is_some_and(|contest| contest.ranked);
         let doubts = self.votes.keys().filter_map(|name| match listed {
-            _ if role(name) == Some("write-in") && self.ballots(name) == 0 => None,
+            _ if role(name) == Some("write-in")
+                && self.contest.in_file.is_some()
+                && (listed.is_none() || self.ballots(name) == 0) =>
+            {
+                None
+            }
             _ if self.asking.choices.answers() => words::answer(name).is_none().then(|| Doubt {
                 name,
                 why: say!("it is neither yes nor no"),
@@ -79,7 +84,6 @@ impl Names<'_> {
                 is_slight: false,
             }),
             None if is_said(name) => None,
-            None if is_by_law && role(name) == Some("write-in") => self.unlike(name, constituencies),
             None if !is_marked => self.misspelt(name).or_else(|| self.unlike(name, constituencies)),
             _ => None,
         });

@@ -1,0 +1,276 @@
+//! One electorate in every shape of file, with each fault at the start and at the end, under each option. However the votes are written down, they come to
+//! the same figures, or the count stops for the same reason. What is right is added up here, ballot by ballot.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use jiff::civil::date;
+use saylau_ingest::Options;
+use saylau_inspect::{DraftChoices, DraftKind, DraftRule, Hints, InspectOptions, Purpose, Request, RowFilter, plan};
+use saylau_sheets::form::Keep;
+use saylau_tally::finding::Severity;
+use saylau_tally::text::Language;
+
+const NAMES: [&str; 3] = ["Ann Ashworth", "Ben Beechcroft", "Cem Colebrook"];
+
+/// More than the first rows, by which the columns of a file are told.
+const VOTERS: usize = 360;
+
+#[derive(Clone)]
+struct Ballot {
+    number: usize,
+    voter: usize,
+    station: String,
+    status: &'static str,
+    choice: String,
+}
+
+/// The first two candidates are two votes apart, so that every fault decides the election.
+fn electorate() -> Vec<Ballot> {
+    let mut choices = [[NAMES[0]; 161].as_slice(), &[NAMES[1]; 159], &[NAMES[2]; 40]].concat();
+    let mut seed = 0x5a71_a0c3_usize;
+    for at in (1..VOTERS).rev() {
+        seed = (seed * 1_103_515_245 + 12_345) % (1 << 31);
+        choices.swap(at, (seed >> 8) % (at + 1));
+    }
+    let ballot = |(at, choice): (usize, &str)| Ballot {
+        number: at + 1,
+        voter: at + 1,
+        station: (11 + at / 90).to_string(),
+        status: "cast",
+        choice: choice.to_owned(),
+    };
+    choices.into_iter().enumerate().map(ballot).collect()
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Fault {
+    None,
+    Cancelled,
+    Misspelt,
+    Capitals,
+    Torn,
+    NumberTwice,
+    VoterTwice,
+}
+
+impl Fault {
+    const ALL: [Self; 7] =
+        [Self::None, Self::Cancelled, Self::Misspelt, Self::Capitals, Self::Torn, Self::NumberTwice, Self::VoterTwice];
+
+    /// Puts it into five ballots at the start or at the end.
+    fn apply(self, ballots: &mut Vec<Ballot>, at_end: bool) {
+        let near = if at_end { VOTERS - 90 } else { 0 };
+        let those = |name: &str| (near..near + 90).filter(|at| ballots[*at].choice == name).collect::<Vec<_>>();
+        let five = |all: Vec<usize>| if at_end { all[all.len() - 5..].to_vec() } else { all[..5].to_vec() };
+        let (winners, losers) = (five(those(NAMES[0])), five(those(NAMES[1])));
+        for (more, (winner, loser)) in (VOTERS + 1..).zip(winners.into_iter().zip(losers).rev()) {
+            let again = ballots[loser].clone();
+            match self {
+                Self::None => {}
+                Self::Misspelt => "Ann Ashwerth".clone_into(&mut ballots[winner].choice),
+                Self::Capitals => "ANN ASHWORTH".clone_into(&mut ballots[winner].choice),
+                Self::Cancelled => {
+                    ballots.insert(loser + 1, Ballot { number: more, voter: more, status: "cancelled", ..again })
+                }
+                Self::Torn => {
+                    ballots.insert(loser + 1, Ballot { number: more, voter: more, choice: "torn".to_owned(), ..again })
+                }
+                Self::NumberTwice => ballots.insert(loser + 1, Ballot { voter: more, ..again }),
+                Self::VoterTwice => ballots.insert(loser + 1, Ballot { number: more, ..again }),
+            }
+        }
+    }
+
+    /// What the reason for stopping has to name; nothing where the count goes on.
+    fn cause(self) -> Option<&'static str> {
+        match self {
+            Self::None | Self::Capitals => None,
+            Self::Cancelled => Some("cancelled"),
+            Self::Misspelt => Some("Ashwerth"),
+            Self::Torn => Some("torn"),
+            Self::NumberTwice => Some("ballot-repeated"),
+            Self::VoterTwice => Some("answered before"),
+        }
+    }
+
+    /// Adds the option that settles it; whether there is one.
+    fn settle(self, said: &mut Said) -> bool {
+        match self {
+            Self::Cancelled => said.filters.push(RowFilter::skip("status", "cancelled")),
+            Self::Misspelt => said.hints.same.push(("Ann Ashwerth".to_owned(), NAMES[0].to_owned())),
+            Self::Torn => said.hints.invalid.push("torn".to_owned()),
+            Self::VoterTwice => said.hints.keep = Some(Keep::First),
+            Self::None | Self::Capitals | Self::NumberTwice => return false,
+        }
+        true
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Shape {
+    Plain,
+    Voters,
+    Weighted,
+    Form,
+    Marks,
+    Export,
+    JsonLines,
+    Files,
+    Totals,
+}
+
+impl Shape {
+    const ALL: [Self; 9] = [
+        Self::Plain,
+        Self::Voters,
+        Self::Weighted,
+        Self::Form,
+        Self::Marks,
+        Self::Export,
+        Self::JsonLines,
+        Self::Files,
+        Self::Totals,
+    ];
+
+    /// Whether it has the column that a fault stands in.
+    fn shows(self, fault: Fault) -> bool {
+        match fault {
+            Fault::VoterTwice => matches!(self, Self::Voters | Self::Form | Self::Marks),
+            Fault::NumberTwice => !matches!(self, Self::Form | Self::Totals),
+            Fault::Misspelt | Fault::Capitals | Fault::Torn => self != Self::Marks,
+            Fault::None | Fault::Cancelled => true,
+        }
+    }
+
+    fn header(self) -> String {
+        match self {
+            Self::Plain | Self::Files => "ballot,station,status,choice\n".to_owned(),
+            Self::Voters => "ballot,email,station,status,choice\n".to_owned(),
+            Self::Weighted => "ballot,station,status,choice,weight\n".to_owned(),
+            Self::Form => "Timestamp,Email Address,station,status,Who should be elected?\n".to_owned(),
+            Self::Marks => format!("ballot,ЖСН,station,status,{}\n", NAMES.join(",")),
+            Self::Export => "Cast Vote Record,Precinct,Ballot Style,status,President\n".to_owned(),
+            Self::JsonLines => String::new(),
+            Self::Totals => "station,status,candidate,votes\n".to_owned(),
+        }
+    }
+
+    fn row(self, at: usize, Ballot { number, voter, station, status, choice }: &Ballot) -> String {
+        let marks = NAMES.map(|name| if name == choice { "1" } else { "0" }).join(",");
+        match self {
+            Self::Plain | Self::Files | Self::Totals => format!("{number},{station},{status},{choice}\n"),
+            Self::Voters => format!("{number},m{voter}@example.org,{station},{status},{choice}\n"),
+            Self::Weighted => format!("{number},{station},{status},{choice},1\n"),
+            Self::Form => format!(
+                "1999-01-10 {:02}:{:02}:00,m{voter}@example.org,{station},{status},{choice}\n",
+                8 + at / 60,
+                at % 60
+            ),
+            Self::Marks => format!("{number},{},{station},{status},{marks}\n", 700_101_300_000 + 37 * voter),
+            Self::Export => format!("{number},{station},A,{status},{choice}\n"),
+            Self::JsonLines => format!(
+                "{{\"ballot\": {number}, \"station\": {station}, \"status\": \"{status}\", \"choice\": \"{choice}\"}}\n"
+            ),
+        }
+    }
+
+    fn write(self, ballots: &[Ballot], folder: &Path) -> Vec<PathBuf> {
+        let mut files: BTreeMap<String, String> = BTreeMap::new();
+        let mut add = |name: String, row: &str| files.entry(name).or_insert_with(|| self.header()).push_str(row);
+        let mut sums: BTreeMap<_, u64> = BTreeMap::new();
+        for (at, ballot) in ballots.iter().enumerate() {
+            match self {
+                Self::Totals => *sums.entry((&ballot.station, ballot.status, &*ballot.choice)).or_default() += 1,
+                Self::Files => add(format!("{}.csv", ballot.station), &self.row(at, ballot)),
+                Self::JsonLines => add("votes.jsonl".to_owned(), &self.row(at, ballot)),
+                _ => add("votes.csv".to_owned(), &self.row(at, ballot)),
+            }
+        }
+        for ((station, status, choice), votes) in sums {
+            add("votes.csv".to_owned(), &format!("{station},{status},{choice},{votes}\n"));
+        }
+        files
+            .into_iter()
+            .map(|(name, text)| fs::write(folder.join(&name), text).map(|()| folder.join(name)).unwrap())
+            .collect()
+    }
+}
+
+#[derive(Clone, Default)]
+struct Said {
+    choices: DraftChoices,
+    hints: Hints,
+    filters: Vec<RowFilter>,
+}
+
+/// Each says something true of the election, so none may change what is found.
+fn options(shape: Shape, folder: &Path) -> [(&'static str, Said); 4] {
+    let paper = folder.join("paper.txt");
+    fs::write(&paper, format!("name\n{}\n", NAMES.join("\n"))).unwrap();
+    let day = DraftChoices { date: Some(date(1999, 1, 10)), ..DraftChoices::default() };
+    let plurality = DraftChoices { rule: Some(DraftRule::Plurality), seats: Some(1), ..day.clone() };
+    let station = if shape == Shape::Export { "Precinct" } else { "station" };
+    let said = |choices: &DraftChoices| Said { choices: choices.clone(), ..Said::default() };
+    [
+        ("--rule", said(&plurality)),
+        ("--kind", said(&DraftChoices { kind: DraftKind::President, ..day })),
+        ("--candidates", Said { hints: Hints { candidates: Some(paper), ..Hints::default() }, ..said(&plurality) }),
+        ("--column", said(&DraftChoices { columns: vec![format!("station={station}")], ..plurality })),
+    ]
+}
+
+/// The votes of each name, or why there are none.
+fn count(files: &[PathBuf], Said { choices, hints, filters }: &Said) -> Result<BTreeMap<String, u64>, String> {
+    let request = Request::new(files, &InspectOptions::default(), choices, &Options::default());
+    let plan =
+        plan(&Request { hints, filters, purpose: Purpose::Result, ..request }).map_err(|error| error.to_string())?;
+    let loaded = plan.count.map_err(|error| error.to_string())?;
+    if let Some(finding) = loaded.findings.iter().find(|finding| finding.severity == Severity::Blocking) {
+        return Err(format!("{} {:?}", finding.code, finding.values));
+    }
+    let mut votes = BTreeMap::new();
+    for (contest, count) in loaded.election.contests.iter().zip(&loaded.counts) {
+        let sums = count.sums().unwrap().constituencies;
+        for paper in &contest.constituencies {
+            let names = paper.options.iter().map(|option| option.name.get(Language::English).to_owned());
+            votes.extend(names.zip(sums[&paper.id].votes.iter().copied()));
+        }
+    }
+    Ok(votes)
+}
+
+#[test]
+fn every_shape_gives_the_same_votes_or_stops_for_the_same_reason() {
+    let mut right: BTreeMap<String, u64> = BTreeMap::new();
+    electorate().into_iter().for_each(|ballot| *right.entry(ballot.choice).or_default() += 1);
+    let mut exceptions = Vec::new();
+    for (shape, fault) in Shape::ALL.into_iter().flat_map(|shape| Fault::ALL.map(|fault| (shape, fault))) {
+        for at_end in
+            [false, true].into_iter().filter(|at_end| shape.shows(fault) && !(*at_end && fault == Fault::None))
+        {
+            let (folder, mut ballots) = (tempfile::tempdir().unwrap(), electorate());
+            fault.apply(&mut ballots, at_end);
+            let files = shape.write(&ballots, folder.path());
+            for (option, mut said) in options(shape, folder.path()) {
+                let mut expect = |cause: Option<&str>, said: &Said| {
+                    let found = count(&files, said);
+                    let is_right = match (&found, cause) {
+                        (Ok(votes), None) => *votes == right,
+                        (Err(why), Some(cause)) => why.contains(cause),
+                        _ => false,
+                    };
+                    exceptions.extend((!is_right).then(|| {
+                        format!("{shape:?}, {fault:?}, at the end: {at_end}, {option}, {cause:?}: {found:?}")
+                    }));
+                };
+                expect(fault.cause(), &said);
+                if fault.settle(&mut said) {
+                    expect(None, &said);
+                }
+            }
+        }
+    }
+    assert!(exceptions.is_empty(), "{}", exceptions.join("\n"));
+}

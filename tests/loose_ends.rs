@@ -1,0 +1,241 @@
+//! Whatever a person gives with ballots is used or named: columns, files, side tables and options. What is right follows from counting the few rows by hand.
+
+use std::fs;
+
+use tempfile::TempDir;
+
+use crate::program::{Run, saylau};
+
+const PRESIDENT: &str = "--kind=president --date=1999-01-10";
+const PLURALITY: &str = "--rule=plurality --seats=1 --date=2024-06-09";
+
+/// Files in a folder of their own.
+struct Given(TempDir);
+
+impl Given {
+    fn new(files: &[(&str, &str)]) -> Self {
+        let folder = tempfile::tempdir().unwrap();
+        files.iter().for_each(|(name, text)| fs::write(folder.path().join(name), text).unwrap());
+        Self(folder)
+    }
+
+    fn one(text: &str) -> Self {
+        Self::new(&[("b.csv", text)])
+    }
+
+    /// Certifies into `o`. Words that name a file get its path.
+    fn certify(&self, words: &[&str]) -> Run {
+        let path = |word: &str| if self.0.path().join(word).is_file() { self.0.path().join(word) } else { word.into() };
+        let words = words.iter().flat_map(|words| words.split(' ')).map(path);
+        saylau(["certify".into(), "--out".into(), self.0.path().join("o")].into_iter().chain(words))
+    }
+
+    #[track_caller]
+    fn ends(&self, code: i32, words: &[&str], expected: &[&str]) -> String {
+        let run = self.certify(words);
+        let said = run.stderr + &run.stdout;
+        assert!(run.code == Some(code) && expected.iter().all(|one| said.contains(one)), "{:?}: {said}", run.code);
+        said
+    }
+
+    /// Asks a question, and gives the options that it offers.
+    #[track_caller]
+    fn asks(&self, words: &[&str], expected: &[&str]) -> Vec<String> {
+        let said = self.ends(2, words, expected);
+        assert!(!self.0.path().join("o-election").exists());
+        said.lines()
+            .filter_map(|line| Some(line.strip_prefix("  --")?.split_once("    ")?.0))
+            .map(|option| format!("--{option}"))
+            .collect()
+    }
+
+    fn read(&self, name: &str) -> String {
+        fs::read_to_string(self.0.path().join(name)).unwrap()
+    }
+}
+
+/// Numbered ballots: so many with each of these cells.
+fn ballots(header: &str, rows: &[(usize, &str)]) -> String {
+    let rows = rows.iter().flat_map(|(times, row)| std::iter::repeat_n(row, *times));
+    [format!("ballot,{header}\n")]
+        .into_iter()
+        .chain(rows.zip(1..).map(|(row, number)| format!("{number},{row}\n")))
+        .collect()
+}
+
+#[test]
+fn rows_that_may_not_count_are_a_question_and_either_answer_settles_it() {
+    for (header, good, bad) in [
+        ("status", "cast", "cancelled"),
+        ("env", "LIVE", "TEST"),
+        ("is_test", "f", "t"),
+        ("deleted", "0", "1"),
+        ("статус", "учтён", "аннулирован"),
+        ("state", "A", "Q"),
+    ] {
+        let given = Given::one(&ballots(
+            &format!("choice,{header}"),
+            &[(4, &format!("Ash,{good}")), (2, &format!("Beech,{good}")), (3, &format!("Beech,{bad}"))],
+        ));
+        let answers = given.asks(&["b.csv", PRESIDENT], &[header, bad]);
+        let skip = answers.iter().find(|answer| answer.ends_with(bad)).unwrap();
+        given.ends(0, &["b.csv", PRESIDENT, answers.last().unwrap()], &["Beech is elected"]);
+        given.ends(0, &["b.csv", PRESIDENT, skip], &["Ash is elected", &format!("“{bad}” (3)")]);
+        assert!(given.read("o/findings.csv").contains("8, 9, 10"), "{header}");
+        given.ends(0, &["b.csv", PRESIDENT, &format!("--only={header}={good}")], &["Ash is elected"]);
+    }
+}
+
+#[test]
+fn an_unknown_column_on_which_the_outcome_depends_is_a_warning_in_every_document() {
+    let given = Given::one(&ballots("choice,zone", &[(4, "Ash,qx"), (2, "Beech,qx"), (1, "Ash,zy"), (4, "Beech,zy")]));
+    given.ends(0, &["b.csv", PRESIDENT, "--column=choice=2"], &["Beech is elected", "the outcome is another"]);
+    let (result, folder) = (given.0.path().join("o"), given.0.path().join("o-election"));
+    let protocol = given.0.path().join("protocol.html");
+    assert_eq!(saylau(["protocol".as_ref(), result.as_os_str(), "--out".as_ref(), protocol.as_os_str()]).code, Some(0));
+    for file in ["o/findings.csv", "o/report.html", "protocol.html"] {
+        assert!(given.read(file).contains("zone=zy"), "{file}");
+    }
+    assert_eq!(saylau(["verify".as_ref(), result.as_os_str(), "--inputs".as_ref(), folder.as_os_str()]).code, Some(0));
+}
+
+#[test]
+fn a_column_that_changes_nothing_is_a_line_with_its_values() {
+    let given = Given::one(&ballots("choice,scanner", &[(4, "Ash,S1"), (2, "Beech,S1"), (3, "Beech,S2")]));
+    given.ends(0, &["b.csv", PRESIDENT], &["“S1” (6), “S2” (3)", "No warnings"]);
+}
+
+#[test]
+fn rows_without_a_choice_that_a_column_explains_are_no_spoilt_ballots() {
+    let given = Given::one(&ballots("event,choice", &[(6, "CARD_INSERTED,"), (4, "VOTE,Ash"), (3, "VOTE,Beech")]));
+    let answers = given.asks(&["b.csv", PRESIDENT], &["CARD_INSERTED"]);
+    given.ends(0, &["b.csv", PRESIDENT, &answers[0]], &["Ash is elected"]);
+    let given = Given::one(&ballots("choice,reason", &[(2, ",no mark"), (6, "Ash,"), (3, "Beech,")]));
+    given.ends(0, &["b.csv", PRESIDENT], &["Ash is elected"]);
+}
+
+#[test]
+fn a_day_that_contradicts_the_day_of_voting_is_a_question() {
+    let given =
+        Given::one(&ballots("date,choice", &[(4, "1999-01-10,Ash"), (3, "1999-01-10,Beech"), (2, "1999-10-24,Beech")]));
+    let answers = given.asks(&["b.csv", PRESIDENT], &["1999-10-24"]);
+    given.ends(0, &["b.csv", PRESIDENT, &answers[0]], &["Ash is elected"]);
+    let early = Given::one(&ballots("date,choice", &[(4, "10.01.1999,Ash"), (3, "05.01.1999,Beech")]));
+    early.ends(0, &["b.csv", PRESIDENT], &["Ash is elected", "No warnings"]);
+}
+
+#[test]
+fn a_filter_that_meets_no_row_is_an_error_and_one_ballot_can_be_left_out_by_its_number() {
+    let given = Given::one(&ballots("choice,box", &[(4, "Ash,a"), (5, "Beech,b")]));
+    given.asks(&["b.csv", PRESIDENT, "--skip=box=c"], &["no row has this value", "“b” (5)"]);
+    given.asks(&["b.csv", PRESIDENT, "--only=urn=a"], &["no such column"]);
+    given.ends(0, &["b.csv", PRESIDENT, "--skip=ballot=8 --skip=ballot=9"], &["Ash is elected"]);
+}
+
+#[test]
+fn a_file_that_was_saved_again_is_a_question_and_one_without_rows_a_warning() {
+    let east = "station,choice\n5,Beech\n5,Ash\n5,Beech\n5,Beech\n";
+    let files = [
+        ("east.csv", east),
+        ("again.csv", &east.replace('\n', "\r\n")),
+        ("west.csv", "station,choice\n7,Ash\n7,Ash\n7,Ash\n"),
+        ("none.csv", "station,choice\n"),
+    ];
+    let given = Given::new(&files);
+    given.asks(&["east.csv again.csv west.csv", PRESIDENT], &["“again.csv” has the same ballots as “east.csv”"]);
+    given.asks(&["none.csv", PRESIDENT], &["a header and no rows"]);
+    given.ends(0, &["east.csv west.csv none.csv", PRESIDENT], &["Ash is elected"]);
+    assert!(given.read("o/findings.csv").contains("one.csv has a header and no rows"));
+}
+
+#[test]
+fn codes_are_joined_to_their_names_and_two_codes_are_two_people() {
+    let rows = ballots("candidate_id", &[(3, "1"), (2, "2.0"), (4, "3")]);
+    let given = Given::new(&[("b.csv", &rows), ("c.csv", "id,name\n1,Ann Ash\n2,Ann Ash\n3,Ben Beech\n")]);
+    given.ends(0, &["b.csv --candidates c.csv", PLURALITY], &["Ben Beech is elected", "Ann Ash (1)", "Ann Ash (2)"]);
+    let given =
+        Given::one(&ballots("candidate_id,candidate", &[(3, "41,Ann Ash"), (2, "42,Ann Ash"), (4, "43,Ben Beech")]));
+    let answers = given.asks(&["b.csv", PRESIDENT], &["two codes"]);
+    given.ends(0, &["b.csv", PRESIDENT, &answers[0]], &["Runoff: 43, 41"]);
+}
+
+#[test]
+fn a_place_in_other_letters_is_the_same_and_a_table_of_voters_is_used_whole() {
+    let rows = ballots(
+        "region,candidate",
+        &[
+            (3, "Kostanay,Ash"),
+            (2, "KOSTANAY,Ash"),
+            (2, "Kostanay,Beech"),
+            (5, "Mangystau,Cole"),
+            (1, "Mangystau,Dale"),
+        ],
+    );
+    let table =
+        |more: &str| Given::new(&[("b.csv", &rows), ("v.csv", &format!("region,electors\nMangystau,8\n{more}"))]);
+    let senate = ["b.csv --voters v.csv --kind=senate --date=1999-09-17"];
+    table("Kostanay,10\n").ends(0, &senate, &["Ash is elected", "“KOSTANAY” is taken to be “Kostanay”", "No warnings"]);
+    table("Kostanay,10\nPavlodar,9\n").ends(0, &senate, &["voters and no ballots for “Pavlodar”"]);
+    table("Kostanay,10\nkostanay,10\n").asks(&senate, &["two rows for"]);
+    table("Kostanay,6\n").asks(&senate, &["more ballots (7) than voters (6)"]);
+}
+
+#[test]
+fn true_and_false_answer_a_question() {
+    for (yes, no) in [("t", "f"), ("true", "false"), ("1", "0"), ("1.0", "0.0")] {
+        Given::one(&ballots("in_favour", &[(4, yes), (2, no)])).ends(
+            0,
+            &["b.csv --kind=referendum --date=2003-06-01 --voters=7"],
+            &["is adopted"],
+        );
+    }
+}
+
+#[test]
+fn strict_takes_documented_headers_and_a_given_ballot_paper_and_nothing_else() {
+    let paper = ("c.csv", "name\nAsh\nBeech\n");
+    let clean = ballots("region,station,choice", &[(4, "North,1,Ash"), (3, "South,2,Beech")]);
+    let given = Given::new(&[("b.csv", &clean), paper]);
+    given.asks(&["b.csv --strict", PRESIDENT], &["--candidates FILE"]);
+    given.ends(0, &["b.csv --strict --candidates c.csv", PRESIDENT], &["Ash is elected"]);
+    let given = Given::new(&[
+        ("b.csv", &ballots("booth,choice,scanner", &[(4, "1,Ash,S1"), (3, "2,Beech,S1"), (1, "1,Ash,S2")])),
+        paper,
+    ]);
+    given.asks(&["b.csv --strict --candidates c.csv", PRESIDENT], &["--column station=2", "--column none=4"]);
+    given.ends(
+        0,
+        &["b.csv --strict --candidates c.csv --column station=2 --column none=4", PRESIDENT],
+        &["Ash is elected"],
+    );
+}
+
+#[test]
+fn no_result_names_a_voter_and_the_folder_that_does_is_said_to_be_private() {
+    let rows = (0..24).map(|at| {
+        format!(
+            "{},{}\n",
+            if at % 3 == 0 { format!("v{at}@club.example") } else { String::new() },
+            ["Ash", "Ash", "Beech", "Ash"][at % 4]
+        )
+    });
+    let given = Given::one(&["Contact,Choice\n".to_owned()].into_iter().chain(rows).collect::<String>());
+    #[cfg(unix)]
+    let mode = {
+        use std::os::unix::fs::PermissionsExt;
+        fs::set_permissions(given.0.path().join("b.csv"), fs::Permissions::from_mode(0o600)).unwrap();
+        || fs::metadata(given.0.path().join("o-election/b.csv")).unwrap().permissions().mode() & 0o777
+    };
+    given.ends(0, &["b.csv", PRESIDENT], &["Ash is elected", "not for publishing"]);
+    for file in ["record.json", "results.csv", "findings.csv", "report.html"] {
+        assert!(!given.read(&format!("o/{file}")).contains("@club"), "{file}");
+    }
+    #[cfg(unix)]
+    assert_eq!(mode(), 0o600);
+}
+
+#[test]
+fn the_last_ballot_of_a_voter_is_not_guessed_from_a_sheet_in_another_order() {
+    let rows = "Timestamp,Email,Chair\n2024-06-09 09:00,a@x.org,Ash\n2024-06-09 10:00,a@x.org,Beech\n2024-06-09 11:00,b@x.org,Ash\n2024-06-09 09:30,b@x.org,Beech\n";
+    Given::one(rows).asks(&["b.csv --keep=last", PLURALITY], &["not in the order of their times"]);
+}
