@@ -151,7 +151,7 @@ fn a_column_keeps_its_role_when_all_its_values_are_equal() {
 
 #[test]
 fn grouped_ballots_are_counted_by_their_counts() {
-    for header in ["precinct,vote,count", "station,candidate,0", "участок,кандидат,количество"]
+    for header in ["precinct,vote,count", "region,choice,n", "station,candidate,0", "участок,кандидат,количество"]
     {
         let table = format!("{header}\nNorth,Ash,50\nNorth,Elm,130.0\nSouth,Ash,40\nSouth,Elm,90\n");
         assert_eq!(Election::of(&MAJORITY, &table).votes(&[]), "Ash 90, Elm 220", "{header}");
@@ -309,5 +309,30 @@ fn options_about_names_work_on_rows_and_on_columns() {
         assert_eq!(election.votes(&["--invalid=Torn", "--same=Ash=Ann Ash"]), "Ann Ash 611, Elm 662");
         election.asks(&["--invalid=Tron"], "no row and no column");
         election.asks(&["--same=Oak=Ash"], "no row and no column");
+        let closed = election.and("--candidates=list.csv", "candidate\nAsh\nElm\n");
+        assert_eq!(closed.answered("not in the list of candidates", &["--invalid", "Torn"]), "Ash 611, Elm 662");
     }
+}
+
+#[test]
+fn codes_get_the_names_of_the_list() {
+    let table = "station,party_id,votes\n1,1,310\n1,2,335\n2,1,301\n2,2,327\n";
+    let election = Election::of(&SHARES, table).and("--candidates=list.csv", "party_id,party\n1,Altyn\n2,Bereke\n");
+    assert_eq!(election.votes(&[]), "Altyn 611, Bereke 662");
+    let table = "station,candidate_id,votes\n1,41,310\n1,42,335\n2,41,301\n2,42,327\n";
+    let election = Election::of(&MAJORITY, table).and("--candidates=list.csv", "id,name\n41,Ash\n42,Ash\n43,Elm\n");
+    assert_eq!(election.certify(&[]).votes, "Ash (41) 611, Ash (42) 662");
+    election.finds(&[], "“Elm” is in the list of candidates");
+}
+
+#[test]
+fn strict_takes_documented_headers_alone() {
+    let of = |header: &str| {
+        let table = format!("{header}\n1,900,310,335,7\n2,950,301,327,5\n");
+        Election::of(&PRESIDENT, &table).and("--candidates=list.csv", "candidate\nAsh\nElm\n")
+    };
+    assert_eq!(of("station,registered,Ash,Elm,invalid").votes(&["--strict"]), "Ash 611, Elm 662");
+    let guessed = of("station,registered,Ash,Elm,spoilt");
+    guessed.asks(&["--strict"], "--column invalid=5");
+    assert_eq!(guessed.votes(&["--strict", "--column=invalid=5"]), "Ash 611, Elm 662");
 }

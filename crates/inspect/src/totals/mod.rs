@@ -6,6 +6,7 @@ mod columns;
 mod files;
 pub(crate) mod headed;
 pub(crate) mod joined;
+mod listed;
 mod names;
 mod papers;
 mod places;
@@ -49,7 +50,10 @@ pub(crate) fn look(
         Paper::all(results, together || is_one_contest(&request.choices), &request.choices)
     };
     let mut ledger = Ledger::default();
-    let spellings = names::spellings(&papers, request);
+    let spellings = match &request.hints.candidates {
+        Some(path) => listed::spellings(path, &papers, request, &mut ledger)?,
+        None => names::spellings(&papers, request),
+    };
     let lines =
         spellings.iter().map(|(written, name)| crate::shown::plain(&say!("“{written}” is counted as “{name}”.")));
     let again = (!spellings.is_empty()).then(|| (said::with_spellings(request.hints, &spellings), lines.collect()));
@@ -91,7 +95,6 @@ fn refuse_unusable(hints: &Hints) -> Result<(), DraftError> {
         ("--second-date", hints.second_date.is_some()),
         ("--voters", hints.voters.is_some()),
         ("--amends-constitution", hints.amends_constitution.is_some()),
-        ("--candidates", hints.candidates.is_some()),
         ("--keep", hints.keep.is_some()),
     ];
     given.into_iter().find(|(_, is_given)| *is_given).map_or(Ok(()), |(option, _)| {

@@ -1,0 +1,86 @@
+//! `--candidates` closes the ballot paper of totals, and gives their codes the names.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+
+use saylau_sheets::alike::fold;
+use saylau_sheets::nearest::nearest;
+use saylau_tally::message::say;
+
+use super::names::{may_be_one, without};
+use super::papers::Paper;
+use super::said::{invalid_option, same_option};
+use crate::TallyError;
+use crate::ballots::lists::{Candidate, List};
+use crate::draft::options::role;
+use crate::ledger::Ledger;
+use crate::plan::Request;
+use crate::shown::plain;
+
+/// The names and codes in the tables that the list writes otherwise, each with its name there. What is in only one of the two is a loose end.
+pub(super) fn spellings(
+    path: &Path,
+    papers: &[Paper],
+    request: &Request,
+    ledger: &mut Ledger,
+) -> Result<BTreeMap<String, String>, TallyError> {
+    // Which column of the list the tables speak of shows by their codes, also once these have their names.
+    let code =
+        |name: &str| request.hints.same.iter().rfind(|(code, meant)| meant == name && code.contains(char::is_numeric));
+    let names = papers.iter().flat_map(|paper| &paper.names);
+    let chosen = names.map(|name| fold(code(name).map_or(name, |(code, _)| code))).collect();
+    let places: BTreeSet<String> =
+        papers.iter().map(|paper| fold(&paper.title)).filter(|title| !title.is_empty()).collect();
+    let list = List::read(path, &request.look)?;
+    let (listed, layout) = (list.candidates(&chosen, &places)?, list.layout(&chosen, &places)?);
+    list.unused(&layout.columns(), layout.has_header, ledger);
+    let has_places =
+        listed.iter().any(|one| one.constituency.as_ref().is_some_and(|place| places.contains(&fold(place))));
+    let mut meant: BTreeMap<&str, &str> = BTreeMap::new();
+    let mut found = BTreeSet::new();
+    for paper in papers {
+        let stands = |one: &&Candidate| {
+            !has_places || one.constituency.as_ref().is_none_or(|place| fold(place) == fold(&paper.title))
+        };
+        let own: Vec<&Candidate> = listed.iter().filter(stands).collect();
+        for (at, name) in paper.names.iter().enumerate() {
+            let is_it = |one: &&&Candidate| {
+                one.code.iter().chain([&one.name]).any(|written| fold(written) == fold(name))
+                    || (!paper.has_plain_names() && may_be_one(name, &one.name))
+            };
+            match own.iter().filter(is_it).min_by_key(|one| one.name != *name) {
+                Some(one) => {
+                    found.insert((&one.name, &one.code));
+                    meant.extend(paper.has_plain_names().then_some((*name, one.name.as_str())));
+                }
+                // Votes against all are nobody's, and a candidate of another constituency has none in this one.
+                None if role(name) == Some("against-all") || paper.votes[at] == 0 => {}
+                None => ask(paper, at, &own, ledger),
+            }
+        }
+    }
+    for one in listed.iter().filter(|one| !found.contains(&(&one.name, &one.code))) {
+        ledger
+            .warn(plain(&say!("“{}” is in the list of candidates, and no table has a figure for this name", one.name)));
+    }
+    let mut spellings = BTreeMap::new();
+    for (written, name) in meant.into_iter().filter(|(written, name)| written != name) {
+        // A name that stays as it is written, although it was said to be another, is not said again.
+        if request.hints.same.iter().all(|(said, meant)| said != written || meant != name) {
+            spellings.insert(written.to_owned(), name.to_owned());
+        }
+    }
+    Ok(spellings)
+}
+
+fn ask(paper: &Paper, at: usize, listed: &[&Candidate], ledger: &mut Ledger) {
+    let (name, names) = (paper.names[at], || listed.iter().map(|one| one.name.as_str()));
+    let same = match names().find(|other| may_be_one(name, other)).or_else(|| nearest(name, names())) {
+        Some(meant) => say!("{}    another spelling of this name", same_option(name, meant)),
+        None => say!("{}    another spelling of NAME", same_option(name, "NAME")),
+    };
+    let out = without(paper, at).map(|option| say!("{option}    no votes of its own"));
+    let ways = [same, say!("{}    a spoilt ballot", invalid_option(name))].into_iter().chain(out);
+    let question = say!("What is “{name}”? Votes for it: {}; it is not in the list of candidates.", paper.votes[at]);
+    ledger.ask(&paper.file(), plain(&question), ways.map(|way| plain(&way)));
+}
