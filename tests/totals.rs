@@ -307,6 +307,7 @@ fn options_about_names_work_on_rows_and_on_columns() {
     for table in [long, "station,Ash,Elm,Torn,invalid\n1,310,335,4,3\n2,301,327,6,1\n"] {
         let election = Election::of(&PRESIDENT, table);
         assert_eq!(election.votes(&["--invalid=Torn", "--same=Ash=Ann Ash"]), "Ann Ash 611, Elm 662");
+        election.asks(&["--voters=2000"], "`--voters`");
         election.asks(&["--invalid=Tron"], "no row and no column");
         election.asks(&["--same=Oak=Ash"], "no row and no column");
         let closed = election.and("--candidates=list.csv", "candidate\nAsh\nElm\n");

@@ -168,7 +168,9 @@ pub(crate) fn plan(request: &Request, are_marks: bool) -> Result<Option<Plan>, T
     match drafted(request, are_marks, &|asking| summed(request, asking)) {
         Ok(plan) => Ok(Some(plan)),
         Err(Stop::Error(error)) => Err(error),
-        Err(Stop::NoBallots) if is_said || choices.kind == DraftKind::Majilis => Err(DraftError::NoBallots.into()),
+        Err(Stop::NoBallots) if is_said || choices.kind == DraftKind::Majilis => {
+            Err(crate::totals::refuse_unusable(hints).err().unwrap_or(DraftError::NoBallots).into())
+        }
         Err(Stop::NoBallots) => Ok(None),
     }
 }

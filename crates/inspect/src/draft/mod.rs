@@ -227,7 +227,7 @@ pub enum DraftError {
     File(Message),
     /// Something was said that holds of ballots only.
     #[error(
-        "these files are not read as ballots with one choice a row, which --kind majilis, --second-round, --voters, --candidates, --invalid and --same are for; if they are, name the column of the choice, as in --column choice=4; for a table of results, leave these options out and name its vote, such as --kind majilis-list"
+        "these files are not read as ballots with one choice a row, which --kind majilis, --column ballot and --column voter are for; if they are, name the column of the choice, as in --column choice=4; for a table of results, leave these options out and name its vote, such as --kind majilis-list"
     )]
     NoBallots,
     /// Standard input has no name and cannot be read twice.

@@ -89,7 +89,7 @@ fn is_one_contest(choices: &DraftChoices) -> bool {
 }
 
 /// An option that only ballots have a use for is never dropped.
-fn refuse_unusable(hints: &Hints) -> Result<(), DraftError> {
+pub(crate) fn refuse_unusable(hints: &Hints) -> Result<(), DraftError> {
     let given = [
         ("--second-round", !hints.second_round.is_empty()),
         ("--second-date", hints.second_date.is_some()),
@@ -100,7 +100,7 @@ fn refuse_unusable(hints: &Hints) -> Result<(), DraftError> {
     given.into_iter().find(|(_, is_given)| *is_given).map_or(Ok(()), |(option, _)| {
         Err(said::refused(
             option,
-            say!("these files are tables of totals, and only ballots take this option; leave it out"),
+            say!("only ballots take this option, and these files are not read as ballots; leave it out, or if each row is a ballot, name the column of the choice, as in --column choice=4"),
         ))
     })
 }
