@@ -59,18 +59,20 @@ impl Fault {
     const ALL: [Self; 7] =
         [Self::None, Self::Cancelled, Self::Misspelt, Self::Capitals, Self::Torn, Self::NumberTwice, Self::VoterTwice];
 
-    /// Puts it into five ballots at the start or at the end.
+    /// Puts it into the first station or the last.
     fn apply(self, ballots: &mut Vec<Ballot>, at_end: bool) {
         let near = if at_end { VOTERS - 90 } else { 0 };
         let those = |name: &str| (near..near + 90).filter(|at| ballots[*at].choice == name).collect::<Vec<_>>();
         let five = |all: Vec<usize>| if at_end { all[all.len() - 5..].to_vec() } else { all[..5].to_vec() };
-        let (winners, losers) = (five(those(NAMES[0])), five(those(NAMES[1])));
-        for (more, (winner, loser)) in (VOTERS + 1..).zip(winners.into_iter().zip(losers).rev()) {
+        let (winners, losers) = (those(NAMES[0]), five(those(NAMES[1])));
+        // A clerk spells a name in one way throughout the station.
+        for at in winners.into_iter().filter(|_| matches!(self, Self::Misspelt | Self::Capitals)) {
+            if self == Self::Misspelt { "Ann Ashwerth" } else { "ANN ASHWORTH" }.clone_into(&mut ballots[at].choice);
+        }
+        for (more, loser) in (VOTERS + 1..).zip(losers.into_iter().rev()) {
             let again = ballots[loser].clone();
             match self {
-                Self::None => {}
-                Self::Misspelt => "Ann Ashwerth".clone_into(&mut ballots[winner].choice),
-                Self::Capitals => "ANN ASHWORTH".clone_into(&mut ballots[winner].choice),
+                Self::None | Self::Misspelt | Self::Capitals => {}
                 Self::Cancelled => {
                     ballots.insert(loser + 1, Ballot { number: more, voter: more, status: "cancelled", ..again })
                 }

@@ -71,7 +71,7 @@ fn rows_that_may_not_count_are_a_question_and_either_answer_settles_it() {
         ("is_test", "f", "t"),
         ("deleted", "0", "1"),
         ("статус", "учтён", "аннулирован"),
-        ("state", "A", "Q"),
+        ("disposition", "A", "Q"),
     ] {
         let given = Given::one(&ballots(
             &format!("choice,{header}"),
@@ -81,7 +81,7 @@ fn rows_that_may_not_count_are_a_question_and_either_answer_settles_it() {
         let skip = answers.iter().find(|answer| answer.ends_with(bad)).unwrap();
         given.ends(0, &["b.csv", PRESIDENT, answers.last().unwrap()], &["Beech is elected"]);
         given.ends(0, &["b.csv", PRESIDENT, skip], &["Ash is elected", &format!("“{bad}” (3)")]);
-        assert!(given.read("o/findings.csv").contains("8, 9, 10"), "{header}");
+        assert!(given.read("o/findings.csv").contains("rows=3"), "{header}");
         given.ends(0, &["b.csv", PRESIDENT, &format!("--only={header}={good}")], &["Ash is elected"]);
     }
 }
@@ -155,8 +155,11 @@ fn codes_are_joined_to_their_names_and_two_codes_are_two_people() {
     given.ends(0, &["b.csv --candidates c.csv", PLURALITY], &["Ben Beech is elected", "Ann Ash (1)", "Ann Ash (2)"]);
     let given =
         Given::one(&ballots("candidate_id,candidate", &[(3, "41,Ann Ash"), (2, "42,Ann Ash"), (4, "43,Ben Beech")]));
+    given.ends(0, &["b.csv", PRESIDENT], &["Runoff: Ben Beech, Ann Ash (41)"]);
+    let given =
+        Given::one(&ballots("candidate_id,candidate", &[(1, "41,Ann Ash"), (1, "42,Ann Ash"), (30, "43,Ben Beech")]));
     let answers = given.asks(&["b.csv", PRESIDENT], &["two codes"]);
-    given.ends(0, &["b.csv", PRESIDENT, &answers[0]], &["Runoff: 43, 41"]);
+    given.ends(0, &["b.csv", PRESIDENT, &answers[0]], &["Ann Ash (42): 1"]);
 }
 
 #[test]
@@ -238,4 +241,51 @@ fn no_result_names_a_voter_and_the_folder_that_does_is_said_to_be_private() {
 fn the_last_ballot_of_a_voter_is_not_guessed_from_a_sheet_in_another_order() {
     let rows = "Timestamp,Email,Chair\n2024-06-09 09:00,a@x.org,Ash\n2024-06-09 10:00,a@x.org,Beech\n2024-06-09 11:00,b@x.org,Ash\n2024-06-09 09:30,b@x.org,Beech\n";
     Given::one(rows).asks(&["b.csv --keep=last", PLURALITY], &["not in the order of their times"]);
+}
+
+#[test]
+fn a_roll_gives_the_number_of_voters_and_shows_who_may_not_vote() {
+    let given = Given::new(&[
+        ("b.csv", "voter_id,answer\n11,yes\n12,no\n13,no\n77,yes\n78,yes\n"),
+        ("roll.csv", "voter_id\n11\n12\n13\n14\n15\n"),
+    ]);
+    let referendum = "b.csv --voters roll.csv --kind=referendum --date=2003-06-01";
+    let answers = given.asks(&[referendum], &["2 of 5 are not"]);
+    given.ends(0, &[referendum, &answers[0]], &["is not adopted", "3 of 5"]);
+    assert!(!given.read("o/report.html").contains("“77”"));
+}
+
+#[test]
+fn numbers_that_may_be_votes_beside_a_ballot_are_a_question() {
+    let given = Given::one(&ballots("choice,proxies held", &[(3, "Ash,1"), (2, "Beech,4"), (1, "Ash,2")]));
+    let answers = given.asks(&["b.csv", PLURALITY], &["weighted by “proxies held”"]);
+    given.ends(0, &["b.csv", PLURALITY, &answers[0]], &["Beech is elected"]);
+    given.ends(0, &["b.csv", PLURALITY, &answers[1]], &["Ash is elected"]);
+}
+
+#[test]
+fn ballots_of_exports_that_overlap_count_once_when_that_is_said() {
+    let given = Given::one("ballot,choice\n1,Ash\n2,Ash\n3,Ash\n4,Beech\n5,Beech\n4,Beech\n5,Beech\n");
+    given.ends(3, &["b.csv", PRESIDENT], &["--keep first"]);
+    given.ends(0, &["b.csv --keep first", PRESIDENT], &["Ash is elected"]);
+}
+
+#[test]
+fn a_name_typed_on_two_keyboards_is_one_and_a_name_that_is_cut_off_a_question() {
+    let given = Given::one(&ballots("choice", &[(3, "Семёнов"), (2, "Cемёнов"), (2, "Семенов"), (5, "Ахметов")]));
+    given.ends(0, &["b.csv", PRESIDENT], &["Семёнов: 7"]);
+    Given::one(ballots("choice", &[(4, "Sarsenbayev"), (4, "Tarasova"), (1, "Sars")]).trim_end())
+        .asks(&["b.csv", PRESIDENT], &["“Sars”"]);
+}
+
+#[test]
+fn a_runoff_that_lacks_stations_of_the_first_round_has_a_warning() {
+    let first = ballots("station,choice", &[(4, "1,Ash"), (3, "1,Beech"), (2, "2,Cole"), (1, "2,Ash")]);
+    let given =
+        Given::new(&[("b.csv", &first), ("r.csv", &ballots("station,choice", &[(2, "1,Ash"), (3, "1,Beech")]))]);
+    given.ends(
+        0,
+        &["b.csv --second-round r.csv --second-date=1999-01-24", PRESIDENT],
+        &["no ballots in the runoff: “2”"],
+    );
 }

@@ -32,7 +32,7 @@ pub(crate) struct Ballots {
     /// How many may vote: one number, or a table by station, constituency or region
     #[arg(long, value_name = "N|FILE")]
     voters: Option<String>,
-    /// The ballot paper: a table of names in their order, with constituency and party where there are any. Nobody else is a candidate
+    /// The ballot paper: a table of names in their order, with code, constituency and party where there are any. Nobody else is a candidate
     #[arg(long, value_name = "FILE")]
     candidates: Option<PathBuf>,
     /// A value that marks a spoilt ballot
@@ -44,7 +44,7 @@ pub(crate) struct Ballots {
     /// Whether a referendum amends the Constitution; since 2008 that takes a majority in two thirds of the regions too
     #[arg(long, value_name = "yes|no", value_parser = clap::builder::BoolishValueParser::new(), hide_possible_values = true)]
     amends_constitution: Option<bool>,
-    /// Which answer counts of a voter who filled in a form more than once
+    /// Which ballot counts of a voter who cast several; without a column of voters, of those with one number
     #[arg(long, value_parser = one_of(&[Keep::First, Keep::Last, Keep::Every], Keep::name, |_| None))]
     keep: Option<Keep>,
 }

@@ -234,21 +234,24 @@ pub(crate) fn shown(plan: &Plan, language: Language) -> Vec<String> {
     [reading(plan, language), papers.unwrap_or_default()].concat()
 }
 
-/// What is said of an election that is written: that it counts a copy, by which profile, which columns nobody counts, and what a sheet hides.
+/// What is said of an election that is written: that it counts a copy, by which profile, and that its files are private.
 pub(crate) fn notes(plan: &Plan, language: Language) -> Vec<String> {
     let phrases = Phrases::of(language);
     let copy = plan.draft.copy.iter().map(|(file, _)| phrases.say("init-copy", &[("file", file)]));
     let profile = plan.profile.iter().map(|name| phrases.say("init-profile", &[("profile", name)]));
-    let is_told = |finding: &Finding| {
+    let private =
+        say!("The election's folder says who voted how. It is not for publishing; the result names no voter.");
+    copy.chain(profile).chain(plan.names_voters.then(|| private.get(language).to_owned())).collect()
+}
+
+/// The warnings about the reading, for a command that shows no findings.
+pub(crate) fn warnings(plan: &Plan, language: Language) -> Vec<String> {
+    let is_told = |finding: &&Finding| {
         finding.code == Code::ColumnsMayBeVotes
             || (finding.code == Code::ReadingAssumed && finding.severity == Severity::Warning)
     };
-    let findings = plan.count.iter().flat_map(|loaded| &loaded.findings);
-    let unused: Vec<_> = findings.filter(|finding| is_told(finding)).cloned().collect();
-    let unused = finding_messages(&unused, &[], None, language).into_iter().map(|one| one.message);
-    let private =
-        say!("The election's folder says who voted how. It is not for publishing; the result names no voter.");
-    copy.chain(profile).chain(unused).chain(plan.names_voters.then(|| private.get(language).to_owned())).collect()
+    let told: Vec<_> = plan.count.iter().flat_map(|loaded| &loaded.findings).filter(is_told).cloned().collect();
+    finding_messages(&told, &[], None, language).into_iter().map(|one| one.message).collect()
 }
 
 /// Refuses a draft in which a person has to fill something in.

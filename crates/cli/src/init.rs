@@ -17,7 +17,7 @@ use serde_json::json;
 use crate::arguments::{Lang, certify_command, new_beside};
 use crate::ballots::has_every_day;
 use crate::commission::Commission;
-use crate::drafting::{Drafting, Wish, notes, shown, to_check};
+use crate::drafting::{Drafting, Wish, notes, shown, to_check, warnings};
 use crate::election_folder::{self, Large, make};
 use crate::exit::{Exit, Failure, told_as};
 
@@ -87,7 +87,8 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let mut plan = arguments.drafting.plan(&arguments.files, wish)?;
     has_every_day(&plan)?;
     let written = election_folder::write(&mut plan.draft, out, Large::Copied)?;
-    let (shown, said) = (shown(&plan, arguments.lang.into()), notes(&plan, arguments.lang.into()));
+    let language = arguments.lang.into();
+    let (shown, said) = (shown(&plan, language), [notes(&plan, language), warnings(&plan, language)].concat());
     Begun { draft: plan.draft, shown, said, written }.told(arguments, out)
 }
 

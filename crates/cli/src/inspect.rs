@@ -292,7 +292,10 @@ impl Shown<'_> {
         }
         if matches!(column.kind, ColumnType::Text | ColumnType::Dates) {
             parts.extend(
-                column.examples.first().map(|example| format!("“{}”", example.chars().take(24).collect::<String>())),
+                column
+                    .examples
+                    .first()
+                    .map(|example| format!("“{}”", visible(&example.chars().take(24).collect::<String>()))),
             );
         }
         parts.join("; ")

@@ -110,7 +110,7 @@ fn of_one_table(opened: &OpenFiles, lists: Vec<Export>, request: &Request) -> Re
             counted.is_some_and(|loaded| matches!(verdict, Verdict::Ask(_)) && typed_lists::are_blank(table, loaded));
         if let Some(question) = counted
             .filter(|_| !is_blank && choices.votes_each.is_none())
-            .and_then(|loaded| typed_lists::votes_each(&open.called(), loaded))
+            .and_then(|loaded| typed_lists::votes_each(&open.called(), loaded, choices))
         {
             return Err(question.into());
         }

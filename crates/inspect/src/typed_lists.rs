@@ -12,7 +12,7 @@ use saylau_tally::election::Contest;
 use saylau_tally::finding::Code;
 use saylau_tally::message::say;
 
-use crate::DraftError;
+use crate::{DraftChoices, DraftError};
 
 /// Whether the rows of a table are ballots with these contests.
 pub(crate) fn are_ballots(table: &Table, verdict: &Verdict, contests: &[FileContest]) -> bool {
@@ -149,7 +149,7 @@ pub(crate) fn are_blank(table: &Table, loaded: &Loaded) -> bool {
 
 /// The question how many votes a voter has, where nothing says it and more than a tenth of the ballots have several marks. Taken for spoilt, they
 /// would elect whoever the few others chose.
-pub(crate) fn votes_each(file: &str, loaded: &Loaded) -> Option<DraftError> {
+pub(crate) fn votes_each(file: &str, loaded: &Loaded, choices: &DraftChoices) -> Option<DraftError> {
     let is_assumed = |contest: &Contest| {
         loaded
             .findings
@@ -163,6 +163,7 @@ pub(crate) fn votes_each(file: &str, loaded: &Loaded) -> Option<DraftError> {
     };
     let contests = loaded.election.contests.iter().zip(&loaded.counts);
     let (several, all, most) = contests.filter(|(contest, _)| is_assumed(contest)).find_map(too_many)?;
+    let most = choices.likely_votes(most);
     Some(DraftError::Unclear {
         file: file.to_owned(),
         question: say!("{several} of {all} ballots have more than one mark. How many votes does a voter have?"),

@@ -205,7 +205,7 @@ finding-stations-not-stated = { expected-not-stated }
 
 finding-reading-assumed = { $text }
     .heading = Assumed in reading the files
-    .help = Check it against the files, then take its [[assumption]] out of election.toml.
+    .help = Check it against the files, then take its [[assumption]] or [[warning]] out of election.toml.
 
 finding-empty-taken-for-zero = The cell for { $option } is empty and counts as no votes. Stations where that is so: { $stations }.
     .heading = Empty cell counted as no votes

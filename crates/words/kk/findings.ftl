@@ -205,7 +205,7 @@ finding-stations-not-stated = { expected-not-stated }
 
 finding-reading-assumed = { $text }
     .heading = Файлдарды оқу кезіндегі жорамал
-    .help = Файлдармен салыстырып, осы [[assumption]] жазбасын election.toml ішінен алып тастаңыз.
+    .help = Файлдармен салыстырып, осы [[assumption]] не [[warning]] жазбасын election.toml ішінен алып тастаңыз.
 
 finding-empty-taken-for-zero = «{ $option }» ұяшығы бос, ол нөл дауыс деп есептелді. Мұндай учаске саны: { $stations }.
     .heading = Бос ұяшық нөл деп есептелді

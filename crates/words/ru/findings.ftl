@@ -205,7 +205,7 @@ finding-stations-not-stated = { expected-not-stated }
 
 finding-reading-assumed = { $text }
     .heading = Допущение при чтении файлов
-    .help = Сверьте с файлами и уберите этот [[assumption]] из election.toml.
+    .help = Сверьте с файлами и уберите этот [[assumption]] или [[warning]] из election.toml.
 
 finding-empty-taken-for-zero = Ячейка для «{ $option }» пуста и засчитана как ноль голосов. Таких участков: { $stations }.
     .heading = Пустая ячейка засчитана как ноль

@@ -67,7 +67,7 @@ pub(super) fn weigh_alike(all: &mut [Read], asking: &Asking) -> Result<(), Stop>
 pub(super) fn doubts(loaded: &Loaded, draft: &Draft, all: &[Read], asking: &Asking) -> Result<(), Stop> {
     answered_again(loaded, draft, all, asking)?;
     let is_typed = all.iter().any(|read| read.files.form.is_some()) && asking.choices.votes_each.is_none();
-    if let Some(question) = typed_lists::votes_each(&asking.file, loaded).filter(|_| is_typed) {
+    if let Some(question) = typed_lists::votes_each(&asking.file, loaded, asking.choices).filter(|_| is_typed) {
         return Err(question.into());
     }
     for (contest, count) in loaded.election.contests.iter().zip(&loaded.counts) {

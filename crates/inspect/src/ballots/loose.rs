@@ -9,13 +9,13 @@ use super::contests::{Contest, Election, Vote};
 use super::names::Meaning;
 use super::table::Column;
 use super::{Asking, Read, Stop};
+use crate::Role;
 use crate::describe::words::{self, Spoilt};
 use crate::draft::Assumed;
 use crate::draft::options::visible;
 use crate::ledger::{self, Ledger, LooseColumn, documented, standing};
 use crate::plan::Request;
 use crate::told::shell_word;
-use crate::{DraftKind, Role};
 
 /// Without a station, two files need so many rows for the same ones not to be chance.
 const ALIKE: u64 = 8;
@@ -46,10 +46,9 @@ impl Loose<'_> {
                 }
             }
             read.copies(&self.within[table], ledger);
-            if self.request.choices.kind != DraftKind::Custom {
-                read.times(self.request, ledger);
-            }
+            read.times(self.request, ledger);
         }
+        self.missing_in_the_runoff(ledger);
         let is_found = |cell: &str| {
             let cells = self.election.contests.iter().flat_map(|contest| contest.meanings.keys().map(String::as_str));
             let mut rows = self
@@ -72,10 +71,48 @@ impl Loose<'_> {
         }
     }
 
+    /// Warns of stations that have ballots in the first round of a constituency, and none in its runoff.
+    fn missing_in_the_runoff(&self, ledger: &mut Ledger) {
+        let stations = |contest: &Contest| {
+            let mut found = BTreeSet::new();
+            for part in &contest.parts {
+                let Read { table, roles, .. } = &self.all[part.table];
+                let Some(stations) = roles.station.last().map(|at| &table.columns[*at]) else { continue };
+                let codes: BTreeSet<_> = part
+                    .groups()
+                    .map(|group| (part.area.map(|at| (at, table.columns[at].code(group))), stations.code(group)))
+                    .collect();
+                found.extend(codes.into_iter().map(|(area, station)| {
+                    (area.map(|(at, code)| &table.columns[at].values[code]), &stations.values[station])
+                }));
+            }
+            found
+        };
+        for second in &self.election.contests {
+            let Some(first) = self.election.contests.iter().find(|first| Some(&first.id) == second.follows.as_ref())
+            else {
+                continue;
+            };
+            let (before, again) = (stations(first), stations(second));
+            let areas: BTreeSet<_> = again.iter().map(|(area, _)| *area).collect();
+            let missing: Vec<&str> = before
+                .difference(&again)
+                .filter(|(area, _)| areas.contains(area))
+                .map(|(_, station)| station.as_str())
+                .collect();
+            if !missing.is_empty() {
+                ledger.warn(say!(
+                    "these stations of the first round have no ballots in the runoff: {}",
+                    super::some(missing)
+                ));
+            }
+        }
+    }
+
     fn column(&self, table: usize, at: usize, ledger: &mut Ledger) {
         let read @ Read { files, .. } = &self.all[table];
         let (column, filters) = (&read.table.columns[at], files.filters(self.request.filters));
-        let is_export = read.survey.as_ref().is_some_and(|survey| survey.members.is_some());
+        let is_export = read.is_export();
         if column.is_told
             || filters.get(&at).is_some_and(|filters| filters.iter().any(|filter| filter.is_only()))
             || (is_export && column.values.is_empty())
@@ -106,6 +143,14 @@ impl Loose<'_> {
                 role.is_place() || matches!(role, Role::Status | Role::Time | Role::Contest | Role::Party)
             }),
         };
+        if used.iter().all(|role| role.is_place()) && read.may_weigh(at) {
+            let (question, at) = (say!("Are the ballots weighted by “{}”?", column.called()), at + 1);
+            return ledger.ask(
+                &files.called,
+                question,
+                [say!("--column weight={at}    yes"), say!("--column none={at}    no, each is one vote")],
+            );
+        }
         let mut rows = vec![0; column.values.len()];
         column.codes.iter().zip(&read.table.rows).for_each(|(code, more)| rows[*code as usize] += more);
         let is_shown = column.hint != Some(Role::Voter)
@@ -122,6 +167,12 @@ impl Loose<'_> {
         let values: Vec<(&str, u64)> = values.map(|(_, value)| value).collect();
         let mut without_choice = read.without_choice(column);
         without_choice.retain(|value| values.iter().any(|(other, _)| other == value));
+        // Stations are about equally large, and most weights are 1.
+        let mut others = values.iter().filter(|(value, _)| *value != "1");
+        let ones = values.iter().find(|(value, _)| *value == "1").map(|(_, rows)| *rows).filter(|_| values.len() > 2);
+        if column.hint.is_none() && ones.is_some_and(|ones| others.all(|(value, rows)| value.parse::<u8>().is_ok() && 2 * ones > 3 * rows)) {
+            ledger.warn(say!("the numbers under “{name}” are not counted; if they weigh the ballots, say --column weight={}", at + 1, name = column.called()));
+        }
         let loose = LooseColumn { file: &files.called, headers: &files.headers, at, role, values, without_choice };
         ledger.column(&loose, &|value| self.decides(table, column, value), self.request);
         if used.is_empty() && column.hint == Some(Role::Choice) {
@@ -199,10 +250,7 @@ impl Loose<'_> {
                 let (name, at) = (visible(&choice.values[choice.code(group)]), codes.option());
                 let question = say!("“{name}” has two codes under “{}”. Are these two candidates?", codes.called());
                 let ways = [
-                    say!(
-                        "--column choice={at} --column none={}    yes: count by the codes; --candidates FILE gives each its name",
-                        choice.option()
-                    ),
+                    say!("--column choice={at}    yes: count by the codes"),
                     say!("--column none={at}    no, it is one"),
                 ];
                 ledger.ask(&read.files.called, question, ways);
@@ -212,6 +260,18 @@ impl Loose<'_> {
 }
 
 impl Read {
+    /// Whether a column is headed as votes, and has other numbers than one.
+    fn may_weigh(&self, at: usize) -> bool {
+        let header = &self.files.headers[at];
+        let cells = || self.files.rows.iter().map(|row| words::whole(&row[at])).filter(|cell| !cell.is_empty());
+        let is_headed =
+            words::has(header, "of-votes") && self.table.columns[at].hint.is_none_or(|role| role == Role::Choice);
+        is_headed
+            && self.files.voters.weight.is_none()
+            && cells().all(|cell| cell.parse::<u32>().is_ok())
+            && cells().any(|cell| !["0", "1"].contains(&cell))
+    }
+
     /// The values of a column whose rows all lack a choice.
     fn without_choice<'c>(&self, column: &'c Column) -> Vec<&'c str> {
         let mut has_choice = vec![false; column.values.len()];
@@ -242,11 +302,7 @@ impl Read {
     fn copies(&self, within: &[usize], ledger: &mut Ledger) {
         let Self { files, table, roles, .. } = self;
         let is_compared = self.finds_repeats() && within.iter().all(|at| *at < table.file());
-        if files.paths.len() < 2
-            || is_compared
-            || files.told[table.file()].is_some()
-            || self.survey.as_ref().is_some_and(|survey| survey.members.is_some())
-        {
+        if files.paths.len() < 2 || is_compared || files.told[table.file()].is_some() || self.is_export() {
             return;
         }
         let cells = |group: usize| {

@@ -69,7 +69,7 @@ pub(super) fn as_choices(table: &mut Table, two_votes: bool, asking: &Asking) ->
             );
             return Err(asking.unclear(question, say!(
                 "\n  --votes-each {most}    every mark counts; give a smaller number if there is a limit\n  --votes-each 1    these ballots are invalid\n  --column none=…   a column with marks is no candidate",
-                most = paper.len()
+                most = asking.choices.likely_votes(paper.len())
             )));
         }
         choice.hint = Some(Role::Option);

@@ -16,6 +16,7 @@ mod names;
 mod numbering;
 mod places;
 mod roles;
+mod roll;
 mod shown;
 pub(crate) mod sources;
 mod surveyed;
@@ -299,6 +300,10 @@ fn drafted(request: &Request, are_marks: bool, summed: &dyn Fn(&Asking) -> Resul
     }
     if let Ok(loaded) = &count {
         counted::doubts(loaded, &draft, &all, &asking)?;
+    }
+    if counted::has_repeats(&count) && all.iter().all(|read| read.files.voters.columns.is_empty() && !read.is_export())
+    {
+        ledger.note(say!("If a number that stands twice is one ballot, --keep first counts it once."));
     }
     let is_form = |read: &&Read| read.files.form.is_some();
     Ok(Plan {

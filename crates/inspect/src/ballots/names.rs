@@ -59,6 +59,8 @@ pub(super) struct Found<'a> {
     pub ballots: u64,
     pub spoilt: Option<Spoilt>,
     party: Option<&'a str>,
+    /// The name that stands beside a code.
+    name: Option<&'a str>,
 }
 
 /// Those of some ballots, by value and constituency.
@@ -93,6 +95,7 @@ pub(super) fn found<'a>(part: &Part, all: &'a [Read]) -> Values<'a> {
     let Read { table, roles, .. } = &all[part.table];
     let (choice, area) = (&table.columns[part.choice], part.area.map(|area| &table.columns[area]));
     let party = roles.parties.get(&part.choice).map(|party| &table.columns[*party]);
+    let named = roles.names.get(&part.choice).map(|named| &table.columns[*named]);
     let mut sums: FxHashMap<(usize, usize), (u64, usize)> = FxHashMap::default();
     for group in part.groups().filter(|group| !all[part.table].is_spoilt(*group)) {
         let area = area.map_or(0, |area| area.code(group));
@@ -114,6 +117,7 @@ pub(super) fn found<'a>(part: &Part, all: &'a [Read]) -> Values<'a> {
         let found = values.entry((&choice.values[code], area.map_or(ONLY, |area| &area.values[place]))).or_default();
         found.ballots += ballots;
         found.spoilt = choice.spoilt[code];
+        found.name = named.map(|named| named.values[named.code(group)].as_str()).filter(|name| !name.is_empty());
         found.party = party.map(|party| party.values[party.code(group)].as_str()).filter(|party| !party.is_empty());
     }
     let read = &all[part.table];
@@ -251,7 +255,9 @@ impl Names<'_> {
                 .iter()
                 .find(|(spelling, _)| spelling.trim() == visible(value))
                 .map(|(_, name)| visible(name));
-            let name = same.clone().unwrap_or_else(|| visible(value));
+            let beside =
+                found.name.filter(|_| !listed.contains_key(&likeness(value))).map(|name| self.named(value, name));
+            let name = same.clone().or(beside).unwrap_or_else(|| visible(value));
             let is_invalid = hints.invalid.iter().any(|word| word.trim() == name);
             let spoilt =
                 if same.is_some() { Spoilt::of(&name).filter(|_| name != visible(value)) } else { found.spoilt };
@@ -264,6 +270,13 @@ impl Names<'_> {
             };
             self.meanings.insert((*value).to_owned(), meaning);
         }
+    }
+
+    /// The name that stands beside a code. Two codes are two people, whatever they are called.
+    fn named(&self, code: &str, name: &str) -> String {
+        let is_shared =
+            self.values.iter().any(|((other, _), found)| likeness(other) != likeness(code) && found.name == Some(name));
+        visible(&if is_shared { format!("{name} ({code})") } else { name.to_owned() })
     }
 
     /// Makes yes and no of what a database writes for true and false, unless the header asks who is against.
@@ -338,7 +351,7 @@ impl Names<'_> {
                 say!("{several} of {all} ballots have more than one mark. How many votes does a voter have?");
             return Err(self.asking.unclear(question, say!(
                 "\n  --votes-each {most}    every mark counts; give a smaller number if there is a limit\n  --votes-each 1    these ballots are invalid\n  --column none=…   a column with marks is no candidate",
-                most = self.meanings.keys().map(|value| value.split(BETWEEN).count()).max().unwrap_or(2)
+                most = choices.likely_votes(self.meanings.keys().map(|value| value.split(BETWEEN).count()).max().unwrap_or(2))
             )));
         }
         Ok(())
@@ -409,13 +422,22 @@ impl Names<'_> {
             .filter(|_| !is_closed || answers)
             .for_each(|name| alike.entry(kind(name)).or_default().push(name));
         let is_a_name = |name: &str| name.starts_with(char::is_uppercase) && name.contains(char::is_lowercase);
-        let usual =
-            |kind: &str| alike.get(kind)?.iter().copied().max_by_key(|name| (is_a_name(name), self.ballots(name)));
-        let letters = |name: &str| key(words::whole(name)).replace(|letter: char| !letter.is_alphanumeric(), "");
+        let usual = |kind: &str| {
+            alike
+                .get(kind)?
+                .iter()
+                .copied()
+                .max_by_key(|name| (!mixes_scripts(name), is_a_name(name), self.ballots(name)))
+        };
+        let letters = |name: &str| {
+            key(words::whole(name)).replace('ё', "е").replace(|letter: char| !letter.is_alphanumeric(), "")
+        };
         let mut same = BTreeMap::new();
         for name in self.votes.keys().filter(|name| !self.asking.hints.same.iter().any(|(_, said)| said == *name)) {
             let is_sure = |usual: &str| {
-                likeness(name) != likeness(usual) || (letters(name) == letters(usual) && !letters(name).is_empty())
+                likeness(name) != likeness(usual)
+                    || (letters(name) == letters(usual) && !letters(name).is_empty())
+                    || mixes_scripts(name)
             };
             let is_slip = |usual: &str| {
                 self.stand_together(name, usual)
@@ -534,6 +556,13 @@ impl Names<'_> {
             *role == "against-all" || (*role == "write-in" && self.asking.choices.kind == DraftKind::Custom)
         })
     }
+}
+
+/// Whether a word of a name has both Latin and Cyrillic letters, as only one has that was typed on the wrong keyboard.
+fn mixes_scripts(name: &str) -> bool {
+    let is_cyrillic = |letter: char| ('Ѐ'..='ӿ').contains(&letter);
+    name.split_whitespace()
+        .any(|word| word.contains(is_cyrillic) && word.contains(|letter: char| letter.is_ascii_alphabetic()))
 }
 
 /// Two sets of names that share a constituency and no station.

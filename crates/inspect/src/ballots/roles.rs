@@ -33,6 +33,8 @@ pub(super) struct Roles {
     pub choices: Vec<usize>,
     /// For a column of candidates, that of their parties.
     pub parties: BTreeMap<usize, usize>,
+    /// For a column of codes, that of the names beside them.
+    pub names: BTreeMap<usize, usize>,
     /// A column that says of some ballots that they are spoilt, and for each of its values whether it does.
     pub status: Option<(usize, Vec<bool>)>,
 }
@@ -106,6 +108,7 @@ impl Roles {
                 && !is_last
                 && column.varies()
                 && column.is_coded()
+                && !column.values.iter().all(|value| words::truth(value).is_some())
                 && rounds(column).is_none()
                 && !is_chosen(column, asking)
         };
@@ -263,6 +266,14 @@ impl Roles {
             })?;
         }
         free.retain(|at| !self.choices.contains(at));
+        let is_named = |(at, of): &(usize, usize)| {
+            self.choices.contains(of)
+                && column(of).is_coded()
+                && column(at).hint == Some(Role::Choice)
+                && !column(at).is_coded()
+        };
+        self.names = beside.iter().copied().filter(is_named).map(|(at, of)| (of, at)).collect();
+        free.retain(|at| self.names.values().all(|named| named != at));
         let is_party = |at: &usize| column(at).hint == Some(Role::Party);
         for (at, of) in beside.into_iter().filter(|(at, _)| is_party(at)) {
             let Some(place) = self.choices.iter().position(|choice| *choice == of) else { continue };

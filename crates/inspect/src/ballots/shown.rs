@@ -144,8 +144,8 @@ impl Read {
             ),
         };
         let voters = &self.files.voters;
-        let is_voter = voters.columns.last() == Some(&Position(column))
-            || (voters.columns.contains(&Position(column)) && self.table.columns[column].hint == Some(Role::Voter));
+        let is_voter = voters.columns.contains(&Position(column))
+            && !self.table.columns[column].hint.is_some_and(|role| role.is_place() || role == Role::Ballot);
         let all = [
             (is_voter, Role::Voter, say!("voter, who is named nowhere in the result")),
             (self.files.serial.number == Some(column) && !is_voter, Role::Ballot, number),
@@ -159,6 +159,7 @@ impl Read {
             (votes.contains(&Vote::Candidate), Role::Choice, say!("vote for a candidate")),
             (votes.contains(&Vote::List), Role::Choice, say!("vote for a list")),
             (parts().any(|(_, part)| is_marks(part.choice)), Role::Option, say!("marks for this choice")),
+            (roles.names.values().any(|named| *named == column), Role::Choice, say!("name of the candidate")),
             (roles.parties.values().any(|party| *party == column), Role::Party, say!("party of the candidate")),
             (
                 roles.status.as_ref().is_some_and(|(status, _)| *status == column),

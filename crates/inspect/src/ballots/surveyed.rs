@@ -137,6 +137,10 @@ impl Read {
         Self { files, table, roles, survey: Some(survey) }
     }
 
+    pub(super) fn is_export(&self) -> bool {
+        self.survey.as_ref().is_some_and(|survey| survey.members.is_some())
+    }
+
     /// What the reader says of the contest that a group is of.
     pub(super) fn contest_in_file(&self, group: usize) -> Option<&FileContest> {
         let contests = &self.survey.as_ref()?.export.contests;

@@ -10,7 +10,7 @@ use saylau_tally::message::say;
 use super::contests::Election;
 use super::lists::List;
 use super::table::Column;
-use super::{Asking, Hints, Read, Stop, some};
+use super::{Asking, Hints, Read, Stop, roll, some};
 use crate::InspectOptions;
 use crate::Role;
 use crate::describe::heads::Lie;
@@ -86,16 +86,27 @@ fn entered(
             .for_each(|paper| paper.entitled = number(given));
         return Ok(None);
     };
-    let table = Voters::of(list, all)?;
+    let roll = roll::column(&list);
+    roll.iter().for_each(|at| roll::has_all_who_voted(&list, *at, all, ledger));
+    let table = Voters::of(if roll.is_some() { roll::with_ones(list) } else { list }, roll, all)?;
     let Read { table: ballots, roles, .. } = &all[0];
     let area = election.areas[0].map(|area| &ballots.columns[area]);
     let stations: Option<Vec<usize>> = roles.station.iter().map(|at| table.column_of(&ballots.columns[*at])).collect();
-    if let Some(station) = stations.filter(|station| !station.is_empty() && roles.stations != election.areas[0]) {
+    if let Some(station) =
+        stations.filter(|station| !station.is_empty() && roles.stations != election.areas[0] && roll.is_none())
+    {
         let constituency = area.and_then(|area| table.column_of(area));
         table.list.unused(&[&station[..], constituency.as_slice(), &[table.column]].concat(), table.has_header, ledger);
         return Ok(Some(table.register(station, constituency)));
     }
     let region = roles.region.map(|region| &ballots.columns[region]);
+    if roll.is_some() && election.contests.iter().all(|contest| contest.papers.len() == 1) {
+        table.list.unused(&[roll.as_slice(), &[table.column]].concat(), true, ledger);
+        table.has_each_place_once()?;
+        let papers = election.contests.iter_mut().flat_map(|contest| &mut contest.papers);
+        papers.for_each(|paper| paper.entitled = Some(table.rows().count() as u64));
+        return Ok(None);
+    }
     let (place, column) =
         [area, region].into_iter().flatten().find_map(|place| Some((place, table.column_of(place)?))).ok_or_else(
             || {
@@ -105,7 +116,7 @@ fn entered(
                 )
             },
         )?;
-    table.list.unused(&[column, table.column], table.has_header, ledger);
+    table.list.unused(&[&[column, table.column], roll.as_slice()].concat(), table.has_header, ledger);
     table.has_each_place_once()?;
     let voters = table.by(column);
     let of = |name: &str| {
@@ -163,11 +174,13 @@ struct Voters {
     list: List,
     /// The column of their numbers.
     column: usize,
+    /// That which names each voter, where it has a row for each.
+    roll: Option<usize>,
     has_header: bool,
 }
 
 impl Voters {
-    fn of(list: List, all: &[Read]) -> Result<Self, Error> {
+    fn of(list: List, roll: Option<usize>, all: &[Read]) -> Result<Self, Error> {
         let places =
             all.iter().flat_map(|read| read.roles.places.iter().flat_map(|at| &read.table.columns[*at].values));
         let places: BTreeSet<String> = places.map(|name| saylau_sheets::alike::fold(name)).collect();
@@ -177,8 +190,10 @@ impl Voters {
             list.hint(*at).is_some_and(|hint| hint.is_place() || hint == Role::RowNumber)
                 || list.among(*at, &places) + 1 >= list.rows.len().max(2)
         };
-        let (headed, others): (Vec<usize>, Vec<usize>) =
-            list.columns().filter(is_figures).partition(|at| words::has(&list.rows[0][*at], "voters"));
+        let (headed, others): (Vec<usize>, Vec<usize>) = list
+            .columns()
+            .filter(|at| is_figures(at) && Some(*at) != roll)
+            .partition(|at| words::has(&list.rows[0][*at], "voters"));
         let others: Vec<usize> = others.into_iter().filter(|at| !is_other(at)).collect();
         let [voters] = if headed.is_empty() { others } else { headed }[..] else {
             return Err(list.wrong(
@@ -186,7 +201,7 @@ impl Voters {
                 say!("head that column, and no other, `voters`"),
             ));
         };
-        let table = Self { has_header: number(&list.rows[0][voters]).is_none(), column: voters, list };
+        let table = Self { has_header: number(&list.rows[0][voters]).is_none(), column: voters, roll, list };
         let odd = table.rows().find(|row| number(&row[voters]).is_none()).cloned();
         match odd {
             Some(row) => Err(table.list.wrong(
@@ -225,14 +240,14 @@ impl Voters {
     /// Refuses two rows that nothing but their number of voters can tell apart: added up, they would raise the quorum.
     fn has_each_place_once(&self) -> Result<(), Error> {
         let is_name = |at: &usize| *at != self.column && self.list.hint(*at) != Some(Role::RowNumber);
-        let names: Vec<usize> = self.list.columns().filter(is_name).collect();
+        let names: Vec<usize> = self.roll.map_or_else(|| self.list.columns().filter(is_name).collect(), |at| vec![at]);
         let mut seen = BTreeSet::new();
         match self.rows().find(|row| {
             !names.is_empty() && !seen.insert(names.iter().map(|at| likeness(&row[*at])).collect::<Vec<_>>())
         }) {
             Some(row) => Err(self.list.wrong(
                 say!("the table has two rows for {}", some(names.iter().map(|at| row[*at].as_str()))),
-                say!("leave one row for each place"),
+                say!("take one of them out"),
             )),
             None => Ok(()),
         }

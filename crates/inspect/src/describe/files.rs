@@ -124,7 +124,10 @@ impl Files {
         };
         let files = match (grouped, guess) {
             (Some(grouped), _) => grouped,
-            (None, Some(guess)) => Self::of_form(&answers, guess),
+            (None, Some(guess)) => Self {
+                is_whole: heads.len() == 1 && first.whole && rows.len() + header.rows < STUDIED,
+                ..Self::of_form(&answers, guess)
+            },
             (None, None) => return Ok(None),
         };
         for (met, found) in met.iter_mut().zip(found).filter(|(met, _)| !matches!(met, Some(Ok(())))) {

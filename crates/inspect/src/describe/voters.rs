@@ -43,6 +43,15 @@ impl Voters {
         {
             columns.splice(0..0, sample.begins_anew(only.0).map(Position));
         }
+        if columns.is_empty() && asked.hints.keep.is_some() {
+            columns.extend(
+                sample
+                    .first(Kind::Is(Role::Ballot))
+                    .into_iter()
+                    .flat_map(|at| sample.begins_anew(at).into_iter().chain([at]))
+                    .map(Position),
+            );
+        }
         let keep = match asked.hints.keep {
             Some(_) if columns.is_empty() => {
                 let question = say!("--keep needs a column that names the voter.");

@@ -185,6 +185,11 @@ impl DraftChoices {
         !self.columns.is_empty() || self.votes_each.is_some() || self.contest.is_some() || self.reading.is_some()
     }
 
+    /// How many votes a voter most likely has among so many candidates: one for each of several seats, else one for each candidate.
+    pub(crate) fn likely_votes(&self, candidates: usize) -> u64 {
+        self.seats.filter(|seats| *seats > 1).unwrap_or(u64::MAX).min(candidates as u64)
+    }
+
     /// The same for a count by which nobody is elected, and which needs no day.
     pub(crate) fn only_counting(&self) -> Self {
         Self { date: Some(date(2000, 1, 1)), kind: DraftKind::Custom, rule: None, ..self.clone() }

@@ -332,6 +332,13 @@ fn stem(path: &str) -> String {
 
 /// A text with the quotes and escapes of the format.
 pub(crate) fn text(text: &str) -> String {
+    // A key cannot stand on several lines.
+    if text.contains('\n') {
+        let escaped = |sign: char| {
+            if sign.is_control() || "\"\\".contains(sign) { format!("\\u{:04X}", u32::from(sign)) } else { sign.into() }
+        };
+        return format!("\"{}\"", text.chars().map(escaped).collect::<String>());
+    }
     toml::Value::String(text.to_owned()).to_string()
 }
 

@@ -104,7 +104,9 @@ impl Ledger {
         };
         let others: Vec<(&str, u64)> =
             days.iter().copied().filter(|(day, _)| is_other_day(day, request) || is_early(day)).collect();
-        if !others.is_empty() {
+        // Where no law depends on the day, all times may be of another one.
+        let are_mixed = (1..rows(&|day| !day.is_empty())).contains(&rows(&|day| is_other_day(day, request)));
+        if !others.is_empty() && (request.choices.kind != DraftKind::Custom || are_mixed) {
             let (header, days) = (crate::shown::cut(header), counted(&others));
             self.warn(say!("the day of voting is given as {date}, and “{header}” has {days}"));
         }

@@ -97,7 +97,7 @@ pub(crate) fn counted(values: &[(&str, u64)]) -> Message {
     values.sort_by_key(|(value, rows)| (std::cmp::Reverse(*rows), *value));
     let shown = values.iter().take(SHOWN).map(|(value, rows)| match crate::shown::cut(value) {
         value if value.is_empty() => say!("empty ({rows})"),
-        value => say!("“{value}” ({rows})"),
+        value => say!("{} ({rows})", say!("“{}”", value)),
     });
     joined(shown.chain((values.len() > SHOWN).then(|| Message::same("…"))), ", ")
 }

@@ -8,7 +8,7 @@ use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::mapping::{Mapping, Meaning};
 use saylau_tally::message::say;
 use saylau_tally::outcome::Value;
-use saylau_tally::text::Id;
+use saylau_tally::text::{Id, visible};
 
 use super::alike::{Alike, Doubts, Said, Whence};
 use super::meaning::{meaning, without_void};
@@ -367,13 +367,13 @@ impl<'a> Counting<'a> {
         let several = self.contests.iter().flatten().count() > 1;
         for (contest, known) in contests.iter().zip(&self.contests) {
             let Some(known) = known else { continue };
-            mapping.contests.insert(contest.name.clone(), self.scope.contest_id(known.contest).clone());
+            mapping.contests.insert(visible(&contest.name).into_owned(), self.scope.contest_id(known.contest).clone());
             for choice in &contest.choices {
                 let Some(option) = option(self.scope, &self.choices, known, choice) else { continue };
                 let name = if choice.name.is_empty() { &choice.id } else { &choice.name };
                 let called = if several { format!("{} / {name}", contest.name) } else { name.clone() };
                 if *name != option.as_str() {
-                    mapping.choices.insert(called, option.to_string());
+                    mapping.choices.insert(visible(&called).into_owned(), option.to_string());
                 }
             }
         }

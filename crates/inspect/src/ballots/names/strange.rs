@@ -183,6 +183,13 @@ impl Names<'_> {
             if tells(&only_mine) && tells(&only_theirs) {
                 return false;
             }
+            // `Ash A.` beside `Ash Ann`.
+            let is_initial = |word: &String| {
+                word.chars().count() == 1 && !has_digit(word) && only_theirs.iter().any(|whole| whole.starts_with(word))
+            };
+            if only_mine.len() < mine.len() && !only_mine.is_empty() && only_mine.iter().all(is_initial) {
+                return true;
+            }
             let length = folded.chars().count();
             let is_part = !mine.is_empty() && (only_mine.is_empty() || only_theirs.is_empty());
             let times = match distance(&folded, &fold(other)) {

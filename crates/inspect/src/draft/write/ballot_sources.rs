@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
+use saylau_sheets::form::Keep;
 use saylau_tally::message::say;
 
 use super::super::DraftChoices;
@@ -67,9 +68,7 @@ impl Writer {
             self.line("trim = true");
         }
         form.iter().for_each(|form| self.form(form));
-        if is_numbered
-            && form.is_some_and(|form| !form.voter.is_empty() && form.keep != Some(saylau_sheets::form::Keep::Together))
-        {
+        if is_numbered && form.is_some_and(|form| !form.voter.is_empty() && form.keep != Some(Keep::Together)) {
             self.line("distinct_numbers = true");
         }
         if source.unnumbered > 0 {
