@@ -170,8 +170,14 @@ impl Loose<'_> {
         // Stations are about equally large, and most weights are 1.
         let mut others = values.iter().filter(|(value, _)| *value != "1");
         let ones = values.iter().find(|(value, _)| *value == "1").map(|(_, rows)| *rows).filter(|_| values.len() > 2);
-        if column.hint.is_none() && ones.is_some_and(|ones| others.all(|(value, rows)| value.parse::<u8>().is_ok() && 2 * ones > 3 * rows)) {
-            ledger.warn(say!("the numbers under “{name}” are not counted; if they weigh the ballots, say --column weight={}", at + 1, name = column.called()));
+        if column.hint.is_none()
+            && ones.is_some_and(|ones| others.all(|(value, rows)| value.parse::<u8>().is_ok() && 2 * ones > 3 * rows))
+        {
+            ledger.warn(say!(
+                "the numbers under “{name}” are not counted; if they weigh the ballots, say --column weight={}",
+                at + 1,
+                name = column.called()
+            ));
         }
         let loose = LooseColumn { file: &files.called, headers: &files.headers, at, role, values, without_choice };
         ledger.column(&loose, &|value| self.decides(table, column, value), self.request);
