@@ -289,3 +289,31 @@ fn a_runoff_that_lacks_stations_of_the_first_round_has_a_warning() {
         &["no ballots in the runoff: “2”"],
     );
 }
+
+#[test]
+fn all_columns_that_say_which_rows_count_are_asked_about_at_once() {
+    let gone = (1..=4).map(|minute| format!("Beech,f,1999-01-10 09:0{minute}:00")).collect::<Vec<_>>();
+    let rows: Vec<(usize, &str)> = [(4, "Ash,f,"), (3, "Beech,f,"), (2, "Beech,t,")]
+        .into_iter()
+        .chain(gone.iter().map(|row| (1, &**row)))
+        .collect();
+    let given = Given::one(&ballots("choice,is_test,deleted_at", &rows));
+    let answers = given.asks(&["b.csv", PRESIDENT], &["is_test", "deleted_at"]);
+    given.ends(0, &["b.csv", PRESIDENT, &answers[0], &answers[2]], &["Ash: 4", "Beech: 3"]);
+}
+
+#[test]
+fn an_answer_in_two_languages_is_one_answer() {
+    let given = Given::one(&ballots("answer", &[(2, "Да"), (1, "Иә"), (3, "Иә / Да"), (4, "Нет")]));
+    given.ends(0, &["b.csv --kind=referendum --date=2003-06-01 --voters=12"], &["is adopted", ": 6 (60.00%)"]);
+}
+
+#[test]
+fn more_marks_than_seats_are_a_warning() {
+    let rows = ["Ash;Beech", "Ash;Cole", "Ash;Beech;Cole", "Beech", "Ash"]
+        .iter()
+        .zip(0..)
+        .map(|(row, at)| format!("2024-06-09 09:0{at},{row}\n"));
+    let given = Given::one(&["Timestamp,Whom do you elect?\n".to_owned()].into_iter().chain(rows).collect::<String>());
+    given.ends(0, &["b.csv --rule=plurality --seats=2 --date=2024-06-09"], &["--votes-each 2 makes them invalid"]);
+}

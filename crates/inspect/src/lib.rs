@@ -3,7 +3,8 @@
 //! In goes any file. One plan says how it is read and drafts its election, and the engine of `saylau_ingest` counts by that draft. [`tally`](fn@tally) gives
 //! the count, [`settled`] the draft, and [`inspect`](fn@inspect) what each column holds and means. So a file has one meaning, whoever asks.
 //!
-//! Begin reading with `plan`. It leads ballots to `ballots`, and all other files to `tables`, where `saylau_reading` says what a row is.
+//! Begin reading with `plan`. `describe` gives each column its role. Ballots of every kind then go to `ballots`, and totals to `tables`, where
+//! `saylau_reading` says what a row is. Whatever neither uses is entered in the `ledger`.
 //!
 //! ```
 //! use saylau_inspect::{DraftChoices, InspectOptions, tally};

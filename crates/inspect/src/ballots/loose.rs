@@ -9,13 +9,13 @@ use super::contests::{Contest, Election, Vote};
 use super::names::Meaning;
 use super::table::Column;
 use super::{Asking, Read, Stop};
-use crate::Role;
 use crate::describe::words::{self, Spoilt};
 use crate::draft::Assumed;
 use crate::draft::options::visible;
 use crate::ledger::{self, Ledger, LooseColumn, documented, standing};
 use crate::plan::Request;
 use crate::told::shell_word;
+use crate::{DraftRule, Role};
 
 /// Without a station, two files need so many rows for the same ones not to be chance.
 const ALIKE: u64 = 8;
@@ -49,6 +49,21 @@ impl Loose<'_> {
             read.times(self.request, ledger);
         }
         self.missing_in_the_runoff(ledger);
+        let choices = self.asking.choices;
+        let seats = choices
+            .seats
+            .filter(|seats| *seats > 1 && choices.votes_each.is_none() && choices.rule == Some(DraftRule::Plurality));
+        let found = self
+            .election
+            .contests
+            .iter()
+            .filter_map(|contest| contest.in_file.as_ref())
+            .filter(|contest| contest.votes_found);
+        if let Some((seats, marks)) =
+            seats.zip(found.map(|contest| contest.votes_each).max()).filter(|(seats, marks)| marks > seats)
+        {
+            ledger.warn(say!("ballots with up to {marks} marks count, although there are only {seats} seats; --votes-each {seats} makes them invalid"));
+        }
         let is_found = |cell: &str| {
             let cells = self.election.contests.iter().flat_map(|contest| contest.meanings.keys().map(String::as_str));
             let mut rows = self
@@ -167,12 +182,7 @@ impl Loose<'_> {
         let values: Vec<(&str, u64)> = values.map(|(_, value)| value).collect();
         let mut without_choice = read.without_choice(column);
         without_choice.retain(|value| values.iter().any(|(other, _)| other == value));
-        // Stations are about equally large, and most weights are 1.
-        let mut others = values.iter().filter(|(value, _)| *value != "1");
-        let ones = values.iter().find(|(value, _)| *value == "1").map(|(_, rows)| *rows).filter(|_| values.len() > 2);
-        if column.hint.is_none()
-            && ones.is_some_and(|ones| others.all(|(value, rows)| value.parse::<u8>().is_ok() && 2 * ones > 3 * rows))
-        {
+        if column.hint.is_none() && read.looks_weighted(at, &values) {
             ledger.warn(say!(
                 "the numbers under “{name}” are not counted; if they weigh the ballots, say --column weight={}",
                 at + 1,
@@ -276,6 +286,21 @@ impl Read {
             && self.files.voters.weight.is_none()
             && cells().all(|cell| cell.parse::<u32>().is_ok())
             && cells().any(|cell| !["0", "1"].contains(&cell))
+    }
+
+    /// Whether the numbers in a column with these `values` are like weights: most are 1, where stations are about equally large, or they have decimals.
+    fn looks_weighted(&self, at: usize, values: &[(&str, u64)]) -> bool {
+        let ones = values.iter().find(|(value, _)| *value == "1").map(|(_, rows)| *rows).filter(|_| values.len() > 2);
+        let is_rarer = |ones: u64| {
+            values.iter().all(|(value, rows)| *value == "1" || (value.parse::<u8>().is_ok() && 2 * ones > 3 * rows))
+        };
+        let has_decimals = |row: &Vec<String>| {
+            words::whole(&row[at])
+                .split_once(['.', ','])
+                .is_some_and(|(one, other)| one.parse::<u32>().and(other.parse::<u64>()).is_ok())
+        };
+        let is_left_out = self.survey.is_none() && self.files.serial.left_out.contains(&at);
+        ones.is_some_and(is_rarer) || (is_left_out && self.files.rows.first().is_some_and(has_decimals))
     }
 
     /// The values of a column whose rows all lack a choice.

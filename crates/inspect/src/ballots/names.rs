@@ -325,7 +325,11 @@ impl Names<'_> {
             };
             let is_said = self.asking.hints.same.iter().any(|(_, name)| *name == *value)
                 || self.asking.listed.contains(&saylau_sheets::alike::fold(value));
-            if let Some(sign) = BETWEEN.into_iter().find(are_names).filter(|_| !is_said) {
+            // One answer may be written in two languages.
+            let answers: BTreeSet<Option<bool>> = value.split(BETWEEN).map(|part| words::answer(part.trim())).collect();
+            if let (Some(Some(_)), 1, Some((first, _))) = (answers.first(), answers.len(), value.split_once(BETWEEN)) {
+                *meaning = Meaning::Name(visible(first));
+            } else if let Some(sign) = BETWEEN.into_iter().find(are_names).filter(|_| !is_said) {
                 several.insert(value.clone());
                 *meaning = if votes_each > 1 { Meaning::Several(sign) } else { Meaning::Spoilt(Spoilt::Overvoted) };
             }

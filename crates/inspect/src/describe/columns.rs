@@ -187,7 +187,7 @@ impl Column<'_> {
         };
         if 2 * self.share(is_address) > self.filled {
             Kind::Voter(Voter::Address)
-        } else if self.mostly(is_time) {
+        } else if self.mostly(is_time) && !is_flag(text) {
             Kind::Is(Role::Time)
         } else if says("response") && !is_all(text, "chosen") && differs || ["#", "№"].contains(&text.as_str()) {
             Kind::Voter(Voter::Response)

@@ -138,13 +138,14 @@ impl Rows<'_> {
             let is_unused = matches!(self.told[at], Some(Role::Beside | Role::Time));
             if is_unused
                 || self.told[at].or(hint) == Some(Role::Voter)
-                || (self.told[at].is_none() && one.nearly_all(one.times))
+                || (self.told[at].is_none() && one.nearly_all(one.times) && !words::is_flag(&self.headers[at]))
             {
                 left_out.push(at);
                 continue;
             }
             let (is_number, is_marks) = (one.nearly_all(one.numbers), one.nearly_all(one.marks));
             if self.told[at].is_some()
+                || words::is_flag(&self.headers[at])
                 || hint == Some(Role::Weight)
                 || (is_marks && hint != Some(Role::Rank) && !saylau_columns::headers::counts_votes(&self.headers[at]))
             {
@@ -154,8 +155,18 @@ impl Rows<'_> {
                 words::counts(&self.headers[at]) || (words::is_all(&self.headers[at], "alike") && !one.count_up());
             let is_figures = (is_number || one.shares > 0) && counts && !hint.is_some_and(Role::is_place);
             let is_placed = hint.is_some_and(|hint| hint.is_place() || matches!(hint, Role::Contest | Role::Round));
-            if is_figures || hint == Some(Role::Rank) || (one.nearly_all(one.shares) && !is_placed && !is_told) {
+            // A scanner may say how sure it was of each ballot that it numbers.
+            let is_measured = one.nearly_all(one.shares) && !is_placed;
+            let is_beside = is_told
+                || (insists
+                    && one.filled >= FEW
+                    && number.is_some_and(|at| cells[at].count_up())
+                    && self.names_few(&cells));
+            if is_figures || hint == Some(Role::Rank) || (is_measured && !is_beside) {
                 return None;
+            } else if is_measured && one.distinct >= FEW {
+                left_out.push(at);
+                continue;
             }
             let like_number =
                 number.is_some_and(|number| 10 * one.distinct >= 9 * cells[number].distinct && one.distinct >= FEW);
@@ -231,6 +242,12 @@ impl Rows<'_> {
         let [Position(at)] = *self.voter else { return None };
         let is_code = |row: &Vec<String>| !row[at].contains(['@', ' ']);
         (cells[at].nearly_all(cells[at].with_digit) && self.rows.iter().all(is_code)).then_some(at)
+    }
+
+    /// Whether a column is headed as the choice, and its names come again and again.
+    fn names_few(&self, cells: &[Cells]) -> bool {
+        let is_choice = |hint: &Option<Role>| matches!(hint, Some(Role::Choice | Role::Party));
+        cells.iter().zip(self.hints).any(|(one, hint)| is_choice(hint) && 10 * one.distinct < one.filled)
     }
 
     fn is_headed_as_counts(&self, at: usize) -> bool {

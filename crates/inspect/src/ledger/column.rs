@@ -5,7 +5,7 @@ use saylau_columns::words::{Word, is_way};
 use saylau_tally::message::{Message, say};
 
 use super::{Ledger, counted};
-use crate::describe::words::{has, is_all, is_marked};
+use crate::describe::words::{has, is_all, is_flag, is_marked};
 use crate::draft::options::visible;
 use crate::plan::Request;
 use crate::told::{self, RowFilter, shell_word};
@@ -13,6 +13,9 @@ use crate::{DraftKind, Role};
 
 /// A column with more values than this sorts no rows into kinds.
 const FEW: usize = 12;
+
+/// Where more values are to be left out, it may be shorter to name those that stay.
+const NAMED: usize = 3;
 
 /// Ballots may be cast so many days before the day of voting, and be entered so many after it.
 const EARLY: i32 = 30;
@@ -77,7 +80,7 @@ impl Ledger {
         } else if column.role.is_some() {
             // It is used, and has nothing more to say.
         } else if let Some(value) = Some(()).filter(|()| !column.is_harmless()).and_then(|()| deciding()) {
-            let (skip, none) = (column.filter(value).option(), column.option());
+            let (skip, none) = (column.filter(value, RowFilter::skip), column.option());
             self.warn(say!(
                 "all rows are counted, whatever “{header}” says: {values}. Without those of “{}” the outcome is another; {skip} leaves them out, and {none} says that the column does not matter",
                 visible(value)
@@ -140,7 +143,11 @@ impl<'c> LooseColumn<'c> {
             // A town may have any word in its name.
             (_, Some(_)) => is_all(value, "void"),
             (None, None) => {
-                has(value, "void") || (!value.is_empty() && is_all(self.header(), "void") && !is_all(value, "counts"))
+                has(value, "void")
+                    || (!value.is_empty()
+                        && is_flag(self.header())
+                        && has(self.header(), "void")
+                        && !is_all(value, "counts"))
             }
         }
     }
@@ -181,17 +188,22 @@ impl<'c> LooseColumn<'c> {
         format!("--column {}", shell_word(&format!("{}={column}", told::name(self.role.unwrap_or(Role::Beside)))))
     }
 
-    fn filter(&self, value: &str) -> RowFilter {
+    fn filter(&self, value: &str, make: fn(&str, &str) -> RowFilter) -> String {
         let header = self.header();
         let is_plain = header.contains(char::is_alphabetic)
             && !header.contains(['=', ','])
             && header == visible(header)
             && self.headers.iter().filter(|other| *other == header).count() == 1;
-        RowFilter::skip(&if is_plain { header.to_owned() } else { (self.at + 1).to_string() }, &visible(value))
+        make(&if is_plain { header.to_owned() } else { (self.at + 1).to_string() }, &visible(value)).option()
     }
 
     fn skipped(&self, values: &[(&str, u64)]) -> Message {
-        let options: Vec<String> = values.iter().take(FEW).map(|(value, _)| self.filter(value).option()).collect();
+        let others = self.those(|value| values.iter().all(|(other, _)| *other != value));
+        let options: Vec<String> = if values.len() > NAMED && others.len() < values.len() {
+            others.iter().map(|(value, _)| self.filter(value, RowFilter::only)).collect()
+        } else {
+            values.iter().map(|(value, _)| self.filter(value, RowFilter::skip)).collect()
+        };
         say!("{}    leave these rows out", options.join(" "))
     }
 

@@ -7,7 +7,7 @@ mod column;
 mod documented;
 mod standing;
 
-use saylau_tally::message::{Message, say};
+use saylau_tally::message::{Message, ToMessage, say};
 
 pub(crate) use self::column::LooseColumn;
 pub(crate) use self::documented::documented;
@@ -16,6 +16,9 @@ use crate::draft::options::visible;
 use crate::draft::{Assumed, in_three_languages};
 use crate::shown::joined;
 use crate::{DraftError, Role, told};
+
+/// So many questions are asked at once.
+const ASKED: usize = 3;
 
 /// The loose ends of all files and options.
 #[derive(Clone, Default)]
@@ -60,10 +63,15 @@ impl Ledger {
         }
     }
 
-    /// The first question; under `--strict`, all loose ends and guesses of the `file` too.
+    /// The first questions; under `--strict`, all loose ends and guesses of the `file` too.
     pub(crate) fn settled(&self, file: &str, is_strict: bool) -> Result<(), DraftError> {
         let open = || self.guesses.iter().chain(&self.warnings).chain(&self.lines).cloned();
         match self.questions.first() {
+            Some(DraftError::Unclear { file, question, readings }) => {
+                let more = self.questions.iter().skip(1).take(ASKED - 1).map(ToMessage::to_message);
+                let readings = joined([readings.clone()].into_iter().chain(more), "\n");
+                Err(DraftError::Unclear { file: file.clone(), question: question.clone(), readings })
+            }
             Some(question) => Err(question.clone()),
             None if is_strict && open().next().is_some() => Err(DraftError::Unclear {
                 file: file.to_owned(),
