@@ -26,9 +26,9 @@ struct Ballot {
     choice: String,
 }
 
-/// The first two candidates are two votes apart, so that every fault decides the election.
+/// The winner has a majority by one vote, so that every fault decides the election.
 fn electorate() -> Vec<Ballot> {
-    let mut choices = [[NAMES[0]; 161].as_slice(), &[NAMES[1]; 159], &[NAMES[2]; 40]].concat();
+    let mut choices = [[NAMES[0]; 181].as_slice(), &[NAMES[1]; 159], &[NAMES[2]; 20]].concat();
     let mut seed = 0x5a71_a0c3_usize;
     for at in (1..VOTERS).rev() {
         seed = (seed * 1_103_515_245 + 12_345) % (1 << 31);
@@ -74,10 +74,10 @@ impl Fault {
             match self {
                 Self::None | Self::Misspelt | Self::Capitals => {}
                 Self::Cancelled => {
-                    ballots.insert(loser + 1, Ballot { number: more, voter: more, status: "cancelled", ..again })
+                    ballots.insert(loser + 1, Ballot { number: more, voter: more, status: "cancelled", ..again });
                 }
                 Self::Torn => {
-                    ballots.insert(loser + 1, Ballot { number: more, voter: more, choice: "torn".to_owned(), ..again })
+                    ballots.insert(loser + 1, Ballot { number: more, voter: more, choice: "torn".to_owned(), ..again });
                 }
                 Self::NumberTwice => ballots.insert(loser + 1, Ballot { voter: more, ..again }),
                 Self::VoterTwice => ballots.insert(loser + 1, Ballot { number: more, ..again }),
@@ -243,12 +243,14 @@ fn count(files: &[PathBuf], Said { choices, hints, filters }: &Said) -> Result<B
     Ok(votes)
 }
 
-#[test]
-fn every_shape_gives_the_same_votes_or_stops_for_the_same_reason() {
+/// What does not come out as it should in one shape.
+fn exceptions(shape: Shape) -> Vec<String> {
     let mut right: BTreeMap<String, u64> = BTreeMap::new();
-    electorate().into_iter().for_each(|ballot| *right.entry(ballot.choice).or_default() += 1);
+    for ballot in electorate() {
+        *right.entry(ballot.choice).or_default() += 1;
+    }
     let mut exceptions = Vec::new();
-    for (shape, fault) in Shape::ALL.into_iter().flat_map(|shape| Fault::ALL.map(|fault| (shape, fault))) {
+    for fault in Fault::ALL {
         for at_end in
             [false, true].into_iter().filter(|at_end| shape.shows(fault) && !(*at_end && fault == Fault::None))
         {
@@ -274,5 +276,14 @@ fn every_shape_gives_the_same_votes_or_stops_for_the_same_reason() {
             }
         }
     }
+    exceptions
+}
+
+#[test]
+fn every_shape_gives_the_same_votes_or_stops_for_the_same_reason() {
+    let exceptions: Vec<String> = std::thread::scope(|scope| {
+        let threads = Shape::ALL.map(|shape| scope.spawn(move || exceptions(shape)));
+        threads.into_iter().flat_map(|thread| thread.join().unwrap()).collect()
+    });
     assert!(exceptions.is_empty(), "{}", exceptions.join("\n"));
 }

@@ -337,3 +337,24 @@ fn strict_takes_documented_headers_alone() {
     guessed.asks(&["--strict"], "--column invalid=5");
     assert_eq!(guessed.votes(&["--strict", "--column=invalid=5"]), "Ash 611, Elm 662");
 }
+
+#[test]
+fn a_share_of_the_poll_is_no_polling_station() {
+    let table = "Party list,Votes received,% of poll\nAltyn,600,60.0%\nBereke,390,39.0%\nInvalid ballots,10,1.0%\n";
+    assert_eq!(Election::of(&LISTS, table).certify(&[]).votes, "Altyn 600; Bereke 390");
+}
+
+#[test]
+fn a_remark_does_not_make_two_stations_of_one() {
+    let table = "station,Ash,Beech,invalid,note\n1,30,20,1,\n2,40,10,2,\n3,20,25,1,\n2,10,40,2,recount\n";
+    let run = Election::of(&PRESIDENT, table).certify(&[]).run;
+    assert!(run.code != Some(0) && !run.stdout.contains("is elected"), "{}", run.stdout);
+}
+
+#[test]
+fn ballots_that_contradict_the_votes_everywhere_are_a_warning() {
+    let table =
+        "station,Ash,Beech,invalid,ballots cast\n1,30,20,1,90\n2,40,10,2,77\n3,20,25,1,61\n4,33,21,0,85\n5,9,8,1,47\n";
+    let Certified { run, findings, .. } = Election::of(&PRESIDENT, table).certify(&[]);
+    assert!(run.code != Some(0) || findings.contains("warning"), "{}", run.stdout);
+}

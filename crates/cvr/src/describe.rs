@@ -103,17 +103,17 @@ fn surveyed(
     let Some((system, read)) = read_by(form, files, wanted, None, &mut describing)? else { return Ok(None) };
     let Describing { table, contests, met, ballots, summing: Summing { sums, .. }, .. } = describing;
     let members = table.into_inner().map_err(|_| Error::internal("a table cannot be written to memory"))?;
-    let named = |name: &str| contests.iter().filter(|contest| contest.name == name).count();
+    let namesakes = |name: &str| contests.iter().filter(|contest| contest.name == name).count();
     // Systems list the contests of a whole state; who counts these ballots has nothing of those that are on none.
     let on_ballots =
         contests.iter().enumerate().filter(|(at, _)| met.is_empty() || met.get(*at).is_some_and(Option::is_some));
     let names = |&(contest, choice): &(usize, Option<usize>)| {
         let Contest { name, id, choices, .. } = &contests[contest];
         let choice = choice.map(|at| if choices[at].write_in { WRITE_IN } else { &choices[at].name });
-        (if named(name) == 1 { name } else { id }.clone(), choice.unwrap_or_default().to_owned())
+        (if namesakes(name) == 1 { name } else { id }.clone(), choice.unwrap_or_default().to_owned())
     };
     let names = sums.choices.iter().map(names).collect();
-    let contests = on_ballots.map(|(_, contest)| of_file(system, contest, named(&contest.name) == 1)).collect();
+    let contests = on_ballots.map(|(_, contest)| of_file(system, contest, namesakes(&contest.name) == 1)).collect();
     Ok(Some(Survey { described: Described { system, contests, members, read }, ballots, sums, names }))
 }
 

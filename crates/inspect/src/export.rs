@@ -245,7 +245,9 @@ fn give(roles: &mut Roles, given: Told, columns: &[usize]) -> Result<(), DraftEr
         }
     }
     roles.columns.iter_mut().filter(|(role, _)| *role == given.role).for_each(|(role, _)| *role = Role::Beside);
-    columns.iter().for_each(|at| roles.columns[*at] = (given.role, Why::Person));
+    for at in columns {
+        roles.columns[*at] = (given.role, Why::Person);
+    }
     Ok(())
 }
 

@@ -85,14 +85,14 @@ pub struct Plan {
     pub profile: Option<String>,
     /// Whether the files say who cast each ballot, so that the election's folder is not for publishing.
     pub names_voters: bool,
-    /// Whether the scanner has grouped its ballots.
-    pub(crate) are_grouped: bool,
     /// Of ballots: whether a person gave every ballot paper.
     pub is_closed: Option<bool>,
     /// Whether it has a second round of which nobody has said the day.
     pub lacks_second_date: bool,
     /// Whether tables of results are counted by their reading.
     pub are_tables: bool,
+    /// The files whose ballots the scanner has grouped.
+    pub(crate) grouped: Vec<PathBuf>,
     pub(crate) tables: Vec<TableRoles>,
     pub(crate) forms: Vec<Export>,
     /// What was read of the files, where a copy of their figures is counted.
@@ -137,7 +137,7 @@ impl Plan {
             reading: Vec::new(),
             profile: None,
             names_voters: false,
-            are_grouped: false,
+            grouped: Vec::new(),
             is_closed: None,
             lacks_second_date: false,
             are_tables: false,
@@ -151,7 +151,10 @@ impl Plan {
     /// What `--strict` asks of every kind of file: that a person says who stands, and what the letters are.
     fn guesses_nothing(&self, Request { paths, choices, hints, .. }: &Request) -> Result<(), DraftError> {
         let mut ledger = Ledger::default();
-        if hints.candidates.is_none() && !choices.answers() && (self.is_closed != Some(true) || self.are_grouped) {
+        if hints.candidates.is_none()
+            && !choices.answers()
+            && (self.is_closed != Some(true) || !self.grouped.is_empty())
+        {
             ledger.guess(say!("--candidates FILE    the ballot paper, which is taken from the files otherwise"));
         }
         let sources = self.count.iter().flat_map(|loaded| &loaded.sources).filter(|_| choices.encoding.is_none());

@@ -16,6 +16,7 @@ use crate::attempt::{self, Attempt};
 use crate::draft::reported::Remarks;
 use crate::draft::{self, Assumed, Described, Open};
 use crate::export::Export;
+use crate::ledger::Ledger;
 use crate::open::{self, OpenFiles, OpenTable};
 use crate::plan::{Plan, Purpose, Request};
 use crate::questions::{self, answered};
@@ -24,7 +25,7 @@ use crate::source::{Holds, Source};
 use crate::taken::{TableRoles, Taken};
 use crate::totals::said::Said;
 use crate::totals::{self, Looked};
-use crate::{DraftChoices, DraftError, InspectOptions, TallyError, ballots, copy, grade, shown, typed_lists};
+use crate::{DraftChoices, DraftError, InspectOptions, TallyError, accounts, ballots, copy, grade, shown, typed_lists};
 
 /// The tables of some files, by what they are.
 #[derive(Default)]
@@ -59,14 +60,14 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
         && exports.iter().all(|export| export.system == System::List)
         && exports.iter().map(|export| export.files.len()).sum::<usize>() % table.files.len() == 0
     {
-        return of_one_table(&opened, exports, request);
+        return of_one_table(&opened, &exports, request);
     }
     if opened.are_sheets {
         match of_sheets(&opened) {
             Some(sorted) if sorted.results.len() > 1 || exports.is_empty() => return of_tables(sorted, &[], request),
             _ if exports.iter().all(|export| export.system == System::List) => {
                 opened.tables.truncate(1);
-                return of_one_table(&opened, exports, request);
+                return of_one_table(&opened, &exports, request);
             }
             _ => opened.tables.clear(),
         }
@@ -80,7 +81,7 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
 }
 
 /// Files with the same columns, which may be a list of ballots that somebody typed.
-fn of_one_table(opened: &OpenFiles, lists: Vec<Export>, request: &Request) -> Result<Plan, TallyError> {
+fn of_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Result<Plan, TallyError> {
     let (choices, open) = (&request.choices, &opened.tables[0]);
     if open.given.is_empty() && list_ballots_alone(open.headers.iter().map(String::as_str)) {
         return Err(DraftError::NoVotes(open.called()).into());
@@ -101,7 +102,7 @@ fn of_one_table(opened: &OpenFiles, lists: Vec<Export>, request: &Request) -> Re
     }
     let contests: Vec<_> = lists.iter().flat_map(|list| list.contests.clone()).collect();
     if choices.reading.is_none() && typed_lists::are_ballots(table, &verdict, &contests) {
-        let plan = ballots::of_exports(&lists, &[], &[], request);
+        let plan = ballots::of_exports(lists, &[], &[], request);
         if let Err(TallyError::Draft(DraftError::Unclear { .. })) = plan {
             return plan;
         }
@@ -307,7 +308,7 @@ fn of_tables(mut sorted: Sorted, exports: &[Export], request: &Request) -> Resul
 
 /// Counts results, or else `exports` with the results that check them.
 fn counted(sorted: Sorted, exports: &[Export], request: &Request) -> Result<Plan, TallyError> {
-    let Sorted { mut results, registers, mut left_out, .. } = sorted;
+    let Sorted { mut results, registers, left_out, .. } = sorted;
     let choices = &request.choices;
     let mut beside: Vec<Source> =
         registers.iter().map(|(open, register)| Source::of_register(open, register.clone())).collect();
@@ -323,7 +324,14 @@ fn counted(sorted: Sorted, exports: &[Export], request: &Request) -> Result<Plan
         });
         apart.into_iter().chain(left_out.iter().cloned()).chain(of_results).map(Assumed::from).collect()
     };
-    let attempt = if exports.is_empty() {
+    if !exports.is_empty() {
+        beside.extend(checks(&results, choices)?);
+        let mut plan = ballots::of_exports(exports, &beside, &assumed(&left_out, true), request)?;
+        plan.reading.extend(results.iter().flat_map(|taken| shown::counted(taken, None, choices)));
+        plan.tables = results.iter().map(Taken::kept).collect();
+        return Ok(plan.with_registers(&registers));
+    }
+    let attempted = |request: &Request| {
         let described =
             |together| attempt::described(&results, together, &beside, &assumed(&left_out, together), request);
         let direct =
@@ -331,20 +339,26 @@ fn counted(sorted: Sorted, exports: &[Export], request: &Request) -> Result<Plan
         // Only a copy can make blank ballots of abstentions.
         let asks = |attempt: &Attempt| attempt.draft.open.contains(&Open::Answers);
         match direct {
-            Some(direct) if !asks(&direct) || !copy::has_abstentions(&results) => direct,
+            Some(direct) if !asks(&direct) || !copy::has_abstentions(&results) => Ok(direct),
             _ => {
                 let why = say!("the figures are counted from a copy, which cannot be checked against a register");
-                left_out.extend(registers.iter().map(|(open, _)| not_counted(&open.called(), &why)));
-                copy::counted(&results, &assumed(&left_out, results.len() == 1), request)?
+                let unused = registers.iter().map(|(open, _)| not_counted(&open.called(), &why));
+                copy::counted(
+                    &results,
+                    &assumed(&left_out.iter().cloned().chain(unused).collect::<Vec<_>>(), results.len() == 1),
+                    request,
+                )
             }
         }
-    } else {
-        beside.extend(checks(&results, choices)?);
-        let mut plan = ballots::of_exports(exports, &beside, &assumed(&left_out, true), request)?;
-        plan.reading.extend(results.iter().flat_map(|taken| shown::counted(taken, None, choices)));
-        plan.tables = results.iter().map(Taken::kept).collect();
-        return Ok(plan.with_registers(&registers));
     };
+    let mut attempt = attempted(request)?;
+    // The header may mean something else, or the votes of a candidate may be missing from every row.
+    if !attempt.mistaken.is_empty() && choices.decides() {
+        let mut ledger = Ledger::default();
+        ledger.warn(accounts::unchecked(&attempt.mistaken));
+        ledger.settled(&results[0].open.called(), request.is_strict)?;
+        attempt = attempted(&Request { commission: &(ledger.toml() + request.commission), ..request.clone() })?;
+    }
     for taken in &mut results {
         taken.accounts.retain(|account, _| !attempt.mistaken.contains(account));
     }

@@ -345,9 +345,9 @@ impl Read {
             columns.map(|(_, column)| column.codes[group]).collect::<Vec<u32>>()
         };
         let mut each: BTreeMap<u32, BTreeMap<Vec<u32>, u64>> = BTreeMap::new();
-        table.groups().for_each(|group| {
-            *each.entry(table.inputs[group]).or_default().entry(cells(group)).or_default() += table.ballots[group]
-        });
+        for group in table.groups() {
+            *each.entry(table.inputs[group]).or_default().entry(cells(group)).or_default() += table.ballots[group];
+        }
         let own = |input: u32| input as usize - files.inputs.start;
         let name = |input: u32| {
             let (path, lie) = (&files.paths[own(input)], &files.lies[own(input)]);

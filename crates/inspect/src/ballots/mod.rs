@@ -312,7 +312,7 @@ fn drafted(request: &Request, are_marks: bool, summed: &dyn Fn(&Asking) -> Resul
         lacks_second_date: hints.second_date.is_none()
             && election.contests.iter().any(|contest| contest.follows.is_some()),
         names_voters,
-        are_grouped: grouped.is_some(),
+        grouped: files.iter().map(|(path, _)| path.clone()).collect(),
         forms: all.iter().filter(is_form).filter_map(|read| Some(read.survey.as_ref()?.export.clone())).collect(),
         ..Plan::of(draft, count)
     })

@@ -143,13 +143,13 @@ impl Read {
                 joined(within.iter().map(|at| say!("“{}”", self.table.columns[*at].called())), " + ")
             ),
         };
-        let voters = &self.files.voters;
-        let is_voter = voters.columns.contains(&Position(column))
+        let cast_by = &self.files.voters;
+        let is_voter = cast_by.columns.contains(&Position(column))
             && !self.table.columns[column].hint.is_some_and(|role| role.is_place() || role == Role::Ballot);
         let all = [
             (is_voter, Role::Voter, say!("voter, who is named nowhere in the result")),
             (self.files.serial.number == Some(column) && !is_voter, Role::Ballot, number),
-            (voters.weight.is_some_and(|weight| weight.column.0 == column), Role::Weight, say!("weight")),
+            (cast_by.weight.is_some_and(|weight| weight.column.0 == column), Role::Weight, say!("weight")),
             (roles.region == Some(column), Role::Region, say!("region")),
             (parts().any(|(_, part)| part.area == Some(column)), Role::Constituency, say!("constituency")),
             (self.station(election.areas[table]).contains(&column), Role::Station, say!("station")),

@@ -87,7 +87,9 @@ fn entered(
         return Ok(None);
     };
     let roll = roll::column(&list);
-    roll.iter().for_each(|at| roll::has_all_who_voted(&list, *at, all, ledger));
+    if let Some(at) = roll {
+        roll::has_all_who_voted(&list, at, all, ledger);
+    }
     let table = Voters::of(if roll.is_some() { roll::with_ones(list) } else { list }, roll, all)?;
     let Read { table: ballots, roles, .. } = &all[0];
     let area = election.areas[0].map(|area| &ballots.columns[area]);

@@ -14,7 +14,7 @@ use super::columns::{Kind, Sample, Told, Voter};
 use super::form::{self, Asked, Guess};
 use super::header::Header;
 use super::heads::{Head, Lie};
-use super::serial::{Rows, Serial};
+use super::serial::{Beginning, Serial};
 use super::voters::Voters;
 use super::words::{is_address, is_marked};
 use crate::ballots::{Asking, Stop};
@@ -207,15 +207,15 @@ fn columns_of(told: told::Told, header: &Header) -> Result<Told, DraftError> {
     let of_name = |name: &str| {
         ["file", "folder"].iter().position(|word| *word == name.trim() && !names.iter().any(|both| both.contains(word)))
     };
-    let (named, cells): (Vec<&str>, Vec<&str>) = told.columns.split(',').partition(|name| of_name(name).is_some());
-    if !named.is_empty() && !told.role.is_place() && told.role != Role::Ballot {
+    let (of_files, cells): (Vec<&str>, Vec<&str>) = told.columns.split(',').partition(|name| of_name(name).is_some());
+    if !of_files.is_empty() && !told.role.is_place() && told.role != Role::Ballot {
         return Err(
             told.refused(say!("the name of a file can only say a place, or where the ballot numbers begin anew"))
         );
     }
     let mut columns =
         if cells.is_empty() { Vec::new() } else { told::Told { columns: &cells.join(","), ..told }.find(&names)? };
-    columns.extend(named.into_iter().filter_map(of_name).map(|at| names.len() + at));
+    columns.extend(of_files.into_iter().filter_map(of_name).map(|at| names.len() + at));
     Ok(Told { role: told.role, columns })
 }
 
@@ -281,7 +281,7 @@ impl Grouping<'_> {
         let voter = sample.compared();
         let are_ballots = self.guess.is_some() || asked.insists;
         let first =
-            Rows { headers, hints: &hints, told: &told, rows: &rows, whole: is_whole, voter: &voter, are_ballots };
+            Beginning { headers, hints: &hints, told: &told, rows: &rows, whole: is_whole, voter: &voter, are_ballots };
         let lacks_votes = !asking.insists && list_ballots_alone(headers.iter().map(String::as_str));
         let is_export = self.records.is_some_and(|records| first.is_export(&records, asking.insists || are_ballots));
         let Some(serial) = first.serial(asking).filter(|_| !(rows.is_empty() || lacks_votes || is_export)) else {

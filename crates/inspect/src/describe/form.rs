@@ -72,10 +72,8 @@ impl Around {
         let is_form = asked.insists || sample.header.is_survey || is_stamped || named >= Some(Voter::Headed);
         let is_place = |at: &usize| {
             let column = &sample.columns[*at];
-            matches!(
-                column.kind,
-                Kind::Is(Role::Station) | Kind::Is(Role::Region) | Kind::Is(Role::Constituency) | Kind::Word
-            ) && Role::of_header(&column.heading.text).is_some_and(Role::is_place)
+            matches!(column.kind, Kind::Is(Role::Station | Role::Region | Role::Constituency) | Kind::Word)
+                && Role::of_header(&column.heading.text).is_some_and(Role::is_place)
                 && !column.is_told
         };
         let places: Vec<usize> = (0..sample.columns.len()).filter(is_place).collect();

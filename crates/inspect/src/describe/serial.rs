@@ -35,7 +35,7 @@ impl Serial {
 }
 
 /// The first rows of files with the same header.
-pub(super) struct Rows<'s> {
+pub(super) struct Beginning<'s> {
     pub headers: &'s [String],
     /// What the headers say.
     pub hints: &'s [Option<Role>],
@@ -120,7 +120,7 @@ impl Cells {
     }
 }
 
-impl Rows<'_> {
+impl Beginning<'_> {
     /// How the rows are grouped; nothing where they are no ballots. Unless a person insists, the answers of forms and lists of people are none either.
     pub(super) fn serial(&self, &Asking { insists, are_marks, .. }: &Asking) -> Option<Serial> {
         let columns = 0..self.headers.len();

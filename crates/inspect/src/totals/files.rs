@@ -41,7 +41,7 @@ pub(super) fn look(results: &[Taken], unread: &[&OpenTable], ledger: &mut Ledger
             match end.checked_sub(1).filter(|row| table.place(table.lines[*row]).0 == at) {
                 Some(row) => cut(taken, file, row).into_iter().for_each(|warning| ledger.warn(warning)),
                 None if taken.open.applied.skipped.is_empty() && table.versions.is_none() && table.notes.is_empty() => {
-                    without_rows(file, ledger)
+                    without_rows(file, ledger);
                 }
                 None => {}
             }
@@ -78,9 +78,9 @@ fn cut(taken: &Taken, file: &File, last: usize) -> Option<Message> {
     let is_same = |row: &usize| {
         taken.is_wide() || table.at(&roles.choices).iter().all(|name| name.name_code(*row) == name.name_code(last))
     };
-    let least = (0..table.rows()).filter(|row| *row != last).filter(is_same).map(|row| votes.number(row)).min();
+    let fewest = (0..table.rows()).filter(|row| *row != last).filter(is_same).map(|row| votes.number(row)).min();
     let is_short = end.rsplit(char::from(file.delimiter)).next() == Some(votes.text(last))
-        && least.is_some_and(|least| (1..=least / CUT).contains(&votes.number(last)));
+        && fewest.is_some_and(|fewest| (1..=fewest / CUT).contains(&votes.number(last)));
     (is_begun || is_short)
         .then(|| plain(&say!("{} may be cut short: it ends in “{end}”, without a line end", file.name)))
 }

@@ -52,7 +52,13 @@ pub(crate) fn bound(table: &Table, filtered: &[usize], choices: &DraftChoices) -
             (_, Some(Says::Region)) if choices.kind == DraftKind::Senate && !has_contests => {
                 Is::Header(Header::Contest)
             }
-            _ if is_long && column.header == Some(Header::Place) && super::is_one_contest(choices) => {
+            // A remark tells no two rows of one station apart.
+            _ if column.kind == Kind::Text && choices.decides() && Word::Notes.is(&column.name) => Is::Nothing,
+            _ if is_long
+                && column.kind != Kind::Share
+                && column.header == Some(Header::Place)
+                && super::is_one_contest(choices) =>
+            {
                 Is::Header(Header::Place)
             }
             _ => return None,
@@ -92,15 +98,12 @@ fn counts(table: &Table, choices: &DraftChoices) -> Option<Vec<(usize, Is)>> {
         return None;
     }
     let votes = (votes.at, Is::Header(Header::Votes));
-    match table.columns.iter().find(|column| chooses(column)) {
+    if let Some(choice) = table.columns.iter().find(|column| chooses(column)) {
         // Parties have members too, so only an election makes votes of a mere count.
-        Some(choice) => (is_size && (choices.decides() || is_all(&choice.name, "chosen"))).then(|| vec![votes]),
-        None => {
-            let choice =
-                table.columns.iter().find(|column| column.kind == Kind::Text && is_all(&column.name, "chosen"))?;
-            Some(vec![votes, (choice.at, Is::Header(Header::Choice))])
-        }
+        return (is_size && (choices.decides() || is_all(&choice.name, "chosen"))).then(|| vec![votes]);
     }
+    let choice = table.columns.iter().find(|column| column.kind == Kind::Text && is_all(&column.name, "chosen"))?;
+    Some(vec![votes, (choice.at, Is::Header(Header::Choice))])
 }
 
 /// Whether a heading is that of invalid ballots, in whatever phrase. A party may have such a word in its name.

@@ -244,6 +244,10 @@ fn nobody(paper: &Paper, request: &Request, ledger: &mut Ledger) {
             let out = without(paper, at).map(|option| say!("{option}    no votes of its own"));
             let ways = out.into_iter().chain([say!("{}    a spoilt ballot", invalid_option(name)), stands()]);
             ledger.ask(&paper.file(), plain(&question), ways.map(|way| plain(&way)));
+        } else if choices.decides() && crate::describe::words::is(name, "doubtful") {
+            let question = say!("“{name}” sounds like a spoilt ballot. What is it?");
+            let ways = [say!("{}    a spoilt ballot", invalid_option(name)), stands()];
+            ledger.ask(&paper.file(), plain(&question), ways.iter().map(plain));
         } else if is_line(name) {
             ledger.warn(plain(&say!(
                 "“{name}” is counted as a candidate or list, though it sounds like a line of the protocol"

@@ -47,7 +47,7 @@ impl<'p> Paper<'p> {
     pub(super) fn all(results: &'p [Taken<'p>], together: bool, choices: &'p DraftChoices) -> Vec<Self> {
         let mut all: Vec<Self> = Vec::new();
         let mut titled: BTreeMap<(usize, u32, String), usize> = BTreeMap::new();
-        let mut named: FxHashMap<(usize, String), usize> = FxHashMap::default();
+        let mut by_name: FxHashMap<(usize, String), usize> = FxHashMap::default();
         let is_one = together && results.len() > 1;
         for (number, taken) in results.iter().enumerate().filter(|(_, taken)| taken.open.is_whole()) {
             let facts = &taken.reading.facts;
@@ -78,7 +78,7 @@ impl<'p> Paper<'p> {
                     let name = *names.entry((at, fact.choice)).or_insert_with(|| {
                         let (_, name, _) = contest.options.iter().find(|(choice, ..)| *choice == fact.choice)?;
                         Some(
-                            *named
+                            *by_name
                                 .entry((at, if is_one { words::key(name) } else { name.clone() }))
                                 .or_insert_with(|| paper.add(name)),
                         )
@@ -90,7 +90,7 @@ impl<'p> Paper<'p> {
                             paper.votes[name] = paper.votes[name].saturating_add(fact.figure);
                         }
                         (None, Some(words::Account::Invalid)) => {
-                            place.invalid = place.invalid.saturating_add(fact.figure)
+                            place.invalid = place.invalid.saturating_add(fact.figure);
                         }
                         (None, Some(words::Account::Electors)) => place.on_list = place.on_list.max(Some(fact.figure)),
                         _ => {}

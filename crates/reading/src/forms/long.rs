@@ -462,12 +462,7 @@ impl<'t> Reader<'t, '_> {
             (places, contests) = (Groups::by(&around.places, rows), Groups::by(&around.contests, rows));
             apart_by.clear();
         }
-        let mut choices: Vec<Name> = names.first.iter().map(|&row| Name::new(said(&called, row))).collect();
-        for (choice, row) in choices.iter_mut().zip(&names.first) {
-            if called.iter().any(|column| column.is_spoilt(*row as usize)) {
-                choice.account = Some(Account::Invalid);
-            }
-        }
+        let mut choices: Vec<Name> = names.first.iter().map(|&row| name_in(&called, row)).collect();
         lines_among(&mut choices);
         let numbers = numbers_among(&called, &names, &mut choices);
         let labels: Vec<String> = parties.first.iter().map(|&row| said(&around.parties, row)).collect();
@@ -564,4 +559,13 @@ fn said(columns: &[&Column], row: u32) -> String {
 
 fn quoted(columns: &[&Column]) -> String {
     columns.iter().map(|column| format!("“{}”", column.name)).collect::<Vec<_>>().join(", ")
+}
+
+/// The name that these columns have in a row. One that a person calls spoilt counts the invalid ballots.
+fn name_in(called: &[&Column], row: u32) -> Name {
+    let mut name = Name::new(said(called, row));
+    if called.iter().any(|column| column.is_spoilt(row as usize)) {
+        name.account = Some(Account::Invalid);
+    }
+    name
 }

@@ -67,7 +67,9 @@ impl Writer {
         if source.layout() == "choice" {
             self.line("trim = true");
         }
-        form.iter().for_each(|form| self.form(form));
+        if let Some(form) = form {
+            self.form(form);
+        }
         if is_numbered && form.is_some_and(|form| !form.voter.is_empty() && form.keep != Some(Keep::Together)) {
             self.line("distinct_numbers = true");
         }

@@ -188,7 +188,7 @@ impl Writer {
                     self.check(
                         &format!("votes_each = {each}"),
                         say!("no ballot has more than {each} marks; if more are allowed, say --votes-each"),
-                    )
+                    );
                 }
                 Some(each) => self.key("votes_each", &each.to_string()),
                 None => {}
