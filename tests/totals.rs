@@ -341,7 +341,7 @@ fn strict_takes_documented_headers_alone() {
 #[test]
 fn a_share_of_the_poll_is_no_polling_station() {
     let table = "Party list,Votes received,% of poll\nAltyn,600,60.0%\nBereke,390,39.0%\nInvalid ballots,10,1.0%\n";
-    assert_eq!(Election::of(&LISTS, table).certify(&[]).votes, "Altyn 600; Bereke 390");
+    assert_eq!(Election::of(&LISTS, table).certify(&[]).votes, "Altyn 600, Bereke 390");
 }
 
 #[test]

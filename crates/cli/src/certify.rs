@@ -164,7 +164,7 @@ impl Election {
         let mut plan =
             drafting.plan(files, Wish { purpose: Purpose::Result, digests: Digests::Wanted, scanner, commission })?;
         has_every_day(&plan)?;
-        let are_ballots = plan.is_closed.is_some();
+        let are_ballots = plan.are_ballots();
         let has_quorum = matches!(drafting.by.kind, DraftKind::Senate | DraftKind::Referendum);
         if has_quorum && are_ballots && drafting.ballots.hints().voters.is_none() && !arguments.provisional {
             return Err(say!("the quorum depends on how many may vote; add --voters with their number, or with a table of regions and their voters").into());

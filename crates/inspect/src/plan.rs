@@ -148,6 +148,11 @@ impl Plan {
         }
     }
 
+    /// Whether it is of ballots that take `--second-round`: any but the export of a voting system.
+    pub fn are_ballots(&self) -> bool {
+        !(self.grouped.is_empty() && self.forms.is_empty())
+    }
+
     /// What `--strict` asks of every kind of file: that a person says who stands, and what the letters are.
     fn guesses_nothing(&self, Request { paths, choices, hints, .. }: &Request) -> Result<(), DraftError> {
         let mut ledger = Ledger::default();

@@ -130,6 +130,7 @@ fn of_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Resu
         && is_blank_form(open)
         && choices.columns.is_empty()
     {
+        totals::refuse_unusable(request.hints)?;
         return Ok(Plan::of(draft::of_blank_form(open, choices), Err(nothing_yet(open))));
     }
     let left_out =

@@ -396,7 +396,7 @@ impl Read {
 
     /// Warns of times that are not of the day of voting. They differ in every row and are in no group, so only the first rows are looked at.
     fn times(&self, request: &Request, ledger: &mut Ledger) {
-        let is_open = |at: &usize| self.table.columns[*at].values.is_empty() && self.files.told[*at].is_none();
+        let is_open = |at: &usize| (self.table.columns[*at].values.is_empty() || self.survey.is_some()) && self.files.told[*at].is_none();
         for at in (0..self.files.headers.len()).filter(is_open) {
             let mut days: BTreeMap<&str, u64> = BTreeMap::new();
             let cells =
@@ -438,12 +438,11 @@ pub(super) fn left_out(all: &[Read], request: &Request) -> Result<Vec<Assumed>, 
             let column = &table.columns[cells[0].0.0];
             let values: Vec<(&str, u64)> = cells.iter().map(|((_, cell), rows)| (cell.as_str(), **rows)).collect();
             let rows: u64 = values.iter().map(|(_, rows)| rows).sum();
-            let values = if column.hint == Some(Role::Voter) {
-                say!("certain voters ({rows})")
+            assumed.push(Assumed::from(if column.hint == Some(Role::Voter) {
+                say!("as was asked, the ballots of some voters are left out ({rows})")
             } else {
-                ledger::counted(&values)
-            };
-            assumed.push(say!("as was asked, the rows with {values} under “{}” are left out", column.called()).into());
+                say!("as was asked, the rows with {values} under “{}” are left out", column.called(), values = ledger::counted(&values))
+            }));
         }
     }
     Ok(assumed)

@@ -163,9 +163,9 @@ struct Summed {
 /// Once a reading has shown that the rows `are_marks`, what is unclear in them is asked.
 pub(crate) fn plan(request: &Request, are_marks: bool) -> Result<Option<Plan>, TallyError> {
     let Request { choices, hints, .. } = request;
-    // What is said of names holds for totals and exports too.
-    let of_ballots = Hints { candidates: None, invalid: Vec::new(), same: Vec::new(), ..(*hints).clone() };
-    let is_said = of_ballots != Hints::default() || tells_of_ballots(choices);
+    // Any other option holds for an export too.
+    let has_rounds = !hints.second_round.is_empty() || hints.second_date.is_some();
+    let is_said = has_rounds || hints.keep.is_some() || tells_of_ballots(choices);
     match drafted(request, are_marks, &|asking| summed(request, asking)) {
         Ok(plan) => Ok(Some(plan)),
         Err(Stop::Error(error)) => Err(error),

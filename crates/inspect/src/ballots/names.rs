@@ -275,7 +275,7 @@ impl Names<'_> {
     /// The name that stands beside a code. Two codes are two people, whatever they are called.
     fn named(&self, code: &str, name: &str) -> String {
         let is_shared =
-            self.values.iter().any(|((other, _), found)| likeness(other) != likeness(code) && found.name == Some(name));
+            self.values.iter().any(|((other, _), found)| found.name == Some(name) && likeness(other) != likeness(code));
         visible(&if is_shared { format!("{name} ({code})") } else { name.to_owned() })
     }
 

@@ -159,7 +159,12 @@ impl Files {
             told[at] = Some(role);
         }
         let form = &guess.form;
-        let number = sample.first(Kind::Is(Role::Ballot));
+        // Beside a voter, `Ballot` may only say which paper that one got.
+        let numbers = |at: &usize| {
+            let column = &sample.columns[*at];
+            form.voter.is_empty() || column.is_told || 3 * column.values.len() > column.filled || sample.begins_anew(*at).is_some()
+        };
+        let number = sample.first(Kind::Is(Role::Ballot)).filter(numbers);
         Self {
             headers: sample.columns.iter().map(|column| column.heading.text.clone()).collect(),
             hints,
