@@ -319,3 +319,49 @@ fn more_marks_than_seats_are_a_warning() {
     let given = Given::one(&["Timestamp,Whom do you elect?\n".to_owned()].into_iter().chain(rows).collect::<String>());
     given.ends(0, &["b.csv --rule=plurality --seats=2 --date=2024-06-09"], &["--votes-each 2 makes them invalid"]);
 }
+
+#[test]
+fn a_ruling_on_each_ballot_is_no_contest() {
+    let rows = [(5, "Accepted,Ash"), (4, "Accepted,Beech"), (3, "Rejected - no stamp,Beech")];
+    let said =
+        Given::one(&ballots("Board ruling,choice", &rows)).ends(0, &["b.csv", PLURALITY], &["Ash: 5", "Beech: 4"]);
+    assert!(!said.contains("Accepted: "), "{said}");
+}
+
+#[test]
+fn votes_of_those_who_did_not_come_are_asked_about() {
+    let given =
+        Given::one(&ballots("Присутствие,Голос", &[(4, "в зале,за"), (5, "в зале,против"), (3, "не явился,за")]));
+    let words = ["b.csv --rule=question --date=2024-06-09"];
+    assert_eq!(given.asks(&words, &["Do they count?"])[0], "--skip 'Присутствие=не явился'");
+}
+
+#[test]
+fn comments_are_in_no_warning() {
+    let rows = [(3, "Ash,"), (2, "Beech,"), (2, "Ash,Call me after six")];
+    let given = Given::one(&ballots("choice,Your feedback", &rows));
+    given.ends(0, &["b.csv", PLURALITY], &["Ash: 5"]);
+    assert!(!given.read("o/report.html").contains("Call me"));
+}
+
+#[test]
+fn a_number_of_ballots_is_no_ballot_number() {
+    let text = "Бума №,Кандидат,Бумадағы бюллетень саны\n1,Ash,5\n2,Ash,7\n3,Beech,50\n4,Ash,9\n5,Cole,8\n";
+    let run = Given::one(text).certify(&["b.csv", PLURALITY]);
+    assert!(run.code == Some(2) || run.stdout.contains("Beech: 50"), "{}", run.stdout);
+}
+
+#[test]
+fn a_name_with_two_parties_has_a_warning() {
+    let rows = [(6, "Ким,Исток"), (4, "Ким,самовыдвижение"), (8, "Оралова,Нива")];
+    let given = Given::one(&ballots("Кандидат,Кем выдвинут", &rows));
+    given.ends(0, &["b.csv", PLURALITY], &["Ким: 10", "“Ким” is counted as one candidate"]);
+}
+
+#[test]
+fn a_number_with_a_point_is_the_same_number() {
+    let rows = "101,Нет\n102,Нет\n103,Да\n104,Нет\n105,Да\n106,Нет\n107,Да\n103.0,Да\n105.0,Да\n";
+    let words = ["b.csv --rule=question --date=2024-06-09"];
+    Given::one(&format!("Табельный номер,Ответ\n{rows}")).asks(&words, &["--keep"]);
+    Given::one(&format!("Бюллетень,Ответ\n{rows}")).ends(0, &words, &["both 103 and 103.0"]);
+}

@@ -102,8 +102,7 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
         // A result has the sums, too.
         (Format::Table, Some(decided)) => {
             wanted.say(decided, *lang, &mut out)?;
-            let next =
-                runoff::after_files(decided.record(), typed, words.language()).filter(|_| plan.are_ballots());
+            let next = runoff::after_files(decided.record(), typed, words.language()).filter(|_| plan.are_ballots());
             next.iter().try_for_each(|next| write!(out, "\n{next}"))?;
         }
         (Format::Table, None) => table(&mut out, &loaded, &words)?,

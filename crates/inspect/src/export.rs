@@ -1,5 +1,6 @@
 //! Cast vote records, and lists that people type: their contests, and which of the other columns number the ballots and name their stations.
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -194,10 +195,18 @@ impl Export {
         rows.finish(headers.iter().map(|header| (header.to_owned(), header.to_owned())))
     }
 
+    /// Whether rows with the same number in a `column` have other members that differ, as where each scanner begins with 1. A batch that was sent
+    /// twice has the same in all.
+    fn begins_anew(&self, column: &Column) -> bool {
+        let lines = self.members.iter().flat_map(|(_, table)| table.split(|byte| *byte == b'\n').skip(1));
+        let rows: BTreeSet<&[u8]> = lines.filter(|line| !line.is_empty()).collect();
+        rows.len() as u64 > column.distinct + column.blank
+    }
+
     /// The roles of the members. A person may name others, and pick contests or leave them out.
     pub(crate) fn members(&mut self, choices: &DraftChoices) -> Result<Members, DraftError> {
         let (columns, _) = self.columns();
-        let mut roles = roles(self.system, &columns);
+        let mut roles = roles(self, &columns);
         let names: Vec<[&str; 2]> = columns.iter().map(|column| [column.name.as_str(); 2]).collect();
         let mut picked = Vec::new();
         let sheet: Vec<[&str; 2]> = self.parts[0].sums.headers.iter().map(|header| [header.as_str(); 2]).collect();
@@ -269,7 +278,8 @@ pub(crate) fn add(contest: &mut FileContest, other: &FileContest) {
 }
 
 /// Which member numbers the ballots, and which names their place.
-pub(crate) fn roles(system: System, columns: &[Column]) -> Roles {
+pub(crate) fn roles(export: &Export, columns: &[Column]) -> Roles {
+    let system = export.system;
     let filled = |names: &[&str], fits: &dyn Fn(&Column) -> bool| {
         // Some write the words apart.
         let is = |column: &&Column, name: &str| {
@@ -290,7 +300,7 @@ pub(crate) fn roles(system: System, columns: &[Column]) -> Roles {
     let numbers = |column: &&Column| {
         let is_headed = RECORD_NUMBER.contains(&column.header.as_str())
             || (system == System::List && headers::read(&column.header) == Some(Says::Ballot));
-        is_headed && 3 * column.distinct > 2 * (column.filled + column.blank)
+        is_headed && 3 * column.distinct > 2 * (column.filled + column.blank) && !export.begins_anew(column)
     };
     let ballot = ballot.or_else(|| Some(columns.iter().find(numbers)?.position));
     let station = filled(&STATION, &|_| true).or_else(|| called(Says::Station, &|_| true));

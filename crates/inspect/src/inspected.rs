@@ -269,7 +269,7 @@ fn of_markup(path: &str) -> Inspected {
 
 fn of_export(export: Export) -> Inspected {
     let (columns, matrix) = export.columns();
-    let (roles, Export { system, contests, mut files, .. }) = (export::roles(export.system, &columns), export);
+    let (roles, Export { system, contests, mut files, .. }) = (export::roles(&export, &columns), export);
     for file in files.iter_mut().filter(|file| file.sha256.is_none()) {
         file.sha256 = digest_of(Path::new(&file.path));
     }

@@ -216,7 +216,9 @@ impl Form {
 /// The cells that name a voter, as they are compared.
 pub fn voter<'c>(cells: impl Iterator<Item = &'c str>) -> String {
     let words = cells.flat_map(str::split_whitespace).filter(|word| !word.eq_ignore_ascii_case("anonymous"));
-    words.collect::<Vec<_>>().join(" ").to_lowercase()
+    // A spreadsheet may write member 101 as `101.0`.
+    let whole = |word: &'c str| word.strip_suffix(".0").filter(|number| number.parse::<u64>().is_ok()).unwrap_or(word);
+    words.map(whole).collect::<Vec<_>>().join(" ").to_lowercase()
 }
 
 #[cfg(test)]

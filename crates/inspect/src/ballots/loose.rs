@@ -1,6 +1,8 @@
 //! The loose ends of ballots: columns that the election does not use, files that may be copies, and options that changed nothing.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::Path;
 
 use rustc_hash::FxHashMap;
 use saylau_tally::message::say;
@@ -45,8 +47,10 @@ impl Loose<'_> {
                     ));
                 }
             }
+            self.two_parties(table, ledger);
             read.copies(&self.within[table], ledger);
             read.times(self.request, ledger);
+            read.numbers_written_twice(ledger);
         }
         self.missing_in_the_runoff(ledger);
         let choices = self.asking.choices;
@@ -131,6 +135,7 @@ impl Loose<'_> {
         if column.is_told
             || filters.get(&at).is_some_and(|filters| filters.iter().any(|filter| filter.is_only()))
             || (is_export && column.values.is_empty())
+            || (read.knows_statuses() && words::is_all(&column.header, "state"))
         {
             return;
         }
@@ -168,7 +173,8 @@ impl Loose<'_> {
         }
         let mut rows = vec![0; column.values.len()];
         column.codes.iter().zip(&read.table.rows).for_each(|(code, more)| rows[*code as usize] += more);
-        let is_shown = column.hint != Some(Role::Voter)
+        let is_name = used.is_empty() && words::has(&column.header, "person");
+        let is_shown = !(is_name || column.hint == Some(Role::Voter))
             && (rows.len() < 4 || 4 * rows.len() as u64 <= 3 * rows.iter().sum::<u64>());
         let is_spoilt =
             |code: usize| read.roles.status.as_ref().is_some_and(|(status, spoilt)| *status == at && spoilt[code]);
@@ -182,7 +188,7 @@ impl Loose<'_> {
         let values: Vec<(&str, u64)> = values.map(|(_, value)| value).collect();
         let mut without_choice = read.without_choice(column);
         without_choice.retain(|value| values.iter().any(|(other, _)| other == value));
-        if column.hint.is_none() && read.looks_weighted(at, &values) {
+        if column.hint.is_none() && !is_export && read.looks_weighted(at, &values) {
             ledger.warn(say!(
                 "the numbers under “{name}” are not counted; if they weigh the ballots, say --column weight={}",
                 at + 1,
@@ -193,6 +199,35 @@ impl Loose<'_> {
         ledger.column(&loose, &|value| self.decides(table, column, value), self.request);
         if used.is_empty() && column.hint == Some(Role::Choice) {
             self.namesakes(table, column, ledger);
+        }
+    }
+
+    /// Warns where a name goes with two parties on one ballot paper. A single ballot may be a slip of the pen.
+    fn two_parties(&self, table: usize, ledger: &mut Ledger) {
+        let read = &self.all[table];
+        let columns = &read.table.columns;
+        let headed = |at: &usize| columns[*at].hint == Some(Role::Party) && !read.roles.choices.contains(at);
+        let Some(parties) = (0..read.files.headers.len()).find(headed).map(|at| &columns[at]) else { return };
+        let parts = self.election.contests.iter().flat_map(|contest| &contest.parts);
+        for part in parts.filter(|part| part.table == table && !parties.codes.is_empty()) {
+            let (choice, mut ballots) = (&columns[part.choice], BTreeMap::<_, BTreeMap<_, u64>>::new());
+            let is_name = choice.names();
+            for group in part.groups().filter(|group| is_name[choice.code(*group)]) {
+                let name = (choice.code(group), part.area.map(|at| columns[at].code(group)));
+                *ballots.entry(name).or_default().entry(parties.code(group)).or_default() += read.table.ballots[group];
+            }
+            for found in ballots.values_mut() {
+                found.retain(|party, ballots| *ballots > 1 && !parties.values[*party].is_empty());
+            }
+            // Where most names have several, the party is the voter's.
+            let several = || ballots.iter().filter(|(_, found)| found.len() > 1);
+            for ((name, _), found) in several().filter(|_| 2 * several().count() <= ballots.len()) {
+                ledger.warn(say!(
+                    "“{}” is counted as one candidate, and has several parties: {}",
+                    visible(&choice.values[*name]),
+                    super::some(found.keys().map(|party| parties.values[*party].as_str()))
+                ));
+            }
         }
     }
 
@@ -362,6 +397,7 @@ impl Read {
             let order = if roles.stations.is_some() { 0 } else { files.orders[own(*input)] };
             let first = *seen.entry((groups, order)).or_insert(*input);
             if first != *input
+                && !are_the_same_bytes(&files.paths[own(first)], &files.paths[own(*input)])
                 && (roles.stations.is_some() || (groups.len() > 1 && groups.values().sum::<u64>() >= ALIKE))
             {
                 let question = say!("“{}” has the same ballots as “{}”. Is it a copy?", name(*input), name(first));
@@ -394,9 +430,22 @@ impl Read {
         }
     }
 
+    /// Warns where the first rows have both `101` and `101.0`. The scanner compares numbers as they are written.
+    fn numbers_written_twice(&self, ledger: &mut Ledger) {
+        let Some(at) = self.files.serial.number else { return };
+        let cells = || self.files.rows.iter().map(|row| row[at].as_str());
+        let with_point: BTreeSet<&str> = cells().filter(|cell| words::whole(cell) != *cell).map(words::whole).collect();
+        if let Some(number) = cells().find(|cell| with_point.contains(cell)) {
+            let header = self.table.columns[at].called();
+            ledger.warn(say!("“{header}” has both {number} and {number}.0; each of these rows is counted"));
+        }
+    }
+
     /// Warns of times that are not of the day of voting. They differ in every row and are in no group, so only the first rows are looked at.
     fn times(&self, request: &Request, ledger: &mut Ledger) {
-        let is_open = |at: &usize| (self.table.columns[*at].values.is_empty() || self.survey.is_some()) && self.files.told[*at].is_none();
+        let is_open = |at: &usize| {
+            (self.table.columns[*at].values.is_empty() || self.survey.is_some()) && self.files.told[*at].is_none()
+        };
         for at in (0..self.files.headers.len()).filter(is_open) {
             let mut days: BTreeMap<&str, u64> = BTreeMap::new();
             let cells =
@@ -405,6 +454,12 @@ impl Read {
             ledger.times(&self.files.headers[at], &Vec::from_iter(days), request);
         }
     }
+}
+
+/// Whether two files are the same to the byte. The count refuses those, whatever a person answers.
+fn are_the_same_bytes(one: &Path, other: &Path) -> bool {
+    let length = |path: &Path| path.metadata().map(|metadata| metadata.len()).ok();
+    one != other && length(one) == length(other) && fs::read(one).ok() == fs::read(other).ok()
 }
 
 /// What `--only` and `--skip` have left out. One that meets no row is an error, for it may be misspelt.
@@ -441,7 +496,11 @@ pub(super) fn left_out(all: &[Read], request: &Request) -> Result<Vec<Assumed>, 
             assumed.push(Assumed::from(if column.hint == Some(Role::Voter) {
                 say!("as was asked, the ballots of some voters are left out ({rows})")
             } else {
-                say!("as was asked, the rows with {values} under “{}” are left out", column.called(), values = ledger::counted(&values))
+                say!(
+                    "as was asked, the rows with {values} under “{}” are left out",
+                    column.called(),
+                    values = ledger::counted(&values)
+                )
             }));
         }
     }

@@ -237,11 +237,19 @@ impl Roles {
         let fixes = |one: &usize, other: &usize| {
             column(other).varies() && table.fixed_by(*one, *other, Some(&column(one).names())) >= NEARLY_ALL
         };
+        // Two parties may nominate one candidate, or each a namesake.
+        let nominates = |party: &usize, choice: &usize| {
+            (column(party).hint, column(choice).hint) == (Some(Role::Party), Some(Role::Choice))
+                && asking.choices.decides()
+                && !(asking.elects_lists() || asking.choices.kind == DraftKind::Majilis)
+                && fixes(party, choice)
+        };
         let owner = |at: &usize| {
             let owns = |one: &&usize| {
-                *one != at
+                let is_owned = (column(at).hint != Some(Role::Choice) || !is_open(one) || column(one).is_coded())
                     && fixes(one, at)
-                    && (self.choices.contains(one) || !fixes(at, one) || merit(one) > merit(at))
+                    && (self.choices.contains(one) || !fixes(at, one) || merit(one) > merit(at));
+                *one != at && (nominates(at, one) || (is_owned && !nominates(one, at)))
             };
             // A column that is headed as the choice belongs to no town, however few ballots that has.
             self.choices.iter().chain(found.iter().filter(|one| is_likely(one) || !is_likely(at))).find(owns).copied()

@@ -120,6 +120,10 @@ impl Read {
 
     fn surveyed(mut files: Files, mut survey: Survey, request: &Request) -> Self {
         survey.export.contests.retain(|contest| !contest.choices.is_empty());
+        if survey.export.system == System::List {
+            let taken = say!("each row is taken for a ballot, and each column of choices or answers for a contest");
+            files.voters.assumed.push(taken);
+        }
         if request.choices.answers() {
             files.voters.assumed.extend(keep_motions(&mut survey.export.contests));
         }
@@ -139,6 +143,11 @@ impl Read {
 
     pub(super) fn is_export(&self) -> bool {
         self.survey.as_ref().is_some_and(|survey| survey.members.is_some())
+    }
+
+    /// Whether the reader knows what each status of its system means.
+    pub(super) fn knows_statuses(&self) -> bool {
+        self.survey.as_ref().is_some_and(|survey| survey.export.system == System::ClearBallot)
     }
 
     /// What the reader says of the contest that a group is of.

@@ -168,9 +168,20 @@ impl Column<'_> {
     pub(super) fn says_which_rows_count(&self) -> bool {
         let is_void = |cell: &&str| is_all(cell, "void");
         is_flag(&self.heading.text)
+            || self.says_which_are_invalid()
             || self.values.len() <= STATES
                 && self.values.keys().any(is_void)
                 && self.values.keys().all(|cell| is_void(cell) || is_all(cell, "counts"))
+    }
+
+    /// Whether its cells are a ruling on each ballot, as `Accepted` and `Rejected: no stamp` are. `Approved` may answer a question.
+    pub(super) fn says_which_are_invalid(&self) -> bool {
+        let counts = |cell: &&str| is_all(cell, "counts") && !is_all(cell, "ticked");
+        let is_spoilt = |cell: &&str| has(cell, "spoilt");
+        self.values.len() <= STATES
+            && self.values.keys().any(counts)
+            && self.values.keys().any(is_spoilt)
+            && self.values.keys().all(|cell| counts(cell) || is_spoilt(cell) || has(cell, "void"))
     }
 
     fn seems(&self, rows: usize) -> Kind {

@@ -10,7 +10,7 @@ use saylau_cvr::words::list_ballots_alone;
 use saylau_sheets::error::Error;
 use saylau_tally::message::say;
 
-use super::columns::{Kind, Sample, Told, Voter};
+use super::columns::{Column, Kind, Sample, Told, Voter};
 use super::form::{self, Asked, Guess};
 use super::header::Header;
 use super::heads::{Head, Lie};
@@ -145,7 +145,7 @@ impl Files {
 
     /// The columns of a form.
     fn of_form(sample: &Sample, guess: Guess) -> Self {
-        let role = |(at, column): (usize, &super::columns::Column)| match column.kind {
+        let role = |(at, column): (usize, &Column)| match column.kind {
             Kind::Voter(Voter::Response) => Some(Role::RowNumber),
             Kind::Voter(_) => Some(Role::Voter),
             Kind::Is(_) if sample.first(column.kind) != Some(at) && !column.is_told => Some(Role::Beside),
@@ -162,7 +162,10 @@ impl Files {
         // Beside a voter, `Ballot` may only say which paper that one got.
         let numbers = |at: &usize| {
             let column = &sample.columns[*at];
-            form.voter.is_empty() || column.is_told || 3 * column.values.len() > column.filled || sample.begins_anew(*at).is_some()
+            form.voter.is_empty()
+                || column.is_told
+                || 3 * column.values.len() > column.filled
+                || sample.begins_anew(*at).is_some()
         };
         let number = sample.first(Kind::Is(Role::Ballot)).filter(numbers);
         Self {
@@ -322,9 +325,8 @@ impl Grouping<'_> {
             _ if personal.contains(&at) => Some(Role::Voter),
             _ if weight == Some(at) => Some(Role::Weight),
             known @ Some(Role::Status) => known,
-            _ if self.sample.columns.get(at).is_some_and(super::columns::Column::says_which_rows_count) => {
-                Some(Role::Beside)
-            }
+            _ if self.sample.columns.get(at).is_some_and(Column::says_which_are_invalid) => Some(Role::Status),
+            _ if self.sample.columns.get(at).is_some_and(Column::says_which_rows_count) => Some(Role::Beside),
             _ if exported.clone().any(|contest| contest.name == *header) => Some(Role::Choice),
             None if header.contains(['№', '#']) => Some(Role::RowNumber),
             None if asked == Some(at) => Some(Role::Choice),

@@ -151,8 +151,7 @@ impl Beginning<'_> {
             {
                 continue;
             }
-            let counts =
-                words::counts(&self.headers[at]) || (words::is_all(&self.headers[at], "alike") && !one.count_up());
+            let counts = words::counts(&self.headers[at]) || (self.is_headed_as_counts(at) && !one.count_up());
             let is_figures = (is_number || one.shares > 0) && counts && !hint.is_some_and(Role::is_place);
             let is_placed = hint.is_some_and(|hint| hint.is_place() || matches!(hint, Role::Contest | Role::Round));
             // A scanner may say how sure it was of each ballot that it numbers.
@@ -251,7 +250,8 @@ impl Beginning<'_> {
     }
 
     fn is_headed_as_counts(&self, at: usize) -> bool {
-        words::counts(&self.headers[at]) || words::is_all(&self.headers[at], "alike")
+        let header = &self.headers[at];
+        words::counts(header) || words::is_all(header, "alike") || words::has(header, "how-many")
     }
 
     /// The column that numbers the ballots.
@@ -274,6 +274,7 @@ impl Beginning<'_> {
             // Where a ballot has two rows, half of the numbers come again.
             let differ = 20 * one.distinct >= 9 * one.filled;
             match hint {
+                _ if words::has(&self.headers[*at], "how-many") && !one.count_up() => false,
                 Some(Role::Ballot) => one.count_up() || differ || (one.nearly_all(one.with_digit) && one.distinct > 9),
                 _ if !one.nearly_all(one.with_digit) || (self.is_headed_as_counts(*at) && !one.count_up()) => false,
                 Some(Role::RowNumber) => one.count_up() || differ,

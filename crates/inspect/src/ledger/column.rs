@@ -144,6 +144,7 @@ impl<'c> LooseColumn<'c> {
             (_, Some(_)) => is_all(value, "void"),
             (None, None) => {
                 has(value, "void")
+                    || (is_all(value, "absent") && has(self.header(), "admits"))
                     || (!value.is_empty()
                         && is_flag(self.header())
                         && has(self.header(), "void")
@@ -170,8 +171,7 @@ impl<'c> LooseColumn<'c> {
         let is_known = |value: &str| {
             value.is_empty() || is_way(value) || is_all(value, "counts") || days_in(value).next().is_some()
         };
-        has(self.header(), "aside")
-            || has(self.header(), "harmless")
+        ["aside", "harmless", "part-beside", "free-text"].iter().any(|meaning| has(self.header(), meaning))
             || Word::Notes.heads(self.header())
             || self.values.iter().all(|(value, _)| is_known(value))
     }

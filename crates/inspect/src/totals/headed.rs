@@ -53,7 +53,7 @@ pub(crate) fn bound(table: &Table, filtered: &[usize], choices: &DraftChoices) -
                 Is::Header(Header::Contest)
             }
             // A remark tells no two rows of one station apart.
-            _ if column.kind == Kind::Text && choices.decides() && Word::Notes.is(&column.name) => Is::Nothing,
+            _ if column.kind == Kind::Text && Word::Notes.is(&column.name) => Is::Nothing,
             _ if is_long
                 && column.kind != Kind::Share
                 && column.header == Some(Header::Place)
