@@ -1,0 +1,224 @@
+//! The columns beside the choices: whether one may weigh the ballots, or say which of them count.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use rustc_hash::FxHashMap;
+use saylau_tally::message::say;
+
+use super::Loose;
+use crate::Role;
+use crate::ballots::Read;
+use crate::ballots::contests::{Contest, Vote};
+use crate::ballots::names::Meaning;
+use crate::ballots::table::Column;
+use crate::describe::words::{self, Spoilt};
+use crate::ledger::{Ledger, LooseColumn, documented, standing};
+use crate::plan::Request;
+
+impl Loose<'_> {
+    pub(super) fn column(&self, table: usize, at: usize, ledger: &mut Ledger) {
+        let read @ Read { files, .. } = &self.all[table];
+        let (column, filters) = (&read.table.columns[at], files.filters(self.request.filters));
+        let is_export = read.is_export();
+        if column.is_told
+            || filters.get(&at).is_some_and(|filters| filters.iter().any(|filter| filter.is_only()))
+            || (is_export && column.values.is_empty())
+            || (read.knows_statuses() && words::is_all(&column.header, "state"))
+        {
+            return;
+        }
+        let used: Vec<Role> =
+            read.roles_of(at, table, self.election, &self.within[table]).into_iter().map(|(role, _)| role).collect();
+        let headed = documented(&column.header);
+        // A region may be a constituency or a station too, and a party the choice.
+        let is_documented = headed.is_some_and(|role| used.contains(&role) || role.is_place() || role == Role::Party);
+        let is_listed = self.request.hints.candidates.is_some()
+            && matches!(used[..], [Role::Option | Role::Rank])
+            && self.asking.listed.contains(&saylau_sheets::alike::fold(&column.header));
+        if let Some(role) =
+            used.first().filter(|_| !(is_export || is_documented || is_listed || filters.contains_key(&at)))
+        {
+            ledger.role(at, &column.header, *role);
+        }
+        let role = match used.first() {
+            _ if filters.contains_key(&at) => Some(Role::Beside),
+            Some(role) if role.is_place() || matches!(role, Role::Status | Role::Contest | Role::Round) => Some(*role),
+            Some(_) => return,
+            None if is_export && !words::is_flag(&column.header) && !words::is_all(&column.header, "state") => {
+                Some(Role::Beside)
+            }
+            None => headed.filter(|role| {
+                role.is_place() || matches!(role, Role::Status | Role::Time | Role::Contest | Role::Party)
+            }),
+        };
+        if used.iter().all(|role| role.is_place()) && read.may_weigh(at) {
+            let (question, at) = (say!("Are the ballots weighted by “{}”?", column.called()), at + 1);
+            return ledger.ask(
+                &files.called,
+                question,
+                [say!("--column weight={at}    yes"), say!("--column none={at}    no, each is one vote")],
+            );
+        }
+        let mut rows = vec![0; column.values.len()];
+        column.codes.iter().zip(&read.table.rows).for_each(|(code, more)| rows[*code as usize] += more);
+        let is_name = used.is_empty() && words::has(&column.header, "person");
+        let is_shown = !(is_name || column.hint == Some(Role::Voter))
+            && (rows.len() < 4 || 4 * rows.len() as u64 <= 3 * rows.iter().sum::<u64>());
+        let is_spoilt =
+            |code: usize| read.roles.status.as_ref().is_some_and(|(status, spoilt)| *status == at && spoilt[code]);
+        let values = column
+            .values
+            .iter()
+            .map(String::as_str)
+            .zip(rows)
+            .enumerate()
+            .filter(|(code, _)| is_shown && !is_spoilt(*code));
+        let values: Vec<(&str, u64)> = values.map(|(_, value)| value).collect();
+        let mut without_choice = read.without_choice(column);
+        without_choice.retain(|value| values.iter().any(|(other, _)| other == value));
+        if column.hint.is_none() && !is_export && read.looks_weighted(at, &values) {
+            ledger.warn(say!(
+                "the numbers under “{name}” are not counted; if they weigh the ballots, say --column weight={}",
+                at + 1,
+                name = column.called()
+            ));
+        }
+        let loose = LooseColumn { file: &files.called, headers: &files.headers, at, role, values, without_choice };
+        ledger.column(&loose, &|value| self.decides(table, column, value), self.request);
+        if used.is_empty() && column.hint == Some(Role::Choice) {
+            self.namesakes(table, column, ledger);
+        }
+    }
+
+    /// Whether any outcome is another without the rows that have a value in a column.
+    fn decides(&self, table: usize, column: &Column, value: &str) -> bool {
+        let left_out = column.values.iter().position(|other| other == value);
+        self.election.contests.iter().any(|contest| {
+            let are_lists = contest.vote == Vote::List || self.asking.elects_lists();
+            let stands = |votes: &BTreeMap<Option<&String>, [u64; 2]>, at: usize| {
+                let of_names: Vec<u64> =
+                    votes.iter().filter(|(name, _)| name.is_some()).map(|(_, votes)| votes[at]).collect();
+                standing(
+                    &of_names,
+                    votes.values().fold(0, |sum, votes| sum.saturating_add(votes[at])),
+                    are_lists,
+                    self.asking.choices,
+                )
+            };
+            let is_out = |own: usize, group: usize| own == table && Some(column.code(group)) == left_out;
+            let papers = self.votes(contest, &is_out);
+            papers
+                .values()
+                .any(|votes| votes.values().any(|votes| votes[1] > 0) && stands(votes, 0) != stands(votes, 1))
+        })
+    }
+
+    /// For each constituency and name of a contest: all votes, and those that are not left out. Spoilt ballots have no name.
+    fn votes<'c>(
+        &'c self,
+        contest: &'c Contest,
+        is_out: &dyn Fn(usize, usize) -> bool,
+    ) -> BTreeMap<&'c str, BTreeMap<Option<&'c String>, [u64; 2]>> {
+        let mut papers: BTreeMap<&str, BTreeMap<Option<&String>, [u64; 2]>> = BTreeMap::new();
+        for part in &contest.parts {
+            let read @ Read { table, .. } = &self.all[part.table];
+            let (choice, area) = (&table.columns[part.choice], part.area.map(|at| &table.columns[at]));
+            let mut sums: FxHashMap<_, [u64; 2]> = FxHashMap::default();
+            for group in part.groups() {
+                let chosen = Some(choice.code(group)).filter(|_| !read.is_spoilt(group));
+                let sum = sums.entry((area.map(|area| area.code(group)), chosen)).or_default();
+                let kept = if is_out(part.table, group) { 0 } else { table.votes[group] };
+                *sum = [sum[0].saturating_add(table.votes[group]), sum[1].saturating_add(kept)];
+            }
+            for ((place, chosen), more) in BTreeMap::from_iter(sums) {
+                let name = match chosen.and_then(|code| contest.meanings.get(&choice.values[code])) {
+                    Some(Meaning::Name(name)) => Some(name),
+                    _ => None,
+                };
+                let constituency = area.zip(place).map_or("", |(area, code)| &area.values[code]);
+                let sum = papers.entry(constituency).or_default().entry(name).or_default();
+                *sum = [sum[0].saturating_add(more[0]), sum[1].saturating_add(more[1])];
+            }
+        }
+        papers
+    }
+}
+
+impl Read {
+    /// Whether a column is headed as votes, and has other numbers than one.
+    fn may_weigh(&self, at: usize) -> bool {
+        let header = &self.files.headers[at];
+        let cells = || self.files.rows.iter().map(|row| words::whole(&row[at])).filter(|cell| !cell.is_empty());
+        let is_headed =
+            words::has(header, "of-votes") && self.table.columns[at].hint.is_none_or(|role| role == Role::Choice);
+        is_headed
+            && self.files.voters.weight.is_none()
+            && cells().all(|cell| cell.parse::<u32>().is_ok())
+            && cells().any(|cell| !["0", "1"].contains(&cell))
+    }
+
+    /// Whether the numbers in a column with these `values` are like weights: most are 1, where stations are about equally large, or they have decimals.
+    fn looks_weighted(&self, at: usize, values: &[(&str, u64)]) -> bool {
+        let ones = values.iter().find(|(value, _)| *value == "1").map(|(_, rows)| *rows).filter(|_| values.len() > 2);
+        let is_rarer = |ones: u64| {
+            values.iter().all(|(value, rows)| *value == "1" || (value.parse::<u8>().is_ok() && 2 * ones > 3 * rows))
+        };
+        let has_decimals = |row: &Vec<String>| {
+            words::whole(&row[at])
+                .split_once(['.', ','])
+                .is_some_and(|(one, other)| one.parse::<u32>().and(other.parse::<u64>()).is_ok())
+        };
+        let is_left_out = self.survey.is_none() && self.files.serial.left_out.contains(&at);
+        ones.is_some_and(is_rarer) || (is_left_out && self.files.rows.first().is_some_and(has_decimals))
+    }
+
+    /// The values of a column whose rows all lack a choice.
+    fn without_choice<'c>(&self, column: &'c Column) -> Vec<&'c str> {
+        let mut has_choice = vec![false; column.values.len()];
+        for choice in self.roles.choices.iter().map(|at| &self.table.columns[*at]) {
+            let is_empty: Vec<bool> = choice
+                .values
+                .iter()
+                .zip(&choice.spoilt)
+                .map(|(value, spoilt)| value.is_empty() && *spoilt == Some(Spoilt::Blank))
+                .collect();
+            column
+                .codes
+                .iter()
+                .zip(&choice.codes)
+                .for_each(|(code, chosen)| has_choice[*code as usize] |= !is_empty[*chosen as usize]);
+        }
+        column
+            .values
+            .iter()
+            .zip(has_choice)
+            .filter(|(_, has_choice)| !has_choice)
+            .map(|(value, _)| value.as_str())
+            .collect()
+    }
+
+    /// Warns where the first rows have both `101` and `101.0`. The scanner compares numbers as they are written.
+    pub(super) fn numbers_written_twice(&self, ledger: &mut Ledger) {
+        let Some(at) = self.files.serial.number else { return };
+        let cells = || self.files.rows.iter().map(|row| row[at].as_str());
+        let with_point: BTreeSet<&str> = cells().filter(|cell| words::whole(cell) != *cell).map(words::whole).collect();
+        if let Some(number) = cells().find(|cell| with_point.contains(cell)) {
+            let header = self.table.columns[at].called();
+            ledger.warn(say!("“{header}” has both {number} and {number}.0; each of these rows is counted"));
+        }
+    }
+
+    /// Warns of times that are not of the day of voting. They differ in every row and are in no group, so only the first rows are looked at.
+    pub(super) fn times(&self, request: &Request, ledger: &mut Ledger) {
+        let is_open = |at: &usize| {
+            (self.table.columns[*at].values.is_empty() || self.survey.is_some()) && self.files.told[*at].is_none()
+        };
+        for at in (0..self.files.headers.len()).filter(is_open) {
+            let mut days: BTreeMap<&str, u64> = BTreeMap::new();
+            let cells =
+                self.files.rows.iter().map(|row| &row[at]).take_while(|cell| cell.is_empty() || cell.contains(':'));
+            cells.for_each(|cell| *days.entry(cell.split([' ', 'T']).next().unwrap_or_default()).or_default() += 1);
+            ledger.times(&self.files.headers[at], &Vec::from_iter(days), request);
+        }
+    }
+}

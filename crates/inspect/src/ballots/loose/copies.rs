@@ -1,0 +1,89 @@
+//! Files that may hold the same ballots.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::Path;
+
+use saylau_tally::message::say;
+
+use crate::ballots::{Read, some};
+use crate::draft::options::visible;
+use crate::ledger::Ledger;
+
+/// Without a station, two files need so many rows for the same ones not to be chance.
+const ALIKE: u64 = 8;
+
+impl Read {
+    /// Asks about two files that say the same, as one does that was saved again in another way, and warns of a station that is in two. Ballot numbers that
+    /// run through all files show that by themselves.
+    pub(super) fn copies(&self, within: &[usize], ledger: &mut Ledger) {
+        let Self { files, table, roles, .. } = self;
+        let is_compared = self.finds_repeats() && within.iter().all(|at| *at < table.file());
+        if files.paths.len() < 2 || is_compared || files.told[table.file()].is_some() || self.is_export() {
+            return;
+        }
+        let cells = |group: usize| {
+            let columns = table
+                .columns
+                .iter()
+                .enumerate()
+                .filter(|(at, column)| *at != table.file() && *at != table.file() + 1 && !column.codes.is_empty());
+            columns.map(|(_, column)| column.codes[group]).collect::<Vec<u32>>()
+        };
+        let mut each: BTreeMap<u32, BTreeMap<Vec<u32>, u64>> = BTreeMap::new();
+        for group in table.groups() {
+            *each.entry(table.inputs[group]).or_default().entry(cells(group)).or_default() += table.ballots[group];
+        }
+        let own = |input: u32| input as usize - files.inputs.start;
+        let name = |input: u32| {
+            let (path, lie) = (&files.paths[own(input)], &files.lies[own(input)]);
+            visible(
+                &lie.sheet
+                    .clone()
+                    .unwrap_or_else(|| path.file_name().unwrap_or_default().to_string_lossy().into_owned()),
+            )
+        };
+        let mut seen: BTreeMap<(&BTreeMap<Vec<u32>, u64>, u64), u32> = BTreeMap::new();
+        for (input, groups) in &each {
+            let order = if roles.stations.is_some() { 0 } else { files.orders[own(*input)] };
+            let first = *seen.entry((groups, order)).or_insert(*input);
+            if first != *input
+                && !are_the_same_bytes(&files.paths[own(first)], &files.paths[own(*input)])
+                && (roles.stations.is_some() || (groups.len() > 1 && groups.values().sum::<u64>() >= ALIKE))
+            {
+                let question = say!("“{}” has the same ballots as “{}”. Is it a copy?", name(*input), name(first));
+                let ways = [
+                    say!("If so, leave it out."),
+                    say!("--column station=file    no, each file is a station of its own"),
+                ];
+                return ledger.ask(&files.called, question, ways);
+            }
+        }
+        let Some(stations) = roles.stations.map(|at| &table.columns[at]) else { return };
+        let mut homes: BTreeMap<_, BTreeSet<u32>> = BTreeMap::new();
+        for group in table.groups() {
+            let apart = roles
+                .paper
+                .into_iter()
+                .chain(roles.round.as_ref().map(|(at, _)| *at))
+                .map(|at| table.columns[at].code(group));
+            homes.entry((stations.code(group), apart.collect::<Vec<_>>())).or_default().insert(table.inputs[group]);
+        }
+        let shared = || homes.iter().filter(|(_, inputs)| inputs.len() > 1);
+        // Where all stations are in several files, these are batches or ballot papers.
+        if let Some(((station, _), inputs)) = shared().next().filter(|_| shared().count() < homes.len()) {
+            let names = inputs.iter().map(|input| name(*input)).collect::<Vec<_>>();
+            ledger.warn(say!(
+                "station “{}” has ballots in several files, and no number shows that they are different ones: {}",
+                visible(&stations.values[*station]),
+                some(names.iter().map(String::as_str))
+            ));
+        }
+    }
+}
+
+/// Whether two files are the same to the byte. The count refuses those, whatever a person answers.
+fn are_the_same_bytes(one: &Path, other: &Path) -> bool {
+    let length = |path: &Path| path.metadata().map(|metadata| metadata.len()).ok();
+    one != other && length(one) == length(other) && fs::read(one).ok() == fs::read(other).ok()
+}

@@ -1,0 +1,170 @@
+//! The loose ends of ballots: columns that the election does not use, files that may be copies, and options that changed nothing.
+
+mod columns;
+mod copies;
+mod namesakes;
+
+use std::collections::BTreeSet;
+
+use saylau_tally::message::say;
+
+use super::contests::{Contest, Election};
+use super::{Asking, Read, Stop};
+use crate::draft::Assumed;
+use crate::draft::options::visible;
+use crate::ledger::{self, Ledger};
+use crate::plan::Request;
+use crate::told::shell_word;
+use crate::{DraftRule, Role};
+
+/// An election with all that it was drafted from.
+pub(super) struct Loose<'l> {
+    pub election: &'l Election,
+    pub all: &'l [Read],
+    /// For each table where its numbers begin anew.
+    pub within: &'l [Vec<usize>],
+    pub request: &'l Request<'l>,
+    pub asking: &'l Asking<'l>,
+}
+
+impl Loose<'_> {
+    pub(super) fn enter(&self, ledger: &mut Ledger) {
+        for (table, read) in self.all.iter().enumerate() {
+            (0..read.files.headers.len()).for_each(|at| self.column(table, at, ledger));
+            let file = read.table.file();
+            for (at, name) in
+                [(file, "file"), (file + 1, "folder")].into_iter().filter(|(at, _)| read.files.told[*at].is_none())
+            {
+                if let Some((role, _)) = read.roles_of(at, table, self.election, &self.within[table]).first() {
+                    ledger.guess(say!(
+                        "--column {}={name}    the name of a file is taken for a place",
+                        crate::told::name(*role)
+                    ));
+                }
+            }
+            self.two_parties(table, ledger);
+            read.copies(&self.within[table], ledger);
+            read.times(self.request, ledger);
+            read.numbers_written_twice(ledger);
+        }
+        self.missing_in_the_runoff(ledger);
+        let choices = self.asking.choices;
+        let seats = choices
+            .seats
+            .filter(|seats| *seats > 1 && choices.votes_each.is_none() && choices.rule == Some(DraftRule::Plurality));
+        let found = self
+            .election
+            .contests
+            .iter()
+            .filter_map(|contest| contest.in_file.as_ref())
+            .filter(|contest| contest.votes_found);
+        if let Some((seats, marks)) =
+            seats.zip(found.map(|contest| contest.votes_each).max()).filter(|(seats, marks)| marks > seats)
+        {
+            ledger.warn(say!("ballots with up to {marks} marks count, although there are only {seats} seats; --votes-each {seats} makes them invalid"));
+        }
+        let is_found = |cell: &str| {
+            let cells = self.election.contests.iter().flat_map(|contest| contest.meanings.keys().map(String::as_str));
+            let mut rows = self
+                .all
+                .iter()
+                .filter(|read| read.files.form.is_some())
+                .flat_map(|read| read.files.rows.iter().flatten());
+            cells.map(visible).any(|value| value == cell) || rows.any(|value| value.contains(cell))
+        };
+        let hints = self.request.hints;
+        let options = hints.invalid.iter().map(|word| (word, format!("--invalid {}", shell_word(word))));
+        let options = options.chain(
+            hints
+                .same
+                .iter()
+                .map(|(spelling, name)| (spelling, format!("--same {}", shell_word(&format!("{spelling}={name}"))))),
+        );
+        for (_, option) in options.filter(|(cell, _)| !is_found(cell.trim())) {
+            ledger.note(say!("{option} changes nothing: no ballot has this value."));
+        }
+    }
+
+    /// Warns of stations that have ballots in the first round of a constituency, and none in its runoff.
+    fn missing_in_the_runoff(&self, ledger: &mut Ledger) {
+        let stations = |contest: &Contest| {
+            let mut found = BTreeSet::new();
+            for part in &contest.parts {
+                let Read { table, roles, .. } = &self.all[part.table];
+                let Some(stations) = roles.station.last().map(|at| &table.columns[*at]) else { continue };
+                let codes: BTreeSet<_> = part
+                    .groups()
+                    .map(|group| (part.area.map(|at| (at, table.columns[at].code(group))), stations.code(group)))
+                    .collect();
+                found.extend(codes.into_iter().map(|(area, station)| {
+                    (area.map(|(at, code)| &table.columns[at].values[code]), &stations.values[station])
+                }));
+            }
+            found
+        };
+        for second in &self.election.contests {
+            let Some(first) = self.election.contests.iter().find(|first| Some(&first.id) == second.follows.as_ref())
+            else {
+                continue;
+            };
+            let (before, again) = (stations(first), stations(second));
+            let areas: BTreeSet<_> = again.iter().map(|(area, _)| *area).collect();
+            let missing: Vec<&str> = before
+                .difference(&again)
+                .filter(|(area, _)| areas.contains(area))
+                .map(|(_, station)| station.as_str())
+                .collect();
+            if !missing.is_empty() {
+                ledger.warn(say!(
+                    "these stations of the first round have no ballots in the runoff: {}",
+                    super::some(missing)
+                ));
+            }
+        }
+    }
+}
+
+/// What `--only` and `--skip` have left out. One that meets no row is an error, for it may be misspelt.
+pub(super) fn left_out(all: &[Read], request: &Request) -> Result<Vec<Assumed>, Stop> {
+    let mut assumed = Vec::new();
+    for filter in request.filters {
+        let columns = all.iter().filter_map(|read| {
+            let (at, _) = read.files.filters(std::slice::from_ref(filter)).pop_first()?;
+            Some((read, at, &read.table.columns[at]))
+        });
+        let (mut values, mut is_private) = (Vec::new(), false);
+        for (read, at, column) in columns.clone() {
+            let left_out = read
+                .table
+                .left_out
+                .iter()
+                .filter(|((other, _), _)| *other == at)
+                .map(|((_, cell), rows)| (cell.as_str(), *rows));
+            values.extend(column.values.iter().map(String::as_str).zip(column.ballots.iter().copied()).chain(left_out));
+            is_private |= column.hint == Some(Role::Voter);
+        }
+        if !values.iter().any(|(cell, _)| filter.fits(cell)) {
+            let has = columns.count() > 0;
+            return Err(filter
+                .unmet(has.then(|| if is_private { say!("voters") } else { ledger::counted(&values) }).as_ref())
+                .into());
+        }
+    }
+    for Read { table, .. } in all {
+        for cells in Vec::from_iter(&table.left_out).chunk_by(|((one, _), _), ((next, _), _)| one == next) {
+            let column = &table.columns[cells[0].0.0];
+            let values: Vec<(&str, u64)> = cells.iter().map(|((_, cell), rows)| (cell.as_str(), **rows)).collect();
+            let rows: u64 = values.iter().map(|(_, rows)| rows).sum();
+            assumed.push(Assumed::from(if column.hint == Some(Role::Voter) {
+                say!("as was asked, the ballots of some voters are left out ({rows})")
+            } else {
+                say!(
+                    "as was asked, the rows with {values} under “{}” are left out",
+                    column.called(),
+                    values = ledger::counted(&values)
+                )
+            }));
+        }
+    }
+    Ok(assumed)
+}
