@@ -365,3 +365,22 @@ fn a_number_with_a_point_is_the_same_number() {
     Given::one(&format!("Табельный номер,Ответ\n{rows}")).asks(&words, &["--keep"]);
     Given::one(&format!("Бюллетень,Ответ\n{rows}")).ends(0, &words, &["both 103 and 103.0"]);
 }
+
+#[test]
+fn a_weight_that_may_be_in_thousands_has_a_warning() {
+    let text = "Member;Shares;Vote\na@x.example;1.200;For\nb@x.example;800;Against\nc@x.example;40;For\n";
+    Given::one(text).ends(0, &["b.csv --rule=question --date=2024-06-09"], &["if it means 1200"]);
+}
+
+#[test]
+fn a_table_of_members_is_read_by_its_headers() {
+    let key = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIClzL7NpoO2iXXg9yMxr9Mwz1+KQAB606tmw4fvhIhzb";
+    let given = Given::new(&[
+        ("b.csv", &ballots("choice", &[(3, "Ash"), (1, "Beech")])),
+        ("m.csv", "sep=;\nname;role;key\nA. Alder;chairperson;chair.pub\n"),
+        ("chair.pub", key),
+    ]);
+    given.ends(0, &["b.csv --commission m.csv", PRESIDENT], &[]);
+    let election = given.read("o-election/election.toml");
+    assert!(election.contains("key = \"ssh-") && !election.contains("sep="), "{election}");
+}

@@ -89,13 +89,14 @@ impl Columns {
     fn of(list: &List) -> Result<Self, Error> {
         let first = &list.rows[0];
         let with = |at: usize, is: fn(&str) -> bool| list.rows.iter().filter(|row| is(&row[at])).count();
-        let roles = |at: &usize| with(*at, |cell| role(cell).is_some());
+        let roles = |at: &usize| with(*at, |cell| role(cell).is_some() && !is_key(cell));
         let help = || {
             say!(
                 "write a row for each member: the name, the role (chairperson, deputy, secretary or member), and the key if any"
             )
         };
-        let role_at = list.columns().filter(|at| roles(at) > 0).max_by_key(roles);
+        let merit = |at: &usize| (words::has(&first[*at], "role"), roles(at));
+        let role_at = list.columns().filter(|at| roles(at) > 0).max_by_key(merit);
         let role_at = role_at.ok_or_else(|| list.wrong(say!("no column has the roles of the members"), help()))?;
         let has_header = role(&first[role_at]).is_none()
             && first.iter().any(|cell| words::has(cell, "name") || words::has(cell, "role"));

@@ -105,7 +105,8 @@ impl Head {
                 sheet: wanted.sheet.clone(),
             },
             headers,
-            titles: titles.collect(),
+            // `sep=;` tells a spreadsheet the delimiter.
+            titles: titles.filter(|title| !title.starts_with("sep=")).collect(),
             order: FxBuildHasher.hash_one(rows[at..].iter().map(|(_, row)| row).collect::<Vec<_>>()),
             has_rows: !has_header
                 || !whole

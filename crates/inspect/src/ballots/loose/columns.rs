@@ -197,6 +197,23 @@ impl Read {
             .collect()
     }
 
+    /// Warns of a weight such as `1.200` among whole ones in the hundreds: some write thousands so.
+    pub(super) fn weights_in_thousands(&self, ledger: &mut Ledger) {
+        let Some(weight) = self.files.voters.weight.filter(|weight| weight.decimals > 0) else { return };
+        let cells = self.files.rows.iter().map(|row| row[weight.column.0].as_str());
+        let (whole, others): (Vec<&str>, Vec<&str>) = cells.partition(|cell| !cell.contains(['.', ',']));
+        let is_grouped = |cell: &&str| {
+            cell.split_once(['.', ',']).is_some_and(|(one, other)| one.len() <= 3 && one != "0" && other.len() == 3)
+        };
+        if let Some(cell) = others.first()
+            && others.iter().all(is_grouped)
+            && whole.iter().any(|cell| cell.len() >= 3)
+        {
+            let plain = cell.replace(['.', ','], "");
+            ledger.warn(say!("the weight {cell} is read as a decimal number; if it means {plain}, write it so"));
+        }
+    }
+
     /// Warns where the first rows have both `101` and `101.0`. The scanner compares numbers as they are written.
     pub(super) fn numbers_written_twice(&self, ledger: &mut Ledger) {
         let Some(at) = self.files.serial.number else { return };

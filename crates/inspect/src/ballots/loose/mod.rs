@@ -46,6 +46,7 @@ impl Loose<'_> {
             read.copies(&self.within[table], ledger);
             read.times(self.request, ledger);
             read.numbers_written_twice(ledger);
+            read.weights_in_thousands(ledger);
         }
         self.missing_in_the_runoff(ledger);
         let choices = self.asking.choices;
