@@ -30,7 +30,7 @@ fn the_table_may_have_a_title_any_order_of_columns_and_roles_in_three_languages(
         format!("Абаева А.,төрағасы,aigul.pub\nБаев Б.,төрағаның орынбасары,{key} bolat@laptop\nДаев Д.,мүшесі,\n"),
     ];
     for table in tables {
-        desk.save("members.csv", table);
+        desk.save("members.csv", &table);
         let signed = desk.said(&format!("certify {PRESIDENT} --out out --key aigul --key bolat"));
         for line in [
             "Certified: signed by 2 of 3",
@@ -41,9 +41,20 @@ fn the_table_may_have_a_title_any_order_of_columns_and_roles_in_three_languages(
             assert!(signed.contains(line), "{line}\n{signed}");
         }
         desk.said("verify out --commission members.csv --require-signatures");
+        let is_named = desk.read("out-election/election.toml").contains("name = \"Избирательная комиссия\"");
+        assert_eq!(is_named, table.starts_with("Избирательная"));
         fs::remove_dir_all(desk.path().join("out")).unwrap();
     }
-    assert!(desk.read("out-election/election.toml").contains("name = \"Избирательная комиссия\""));
+}
+
+#[test]
+fn files_of_keys_may_be_called_after_the_roles() {
+    let desk = desk();
+    for (name, role) in [("aigul", "chair"), ("bolat", "deputy"), ("dana", "secretary")] {
+        desk.save(&format!("{role}.pub"), desk.read(&format!("{name}.pub")));
+    }
+    desk.save("members.csv", "name,role,key\nA,chair,chair.pub\nB,deputy,deputy.pub\nD,secretary,secretary.pub\n");
+    assert!(desk.said(&format!("certify {PRESIDENT} --out out --key aigul --key dana")).contains("signed by 2 of 3"));
 }
 
 #[test]

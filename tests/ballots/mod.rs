@@ -2,6 +2,7 @@
 
 mod as_saved;
 mod commission;
+mod folders;
 mod made_up;
 mod questions;
 mod reports;

@@ -54,7 +54,7 @@ Exit codes:
   0  done
   1  a verification found something that does not agree
   2  the input or the command line is wrong; nothing was written
-  3  the election cannot be certified as it stands; nothing was written
+  3  the election cannot be certified as it stands; no result was written
   4  everything was written, but what was to be printed could not be";
 
 #[derive(Debug, Subcommand)]
@@ -219,6 +219,22 @@ pub(crate) fn beside(path: &Path, ending: &str) -> Option<PathBuf> {
     let mut name = named.file_name()?.to_owned();
     name.push(ending);
     Some(named.with_file_name(name))
+}
+
+/// `town` for `town.csv.gz`, and `vote 09.06.2024` for `vote 09.06.2024.xlsx`; a folder as it is.
+pub(crate) fn without_endings(path: &Path) -> PathBuf {
+    let ending = |path: &Path| path.extension().unwrap_or_default().to_string_lossy().to_ascii_lowercase();
+    let last = ending(path);
+    let is_ending = last.len() <= 6
+        && last.starts_with(|first: char| first.is_ascii_alphabetic())
+        && last.chars().all(|letter| letter.is_ascii_alphanumeric());
+    if path.is_dir() || !is_ending {
+        return path.to_owned();
+    }
+    let stem = path.with_extension("");
+    let is_format =
+        ["csv", "tsv", "txt", "json", "jsonl", "xml", "blt", "xlsx", "xls", "ods"].contains(&&*ending(&stem));
+    if is_format { stem.with_extension("") } else { stem }
 }
 
 /// A new folder beside `path`: where there is a `town` already, it is `town-2`, then `town-3`.

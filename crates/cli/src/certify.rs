@@ -1,26 +1,28 @@
 //! `saylau certify`: decide an election from its files or its folder, and write the result.
 
-use std::ffi::{OsStr, OsString};
+use std::ffi::OsString;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
 use saylau_ballots::Scanner;
 use saylau_ingest::grouped::Digests;
-use saylau_inspect::{Draft, DraftKind, Purpose};
+use saylau_inspect::{DraftKind, Purpose};
 use saylau_record::certification::Certification;
 use saylau_record::disclosure::Disclosed;
 use saylau_record::state::State;
 use saylau_report::{Documents, SignWith, ToSign, render_protocol_command, render_signed, render_signed_text};
+use saylau_tally::law::Edition;
 use saylau_tally::message::say;
-use saylau_tally::text::visible;
+use saylau_tally::text::{Language, visible};
 
-use crate::arguments::{Lang, nameless, result_beside};
+use crate::arguments::{Lang, result_beside, without_endings};
 use crate::ballots::has_every_day;
 use crate::commission::Commission;
 use crate::decided::{Decided, edition_named};
+use crate::default_out::{is_free_for_draft, is_free_for_folder};
+use crate::drafted_folder::{DraftedFolder, Stamps, result_of};
 use crate::drafting::{Drafting, Wish, is_complete, notes, shown, to_check};
-use crate::election_folder::{self, Large};
 use crate::exit::{Exit, Failure, said, told};
 use crate::messages::{MessageFormat, say_findings, say_refusal};
 use crate::output::{quiet, with_headline};
@@ -38,7 +40,7 @@ Example, with the files that `saylau example president` and `saylau example` wri
       --commission members.csv --key chair --key secretary
 
 From files, an election's folder is written beside the result: election.toml and the files that it names. A commission can edit it and certify the \
-folder. The result is a folder too: report.html in it is the page to read and publish. An interrupted run leaves the old result or none.";
+folder; until then, another run replaces it. The result is a folder too: report.html in it is the page to read and publish. An interrupted run leaves the old result or none.";
 
 #[derive(Debug, clap::Args)]
 #[expect(clippy::struct_excessive_bools, reason = "each is an option that is there or not")]
@@ -47,7 +49,7 @@ pub(crate) struct Arguments {
     /// Files of ballots or results, or folders of them; or an election's folder
     #[arg(required = true)]
     files: Vec<PathBuf>,
-    /// The folder to write; by default beside the first file or the election, named NAME-result. A former result there is replaced, anything else is left alone
+    /// The folder to write; by default beside the first file or the election, named NAME-result. A former result there is replaced, by default only one of the same election; anything else is left alone
     #[arg(short, long, value_name = "FOLDER")]
     out: Option<PathBuf>,
     /// Write the result although stations are missing or a question is open, and say so in it
@@ -123,6 +125,8 @@ struct Election {
     folder: PathBuf,
     out: PathBuf,
     origin: Origin,
+    /// The folder, as long as it is only drafted.
+    drafted: Option<DraftedFolder>,
 }
 
 /// What an election was made of.
@@ -150,9 +154,22 @@ impl Election {
         if let ([folder], false) = (&files[..], is_said || files[0].is_file()) {
             let decided =
                 Decided::of_folder(folder, edition, scanner, language).map_err(|failure| failure.in_folder(folder))?;
-            let out = arguments.out.clone().unwrap_or_else(|| result_beside(folder));
-            return Ok(Self { decided, folder: folder.clone(), out, origin: Origin::Folder });
+            let out = arguments.out.clone().unwrap_or_else(|| result_of(folder));
+            if arguments.out.is_none() {
+                is_free_for_folder(&out, decided.election())?;
+            }
+            return Ok(Self { decided, folder: folder.clone(), out, origin: Origin::Folder, drafted: None });
         }
+        Self::of_files(arguments, edition, format)
+    }
+
+    fn of_files(
+        arguments: &Arguments,
+        edition: Option<&'static Edition>,
+        format: MessageFormat,
+    ) -> Result<Self, Failure> {
+        let Arguments { files, drafting, commission, .. } = arguments;
+        let (language, scanner) = (arguments.lang.into(), arguments.scanner.into());
         if !drafting.by.elects() {
             return Err(say!(
                 "say what is elected and when, as in --kind president --date 1999-01-10, or name a --rule; an election.toml is certified by naming its folder"
@@ -161,7 +178,8 @@ impl Election {
         }
         drafting.lacks()?;
         let commission = &commission.toml()?;
-        let mut plan =
+        let before = Stamps::of_inputs(files, drafting.ballots.hints());
+        let plan =
             drafting.plan(files, Wish { purpose: Purpose::Result, digests: Digests::Wanted, scanner, commission })?;
         has_every_day(&plan)?;
         let are_ballots = plan.are_ballots();
@@ -171,20 +189,33 @@ impl Election {
         }
         is_complete(&plan.draft, language)?;
         let out = arguments.out.clone().unwrap_or_else(|| result_beside(&without_endings(&files[0])));
-        let (folder, is_there) = folder_beside(&out, &plan.draft)?;
-        if !is_there {
-            election_folder::write(&mut plan.draft, &folder, Large::Linked)?;
+        if let (None, Ok(loaded)) = (&arguments.out, &plan.count) {
+            is_free_for_draft(&out, &loaded.election, &plan.draft, &files[0])?;
         }
         if format == MessageFormat::Text && !quiet() {
-            let written = say!("The election and its files are in {}.", folder.display()).get(language).to_owned();
-            let lines: Vec<String> = [shown(&plan, language), notes(&plan, language), vec![written]].concat();
-            writeln!(io::stderr(), "{}\n", lines.iter().map(|line| visible(line)).collect::<Vec<_>>().join("\n"))?;
+            for line in [shown(&plan, language), notes(&plan, language)].concat() {
+                writeln!(io::stderr(), "{}", visible(&line))?;
+            }
         }
         let origin = Origin::Files { are_ballots, to_check: to_check(&plan.draft, language) };
-        let decided =
-            plan.count.map_err(Failure::from).and_then(|loaded| Decided::of_loaded(&folder, loaded, edition, language));
-        Ok(Self { decided: decided.map_err(|failure| failure.in_folder(&folder))?, folder, out, origin })
+        let (loaded, drafted) = DraftedFolder::begin(plan, before, &out, language)?;
+        // There is no folder yet that an error could point into.
+        let decided = Decided::of_loaded(Path::new(""), loaded, edition, language)
+            .map_err(|failure| failure.of_a_draft(language))?;
+        Ok(Self { decided, folder: drafted.place().to_owned(), out, origin, drafted: Some(drafted) })
     }
+}
+
+/// Says where a drafted election is, once it is there.
+fn say_kept(folder: &Path, language: Language, format: MessageFormat) -> io::Result<()> {
+    if format != MessageFormat::Text || quiet() {
+        return Ok(());
+    }
+    writeln!(
+        io::stderr(),
+        "{}\n",
+        visible(say!("The election and its files are in {}.", folder.display()).get(language))
+    )
 }
 
 /// Reads and decides an election as `certify` does, without a word. Gives its folder too, and whether it was drafted from ballots.
@@ -207,47 +238,14 @@ pub(crate) fn silently(
         drafting: drafting.clone(),
         commission: Commission::default(),
     };
-    let Election { decided, folder, origin, .. } = Election::of(&arguments, MessageFormat::Json)?;
+    let Election { decided, folder, origin, drafted, .. } = Election::of(&arguments, MessageFormat::Json)?;
+    drafted.map(DraftedFolder::keep_undecided).transpose()?;
     Ok((decided, folder, matches!(origin, Origin::Files { are_ballots: true, .. })))
 }
 
-/// `town` for `town.csv.gz`; a folder as it is.
-fn without_endings(path: &Path) -> PathBuf {
-    let name = path.file_name().map(OsStr::to_string_lossy).unwrap_or_default();
-    let stem = name.split('.').next().filter(|stem| !stem.is_empty() && !path.is_dir());
-    stem.map_or_else(|| path.to_owned(), |stem| path.with_file_name(stem))
-}
-
-/// Where the election of a result goes, and whether it is there already. A folder that differs from the draft may have been edited, and stays.
-fn folder_beside(out: &Path, draft: &Draft) -> Result<(PathBuf, bool), Failure> {
-    let name = out.file_name().ok_or_else(nameless)?.to_string_lossy();
-    let name = format!("{}-election", name.strip_suffix("-result").unwrap_or(&name));
-    let names = (1_u64..).map(|number| if number == 1 { name.clone() } else { format!("{name}-{number}") });
-    let fits = |name: String| {
-        let folder = out.with_file_name(name);
-        let is_there = folder.symlink_metadata().is_ok();
-        (!is_there || election_folder::holds(&folder, draft)).then_some((folder, is_there))
-    };
-    names.into_iter().find_map(fits).ok_or_else(nameless)
-}
-
-pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageFormat) -> Result<Exit, Failure> {
-    let Election { decided, folder, out, origin } = Election::of(arguments, format)?;
-    let mut certification = decided.certification(arguments.provisional)?;
-    if arguments.merge_small && certification.min_ballots.iter().all(|bound| *bound == 0) {
-        return Err(say!(
-            "--merge-small needs the bound: write [secrecy] with min_ballots = 10, or another number, into election.toml"
-        ).into());
-    }
-    certification.merge_small = arguments.merge_small;
-    if !arguments.provisional && !certification.can_be_certified() {
-        if let (Origin::Files { to_check, .. }, MessageFormat::Text) = (&origin, format) {
-            to_check.iter().try_for_each(|line| writeln!(io::stderr(), "{line}"))?;
-        }
-        say_refusal(decided.files(&folder), &certification, arguments.lang.into(), format)?;
-        return Ok(Exit::Undecided);
-    }
-    let documents = Documents::of(&certification)?;
+/// The documents of a result, unless they tell what is to be hidden.
+fn documents_of(certification: &Certification, arguments: &Arguments, out: &Path) -> Result<Documents, Failure> {
+    let documents = Documents::of(certification)?;
     if let Some(correction) = documents.record().correction_of_a_merged_station() {
         let (line, station) = (correction.line, &correction.station);
         return Err(say!(
@@ -256,19 +254,56 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
         )
         .into());
     }
-    if let Some(disclosed) = documents.disclosed_with(&out)? {
-        return Err(told_together(&out, arguments, &certification, &disclosed));
+    match documents.disclosed_with(out)? {
+        Some(disclosed) => Err(told_together(out, arguments, certification, &disclosed)),
+        None => Ok(documents),
     }
+}
+
+pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageFormat) -> Result<Exit, Failure> {
+    let Election { decided, mut folder, out, origin, drafted } = Election::of(arguments, format)?;
+    let (lang, is_drafted) = (arguments.lang.into(), drafted.is_some());
+    let refused = |failure: Failure| if is_drafted { failure.of_a_draft(lang) } else { failure };
+    let mut certification = decided.certification(arguments.provisional)?;
+    if arguments.merge_small && certification.min_ballots.iter().all(|bound| *bound == 0) {
+        return Err(refused(say!(
+            "--merge-small needs the bound: write [secrecy] with min_ballots = 10, or another number, into election.toml"
+        ).into()));
+    }
+    certification.merge_small = arguments.merge_small;
+    if !arguments.provisional && !certification.can_be_certified() {
+        if let Some(drafted) = drafted {
+            folder = drafted.keep_undecided()?;
+            say_kept(&folder, lang, format)?;
+        }
+        if let (Origin::Files { to_check, .. }, MessageFormat::Text) = (&origin, format) {
+            to_check.iter().try_for_each(|line| writeln!(io::stderr(), "{line}"))?;
+        }
+        say_refusal(decided.files(&folder), &certification, lang, format)?;
+        return Ok(Exit::Undecided);
+    }
+    let documents = documents_of(&certification, arguments, &out).map_err(refused)?;
     let findings = [certification.findings, documents.told()].concat();
     let all = Certification { findings: &findings, ..certification };
-    say_findings(decided.files(&folder), &all, arguments.lang.into(), format)?;
+    // Findings point into the folder, so those of a draft wait until it is there.
+    if !is_drafted {
+        say_findings(decided.files(&folder), &all, lang, format)?;
+    }
     // Whoever cannot sign is told before anything is written.
     let keys: Vec<SignWith> = arguments.key.iter().map(|key| SignWith::Key(key)).collect();
-    let to_sign = if keys.is_empty() { None } else { Some(ToSign::made(&out, &documents)?) };
-    let signatures = to_sign.as_ref().map(|to_sign| to_sign.signatures(&keys)).transpose()?;
-    let written = documents.write(&out)?;
+    let to_sign = (!keys.is_empty()).then(|| ToSign::made(&out, &documents));
+    let to_sign = to_sign.transpose().map_err(|error| refused(error.into()))?;
+    let signatures = to_sign.as_ref().map(|to_sign| to_sign.signatures(&keys));
+    let signatures = signatures.transpose().map_err(|error| refused(error.into()))?;
+    let write = || Ok(documents.write(&out)?);
+    let written = drafted.map_or_else(write, |drafted| drafted.keep_with(write))?;
     let signed = to_sign.zip(signatures).map(|(to_sign, made)| to_sign.attach(made, &[])).transpose()?;
-    let lang = arguments.lang.into();
+    if is_drafted {
+        said(
+            &out,
+            say_kept(&folder, lang, format).and_then(|()| say_findings(decided.files(&folder), &all, lang, format)),
+        )?;
+    }
     if arguments.json {
         let record = documents.file("record.json").unwrap_or_default();
         return said(&out, io::stdout().write_all(record).and_then(|()| writeln!(io::stdout())));

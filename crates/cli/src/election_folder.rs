@@ -1,68 +1,41 @@
 //! Writes the folder of a drafted election: whole or not at all, and over nothing that is there.
 
 use std::fs::{self, File};
-use std::io::{self, BufRead, BufReader, Read};
+use std::io::{self, BufRead, BufReader};
 use std::iter;
 use std::path::{Path, PathBuf};
 
 use saylau_inspect::Draft;
-use saylau_record::left_behind::is_left_behind;
-use saylau_record::staging::Staging;
+use saylau_record::staging::{Staging, parent, sync_folder, write_file};
 use saylau_tally::message::say;
 use tempfile::TempPath;
 
 use crate::exit::Failure;
 use crate::init::{cannot, exists};
 
-/// A smaller file is always copied, so that a change of the original leaves the election as it was.
-const LARGE: u64 = 1 << 20;
-
-/// What becomes of large files.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Large {
-    Copied,
-    /// They get a second name, where the file system can give one.
-    Linked,
-}
+const TOML: &str = "election.toml";
 
 /// Writes the folder, and gives the files that were written, `election.toml` first.
-pub(crate) fn write(draft: &mut Draft, out: &Path, large: Large) -> Result<Vec<PathBuf>, Failure> {
-    let scratch =
-        tempfile::tempdir().map_err(|error| cannot(&say!("make"), Path::new("a temporary folder"), &error))?;
-    if let Some((name, figures)) = &draft.copy {
-        let path = scratch.path().join(name);
-        fs::write(&path, figures).map_err(|error| cannot(&say!("write"), &path, &error))?;
-        draft.files.push((path, name.clone()));
-    }
-    let copied = places(out, draft)?;
-    put(out, draft, &copied, large)?;
-    Ok(iter::once(out.join("election.toml")).chain(copied.into_iter().map(|(_, to)| to)).collect())
+pub(crate) fn write(draft: &mut Draft, out: &Path) -> Result<Vec<PathBuf>, Failure> {
+    let copied = to_copy(out, draft)?;
+    // A run that was interrupted may have left the copy of the figures.
+    let is_there = |name: &str, text: &str| fs::read(out.join(name)).is_ok_and(|there| there == text.as_bytes());
+    let texts: Vec<_> = texts(draft).into_iter().filter(|(name, text)| !is_there(name, text)).collect();
+    put(out, &copied, &texts)
 }
 
-/// Whether a folder is just what would be written for a draft.
-pub(crate) fn holds(folder: &Path, draft: &Draft) -> bool {
-    let has = |name: &str, text: &str| fs::read(folder.join(name)).is_ok_and(|there| there == text.as_bytes());
-    has("election.toml", &draft.toml)
-        && draft.copy.iter().all(|(name, figures)| has(name, figures))
-        && draft.files.iter().all(|(from, name)| are_the_same(from, &folder.join(name)))
-        && files_below(folder) == 1 + draft.files.len() + usize::from(draft.copy.is_some())
+/// The files of a draft that are no copies, each with its text.
+pub(crate) fn texts(draft: &Draft) -> Vec<(&str, &str)> {
+    let figures = draft.copy.iter().map(|(name, figures)| (&**name, &**figures));
+    iter::once((TOML, &*draft.toml)).chain(figures).collect()
 }
 
-fn files_below(folder: &Path) -> usize {
-    let entries = fs::read_dir(folder).into_iter().flatten().flatten();
-    entries
-        .filter(|entry| !is_left_behind(entry))
-        .map(|entry| if entry.file_type().is_ok_and(|kind| kind.is_dir()) { files_below(&entry.path()) } else { 1 })
-        .sum()
-}
-
-/// The files to be copied and where to; those that lie in the folder already are named by the place they have.
-fn places(out: &Path, draft: &mut Draft) -> Result<Vec<(PathBuf, PathBuf)>, Failure> {
+/// The files to be copied and their names; those that lie in the folder already are named by the place they have.
+fn to_copy(out: &Path, draft: &mut Draft) -> Result<Vec<(PathBuf, String)>, Failure> {
     let root = fs::canonicalize(out).ok();
     let mut copied = Vec::new();
     for (from, name) in draft.files.clone() {
-        let is_copy = draft.copy.as_ref().is_some_and(|(copy, _)| *copy == name);
-        let inside = root.as_ref().filter(|_| !is_copy).and_then(|root| {
+        let inside = root.as_ref().and_then(|root| {
             let full = fs::canonicalize(&from).ok()?;
             Some(full.strip_prefix(root).ok()?.to_string_lossy().replace('\\', "/"))
         });
@@ -78,7 +51,7 @@ fn places(out: &Path, draft: &mut Draft) -> Result<Vec<(PathBuf, PathBuf)>, Fail
         if to.symlink_metadata().is_ok() {
             return Err(exists(&to));
         }
-        copied.push((from, to));
+        copied.push((from, name));
     }
     Ok(copied)
 }
@@ -107,44 +80,36 @@ fn are_the_same(one: &Path, other: &Path) -> bool {
 
 /// Makes the files beside their places and puts them there: a new folder as a whole, and into one that is there `election.toml` last, so
 /// that whoever finds it finds everything it names.
-fn put(out: &Path, draft: &Draft, copied: &[(PathBuf, PathBuf)], large: Large) -> Result<(), Failure> {
-    let toml = out.join("election.toml");
-    let is_new = !out.exists();
-    if is_new {
-        fs::create_dir_all(parent(out)).map_err(|error| cannot(&say!("make"), parent(out), &error))?;
-    }
+pub(crate) fn put(out: &Path, copied: &[(PathBuf, String)], texts: &[(&str, &str)]) -> Result<Vec<PathBuf>, Failure> {
+    let (toml, is_new) = (out.join(TOML), !out.exists());
+    let _parents = NewParents::of(out)?;
     let staging = Staging::of(if is_new { out } else { &toml })?;
     let fresh = staging.join("folder");
-    fs::create_dir(&fresh).map_err(|error| cannot(&say!("make"), &fresh, &error))?;
-    let place = |to: &Path| to.strip_prefix(out).map_or_else(|_| fresh.clone(), |name| fresh.join(name));
-    for (from, to) in copied {
-        if large == Large::Linked && link(from, &place(to)).is_ok_and(|linked| linked) {
-            continue;
-        }
-        let source = File::open(from).map_err(|error| cannot(&say!("read"), from, &error))?;
-        copy(source, &place(to)).map_err(|error| cannot(&say!("copy"), from, &error))?;
-    }
-    make(&place(&toml), &mut draft.toml.as_bytes()).map_err(|error| cannot(&say!("write"), &toml, &error))?;
+    fill(&fresh, copied, texts)?;
+    let names = copied.iter().map(|(_, name)| &**name).chain(texts.iter().map(|(name, _)| *name));
+    let others: Vec<&str> = names.filter(|name| *name != TOML).collect();
     if is_new {
-        return Ok(staging.put("folder", out)?);
+        staging.put("folder", out)?;
+    } else {
+        let mut placed = Placed::default();
+        others.iter().chain([&TOML]).try_for_each(|name| placed.put(&fresh.join(name), &out.join(name)))?;
+        placed.files.clear();
     }
-    let mut placed = Placed::default();
-    for to in copied.iter().map(|(_, to)| to).chain([&toml]) {
-        placed.put(&place(to), to)?;
-    }
-    placed.0.clear();
-    Ok(())
+    Ok(iter::once(toml).chain(others.iter().map(|name| out.join(name))).collect())
 }
 
-/// Gives a large file a second name; whether it is one.
-fn link(from: &Path, to: &Path) -> io::Result<bool> {
-    // A link to a symbolic link would lead out of the folder.
-    let from = fs::canonicalize(from)?;
-    if from.metadata()?.len() < LARGE {
-        return Ok(false);
+/// Makes a new folder with copies of files and with texts, each under its name, and flushes it to the disk.
+pub(crate) fn fill(fresh: &Path, copied: &[(PathBuf, String)], texts: &[(&str, &str)]) -> Result<(), Failure> {
+    fs::create_dir(fresh).map_err(|error| cannot(&say!("make"), fresh, &error))?;
+    for (from, name) in copied {
+        let source = File::open(from).map_err(|error| cannot(&say!("read"), from, &error))?;
+        copy(source, &fresh.join(name)).map_err(|error| cannot(&say!("copy"), from, &error))?;
     }
-    fs::create_dir_all(parent(to))?;
-    fs::hard_link(from, to).map(|()| true)
+    for (name, text) in texts {
+        write_file(&fresh.join(name), text.as_bytes())
+            .map_err(|error| cannot(&say!("write"), name.as_ref(), &error))?;
+    }
+    sync_folder(fresh).map_err(|error| cannot(&say!("write"), fresh, &error))
 }
 
 /// Copies a file to a new one that nobody can read who cannot read the first: it may say who voted how. Its owner can always correct it.
@@ -157,43 +122,57 @@ fn copy(mut from: File, to: &Path) -> io::Result<()> {
         options.mode(from.metadata()?.permissions().mode() & 0o666 | 0o600);
     }
     let mut file = options.write(true).create_new(true).open(to)?;
+    // Linux clones the file where the disk can. A hard link would be as cheap everywhere, but changes with the original.
     io::copy(&mut from, &mut file)?;
     file.sync_all()
 }
 
-/// Writes a new file, its folders too, and flushes it to the disk.
-pub(crate) fn make(path: &Path, content: &mut dyn Read) -> io::Result<()> {
-    fs::create_dir_all(parent(path))?;
-    let mut file = File::create_new(path)?;
-    io::copy(content, &mut file)?;
-    file.sync_all()
+/// The folders that were made for something to lie in. Those that are still empty when this is dropped are taken away again.
+pub(crate) struct NewParents(Vec<PathBuf>);
+
+impl NewParents {
+    pub(crate) fn of(path: &Path) -> Result<Self, Failure> {
+        let above = parent(path);
+        let missing = above.ancestors().take_while(|folder| folder.symlink_metadata().is_err());
+        let new = Self(missing.map(Path::to_owned).collect());
+        fs::create_dir_all(above).map_err(|error| cannot(&say!("make"), above, &error))?;
+        Ok(new)
+    }
 }
 
-fn parent(path: &Path) -> &Path {
-    path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."))
+impl Drop for NewParents {
+    fn drop(&mut self) {
+        for folder in &self.0 {
+            let _ = fs::remove_dir(folder);
+        }
+    }
 }
 
 /// The files that were put in their places, to be taken away where the rest fails.
 #[derive(Default)]
-struct Placed(Vec<PathBuf>);
+struct Placed {
+    files: Vec<PathBuf>,
+    parents: Vec<NewParents>,
+}
 
 impl Placed {
     fn put(&mut self, fresh: &Path, to: &Path) -> Result<(), Failure> {
-        fs::create_dir_all(parent(to)).map_err(|error| cannot(&say!("make"), parent(to), &error))?;
+        // In front, so that inner folders go before those they lie in.
+        self.parents.insert(0, NewParents::of(to)?);
         let placed = TempPath::try_from_path(fresh).and_then(|fresh| Ok(fresh.persist_noclobber(to)?));
         // Somebody may have made the file a moment ago; it is theirs.
         placed.map_err(|error| match error.kind() {
             io::ErrorKind::AlreadyExists => exists(to),
             _ => cannot(&say!("write"), to, &error),
         })?;
-        self.0.push(to.to_owned());
+        self.files.push(to.to_owned());
         Ok(())
     }
 }
 
 impl Drop for Placed {
     fn drop(&mut self) {
-        for file in self.0.drain(..) {
+        for file in self.files.drain(..) {
             let _ = fs::remove_file(file);
         }
     }

@@ -6,6 +6,7 @@ use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
+use saylau_sheets::error::Error as InputError;
 use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::text::Language;
 use serde_json::{Value, json};
@@ -22,7 +23,7 @@ pub(crate) enum Exit {
     Differs,
     /// The input or the command line is wrong; nothing was written.
     BadInput,
-    /// The election cannot be certified as it stands: blocking findings or open questions; nothing was written.
+    /// The election cannot be certified as it stands: blocking findings or open questions; no result was written.
     Undecided,
     /// Everything was written, but what was to be printed could not be.
     Untold,
@@ -85,10 +86,32 @@ impl Failure {
 
     /// The same failure, whose file is named with the folder it lies in.
     pub(crate) fn in_folder(mut self, folder: &Path) -> Self {
-        self.error = match self.error.downcast::<saylau_sheets::error::Error>() {
+        self.error = match self.error.downcast::<InputError>() {
             Ok(error) => Box::new(error.in_folder(folder)),
             Err(other) => other,
         };
+        self
+    }
+
+    /// The same failure of an election that was drafted and not kept, so that nobody is sent to an `election.toml` that is not there.
+    pub(crate) fn of_a_draft(mut self, language: Language) -> Self {
+        const FILE: &str = "election.toml";
+        if !self.text(language).contains(FILE) {
+            return self;
+        }
+        let advice =
+            say!("no election.toml was written: `saylau init` makes one of the same files, to edit and to certify");
+        let advised = |text: &str| Message::same(format!("{text}; {}", advice.get(language)));
+        self.error = match self.error.downcast::<InputError>() {
+            Ok(error) => {
+                let help = error.help_in(language).map_or_else(|| advice.clone(), advised);
+                let placeless = InputError::new(error.kind(), "", Message::same(error.message_in(language)));
+                Box::new(if error.file() == FILE { placeless } else { *error }.help(help))
+            }
+            Err(other) => other,
+        };
+        let message = self.message.get(language);
+        self.message = advised(message.strip_prefix("election.toml: ").unwrap_or(message));
         self
     }
 
@@ -117,7 +140,7 @@ impl Failure {
 
     /// The failure for people: the doubts, then the error with the line it is about.
     pub(crate) fn text(&self, language: Language) -> String {
-        let error = match self.error.downcast_ref::<saylau_sheets::error::Error>() {
+        let error = match self.error.downcast_ref::<InputError>() {
             Some(error) => error.render_in(in_colour(&io::stderr()), language),
             None => say!("error: {}", self.message).get(language).to_owned(),
         };
@@ -128,7 +151,7 @@ impl Failure {
     /// The failure as lines for programs: the doubts, then the error.
     pub(crate) fn lines(&self, language: Language) -> Vec<Value> {
         let mut lines = self.before.as_ref().map(|(_, lines)| lines.clone()).unwrap_or_default();
-        lines.push(match self.error.downcast_ref::<saylau_sheets::error::Error>() {
+        lines.push(match self.error.downcast_ref::<InputError>() {
             Some(error) => input_line(error, language),
             None => error_line(self.code(), self.message.get(language)),
         });
@@ -148,7 +171,7 @@ impl Failure {
     }
 }
 
-fn input_line(error: &saylau_sheets::error::Error, language: Language) -> Value {
+fn input_line(error: &InputError, language: Language) -> Value {
     json!({
         "code": error.kind().code(),
         "severity": "error",

@@ -1,7 +1,5 @@
 //! `saylau init`: begin an election's folder from files.
 
-use std::ffi::OsStr;
-use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
@@ -14,11 +12,11 @@ use saylau_tally::text::{Language, visible};
 use saylau_words::Phrases;
 use serde_json::json;
 
-use crate::arguments::{Lang, certify_command, new_beside};
+use crate::arguments::{Lang, certify_command, new_beside, without_endings};
 use crate::ballots::has_every_day;
 use crate::commission::Commission;
 use crate::drafting::{Drafting, Wish, notes, shown, to_check, warnings};
-use crate::election_folder::{self, Large, make};
+use crate::election_folder::{self};
 use crate::exit::{Exit, Failure, told_as};
 
 const EXAMPLE: &str = "\
@@ -86,7 +84,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
         Wish { purpose: Purpose::Draft, digests: Digests::Unseen, scanner: Scanner::Fastest, commission: &commission };
     let mut plan = arguments.drafting.plan(&arguments.files, wish)?;
     has_every_day(&plan)?;
-    let written = election_folder::write(&mut plan.draft, out, Large::Copied)?;
+    let written = election_folder::write(&mut plan.draft, out)?;
     let language = arguments.lang.into();
     let (shown, said) = (shown(&plan, language), [notes(&plan, language), warnings(&plan, language)].concat());
     Begun { draft: plan.draft, shown, said, written }.told(arguments, out)
@@ -95,11 +93,8 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
 /// Where an election goes that nobody named a folder for: `town.csv` into `town`.
 fn new_folder(files: &[PathBuf]) -> Result<PathBuf, Failure> {
     let Some(first) = files.first() else { return new_beside(Path::new("election"), "") };
-    let name = first.file_name().map(OsStr::to_string_lossy).unwrap_or_default();
-    match name.split('.').next().filter(|name| !name.is_empty() && !first.is_dir()) {
-        Some(name) => new_beside(&first.with_file_name(name), ""),
-        None => new_beside(first, "-election"),
-    }
+    let name = without_endings(first);
+    new_beside(&name, if name == *first { "-election" } else { "" })
 }
 
 /// The folder of an election as it was written.
@@ -154,29 +149,21 @@ fn begin(arguments: &Arguments, out: &Path, date: Date, commission: &str) -> Res
     let options = arguments.ballot.iter().map(option).collect();
     let contests = vec![NewContest { kind: arguments.drafting.by.kind, title: title.clone(), options, seats: None }];
     let beginning = Beginning { title, date, contests, stations: Vec::new(), commission: Vec::new() };
-    fs::create_dir_all(out).map_err(|error| cannot(&say!("make"), out, &error))?;
-    let files = beginning.files();
+    let mut files = beginning.files();
     let tables = files
         .iter()
         .map(|(name, _)| name.as_str())
         .filter(|name| name.starts_with("protocols") || *name == "stations.csv");
     let tables = tables.collect::<Vec<_>>().join(", ");
     let fill_in = Phrases::of(arguments.lang.into()).say("init-fill-in", &[("files", &tables)]);
-    let mut written = Vec::new();
-    for (name, mut content) in files {
-        if name == "election.toml" {
-            if let Some(rule) = arguments.drafting.by.rule.filter(|_| arguments.drafting.by.kind == DraftKind::Custom) {
-                content = content.replacen("rule = { rule = \"count\" }", &asked(arguments, rule), 1);
-            }
-            content.push_str(commission);
+    if let Some((_, toml)) = files.iter_mut().find(|(name, _)| name == "election.toml") {
+        if let Some(rule) = arguments.drafting.by.rule.filter(|_| arguments.drafting.by.kind == DraftKind::Custom) {
+            *toml = toml.replacen("rule = { rule = \"count\" }", &asked(arguments, rule), 1);
         }
-        let path = out.join(name);
-        make(&path, &mut content.as_bytes()).map_err(|error| match error.kind() {
-            io::ErrorKind::AlreadyExists => exists(&path),
-            _ => cannot(&say!("write"), &path, &error),
-        })?;
-        written.push(path);
+        toml.push_str(commission);
     }
+    let texts: Vec<_> = files.iter().map(|(name, text)| (&**name, &**text)).collect();
+    let written = election_folder::put(out, &[], &texts)?;
     Begun { draft: Draft::default(), shown: Vec::new(), said: vec![fill_in], written }.told(arguments, out)
 }
 
