@@ -148,6 +148,7 @@ pub(crate) struct ContestFormat {
     pub follows: Option<Spanned<String>>,
     pub date: Option<Spanned<Datetime>>,
     pub entitled: Option<Spanned<u64>>,
+    pub unstated_invalid: Option<Zero>,
     #[serde(default)]
     pub assumed: Vec<Assumption>,
     #[serde(default)]
@@ -199,6 +200,13 @@ pub enum Assumption {
     Stations,
 }
 
+/// What a figure is taken for that the files do not state.
+#[derive(Clone, Copy, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Zero {
+    Zero,
+}
+
 /// What the files name, and `election.toml` does not list.
 #[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -221,6 +229,7 @@ pub(crate) struct ConstituencyFormat {
     pub region: Option<Spanned<String>>,
     pub seats: Option<u64>,
     pub entitled: Option<u64>,
+    pub present: Option<Spanned<u64>>,
     #[serde(default)]
     pub option: Vec<OptionFormat>,
 }

@@ -30,6 +30,7 @@ mod row_rules;
 mod rule;
 mod sources;
 mod texts;
+mod unstated;
 mod values;
 mod versions;
 
@@ -56,6 +57,7 @@ pub use self::sources::{
     BallotRules, ColumnOfOption, ContestOf, ContestsInFile, Layout, MarkSpellings, RegisterSettings, SourceSettings,
     WideLayout,
 };
+pub use self::unstated::Unstated;
 pub use self::values::{ForContests, Name};
 pub use self::versions::{Choose, Rank, Version, VersionOf, VersionOrder, VersionSettings};
 
@@ -157,6 +159,7 @@ pub enum Constituencies {
 pub struct ElectionFile {
     text: TomlText,
     warnings: OnceLock<Vec<Text>>,
+    unstated: OnceLock<Vec<Unstated>>,
 }
 
 impl std::ops::Deref for ElectionFile {
@@ -175,13 +178,19 @@ impl ElectionFile {
 
     /// The same of a definition that has another name.
     fn named(name: &str, content: &[u8]) -> Result<Self, Error> {
-        TomlText::new(name, content).map(|text| Self { text, warnings: OnceLock::new() })
+        TomlText::new(name, content).map(|text| Self { text, warnings: OnceLock::new(), unstated: OnceLock::new() })
     }
 
     /// What its `[[warning]]` tables say, once its settings have been read.
     #[doc(hidden)]
     pub fn warnings(&self) -> &[Text] {
         self.warnings.get().map_or(&[], Vec::as_slice)
+    }
+
+    /// What each contest says of figures that the files do not state, once its settings have been read.
+    #[doc(hidden)]
+    pub fn unstated(&self) -> &[Unstated] {
+        self.unstated.get().map_or(&[], Vec::as_slice)
     }
 
     /// A place in the file, as findings name it.
@@ -197,6 +206,9 @@ impl ElectionFile {
         let format = format::ElectionFormat { source, ..format };
         let parties = parties::read(self, &format)?;
         let (contests, contest_settings) = contests::read(self, &format, &parties)?;
+        let unstated =
+            format.contest.iter().map(|one| unstated::read(self, one.get_ref())).collect::<Result<_, _>>()?;
+        self.unstated.get_or_init(|| unstated);
         let election = Election {
             id: self.id(&format.id)?,
             title: self.name(&format.title)?,

@@ -649,4 +649,13 @@ saylau_tally::message::texts! {
     "another question has this `title`"
         "мұндай `title` басқа сұрақта бар"
         "такой `title` есть у другого вопроса"
+    "only the Senate is elected at a sitting of electors"
+        "таңдаушылар отырысында тек Сенат сайланады"
+        "на заседании выборщиков избирается только Сенат"
+    "remove `present`, or set `kind = \"senate\"`"
+        "`present` кілтін алып тастаңыз немесе `kind = \"senate\"` деп жазыңыз"
+        "уберите `present` или укажите `kind = \"senate\"`"
+    "more electors are present than there are: {present} of {entitled}"
+        "келгендер саны барлық таңдаушылар санынан көп: келгені — {present}, барлығы — {entitled}"
+        "присутствует больше выборщиков, чем их есть: {present} из {entitled}"
 }

@@ -13,6 +13,7 @@ use saylau_tally::text::Id;
 
 use crate::assemble::{Assembled, Entry, Group};
 use crate::scope::Scope;
+use crate::unstated;
 use saylau_definition::Constituencies;
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::folder::Bytes;
@@ -116,7 +117,10 @@ fn correct(scope: &Scope, assembled: &mut Assembled, cells: &[String; 9], line: 
     let figure = corrected(figure, options)?;
     let (old, new) = (figure_cell(6, old, &figure)?, figure_cell(7, new, &figure)?);
     let stands = current(entry, &figure, options);
-    if old != stands {
+    // Invalid ballots that nobody stated were counted as a figure, which a correction may name or leave empty.
+    let is_invalid = figure == Corrected::Account(Account::Invalid);
+    let taken = unstated::invalid_taken(scope, number, &entry.count.count).filter(|_| is_invalid);
+    if old != stands && (taken.is_none() || old != taken) {
         let said = |figure: Option<u64>| figure.map_or_else(|| say!("not reported"), |figure| figure.to_message());
         let message = say!("the figure is {}, and this line says it was {}", said(stands), said(old));
         return Err(Wrong::at(6, message).help(say!(
@@ -136,7 +140,8 @@ fn correct(scope: &Scope, assembled: &mut Assembled, cells: &[String; 9], line: 
         region: entry.count.region.clone(),
         station: entry.count.station.clone(),
         figure,
-        old,
+        // To confirm the figure that was taken changes only that it is reported.
+        old: taken.filter(|_| taken != new).or(stands),
         new,
     };
     set(entry, &correction.figure, options, new);

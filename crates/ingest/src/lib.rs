@@ -36,6 +36,7 @@ pub mod readers;
 mod register;
 pub mod scope;
 mod texts;
+mod unstated;
 
 pub use described::fitting;
 pub use doubts::lines::lines_at;

@@ -20,14 +20,16 @@ use saylau_tally::text::{Id, Text};
 
 use crate::assemble::{Assembled, Entry, Group, assemble, place};
 use crate::described::Described;
-use crate::doubts::{alike, assumed, cells, checks, completeness, copies, expected, lines, skipped, uncounted};
+use crate::doubts::{
+    alike, assumed, cells, checks, completeness, copies, expected, impossible, invalid, lines, skipped, uncounted,
+};
 use crate::grouped::{Digests, Drafted, Grouped};
 use crate::inputs::{Inputs, Rows};
 use crate::readers::mapping::Mappings;
 use crate::readers::source_rows::SourceRows;
 use crate::readers::{selection, unused};
 use crate::scope::Scope;
-use crate::{below, corrections, described, register};
+use crate::{below, corrections, described, register, unstated};
 use saylau_ballots::Scanner;
 use saylau_definition::{Constituencies, ContestOf, ElectionFile, FILE, Layout, Purpose, RegisterSettings, Settings};
 use saylau_sheets::error::{Error, ErrorKind};
@@ -228,7 +230,9 @@ fn read_by(
     findings.extend(selection::findings(&inputs, &readings));
     let mut assembled = assemble(&scope, &inputs, readings)?;
     every_row_is_accounted_for(&inputs, &rows, &assembled)?;
+    unstated::present(&scope, &mut assembled)?;
     let corrections = make_corrections(folder, file, &scope, &mut assembled, &mut sources)?;
+    let filled = unstated::invalid(&scope, &mut assembled, corrections.as_deref().unwrap_or_default());
     let previous = read_previous(folder, file, &settings, &mut sources)?;
 
     findings.append(&mut assembled.findings);
@@ -254,6 +258,8 @@ fn read_by(
     findings.extend(day_of_the_election(file, &settings)?);
     findings.extend(settings.min_ballots.as_ref().and_then(|bound| bound_too_high(file, bound)));
     counts.iter().try_for_each(sums_exist)?;
+    findings.extend(impossible::look(&election, &counts));
+    findings.extend(invalid::look(&election, &counts, &filled, &settings.decisions));
     findings.extend(uncounted::findings(&unused, &settings, &election, &counts));
     let acceptances = accepted(file, &settings.acceptances, &findings)?;
     let expected = expected::expected(&scope, &election, &counts, &findings, &acceptances);
@@ -513,9 +519,7 @@ fn found_constituencies(scope: &Scope, contest: usize, count: &ContestCount) -> 
 
 /// The region of a constituency, where all of its stations lie in one.
 fn only_region(count: &ContestCount, constituency: &Id) -> Option<Id> {
-    // The stations are ordered by constituency.
-    let start = count.stations.partition_point(|station| station.constituency < *constituency);
-    let mut stations = count.stations[start..].iter().take_while(|station| station.constituency == *constituency);
+    let mut stations = completeness::stations_of(count, constituency).iter();
     let first = stations.next()?.region.as_ref()?;
     stations.all(|station| station.region.as_ref() == Some(first)).then(|| first.clone())
 }

@@ -16,3 +16,4 @@ mod mutated;
 mod protocols;
 mod register;
 mod spellings;
+mod unstated;

@@ -6,7 +6,7 @@ use csv::{Terminator, WriterBuilder};
 
 use saylau_tally::count::Account;
 use saylau_tally::election::Election;
-use saylau_tally::finding::{Acceptance, Code, Finding, Place, Severity};
+use saylau_tally::finding::{Acceptance, Code, Finding, LaterCode, Place, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::{Id, Language};
 
@@ -146,7 +146,15 @@ pub(crate) fn message(finding: &Finding, election: Option<&Election>, words: &Wo
         Some(Value::Text(text)) => values.text("text", text),
         _ => values,
     };
-    words.say(&format!("finding-{}", finding.code), &values)
+    let said = words.say(&format!("finding-{}", finding.code), &values);
+    // These sentences hold of the nation as they are, and of a part of it behind its name.
+    let is_placed = LaterCode::ALL.iter().any(|code| finding.code == code.name());
+    ["region", "constituency"].into_iter().fold(said, |said, part| match finding.values.get(part) {
+        Some(Value::Text(name)) if is_placed => {
+            words.say(&format!("within-{part}"), &Values::default().text("name", name).text("said", said))
+        }
+        _ => said,
+    })
 }
 
 /// A place as compilers print it: `protocols.csv:12:3`.

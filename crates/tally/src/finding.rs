@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
-pub use crate::finding_code::Code;
+pub use crate::finding_code::{Code, LaterCode};
 use crate::outcome::Value;
 use crate::text::{Id, Text};
 
@@ -50,7 +50,11 @@ impl Finding {
 
     /// A finding without place or figures.
     pub fn new(code: Code, severity: Severity) -> Self {
-        Self { code: code.to_string(), severity, place: None, contest: None, station: None, values: BTreeMap::new() }
+        Self::named(code.name(), severity)
+    }
+
+    fn named(code: &str, severity: Severity) -> Self {
+        Self { code: code.to_owned(), severity, place: None, contest: None, station: None, values: BTreeMap::new() }
     }
 
     /// The same finding at a place.
@@ -79,6 +83,13 @@ impl Finding {
     pub fn with(mut self, name: &str, value: impl Into<Value>) -> Self {
         self.values.insert(name.to_owned(), value.into());
         self
+    }
+}
+
+impl LaterCode {
+    /// A finding of this code, without place or figures.
+    pub fn finding(self, severity: Severity) -> Finding {
+        Finding::named(self.name(), severity)
     }
 }
 

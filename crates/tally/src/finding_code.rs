@@ -3,15 +3,15 @@
 use std::fmt;
 
 macro_rules! codes {
-    ($($Code:ident = $name:literal,)+) => {
-        /// What a finding is about. It never changes its name, by which documents have the words for it: `finding-<name>`.
+    ($(#[$about:meta])* $Type:ident: $($Code:ident = $name:literal,)+) => {
+        $(#[$about])*
         #[allow(missing_docs, reason = "the words say what each is")]
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-        pub enum Code {
+        pub enum $Type {
             $($Code,)+
         }
 
-        impl Code {
+        impl $Type {
             /// Every code.
             pub const ALL: &'static [Self] = &[$(Self::$Code,)+];
 
@@ -26,6 +26,8 @@ macro_rules! codes {
 }
 
 codes! {
+    /// What a finding is about. It never changes its name, by which documents have the words for it: `finding-<name>`.
+    Code:
     ValidNotVotes = "valid-not-votes", BoxesNotAccounted = "boxes-not-accounted",
     MoreVotesThanBallots = "more-votes-than-ballots", VotesNotOfBallots = "votes-not-of-ballots",
     ReceivedNotAccounted = "received-not-accounted", MoreInBoxesThanIssued = "more-in-boxes-than-issued",
@@ -71,6 +73,17 @@ codes! {
     ConstituenciesNotAll = "constituencies-not-all", SecondRoundDay = "second-round-day",
     StationsNotStated = "stations-not-stated", ReadingAssumed = "reading-assumed", EmptyTakenForZero = "empty-taken-for-zero",
     LawNotAvailable = "law-not-available", RuleNotAvailable = "rule-not-available",
+}
+
+codes! {
+    /// The codes since 0.4.0. Programs may match on every [`Code`], so that list cannot grow; new ones go here.
+    #[doc(hidden)]
+    #[non_exhaustive]
+    LaterCode:
+    MoreBallotsThanVoters = "more-ballots-than-voters", MoreBallotsThanPresent = "more-ballots-than-present",
+    MorePresentThanElectors = "more-present-than-electors", TooManyRegions = "too-many-regions",
+    TooManyConstituencies = "too-many-constituencies", RunoffLacksStation = "runoff-lacks-station",
+    RunoffLacksRegion = "runoff-lacks-region",
 }
 
 impl Code {

@@ -254,7 +254,7 @@ mod tests {
     use std::path::Path;
 
     use saylau_tally::count::Account;
-    use saylau_tally::finding::Code;
+    use saylau_tally::finding::{Code, LaterCode};
     use saylau_tally::law::{Edition, messages};
 
     use super::*;
@@ -364,8 +364,8 @@ mod tests {
     #[test]
     fn every_finding_has_a_sentence_a_heading_and_what_to_do() {
         let words = variables(Language::English);
-        let wanted =
-            Code::ALL.iter().flat_map(|code| ["", ".heading", ".help"].map(|part| format!("finding-{code}{part}")));
+        let codes = Code::ALL.iter().map(|code| code.name()).chain(LaterCode::ALL.iter().map(|code| code.name()));
+        let wanted = codes.flat_map(|code| ["", ".heading", ".help"].map(|part| format!("finding-{code}{part}")));
         let wanted: BTreeSet<String> = wanted.collect();
         let there = words.keys().filter(|key| key.starts_with("finding-") && !key.ends_with(".expected"));
         assert_eq!(there.cloned().collect::<BTreeSet<_>>(), wanted);

@@ -49,10 +49,19 @@ fn note(code: Code) -> Finding {
     Finding::new(code, Severity::Note)
 }
 
-/// The text stands among the values in each language, for no other program knows the sentence.
 fn in_words(text: &Text, severity: Severity) -> Finding {
+    said(&in_each_language(text), severity)
+}
+
+/// A name or a statement from `election.toml`, to stand in a sentence of the program.
+pub(crate) fn in_each_language(text: &Text) -> Message {
+    Message::new(&Language::ALL.map(|language| text.get(language)), &[])
+}
+
+/// The sentence stands among the values in each language, for no other program knows it.
+pub(crate) fn said(sentence: &Message, severity: Severity) -> Finding {
     let with = |finding: Finding, language: Language| {
-        finding.with(language.code(), Value::Text(text.get(language).to_owned()))
+        finding.with(language.code(), Value::Text(sentence.get(language).to_owned()))
     };
     Language::ALL.into_iter().fold(Finding::new(Code::ReadingAssumed, severity), with)
 }

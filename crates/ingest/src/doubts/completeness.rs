@@ -186,6 +186,12 @@ fn in_constituencies(count: &ContestCount) -> impl Iterator<Item = (&Id, &[Stati
     count.stations.chunk_by(together).filter_map(|stations| Some((&stations.first()?.constituency, stations)))
 }
 
+/// The stations of one constituency.
+pub(crate) fn stations_of<'a>(count: &'a ContestCount, constituency: &Id) -> &'a [StationCount] {
+    let from = &count.stations[count.stations.partition_point(|station| station.constituency < *constituency)..];
+    &from[..from.partition_point(|station| station.constituency == *constituency)]
+}
+
 /// Votes beside which no protocol has another figure that they must add up to.
 fn nothing_to_check_by(count: &ContestCount) -> Option<Finding> {
     let reported = |account| count.stations.iter().any(|station| station.count.accounts.contains_key(&account));

@@ -7,6 +7,8 @@ pub(crate) mod checks;
 pub(crate) mod completeness;
 pub(crate) mod copies;
 pub(crate) mod expected;
+pub(crate) mod impossible;
+pub(crate) mod invalid;
 pub(crate) mod lines;
 pub(crate) mod skipped;
 pub(crate) mod uncounted;

@@ -1,0 +1,217 @@
+//! Stations that are counted as having no invalid ballots: the result says so, and warns where an outcome hangs on it.
+//!
+//! Whether it does is not worked out here: the constituency is decided again by the law, with more invalid ballots.
+
+use std::collections::BTreeMap;
+
+use saylau_tally::count::{Account, ContestCount, ContestSums, Count, StationCount};
+use saylau_tally::election::{Constituency, Contest, ContestKind, Election, Role, Round};
+use saylau_tally::finding::{Finding, Severity};
+use saylau_tally::law::{Case, Edition, decide};
+use saylau_tally::message::{Message, say};
+use saylau_tally::outcome::{Determination, Outcome, RecordedDecision};
+use saylau_tally::text::Id;
+
+use crate::doubts::assumed::{in_each_language, said};
+use crate::doubts::completeness::stations_of;
+use crate::doubts::impossible::{self, voters};
+use crate::unstated::ballots;
+
+/// So many invalid ballots to a hundred votes are plausible at any station.
+const PLAUSIBLE_PER_CENT: u128 = 5;
+
+/// `filled` has for each contest the places of the stations that state no invalid ballots.
+pub(crate) fn look(
+    election: &Election,
+    counts: &[ContestCount],
+    filled: &[Vec<usize>],
+    decisions: &[RecordedDecision],
+) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    for ((contest, count), filled) in election.contests.iter().zip(counts).zip(filled) {
+        let stations: Vec<&StationCount> = filled.iter().map(|at| &count.stations[*at]).collect();
+        if stations.is_empty() {
+            continue;
+        }
+        findings.push(said(&note(&stations, count.stations.len()), Severity::Note).about(&contest.id));
+        // The figures of a part decide nothing.
+        if election.part.is_none() {
+            let warnings = warnings(election, counts, (contest, count), &stations, decisions).unwrap_or_default();
+            findings.extend(warnings.iter().map(|text| said(text, Severity::Warning).about(&contest.id)));
+        }
+    }
+    findings
+}
+
+fn note(stations: &[&StationCount], all: usize) -> Message {
+    let has_some = stations.iter().any(|station| station.count.account(Account::Invalid) != Some(0));
+    let beyond = if has_some { say!(" but the blank and overvoted ones") } else { Message::default() };
+    match stations.len() {
+        some if some == all => {
+            say!("The tables do not state the invalid ballots, and are counted as having none{beyond}.")
+        }
+        some => say!(
+            "Stations that do not state their invalid ballots, and are counted as having none{beyond}: {some} of {all}."
+        ),
+    }
+}
+
+/// A warning for each constituency whose outcome a plausible number of invalid ballots at these stations would change. Nothing where the
+/// law cannot be applied: whoever decides the election is told why.
+fn warnings(
+    election: &Election,
+    counts: &[ContestCount],
+    (contest, count): (&Contest, &ContestCount),
+    stations: &[&StationCount],
+    decisions: &[RecordedDecision],
+) -> Option<Vec<Message>> {
+    let sums = count.sums().ok()?;
+    let first = match &contest.round {
+        Round::First => None,
+        Round::Second { follows, .. } => {
+            let count = counts.iter().find(|count| count.contest == *follows)?;
+            Some((election.contest(follows)?, count.sums().ok()?))
+        }
+    };
+    // Where the edition of the day has no law for the contest, the election can only be decided by an earlier one.
+    let of_the_day = Edition::on(election.date).or(Edition::all().first());
+    let (edition, before) = of_the_day.into_iter().chain(Edition::all().iter().rev()).find_map(|edition| {
+        let case = Case { contest, sums: &sums, first_round: None, regions: &election.regions, decisions };
+        let case = first.as_ref().map_or(case, |(contest, sums)| Case { contest, sums, ..case });
+        Some((edition, decided(case, edition)?))
+    })?;
+    let first_round = first.as_ref().map(|(contest, sums)| (*contest, sums, &before[..]));
+    let whole = Case { contest, sums: &sums, first_round, regions: &election.regions, decisions };
+    let bare = Contest { constituencies: Vec::new(), ..contest.clone() };
+    let here = stations.chunk_by(|one, next| one.constituency == next.constituency).filter_map(|stations| {
+        let constituency = contest.constituency(&stations.first()?.constituency)?;
+        let voters = voters(election, counts, contest, constituency);
+        let fewest = Again::new(whole, &bare, constituency, stations, edition).fewest(voters, count)?;
+        Some(warning(election, contest, constituency, fewest))
+    });
+    Some(here.collect())
+}
+
+/// What the law makes of a contest. A recorded decision fits only the question that it answers, and other figures may ask none.
+fn decided(case: Case, edition: &Edition) -> Option<Vec<Determination>> {
+    decide(case, edition).or_else(|_| decide(Case { decisions: &[], ..case }, edition)).ok()
+}
+
+/// The sentence begins as those do that readers are shown right below the outcome.
+fn warning(election: &Election, contest: &Contest, constituency: &Constituency, fewest: u64) -> Message {
+    let (title, name) = (in_each_language(&contest.title), in_each_language(&constituency.name));
+    let place = match (election.contests.len() > 1, contest.constituencies.len() > 1) {
+        (false, false) => Message::default(),
+        (false, true) => say!(" in constituency {name}"),
+        (true, false) => say!(" in “{title}”"),
+        (true, true) => say!(" in constituency {name} of “{title}”"),
+    };
+    say!(
+        "This outcome holds if the number of unstated invalid ballots{place} is below {fewest}: that many would change it."
+    )
+}
+
+/// One constituency, to be decided again with more invalid ballots at some of its stations.
+struct Again<'a> {
+    whole: Case<'a>,
+    contest: Contest,
+    constituency: &'a Constituency,
+    decisions: Vec<RecordedDecision>,
+    stations: &'a [&'a StationCount],
+    edition: &'a Edition,
+}
+
+impl<'a> Again<'a> {
+    fn new(
+        whole: Case<'a>,
+        bare: &Contest,
+        constituency: &'a Constituency,
+        stations: &'a [&'a StationCount],
+        edition: &'a Edition,
+    ) -> Self {
+        let mut contest = Contest { constituencies: vec![constituency.clone()], ..bare.clone() };
+        if let Round::Second { dropped_out, .. } = &mut contest.round {
+            dropped_out.retain(|out| out.constituency == constituency.id);
+        }
+        let decisions = whole.decisions.iter().filter(|one| one.constituency == constituency.id).cloned().collect();
+        Self { whole, contest, constituency, decisions, stations, edition }
+    }
+
+    /// The fewest invalid ballots that change the outcome, if so many are plausible.
+    fn fewest(&self, voters: Option<u64>, count: &ContestCount) -> Option<u64> {
+        let cast = impossible::ballots(&self.contest, stations_of(count, &self.constituency.id));
+        let room = voters.map_or(u64::MAX, |voters| voters.saturating_sub(cast));
+        let (mut safe, mut changing) = (0, self.plausible(self.stations.iter().copied()).min(room));
+        let regions = self.regions();
+        let outcome = self.outcome(0, &regions).filter(|outcome| !matches!(outcome, Outcome::Unresolved { .. }))?;
+        let changes = |more| self.outcome(more, &regions).is_some_and(|other| other != outcome);
+        if !changes(changing) {
+            return None;
+        }
+        // Shares only fall and turnout only rises, so an outcome that has changed does not come back.
+        while changing - safe > 1 {
+            let middle = safe.midpoint(changing);
+            *(if changes(middle) { &mut changing } else { &mut safe }) = middle;
+        }
+        Some(changing)
+    }
+
+    /// How many invalid ballots some stations may have beyond those that they are counted with.
+    fn plausible(&self, stations: impl Iterator<Item = &'a StationCount>) -> u64 {
+        let hundredths = stations.map(|StationCount { count, .. }| {
+            let cast = ballots(count, self.contest.votes_each);
+            let beyond =
+                |account| Some(u128::from(count.account(account).filter(|sum| *sum > 0)?.saturating_sub(cast)) * 100);
+            let plausible = (u128::from(cast) * PLAUSIBLE_PER_CENT).max(beyond(Account::Issued).unwrap_or(0));
+            [Account::OnList, Account::Present].into_iter().filter_map(beyond).fold(plausible, u128::min)
+        });
+        u64::try_from(hundredths.sum::<u128>() / 100).unwrap_or(u64::MAX)
+    }
+
+    /// The regions that a plausible number of invalid ballots would cost their majority for a question, each with that number, the smallest first.
+    fn regions(&self) -> Vec<(u64, &'a Id)> {
+        let is_referendum = matches!(self.contest.kind, ContestKind::Referendum { .. });
+        let yes = self.constituency.options.iter().position(|option| is_referendum && option.role == Role::Yes);
+        let (Some(yes), Some(sums)) = (yes, self.whole.sums.regions.get(&self.constituency.id)) else {
+            return Vec::new();
+        };
+        let close = sums.iter().filter_map(|(region, count)| {
+            let lead = count.votes.get(yes)?.saturating_mul(2).checked_sub(ballots(count, 1))?;
+            let there = self.stations.iter().copied().filter(|station| station.region.as_ref() == Some(region));
+            (lead <= self.plausible(there)).then_some((lead, region))
+        });
+        let mut close: Vec<_> = close.collect();
+        close.sort_unstable();
+        close
+    }
+
+    /// The outcome with `more` invalid ballots, which lie in the regions where they weigh most.
+    fn outcome(&self, more: u64, close: &[(u64, &Id)]) -> Option<Outcome> {
+        let id = &self.constituency.id;
+        let mut count = self.whole.sums.constituencies.get(id)?.clone();
+        add_invalid(&mut count, more);
+        let mut regions = self.whole.sums.regions.get(id).cloned().unwrap_or_default();
+        let mut left = more;
+        for (lead, region) in close {
+            add_invalid(regions.get_mut(*region)?, left.min(*lead));
+            left = left.saturating_sub(*lead);
+        }
+        let sums = ContestSums {
+            contest: self.contest.id.clone(),
+            constituencies: [(id.clone(), count)].into(),
+            regions: [(id.clone(), regions)].into(),
+            paths: BTreeMap::new(),
+        };
+        let case = Case { contest: &self.contest, sums: &sums, decisions: &self.decisions, ..self.whole };
+        Some(decided(case, self.edition)?.pop()?.outcome)
+    }
+}
+
+fn add_invalid(count: &mut Count, more: u64) {
+    for account in [Account::Invalid, Account::InBoxes] {
+        if let Some(mut figure) = count.accounts.get(&account).copied() {
+            figure.sum = figure.sum.saturating_add(more);
+            count.accounts.insert(account, figure);
+        }
+    }
+}
