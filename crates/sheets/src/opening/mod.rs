@@ -13,6 +13,7 @@ mod bounded;
 mod digested;
 mod encoding;
 mod failure;
+mod gzip;
 mod json_lines;
 mod kind;
 mod transcode;
@@ -20,11 +21,10 @@ mod workbook;
 mod zstd;
 
 use std::fs::File;
-use std::io::{self, BufReader, Cursor, Read};
+use std::io::{self, Cursor, Read};
 use std::path::Path;
 use std::sync::Arc;
 
-use flate2::read::MultiGzDecoder;
 use saylau_tally::finding::ReadAs;
 use saylau_tally::message::{Message, say};
 
@@ -37,6 +37,7 @@ pub use self::encoding::Encoding;
 use self::encoding::{MARK, detect, guess};
 use self::failure::Unpacking;
 pub use self::failure::explain;
+use self::gzip::Gzip;
 use self::kind::Kind;
 use self::transcode::Transcoder;
 #[doc(hidden)]
@@ -208,10 +209,7 @@ fn packed(name: &str, kind: Kind, raw: (Digested, Stamp), length: u64, wanted: &
     let (raw, stamp) = raw;
     let bound = most_of(length, wanted);
     let (text, container): (Box<dyn Read + Send>, _) = match kind {
-        Kind::Gzip => {
-            let members = MultiGzDecoder::new(BufReader::with_capacity(1 << 16, raw));
-            (Box::new(Bounded::new(Unpacking::new(members, "gzip"), bound)), "gzip")
-        }
+        Kind::Gzip => (Box::new(Bounded::new(Unpacking::new(Gzip::new(raw), "gzip"), bound)), "gzip"),
         Kind::Zstd => (Box::new(Bounded::new(Unpacking::new(Frames::new(raw, bound), "zstd"), bound)), "zstd"),
         Kind::Text => (Box::new(raw), ""),
         Kind::Strange(what, help) => return Err(strange(name, &what, help)),
@@ -302,7 +300,7 @@ fn refuse_long_gzip(name: &str, mut raw: &mut dyn Seekable, most: u64) -> Result
     }
     // Where the file was cut off, its last bytes are no length.
     raw.rewind().map_err(|error| explain(name, error))?;
-    let text = MultiGzDecoder::new(BufReader::with_capacity(1 << 16, &mut raw));
+    let text = Gzip::new(&mut raw);
     let unpacked = io::copy(&mut text.take(most.saturating_add(1)), &mut io::sink());
     if unpacked.is_ok_and(|length| length > most) { Err(too_large(name, most)) } else { Ok(()) }
 }
