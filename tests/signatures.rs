@@ -484,3 +484,34 @@ fn a_signed_result_is_not_replaced() {
     assert!(run.stderr.contains("is a signed result"), "{}", run.stderr);
     assert_eq!(verify(&out).code, Some(0));
 }
+
+#[test]
+fn a_signature_that_came_by_mail_is_kept_as_openssh_writes_it() {
+    let (scratch, out) = certified();
+    signed_by(&out, &["aigul"]);
+    let (kept, mailed) = (out.join("signatures/aigul.sig"), scratch.path().join("mailed.sig"));
+    let signature = fs::read_to_string(&kept).unwrap();
+    for line_end in ["\r\n", " "] {
+        fs::write(&mailed, signature.replace('\n', line_end)).unwrap();
+        assert_eq!(sign(&out, "--add", &mailed).code, Some(0));
+        assert_eq!(fs::read_to_string(&kept).unwrap(), signature);
+    }
+}
+
+#[test]
+fn a_key_in_a_format_of_openssl_signs() {
+    for format in ["PEM", "PKCS8"] {
+        let scratch = tempfile::tempdir().unwrap();
+        let [key, members, ballots, out] = ["a", "m.csv", "b.csv", "out"].map(|name| scratch.path().join(name));
+        fs::write(&members, "name,role,key\nA. Abenova,chairperson,a.pub\n").unwrap();
+        fs::write(&ballots, "ballot,station,choice\n1,A,Ash\n2,A,Elm\n3,A,Ash\n").unwrap();
+        let make = ["-q", "-t", "ecdsa", "-m", format, "-N", "", "-f", key.to_str().unwrap()];
+        if ssh_keygen(scratch.path(), None, &make, &members).is_none() {
+            return;
+        }
+        let said = ["certify", "--kind=president", "--date=2005-12-04", "--commission"].map(Path::new);
+        let run =
+            saylau([&said[..], &[&members, &ballots, Path::new("--out"), &out, Path::new("--key"), &key]].concat());
+        assert!(run.stdout.contains("signed by 1 of 1"), "{format}: {}{}", run.stdout, run.stderr);
+    }
+}

@@ -1,4 +1,4 @@
-//! Signs with `ssh-keygen`, for a key that only OpenSSH can use: one with a passphrase, in an agent or in a hardware token.
+//! Signs with `ssh-keygen`, for a key that only OpenSSH can use: one with a passphrase, in another format, in an agent or in a hardware token.
 //!
 //! `ssh-keygen` talks to the member itself, so no passphrase ever passes through this program.
 

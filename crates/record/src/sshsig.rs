@@ -78,12 +78,22 @@ pub fn sign(key: &PrivateKey, namespace: &str, message: &[u8]) -> Option<Vec<u8>
     for part in [&key.public().to_wire(), namespace.as_bytes(), &[], hash.as_bytes(), &made] {
         put_string(&mut bytes, part);
     }
+    Some(armored(&bytes))
+}
+
+/// The file of a signature with its lines as OpenSSH writes them, which cannot read all that mail makes of them.
+#[doc(hidden)]
+pub fn as_openssh_writes(file: &[u8]) -> Result<Vec<u8>, Flaw> {
+    Ok(armored(&unarmored(file)?))
+}
+
+fn armored(bytes: &[u8]) -> Vec<u8> {
     let mut text = format!("{BEGIN}\n");
-    for line in base64::encode(&bytes).as_bytes().chunks(WIDTH) {
+    for line in base64::encode(bytes).as_bytes().chunks(WIDTH) {
         text.push_str(&String::from_utf8_lossy(line));
         text.push('\n');
     }
-    Some(format!("{text}{END}\n").into_bytes())
+    format!("{text}{END}\n").into_bytes()
 }
 
 /// The bytes inside the armor. Mail and other systems break lines anew, so white space says nothing.

@@ -42,7 +42,7 @@ fn waiting(form: &Form) -> &'static str {
 /// Where a signature comes from.
 #[derive(Clone, Copy, Debug)]
 pub enum SignWith<'a> {
-    /// It is made now, with the private key in this file; `ssh-keygen` is called for one that has a passphrase or lies in an agent or a token.
+    /// It is made now, with the private key in this file; `ssh-keygen` is called for one that has a passphrase, is in the PEM format or lies in an agent or a token.
     Key(&'a Path),
     /// It was made by `ssh-keygen -Y sign`, and is in this file.
     File(&'a Path),
@@ -207,8 +207,9 @@ impl ToSign {
             SignWith::File(path) => (path, read_file(path)?.unwrap_or_default()),
         };
         let refuse = |reason: Message| Error::Signature { path: path.to_owned(), reason };
-        let key =
-            sshsig::signer(&signature, namespace, message).map_err(|flaw| refuse(reason(&flaw, namespace, of)))?;
+        let flawed = |flaw| refuse(reason(&flaw, namespace, of));
+        let signature = sshsig::as_openssh_writes(&signature).map_err(flawed)?;
+        let key = sshsig::signer(&signature, namespace, message).map_err(flawed)?;
         let member = self.member(&key).ok_or_else(|| refuse(self.stranger(&key)))?;
         Ok((member, signature))
     }
@@ -216,12 +217,13 @@ impl ToSign {
     fn by_key(&self, path: &Path, namespace: &str, message: &[u8]) -> Result<Vec<u8>, Error> {
         let refuse = |reason: Message| Error::PrivateKey { path: path.to_owned(), reason };
         let damaged = || refuse(say!("it is no private key of OpenSSH"));
-        let key = match PrivateKey::read(&read_file(path)?.ok_or_else(damaged)?) {
+        let file = read_file(path)?.ok_or_else(damaged)?;
+        let key = match PrivateKey::read(&file) {
             Ok(key) => key,
-            Err(Unusable::Form) => return Err(damaged()),
+            Err(Unusable::Form) if !is_pem(&file) => return Err(damaged()),
             Err(Unusable::Key(error)) => return Err(refuse(error.to_message())),
             // A public key stands for the private one in an agent.
-            Err(Unusable::Public | Unusable::Passphrase | Unusable::Token) => {
+            Err(Unusable::Form | Unusable::Public | Unusable::Passphrase | Unusable::Token) => {
                 return openssh::sign(path, namespace, message).map_err(refuse);
             }
         };
@@ -307,6 +309,12 @@ impl ToSign {
         }
         write_signed(fresh, &files, there)
     }
+}
+
+/// Whether a file has a private key in one of the formats of OpenSSL, which `ssh-keygen` reads too.
+fn is_pem(file: &[u8]) -> bool {
+    let begins = |line: &str| line.starts_with("-----BEGIN ") && line.trim_end().ends_with(" PRIVATE KEY-----");
+    String::from_utf8_lossy(file).lines().any(|line| begins(line) && !line.contains("OPENSSH"))
 }
 
 /// Writes the files of a result and those of its signatures into a new folder.
