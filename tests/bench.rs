@@ -48,3 +48,37 @@ fn a_persons_own_file_is_timed_and_nothing_is_left_beside_it() {
     assert_eq!(fs::read_dir(scratch.path()).unwrap().count(), 1);
     assert_eq!(saylau(["bench", file, "--ballots=5"]).code, Some(2));
 }
+
+#[test]
+fn made_up_ballots_replace_only_made_up_ballots() {
+    let scratch = tempfile::tempdir().unwrap();
+    let path = scratch.path().join("ballots.csv");
+    let write = |shape| saylau(["bench", "--ballots=50", shape, "--write", path.to_str().unwrap()]).code;
+    for shape in ["--narrow", "--quoted=50", "--constituencies=3", "--shuffled", "--narrow"] {
+        assert_eq!(write(shape), Some(0), "{shape}");
+    }
+    let real = "station_id,choice\n10-0001,Ash\n";
+    fs::write(&path, real).unwrap();
+    assert_eq!((write("--narrow"), &*fs::read_to_string(&path).unwrap()), (Some(2), real));
+}
+
+#[test]
+#[cfg(unix)]
+fn the_next_run_takes_away_what_a_killed_one_left() {
+    let scratch = tempfile::tempdir().unwrap();
+    let path = scratch.path().join("ballots.csv");
+    fs::write(&path, "ballot,station,choice\n1,A,Ash\n2,A,Elm\n3,B,Ash\n").unwrap();
+    let line = ["bench", path.to_str().unwrap(), "--kind=president", "--date=1999-01-10"];
+    let entries = || fs::read_dir(scratch.path()).unwrap().count();
+    while entries() == 1 {
+        let mut program = std::process::Command::new(env!("CARGO_BIN_EXE_saylau"));
+        let mut running = program.args(line).arg("--rounds=100000").spawn().unwrap();
+        while entries() == 1 {
+            assert!(running.try_wait().unwrap().is_none());
+        }
+        running.kill().unwrap();
+        running.wait().unwrap();
+    }
+    measured(&[&line[..], &["--rounds=1"]].concat());
+    assert_eq!(entries(), 1);
+}

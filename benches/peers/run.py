@@ -62,6 +62,7 @@ def measure(shape, arguments, work):
         write_table(file, arguments.rows)
         columns = ["precinct", "candidate", "votes"]
     else:
+        (work / "votes.csv").unlink(missing_ok=True)
         subprocess.check_call([saylau, "bench", "--write", file, "--ballots", str(arguments.ballots), *options])
         columns = ["station_id", "choice", ""]
     commands = {

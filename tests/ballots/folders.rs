@@ -118,3 +118,20 @@ fn a_result_that_nobody_named_replaces_none_of_another_election() {
     assert!(desk.ends(2, "certify v.09.06").contains("--out"));
     assert_eq!(desk.read("v.09.06-result/record.json"), record);
 }
+
+#[test]
+fn a_single_file_replaces_only_one_of_its_kind() {
+    let desk = Desk::new();
+    desk.save("b.csv", ballots(50, 30)).said(&format!("certify b.csv {PRESIDENT} --out o"));
+    for (line, file) in [
+        ("protocol o --out protocol.html", "protocol.html"),
+        ("prove o 101 --out one.json", "one.json"),
+        ("prove o 101 --out two.json", "two.html"),
+        ("calendar --given voting-day=1999-10-10 --office majilis --ics days.ics", "days.ics"),
+    ] {
+        desk.said(line);
+        desk.said(line);
+        assert!(desk.save(file, "mine").ends(2, line).contains(file));
+        assert_eq!(desk.read(file), "mine");
+    }
+}

@@ -11,12 +11,16 @@ use std::path::{Path, PathBuf};
 
 use jiff::civil::date;
 use saylau_inspect::DraftKind;
+use saylau_record::staging::Staging;
 use saylau_rehearsal::sample::Sample;
+use saylau_tally::message::say;
 use serde_json::json;
 
 use crate::drafting::Drafting;
 use crate::exit::{Exit, Failure};
+use crate::init::cannot;
 use crate::output::quiet;
+use crate::own_output::OwnOutput;
 use job::Job;
 use scanner::Stages;
 
@@ -74,7 +78,7 @@ struct MadeUp {
     /// Count with the `csv` crate too, on one thread
     #[arg(long)]
     reference: bool,
-    /// Write the file here and do nothing else
+    /// Write the file here and do nothing else; only a file that was made up so is replaced
     #[arg(long, value_name = "FILE")]
     write: Option<PathBuf>,
 }
@@ -108,13 +112,14 @@ impl MadeUp {
 pub(crate) fn run(arguments: &Arguments, threads: Option<u16>) -> Result<Exit, Failure> {
     let Arguments { files, made_up, drafting, rounds, .. } = arguments;
     if let Some(path) = &made_up.write {
-        made_up.write(path)?;
+        OwnOutput::MadeUpBallots.may_replace(path)?;
+        made_up.write(path).map_err(|error| cannot(&say!("write"), path, &error))?;
         return Ok(Exit::Done);
     }
     let available = || std::thread::available_parallelism().map_or(1, NonZeroUsize::get);
     let threads = threads.map_or_else(available, usize::from);
-    let folder = tempfile::tempdir()?;
-    let (file, sample) = (folder.path().join("ballots.csv"), made_up.sample());
+    let folder = temporary()?;
+    let (file, sample) = (folder.join("ballots.csv"), made_up.sample());
     let (mut job, mut stages) = if files.is_empty() {
         doing("Making up the ballots")?;
         made_up.write(&file)?;
@@ -143,7 +148,7 @@ pub(crate) fn run(arguments: &Arguments, threads: Option<u16>) -> Result<Exit, F
             "version": env!("CARGO_PKG_VERSION"),
             "optimised": !cfg!(debug_assertions),
             "ballots": made.map(|sample| sample.ballots),
-            "bytes": if files.is_empty() { folder.path().join("ballots.csv").metadata()?.len() } else { job.bytes() },
+            "bytes": if files.is_empty() { folder.join("ballots.csv").metadata()?.len() } else { job.bytes() },
             "stations": made.map(|sample| sample.stations),
             "shuffled": made.map(|sample| sample.shuffled),
             "quoted_percent": made.map(|sample| sample.quoted),
@@ -161,6 +166,11 @@ pub(crate) fn run(arguments: &Arguments, threads: Option<u16>) -> Result<Exit, F
         writeln!(out, "\n{UNOPTIMISED}")?;
     }
     Ok(Exit::Done)
+}
+
+/// A temporary folder that the next run takes away where this one is interrupted.
+fn temporary() -> Result<Staging, saylau_record::error::Error> {
+    Staging::of(&std::env::temp_dir().join("saylau-bench"))
 }
 
 /// Tells a person at a terminal what takes so long.

@@ -13,6 +13,7 @@ use serde_json::json;
 use crate::arguments::{Lang, office};
 use crate::exit::{Exit, Failure};
 use crate::messages::readable_json;
+use crate::own_output::OwnOutput;
 
 const EXAMPLE: &str = "\
 Example:
@@ -140,6 +141,7 @@ fn write_ics(path: &Path, text: &str) -> Result<Exit, Failure> {
     if path.as_os_str() == "-" {
         io::stdout().write_all(text.as_bytes())?;
     } else {
+        OwnOutput::Calendar.may_replace(path)?;
         put_files(&[(path, text.as_bytes())])?;
     }
     Ok(Exit::Done)

@@ -35,6 +35,7 @@ mod limits;
 mod messages;
 mod outcome;
 mod output;
+mod own_output;
 mod page;
 mod preview;
 mod procedure;

@@ -9,6 +9,7 @@ use serde_json::json;
 
 use crate::arguments::{Lang, beside, nameless};
 use crate::exit::{Exit, Failure, told_as};
+use crate::own_output::OwnOutput;
 
 const EXAMPLE: &str = "\
 Example:
@@ -64,6 +65,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     if file.is_dir() {
         return Err(say!("{} is a folder; name a file in it", file.display()).into());
     }
+    OwnOutput::Protocol.may_replace(&file)?;
     let bytes = match &arguments.pdf {
         Some(_) => pdf(arguments)?,
         None => protocol_page(&arguments.result, arguments.lang.into())?,

@@ -12,6 +12,7 @@ use serde_json::json;
 
 use crate::arguments::Lang;
 use crate::exit::{Exit, Failure, told_as};
+use crate::own_output::OwnOutput;
 
 const EXAMPLE: &str = "\
 Example:
@@ -76,6 +77,8 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     };
     let proof = prove(&record, &bytes, &read("results.csv")?, &wanted)?;
     let held = proof.holds_for_record(&record, &bytes).map_err(|refusal| Message::same(refusal.to_string()))?;
+    OwnOutput::Proof.may_replace(&arguments.out)?;
+    OwnOutput::Page.may_replace(&page_path)?;
     put_files(&[(&arguments.out, &proof.to_bytes()?), (&page_path, &proof_page(&proof, &record)?)])?;
     let text = render_proved(&proof, &held, arguments.lang.into());
     let text = format!("{text}\n{}\n{}\n", arguments.out.display(), page_path.display());

@@ -319,4 +319,7 @@ saylau_tally::message::texts! {
     "{} changed while it was counted; run the command again when nothing writes to it any more"
         "{} санау кезінде өзгерді; оған жазу аяқталған соң пәрменді қайта іске қосыңыз"
         "файл {} изменился во время подсчёта; повторите команду, когда запись в него закончится"
+    "{} exists already and was not written by this command; name another file, or move that one away"
+        "{} бұрыннан бар және оны бұл пәрмен жазбаған; басқа файлды көрсетіңіз немесе оны басқа жерге ауыстырыңыз"
+        "файл {} уже существует, и записала его не эта команда; укажите другой файл или переместите этот"
 }

@@ -8,12 +8,12 @@ use saylau_ballots::limit::read_and_add;
 use saylau_ingest::Loaded;
 use saylau_ingest::grouped::Digests;
 use saylau_inspect::Purpose;
+use saylau_record::staging::Staging;
 use saylau_report::Documents;
 use saylau_tally::message::say;
 use saylau_tally::text::Language;
 use saylau_words::Phrases;
 use serde_json::{Value, json};
-use tempfile::TempDir;
 
 use super::measure::{Rounds, quotient, seconds, whole};
 use crate::certify;
@@ -60,10 +60,10 @@ impl Job {
             return Err(say!("standard input can be read only once; save it to a file first").into());
         }
         let is_election = self.files.iter().any(|path| path.join("election.toml").exists());
-        // The result's folder holds the files that are read below.
-        let scratch = self.scratch()?;
+        // The result's folder holds the files that are read below. It lies beside them, on the disk that `certify` would write to.
+        let scratch = Staging::of(&self.files[0]).or_else(|_| super::temporary())?;
         let (files, size, end) = if is_election || self.drafting.by.elects() {
-            self.certify(scratch.path(), counts)?
+            self.certify(&scratch.join("result"), counts)?
         } else {
             self.tally(counts)?
         };
@@ -75,12 +75,6 @@ impl Job {
         Ok(())
     }
 
-    /// A folder beside the files, where `certify` would write and can link them instead of copying.
-    fn scratch(&self) -> io::Result<TempDir> {
-        let beside = std::path::absolute(&self.files[0])?.parent().map(Path::to_owned).unwrap_or_default();
-        tempfile::Builder::new().prefix(".saylau-bench").tempdir_in(beside).or_else(|_| tempfile::tempdir())
-    }
-
     fn tally(&mut self, counts: bool) -> Result<(Vec<PathBuf>, Size, End), Failure> {
         let wish = Wish { purpose: Purpose::Sums, digests: Digests::Unseen, scanner: Scanner::Fastest, commission: "" };
         let plan = self.import.of(counts, || self.drafting.plan(&self.files, wish))?;
@@ -88,14 +82,13 @@ impl Job {
         Ok((plan.draft.files.into_iter().map(|(path, _)| path).collect(), size, End::Sums))
     }
 
-    fn certify(&mut self, scratch: &Path, counts: bool) -> Result<(Vec<PathBuf>, Size, End), Failure> {
-        let out = scratch.join("result");
+    fn certify(&mut self, out: &Path, counts: bool) -> Result<(Vec<PathBuf>, Size, End), Failure> {
         let (decided, folder, are_ballots) =
-            self.import.of(counts, || certify::silently(&self.files, &self.drafting, &out))?;
+            self.import.of(counts, || certify::silently(&self.files, &self.drafting, out))?;
         let is_provisional = !decided.certification(false)?.can_be_certified();
         let certification = decided.certification(is_provisional)?;
         let documents = self.report.of(counts, || Documents::of(&certification))?;
-        self.write.of(counts, || documents.write(&out))?;
+        self.write.of(counts, || documents.write(out))?;
         let files = decided.loaded.sources.iter().map(|source| folder.join(&source.path)).collect();
         Ok((
             files,
