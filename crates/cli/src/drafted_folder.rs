@@ -286,3 +286,32 @@ fn changed(file: &Path) -> Failure {
     say!("{} changed while it was counted; run the command again when nothing writes to it any more", file.display())
         .into()
 }
+
+#[cfg(test)]
+mod tests {
+    use clap::{Args, FromArgMatches};
+    use saylau_ballots::Scanner;
+    use saylau_inspect::Purpose;
+
+    use super::*;
+    use crate::drafting::{Drafting, Wish};
+
+    #[test]
+    fn an_original_that_changes_between_count_and_copy_is_refused_and_nothing_is_left() {
+        let scratch = tempfile::tempdir().unwrap();
+        let (files, ballots) = ([scratch.path().join("b.csv")], "ballot,station,choice\n1,A,Ash\n2,A,Elm\n3,A,Ash\n");
+        fs::write(&files[0], ballots).unwrap();
+        let line = ["certify", "--kind=president", "--date=2005-12-04"];
+        let said = Drafting::augment_args(clap::Command::new("certify")).get_matches_from(line);
+        let digests = saylau_ingest::grouped::Digests::Wanted;
+        let wish = Wish { purpose: Purpose::Result, digests, scanner: Scanner::Fastest, commission: "" };
+        let before = Stamps::of(&files);
+        let plan = Drafting::from_arg_matches(&said).unwrap().plan(&files, wish).unwrap();
+        fs::write(&files[0], format!("{ballots}4,A,Elm\n")).unwrap();
+
+        let (_, folder) = DraftedFolder::begin(plan, before, &scratch.path().join("a/out"), Language::English).unwrap();
+        let refused = folder.keep_undecided().unwrap_err().text(Language::English);
+        assert!(refused.contains("changed while it was counted"), "{refused}");
+        assert_eq!(fs::read_dir(scratch.path()).unwrap().count(), 1);
+    }
+}
