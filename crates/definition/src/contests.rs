@@ -381,9 +381,10 @@ fn read_round(file: &ElectionFile, format: &ContestFormat) -> Result<Round, Erro
         (1, Some(follows)) => Err(file
             .complain(follows.span(), say!("only a second round follows another contest"))
             .help(say!("set `round = 2`"))),
-        (2, None) => Err(file
-            .complain(format.id.span(), say!("a second round must say which contest it follows"))
-            .help(say!("add `follows = \"…\"` with the identifier of the first round"))),
+        (2, None) => match format.dropped_out.first() {
+            Some(first) => Err(needs_first_round(file, first.option.span())),
+            None => Ok(Round::Second { follows: file.id(&format.id)?, dropped_out: Vec::new() }),
+        },
         _ => {
             let span = format.round.as_ref().map_or_else(|| format.id.span(), Spanned::span);
             Err(file.complain(span, say!("a round is 1 or 2")))
@@ -391,9 +392,17 @@ fn read_round(file: &ElectionFile, format: &ContestFormat) -> Result<Round, Erro
     }
 }
 
+fn needs_first_round(file: &ElectionFile, span: std::ops::Range<usize>) -> Error {
+    file.complain(span, say!("without its first round, a second round is held on the day of the election, between the two on its ballot paper"))
+        .help(say!("remove this line, or add `follows = \"…\"` with the identifier of the first round"))
+}
+
 /// The day of a second round.
 fn second_day(file: &ElectionFile, format: &ContestFormat, election: &ElectionFormat) -> Result<Option<Date>, Error> {
     let Some(written) = &format.date else { return Ok(None) };
+    if format.follows.is_none() && format.round.as_ref().is_some_and(|round| *round.get_ref() == 2) {
+        return Err(needs_first_round(file, written.span()));
+    }
     if format.follows.is_none() {
         return Err(file.complain(written.span(), say!("only a second round has a day of its own")));
     }

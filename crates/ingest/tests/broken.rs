@@ -244,7 +244,13 @@ fn what_contradicts_itself_is_told_with_its_place() {
             "this kind of contest is held in the nation as one constituency",
         ),
         (kind, "kind = \"majilis-list\"\nround = 3", 7, 9, "a round is 1 or 2"),
-        (kind, "kind = \"majilis-list\"\nround = 2", 5, 6, "a second round must say which contest it follows"),
+        (
+            kind,
+            "kind = \"majilis-list\"\nround = 2\ndate = 2004-10-03",
+            8,
+            8,
+            "without its first round, a second round is held on the day of the election, between the two on its ballot paper",
+        ),
         (kind, "kind = \"majilis-list\"\nfollows = \"x\"", 7, 11, "only a second round follows another contest"),
         (kind, "kind = \"majilis-list\"\nround = 2\nfollows = \"list\"", 8, 11, "there is no contest `list`"),
         (

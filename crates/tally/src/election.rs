@@ -95,6 +95,15 @@ fn is_one(votes: &u64) -> bool {
 }
 
 impl Contest {
+    /// The contest of its first round, if it is a second round and the election has the first.
+    #[doc(hidden)]
+    pub fn first_round(&self) -> Option<&Id> {
+        match &self.round {
+            Round::Second { follows, .. } if *follows != self.id => Some(follows),
+            _ => None,
+        }
+    }
+
     /// Whether lists of parties stand on the ballot paper, as far as its kind says it.
     pub fn is_of_lists(&self) -> bool {
         match &self.kind {
@@ -208,7 +217,7 @@ pub enum Round {
     First,
     /// The second round between the two with the most votes.
     Second {
-        /// The contest of the first round in the same election.
+        /// The contest of the first round in the same election; its own identifier where the first round is not at hand.
         follows: Id,
         /// Those who dropped out since; the next by votes takes the place (Law on Elections, Art. 63, 79, 95).
         #[serde(default)]

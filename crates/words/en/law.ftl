@@ -40,12 +40,14 @@ sure-recalled = not checked against a text: no election is decided by it
 law-of-1995 = Articles of the Constitution of 1995 were in force until 30 June 2026; the Constitution of 2026 numbers its own anew.
 law-more = `--edition` shows the numbers of another day, `--sources` the texts behind them, the code and the tests.
 law-error-nobody = nobody
-law-error-kind-unknown = contest `{ $contest }`: by edition { $edition } of the law nothing is known here for { $kind } ({ $at }: { $missing }); name another edition or another kind
+law-error-kind-unknown = the program has no rule for `{ $kind }` in edition { $edition } of the law ({ $at }: { $missing }); check the date and the kind, or decide by the last edition that has one: --law { $other }
 law-error-reading-by-lot = contest `{ $contest }`, constituency `{ $constituency }`: what the law says cannot be drawn by lot; record a ruling with `by = "ruling"`
 law-error-round-unknown = contest `{ $contest }`: its rule has no runoff
 law-error-first-round-missing = contest `{ $contest }` follows `{ $follows }`, which is no first round of the same kind
 law-error-second-round-not-called = contest `{ $contest }`, constituency `{ $constituency }`: the first round leads to no runoff here
-law-error-pair-differs = contest `{ $contest }`, constituency `{ $constituency }`: the ballot of the second round holds { $found }, expected { $expected }; whoever dropped out before it belongs in `dropped_out`
+law-error-pair-differs = contest `{ $contest }`, constituency `{ $constituency }`: the ballot of the runoff holds { $found }, but the first round sends { $expected } to it; check that these are the ballots of the runoff, and that both rounds spell the names alike
+law-error-pair-lacks = contest `{ $contest }`, constituency `{ $constituency }`: the ballot of the runoff holds { $found }, but the first round sends { $expected } to it; whoever withdrew before the runoff is named with { $option }, or in election.toml, in the contest of the runoff, with `{ $line }`
+law-error-no-pair = contest `{ $contest }`, constituency `{ $constituency }`: a runoff is between two candidates, and its ballot holds { $found }; check that these are the ballots of the runoff, and that each name is spelt in one way
 law-error-drop-out-unknown = contest `{ $contest }`, constituency `{ $constituency }`: `{ $option }` dropped out but was no candidate of the first round
 law-error-not-the-nation = contest `{ $contest }` is one of the whole nation and needs the one constituency `nation`
 law-error-seats = contest `{ $contest }`, constituency `{ $constituency }`: the rule fills { $expected } seats, not { $found }

@@ -74,7 +74,7 @@ step-regions-missed = A majority in { $regions } of { $of } regions: not enough.
 step-regions-announced = Announced: a majority in { $regions } of { $of } regions, enough. Source: { $source }.
 step-regions-announced-missed = Announced: a majority in { $regions } of { $of } regions, not enough. Source: { $source }.
 step-regions-decide-amendment = The missing majority of regions stops an amendment of the Constitution and no other decision; the files do not say which this is.
-step-rule-not-at-hand = The wording of the law on this day is not available: either the most votes won, or it took more than half, with a runoff otherwise. Nobody has more than half, so the outcome depends on it.
+step-rule-not-at-hand = The wording of the law on this day is not available: either the most votes won, or it took more than half, with a runoff otherwise. The figures do not show that anybody has more than half of all ballots, invalid ones included, so the outcome depends on it.
 
 step-ranked-majority = Valid ballots: { $ballots }. More than half of a round’s active votes elect.
 step-ranked-quota = The quota is { $quota }: the valid ballots ({ $ballots }) divided by one more than the seats ({ $seats }), rounded down, plus one.
@@ -89,6 +89,7 @@ step-two-candidates-conflict = Two candidates and nobody elected: the Constituti
 step-one-candidate = Only one candidate was on the ballot paper: { $option }.
 step-one-candidate-against-law-on-elections = Only one candidate was on the ballot paper: { $option }. The law does not foresee such an election: it is put off by up to two months, with new nominations.
 step-alone-in-second-round = One candidate was left in the runoff. That more than half of those who took part must then vote for them is inferred: the law said so of the Senate until April 2004.
+step-first-round-not-given = The first round was not given, so it is not checked who was entitled to stand in the runoff.
 step-second-quorum-reading = The quorum of electors is taken to apply to the runoff too: the provision does not distinguish the rounds.
 step-region-supposed = Party lists fill seats of the maslikhats of regions, cities of republican significance and the capital only, so this is taken for one of them; `level` in the contest says it.
 step-filled-as-before = Filled as the seat was won, in a constituency; all seats of regular elections go to party lists in this wording.

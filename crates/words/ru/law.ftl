@@ -40,12 +40,14 @@ sure-recalled = не сверено ни с одним текстом: выбо�
 law-of-1995 = Статьи Конституции 1995 года действовали до 30 июня 2026 года; в Конституции 2026 года у статей другие номера.
 law-more = `--edition` показывает числа на другой день, `--sources` — тексты за ними, код и тесты.
 law-error-nobody = никого
-law-error-kind-unknown = голосование `{ $contest }`: по редакции закона { $edition } для { $kind } здесь ничего не известно ({ $at }: { $missing }); назовите другую редакцию или другой вид
+law-error-kind-unknown = у программы нет правила для `{ $kind }` в редакции закона { $edition } ({ $at }: { $missing }); проверьте дату и вид голосования или примените последнюю редакцию, где оно есть: --law { $other }
 law-error-reading-by-lot = голосование `{ $contest }`, округ `{ $constituency }`: что говорит закон, жребием не решают; запишите решение с `by = "ruling"`
 law-error-round-unknown = голосование `{ $contest }`: в его правиле нет второго тура
 law-error-first-round-missing = голосование `{ $contest }` следует за `{ $follows }`, а это не первый тур того же вида
 law-error-second-round-not-called = голосование `{ $contest }`, округ `{ $constituency }`: первый тур не назначает здесь второго
-law-error-pair-differs = голосование `{ $contest }`, округ `{ $constituency }`: в бюллетене второго тура { $found }, ожидались { $expected }; выбывших до него укажите в `dropped_out`
+law-error-pair-differs = голосование `{ $contest }`, округ `{ $constituency }`: в бюллетене второго тура { $found }, а по итогам первого в него выходят { $expected }; проверьте, что это бюллетени второго тура и что имена в обоих турах написаны одинаково
+law-error-pair-lacks = голосование `{ $contest }`, округ `{ $constituency }`: в бюллетене второго тура { $found }, а по итогам первого в него выходят { $expected }; выбывших до второго тура укажите так: { $option }, или в election.toml, в голосовании второго тура: `{ $line }`
+law-error-no-pair = голосование `{ $contest }`, округ `{ $constituency }`: во втором туре участвуют два кандидата, а в его бюллетене { $found }; проверьте, что это бюллетени второго тура и что каждое имя везде написано одинаково
 law-error-drop-out-unknown = голосование `{ $contest }`, округ `{ $constituency }`: `{ $option }` выбыл, но не был кандидатом первого тура
 law-error-not-the-nation = голосование `{ $contest }`: проводится по всей стране, ему нужен единственный округ `nation`
 law-error-seats = голосование `{ $contest }`, округ `{ $constituency }`: по правилу замещается мандатов: { $expected }, а не { $found }

@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use saylau_tally::count::{Account, ContestCount, StationCount};
-use saylau_tally::election::{Constituency, Contest, ContestKind, Election, Round};
+use saylau_tally::election::{Constituency, Contest, ContestKind, Election};
 use saylau_tally::finding::{Finding, LaterCode, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
@@ -22,7 +22,7 @@ pub(crate) fn look(election: &Election, counts: &[ContestCount]) -> Vec<Finding>
             let here = in_constituency(contest, stations_of(count, &constituency.id), voters);
             found.extend(here.map(|finding| within(finding, &constituency.id)));
         }
-        // Abroad, a region may be anything, such as the ballots that came by post.
+        // Under a rule of its own a region may be anything, such as the ballots that came by post.
         if !matches!(contest.kind, ContestKind::Custom(_)) {
             found.extend(in_regions(contest, count, &found));
         }
@@ -51,11 +51,9 @@ pub(crate) fn voters(
         let count = || counts.iter().find(|count| count.contest == *contest);
         constituency.entitled.or_else(|| on_list(stations_of(count()?, &constituency.id)))
     };
-    of(&contest.id, constituency).or_else(|| match (&contest.kind, &contest.round) {
-        (ContestKind::Senate, Round::Second { follows, .. }) => {
-            of(follows, election.contest(follows)?.constituency(&constituency.id)?)
-        }
-        _ => None,
+    of(&contest.id, constituency).or_else(|| {
+        let first = contest.first_round().filter(|_| contest.kind == ContestKind::Senate)?;
+        of(first, election.contest(first)?.constituency(&constituency.id)?)
     })
 }
 

@@ -66,9 +66,9 @@ fn warnings(
     decisions: &[RecordedDecision],
 ) -> Option<Vec<Message>> {
     let sums = count.sums().ok()?;
-    let first = match &contest.round {
-        Round::First => None,
-        Round::Second { follows, .. } => {
+    let first = match contest.first_round() {
+        None => None,
+        Some(follows) => {
             let count = counts.iter().find(|count| count.contest == *follows)?;
             Some((election.contest(follows)?, count.sums().ok()?))
         }

@@ -16,7 +16,7 @@ use std::borrow::Borrow;
 use askama::Template;
 
 use saylau_tally::count::ContestCount;
-use saylau_tally::election::{Contest, ContestKind, Round};
+use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::finding::Severity;
 use saylau_tally::text::{Id, Language};
 
@@ -334,7 +334,7 @@ fn part(
         title,
         date: rounds::days(record, words),
         doubts: doubts.collect(),
-        has_lead: record.election.contests.iter().filter(|contest| contest.round == Round::First).count() == 1,
+        has_lead: record.election.contests.iter().filter(|contest| contest.first_round().is_none()).count() == 1,
         places: if lead.is_some_and(|lead| lead.kind == ContestKind::Senate) {
             "section-regions"
         } else {

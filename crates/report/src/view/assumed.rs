@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_record::record::{ALWAYS_LISTED, Record};
-use saylau_tally::election::Round;
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::{Id, Language};
@@ -43,7 +42,7 @@ pub(crate) fn lines(record: &Record, words: &Words) -> Vec<String> {
     for (said, finding) in said.iter().zip(&findings) {
         contests.entry(said).or_default().insert(finding.contest.as_ref());
     }
-    let several = election.contests.iter().filter(|contest| contest.round == Round::First).count() > 1;
+    let several = election.contests.iter().filter(|contest| contest.first_round().is_none()).count() > 1;
     let once = said.iter().zip(&findings).filter_map(|(said, finding)| {
         let alone = contests.remove(said.as_str())?.len() == 1 && several;
         let contest = finding.contest.as_ref().filter(|_| alone).and_then(|id| election.contest(id));

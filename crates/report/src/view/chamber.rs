@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use saylau_tally::election::{BallotOption, Contest, ContestKind, Round};
+use saylau_tally::election::{BallotOption, Contest, ContestKind};
 use saylau_tally::law::Edition;
 use saylau_tally::outcome::{Determination, Outcome};
 use saylau_tally::text::{Id, Text};
@@ -97,7 +97,7 @@ struct Won {
 /// Whether two contests fill seats of the same body.
 fn same_body(a: &Contest, b: &Contest) -> bool {
     let maslikhat = |kind: &ContestKind| matches!(kind, ContestKind::Maslikhat { .. });
-    let follows = |a: &Contest, b: &Contest| matches!(&a.round, Round::Second { follows, .. } if *follows == b.id);
+    let follows = |a: &Contest, b: &Contest| a.first_round() == Some(&b.id);
     a.id == b.id
         || follows(a, b)
         || follows(b, a)
@@ -127,9 +127,9 @@ impl Chamber {
         for (contest, result) in &of_body {
             for determination in &result.determinations {
                 let id = &determination.constituency;
-                let is_last = match contest.round {
-                    Round::First => rounds::held_after(record, contest, id).is_none(),
-                    Round::Second { .. } => record.count_of(&contest.id, id).is_some(),
+                let is_last = match contest.first_round() {
+                    None => rounds::held_after(record, contest, id).is_none(),
+                    Some(_) => record.count_of(&contest.id, id).is_some(),
                 };
                 settled.extend(is_last.then_some((*contest, determination)));
             }
@@ -141,7 +141,7 @@ impl Chamber {
             won.clear();
         }
         let not_stated = won.remove(&Holder::NotStated);
-        let contests = of_body.iter().filter(|(contest, _)| contest.round == Round::First).count();
+        let contests = of_body.iter().filter(|(contest, _)| contest.first_round().is_none()).count();
         let candidates = || {
             of_body
                 .iter()

@@ -3,7 +3,7 @@
 //! They are built from the outcome and the margins and say no more than the record: while stations are missing nobody wins, and an open
 //! question is one.
 
-use saylau_tally::election::{Contest, ContestKind, Round};
+use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{Determination, ListSeats, Outcome, QuestionKind};
 
@@ -42,7 +42,7 @@ impl Headline {
         let contests =
             record.results.iter().filter_map(|result| Some((record.election.contest(&result.contest)?, result)));
         // What a second round decides stands for its first.
-        let (contests, seconds): (Vec<_>, Vec<_>) = contests.partition(|(contest, _)| contest.round == Round::First);
+        let (contests, seconds): (Vec<_>, Vec<_>) = contests.partition(|(contest, _)| contest.first_round().is_none());
         let Some(&(contest, _)) = contests.first() else {
             return Self::default();
         };
@@ -102,7 +102,7 @@ fn last_rounds<'r>(
 ) -> Vec<(&'r Contest, &'r Determination)> {
     let second_of = |constituency| {
         seconds.iter().find_map(|&(contest, result)| {
-            let follows = matches!(&contest.round, Round::Second { follows, .. } if *follows == first.id);
+            let follows = contest.first_round() == Some(&first.id);
             follows.then(|| record.count_of(&contest.id, constituency))??;
             Some((contest, result.determinations.iter().find(|one| one.constituency == *constituency)?))
         })

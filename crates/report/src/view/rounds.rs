@@ -15,13 +15,12 @@ use crate::view::titles::is_of_majilis;
 
 /// The first round of a contest, which may be that contest itself.
 pub(crate) fn first_of<'e>(election: &'e Election, contest: &'e Contest) -> &'e Contest {
-    let Round::Second { follows, .. } = &contest.round else { return contest };
-    election.contest(follows).unwrap_or(contest)
+    contest.first_round().and_then(|first| election.contest(first)).unwrap_or(contest)
 }
 
 /// The second round that follows a contest.
 pub(crate) fn second_of<'e>(election: &'e Election, first: &Contest) -> Option<&'e Contest> {
-    election.contests.iter().find(|other| matches!(&other.round, Round::Second { follows, .. } if *follows == first.id))
+    election.contests.iter().find(|other| other.first_round() == Some(&first.id))
 }
 
 /// The same, once anything of it is counted in a constituency.

@@ -47,12 +47,13 @@ pub(crate) fn contest(election: &Election, contest: &Contest, words: &Words) -> 
         return own();
     }
     if election.contests.len() == 1 {
-        return self::election(election, words);
+        let title = self::election(election, words);
+        return round(election, contest, words).map_or(title.clone(), |round| format!("{title}, {round}"));
     }
     let first = rounds::first_of(election, contest);
     let round = round(election, contest, words);
     let mut others =
-        election.contests.iter().filter(|other| other.round == Round::First && other.id != first.id).peekable();
+        election.contests.iter().filter(|other| other.first_round().is_none() && other.id != first.id).peekable();
     if others.peek().is_none() {
         return round.map_or_else(own, |round| wording::capital(&round));
     }
@@ -110,7 +111,7 @@ pub(crate) fn place(election: &Election, contest: &Contest, id: &Id, words: &Wor
     };
     let name = constituency(one, words);
     let has_them_too =
-        |other: &Contest| other.round == Round::First && other.id != first.id && other.constituencies.len() > 1;
+        |other: &Contest| other.first_round().is_none() && other.id != first.id && other.constituencies.len() > 1;
     if election.contests.iter().any(has_them_too) {
         return format!("{}, {name}", self::contest(election, contest, words));
     }

@@ -213,8 +213,12 @@ function pairOf(c, citation, options, howMany = 2) {
   return [...sure, ...c.choose(citation, "runoff-pair", tied, open)];
 }
 
+/** Whether a contest is a second round whose first is not at hand: it follows itself. */
+const isRunoffAlone = ({ id, round }) => round !== "first" && round.second.follows === id && round.second.dropped_out.length === 0;
+
 /** The second round: of the two the larger number elects; whoever drops out is replaced by the next of the first round. */
 function secondRound(c, first, rule) {
+  if (isRunoffAlone(c.contest)) return largerNumber(c, c.contenders, rule);
   if (!first) throw new Impossible("no-first-round");
   const { citation } = rule;
   if (first.outcome.kind === "unresolved") {
@@ -250,9 +254,14 @@ function secondRound(c, first, rule) {
     c.step(rule.replaces, "pair-incomplete", { options: value.options(pair) });
     return { kind: "elected", elected: c.choose(rule.replaces, "winner", pair, 1).map(o => o.id) };
   }
-  c.step(citation, "second-round-pair", { first: value.option(pair[0]), second: value.option(pair[1]) });
   // The order of the pair is that of the first round.
-  const two = pair.map(o => c.contenders.find(here => here.id === o.id));
+  return largerNumber(c, pair.map(o => c.contenders.find(here => here.id === o.id)), rule);
+}
+
+/** Of the two in a second round, the larger number elects. */
+function largerNumber(c, two, rule) {
+  const { citation } = rule;
+  c.step(citation, "second-round-pair", { first: value.option(two[0]), second: value.option(two[1]) });
   const [winner, loser] = two[0].votes >= two[1].votes ? two : [two[1], two[0]];
   if (winner.votes !== loser.votes) {
     againstAll(c, citation, winner);
@@ -501,7 +510,7 @@ function regionsOfReferendum(c, share, amends) {
 /** The Senate: the quorum of electors and the sitting (Art. 51(5); Law on Elections, Art. 77), then the majority or the second round. */
 function senate(c, whole, rule, first) {
   const valid = senateQuorum(c, whole, rule, first);
-  if (valid) return first ? secondRound(c, first, { ...rule, tookPart: () => whole }) : majority(c, whole, rule);
+  if (valid) return c.contest.round !== "first" ? secondRound(c, first, { ...rule, tookPart: () => whole }) : majority(c, whole, rule);
   if (rule.lawAtHand) c.step(elections("80"), "repeated-within-two-months");
   return { kind: "not-valid" };
 }
@@ -648,7 +657,7 @@ function ruleOf(contest, parameters) {
     return {
       first: c => senate(c, base(c, baseKind, citation, at("base")), { ...rule }),
       second: (c, first) => {
-        if (first?.outcome.kind !== "runoff") return secondRound(c, first, rule);
+        if (!isRunoffAlone(c.contest) && first?.outcome.kind !== "runoff") return secondRound(c, first, rule);
         const whole = base(c, baseKind, citation, at("base"));
         c.flag(rule.quorumCitation, "second-quorum-reading");
         return senate(c, whole, { ...rule }, first);
@@ -772,6 +781,10 @@ function decideElection(record) {
       const first = before && before.find(d => d.constituency === place.id);
       // Ranked ballots are counted by their first preferences; whom the others elect is not known.
       if (contest.ranked) return determine(c, () => c.missing(CUSTOM, "preferences"));
+      if (isRunoffAlone(contest)) {
+        if (c.contenders.length !== 2 || c.contenders.some(o => o.role !== "contender")) throw new Impossible("second-ballot", { found: c.contenders.map(o => o.id) });
+        return determine(c, decide, () => c.flag(c.steps[0].citation, "first-round-not-given"));
+      }
       return determine(c, before ? c_ => decide(c_, first) : decide, before ? undefined : rule.after);
     }));
     const seats = parameters.get("maslikhat-seats");

@@ -103,7 +103,7 @@ fn question(
 }
 
 /// Decides a second round; equal votes are a question, as no law says what follows.
-pub(super) fn second(ballot: &Ballot, before: &Before, replay: &mut Replay) -> Result<Determination, Error> {
+pub(super) fn second(ballot: &Ballot, before: Option<&Before>, replay: &mut Replay) -> Result<Determination, Error> {
     let rule =
         SecondRound { elects: Citation::custom(), drop_out: DropOut::NextByVotes(Citation::custom()), repeats: None };
     second_round(ballot, before, &rule, replay)

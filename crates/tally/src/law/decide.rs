@@ -11,7 +11,7 @@ use super::edition::{ConstituencyRule, Known, MaslikhatSeats, Provision};
 use super::entitled::figure_missing;
 use super::referendum::Regions;
 use super::replay::{Replay, not_asked};
-use super::rounds::Before;
+use super::rounds::{Before, pair_on};
 use super::{Citation, Edition, Error, custom, majilis, maslikhat, president, referendum, senate};
 use crate::count::ContestSums;
 use crate::election::{Constituency, Contest, ContestKind, Election, Region, Role, Round};
@@ -120,9 +120,9 @@ pub fn decide_election(
     let order = order.chain((0..election.contests.len()).filter(|&place| !is_first(&election.contests[place])));
     for place in order {
         let contest = &election.contests[place];
-        let first_round = match &contest.round {
-            Round::First => None,
-            Round::Second { follows, .. } => {
+        let first_round = match contest.first_round() {
+            None => None,
+            Some(follows) => {
                 let first = election.contests.iter().position(|other| &other.id == follows && is_first(other));
                 let earlier = first.and_then(|first| Some((&election.contests[first], decided[first].as_deref()?)));
                 let missing = || Error::FirstRoundMissing { contest: contest.id.clone(), follows: follows.clone() };
@@ -240,13 +240,18 @@ fn second_round(ballot: &Ballot, case: &Case, edition: &Edition, replay: &mut Re
     ballot.must_have_contenders()?;
     ballot.must_have_seats(1)?;
     let before = before(ballot, case)?;
-    match &ballot.contest.kind {
-        ContestKind::President => president::second(ballot, &before, edition, replay),
-        ContestKind::MajilisConstituency => majilis::second(ballot, &before, edition, replay),
-        ContestKind::Senate => senate::second(ballot, &before, edition, replay),
-        ContestKind::Maslikhat { .. } => maslikhat::second(ballot, &before, edition, replay),
-        _ => custom::second(ballot, &before, replay),
+    let before = before.as_ref();
+    let mut determination = match &ballot.contest.kind {
+        ContestKind::President => president::second(ballot, before, edition, replay),
+        ContestKind::MajilisConstituency => majilis::second(ballot, before, edition, replay),
+        ContestKind::Senate => senate::second(ballot, before, edition, replay),
+        ContestKind::Maslikhat { .. } => maslikhat::second(ballot, before, edition, replay),
+        _ => custom::second(ballot, before, replay),
+    }?;
+    if let (None, Some(step)) = (before, determination.steps.first()) {
+        determination.flags.push(Step::new(step.citation.clone(), "first-round-not-given"));
     }
+    Ok(determination)
 }
 
 /// Whether a second round is of the same kind as the first. It need not say again of which level a maslikhat is, nor how its seats are filled.
@@ -254,12 +259,15 @@ fn same_kind(first: &ContestKind, second: &ContestKind) -> bool {
     matches!((first, second), (ContestKind::Maslikhat { .. }, ContestKind::Maslikhat { .. })) || first == second
 }
 
-/// The first round of the ballot's constituency.
-fn before<'a>(ballot: &Ballot<'a>, case: &Case<'a>) -> Result<Before<'a>, Error> {
+/// The first round of the ballot's constituency; nothing where it is not at hand, and the ballot paper alone says who the two are.
+fn before<'a>(ballot: &Ballot<'a>, case: &Case<'a>) -> Result<Option<Before<'a>>, Error> {
     let (contest, constituency) = (ballot.contest, ballot.constituency);
     let Round::Second { follows, dropped_out } = &contest.round else {
         return Err(Error::RoundUnknown { contest: contest.id.clone() });
     };
+    if contest.first_round().is_none() && dropped_out.is_empty() {
+        return pair_on(ballot).map(|_| None);
+    }
     let missing = || Error::FirstRoundMissing { contest: contest.id.clone(), follows: follows.clone() };
     let (first, sums, determinations) = case.first_round.ok_or_else(missing)?;
     if &first.id != follows || !same_kind(&first.kind, &contest.kind) || first.round != Round::First {
@@ -271,7 +279,7 @@ fn before<'a>(ballot: &Ballot<'a>, case: &Case<'a>) -> Result<Before<'a>, Error>
     };
     let first_constituency = first.constituency(&constituency.id).ok_or_else(not_called)?;
     let determination = determinations.iter().find(|earlier| earlier.constituency == constituency.id);
-    Ok(Before {
+    Ok(Some(Before {
         ballot: Ballot::new(first, first_constituency, sums)?,
         determination: determination.ok_or_else(not_called)?,
         dropped_out: dropped_out
@@ -279,7 +287,7 @@ fn before<'a>(ballot: &Ballot<'a>, case: &Case<'a>) -> Result<Before<'a>, Error>
             .filter(|out| out.constituency == constituency.id)
             .map(|out| &out.option)
             .collect(),
-    })
+    }))
 }
 
 /// Whether the edition has a rule for the contest's kind and round.

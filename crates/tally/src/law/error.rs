@@ -74,6 +74,19 @@ pub enum Error {
         /// Those on the ballot.
         found: Vec<Id>,
     },
+    /// A second round whose first is not at hand has not exactly two candidates.
+    #[error(
+        "contest `{contest}`, constituency `{constituency}`: a runoff is between two candidates, and its ballot holds {}",
+        list(found)
+    )]
+    NoPair {
+        /// The second round.
+        contest: Id,
+        /// The constituency.
+        constituency: Id,
+        /// Those on the ballot.
+        found: Vec<Id>,
+    },
     /// Somebody dropped out who was no candidate of the first round.
     #[error(
         "contest `{contest}`, constituency `{constituency}`: `{option}` dropped out but was no candidate of the first round"

@@ -53,7 +53,7 @@ pub(super) fn first(ballot: &Ballot, edition: &Edition, replay: &mut Replay) -> 
 /// The second round in a constituency.
 pub(super) fn second(
     ballot: &Ballot,
-    before: &Before,
+    before: Option<&Before>,
     edition: &Edition,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {

@@ -85,10 +85,7 @@ pub(super) fn cases<'a>(
         if contest.votes_each > 1 || contest.ranked || contest.ranked_reading().is_some() {
             continue;
         }
-        let first_round = match &contest.round {
-            Round::First => None,
-            Round::Second { follows, .. } => of(follows),
-        };
+        let first_round = contest.first_round().and_then(of);
         let case = Case { contest, sums, first_round, regions: &election.regions, decisions: &[] };
         all.extend(determinations.iter().map(|determination| (case, determination)));
     }

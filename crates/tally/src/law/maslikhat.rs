@@ -130,7 +130,7 @@ fn constituency(
 /// The second round after equal votes (Art. 109-1), or before 2004 after a missed majority: the larger number elects.
 pub(super) fn second(
     ballot: &Ballot,
-    before: &Before,
+    before: Option<&Before>,
     edition: &Edition,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {

@@ -128,6 +128,8 @@ pub const FLAGS: &[(&str, &[&str])] = &[
     ("one-candidate-against-law-on-elections", &["option"]),
     // Nobody took the other place: that more than half elects then is inferred.
     ("alone-in-second-round", &[]),
+    // A second round without its first: nothing shows that these two were the ones to meet.
+    ("first-round-not-given", &[]),
     // The quorum of electors is read to hold for the second round too.
     ("second-quorum-reading", &[]),
     // Maslikhats: seats by lists are taken for those of a region; constituencies are filled as when they were won; no lists beside them.

@@ -32,7 +32,7 @@ pub(super) fn first(ballot: &Ballot, edition: &Edition, replay: &mut Replay) -> 
 /// The second round, in which the larger number elects.
 pub(super) fn second(
     ballot: &Ballot,
-    before: &Before,
+    before: Option<&Before>,
     edition: &Edition,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {

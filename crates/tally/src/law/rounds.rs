@@ -234,7 +234,7 @@ pub struct Before<'a> {
 /// Decides a second round.
 pub(super) fn second_round(
     ballot: &Ballot,
-    before: &Before,
+    before: Option<&Before>,
     rule: &SecondRound,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
@@ -246,12 +246,13 @@ pub(super) fn second_round(
 /// The course of a second round, once it is known to have been held validly; `took_part` is how many did, where that is settled.
 pub(super) fn between_two(
     ballot: &Ballot,
-    before: &Before,
+    before: Option<&Before>,
     rule: &SecondRound,
     took_part: Option<u64>,
     course: &mut Course,
     replay: &mut Replay,
 ) -> Result<Outcome, Error> {
+    let Some(before) = before else { return larger_number(ballot, pair_on(ballot)?, rule, course, replay) };
     let between = match &before.determination.outcome {
         Outcome::Runoff { between } => between,
         Outcome::Unresolved { question } => {
@@ -282,12 +283,19 @@ pub(super) fn between_two(
         let asked = replay.choose(ballot, course, rule.drop_out.at(), QuestionKind::Winner, (&places, 1))?;
         return Ok(asked.map_or_else(|open| open, |chosen| Outcome::Elected { elected: ballot.ids(&chosen) }));
     };
-    course.step(
-        Step::new(rule.elects.clone(), "second-round-pair")
-            .with("first", ballot.id(first))
-            .with("second", ballot.id(second)),
-    );
     larger_number(ballot, [first, second], rule, course, replay)
+}
+
+/// The two candidates of a second round whose first is not at hand.
+pub(super) fn pair_on(ballot: &Ballot) -> Result<[usize; 2], Error> {
+    match ballot.contenders()[..] {
+        [first, second] if ballot.with_role(Role::WriteIn).next().is_none() => Ok([first, second]),
+        ref others => Err(Error::NoPair {
+            contest: ballot.contest.id.clone(),
+            constituency: ballot.constituency.id.clone(),
+            found: ballot.ids(others),
+        }),
+    }
 }
 
 /// Nobody has taken the other place: more than half of those who took part elect who is left, and the reader must know how sure that is.
@@ -322,6 +330,11 @@ fn larger_number(
     replay: &mut Replay,
 ) -> Result<Outcome, Error> {
     let [first, second] = pair;
+    course.step(
+        Step::new(rule.elects.clone(), "second-round-pair")
+            .with("first", ballot.id(first))
+            .with("second", ballot.id(second)),
+    );
     let (winner, other) = match ballot.votes_of(first).cmp(&ballot.votes_of(second)) {
         std::cmp::Ordering::Greater => (first, second),
         std::cmp::Ordering::Less => (second, first),

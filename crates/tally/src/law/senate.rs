@@ -54,19 +54,19 @@ pub(super) fn first(ballot: &Ballot, edition: &Edition, replay: &mut Replay) -> 
 /// rounds apart, and Art. 79(2) of the law for the observance of its requirements; so the quorum is read to hold for both.
 pub(super) fn second(
     ballot: &Ballot,
-    before: &Before,
+    before: Option<&Before>,
     edition: &Edition,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
     let majority = edition.parliament_majority();
     let rule = SecondRound::of(edition, majority.at.clone(), REPEAT_VOTING, REPEAT_ELECTION);
-    if !matches!(before.determination.outcome, Outcome::Runoff { .. }) {
+    if before.is_some_and(|before| !matches!(before.determination.outcome, Outcome::Runoff { .. })) {
         return second_round(ballot, before, &rule, replay);
     }
     let base_at = took_part(edition, majority.at.clone());
     decide_on(ballot, edition.base().value, &base_at, replay, |base, course, replay| {
         course.flag(Step::new(edition.senate_quorum().at.clone(), "second-quorum-reading"));
-        match enough(ballot, Some(&before.ballot), base, edition, course, replay)? {
+        match enough(ballot, before.map(|before| &before.ballot), base, edition, course, replay)? {
             Some(outcome) => Ok(outcome),
             None => between_two(ballot, before, &rule, Some(base), course, replay),
         }

@@ -1,13 +1,16 @@
 //! Why the law cannot be applied to an election, in the reader's language.
 
-use saylau_tally::law::Error;
+use saylau_tally::law::{ConstituencyRule, Edition, Error, Known};
 use saylau_tally::text::{Id, Language};
 
 use crate::{Values, Words, citation};
 
 /// The error about the file at `place`, on one line without its end.
 pub fn render_law_error(error: &Error, place: &str, language: Language) -> String {
-    format!("{place}: {}", message(error, &Words::of(language)))
+    let message = message(error, &Words::of(language));
+    // These are met by people who never wrote that file, and their advice does without it.
+    let is_placeless = matches!(error, Error::KindUnknown { .. } | Error::PairDiffers { .. } | Error::NoPair { .. });
+    if is_placeless { message } else { format!("{place}: {message}") }
 }
 
 fn message(error: &Error, words: &Words) -> String {
@@ -18,9 +21,10 @@ fn message(error: &Error, words: &Words) -> String {
         ids => ids.iter().map(|id| format!("`{id}`")).collect::<Vec<_>>().join(", "),
     };
     let (key, values) = match error {
-        Error::KindUnknown { contest, kind, edition, at, missing } => (
+        Error::KindUnknown { kind, edition, at, missing, .. } => (
             "kind-unknown",
-            of(contest)
+            Values::default()
+                .text("other", last_with(kind))
                 .text("kind", *kind)
                 .text("edition", edition.as_str())
                 .text("at", citation::say(at, words))
@@ -33,7 +37,17 @@ fn message(error: &Error, words: &Words) -> String {
         }
         Error::SecondRoundNotCalled { contest, constituency } => ("second-round-not-called", at(contest, constituency)),
         Error::PairDiffers { contest, constituency, expected, found } => {
-            ("pair-differs", at(contest, constituency).text("expected", list(expected)).text("found", list(found)))
+            let values = at(contest, constituency).text("expected", list(expected)).text("found", list(found));
+            match &expected.iter().filter(|id| !found.contains(id)).collect::<Vec<_>>()[..] {
+                [] => ("pair-differs", values),
+                lacking => (
+                    "pair-lacks",
+                    values.text("option", withdrawn(lacking)).text("line", dropped_out(constituency, lacking)),
+                ),
+            }
+        }
+        Error::NoPair { contest, constituency, found } => {
+            ("no-pair", at(contest, constituency).text("found", list(found)))
         }
         Error::DropOutUnknown { contest, constituency, option } => {
             ("drop-out-unknown", at(contest, constituency).text("option", option.as_str()))
@@ -70,6 +84,33 @@ fn message(error: &Error, words: &Words) -> String {
     words.say(&format!("law-error-{key}"), &values)
 }
 
+/// The name of the last edition that has a rule for a kind of contest.
+fn last_with(kind: &str) -> &'static str {
+    let has = |edition: &&Edition| match kind {
+        "senate" => edition.has_senate(),
+        "referendum" => edition.referendum_rule().value != Known::No,
+        _ => edition.constituency_rule().value != ConstituencyRule::None,
+    };
+    Edition::all().iter().rev().find(has).map_or("", Edition::name)
+}
+
+/// The options of the command line that name those who withdrew, as they are typed into a shell.
+fn withdrawn(names: &[&Id]) -> String {
+    let option = |name: &&Id| match name.as_str() {
+        name if name.chars().all(char::is_alphanumeric) => format!("--withdrawn {name}"),
+        name if name.contains(['"', '$', '`', '\\', '!']) => format!("--withdrawn '{}'", name.replace('\'', r"'\''")),
+        name => format!("--withdrawn \"{name}\""),
+    };
+    names.iter().map(option).collect::<Vec<_>>().join(" ")
+}
+
+/// The line of `election.toml` that says the same.
+fn dropped_out(constituency: &Id, names: &[&Id]) -> String {
+    let quoted = |id: &Id| format!("\"{}\"", id.as_str().replace('\\', r"\\").replace('"', "\\\""));
+    let table = |name: &&Id| format!("{{ constituency = {}, option = {} }}", quoted(constituency), quoted(name));
+    format!("dropped_out = [{}]", names.iter().map(table).collect::<Vec<_>>().join(", "))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -90,5 +131,37 @@ mod tests {
             found: vec![],
         };
         assert_eq!(render_law_error(&error, "f", Language::English), format!("f: {error}"));
+    }
+
+    #[test]
+    fn whoever_is_lacking_in_a_runoff_is_named_in_the_advice() {
+        let id = |text: &str| Id::new(text).unwrap();
+        let said = |found: &[&str], language| {
+            let (expected, found) = (vec![id("Kim"), id("A. Bekova")], found.iter().map(|name| id(name)).collect());
+            render_law_error(
+                &Error::PairDiffers { contest: id("c"), constituency: id("7"), expected, found },
+                "e/f",
+                language,
+            )
+        };
+        for language in Language::ALL {
+            let lacking = said(&["Kim", "Li"], language);
+            assert!(lacking.contains(r#"--withdrawn "A. Bekova""#) && !lacking.contains("e/f"), "{lacking}");
+            assert!(lacking.contains(r#"dropped_out = [{ constituency = "7", option = "A. Bekova" }]"#), "{lacking}");
+            assert!(!said(&["Kim", "A. Bekova", "Li"], language).contains("--withdrawn"));
+        }
+    }
+
+    #[test]
+    fn a_kind_without_law_is_sent_to_the_last_edition_that_has_it() {
+        // The Constitution of 1995 ended with June 2026, and with it the Senate and the constituencies.
+        let last = Edition::on("2026-06-30".parse().unwrap()).unwrap();
+        for kind in ["senate", "referendum", "majilis-constituency"] {
+            let (contest, at) = (Id::nation(), last.referendum_rule().at.clone());
+            let error = Error::KindUnknown { contest, kind, edition: "2026".to_owned(), at, missing: String::new() };
+            for said in Language::ALL.map(|language| render_law_error(&error, "election.toml", language)) {
+                assert!(said.ends_with(&format!("--law {}", last.name())) && !said.contains("toml"), "{said}");
+            }
+        }
     }
 }
