@@ -6,8 +6,8 @@ use saylau_tally::count::Account;
 use saylau_tally::finding::Severity;
 use saylau_tally::outcome::Value;
 
-const PAIR: &str = "option = [{ id = \"a\" }, { id = \"b\" }]\n";
-const ANSWERS: &str = "option = [{ id = \"a\", role = \"yes\" }, { id = \"b\", role = \"no\" }]\n";
+pub const PAIR: &str = "option = [{ id = \"a\" }, { id = \"b\" }]\n";
+pub const ANSWERS: &str = "option = [{ id = \"a\", role = \"yes\" }, { id = \"b\", role = \"no\" }]\n";
 
 /// An election of one contest, whose table has the columns of its header.
 pub fn toml(date: &str, contest: &str, table: &str) -> String {

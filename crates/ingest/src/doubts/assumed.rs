@@ -10,7 +10,7 @@ use saylau_tally::message::Message;
 use saylau_tally::outcome::Value;
 use saylau_tally::text::{Language, Text};
 
-use crate::doubts::completeness::regions_on;
+use crate::doubts::completeness::constituencies_by_law;
 use crate::scope::Scope;
 
 /// A finding for each assumption and warning, and for the day of a second round.
@@ -79,14 +79,11 @@ fn unread_law(contest: &Contest, election: &Election) -> Option<Finding> {
     }
 }
 
-/// The files have another number of constituencies than the law.
+/// The files have fewer constituencies than the law, or the law of the day has none and the election is decided by another.
 fn not_all(contest: &Contest, election: &Election) -> Option<Finding> {
-    let all = match (&contest.kind, &contest.round) {
-        (ContestKind::MajilisConstituency, Round::First) => Edition::on(election.date)?.constituency_seats().value,
-        (ContestKind::Senate, Round::First) => regions_on(election.date)? as u64,
-        _ => return None,
-    };
+    let all = constituencies_by_law(contest, election.date).filter(|_| contest.round == Round::First)?;
     let found = contest.constituencies.len() as u64;
     let severity = if found > all { Severity::Warning } else { Severity::Note };
-    (found != all).then(|| Finding::new(Code::ConstituenciesNotAll, severity).with("found", found).with("all", all))
+    (found < all || found > 0 && all == 0)
+        .then(|| Finding::new(Code::ConstituenciesNotAll, severity).with("found", found).with("all", all))
 }

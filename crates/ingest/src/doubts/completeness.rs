@@ -1,20 +1,20 @@
-//! What is missing from the whole: stations, constituencies, contests without a count.
+//! What is missing from the whole, or too much: stations, regions, constituencies, contests without a count.
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use jiff::civil::{Date, date};
 use saylau_tally::count::{Account, ContestCount, StationCount};
 use saylau_tally::election::{Contest, ContestKind, Election, Role, Round};
-use saylau_tally::finding::{Code, Finding, Place, Severity};
+use saylau_tally::finding::{Code, Finding, LaterCode, Place, Severity};
 use saylau_tally::law::Edition;
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
-use crate::doubts::expected;
+use crate::doubts::{expected, runoff};
 use crate::readers::source_rows::Aside;
 use crate::register::Registered;
 use crate::scope::Scope;
-use saylau_definition::Constituencies;
+use saylau_definition::{Assumption, Constituencies};
 
 /// The doubts about all counts together. `election` has the constituencies and regions that were found.
 pub(crate) fn look(scope: &Scope, election: &Election, counts: &[ContestCount], aside: &[Aside]) -> Vec<Finding> {
@@ -28,6 +28,8 @@ pub(crate) fn look(scope: &Scope, election: &Election, counts: &[ContestCount], 
         findings.extend(empty_constituencies(contest, election, count));
         findings.extend(empty_regions(scope, contest, count));
         findings.extend(regions_as_found(scope, contest, election, count));
+        findings.extend(too_many_constituencies(scope, contest, election));
+        findings.extend(runoff::lacking(scope, contest, election, counts, aside));
         findings.extend(expected::not_as_stated(scope, contest, count));
         findings.extend(one_candidate(scope, contest, election));
         findings.extend(options_without_votes(scope, contest, election, count));
@@ -47,11 +49,7 @@ fn missing_stations(
 ) -> Vec<Finding> {
     let Some(register) = scope.register else { return Vec::new() };
     let counted: HashSet<&Id> = count.stations.iter().map(|station| &station.station).collect();
-    let refused: HashSet<&Id> = aside
-        .iter()
-        .filter(|aside| aside.about.0 == Some(contest))
-        .filter_map(|aside| aside.about.1.as_ref())
-        .collect();
+    let refused = refused(contest, aside);
     let settings = &scope.settings.contests[contest];
     let takes_part = |constituency: Option<&Id>| match constituency {
         _ if settings.constituencies == Constituencies::Nation => true,
@@ -83,6 +81,11 @@ fn missing_stations(
             known.fold(finding, |finding, (name, value)| finding.with(name, value))
         })
         .collect()
+}
+
+/// The stations of a contest of which a row was set aside.
+pub(crate) fn refused(contest: usize, aside: &[Aside]) -> HashSet<&Id> {
+    aside.iter().filter(|aside| aside.about.0 == Some(contest)).filter_map(|aside| aside.about.1.as_ref()).collect()
 }
 
 /// The regions in which the stations of a contest lie.
@@ -135,23 +138,47 @@ pub(crate) fn regions_on(day: Date) -> Option<usize> {
     REGIONS.iter().rev().find(|(from, _)| *from <= day).map(|(_, regions)| *regions)
 }
 
-/// A question that needs a majority in the regions, and regions that nobody lists and that cannot be all: without those that are missing
-/// it might be adopted.
+/// A question that needs a majority in the regions, and regions that nobody lists and that cannot be those of the Republic: with one less
+/// or one more it might be adopted.
 fn regions_as_found(scope: &Scope, contest: usize, election: &Election, count: &ContestCount) -> Option<Finding> {
-    let needs_regions = Edition::on(election.date).is_some_and(|edition| edition.referendum_regions().is_some());
-    let amends = match election.contests[contest].kind {
-        ContestKind::Referendum { amends_constitution, announced_regions: None } => amends_constitution != Some(false),
-        _ => false,
+    let ContestKind::Referendum { amends_constitution, announced_regions } = &election.contests[contest].kind else {
+        return None;
     };
-    let found = regions(count).len();
-    let all = regions_on(election.date)?;
-    let listed = !scope.settings.election.regions.is_empty();
-    let number = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
-    (needs_regions && amends && !listed && (1..all).contains(&found)).then(|| {
+    Edition::on(election.date)?.referendum_regions()?;
+    if *amends_constitution == Some(false) || !scope.settings.election.regions.is_empty() {
+        return None;
+    }
+    let (found, all) = (regions(count), regions_on(election.date)?);
+    let finding = if found.len() > all {
+        let names = found.iter().map(|region| region.as_str()).collect::<Vec<_>>().join(", ");
+        LaterCode::TooManyRegions.finding(Severity::Blocking).with("names", Value::Text(names))
+    } else if announced_regions.is_none() && (1..all).contains(&found.len()) {
         Finding::new(Code::RegionsNotListed, Severity::Blocking)
-            .about(&count.contest)
-            .with("found", number(found))
-            .with("regions", number(all))
+    } else {
+        return None;
+    };
+    Some(finding.about(&count.contest).with("found", found.len() as u64).with("regions", all as u64))
+}
+
+/// How many constituencies the law has for a contest.
+pub(crate) fn constituencies_by_law(contest: &Contest, day: Date) -> Option<u64> {
+    match contest.kind {
+        ContestKind::MajilisConstituency => Some(Edition::on(day)?.constituency_seats().value),
+        ContestKind::Senate => Some(regions_on(day)? as u64),
+        _ => None,
+    }
+}
+
+/// Constituencies that nobody has confirmed, and more of them than there are seats. A second round has none but those of its first.
+fn too_many_constituencies(scope: &Scope, contest: usize, election: &Election) -> Option<Finding> {
+    let is_assumed = scope.settings.contests[contest].assumed.contains(&Assumption::Constituencies);
+    let contest = &election.contests[contest];
+    // Where the law has none at all, that is what the election is refused for.
+    let all = constituencies_by_law(contest, election.date).filter(|all| *all > 0)?;
+    let found = contest.constituencies.len() as u64;
+    (is_assumed && contest.first_round().is_none() && found > all).then(|| {
+        let finding = LaterCode::TooManyConstituencies.finding(Severity::Blocking);
+        finding.about(&contest.id).with("found", found).with("all", all)
     })
 }
 
@@ -181,7 +208,7 @@ fn one_candidate(scope: &Scope, contest: usize, election: &Election) -> Vec<Find
 }
 
 /// The stations of each constituency, by which they are ordered.
-fn in_constituencies(count: &ContestCount) -> impl Iterator<Item = (&Id, &[StationCount])> {
+pub(crate) fn in_constituencies(count: &ContestCount) -> impl Iterator<Item = (&Id, &[StationCount])> {
     let together = |one: &StationCount, next: &StationCount| one.constituency == next.constituency;
     count.stations.chunk_by(together).filter_map(|stations| Some((&stations.first()?.constituency, stations)))
 }

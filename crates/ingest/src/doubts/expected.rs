@@ -111,7 +111,7 @@ fn from_ballots(scope: &Scope, contest: usize) -> bool {
 }
 
 /// Whether the register says which stations take part in a contest.
-fn registers(scope: &Scope, contest: usize) -> bool {
+pub(crate) fn registers(scope: &Scope, contest: usize) -> bool {
     let nation = scope.settings.contests[contest].constituencies == Constituencies::Nation;
     let says = |register: &crate::register::Register| {
         nation || register.stations.iter().any(|station| station.constituencies[contest].is_some())

@@ -10,5 +10,6 @@ pub(crate) mod expected;
 pub(crate) mod impossible;
 pub(crate) mod invalid;
 pub(crate) mod lines;
+pub(crate) mod runoff;
 pub(crate) mod skipped;
 pub(crate) mod uncounted;
