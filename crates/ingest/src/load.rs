@@ -191,18 +191,15 @@ fn read_by(
     let mut findings = below::take(folder, file, &mut settings, &mut sources)?;
     let mut mappings = Mappings::default();
 
-    let registered = match &settings.register {
-        None => None,
-        Some(register_settings) => {
-            let bytes = read_register(folder, file, register_settings, options)?;
-            let scope = Scope::new(&settings, file, None);
-            let read = register::read(&scope, register_settings, &bytes)?;
-            let mappings = vec![mappings.number(Arc::new(read.mapping))];
-            sources.push(Source { rows_skipped: read.skipped.rows, mappings, ..source(&bytes, read.rows, 0) });
-            findings.extend(skipped::finding(&bytes.path, &read.skipped));
-            Some(read.register)
-        }
-    };
+    let registered = settings.register.as_ref().map(|register_settings| {
+        let bytes = read_register(folder, file, register_settings, options)?;
+        let read = register::read(&Scope::new(&settings, file, None), register_settings, &bytes)?;
+        let mappings = vec![mappings.number(Arc::new(read.mapping))];
+        sources.push(Source { rows_skipped: read.skipped.rows, mappings, ..source(&bytes, read.rows, 0) });
+        findings.extend(skipped::finding(&bytes.path, &read.skipped));
+        Ok::<_, Error>(read.register)
+    });
+    let registered = registered.transpose()?;
 
     let inputs = Inputs::of(folder, file, &settings, options)?;
     let described = match read {

@@ -84,6 +84,6 @@ fn not_all(contest: &Contest, election: &Election) -> Option<Finding> {
     let all = constituencies_by_law(contest, election.date).filter(|_| contest.round == Round::First)?;
     let found = contest.constituencies.len() as u64;
     let severity = if found > all { Severity::Warning } else { Severity::Note };
-    (found < all || found > 0 && all == 0)
+    (found < all || (found > 0 && all == 0))
         .then(|| Finding::new(Code::ConstituenciesNotAll, severity).with("found", found).with("all", all))
 }

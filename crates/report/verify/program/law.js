@@ -783,7 +783,7 @@ function decideElection(record) {
       if (contest.ranked) return determine(c, () => c.missing(CUSTOM, "preferences"));
       if (isRunoffAlone(contest)) {
         if (c.contenders.length !== 2 || c.contenders.some(o => o.role !== "contender")) throw new Impossible("second-ballot", { found: c.contenders.map(o => o.id) });
-        return determine(c, decide, () => c.flag(c.steps[0].citation, "first-round-not-given"));
+        return determine(c, decide, () => c.flag((c.steps.find(step => step.key === "second-round-pair") ?? c.steps.at(-1)).citation, "first-round-not-given"));
       }
       return determine(c, before ? c_ => decide(c_, first) : decide, before ? undefined : rule.after);
     }));

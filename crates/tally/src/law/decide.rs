@@ -248,7 +248,8 @@ fn second_round(ballot: &Ballot, case: &Case, edition: &Edition, replay: &mut Re
         ContestKind::Maslikhat { .. } => maslikhat::second(ballot, before, edition, replay),
         _ => custom::second(ballot, before, replay),
     }?;
-    if let (None, Some(step)) = (before, determination.steps.first()) {
+    let pair = determination.steps.iter().find(|step| step.key == "second-round-pair");
+    if let (None, Some(step)) = (before, pair.or(determination.steps.last())) {
         determination.flags.push(Step::new(step.citation.clone(), "first-round-not-given"));
     }
     Ok(determination)
