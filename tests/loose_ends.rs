@@ -281,14 +281,14 @@ fn a_name_typed_on_two_keyboards_is_one_and_a_name_that_is_cut_off_a_question() 
 }
 
 #[test]
-fn a_runoff_that_lacks_stations_of_the_first_round_has_a_warning() {
+fn a_runoff_that_lacks_stations_of_the_first_round_is_not_certified() {
     let first = ballots("station,choice", &[(4, "1,Ash"), (3, "1,Beech"), (2, "2,Cole"), (1, "2,Ash")]);
     let given =
         Given::new(&[("b.csv", &first), ("r.csv", &ballots("station,choice", &[(2, "1,Ash"), (3, "1,Beech")]))]);
     given.ends(
-        0,
+        3,
         &["b.csv --second-round r.csv --second-date=1999-01-24", PRESIDENT],
-        &["no ballots in the runoff: “2”"],
+        &["Station 2 has figures in the first round and none in the runoff"],
     );
 }
 
