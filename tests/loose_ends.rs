@@ -180,7 +180,7 @@ fn a_place_in_other_letters_is_the_same_and_a_table_of_voters_is_used_whole() {
         |more: &str| Given::new(&[("b.csv", &rows), ("v.csv", &format!("region,electors\nMangystau,8\n{more}"))]);
     let senate = ["b.csv --voters v.csv --kind=senate --date=1999-09-17"];
     table("Kostanay,10\n").ends(0, &senate, &["Ash is elected", "“KOSTANAY” is taken to be “Kostanay”", "No warnings"]);
-    table("Kostanay,10\nPavlodar,9\n").ends(0, &senate, &["voters and no ballots for “Pavlodar”"]);
+    table("Kostanay,10\nPavlodar,9\n").asks(&senate, &["voters and no ballots for “Pavlodar”"]);
     table("Kostanay,10\nkostanay,10\n").asks(&senate, &["two rows for"]);
     table("Kostanay,6\n").asks(&senate, &["more ballots (7) than voters (6)"]);
 }

@@ -174,7 +174,8 @@ fn flat_json_lines_are_a_table() {
 fn no_more_people_vote_than_may() {
     let table =
         "station,registered,Ash,Elm,invalid\n11,840,301,352,6\n12,910,322,371,4\n13,415,512,88,3\n14,770,280,333,7\n";
-    Election::of(&PRESIDENT, table).finds(&[], "“13” (a.csv:4): ballots 603, voters 415");
+    Election::of(&PRESIDENT, table).asks(&[], "“13”: ballots 603, voters 415");
+    Election::of(&MAJORITY, table).finds(&[], "“13” (a.csv:4): ballots 603, voters 415");
     let table =
         "region,electors,candidate,votes\nNorth,24,Ash,61\nNorth,24,Elm,32\nSouth,190,Fir,99\nSouth,190,Oak,50\n";
     Election::of(&SENATE, table).asks(&[], "ballots 93, voters 24");
@@ -193,7 +194,6 @@ fn a_heading_that_is_nobody_is_never_elected() {
         assert_eq!(election.answered("several", &["--invalid", rest]), "Altyn 4700, Bereke 3900");
     }
     let table = "station,candidate,for,against,invalid\n31,Ash,212,305,7\n32,Ash,188,274,9\n";
-    Election::of(&PRESIDENT, table).asks(&[], "it is an answer");
     Election::of(&CLUB, table).asks(&[], "it is an answer");
 }
 
@@ -307,7 +307,7 @@ fn options_about_names_work_on_rows_and_on_columns() {
     for table in [long, "station,Ash,Elm,Torn,invalid\n1,310,335,4,3\n2,301,327,6,1\n"] {
         let election = Election::of(&PRESIDENT, table);
         assert_eq!(election.votes(&["--invalid=Torn", "--same=Ash=Ann Ash"]), "Ann Ash 611, Elm 662");
-        election.asks(&["--voters=2000"], "`--voters`");
+        election.asks(&["--invalid=Torn", "--keep=last"], "`--keep`");
         election.asks(&["--invalid=Tron"], "no row and no column");
         election.asks(&["--same=Oak=Ash"], "no row and no column");
         let closed = election.and("--candidates=list.csv", "candidate\nAsh\nElm\n");
@@ -322,7 +322,7 @@ fn codes_get_the_names_of_the_list() {
     assert_eq!(election.votes(&[]), "Altyn 611, Bereke 662");
     let table = "station,candidate_id,votes\n1,41,310\n1,42,335\n2,41,301\n2,42,327\n";
     let election = Election::of(&MAJORITY, table).and("--candidates=list.csv", "id,name\n41,Ash\n42,Ash\n43,Elm\n");
-    assert_eq!(election.certify(&[]).votes, "Ash (41) 611, Ash (42) 662");
+    assert_eq!(election.certify(&[]).votes, "Ash (41) 611, Ash (42) 662, Elm 0");
     election.finds(&[], "“Elm” is in the list of candidates");
 }
 

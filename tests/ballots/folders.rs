@@ -12,7 +12,7 @@ fn ballots(ash: usize, beech: usize) -> String {
 }
 
 impl Desk {
-    fn names(&self) -> String {
+    pub(super) fn names(&self) -> String {
         let names = fs::read_dir(self.path()).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap());
         names.collect::<std::collections::BTreeSet<_>>().into_iter().collect::<Vec<_>>().join(" ")
     }

@@ -6,6 +6,8 @@ mod folders;
 mod made_up;
 mod questions;
 mod reports;
+mod summed;
+mod to_the_end;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;

@@ -71,7 +71,7 @@ fn a_second_round_is_certified_by_the_command_that_the_first_prints() {
     let desk = with_one_more("2,spoilt");
     let first = desk.run(&format!("certify {LINE} --out first"), &[]);
     let said = first.stdout + &first.stderr;
-    assert!(said.contains(&format!("saylau certify {LINE} --out first --second-round ")), "{said}");
+    assert!(said.contains("saylau certify first-election --out first --second-round "), "{said}");
     desk.save("b.csv", numbered("ballot,station,choice", &[("1,Abenov Arman", 70), ("2,Bekova Dana", 71)]));
     assert!(desk.refused(&format!("{LINE} --second-round b.csv"), 2).contains("--second-date"));
     let found = desk.certify(&format!("{LINE} --second-round b.csv --second-date 1999-01-24"), &[]);

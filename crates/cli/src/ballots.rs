@@ -11,7 +11,7 @@ use saylau_tally::message::say;
 use saylau_tally::text::{Language, visible};
 use saylau_words::numbers;
 
-use crate::arguments::day;
+use crate::arguments::{day, number};
 use crate::drafting::one_of;
 use crate::exit::Failure;
 use saylau_sheets::form::Keep;
@@ -19,20 +19,29 @@ use saylau_sheets::form::Keep;
 /// So many ballot papers are shown; `election.toml` has all.
 const PAPERS: usize = 12;
 
-/// What a person says of ballots.
+/// What a person says of an election, beyond its kind and the columns of its files.
 #[derive(Clone, Debug, clap::Args)]
-#[command(next_help_heading = "Files of ballots")]
+#[command(next_help_heading = "Rounds, voters and candidates")]
 pub(crate) struct Ballots {
-    /// The ballots of the runoff: a file or a folder; repeat the option for several
+    /// The ballots or totals of the runoff: a file or a folder; repeat the option for several
     #[arg(long, value_name = "FILE")]
     second_round: Vec<PathBuf>,
     /// The day of the runoff
     #[arg(long, value_name = "DAY", value_parser = day)]
     second_date: Option<Date>,
-    /// How many may vote: one number, or a table by station, constituency or region
+    /// 2 if the files are of a runoff whose first round is not at hand
+    #[arg(long, value_name = "N", value_parser = ["1", "2"], hide_possible_values = true, conflicts_with_all = ["second_round", "second_date"])]
+    round: Option<String>,
+    /// Who withdrew before the runoff, so that the next by votes took the place
+    #[arg(long, value_name = "NAME")]
+    withdrawn: Vec<String>,
+    /// How many may vote: one number, or a table by station, constituency or region, or with a row for each voter. For the Senate it may say who was present
     #[arg(long, value_name = "N|FILE")]
     voters: Option<String>,
-    /// The ballot paper: a table of names in their order, with code, constituency and party where there are any. Nobody else is a candidate
+    /// How many electors were present at the sitting that elects a senator
+    #[arg(long, value_name = "N", value_parser = number)]
+    present: Option<u64>,
+    /// The ballot paper: a table of names in their order. It may give code, constituency, party, who withdrew, the order of registration and the length of a list. Nobody else is a candidate
     #[arg(long, value_name = "FILE")]
     candidates: Option<PathBuf>,
     /// A value that marks a spoilt ballot
@@ -57,9 +66,33 @@ fn spelling(given: &str) -> Result<(String, String), &'static str> {
 
 impl Ballots {
     pub(crate) fn hints(&self) -> Hints {
-        let Self { second_round, second_date, voters, candidates, invalid, same, amends_constitution, keep } =
-            self.clone();
-        Hints { second_round, second_date, voters, candidates, invalid, same, amends_constitution, keep }
+        let Self {
+            second_round,
+            second_date,
+            round,
+            withdrawn,
+            voters,
+            present,
+            candidates,
+            invalid,
+            same,
+            amends_constitution,
+            keep,
+        } = self.clone();
+        let is_runoff = round.as_deref() == Some("2");
+        Hints {
+            second_round,
+            second_date,
+            is_runoff,
+            withdrawn,
+            present,
+            voters,
+            candidates,
+            invalid,
+            same,
+            amends_constitution,
+            keep,
+        }
     }
 
     pub(crate) fn is_said(&self) -> bool {

@@ -1,13 +1,13 @@
 //! `saylau certify`: decide an election from its files or its folder, and write the result.
 
-use std::ffi::OsString;
+use std::ffi::{OsStr, OsString};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
 use saylau_ballots::Scanner;
 use saylau_ingest::grouped::Digests;
-use saylau_inspect::{DraftKind, Purpose};
+use saylau_inspect::{DraftKind, Plan, Purpose};
 use saylau_record::certification::Certification;
 use saylau_record::disclosure::Disclosed;
 use saylau_record::state::State;
@@ -16,9 +16,11 @@ use saylau_tally::law::Edition;
 use saylau_tally::message::say;
 use saylau_tally::text::{Language, visible};
 
+use crate::advice;
 use crate::arguments::{Lang, result_beside, without_endings};
 use crate::ballots::has_every_day;
 use crate::commission::Commission;
+use crate::continued_folder::ContinuedFolder;
 use crate::decided::{Decided, edition_named};
 use crate::default_out::{is_free_for_draft, is_free_for_folder};
 use crate::drafted_folder::{DraftedFolder, Stamps, result_of};
@@ -26,12 +28,11 @@ use crate::drafting::{Drafting, Wish, is_complete, notes, shown, to_check};
 use crate::exit::{Exit, Failure, said, told};
 use crate::messages::{MessageFormat, say_findings, say_refusal};
 use crate::output::{quiet, with_headline};
-use crate::runoff;
 
 const EXAMPLE: &str = "\
 Example, with the files that `saylau example president` and `saylau example` write:
   saylau certify president/ballots.csv --kind president --date 1999-01-10
-  saylau certify president/ballots.csv --kind president --date 1999-01-10 \\
+  saylau certify president/ballots-election \\
       --second-round president/second.csv --second-date 1999-01-24
   saylau certify majilis-2004 --out result
   saylau certify majilis-2004 --out what-if --law 1998
@@ -39,8 +40,8 @@ Example, with the files that `saylau example president` and `saylau example` wri
   saylau certify president/ballots.csv --kind president --date 1999-01-10 \\
       --commission members.csv --key chair --key secretary
 
-From files, an election's folder is written beside the result: election.toml and the files that it names. A commission can edit it and certify the \
-folder; until then, another run replaces it. The result is a folder too: report.html in it is the page to read and publish. An interrupted run leaves the old result or none.";
+From files, an election's folder is written beside the result: election.toml and the files that it names. The election goes on in that folder: a runoff, a lot, \
+corrections and the commission are added by their options. Until it is changed, another run from the files replaces it. The result is a folder too: report.html in it is the page to read and publish. An interrupted run leaves the old result or none.";
 
 #[derive(Debug, clap::Args)]
 #[expect(clippy::struct_excessive_bools, reason = "each is an option that is there or not")]
@@ -127,6 +128,8 @@ struct Election {
     origin: Origin,
     /// The folder, as long as it is only drafted.
     drafted: Option<DraftedFolder>,
+    /// What the command adds to a folder that is there.
+    added: Option<ContinuedFolder>,
 }
 
 /// What an election was made of.
@@ -145,22 +148,31 @@ impl Election {
         let is_said = drafting.is_said() || commission.is_said();
         let (language, scanner) = (arguments.lang.into(), arguments.scanner.into());
         let edition = arguments.law.as_deref().map(edition_named).transpose()?;
-        if let Some(folder) =
-            files.iter().find(|path| path.join("election.toml").exists()).filter(|_| is_said || files.len() > 1)
-        {
+        let adds = files.len() == 1 && drafting.adds_to_a_folder();
+        let stored = files.iter().find(|path| path.join("election.toml").exists());
+        if let Some(folder) = stored.filter(|_| !adds) {
             let folder = folder.display();
-            return Err(say!("{folder} is an election's folder, and its election.toml says all about it; certify it by itself, or name the files in it").into());
+            return Err(say!("{folder} is an election's folder, and its election.toml says what is elected and how its files are read; certify it by itself, or name the files in it").into());
         }
-        if let ([folder], false) = (&files[..], is_said || files[0].is_file()) {
-            let decided =
-                Decided::of_folder(folder, edition, scanner, language).map_err(|failure| failure.in_folder(folder))?;
-            let out = arguments.out.clone().unwrap_or_else(|| result_of(folder));
-            if arguments.out.is_none() {
-                is_free_for_folder(&out, decided.election())?;
-            }
-            return Ok(Self { decided, folder: folder.clone(), out, origin: Origin::Folder, drafted: None });
+        let ([folder], false) = (&files[..], (is_said && stored.is_none()) || files[0].is_file()) else {
+            return Self::of_files(arguments, edition, format);
+        };
+        let (decided, added) = if is_said {
+            let (commission, before) = (&commission.toml()?, Stamps::of_inputs(files, drafting.ballots.hints()));
+            let wish = Wish { purpose: Purpose::Result, digests: Digests::Wanted, scanner, commission, edition };
+            let mut plan = drafting.continued(folder, wish)?;
+            has_every_day(&plan)?;
+            say_reading(&plan, language, format)?;
+            let decided = Decided::of_loaded(folder, plan.take_count()?, edition, language)?;
+            (decided, Some(ContinuedFolder::new(folder, plan, before)))
+        } else {
+            (Decided::of_folder(folder, edition, scanner, language).map_err(|failure| failure.in_folder(folder))?, None)
+        };
+        let out = arguments.out.clone().unwrap_or_else(|| result_of(folder));
+        if arguments.out.is_none() {
+            is_free_for_folder(&out, decided.election())?;
         }
-        Self::of_files(arguments, edition, format)
+        Ok(Self { decided, folder: folder.clone(), out, origin: Origin::Folder, drafted: None, added })
     }
 
     fn of_files(
@@ -179,12 +191,15 @@ impl Election {
         drafting.lacks()?;
         let commission = &commission.toml()?;
         let before = Stamps::of_inputs(files, drafting.ballots.hints());
-        let plan =
-            drafting.plan(files, Wish { purpose: Purpose::Result, digests: Digests::Wanted, scanner, commission })?;
+        let plan = drafting
+            .plan(files, Wish { purpose: Purpose::Result, digests: Digests::Wanted, scanner, commission, edition })?;
         has_every_day(&plan)?;
         let are_ballots = plan.are_ballots();
         let has_quorum = matches!(drafting.by.kind, DraftKind::Senate | DraftKind::Referendum);
-        if has_quorum && are_ballots && drafting.ballots.hints().voters.is_none() && !arguments.provisional {
+        let mut constituencies =
+            plan.count.iter().flat_map(|loaded| &loaded.election.contests).flat_map(|contest| &contest.constituencies);
+        let has_voters = drafting.ballots.hints().voters.is_some() || constituencies.any(|one| one.entitled.is_some());
+        if has_quorum && are_ballots && !has_voters && !arguments.provisional {
             return Err(say!("the quorum depends on how many may vote; add --voters with their number, or with a table of regions and their voters").into());
         }
         is_complete(&plan.draft, language)?;
@@ -192,18 +207,23 @@ impl Election {
         if let (None, Ok(loaded)) = (&arguments.out, &plan.count) {
             is_free_for_draft(&out, &loaded.election, &plan.draft, &files[0])?;
         }
-        if format == MessageFormat::Text && !quiet() {
-            for line in [shown(&plan, language), notes(&plan, language)].concat() {
-                writeln!(io::stderr(), "{}", visible(&line))?;
-            }
-        }
+        say_reading(&plan, language, format)?;
         let origin = Origin::Files { are_ballots, to_check: to_check(&plan.draft, language) };
         let (loaded, drafted) = DraftedFolder::begin(plan, before, &out, language)?;
         // There is no folder yet that an error could point into.
         let decided = Decided::of_loaded(Path::new(""), loaded, edition, language)
             .map_err(|failure| failure.of_a_draft(language))?;
-        Ok(Self { decided, folder: drafted.place().to_owned(), out, origin, drafted: Some(drafted) })
+        Ok(Self { decided, folder: drafted.place().to_owned(), out, origin, drafted: Some(drafted), added: None })
     }
+}
+
+/// Says how the files are read.
+fn say_reading(plan: &Plan, language: Language, format: MessageFormat) -> io::Result<()> {
+    let lines = [shown(plan, language), notes(plan, language)].concat();
+    lines
+        .iter()
+        .filter(|_| format == MessageFormat::Text && !quiet())
+        .try_for_each(|line| writeln!(io::stderr(), "{}", visible(line)))
 }
 
 /// Says where a drafted election is, once it is there.
@@ -261,7 +281,7 @@ fn documents_of(certification: &Certification, arguments: &Arguments, out: &Path
 }
 
 pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageFormat) -> Result<Exit, Failure> {
-    let Election { decided, mut folder, out, origin, drafted } = Election::of(arguments, format)?;
+    let Election { decided, mut folder, out, origin, drafted, added } = Election::of(arguments, format)?;
     let (lang, is_drafted) = (arguments.lang.into(), drafted.is_some());
     let refused = |failure: Failure| if is_drafted { failure.of_a_draft(lang) } else { failure };
     let mut certification = decided.certification(arguments.provisional)?;
@@ -280,6 +300,11 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
             to_check.iter().try_for_each(|line| writeln!(io::stderr(), "{line}"))?;
         }
         say_refusal(decided.files(&folder), &certification, lang, format)?;
+        if let Some(next) =
+            advice::after_a_refusal(&certification, &advice::typed(typed)).filter(|_| format == MessageFormat::Text)
+        {
+            writeln!(io::stderr(), "\n{}", next.get(lang))?;
+        }
         return Ok(Exit::Undecided);
     }
     let documents = documents_of(&certification, arguments, &out).map_err(refused)?;
@@ -296,7 +321,11 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
     let signatures = to_sign.as_ref().map(|to_sign| to_sign.signatures(&keys));
     let signatures = signatures.transpose().map_err(|error| refused(error.into()))?;
     let write = || Ok(documents.write(&out)?);
-    let written = drafted.map_or_else(write, |drafted| drafted.keep_with(write))?;
+    let written = match (drafted, added) {
+        (Some(drafted), _) => drafted.keep_with(write),
+        (_, Some(added)) => added.keep_with(write),
+        (None, None) => write(),
+    }?;
     let signed = to_sign.zip(signatures).map(|(to_sign, made)| to_sign.attach(made, &[])).transpose()?;
     if is_drafted {
         said(
@@ -316,12 +345,16 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
         text += &render_protocol_command(&written.folder, lang);
         text.push('\n');
     }
-    text.extend(match origin {
-        Origin::Files { are_ballots, .. } => {
-            runoff::after_files(documents.record(), typed, lang).filter(|_| are_ballots)
-        }
-        Origin::Folder => runoff::after_folder(documents.record(), &folder, &out, lang),
-    });
+    let law =
+        arguments.law.iter().flat_map(|law| ["--law", law]).chain(arguments.merge_small.then_some("--merge-small"));
+    let again = [OsStr::new("certify"), folder.as_os_str(), OsStr::new("--out"), out.as_os_str()]
+        .into_iter()
+        .chain(law.map(OsStr::new));
+    if let Some(next) =
+        advice::after_the_runoff(documents.record(), &advice::typed(&again.map(OsStr::to_owned).collect::<Vec<_>>()))
+    {
+        text.extend([next.get(lang), "\n"]);
+    }
     if let Some(signed) = &signed {
         text = format!("{text}\n{}", render_signed(signed, lang));
     }

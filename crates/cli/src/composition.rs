@@ -140,7 +140,7 @@ fn rounds<'a>(results: &'a Results, kind: &ContestKind) -> Vec<&'a [Determinatio
 
 /// The rounds of each election of senators: where both of a region are elected on one day, each has a contest of their own.
 fn seats_of_colleges<'a>(results: &'a Results) -> Vec<Vec<&'a [Determination]>> {
-    let first = results.iter().filter(|(it, _)| it.kind == ContestKind::Senate && it.round == Round::First);
+    let first = results.iter().filter(|(it, _)| it.kind == ContestKind::Senate && it.first_round().is_none());
     let rounds = |(first, _): &(&Contest, _)| {
         let is_of = |contest: &Contest| match &contest.round {
             Round::First => contest.id == first.id,
@@ -158,7 +158,7 @@ fn regions(decided: &Decided, sitting: u64) -> Vec<Region> {
     let mut all: Vec<Region> = election.regions.iter().map(|one| region(&one.id)).collect();
     if all.is_empty() {
         let colleges = election.contests.iter().filter(|contest| contest.kind == ContestKind::Senate);
-        let colleges = colleges.filter(|contest| contest.round == Round::First);
+        let colleges = colleges.filter(|contest| contest.first_round().is_none());
         let ids: BTreeSet<&Id> =
             colleges.flat_map(|contest| contest.constituencies.iter().map(|one| &one.id)).collect();
         all = ids.into_iter().map(region).collect();

@@ -6,7 +6,6 @@
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::{self, BufRead, BufReader};
-use std::mem;
 use std::panic::resume_unwind;
 use std::path::{Path, PathBuf};
 use std::thread::{self, JoinHandle};
@@ -19,7 +18,6 @@ use saylau_record::left_behind::is_left_behind;
 use saylau_record::record::record_at;
 use saylau_record::staging::{self, Staging};
 use saylau_report::shell_word;
-use saylau_sheets::error::Error;
 use saylau_tally::digest::{Hasher, hexadecimal};
 use saylau_tally::message::say;
 use saylau_tally::text::Language;
@@ -43,6 +41,11 @@ impl Stamps {
     /// Of all files that an election may be drafted from.
     pub(crate) fn of_inputs(files: &[PathBuf], Hints { second_round, voters, candidates, .. }: Hints) -> Self {
         Self::of(files.iter().chain(&second_round).chain(&candidates).chain(&voters.map(PathBuf::from)))
+    }
+
+    /// The first file that is not as it was.
+    pub(crate) fn first_changed(&self) -> Option<&Path> {
+        self.0.iter().find(|(file, was)| stamp(file) != Some(**was)).map(|(file, _)| file.as_path())
     }
 
     /// Of these files, and of those in these folders.
@@ -106,8 +109,7 @@ impl DraftedFolder {
         out: &Path,
         language: Language,
     ) -> Result<(Loaded, Self), Failure> {
-        let count = mem::replace(&mut plan.count, Err(Error::internal("the count was taken already")));
-        let loaded = count.map_err(|error| Failure::from(error).of_a_draft(language))?;
+        let loaded = plan.take_count().map_err(|error| Failure::from(error).of_a_draft(language))?;
         let place = place_beside(out)?;
         let digests = digests_of(&plan.draft, &loaded)?;
         let originals: Vec<PathBuf> = plan.draft.files.iter().map(|(from, _)| from.clone()).collect();
@@ -282,7 +284,7 @@ fn worked_in(folder: &Path, out: &Path) -> Failure {
         .into()
 }
 
-fn changed(file: &Path) -> Failure {
+pub(crate) fn changed(file: &Path) -> Failure {
     say!("{} changed while it was counted; run the command again when nothing writes to it any more", file.display())
         .into()
 }
@@ -304,7 +306,7 @@ mod tests {
         let line = ["certify", "--kind=president", "--date=2005-12-04"];
         let said = Drafting::augment_args(clap::Command::new("certify")).get_matches_from(line);
         let digests = saylau_ingest::grouped::Digests::Wanted;
-        let wish = Wish { purpose: Purpose::Result, digests, scanner: Scanner::Fastest, commission: "" };
+        let wish = Wish { purpose: Purpose::Result, digests, scanner: Scanner::Fastest, commission: "", edition: None };
         let before = Stamps::of(&files);
         let plan = Drafting::from_arg_matches(&said).unwrap().plan(&files, wish).unwrap();
         fs::write(&files[0], format!("{ballots}4,A,Elm\n")).unwrap();

@@ -1,6 +1,6 @@
 //! The options by which files become an election. `tally`, `init` and `certify` take the same.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use jiff::civil::Date;
@@ -8,16 +8,19 @@ use saylau_ballots::Scanner;
 use saylau_ingest::Options;
 use saylau_ingest::grouped::Digests;
 use saylau_inspect::{
-    Draft, DraftChoices, DraftError, DraftKind, DraftRule, Open, Plan, Purpose, Request, RowFilter, TallyError, plan,
+    Draft, DraftChoices, DraftError, DraftKind, DraftRule, Open, Plan, Purpose, Request, RowFilter, TallyError,
+    continued, plan,
 };
 use saylau_report::finding_messages;
 use saylau_tally::finding::{Code, Finding, Severity};
+use saylau_tally::law::Edition;
 use saylau_tally::message::{ToMessage, say};
 use saylau_tally::text::{Language, visible};
 use saylau_words::Phrases;
 
 use crate::arguments::{day, number};
 use crate::ballots::{Ballots, papers};
+use crate::decisions::Decisions;
 use crate::exit::Failure;
 use crate::inspect::{Opening, Told};
 use crate::limits::max_bytes;
@@ -62,6 +65,8 @@ pub(crate) struct Drafting {
     pub(crate) ballots: Ballots,
     #[command(flatten)]
     pub(crate) ranked: Ranked,
+    #[command(flatten)]
+    pub(crate) decisions: Decisions,
 }
 
 fn filter(given: &str, make: fn(&str, &str) -> RowFilter) -> Result<RowFilter, &'static str> {
@@ -78,6 +83,8 @@ pub(crate) struct Wish<'a> {
     pub scanner: Scanner,
     /// The lines of the commission, for the end of `election.toml`.
     pub commission: &'a str,
+    /// The edition of the law that decides, if not that of the day.
+    pub edition: Option<&'static Edition>,
 }
 
 /// By which law or rule somebody is elected.
@@ -165,7 +172,26 @@ impl Drafting {
 
     /// Whether anything is said of the election or its files.
     pub(crate) fn is_said(&self) -> bool {
-        self.choices() != DraftChoices::default() || self.tells_columns() || self.profile.is_some()
+        self.choices() != DraftChoices::default()
+            || self.tells_columns()
+            || self.profile.is_some()
+            || self.decisions.is_said()
+    }
+
+    /// Whether all that is said can be added to an election that has its folder. How files are read can only be said of those of a runoff.
+    pub(crate) fn adds_to_a_folder(&self) -> bool {
+        let (choices, hints) = (self.choices(), self.ballots.hints());
+        let (columns, encoding, member, sheet) =
+            (choices.columns.clone(), choices.encoding.clone(), choices.member.clone(), choices.sheet.clone());
+        let (contest, reading) = (choices.contest.clone(), choices.reading);
+        let of_files = DraftChoices { columns, encoding, member, sheet, contest, reading, ..DraftChoices::default() };
+        let reads = of_files != DraftChoices::default()
+            || !(self.only.is_empty() && self.skip.is_empty() && hints.invalid.is_empty() && hints.same.is_empty())
+            || hints.keep.is_some()
+            || hints.second_date.is_some()
+            || self.strict
+            || self.profile.is_some();
+        choices == of_files && !hints.is_runoff && !(reads && hints.second_round.is_empty())
     }
 
     /// What a person has to say before anybody can be elected.
@@ -192,22 +218,44 @@ impl Drafting {
     }
 
     /// Reads some files, drafts their election and counts it.
-    pub(crate) fn plan(
+    pub(crate) fn plan(&self, files: &[PathBuf], wish: Wish) -> Result<Plan, Failure> {
+        self.planned(files, wish, plan)
+    }
+
+    /// Adds what is said to the election in a folder, and counts it.
+    pub(crate) fn continued(&self, folder: &Path, wish: Wish) -> Result<Plan, Failure> {
+        self.planned(&[folder.to_owned()], wish, |request| continued(folder, request))
+    }
+
+    fn planned(
         &self,
         files: &[PathBuf],
-        Wish { purpose, digests, scanner, commission }: Wish,
+        Wish { purpose, digests, scanner, commission, edition }: Wish,
+        plan: impl FnOnce(&Request) -> Result<Plan, TallyError>,
     ) -> Result<Plan, Failure> {
         self.ranked.fit(&self.by, self.told.votes_each)?;
         let progress = Progress::of_files(&self.ballots.with_second_round(files));
         let advance = |bytes| progress.advance(bytes);
         let options = Options { progress: Some(&advance), scanner, max_bytes: max_bytes(), ..Options::default() };
-        self.by.uses_every_option()?;
+        self.by.uses_every_option(self.date)?;
         let is_told = self.tells_columns() || (self.told.votes_each.is_some() && purpose == Purpose::Sums);
         let (hints, profile) = (&self.ballots.hints(), &profile::chosen(self.profile.as_deref(), is_told)?);
         let request = Request::new(files, &self.opening.look(), &self.choices(), &options);
-        let filters = &[&self.only[..], &self.skip].concat();
-        plan(&Request { hints, filters, is_strict: self.strict, profile, purpose, digests, commission, ..request })
-            .map_err(|error| uncounted(files, error))
+        let (filters, decisions, is_strict) =
+            (&[&self.only[..], &self.skip].concat(), &self.decisions.said(), self.strict);
+        plan(&Request {
+            hints,
+            decisions,
+            edition,
+            filters,
+            is_strict,
+            profile,
+            purpose,
+            digests,
+            commission,
+            ..request
+        })
+        .map_err(|error| uncounted(files, error))
     }
 }
 

@@ -13,7 +13,7 @@ use tempfile::TempPath;
 use crate::exit::Failure;
 use crate::init::{cannot, exists};
 
-const TOML: &str = "election.toml";
+pub(crate) const TOML: &str = "election.toml";
 
 /// Writes the folder, and gives the files that were written, `election.toml` first.
 pub(crate) fn write(draft: &mut Draft, out: &Path) -> Result<Vec<PathBuf>, Failure> {

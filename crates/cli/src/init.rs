@@ -80,8 +80,13 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     if let Some(date) = arguments.drafting.date.filter(|_| arguments.files.is_empty()) {
         return begin(arguments, out, date, &commission);
     }
-    let wish =
-        Wish { purpose: Purpose::Draft, digests: Digests::Unseen, scanner: Scanner::Fastest, commission: &commission };
+    let wish = Wish {
+        purpose: Purpose::Draft,
+        digests: Digests::Unseen,
+        scanner: Scanner::Fastest,
+        commission: &commission,
+        edition: None,
+    };
     let mut plan = arguments.drafting.plan(&arguments.files, wish)?;
     has_every_day(&plan)?;
     let written = election_folder::write(&mut plan.draft, out)?;

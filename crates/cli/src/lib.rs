@@ -6,6 +6,7 @@
 #![forbid(unsafe_code)]
 
 mod absences;
+mod advice;
 mod arguments;
 mod audit;
 mod ballots;
@@ -17,7 +18,9 @@ mod commands_page;
 mod commission;
 mod completions;
 mod composition;
+mod continued_folder;
 mod decided;
+mod decisions;
 mod default_out;
 mod diff;
 mod drafted_folder;
@@ -47,7 +50,6 @@ mod ranked;
 #[cfg(test)]
 mod released;
 mod rules;
-mod runoff;
 mod sign;
 mod succession;
 mod tally;

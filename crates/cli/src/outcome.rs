@@ -11,11 +11,12 @@ use saylau_tally::message::say;
 use tempfile::NamedTempFile;
 
 use crate::arguments::Lang;
+use crate::decided::Decided;
 use crate::drafting::{By, Drafting};
 use crate::exit::Failure;
 use crate::init::cannot;
 use crate::output::with_headline;
-use crate::ranked::{HEADING, decided_with};
+use crate::own_output::OwnOutput;
 
 /// By which rule somebody is elected, and where the page goes.
 #[derive(Debug, clap::Args)]
@@ -25,16 +26,13 @@ pub(crate) struct Wanted {
     pub page: Option<PathBuf>,
     #[command(flatten)]
     pub drafting: Drafting,
-    /// Who was drawn in a tie of a ranked count; once for each tie, in their order
-    #[arg(long, value_name = "NAME", help_heading = HEADING)]
-    lot: Vec<String>,
 }
 
 impl Wanted {
     /// Whether anybody asks who is elected.
     pub(crate) fn asks(&self) -> bool {
         let Drafting { by: By { kind, rule, seats, bar, base, method }, date, title, .. } = &self.drafting;
-        let of_rule = bar.is_some() || base.is_some() || method.is_some() || !self.lot.is_empty();
+        let of_rule = bar.is_some() || base.is_some() || method.is_some() || self.drafting.decisions.is_said();
         let of_page = date.is_some() || title.is_some() || self.page.is_some();
         *kind != DraftKind::Custom || rule.is_some() || seats.is_some() || of_rule || of_page
     }
@@ -49,7 +47,7 @@ impl Wanted {
 
     /// Decides the count of some files, as `certify` does, and writes the page where one is asked for.
     pub(crate) fn decide(&self, files: &[PathBuf], loaded: Loaded, lang: Lang) -> Result<Documents, Failure> {
-        let decided = decided_with(&self.lot, loaded, lang.into())?;
+        let decided = Decided::of_loaded(Path::new(""), loaded, None, lang.into())?;
         let provisional = !decided.certification(false)?.can_be_certified();
         let documents = Documents::of(&decided.certification(provisional)?)?;
         if let Some(page) = &self.page {
@@ -78,6 +76,7 @@ fn put(bytes: &[u8], page: &Path, files: &[PathBuf]) -> Result<(), Failure> {
             say!("{} is one of the files that are counted; name another one with --page", page.display()).into()
         );
     }
+    OwnOutput::Page.may_replace(page)?;
     let folder = page.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
     let failed = |error: io::Error| cannot(&say!("write"), page, &error);
     fs::create_dir_all(folder).map_err(failed)?;

@@ -1,25 +1,17 @@
-//! The options of the rules for ranked ballots, and the lots that `saylau tally` is given for their ties.
+//! The options of the rules for ranked ballots.
 
-use std::ffi::OsString;
 use std::io::Write;
-use std::path::Path;
 
-use saylau_ingest::Loaded;
 use saylau_inspect::{DraftKind, DraftRule};
 use saylau_record::record::Record;
-use saylau_report::{rctab_summaries, shell_word};
-use saylau_tally::election::{BallotOption, Constituency, Contest, Election};
-use saylau_tally::law::ContestResult;
-use saylau_tally::message::{Message, say};
-use saylau_tally::outcome::{DecisionKind, Outcome, Question, QuestionKind, RecordedDecision};
-use saylau_tally::text::{Language, Text, visible};
+use saylau_report::rctab_summaries;
+use saylau_tally::message::say;
 
-use crate::decided::Decided;
 use crate::drafting::By;
 use crate::exit::Failure;
 
 /// What the options stand under in the help.
-pub(crate) const HEADING: &str = "Ranked ballots";
+const HEADING: &str = "Ranked ballots";
 
 /// How ranked ballots are read and counted.
 #[derive(Clone, Debug, clap::Args)]
@@ -104,80 +96,6 @@ impl Ranked {
             None => Ok(()),
         }
     }
-}
-
-/// The first tie of a ranked count that no lot has answered.
-struct OpenTie<'a> {
-    contest: &'a Contest,
-    constituency: &'a Constituency,
-    question: &'a Question,
-}
-
-impl<'a> OpenTie<'a> {
-    fn of(election: &'a Election, results: &'a [ContestResult]) -> Option<Self> {
-        let mut ranked =
-            election.contests.iter().zip(results).filter(|(contest, _)| contest.ranked_reading().is_some());
-        ranked.find_map(|(contest, result)| {
-            contest.constituencies.iter().zip(&result.determinations).find_map(|(constituency, one)| {
-                match &one.outcome {
-                    Outcome::Unresolved { question } if question.kind.is_about_options() => {
-                        Some(Self { contest, constituency, question })
-                    }
-                    _ => None,
-                }
-            })
-        })
-    }
-
-    fn tied(&self) -> impl Iterator<Item = &'a BallotOption> {
-        self.question.among.iter().filter_map(|id| self.constituency.option(id))
-    }
-
-    fn names(&self) -> String {
-        self.tied()
-            .map(|option| visible(option.name.get(Language::English)).into_owned())
-            .collect::<Vec<_>>()
-            .join("; ")
-    }
-}
-
-/// Decides an election with the `lots` as its recorded decisions, one for each tie in their order.
-pub(crate) fn decided_with(lots: &[String], loaded: Loaded, language: Language) -> Result<Decided, Failure> {
-    let mut decided = Decided::of_loaded(Path::new(""), loaded, None, language)?;
-    for lot in lots {
-        let Some(tie) = OpenTie::of(decided.election(), decided.results()) else {
-            return Err(say!("--lot {lot} answers no tie of a ranked count; leave it out").into());
-        };
-        let Some(drawn) = tie.tied().find(|one| one.id.as_str() == lot || one.name.get(Language::English) == lot)
-        else {
-            return Err(say!("--lot {lot} names none of the tied: {}", tie.names()).into());
-        };
-        let decision = RecordedDecision {
-            contest: tie.contest.id.clone(),
-            constituency: tie.constituency.id.clone(),
-            question: tie.question.kind,
-            among: tie.question.among.clone(),
-            chosen: vec![drawn.id.clone()],
-            by: DecisionKind::Lot,
-            author: Text::same("--lot"),
-            date: decided.election().date,
-        };
-        decided.loaded.decisions.push(decision);
-        decided = Decided::of_loaded(Path::new(""), decided.loaded, None, language)?;
-    }
-    Ok(decided)
-}
-
-/// Where a tie is open: between whom, and the command that was `typed` with the lot that it lacks.
-pub(crate) fn next_command(record: &Record, typed: &[OsString]) -> Option<Message> {
-    let tie = OpenTie::of(&record.election, &record.results)?;
-    let command = typed.iter().map(|word| shell_word(Path::new(word))).collect::<Vec<_>>().join(" ");
-    let asked = match tie.question.kind {
-        QuestionKind::Elimination => say!("Draw a lot for who is eliminated: {}.", tie.names()),
-        QuestionKind::Surplus => say!("Draw a lot for whose surplus moves first: {}.", tie.names()),
-        _ => say!("Draw a lot for who wins: {}.", tie.names()),
-    };
-    Some(say!("{asked} Then name who was drawn: saylau {command} --lot NAME"))
 }
 
 /// Prints RCTab's summary of the one ranked count; whether it has come to an end, and so has one.

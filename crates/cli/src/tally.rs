@@ -30,7 +30,7 @@ use crate::exit::{Exit, Failure};
 use crate::messages::{MessageFormat, say_rows};
 use crate::outcome::Wanted;
 use crate::output::quiet;
-use crate::{ranked, runoff};
+use crate::{advice, ranked};
 
 const EXAMPLE: &str = "\
 Example:
@@ -81,7 +81,9 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
     }
     let purpose = if wanted.asks() { Purpose::Outcome } else { Purpose::Sums };
     let digests = if wanted.asks() || matches!(printed, Format::Json) { Digests::Wanted } else { Digests::Unseen };
-    let mut plan = wanted.drafting.plan(files, Wish { purpose, digests, scanner: Scanner::Fastest, commission: "" })?;
+    let mut plan = wanted
+        .drafting
+        .plan(files, Wish { purpose, digests, scanner: Scanner::Fastest, commission: "", edition: None })?;
     if wanted.page.is_some() {
         has_every_day(&plan)?;
     }
@@ -102,8 +104,8 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
         // A result has the sums, too.
         (Format::Table, Some(decided)) => {
             wanted.say(decided, *lang, &mut out)?;
-            let next = runoff::after_files(decided.record(), typed, words.language()).filter(|_| plan.are_ballots());
-            next.iter().try_for_each(|next| write!(out, "\n{next}"))?;
+            let next = advice::after_the_runoff(decided.record(), &advice::typed(typed));
+            next.iter().try_for_each(|next| writeln!(out, "\n{}", next.get(words.language())))?;
         }
         (Format::Table, None) => table(&mut out, &loaded, &words)?,
         (Format::Csv, decided) => {
@@ -121,7 +123,10 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
             }
         }
     }
-    if let Some(next) = decided.as_ref().and_then(|decided| ranked::next_command(decided.record(), typed)) {
+    let record = decided.as_ref().map(Documents::record);
+    if let Some(next) =
+        record.and_then(|record| advice::answer(&record.election, &record.results, &advice::typed(typed)))
+    {
         match (printed, format) {
             (Format::Table, _) => writeln!(out, "\n{}", next.get(words.language()))?,
             (_, MessageFormat::Text) => writeln!(io::stderr(), "\n{}", next.get(words.language()))?,

@@ -48,7 +48,8 @@ impl Attempt {
 
     pub(crate) fn plan(self) -> Plan {
         let (folder, originals) = self.copied.unzip();
-        Plan { originals, folders: folder.into_iter().collect(), ..Plan::of(self.draft, self.count) }
+        let copy = folder.iter().zip(&self.draft.copy).map(|(folder, (name, _))| folder.path().join(name)).next();
+        Plan { originals, copy, folders: folder.into_iter().collect(), ..Plan::of(self.draft, self.count) }
     }
 }
 

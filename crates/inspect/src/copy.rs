@@ -9,7 +9,7 @@ use saylau_cvr::votes_in;
 use saylau_ingest::load_files;
 use saylau_reading::facts::{Fact, Places};
 use saylau_reading::invariants::Misfit;
-use saylau_reading::{Contest, Reading, Table};
+use saylau_reading::{Contest, Reading, Table, words};
 use saylau_sheets::opening::explain;
 use saylau_tally::count::{Account, Count};
 use saylau_tally::message::{Message, say};
@@ -27,6 +27,8 @@ use crate::{DraftError, TallyError, accounts};
 /// All that a copy holds.
 pub(crate) struct Figures<'f> {
     pub contests: Vec<Copied>,
+    /// The region of each station, where each sheet is one.
+    pub regions: BTreeMap<String, String>,
     /// Totals that are not the sums of their places.
     pub misfits: Vec<&'f Misfit>,
     pub originals: Originals,
@@ -52,7 +54,10 @@ pub(crate) fn counted(results: &[Taken], assumed: &[Assumed], request: &Request)
         );
         return Err(DraftError::Unclear { file: long.open.called(), question, readings: Message::default() }.into());
     }
-    let figures = Figures::of(results);
+    let mut figures = Figures::of(results);
+    if crate::totals::sheets::are_places(results, &request.choices) {
+        figures.add_up(&results.iter().map(label).collect::<Vec<_>>(), request.choices.answers());
+    }
     let mut draft = draft::of_copy(&figures, assumed, &request.choices, Use::Kept);
     draft.toml.push_str(request.commission);
     let stand_in = (!is_countable(&draft))
@@ -118,12 +123,35 @@ impl<'f> Figures<'f> {
         }
         Self {
             contests,
+            regions: BTreeMap::new(),
             misfits: results.iter().filter_map(|taken| taken.reading.misfit.as_ref()).collect(),
             originals: Originals::of(results),
             remarks: results.iter().map(Remarks::of).collect(),
             mistaken: mistaken.into_iter().collect(),
             files: results.iter().flat_map(|taken| &taken.open.files).collect(),
         }
+    }
+
+    /// Makes one contest of those of several sheets, each of which is a place with one of these `labels`, and maybe a region.
+    fn add_up(&mut self, labels: &[String], are_regions: bool) {
+        let mut all = Copied { id: "contest".to_owned(), votes_each: 1, names: Vec::new(), stations: Vec::new() };
+        let place =
+            |names: &[String], name: &String| names.iter().position(|other| words::key(other) == words::key(name));
+        for name in self.contests.iter().flat_map(|sheet| &sheet.names) {
+            all.names.extend(place(&all.names, name).is_none().then(|| name.clone()));
+        }
+        for (sheet, label) in std::mem::take(&mut self.contests).into_iter().zip(labels) {
+            let label = identifier(label).unwrap_or_default();
+            for (station, count) in sheet.stations {
+                let votes =
+                    all.names.iter().map(|name| place(&sheet.names, name).map_or(0, |at| count.votes[at])).collect();
+                let station =
+                    if station == Id::nation().as_str() { label.clone() } else { format!("{label}/{station}") };
+                self.regions.extend(are_regions.then(|| (station.clone(), label.clone())));
+                all.stations.push((station, Count { votes, ..count }));
+            }
+        }
+        self.contests.push(all);
     }
 }
 

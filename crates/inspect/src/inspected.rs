@@ -59,7 +59,7 @@ pub fn view(request: &Request) -> Result<View, Error> {
     let beginnings = Beginnings::of(request.paths, &request.look)?;
     let request = &Request { paths: &beginnings.paths, ..request.clone() };
     let planned = of_files(request);
-    let are_ballots = planned.as_ref().map_or_else(|unplanned| unplanned.are_ballots, |plan| !plan.grouped.is_empty());
+    let are_ballots = planned.as_ref().map_or_else(|unplanned| unplanned.are_ballots, |plan| plan.groups.is_some());
     let plan = planned.map_err(|unplanned| unplanned.error);
     if let Some(forms) = plan.as_ref().ok().map(|plan| &plan.forms).filter(|forms| !forms.is_empty()) {
         let mut groups: Vec<Inspected> = forms.iter().cloned().map(of_export).collect();

@@ -4,7 +4,8 @@
 //! the count, [`settled`] the draft, and [`inspect`](fn@inspect) what each column holds and means. So a file has one meaning, whoever asks.
 //!
 //! Begin reading with `plan`. `describe` gives each column its role. Ballots of every kind then go to `ballots`, and totals to `tables`, where
-//! `saylau_reading` says what a row is. Whatever neither uses is entered in the `ledger`.
+//! `saylau_reading` says what a row is. Whatever neither uses is entered in the `ledger`. `parts` reads two votes or two rounds apart where
+//! it has to, and `amend` writes into the draft what a person says beyond the votes.
 //!
 //! ```
 //! use saylau_inspect::{DraftChoices, InspectOptions, tally};
@@ -17,6 +18,7 @@
 //! ```
 
 mod accounts;
+mod amend;
 mod attempt;
 mod ballots;
 mod beginning;
@@ -33,6 +35,7 @@ mod ledger;
 mod members;
 mod open;
 mod originals;
+mod parts;
 mod places;
 mod plan;
 mod profiles;
@@ -52,6 +55,8 @@ mod typed_lists;
 use saylau_tally::finding::ReadAs;
 
 #[doc(hidden)]
+pub use self::amend::Decisions;
+#[doc(hidden)]
 pub use self::ballots::Hints;
 pub use self::beginning::{Beginning, NewContest, NewMember, NewOption, NewStation, Signatories};
 pub use self::draft::{Assumed, Draft, DraftChoices, DraftError, DraftKind, DraftRule, Open};
@@ -62,7 +67,7 @@ pub use self::inspected::{View, view};
 #[doc(hidden)]
 pub use self::members::Members;
 #[doc(hidden)]
-pub use self::plan::{ByProfile, Plan, Purpose, Request, plan};
+pub use self::plan::{ByProfile, Plan, Purpose, Request, continued, plan};
 pub use self::profiles::Profile;
 pub use self::roles::{Layout, Role, Roles, Why};
 pub use self::tables::sheets_with_votes;

@@ -258,6 +258,7 @@ fn tables(
         let is_rearranged = table.has_people_side_by_side() || table.columns.len() < untold.len();
         let headers = if given.is_empty() { names(&table) } else { untold };
         said.rename(&mut table, &mut applied);
+        headed::blank_ballots(&mut table, choices);
         headed::join_contests(&mut table);
         let apart = headed::spelt_twice(&table, choices).map(|at| (at, Is::Header(words::Header::Contest)));
         let table = given::with_roles(table, apart.into_iter().collect());

@@ -7,21 +7,26 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-use saylau_ingest::grouped::Digests;
+use saylau_ingest::grouped::{Digests, Grouped};
 use saylau_ingest::{Loaded, Options, load_files};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::opening::explain;
+use saylau_tally::law::Edition;
 use saylau_tally::message::{Message, say};
 use tempfile::TempDir;
 
+use crate::amend::Decisions;
 use crate::attempt::is_countable;
+use crate::ballots::lists::Candidate;
 use crate::ballots::{self, Hints};
 use crate::export::Export;
 use crate::ledger::Ledger;
 use crate::originals::Originals;
 use crate::taken::TableRoles;
 use crate::told::{RowFilter, Told};
-use crate::{Draft, DraftChoices, DraftError, DraftKind, InspectOptions, Profile, TallyError, files, shown, tables};
+use crate::{
+    Draft, DraftChoices, DraftError, DraftKind, InspectOptions, Profile, TallyError, files, parts, shown, tables,
+};
 
 /// Files, and all that a person says of them.
 #[derive(Clone)]
@@ -34,6 +39,12 @@ pub struct Request<'a> {
     pub choices: DraftChoices,
     /// What is said of ballots.
     pub hints: &'a Hints,
+    /// What the commission has decided.
+    pub decisions: &'a Decisions,
+    /// The edition of the law that decides, if not that of the day.
+    pub edition: Option<&'static Edition>,
+    /// The only sheets of a workbook that are read; all where none is named.
+    pub sheets: &'a [String],
     /// Which of their rows count.
     pub filters: &'a [RowFilter],
     /// Whether nothing may be guessed, and no loose end may stay.
@@ -74,6 +85,7 @@ pub enum Purpose {
 }
 
 /// How files are read, and what they come to.
+#[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own")]
 pub struct Plan {
     /// Their `election.toml` and its files.
     pub draft: Draft,
@@ -91,8 +103,16 @@ pub struct Plan {
     pub lacks_second_date: bool,
     /// Whether tables of results are counted by their reading.
     pub are_tables: bool,
-    /// The files whose ballots the scanner has grouped.
-    pub(crate) grouped: Vec<PathBuf>,
+    /// Whether it is that of an election's folder, whose files are in their places.
+    pub(crate) is_stored: bool,
+    /// The ballots as the scanner has grouped them, so that they are not read again when the draft changes.
+    pub(crate) groups: Option<Grouped>,
+    /// How many decimals the weights of the ballots have, where they have weights.
+    pub(crate) weight_decimals: Option<u8>,
+    /// The table of candidates, as it was matched with the files.
+    pub(crate) listed: Option<Vec<Candidate>>,
+    /// Where the copy of the figures lies, if one is counted.
+    pub(crate) copy: Option<PathBuf>,
     pub(crate) tables: Vec<TableRoles>,
     pub(crate) forms: Vec<Export>,
     /// What was read of the files, where a copy of their figures is counted.
@@ -104,7 +124,7 @@ pub struct Plan {
 impl<'a> Request<'a> {
     /// The sums of files of which nothing more is said.
     pub fn new(paths: &'a [PathBuf], look: &InspectOptions<'a>, choices: &DraftChoices, options: &Options<'a>) -> Self {
-        static UNSAID: std::sync::LazyLock<Hints> = std::sync::LazyLock::new(Hints::default);
+        static UNSAID: std::sync::LazyLock<(Hints, Decisions)> = std::sync::LazyLock::new(Default::default);
         let mut choices = choices.clone();
         for (chosen, looked) in [
             (&mut choices.encoding, look.encoding),
@@ -117,7 +137,10 @@ impl<'a> Request<'a> {
             paths,
             look: InspectOptions { described: choices.describe_votes(), max_bytes: options.max_bytes, ..*look },
             choices,
-            hints: &UNSAID,
+            hints: &UNSAID.0,
+            decisions: &UNSAID.1,
+            edition: None,
+            sheets: &[],
             filters: &[],
             is_strict: false,
             profile: &ByProfile::No,
@@ -137,7 +160,11 @@ impl Plan {
             reading: Vec::new(),
             profile: None,
             names_voters: false,
-            grouped: Vec::new(),
+            is_stored: false,
+            groups: None,
+            weight_decimals: None,
+            listed: None,
+            copy: None,
             is_closed: None,
             lacks_second_date: false,
             are_tables: false,
@@ -148,18 +175,26 @@ impl Plan {
         }
     }
 
-    /// Whether it is of ballots that take `--second-round`: any but the export of a voting system.
+    /// Whether it is of ballots, other than the export of a voting system.
     pub fn are_ballots(&self) -> bool {
-        !(self.grouped.is_empty() && self.forms.is_empty())
+        self.groups.is_some() || !self.forms.is_empty()
+    }
+
+    /// The files that a count needs, each with its name in the election's folder.
+    pub(crate) fn all_files(&self) -> Vec<(PathBuf, String)> {
+        let copy = self.copy.clone().zip(self.draft.copy.as_ref().map(|(name, _)| name.clone()));
+        self.draft.files.iter().cloned().chain(copy).collect()
+    }
+
+    /// Takes the count out.
+    pub fn take_count(&mut self) -> Result<Loaded, Error> {
+        std::mem::replace(&mut self.count, Err(Error::internal("the count was taken already")))
     }
 
     /// What `--strict` asks of every kind of file: that a person says who stands, and what the letters are.
     fn guesses_nothing(&self, Request { paths, choices, hints, .. }: &Request) -> Result<(), DraftError> {
         let mut ledger = Ledger::default();
-        if hints.candidates.is_none()
-            && !choices.answers()
-            && (self.is_closed != Some(true) || !self.grouped.is_empty())
-        {
+        if hints.candidates.is_none() && !choices.answers() && (self.is_closed != Some(true) || self.groups.is_some()) {
             ledger.guess(say!("--candidates FILE    the ballot paper, which is taken from the files otherwise"));
         }
         let sources = self.count.iter().flat_map(|loaded| &loaded.sources).filter(|_| choices.encoding.is_none());
@@ -172,9 +207,9 @@ impl Plan {
         ledger.settled(&paths[0].display().to_string(), true)
     }
 
-    /// Takes the count out. That of tables speaks of the files as a person named them, and not of an election that nobody keeps.
+    /// Takes the count out to be shown. That of tables speaks of the files as a person named them, and not of an election that nobody keeps.
     pub fn sums(&mut self) -> Result<Loaded, Error> {
-        let mut loaded = std::mem::replace(&mut self.count, Err(Error::internal("the count was taken already")))?;
+        let mut loaded = self.take_count()?;
         if let Some(originals) = self.originals.take() {
             originals.replace(&mut loaded);
         } else if self.are_tables {
@@ -199,12 +234,17 @@ pub fn plan(request: &Request) -> Result<Plan, TallyError> {
     }
     let copies = tempfile::tempdir().map_err(|error| explain(&env::temp_dir().display().to_string(), error))?;
     let paths = alone(request.paths)?.iter().map(|path| kept(path, &copies)).collect::<Result<Vec<_>, _>>()?;
-    let mut plan = of_files(&Request { paths: &paths, ..request.clone() }).map_err(|unplanned| unplanned.error)?;
+    let mut plan = parts::of_request(&Request { paths: &paths, ..request.clone() })?;
     if request.is_strict {
         plan.guesses_nothing(request)?;
     }
     plan.folders.push(copies);
     Ok(plan)
+}
+
+/// Adds what a person says to the election in a folder, and counts it. Nothing is written: the draft has the new text, and all files.
+pub fn continued(folder: &Path, request: &Request) -> Result<Plan, TallyError> {
+    parts::of_folder(folder, request)
 }
 
 /// Why files have no plan.

@@ -3,7 +3,7 @@
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::grid::Class;
 use saylau_reading::verdict::{Checked, SEVERAL_READINGS};
-use saylau_reading::words::{self, Header, Word};
+use saylau_reading::words::{self, Account, Header, Word};
 use saylau_reading::{Question, Reading, Verdict};
 use saylau_tally::message::{Message, say};
 use saylau_tally::titles::seats_in;
@@ -13,7 +13,7 @@ use crate::open::OpenTable;
 use crate::register::Register;
 use crate::shown::{self, joined, plain};
 use crate::taken::Taken;
-use crate::{DraftChoices, DraftError, TallyError};
+use crate::{DraftChoices, DraftError, DraftKind, TallyError};
 
 /// So much of a row is shown.
 const SHOWN: usize = 60;
@@ -52,11 +52,36 @@ pub(crate) fn answered<'t>(
             reading.notes.insert(0, doubt);
             reading
         }
+        (Verdict::Ask(mut question), None) if check == "form" && is_landslide(open, &question.readings, choices) => {
+            question.readings.swap_remove(0)
+        }
         (Verdict::Ask(question), None) => return Err(unclear(open, question, check, choices).into()),
     };
     given::obeyed(&open.given, &open.table, &reading)?;
     let taken = Taken::new(open, reading, choices.reading.is_some());
     open_quote(&taken).or_else(|| another_table(&taken)).map_or(Ok(taken), |question| Err(question.into()))
+}
+
+/// Whether the only reading of a table is that of an election in which one is far ahead everywhere, so that its columns look like the lines of an account.
+/// A person has named the election, the ballots that are invalid have a column, and every other is headed by a name.
+fn is_landslide(open: &OpenTable, readings: &[Reading], choices: &DraftChoices) -> bool {
+    let [reading] = readings else { return false };
+    let is_name = |column: &&Column| {
+        column.name.starts_with(char::is_uppercase) && !crate::describe::words::has(&column.name, "of-lines")
+    };
+    let mut accounts = open
+        .table
+        .columns
+        .iter()
+        .filter_map(|column| column.account)
+        .filter(|account| *account != Account::Electors)
+        .peekable();
+    choices.kind != DraftKind::Custom
+        && reading.roles.votes.is_empty()
+        && !reading.facts.ballots
+        && open.table.at(&reading.roles.choices).iter().all(is_name)
+        && accounts.peek().is_some()
+        && accounts.all(|account| account == Account::Invalid)
 }
 
 /// What is said of one contest. Where there is none of this name, the error names those there are.

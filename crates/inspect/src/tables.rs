@@ -42,6 +42,8 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
     let Request { paths, look, choices, .. } = request;
     let may_be_long = look.described || request.purpose == Purpose::Draft;
     let mut opened = open::open_as_said(paths, look, choices, Said::of(request), may_be_long)?;
+    let is_meant = |sheet: &str| request.sheets.is_empty() || request.sheets.iter().any(|meant| meant == sheet);
+    opened.tables.retain(|open| open.files[0].sheet().is_none_or(is_meant));
     if opened.exports.is_empty() && !opened.tables.is_empty() {
         Said::of(request).are_met(&opened.tables.iter().collect::<Vec<_>>())?;
     }
@@ -279,6 +281,7 @@ pub(crate) fn label(taken: &Taken) -> String {
 
 /// Settles the loose ends of results, and counts them with the warnings that remain.
 fn of_tables(mut sorted: Sorted, exports: &[Export], request: &Request) -> Result<Plan, TallyError> {
+    let summary = totals::sheets::without_summary(&mut sorted.results, &request.choices)?;
     let Some(first) = sorted.results.first().filter(|_| exports.is_empty()) else {
         return counted(sorted, exports, request);
     };
@@ -286,7 +289,7 @@ fn of_tables(mut sorted: Sorted, exports: &[Export], request: &Request) -> Resul
     let opened: Vec<&OpenTable> = sorted.results.iter().map(|taken| taken.open).chain(registers).collect();
     Said::of(request).are_met(&opened)?;
     let together = sorted.results.len() == 1 || belong_together(&sorted.results, &request.choices);
-    let Looked { again, mut ledger } = totals::look(&sorted.results, together, &sorted.unread, request)?;
+    let Looked { again, mut ledger, listed } = totals::look(&sorted.results, together, &sorted.unread, request)?;
     if let Some((hints, lines)) = again {
         match plan(&Request { hints: &hints, ..request.clone() }) {
             Ok(plan) => return Ok(Plan { reading: [plan.reading, lines].concat(), ..plan }),
@@ -300,11 +303,11 @@ fn of_tables(mut sorted: Sorted, exports: &[Export], request: &Request) -> Resul
     }
     ledger.settled(&first.open.called(), request.is_strict)?;
     let skipped: Vec<Message> = opened.iter().flat_map(|open| open.applied.left_out.clone()).collect();
-    sorted.left_out.extend(skipped.clone());
+    sorted.left_out.extend(skipped.iter().cloned().chain(summary));
     let commission = ledger.toml() + request.commission;
     let mut plan = counted(sorted, exports, &Request { commission: &commission, ..request.clone() })?;
     plan.reading.extend(skipped.into_iter().chain(ledger.lines()));
-    Ok(plan)
+    Ok(Plan { listed, ..plan })
 }
 
 /// Counts results, or else `exports` with the results that check them.
@@ -314,10 +317,15 @@ fn counted(sorted: Sorted, exports: &[Export], request: &Request) -> Result<Plan
     let mut beside: Vec<Source> =
         registers.iter().map(|(open, register)| Source::of_register(open, register.clone())).collect();
     let together = results.len() == 1 || belong_together(&results, choices);
+    let are_places = totals::sheets::are_places(&results, choices);
     let assumed = |left_out: &[Message], together: bool| -> Vec<Assumed> {
-        let apart = (!together && have_same_choices(&results)).then(|| {
-            say!("the same choices stand in several tables; each is counted by itself, and they are not added up")
-        });
+        let apart = match () {
+            () if are_places => Some(say!("each sheet is taken for a place, and the sheets are added up")),
+            () if together || !have_same_choices(&results) => None,
+            () => Some(say!(
+                "the same choices stand in several tables; each is counted by itself, and they are not added up"
+            )),
+        };
         let of_results = results.iter().flat_map(|taken| {
             let lumped = taken.lumped().filter(|_| request.purpose != Purpose::Sums);
             let unplaced = registers.first().filter(|_| results.len() == 1).and_then(|(_, one)| one.unplaced(taken));
@@ -335,8 +343,10 @@ fn counted(sorted: Sorted, exports: &[Export], request: &Request) -> Result<Plan
     let attempted = |request: &Request| {
         let described =
             |together| attempt::described(&results, together, &beside, &assumed(&left_out, together), request);
-        let direct =
-            together.then(|| described(true)).flatten().or_else(|| (results.len() > 1).then(|| described(false))?);
+        let direct = together
+            .then(|| described(true))
+            .flatten()
+            .or_else(|| (results.len() > 1 && !are_places).then(|| described(false))?);
         // Only a copy can make blank ballots of abstentions.
         let asks = |attempt: &Attempt| attempt.draft.open.contains(&Open::Answers);
         match direct {

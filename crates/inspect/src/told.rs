@@ -93,12 +93,14 @@ pub struct RowFilter {
     column: String,
     value: String,
     is_only: bool,
+    /// Whether a person gave it, and is told what it left out.
+    is_said: bool,
 }
 
 impl RowFilter {
     /// Only rows with this value in a column count, or with that of another such filter on the column.
     pub fn only(column: &str, value: &str) -> Self {
-        Self { column: column.trim().to_owned(), value: value.trim().to_owned(), is_only: true }
+        Self { column: column.trim().to_owned(), value: value.trim().to_owned(), is_only: true, is_said: true }
     }
 
     /// Rows with this value in a column do not count.
@@ -106,9 +108,18 @@ impl RowFilter {
         Self { is_only: false, ..Self::only(column, value) }
     }
 
+    /// A filter of the program's own, whose rows count elsewhere or are no votes.
+    pub(crate) fn unsaid(self) -> Self {
+        Self { is_said: false, ..self }
+    }
+
+    pub(crate) fn is_said(&self) -> bool {
+        self.is_said
+    }
+
     /// The option as it is typed.
     pub(crate) fn option(&self) -> String {
-        let Self { column, value, is_only } = self;
+        let Self { column, value, is_only, .. } = self;
         format!("--{} {}", if *is_only { "only" } else { "skip" }, shell_word(&format!("{column}={value}")))
     }
 

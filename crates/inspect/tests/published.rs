@@ -509,8 +509,8 @@ fn the_answer_no_has_its_role_and_stations_may_lie_in_one_constituency() {
     assert_eq!(drafted("marks.csv", question).open, [Open::Answers]);
     let seat = DraftChoices { kind: DraftKind::MajilisConstituency, ..DraftChoices::default() };
     let seat = drafted("marks.csv", seat);
-    assert_eq!(seat.open, [Open::Constituency]);
-    let loaded = load_files(&seat.toml.replace("# constituency", "constituency"), &seat.files, &Options::default());
+    assert!(seat.open.is_empty() && seat.toml.contains("taken to be of one"), "{}", seat.toml);
+    let loaded = load_files(&seat.toml, &seat.files, &Options::default());
     assert_eq!(loaded.unwrap().election.contests[0].constituencies.len(), 1);
 }
 

@@ -8,7 +8,7 @@ use crate::folder::folder;
 use jiff::civil::date;
 use saylau_ingest::{Options, load};
 use saylau_inspect::{
-    DraftChoices, InspectOptions, Role, Tally, TallyError, draft, inspect, settled, sheets_with_votes, tally,
+    DraftChoices, DraftKind, InspectOptions, Role, Tally, TallyError, draft, inspect, settled, sheets_with_votes, tally,
 };
 use saylau_sheets::error::ErrorKind;
 use saylau_tally::count::Account;
@@ -470,4 +470,24 @@ fn a_question_about_a_table_is_asked_in_each_language() {
     let (russian, english) = (asked.get(Language::Russian), asked.get(Language::English));
     assert!(russian.contains("Это голоса?") && russian.contains("строка — место"), "{russian}");
     assert!(english.contains("Are these votes?") && english.contains("--reading 1"), "{english}");
+}
+
+#[test]
+fn the_sheets_of_one_election_are_its_places_and_a_summary_is_not_added() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("president.xlsx");
+    let choices =
+        DraftChoices { kind: DraftKind::President, date: "2005-12-04".parse().ok(), ..DraftChoices::default() };
+    let counted = |total: &str| {
+        let sheet = |ash, elm| [["candidate", "votes"], ["Ash", ash], ["Elm", elm]];
+        let sheets = [("North", sheet("90", "60")), ("Total", sheet("145", total)), ("South", sheet("55", "195"))];
+        let rows = sheets.each_ref().map(|(_, rows)| rows.each_ref().map(|row| &row[..]));
+        workbook(&file, &[0, 1, 2].map(|at| (sheets[at].0, &rows[at][..])));
+        saylau_inspect::settled(std::slice::from_ref(&file), &InspectOptions::default(), &choices, &Options::default())
+    };
+    let counts = counted("255").unwrap().1.unwrap().counts;
+    assert_eq!(counts.len(), 1);
+    assert_eq!(counts[0].sums().unwrap().constituencies.pop_first().unwrap().1.votes, [145, 255]);
+    let question = counted("265").unwrap_err().to_string();
+    assert!(question.contains("265 votes, and the other sheets together 255"), "{question}");
 }

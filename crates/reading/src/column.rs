@@ -254,6 +254,12 @@ impl Column {
             self.texts.iter().zip(&self.same).filter(|(text, _)| meant(text)).map(|(_, name)| *name).collect();
     }
 
+    /// Makes such ballots of its empty cells too.
+    #[doc(hidden)]
+    pub fn spoil_nameless(&mut self) {
+        self.spoilt.extend([0]);
+    }
+
     /// Whether a person says that a row counts ballots without a valid vote.
     pub(crate) fn is_spoilt(&self, row: usize) -> bool {
         self.spoilt.contains(&self.name_code(row))

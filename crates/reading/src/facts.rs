@@ -8,6 +8,10 @@ use crate::tolerance::{NEGLIGIBLE, ratio};
 use crate::words::{self, Account, Word};
 use crate::{ROWS, index};
 
+/// What ballots without a valid vote are called whose row has no name.
+#[doc(hidden)]
+pub const NAMELESS: &str = "(no choice)";
+
 /// A figure of a place, contest and choice.
 #[derive(Clone, Copy, Debug)]
 pub struct Fact {

@@ -166,10 +166,10 @@ fn nameless<'t>(table: &'t Table, texts: &[&'t Column]) -> Vec<Proposal<'t>> {
     };
     let mut found = Vec::new();
     let alone = finest.len() == 1;
-    let places = table
-        .columns
-        .iter()
-        .any(|column| column.kind == Kind::Text && matches!(column.header, Some(Header::Place | Header::Contest)));
+    let places = table.columns.iter().any(|column| {
+        (column.kind == Kind::Text && matches!(column.header, Some(Header::Place | Header::Contest)))
+            || (words::is_constituency(&column.name) && column.distinct < column.filled)
+    });
     // A name and its votes, and nothing else: that's who stands.
     let only =
         table.columns.iter().filter(|column| column.kind != Kind::Share && ratio(column.filled, rows) > HALF).count()

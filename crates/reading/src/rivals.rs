@@ -45,6 +45,17 @@ pub(crate) fn no_rival(table: &Table, Proposal { judged, roles, .. }: &Proposal)
         })
         .map(Column::whole)
         .max();
+    // Voters are nowhere fewer than their votes, and a party with half of these often is.
+    let is_outvoted = |contest: u32, leader: u32| {
+        let mut places: BTreeMap<u32, [u128; 2]> = BTreeMap::new();
+        let facts = judged.facts.list.iter().take(LOOKED_AT).filter(|fact| fact.contest == contest);
+        for fact in facts.filter(|fact| fact.choice == leader || (judged.facts.is_choice(fact) && !hints(fact.choice)))
+        {
+            places.entry(fact.place).or_default()[usize::from(fact.choice == leader)] += u128::from(fact.figure);
+        }
+        let fewer = places.values().filter(|[others, own]| own < others).count();
+        fewer > 1 && ratio(fewer, places.len()) > FIFTH
+    };
     let (mut first, mut suspects) = (None, FxHashSet::default());
     for Sums { contest, options, accounts } in judged.contests.iter().filter(|sums| sums.options.len() > 2) {
         let (leader, most) = *options.iter().max_by_key(|(_, votes)| *votes)?;
@@ -68,7 +79,7 @@ pub(crate) fn no_rival(table: &Table, Proposal { judged, roles, .. }: &Proposal)
             {
                 &|choice| choice == leader
             }
-            _ if hints(leader) && counts_them(of(&|choice| !hints(choice))) => &hints,
+            _ if hints(leader) && counts_them(of(&|choice| !hints(choice))) && !is_outvoted(*contest, leader) => &hints,
             _ if options.len() < 6 && counts_them(of(&answers)) => &|choice| choice == leader,
             _ => continue,
         };

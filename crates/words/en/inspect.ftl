@@ -73,7 +73,6 @@ init-check = Assumed; please check:
 init-open-date = the day of voting (date)
 init-open-options = the candidates or lists on the ballot paper ([[contest.option]])
 init-open-station = the column that names the station
-init-open-constituency = whether all stations are in one constituency; if not, which column names it
 init-open-rule = the rule that decides: --rule, or [contest.rule]
 init-open-seats = how many seats there are: --seats, or seats in [contest.rule]
 init-open-stations = how many stations there are and how many have reported (stations, reported): the file says that the count is not complete

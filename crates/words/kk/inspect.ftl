@@ -73,7 +73,6 @@ init-check = Болжамдар, тексеріңіз:
 init-open-date = дауыс беру күні (date)
 init-open-options = бюллетеньдегі нұсқалар ([[contest.option]])
 init-open-station = учаске көрсетілген баған
-init-open-constituency = барлық учаске бір округте ме; олай болмаса, округ қай бағанда көрсетілген
 init-open-rule = қорытынды шығаратын ереже: --rule немесе [contest.rule]
 init-open-seats = қанша мандат бар: --seats немесе [contest.rule] ішіндегі seats
 init-open-stations = барлығы қанша учаске бар және қаншасы саналды (stations, reported): файлда санау аяқталмағаны жазылған

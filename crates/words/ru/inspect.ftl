@@ -73,7 +73,6 @@ init-check = Предположения, проверьте их:
 init-open-date = день голосования (date)
 init-open-options = варианты в бюллетене ([[contest.option]])
 init-open-station = столбец, в котором указан участок
-init-open-constituency = все ли участки в одном округе; если нет – в каком столбце указан округ
 init-open-rule = правило, по которому определяют результат: --rule или [contest.rule]
 init-open-seats = сколько мандатов: --seats или seats в [contest.rule]
 init-open-stations = сколько всего участков и сколько учтено (stations, reported): в файле сказано, что подсчёт не закончен

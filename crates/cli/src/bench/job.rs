@@ -76,7 +76,13 @@ impl Job {
     }
 
     fn tally(&mut self, counts: bool) -> Result<(Vec<PathBuf>, Size, End), Failure> {
-        let wish = Wish { purpose: Purpose::Sums, digests: Digests::Unseen, scanner: Scanner::Fastest, commission: "" };
+        let wish = Wish {
+            purpose: Purpose::Sums,
+            digests: Digests::Unseen,
+            scanner: Scanner::Fastest,
+            commission: "",
+            edition: None,
+        };
         let plan = self.import.of(counts, || self.drafting.plan(&self.files, wish))?;
         let size = Size::of(&plan.count?, plan.is_closed.is_some());
         Ok((plan.draft.files.into_iter().map(|(path, _)| path).collect(), size, End::Sums))

@@ -55,6 +55,8 @@ pub(super) struct Columns {
     pub sums: Vec<Sum>,
     pub empty: Vec<String>,
     pub empty_is_zero: bool,
+    /// Whether the source says what a row counts that names no choice.
+    pub takes_nameless: bool,
     pub keep: Vec<(usize, Vec<String>)>,
     pub drop: Vec<(usize, Vec<String>)>,
     pub total: Vec<(usize, Vec<String>)>,
@@ -130,6 +132,7 @@ pub(super) fn columns(given: &Context, sheet: &Sheet, texts: &mut Interner) -> R
         sums: Vec::new(),
         empty: description.empty.clone(),
         empty_is_zero: description.empty_is_zero,
+        takes_nameless: description.choices.contains_key(""),
     };
     columns.sums = sums(given, sheet, texts, &columns, &mut mapping)?;
     Ok((columns, mapping))

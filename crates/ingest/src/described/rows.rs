@@ -343,7 +343,7 @@ impl Columns {
                 }
                 continue;
             };
-            if called == 0 {
+            if called == 0 && !self.takes_nameless {
                 return Err(Reason::at(Code::CellEmpty, choice[0]));
             }
             figures.push(Figure { choice: called, part, number, repeats: false });

@@ -32,6 +32,8 @@ pub(super) struct Election {
     /// For each table the column of its constituencies.
     pub areas: Vec<Option<usize>>,
     pub assumed: Vec<Assumed>,
+    /// The table of candidates.
+    pub listed: Option<Vec<Candidate>>,
 }
 
 /// One round of one vote.
@@ -117,7 +119,7 @@ pub(super) fn of(
         let layout = list.layout(&chosen, &places)?;
         list.unused(&layout.columns(), layout.has_header, ledger);
     }
-    let mut election = Election { contests: Vec::new(), areas, assumed: Vec::new() };
+    let mut election = Election { contests: Vec::new(), areas, assumed: Vec::new(), listed: listed.clone() };
     let mut ids = names::Ids::default();
     for mut contest in contests.drain(..) {
         let first = election.contests.iter().find(|first| Some(&first.id) == contest.follows.as_ref());
@@ -127,6 +129,10 @@ pub(super) fn of(
         election.contests.push(contest);
     }
     obeys(&election, all, asking)?;
+    let votes: BTreeSet<Vote> = election.contests.iter().map(|contest| contest.vote).collect();
+    if votes.len() == 1 && asking.choices.has_both_votes() {
+        election.assumed.push(crate::amend::one_vote(votes.contains(&Vote::List)).into());
+    }
     election.assumed.extend(places_assumed(&election, all, asking));
     Ok(election)
 }
@@ -308,16 +314,17 @@ fn together(cells: Vec<Cell>, all: &[Read], asking: &Asking) -> Result<Vec<Conte
     found.sort_by_key(|((is_second, vote, _), _)| (*is_second, *vote));
     let votes: BTreeSet<(Vote, &String)> = found.iter().map(|((_, vote, name), _)| (*vote, name)).collect();
     let (is_alone, has_rounds) = (votes.len() == 1, found.iter().any(|((is_second, ..), _)| *is_second));
-    has_every_vote(&votes, has_rounds, all, asking)?;
+    let has_areas = found.iter().flat_map(|(_, parts)| parts).all(|part| part.area.is_some());
+    has_every_vote(&votes, (has_rounds, has_areas), all, asking)?;
     let has_runoff = asking.choices.kind != DraftKind::Custom || asking.choices.rule == Some(DraftRule::Majority);
     let mut contests: Vec<Contest> = Vec::new();
     for ((is_second, vote, name), parts) in found {
         let first = contests
             .iter()
             .find(|first| is_second && first.follows.is_none() && (first.vote, &first.name) == (vote, &name));
-        if is_second && first.is_none() && has_runoff {
+        if is_second && first.is_none() && has_runoff && !asking.hints.is_runoff {
             return Err(asking.refuse(say!(
-                "these are ballots of a second round; give those of the first too, and name these with --second-round"
+                "these are ballots of a second round; give those of the first too, and name these with --second-round, or add --round 2"
             )));
         }
         let id = match (first, vote) {
@@ -372,12 +379,28 @@ fn title(name: &str, vote: Vote, is_second: Option<bool>, asking: &Asking) -> Op
 /// Refuses where the law has a vote that the files lack, or the files have a round that the law lacks.
 fn has_every_vote(
     votes: &BTreeSet<(Vote, &String)>,
-    has_rounds: bool,
+    (has_rounds, has_areas): (bool, bool),
     all: &[Read],
     asking: &Asking,
 ) -> Result<(), Stop> {
     let has = |wanted: Vote| votes.iter().any(|(vote, _)| *vote == wanted);
-    if asking.has_both_votes() && !(has(Vote::Candidate) && has(Vote::List)) {
+    // One vote is counted alone where it is plain which it is, and no column may hold the other.
+    let may_hold_votes = |read: &Read| {
+        let is_open = |at: &&usize| {
+            let column = &read.table.columns[**at];
+            !column.is_told
+                && !column.is_coded()
+                && column.hint.is_none_or(|hint| matches!(hint, Role::Choice | Role::Party))
+        };
+        read.roles
+            .places
+            .iter()
+            .filter(|at| **at < read.table.file())
+            .filter(is_open)
+            .any(|at| read.roles.stations.is_none_or(|stations| !read.table.fixes(stations, *at)))
+    };
+    let is_plain = (has(Vote::List) || has_areas) && !all.iter().any(may_hold_votes);
+    if asking.choices.has_both_votes() && !(has(Vote::Candidate) && has(Vote::List)) && !is_plain {
         let (found, kind) = if has(Vote::List) {
             (say!("Party lists"), "majilis-list")
         } else {

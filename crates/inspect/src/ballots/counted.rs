@@ -1,16 +1,14 @@
-//! Counts ballots by their draft, and asks about what only that count can show: a voter who votes again, and more ballots than voters.
+//! Counts ballots by their draft, and asks about what only that count can show: a voter who votes again.
 
 use jiff::civil::date;
 use saylau_ingest::Loaded;
 use saylau_ingest::grouped::Grouped;
 use saylau_sheets::error::Error;
-use saylau_tally::count::Account;
 use saylau_tally::finding::Code;
 use saylau_tally::message::say;
 
 use super::{Asking, Hints, Read, Stop, lines};
 use crate::attempt::is_countable;
-use crate::draft::options::visible;
 use crate::draft::{self, Draft, DraftChoices, DraftKind};
 use crate::ledger::Ledger;
 use crate::plan::Request;
@@ -69,24 +67,6 @@ pub(super) fn doubts(loaded: &Loaded, draft: &Draft, all: &[Read], asking: &Aski
     let is_typed = all.iter().any(|read| read.files.form.is_some()) && asking.choices.votes_each.is_none();
     if let Some(question) = typed_lists::votes_each(&asking.file, loaded, asking.choices).filter(|_| is_typed) {
         return Err(question.into());
-    }
-    for (contest, count) in loaded.election.contests.iter().zip(&loaded.counts) {
-        let sums = count.sums().map(|sums| sums.constituencies).unwrap_or_default();
-        for constituency in &contest.constituencies {
-            let ballots = sums.get(&constituency.id).and_then(|count| count.account(Account::InBoxes));
-            if let Some((ballots, voters)) =
-                ballots.zip(constituency.entitled).filter(|(ballots, voters)| ballots > voters)
-            {
-                let place = visible(constituency.id.as_str());
-                let file = format!("`--voters {}`", asking.hints.voters.as_deref().unwrap_or_default());
-                let why = if contest.constituencies.len() > 1 {
-                    say!("“{place}” has more ballots ({ballots}) than voters ({voters}); correct the one that is wrong")
-                } else {
-                    say!("there are more ballots ({ballots}) than voters ({voters}); correct the one that is wrong")
-                };
-                return Err(Asking { file, ..asking.clone() }.refuse(why));
-            }
-        }
     }
     Ok(())
 }

@@ -1,5 +1,7 @@
 //! The small tables that a person gives beside the ballots: who stands, how many may vote, and who signs.
 
+mod facts;
+
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -10,6 +12,8 @@ use saylau_sheets::opening::{self, read_whole};
 use saylau_sheets::sheet::BYTE_ORDER_MARK;
 use saylau_tally::message::{Message, say};
 
+use self::facts::FactColumns;
+pub(crate) use self::facts::{Facts, Withdrawal};
 use crate::InspectOptions;
 use crate::Role;
 use crate::describe::heads::{self, Head, Lie};
@@ -37,6 +41,7 @@ pub(crate) struct Candidate {
     pub code: Option<String>,
     pub constituency: Option<String>,
     pub party: Option<String>,
+    pub facts: Facts,
 }
 
 impl List {
@@ -59,6 +64,16 @@ impl List {
         Ok(Self { path: path.to_owned(), lie, rows, lines, title: titles.into_iter().next() })
     }
 
+    /// The name in a table of one candidate.
+    pub(crate) fn only_name(&self) -> Option<&str> {
+        let is_named = |at: &usize| self.hint(*at) == Some(Role::Choice) || words::has(&self.rows[0][*at], "name");
+        match (&self.rows[..], self.columns().find(is_named)) {
+            ([_, only], Some(at)) => Some(&only[at]),
+            ([only], None) => Some(&only[0]),
+            _ => None,
+        }
+    }
+
     /// All cells, as names are compared.
     pub(crate) fn folded(&self) -> BTreeSet<String> {
         self.rows.iter().flatten().map(|cell| fold(cell)).collect()
@@ -69,12 +84,12 @@ impl List {
     }
 
     /// What the first cell of a column says, if it is a header.
-    pub(super) fn hint(&self, column: usize) -> Option<Role> {
+    pub(crate) fn hint(&self, column: usize) -> Option<Role> {
         Role::of_header(&self.rows[0][column])
     }
 
     /// How many cells of a column are among some folded values.
-    pub(super) fn among(&self, column: usize, values: &BTreeSet<String>) -> usize {
+    pub(crate) fn among(&self, column: usize, values: &BTreeSet<String>) -> usize {
         self.rows.iter().filter(|row| !row[column].is_empty() && values.contains(&fold(&row[column]))).count()
     }
 
@@ -117,15 +132,17 @@ impl List {
         let layout = self.layout(chosen, places)?;
         let cell = |row: &[String], at: Option<usize>| at.map(|at| visible(&row[at])).filter(|cell| !cell.is_empty());
         // The row of a list may have its name under the party.
-        let of = |row: &Vec<String>| {
+        let rows = &self.rows[usize::from(layout.has_header)..];
+        let of = |(row, facts): (&Vec<String>, Facts)| {
             Some(Candidate {
+                facts,
                 name: cell(row, Some(layout.name)).or_else(|| cell(row, layout.party))?,
                 code: cell(row, layout.code),
                 constituency: cell(row, layout.constituency),
                 party: cell(row, layout.party),
             })
         };
-        let mut all: Vec<Candidate> = self.rows.iter().skip(usize::from(layout.has_header)).filter_map(of).collect();
+        let mut all: Vec<Candidate> = rows.iter().zip(layout.facts.read(self, rows)?).filter_map(of).collect();
         let rivals =
             |one: &Candidate, other: &Candidate| one.code != other.code && one.constituency == other.constituency;
         if let Some(twice) = all
@@ -153,7 +170,10 @@ impl List {
         let is_coded = |at: &usize| self.rows[1..].iter().all(|row| has_digit(&row[*at])) && self.rows.len() > 1;
         let is_code = |at: &usize| is_coded(at) || words::has(&first[*at], "row-number");
         let is_placed = |at: &usize| self.hint(*at).is_some_and(Role::is_place);
-        let key = self.columns().filter(|at| self.among(*at, chosen) > 0);
+        let facts = FactColumns::of(self);
+        // Votes for and against name nobody.
+        let is_only = |at: &usize| self.only_name().is_some_and(|name| self.rows[self.rows.len() - 1][*at] == name);
+        let key = self.columns().filter(|at| (self.among(*at, chosen) > 0 || is_only(at)) && !facts.all().contains(at));
         let key = key
             .max_by_key(|at| {
                 (!is_placed(at), is_named(at) && !is_code(at), self.among(*at, chosen), is_code(at), Reverse(*at))
@@ -164,14 +184,17 @@ impl List {
                     say!("write a row for each candidate, with the name as the ballots have it"),
                 )
             })?;
-        let texts =
-            || self.columns().filter(|at| *at != key && !is_code(at) && !is_placed(at) && !first[*at].is_empty());
+        let texts = || {
+            self.columns().filter(|at| {
+                *at != key && !is_code(at) && !is_placed(at) && !first[*at].is_empty() && !facts.all().contains(at)
+            })
+        };
         let named = texts()
             .find(is_named)
             .or_else(|| texts().find(|at| self.hint(*at) == Some(Role::Party)))
             .or_else(|| texts().next().filter(|_| is_coded(&key)));
         let (name, code) = named.filter(|_| is_code(&key)).map_or((key, None), |name| (name, Some(key)));
-        let others = || self.columns().filter(move |at| *at != name && *at != key);
+        let others = || self.columns().filter(|at| *at != name && *at != key && !facts.all().contains(at));
         let hinted = |hint: Role| others().find(|at| self.hint(*at) == Some(hint));
         // The places on the ballot paper are numbers too, but they do not come again.
         let is_place = |at: &usize| {
@@ -184,11 +207,12 @@ impl List {
             .into_iter()
             .find_map(hinted)
             .or_else(|| others().find(is_place));
-        let has_header = !chosen.contains(&fold(&first[key]))
+        let has_header = self.rows.len() > 1
+            && !chosen.contains(&fold(&first[key]))
             && (is_named(&name)
                 || self.hint(name).is_some()
                 || (first.len() > 1 && !first.iter().any(|cell| has_digit(cell))));
-        Ok(Layout { name, code, constituency, party: hinted(Role::Party), has_header })
+        Ok(Layout { name, code, constituency, party: hinted(Role::Party), facts, has_header })
     }
 }
 
@@ -198,12 +222,17 @@ pub(crate) struct Layout {
     code: Option<usize>,
     constituency: Option<usize>,
     party: Option<usize>,
+    facts: FactColumns,
     pub has_header: bool,
 }
 
 impl Layout {
     /// All of them, that of the names first.
     pub(crate) fn columns(&self) -> Vec<usize> {
-        [Some(self.name), self.code, self.constituency, self.party].into_iter().flatten().collect()
+        [Some(self.name), self.code, self.constituency, self.party]
+            .into_iter()
+            .flatten()
+            .chain(self.facts.all())
+            .collect()
     }
 }

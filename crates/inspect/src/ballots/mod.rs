@@ -21,7 +21,6 @@ mod shown;
 pub(crate) mod sources;
 mod surveyed;
 pub(crate) mod table;
-mod voters;
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -29,7 +28,6 @@ use std::path::PathBuf;
 use jiff::civil::Date;
 use saylau_ingest::grouped::Grouped;
 use saylau_sheets::form::Keep;
-use saylau_tally::law::Edition;
 use saylau_tally::message::{Message, say};
 
 use self::lists::List;
@@ -37,7 +35,6 @@ pub(crate) use self::names::{Standing, quoted};
 use self::roles::Roles;
 use self::surveyed::Survey;
 use self::table::Table;
-pub(crate) use self::voters::Register;
 use crate::describe::{self, Described, Files, serial};
 use crate::draft::{self, Assumed, DraftChoices, DraftError, DraftKind, DraftRule, place};
 use crate::export::Export;
@@ -47,13 +44,19 @@ use crate::shown::joined;
 use crate::source::Source;
 use crate::{Role, TallyError};
 
-/// What a person says of ballots, beyond what can be said of any file.
+/// What a person says of an election, beyond its kind and the columns of its files.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Hints {
     /// The files of the second round.
     pub second_round: Vec<PathBuf>,
     /// Its day.
     pub second_date: Option<Date>,
+    /// Whether the files themselves are of a second round.
+    pub is_runoff: bool,
+    /// Who left between the rounds.
+    pub withdrawn: Vec<String>,
+    /// How many electors were present at a sitting.
+    pub present: Option<u64>,
     /// How many may vote: a number, or the path of a table by station, constituency or region.
     pub voters: Option<String>,
     /// A table of who stands.
@@ -66,6 +69,13 @@ pub struct Hints {
     pub amends_constitution: Option<bool>,
     /// Which answer counts of a voter who gave several.
     pub keep: Option<Keep>,
+}
+
+impl Hints {
+    /// Whether they say anything that is written into an election once it is counted.
+    pub(crate) fn amend(&self) -> bool {
+        *self != Self { invalid: self.invalid.clone(), same: self.same.clone(), keep: self.keep, ..Self::default() }
+    }
 }
 
 /// Why there is no plan.
@@ -111,24 +121,16 @@ impl Asking<'_> {
         self.ask(why, Message::default())
     }
 
-    /// Whether the law of the day has the Majilis elected by lists and in constituencies.
-    fn has_both_votes(&self) -> bool {
-        let edition = self.choices.date.and_then(Edition::on);
-        self.choices.kind == DraftKind::Majilis && edition.is_none_or(|edition| edition.constituency_seats().value > 0)
-    }
-
     /// Whether a voter may have a ballot for a list and one for a candidate.
     fn has_two_votes(&self) -> bool {
-        let has_lists =
-            || self.choices.date.and_then(Edition::on).is_some_and(|edition| edition.maslikhat_lists().is_some());
-        self.has_both_votes() || (self.choices.kind == DraftKind::Maslikhat && has_lists())
+        self.choices.has_both_votes() || self.choices.has_local_lists()
     }
 
     /// Whether nothing but lists is voted for.
     fn elects_lists(&self) -> bool {
         match self.choices.kind {
             DraftKind::MajilisList | DraftKind::KurultaiList => true,
-            DraftKind::Majilis => !self.has_both_votes(),
+            DraftKind::Majilis => !self.choices.has_both_votes(),
             DraftKind::Custom => self.choices.rule == Some(DraftRule::PartyList),
             _ => false,
         }
@@ -136,7 +138,7 @@ impl Asking<'_> {
 
     /// Whether the law has the vote counted in constituencies.
     fn has_constituencies(&self) -> bool {
-        self.choices.kind.in_constituencies() || self.has_both_votes()
+        self.choices.kind.in_constituencies() || self.choices.has_both_votes()
     }
 }
 
@@ -163,13 +165,12 @@ struct Summed {
 /// Once a reading has shown that the rows `are_marks`, what is unclear in them is asked.
 pub(crate) fn plan(request: &Request, are_marks: bool) -> Result<Option<Plan>, TallyError> {
     let Request { choices, hints, .. } = request;
-    // Any other option holds for an export too.
-    let has_rounds = !hints.second_round.is_empty() || hints.second_date.is_some();
-    let is_said = has_rounds || hints.keep.is_some() || tells_of_ballots(choices);
     match drafted(request, are_marks, &|asking| summed(request, asking)) {
         Ok(plan) => Ok(Some(plan)),
         Err(Stop::Error(error)) => Err(error),
-        Err(Stop::NoBallots) if is_said || choices.kind == DraftKind::Majilis => {
+        Err(Stop::NoBallots)
+            if hints.keep.is_some() || (tells_of_ballots(choices) && hints.second_round.is_empty()) =>
+        {
             Err(crate::totals::refuse_unusable(hints).err().unwrap_or(DraftError::NoBallots).into())
         }
         Err(Stop::NoBallots) => Ok(None),
@@ -260,10 +261,12 @@ fn drafted(request: &Request, are_marks: bool, summed: &dyn Fn(&Asking) -> Resul
         });
     }
     counted::weigh_alike(&mut all, &asking)?;
-    let voters = voters::table(hints, look)?;
+    let voters = crate::amend::table_of_voters(hints, look)?;
     let places = places::join(&mut all, voters.as_ref(), &asking)?;
     let mut election = contests::of(&all, grouped.as_ref(), candidates.as_ref(), &mut ledger, &asking)?;
-    let register = voters::enter(&mut election, &all, voters, &mut ledger, &asking)?;
+    if let Some(list) = &voters {
+        roll::has_all_who_voted(list, &all, &mut ledger);
+    }
     let within = numbering::within(&all, &election, grouped.as_ref());
     loose::Loose { election: &election, all: &all, within: &within, request, asking: &asking }.enter(&mut ledger);
     ledger.settled(&asking.file, request.is_strict)?;
@@ -285,7 +288,6 @@ fn drafted(request: &Request, are_marks: bool, summed: &dyn Fn(&Asking) -> Resul
                 .iter()
                 .flat_map(|grouped| sources::of_groups(&election, &all, &shared, grouped, &asking))
                 .collect(),
-            register: register.as_ref(),
             files: &files,
             others: [others.clone(), sources::of_surveys(&election, &all, &shared)].concat(),
             titles: if all[0].survey.is_none() { &all[0].files.titles } else { &[] },
@@ -312,7 +314,9 @@ fn drafted(request: &Request, are_marks: bool, summed: &dyn Fn(&Asking) -> Resul
         lacks_second_date: hints.second_date.is_none()
             && election.contests.iter().any(|contest| contest.follows.is_some()),
         names_voters,
-        grouped: files.iter().map(|(path, _)| path.clone()).collect(),
+        listed: election.listed,
+        groups: grouped,
+        weight_decimals: all.iter().find_map(|read| Some(read.files.voters.weight?.decimals)),
         forms: all.iter().filter(is_form).filter_map(|read| Some(read.survey.as_ref()?.export.clone())).collect(),
         ..Plan::of(draft, count)
     })

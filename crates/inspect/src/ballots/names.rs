@@ -13,11 +13,11 @@ use saylau_tally::message::{Message, say};
 
 pub(crate) use self::strange::quoted;
 use super::contests::{Contest, ONLY, Part, Vote};
-use super::lists::Candidate;
+use super::lists::{Candidate, Facts};
 use super::table::At;
 use super::{Asking, Read, Stop, some};
 use crate::describe::words::{self, Spoilt, likeness};
-use crate::draft::options::{can_be_id, role, visible};
+use crate::draft::options::{AGAINST_ALL, can_be_id, role, visible};
 use crate::draft::{Assumed, DraftKind};
 use crate::ledger::Ledger;
 
@@ -30,8 +30,6 @@ const BETWEEN: [char; 6] = ['|', ';', ',', '/', '+', '&'];
 /// The ballot paper of a constituency.
 pub(crate) struct Paper {
     pub constituency: String,
-    /// How many may vote there.
-    pub entitled: Option<u64>,
     pub options: Vec<Standing>,
 }
 
@@ -173,7 +171,11 @@ pub(super) fn enter(
     for name in names.votes.keys().filter(|name| names.is_written_in(name) && names.ballots(name) > 0) {
         assumed.push(say!("the law has no names written in: the votes of {name} are not counted, and you have to say what they are").into());
     }
-    let papers = names.papers(listed.as_deref().filter(|_| known.first.is_none()), known.first, ids)?;
+    let papers = names.papers(
+        listed.as_deref().filter(|all| known.first.is_none() && (!asking.hints.is_runoff || all.len() <= 2)),
+        known.first,
+        ids,
+    )?;
     (contest.meanings, contest.papers) = (names.meanings, papers);
     contest.is_closed = listed.is_some() || is_marked || asking.choices.answers();
     Ok(assumed)
@@ -193,6 +195,7 @@ fn listed(contest: &Contest, values: &Values, known: &Known, asking: &Asking) ->
                     .and_then(|listed| listed.code.clone()),
                 constituency: Some(paper.constituency.clone()),
                 party: one.party.clone(),
+                facts: Facts::default(),
             };
             paper.options.iter().map(of).collect::<Vec<_>>()
         };
@@ -211,7 +214,21 @@ fn listed(contest: &Contest, values: &Values, known: &Known, asking: &Asking) ->
         Vote::List if is_placed => one.constituency.is_none(),
         _ => is_found(one),
     };
-    let own: Vec<Candidate> = listed.iter().filter(is_own).cloned().collect();
+    let mut own: Vec<Candidate> = listed.iter().filter(is_own).cloned().collect();
+    // With one name on the ballot paper, people vote for or against it.
+    let answer =
+        |wanted: bool| values.keys().map(|(value, _)| *value).find(|value| words::answer(value) == Some(wanted));
+    if let ([only], false) = (&mut own[..], asking.choices.answers()) {
+        only.code = answer(true).map(str::to_owned).or(only.code.take());
+        let against = |code: &str| Candidate {
+            name: AGAINST_ALL.to_owned(),
+            code: Some(code.to_owned()),
+            party: None,
+            ..only.clone()
+        };
+        let against = answer(false).map(against);
+        own.extend(against);
+    }
     // The list may be of one of two votes only.
     (!own.is_empty() || !asking.has_two_votes()).then_some(own)
 }
@@ -516,7 +533,6 @@ impl Names<'_> {
             };
             papers.push(Paper {
                 constituency: constituency.to_owned(),
-                entitled: None,
                 options: names.into_iter().map(standing).collect(),
             });
         }

@@ -249,7 +249,12 @@ impl Roles {
                 let is_owned = (column(at).hint != Some(Role::Choice) || !is_open(one) || column(one).is_coded())
                     && fixes(one, at)
                     && (self.choices.contains(one) || !fixes(at, one) || merit(one) > merit(at));
-                *one != at && (nominates(at, one) || (is_owned && !nominates(one, at)))
+                // Two questions are two, however alike people answer them.
+                let are_questions = asking.choices.answers()
+                    && are_answers(column(at))
+                    && are_answers(column(one))
+                    && column(at).values.iter().any(|value| !value.is_empty() && column(one).values.contains(value));
+                *one != at && !are_questions && (nominates(at, one) || (is_owned && !nominates(one, at)))
             };
             // A column that is headed as the choice belongs to no town, however few ballots that has.
             self.choices.iter().chain(found.iter().filter(|one| is_likely(one) || !is_likely(at))).find(owns).copied()

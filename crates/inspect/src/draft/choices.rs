@@ -1,6 +1,7 @@
 //! What a person says about files beyond what they say themselves.
 
 use jiff::civil::{Date, date};
+use saylau_tally::law::Edition;
 use saylau_tally::message::{Message, say};
 
 /// What is decided.
@@ -24,7 +25,7 @@ pub enum DraftKind {
     /// By a rule written out.
     #[default]
     Custom,
-    /// All seats of the Majilis that the voters elect by the law of the day; from ballots only.
+    /// All seats of the Majilis that the voters elect by the law of the day.
     Majilis,
 }
 
@@ -172,6 +173,18 @@ impl DraftChoices {
     #[doc(hidden)]
     pub fn called(&self) -> Message {
         self.kind.title().unwrap_or_else(|| if self.answers() { say!("Vote") } else { say!("Election") })
+    }
+
+    /// Whether the law of the day has the Majilis elected by lists and in constituencies.
+    pub(crate) fn has_both_votes(&self) -> bool {
+        let edition = self.date.and_then(Edition::on);
+        self.kind == DraftKind::Majilis && edition.is_none_or(|edition| edition.constituency_seats().value > 0)
+    }
+
+    /// Whether a maslikhat is elected on a day on which lists fill its seats, or some of them.
+    pub(crate) fn has_local_lists(&self) -> bool {
+        let edition = self.date.and_then(Edition::on);
+        self.kind == DraftKind::Maslikhat && edition.is_some_and(|edition| edition.maslikhat_lists().is_some())
     }
 
     /// Whether a contest of this kind may be held in several constituencies.

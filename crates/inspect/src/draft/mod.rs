@@ -62,6 +62,15 @@ impl Assumed {
         let why: String = letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect();
         visible(&if self.about.is_empty() { why } else { format!("{why}: {}", self.about) }).into_owned()
     }
+
+    /// Its sentence in all languages, as a value of `election.toml`.
+    pub(crate) fn text(&self) -> String {
+        in_three_languages(|language| format!("{}.", self.line(language).trim_end_matches('.')))
+    }
+
+    pub(crate) fn toml(&self) -> String {
+        format!("[[assumption]]\ntext = {}\n", self.text())
+    }
 }
 
 impl Draft {
@@ -72,9 +81,7 @@ impl Draft {
                 self.toml
                     .push_str("\n# The result repeats these assumptions. Take out each one that you have checked.\n");
             }
-            let text =
-                write::in_three_languages(|language| format!("{}.", assumed.line(language).trim_end_matches('.')));
-            self.toml.extend(["[[assumption]]\ntext = ", &text, "\n"]);
+            self.toml.push_str(&assumed.toml());
         }
         self
     }
@@ -103,7 +110,7 @@ pub enum Open {
     Options,
     /// Which column is the station's.
     Station,
-    /// Whether all stations are of one constituency, else which column names it.
+    /// Whether all stations are of one constituency. No draft leaves this open: it assumes one.
     Constituency,
     /// The rule of a contest that no law known here decides.
     Rule,
@@ -227,7 +234,7 @@ pub enum DraftError {
     File(Message),
     /// Something was said that holds of ballots only.
     #[error(
-        "these files are not read as ballots with one choice a row, which --kind majilis, --column ballot and --column voter are for; if they are, name the column of the choice, as in --column choice=4; for a table of results, leave these options out and name its vote, such as --kind majilis-list"
+        "these files are not read as ballots with one choice a row, which the roles voter, weight, round and rank are for; if they are, name the column of the choice, as in --column choice=4; for a table of results, leave these options out"
     )]
     NoBallots,
     /// Standard input has no name and cannot be read twice.

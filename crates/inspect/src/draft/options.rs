@@ -9,6 +9,9 @@ use super::BallotOption;
 use saylau_columns::headers::{self, Says};
 use saylau_cvr::ballot::is_write_in;
 
+/// What a ballot paper calls the votes that are against its only candidate.
+pub(crate) const AGAINST_ALL: &str = "Against all";
+
 /// Headers longer than this make poor identifiers.
 const LONGEST_ID: usize = 40;
 

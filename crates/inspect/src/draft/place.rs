@@ -96,7 +96,7 @@ fn own_folder(taken: &mut BTreeSet<String>, paths: &[&Path]) -> String {
     free(taken, None, name.map_or(Path::new("files"), Path::new))
 }
 
-pub(super) fn free(taken: &mut BTreeSet<String>, folder: Option<&str>, path: &Path) -> String {
+pub(crate) fn free(taken: &mut BTreeSet<String>, folder: Option<&str>, path: &Path) -> String {
     let base = path.file_name().map_or_else(|| "data".to_owned(), |name| plain(&name.to_string_lossy()));
     let named = |base: &str| folder.map_or_else(|| base.to_owned(), |folder| format!("{folder}/{base}"));
     let mut name = named(&base);

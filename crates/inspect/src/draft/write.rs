@@ -23,6 +23,7 @@ use super::contests::{self, CONTEST, Contest};
 use super::options::visible;
 use super::reported::Remarks;
 use super::{Assumed, BallotOption, Draft, DraftChoices, DraftError, DraftKind, Open, day, place};
+use crate::describe::words::answer;
 use crate::open::OpenTable;
 use crate::source::{Holds, Source};
 
@@ -30,9 +31,6 @@ use saylau_cvr::votes_in;
 
 /// A column's header longer than this is named by its position, and its header stands in a comment.
 const LONGEST_NAME: usize = 40;
-
-/// What decides where no file names a constituency.
-const ONE_CONSTITUENCY: &str = "# constituency = [{ id = \"1\" }]  # OPEN: if all stations are of one constituency, take away the first #; if not, write constituencies = \"as-found\" here, and under [source.columns] which column names them: constituency = \"COLUMN\"";
 
 /// What a draft is for.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -105,6 +103,8 @@ struct Writer {
     assumed: Vec<Assumed>,
     /// Whether ballots are counted, so that protocols only check them.
     has_ballots: bool,
+    /// Whether the tables have no figure for one answer of a question.
+    lacks_an_answer: bool,
     used: Use,
 }
 
@@ -181,7 +181,11 @@ impl Writer {
         self.line("\n[[contest]]");
         self.key("id", &text(id));
         self.key("kind", &text(choices.kind.name()));
-        self.assumed_of_contest(std::iter::empty());
+        let is_national = matches!(choices.kind, DraftKind::MajilisConstituency | DraftKind::Senate);
+        self.assumed_of_contest(is_national.then_some("constituencies").into_iter());
+        if choices.kind != DraftKind::Custom || choices.base.as_deref() == Some("ballots") {
+            self.line("unstated_invalid = \"zero\"  # where a station states no invalid ballots; the result says so");
+        }
     }
 
     fn contest(&mut self, contest: &Contest, around: &Around, choices: &DraftChoices) {
@@ -212,7 +216,10 @@ impl Writer {
                 self.line("constituencies = \"as-found\"  # in the files");
             } else {
                 // The name of a file is no constituency, and neither is a column taken at random.
-                self.open(Open::Constituency, ONE_CONSTITUENCY);
+                self.check(
+                    "constituency = [{ id = \"1\" }]",
+                    say!("no column names a constituency, so all ballots are taken to be of one"),
+                );
             }
         }
         if choices.kind == DraftKind::Custom {
@@ -262,6 +269,18 @@ impl Writer {
                     self.line("# role = \"yes\"  # OPEN: yes or no");
                 }
                 _ => {}
+            }
+        }
+        let is_russian = options.iter().any(|option| !option.name.is_ascii());
+        for (role, words) in [("yes", ["Yes", "Да"]), ("no", ["No", "Нет"])] {
+            // A program that adds up writes no row for an answer that nobody gave.
+            if matches!(options, [only] if answers && !unsaid && answer(&only.name) != Some(role == "yes")) {
+                self.line(&format!(
+                    "\n[[{table}]]\nid = {}\nrole = {}",
+                    text(words[usize::from(is_russian)]),
+                    text(role)
+                ));
+                self.lacks_an_answer = true;
             }
         }
         if unsaid && !self.open.contains(&Open::Answers) {

@@ -52,6 +52,14 @@ impl Ledger {
             let question =
                 say!("Under “{header}”, some rows have {}. Do they count? They are {rows} of {all}.", counted(&void));
             self.ask(column.file, question, column.ways(&void));
+        } else if column.tells_maslikhats_apart(request.choices.kind) {
+            let question = say!("“{header}” has {values}. Each maslikhat is elected by itself. Which is meant?");
+            let each = column
+                .values
+                .iter()
+                .take(NAMED)
+                .map(|(value, _)| say!("{}    count this one", column.filter(value, RowFilter::only)));
+            self.ask(column.file, question, each);
         } else if column.explains_empty_choices() {
             let empty = column.those(|value| column.without_choice.contains(&value));
             let question =
@@ -153,6 +161,14 @@ impl<'c> LooseColumn<'c> {
         }
     }
 
+    /// Whether it names several maslikhats whose votes would be added up. Their deputies do vote together, for a senator.
+    fn tells_maslikhats_apart(&self, kind: DraftKind) -> bool {
+        matches!(kind, DraftKind::Maslikhat | DraftKind::MajilisList | DraftKind::KurultaiList)
+            && !matches!(self.role, Some(Role::Contest | Role::Constituency))
+            && self.values.len() > 1
+            && (is_all(self.header(), "maslikhat") || self.values.iter().all(|(value, _)| has(value, "maslikhat")))
+    }
+
     /// Whether it tells the rows without a choice from the ballots, as a log tells other events from votes. A remark on a spoilt ballot does not.
     fn explains_empty_choices(&self) -> bool {
         let is_remark = |value: &&str| crate::describe::words::Spoilt::of(value).is_some() || has(value, "doubtful");
@@ -217,7 +233,7 @@ impl<'c> LooseColumn<'c> {
 }
 
 /// The days that a cell may mean: `1/2/1999` has two.
-fn days_in(cell: &str) -> impl Iterator<Item = Date> {
+pub(crate) fn days_in(cell: &str) -> impl Iterator<Item = Date> {
     let day = cell.split([' ', 'T']).next().unwrap_or_default();
     let parts: Option<Vec<i16>> = day.split(['-', '.', '/']).map(|part| part.parse().ok()).collect();
     let orders = match parts.as_deref() {

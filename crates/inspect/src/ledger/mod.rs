@@ -9,11 +9,11 @@ mod standing;
 
 use saylau_tally::message::{Message, ToMessage, say};
 
-pub(crate) use self::column::LooseColumn;
+pub(crate) use self::column::{LooseColumn, days_in};
 pub(crate) use self::documented::documented;
 pub(crate) use self::standing::standing;
+use crate::draft::Assumed;
 use crate::draft::options::visible;
-use crate::draft::{Assumed, in_three_languages};
 use crate::shown::joined;
 use crate::{DraftError, Role, told};
 
@@ -85,8 +85,7 @@ impl Ledger {
     /// The warnings, for the end of `election.toml`.
     pub(crate) fn toml(&self) -> String {
         let entry = |warning: &Message| {
-            let warning = Assumed::from(warning.clone());
-            let text = in_three_languages(|language| format!("{}.", warning.line(language).trim_end_matches('.')));
+            let text = Assumed::from(warning.clone()).text();
             format!("\n[[warning]]  # The result repeats it. Take it out once you have checked it.\ntext = {text}\n")
         };
         self.warnings.iter().map(entry).collect()

@@ -1,15 +1,20 @@
 //! Files and sheets that are not counted, have no rows or seem to be cut, and those that make more contests than the law has.
 
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
+
 use saylau_reading::column::Kind;
 use saylau_reading::grid::Class;
 use saylau_tally::message::{Message, say};
 
+use super::papers::Paper;
+use crate::draft::options::role;
 use crate::ledger::Ledger;
 use crate::open::{File, OpenTable};
 use crate::shown::plain;
 use crate::taken::Taken;
 use crate::told::shell_word;
-use crate::{DraftChoices, tables};
+use crate::{DraftChoices, DraftKind, tables};
 
 /// A last figure that is so many times less than the others of its candidate may have lost a digit.
 const CUT: u64 = 5;
@@ -136,4 +141,28 @@ pub(super) fn one_contest(results: &[Taken], together: bool, choices: &DraftChoi
     });
     let question = say!("The tables hold {} contests, and this election is one. Which is meant?", titles.len());
     ledger.ask(&results[0].open.called(), question, ways.iter().map(plain));
+}
+
+/// Asks about a file with two of the names beside another with more, for the same places: added up, two rounds would be one.
+pub(super) fn runoff_among_them(paper: &Paper, choices: &DraftChoices, ledger: &mut Ledger) {
+    let mut files: BTreeMap<&PathBuf, (BTreeSet<usize>, BTreeSet<Vec<&str>>)> = BTreeMap::new();
+    for place in
+        paper.places.iter().filter(|_| choices.kind == DraftKind::President || choices.kind.in_constituencies())
+    {
+        let (names, stations) = files.entry(&place.taken.open.files[place.line().0].path).or_default();
+        names.extend(place.figures.iter().map(|figure| figure.name).filter(|name| role(paper.names[*name]).is_none()));
+        stations.insert(place.station());
+    }
+    let [one, other] = &Vec::from_iter(files)[..] else { return };
+    let ((path, (pair, again)), (_, (names, stations))) = if one.1.0.len() == 2 { (one, other) } else { (other, one) };
+    if pair.len() == 2 && names.len() > 2 && pair.is_subset(names) && !again.is_disjoint(stations) {
+        ledger.ask(
+            &path.display().to_string(),
+            say!("It has only two of the candidates of the other file. Is it the second round?"),
+            [
+                say!("--second-round FILE --second-date DAY    yes: name it here, and not among the other files"),
+                say!("If not, give it a row for each candidate, with 0 for those without votes."),
+            ],
+        );
+    }
 }

@@ -16,6 +16,9 @@ use crate::describe::words::{has, is_all};
 use crate::ledger::documented;
 use crate::{DraftChoices, DraftKind, Role};
 
+/// No more than one ballot in so many is blank.
+const FEW_BLANK: u128 = 8;
+
 /// The roles that headers give to the columns that nobody has told. Rows are chosen by those that are `filtered`.
 pub(crate) fn bound(table: &Table, filtered: &[usize], choices: &DraftChoices) -> Vec<(usize, Is)> {
     let is_open = |column: &&Column| {
@@ -51,6 +54,9 @@ pub(crate) fn bound(table: &Table, filtered: &[usize], choices: &DraftChoices) -
             // The electors of each region choose its senator.
             (_, Some(Says::Region)) if choices.kind == DraftKind::Senate && !has_contests => {
                 Is::Header(Header::Contest)
+            }
+            (None, Some(Says::Region)) if column.header.is_none() && column.kind == Kind::Text && choices.answers() => {
+                Is::Header(Header::Place)
             }
             // A remark tells no two rows of one station apart.
             _ if column.kind == Kind::Text && Word::Notes.is(&column.name) => Is::Nothing,
@@ -99,10 +105,21 @@ fn counts(table: &Table, choices: &DraftChoices) -> Option<Vec<(usize, Is)>> {
     }
     let votes = (votes.at, Is::Header(Header::Votes));
     if let Some(choice) = table.columns.iter().find(|column| chooses(column)) {
+        // One name shows no pattern, so the headers alone say what a unanimous vote is.
+        if choice.distinct == 1
+            && choices.decides()
+            && table.columns.iter().filter(|column| chooses(column)).count() == 1
+        {
+            return Some(vec![votes, (choice.at, Is::Header(Header::Choice))]);
+        }
         // Parties have members too, so only an election makes votes of a mere count.
         return (is_size && (choices.decides() || is_all(&choice.name, "chosen"))).then(|| vec![votes]);
     }
-    let choice = table.columns.iter().find(|column| column.kind == Kind::Text && is_all(&column.name, "chosen"))?;
+    let choice = table.columns.iter().find(|column| {
+        column.kind == Kind::Text
+            && (is_all(&column.name, "chosen")
+                || (choices.answers() && column.distinct == 1 && words::is_answer(column.text(0))))
+    })?;
     Some(vec![votes, (choice.at, Is::Header(Header::Choice))])
 }
 
@@ -158,4 +175,21 @@ pub(crate) fn spelt_twice(table: &Table, choices: &DraftChoices) -> Option<usize
     let is_contest = |column: &&Column| column.header == Some(Header::Contest) && choices.kind.in_constituencies();
     let [column] = table.columns.iter().filter(is_contest).collect::<Vec<_>>()[..] else { return None };
     (values(column).iter().filter(|(text, _)| !words::is_nothing(text)).count() > column.distinct).then_some(column.at)
+}
+
+/// Takes the rows without a name for blank ballots, as a program that groups ballots writes them. A subtotal has no name either, but far more votes.
+pub(crate) fn blank_ballots(table: &mut Table, choices: &DraftChoices) {
+    let headed = |fits: &dyn Fn(&Column) -> bool| {
+        table.columns.iter().filter(|column| fits(column)).map(|column| column.at).collect::<Vec<_>>()
+    };
+    let names = headed(&|column| column.kind == Kind::Text && chooses(column));
+    let ([name], [votes]) = (&names[..], &headed(&|column| column.header == Some(Header::Votes))[..]) else { return };
+    let (name, votes) = (&table.columns[*name], &table.columns[*votes]);
+    let rows = (0..table.rows()).filter(|row| name.text(*row).is_empty() && name.name_code(*row) == 0);
+    let blank: u128 = rows.map(|row| u128::from(votes.number(row))).sum();
+    if choices.kind != DraftKind::Custom && (1..=votes.whole() / FEW_BLANK).contains(&blank) {
+        let at = name.at;
+        table.columns[at].spoil_nameless();
+        table.notes.push(say!("The rows without a name are taken to count blank ballots ({blank})."));
+    }
 }

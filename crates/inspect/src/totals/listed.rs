@@ -11,19 +11,19 @@ use super::names::{may_be_one, without};
 use super::papers::Paper;
 use super::said::{invalid_option, same_option};
 use crate::TallyError;
-use crate::ballots::lists::{Candidate, List};
+use crate::ballots::lists::{Candidate, List, Withdrawal};
 use crate::draft::options::role;
 use crate::ledger::Ledger;
 use crate::plan::Request;
 use crate::shown::plain;
 
-/// The names and codes in the tables that the list writes otherwise, each with its name there. What is in only one of the two is a loose end.
+/// The names and codes in the tables that the list writes otherwise, each with its name there, and the list. What is in only one of the two is a loose end.
 pub(super) fn spellings(
     path: &Path,
     papers: &[Paper],
     request: &Request,
     ledger: &mut Ledger,
-) -> Result<BTreeMap<String, String>, TallyError> {
+) -> Result<(BTreeMap<String, String>, Vec<Candidate>), TallyError> {
     // Which column of the list the tables speak of shows by their codes, also once these have their names.
     let code =
         |name: &str| request.hints.same.iter().rfind(|(code, meant)| meant == name && code.contains(char::is_numeric));
@@ -59,7 +59,14 @@ pub(super) fn spellings(
             }
         }
     }
-    for one in listed.iter().filter(|one| !found.contains(&(&one.name, &one.code))) {
+    // A runoff has two of them, the list may be of both votes, and whoever withdrew may be struck from the protocol.
+    let is_missed = |one: &Candidate| {
+        !request.hints.is_runoff
+            && one.facts.withdrawal != Some(Withdrawal::BeforeTheVote)
+            && (one.constituency.is_some() == request.choices.splits()
+                || listed.iter().all(|other| other.constituency.is_some() == one.constituency.is_some()))
+    };
+    for one in listed.iter().filter(|one| is_missed(one) && !found.contains(&(&one.name, &one.code))) {
         ledger
             .warn(plain(&say!("“{}” is in the list of candidates, and no table has a figure for this name", one.name)));
     }
@@ -70,7 +77,7 @@ pub(super) fn spellings(
             spellings.insert(written.to_owned(), name.to_owned());
         }
     }
-    Ok(spellings)
+    Ok((spellings, listed))
 }
 
 fn ask(paper: &Paper, at: usize, listed: &[&Candidate], ledger: &mut Ledger) {

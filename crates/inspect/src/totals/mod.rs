@@ -11,14 +11,18 @@ mod names;
 mod papers;
 mod places;
 pub(crate) mod said;
+pub(crate) mod sheets;
 
 use std::collections::BTreeSet;
 
 use saylau_sheets::alike::fold;
 use saylau_tally::message::{Message, say};
 
+pub(crate) use self::names::may_be_one;
 use self::papers::Paper;
+pub(crate) use self::said::{invalid_option, same_option, values};
 use crate::ballots::Hints;
+use crate::ballots::lists::Candidate;
 use crate::ledger::Ledger;
 use crate::open::OpenTable;
 use crate::plan::Request;
@@ -34,6 +38,8 @@ pub(crate) struct Looked {
     pub again: Option<(Hints, Vec<Message>)>,
     /// The loose ends of the tables as they are read now.
     pub ledger: Ledger,
+    /// The table of candidates.
+    pub listed: Option<Vec<Candidate>>,
 }
 
 /// Looks at the `results`, which may be counted `together`, and at the tables beside them that are `unread`.
@@ -44,15 +50,20 @@ pub(crate) fn look(
     request: &Request,
 ) -> Result<Looked, TallyError> {
     refuse_unusable(request.hints)?;
+    let are_places = sheets::are_places(results, &request.choices);
     let papers = if is_plain_sum(results, request) {
         Vec::new()
     } else {
-        Paper::all(results, together || is_one_contest(&request.choices), &request.choices)
+        Paper::all(results, together || are_places || is_one_contest(&request.choices), &request.choices)
     };
     let mut ledger = Ledger::default();
-    let spellings = match &request.hints.candidates {
-        Some(path) => listed::spellings(path, &papers, request, &mut ledger)?,
-        None => names::spellings(&papers, request),
+    let answers = names::for_and_against(&papers, request)?;
+    let (spellings, listed) = match &request.hints.candidates {
+        _ if !answers.is_empty() => (answers, None),
+        Some(path) => {
+            listed::spellings(path, &papers, request, &mut ledger).map(|(all, listed)| (all, Some(listed)))?
+        }
+        None => (names::spellings(&papers, request), None),
     };
     let lines =
         spellings.iter().map(|(written, name)| crate::shown::plain(&say!("“{written}” is counted as “{name}”.")));
@@ -62,11 +73,14 @@ pub(crate) fn look(
         columns::look(taken, &papers, request, &mut ledger);
     }
     names::look(&papers, request, &mut ledger);
-    files::one_contest(results, together, &request.choices, &mut ledger);
+    if !are_places {
+        files::one_contest(results, together, &request.choices, &mut ledger);
+    }
     for paper in &papers {
         places::look(paper, request, &mut ledger);
+        files::runoff_among_them(paper, &request.choices, &mut ledger);
     }
-    Ok(Looked { again, ledger })
+    Ok(Looked { again, ledger, listed })
 }
 
 /// Whether long tables are only added up, and have no two names that are one: then nobody waits for a look at each of their places.
@@ -90,17 +104,10 @@ fn is_one_contest(choices: &DraftChoices) -> bool {
 
 /// An option that only ballots have a use for is never dropped.
 pub(crate) fn refuse_unusable(hints: &Hints) -> Result<(), DraftError> {
-    let given = [
-        ("--second-round", !hints.second_round.is_empty()),
-        ("--second-date", hints.second_date.is_some()),
-        ("--voters", hints.voters.is_some()),
-        ("--amends-constitution", hints.amends_constitution.is_some()),
-        ("--keep", hints.keep.is_some()),
-    ];
-    given.into_iter().find(|(_, is_given)| *is_given).map_or(Ok(()), |(option, _)| {
-        Err(said::refused(
-            option,
-            say!("only ballots take this option, and these files are not read as ballots; leave it out, or if each row is a ballot, name the column of the choice, as in --column choice=4"),
-        ))
-    })
+    let why = || {
+        say!(
+            "only ballots take this option, and these files are not read as ballots; leave it out, or if each row is a ballot, name the column of the choice, as in --column choice=4"
+        )
+    };
+    hints.keep.map_or(Ok(()), |_| Err(crate::amend::refused("--keep", why())))
 }

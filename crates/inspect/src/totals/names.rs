@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::headers::{self, Says};
+use saylau_reading::column::{Column, Kind};
 use saylau_reading::words::{self, Header, Word};
 use saylau_sheets::alike::fold;
 use saylau_sheets::nearest::distance;
@@ -11,13 +12,14 @@ use saylau_tally::message::{Message, say};
 use super::headed::{counts_a_way, is_mostly_known};
 use super::papers::{Paper, Place};
 use super::said::{invalid_option, same_option};
-use crate::DraftKind;
-use crate::describe::words::has;
-use crate::draft::options::{role, visible};
+use crate::ballots::lists::List;
+use crate::describe::words::{answer, has};
+use crate::draft::options::{AGAINST_ALL, role, visible};
 use crate::ledger::Ledger;
 use crate::plan::Request;
 use crate::shown::{column_word, joined, plain};
 use crate::told::RowFilter;
+use crate::{DraftKind, TallyError};
 
 /// Among more names than this, none is compared with each of the others.
 const MOST_COMPARED: usize = 300;
@@ -84,12 +86,38 @@ pub(super) fn spellings(papers: &[Paper], request: &Request) -> BTreeMap<String,
     all
 }
 
+/// Where one person stands and the votes are for and against: the name for the first, which a column or the list of candidates gives, and against all for the second.
+pub(super) fn for_and_against(papers: &[Paper], request: &Request) -> Result<BTreeMap<String, String>, TallyError> {
+    let is_by_law = request.choices.kind != DraftKind::Custom && !request.choices.answers();
+    let [paper] = papers else { return Ok(BTreeMap::new()) };
+    let given = |wanted: bool| paper.names.iter().find(|name| answer(name) == Some(wanted) && !is_said(name, request));
+    let (Some(yes), Some(no), 2, true) = (given(true), given(false), paper.names.len(), is_by_law) else {
+        return Ok(BTreeMap::new());
+    };
+    let list = request.hints.candidates.as_deref().map(|path| List::read(path, &request.look)).transpose()?;
+    let listed = list.as_ref().and_then(List::only_name).map(str::to_owned);
+    let is_name =
+        |column: &&Column| has(&column.name, "candidates") && column.distinct == 1 && column.kind == Kind::Text;
+    let in_table = paper.places[0]
+        .taken
+        .table
+        .columns
+        .iter()
+        .find(is_name)
+        .map(|column| column.name_of(paper.places[0].row).to_owned());
+    let name = listed.or(in_table).filter(|name| !name.is_empty());
+    Ok(name
+        .into_iter()
+        .flat_map(|name| [((*yes).to_owned(), name), ((*no).to_owned(), AGAINST_ALL.to_owned())])
+        .collect())
+}
+
 fn folded_words(name: &str) -> BTreeSet<String> {
     name.split(|letter: char| !letter.is_alphanumeric()).map(fold).filter(|word| !word.is_empty()).collect()
 }
 
 /// Whether two names have the same words in another order, or one has fewer words, initials, a cut end or a wrong letter.
-pub(super) fn may_be_one(one: &str, other: &str) -> bool {
+pub(crate) fn may_be_one(one: &str, other: &str) -> bool {
     let (mine, theirs) = (folded_words(one), folded_words(other));
     let only = |ones: &BTreeSet<String>, others| ones.difference(others).cloned().collect::<Vec<String>>();
     let (only_mine, only_theirs) = (only(&mine, &theirs), only(&theirs, &mine));
@@ -234,7 +262,14 @@ fn nobody(paper: &Paper, request: &Request, ledger: &mut Ledger) {
                 say!("“{name}” would be elected or take part in a runoff, but it is an answer. What was voted on?");
             let ways = [
                 say!("--rule question    for or against one person; leave out --kind and any other --rule"),
-                say!("{}    votes against all candidates", same_option(name, "Against all")),
+                match paper.names.iter().find(|other| answer(other).is_some() && answer(other) != answer(name)) {
+                    Some(other) if paper.names.len() == 2 => {
+                        let (yes, no) = if answer(name) == Some(true) { (name, other) } else { (other, name) };
+                        let both = format!("{} {}", same_option(yes, "NAME"), same_option(no, AGAINST_ALL));
+                        say!("{both}    for and against NAME, who stands alone")
+                    }
+                    _ => say!("{}    votes against all candidates", same_option(name, AGAINST_ALL)),
+                },
                 stands(),
             ];
             ledger.ask(&paper.file(), plain(&question), ways.iter().map(plain));

@@ -21,6 +21,9 @@ use crate::{DraftKind, Role, given};
 /// Two stations hardly have the same figures by chance where two of these are so large.
 const TELLING: u64 = 50;
 
+/// Among many stations with only two figures each, these have to be larger.
+const TELLING_OF_TWO: u64 = 300;
+
 /// A program that groups ballots writes no row for a candidate without votes. One who should have so many is missed.
 const MISSED: u64 = 20;
 
@@ -100,7 +103,8 @@ fn doubles(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     for place in &paper.places {
         let mut figures: Vec<(usize, u64)> = place.figures.iter().map(|figure| (figure.name, figure.votes)).collect();
         figures.sort_unstable();
-        let is_telling = figures.iter().filter(|(_, votes)| *votes >= TELLING).count() > 1;
+        let telling = if figures.len() < 3 && paper.places.len() > USUAL { TELLING_OF_TWO } else { TELLING };
+        let is_telling = figures.iter().filter(|(_, votes)| *votes >= telling).count() > 1;
         let station = place.station();
         let name: Vec<String> = station.iter().map(|cell| fold(cell)).collect();
         let same_name: &Place = by_name.entry(name).or_insert(place);

@@ -9,6 +9,7 @@ use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
 use super::headed;
+use crate::amend::refused;
 use crate::ballots::Hints;
 use crate::draft::Cells;
 use crate::given::{self, Given};
@@ -42,15 +43,11 @@ pub(crate) struct Applied {
     unmet: BTreeMap<String, Message>,
 }
 
-pub(super) fn refused(option: &str, why: Message) -> DraftError {
-    DraftError::Unclear { file: format!("`{option}`"), question: why, readings: Message::default() }
-}
-
-pub(super) fn same_option(written: &str, name: &str) -> String {
+pub(crate) fn same_option(written: &str, name: &str) -> String {
     format!("--same {}", shell_word(&format!("{written}={name}")))
 }
 
-pub(super) fn invalid_option(name: &str) -> String {
+pub(crate) fn invalid_option(name: &str) -> String {
     format!("--invalid {}", shell_word(name))
 }
 
@@ -65,7 +62,7 @@ pub(super) fn with_spellings(hints: &Hints, spellings: &BTreeMap<String, String>
 }
 
 /// The texts of a column, each with the number of rows that have it.
-pub(super) fn values(column: &Column) -> Vec<(&str, u64)> {
+pub(crate) fn values(column: &Column) -> Vec<(&str, u64)> {
     let mut rows = vec![0; column.texts.len()];
     for cell in &column.cells {
         rows[*cell as usize] += 1;
@@ -104,7 +101,9 @@ impl<'s> Said<'s> {
             applied.filtered.push(at);
             if !out.is_empty() {
                 applied.skipped.insert(at + 1, out.iter().map(|row| column.text(*row).to_owned()).collect());
-                applied.left_out.push(left_out(&table, &filters, &out));
+                applied
+                    .left_out
+                    .extend(filters.iter().any(|filter| filter.is_said()).then(|| left_out(&table, &filters, &out)));
             }
         }
         table.of_rows(&rows)

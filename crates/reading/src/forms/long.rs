@@ -566,6 +566,9 @@ fn name_in(called: &[&Column], row: u32) -> Name {
     let mut name = Name::new(said(called, row));
     if called.iter().any(|column| column.is_spoilt(row as usize)) {
         name.account = Some(Account::Invalid);
+        if name.text.is_empty() {
+            crate::facts::NAMELESS.clone_into(&mut name.text);
+        }
     }
     name
 }

@@ -4,11 +4,9 @@ mod columns;
 mod copies;
 mod namesakes;
 
-use std::collections::BTreeSet;
-
 use saylau_tally::message::say;
 
-use super::contests::{Contest, Election};
+use super::contests::Election;
 use super::{Asking, Read, Stop};
 use crate::draft::Assumed;
 use crate::draft::options::visible;
@@ -48,7 +46,6 @@ impl Loose<'_> {
             read.numbers_written_twice(ledger);
             read.weights_in_thousands(ledger);
         }
-        self.missing_in_the_runoff(ledger);
         let choices = self.asking.choices;
         let seats = choices
             .seats
@@ -85,44 +82,6 @@ impl Loose<'_> {
             ledger.note(say!("{option} changes nothing: no ballot has this value."));
         }
     }
-
-    /// Warns of stations that have ballots in the first round of a constituency, and none in its runoff.
-    fn missing_in_the_runoff(&self, ledger: &mut Ledger) {
-        let stations = |contest: &Contest| {
-            let mut found = BTreeSet::new();
-            for part in &contest.parts {
-                let Read { table, roles, .. } = &self.all[part.table];
-                let Some(stations) = roles.station.last().map(|at| &table.columns[*at]) else { continue };
-                let codes: BTreeSet<_> = part
-                    .groups()
-                    .map(|group| (part.area.map(|at| (at, table.columns[at].code(group))), stations.code(group)))
-                    .collect();
-                found.extend(codes.into_iter().map(|(area, station)| {
-                    (area.map(|(at, code)| &table.columns[at].values[code]), &stations.values[station])
-                }));
-            }
-            found
-        };
-        for second in &self.election.contests {
-            let Some(first) = self.election.contests.iter().find(|first| Some(&first.id) == second.follows.as_ref())
-            else {
-                continue;
-            };
-            let (before, again) = (stations(first), stations(second));
-            let areas: BTreeSet<_> = again.iter().map(|(area, _)| *area).collect();
-            let missing: Vec<&str> = before
-                .difference(&again)
-                .filter(|(area, _)| areas.contains(area))
-                .map(|(_, station)| station.as_str())
-                .collect();
-            if !missing.is_empty() {
-                ledger.warn(say!(
-                    "these stations of the first round have no ballots in the runoff: {}",
-                    super::some(missing)
-                ));
-            }
-        }
-    }
 }
 
 /// What `--only` and `--skip` have left out. One that meets no row is an error, for it may be misspelt.
@@ -151,8 +110,13 @@ pub(super) fn left_out(all: &[Read], request: &Request) -> Result<Vec<Assumed>, 
                 .into());
         }
     }
-    for Read { table, .. } in all {
-        for cells in Vec::from_iter(&table.left_out).chunk_by(|((one, _), _), ((next, _), _)| one == next) {
+    for Read { table, files, .. } in all {
+        let filters = files.filters(request.filters);
+        let is_said = |((at, _), _): &(&(usize, String), &u64)| {
+            filters.get(at).is_none_or(|filters| filters.iter().any(|filter| filter.is_said()))
+        };
+        let left_out: Vec<_> = table.left_out.iter().filter(is_said).collect();
+        for cells in left_out.chunk_by(|((one, _), _), ((next, _), _)| one == next) {
             let column = &table.columns[cells[0].0.0];
             let values: Vec<(&str, u64)> = cells.iter().map(|((_, cell), rows)| (cell.as_str(), **rows)).collect();
             let rows: u64 = values.iter().map(|(_, rows)| rows).sum();

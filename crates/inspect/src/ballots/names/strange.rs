@@ -12,7 +12,7 @@ use crate::DraftKind;
 use crate::ballots::lists::Candidate;
 use crate::ballots::{Asking, Stop, joined, lines};
 use crate::describe::words::{self, has_digit};
-use crate::draft::options::role;
+use crate::draft::options::{AGAINST_ALL, role};
 use crate::ledger::Ledger;
 
 /// So many values are asked about at once.
@@ -131,6 +131,12 @@ impl Names<'_> {
         let answers = ["Yes", "No"].map(|answer| say!("--same {}    another word for this answer", same(answer)));
         let spelling = match meant {
             _ if self.asking.choices.answers() => answers.to_vec(),
+            _ if words::answer(name) == Some(true) => {
+                vec![say!("--same {}    votes for NAME, who stands alone", same("NAME"))]
+            }
+            _ if words::answer(name) == Some(false) => {
+                vec![say!("{}    votes against all candidates", format!("--same {}", same(AGAINST_ALL)))]
+            }
             Some(meant) => vec![say!("--same {}    another spelling of this name", same(meant))],
             None => vec![say!("--same {}    another spelling of NAME", same("NAME"))],
         };

@@ -12,7 +12,7 @@ use super::super::{Assumed, Draft, DraftChoices, DraftError, DraftKind, DraftRul
 use super::{Writer, in_three_languages, stem, text};
 use crate::ballots::contests::{Contest, Vote};
 use crate::ballots::sources::Source;
-use crate::ballots::{Hints, Register, Standing};
+use crate::ballots::{Hints, Standing};
 use crate::describe::heads::Lie;
 use crate::source::Holds;
 
@@ -20,7 +20,6 @@ use crate::source::Holds;
 pub(crate) struct Ballots<'b> {
     pub contests: &'b [Contest],
     pub sources: Vec<Source>,
-    pub register: Option<&'b Register>,
     /// Each file of ballots as it was given, and its name in the folder.
     pub files: &'b [(PathBuf, String)],
     /// Registers and protocols, forms and exports.
@@ -51,7 +50,7 @@ pub(crate) fn of_ballots(found: &Ballots, choices: &DraftChoices, hints: &Hints)
             readings: Message::default(),
         });
     }
-    let mut files = [found.files, &placed.files].concat();
+    let files = [found.files, &placed.files].concat();
     let mut writer = Writer { has_ballots: true, ..Writer::default() };
     let above = found.titles.iter().find(|title| title.split_whitespace().count() > 1).map(String::as_str);
     let surveyed = found
@@ -88,13 +87,7 @@ pub(crate) fn of_ballots(found: &Ballots, choices: &DraftChoices, hints: &Hints)
             .filter(|check| found.contests.len() == 1 || check.id == contest.id)
             .flat_map(|check| &check.options)
             .map(|one| Standing { id: one.id.clone(), name: one.name.clone(), role: None, party: None });
-        writer.papers(contest, &unseen.collect::<Vec<_>>(), &parties, choices);
-    }
-    if let Some(register) = found.register {
-        let mut taken = files.iter().map(|(_, name)| name.to_lowercase()).collect();
-        let name = place::free(&mut taken, None, &register.path);
-        writer.voters(register, &name, found.contests, choices);
-        files.push((register.path.clone(), name));
+        writer.papers(contest, &unseen.collect::<Vec<_>>(), &parties, choices, hints);
     }
     found.sources.iter().for_each(|source| writer.source_of_ballots(source, found.files, choices));
     writer.sources(&found.others, &of_others, &placed);
@@ -155,12 +148,6 @@ impl Writer {
         {
             self.line(&format!("round = 2\nfollows = {}", text(first)));
             hints.second_date.iter().for_each(|date| self.key("date", &date.to_string()));
-        }
-        hints.amends_constitution.iter().for_each(|amends| self.key("amends_constitution", &amends.to_string()));
-        if let Some(entitled) =
-            contest.papers.first().and_then(|paper| paper.entitled).filter(|_| !contest.in_constituencies)
-        {
-            self.key("entitled", &entitled.to_string());
         }
         let is_national = matches!(kind, "majilis-constituency" | "senate") && contest.follows.is_none();
         let assumed = [
@@ -223,6 +210,7 @@ impl Writer {
         unseen: &[Standing],
         parties: &BTreeMap<String, String>,
         choices: &DraftChoices,
+        hints: &Hints,
     ) {
         let table = if contest.in_constituencies { "contest.constituency.option" } else { "contest.option" };
         for paper in &contest.papers {
@@ -234,7 +222,9 @@ impl Writer {
                     .filter(|_| contest.vote == Vote::List)
                     .iter()
                     .for_each(|seats| self.key("seats", &seats.to_string()));
-                paper.entitled.iter().for_each(|entitled| self.key("entitled", &entitled.to_string()));
+                if choices.kind == DraftKind::Senate && hints.voters.is_none() && contest.follows.is_none() {
+                    self.line("# entitled = 0  # OPEN: how many electors there are, unless --voters says it");
+                }
             }
             let unseen = unseen
                 .iter()
@@ -257,26 +247,6 @@ impl Writer {
                 }
             }
         }
-    }
-
-    fn voters(&mut self, register: &Register, name: &str, contests: &[Contest], choices: &DraftChoices) {
-        self.line("\n[register]");
-        self.key("file", &text(name));
-        self.lie(&register.lie, &DraftChoices { member: None, encoding: None, ..choices.clone() });
-        self.skip(&register.skip, &|at| (at + 1).to_string());
-        let marks = [(register.has_spaces, "thousands = \" \""), (register.has_points, "decimal = \".\"")];
-        let marks: Vec<&str> = marks.into_iter().filter_map(|(has, mark)| has.then_some(mark)).collect();
-        if !marks.is_empty() {
-            self.key("numbers", &format!("{{ {} }}", marks.join(", ")));
-        }
-        self.line("[register.columns]");
-        self.key("station", &format!("{:?}", register.station.iter().map(|at| at + 1).collect::<Vec<_>>()));
-        if let Some(at) = register.constituency {
-            let local = contests.iter().filter(|contest| contest.in_constituencies && contest.vote != Vote::List);
-            let each: Vec<String> = local.map(|contest| format!("{} = {}", text(&contest.id), at + 1)).collect();
-            self.key("constituency", &format!("{{ {} }}", each.join(", ")));
-        }
-        self.key("on_list", &(register.voters + 1).to_string());
     }
 
     /// How a file is opened, and where its data begin.

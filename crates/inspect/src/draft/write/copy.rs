@@ -81,10 +81,23 @@ pub(crate) fn of_copy(copy: &Figures, assumed: &[Assumed], choices: &DraftChoice
     if apart {
         writer.key("contest", &text("contest"));
     }
+    if writer.lacks_an_answer {
+        writer.key("empty_votes", &text("zero"));
+    }
+    let region = if copy.regions.is_empty() { "" } else { ", region = \"region\"" };
     writer.line(&format!(
-        "columns = {{ {first} = \"{first}\", station = {station}, choice = \"choice\", votes = \"votes\" }}"
+        "columns = {{ {first} = \"{first}\", station = {station}, choice = \"choice\", votes = \"votes\"{region} }}"
     ));
-    Draft { copy: Some((name, table(&[first, "station", "choice", "votes"], rows))), ..writer.finish(files) }
+    let figures = if copy.regions.is_empty() {
+        table(&[first, "station", "choice", "votes"], rows)
+    } else {
+        let placed = |[first, station, choice, votes]: [String; 4]| {
+            let region = copy.regions.get(&station).cloned().unwrap_or_default();
+            [first, station, choice, votes, region]
+        };
+        table(&[first, "station", "choice", "votes", "region"], rows.into_iter().map(placed))
+    };
+    Draft { copy: Some((name, figures)), ..writer.finish(files) }
 }
 
 /// A row for each figure of a contest. The votes of one option may be `blank` ballots.

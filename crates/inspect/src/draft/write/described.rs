@@ -1,5 +1,6 @@
 //! Writes a source without a layout.
 
+use saylau_reading::facts::NAMELESS;
 use saylau_tally::message::say;
 
 use super::super::described::{Cells, Described, EMPTY};
@@ -25,6 +26,8 @@ impl Writer {
         self.described_rows(described);
         if described.empty_is_zero && choices.kind == DraftKind::Custom {
             self.check("empty_votes = \"zero\"", EMPTY);
+        } else if (described.empty_is_zero || self.lacks_an_answer) && described.blank == 0 {
+            self.line("empty_votes = \"zero\"  # where a row is lacking");
         } else if described.empty_is_zero {
             // A protocol has every figure.
             let why = say!(
@@ -81,7 +84,7 @@ impl Writer {
             if at == 0 {
                 self.line("[source.choices]");
             }
-            self.key(&text(cell), &text(meaning));
+            self.key(&text(if cell == NAMELESS { "" } else { cell }), &text(meaning));
         }
     }
 

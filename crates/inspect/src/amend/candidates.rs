@@ -1,0 +1,118 @@
+//! What the table of candidates says beyond the names in the files: who withdrew, in which order lists were registered, how long they are, whose
+//! party is whose, and who stood and has no figure.
+
+use std::collections::BTreeSet;
+
+use saylau_sheets::alike::fold;
+use saylau_tally::election::{BallotOption, Constituency, Contest, Role};
+use saylau_tally::text::{Id, Language, Text};
+use toml_edit::{Table, value};
+
+use super::text::tables;
+use super::{Election, is_second};
+use crate::TallyError;
+use crate::ballots::lists::{Candidate, Facts, List, Withdrawal};
+use crate::describe::words::likeness;
+use crate::draft::options::can_be_id;
+
+impl Election<'_> {
+    /// Enters this into the first rounds, and gives the names of those who left before the runoff.
+    pub(super) fn enter_candidates(&mut self) -> Result<Vec<String>, TallyError> {
+        let Some(path) = &self.request.hints.candidates else { return Ok(Vec::new()) };
+        let mut contests = self.contests()?;
+        contests.retain(|contest| !is_second(contest));
+        let listed = if let Some(listed) = self.plan.listed.take() {
+            listed
+        } else {
+            let papers = || contests.iter().flat_map(|contest| &contest.constituencies);
+            let names = papers().flat_map(|paper| &paper.options).map(|option| fold(name(option)));
+            let places: BTreeSet<String> = papers().map(|paper| fold(paper.id.as_str())).collect();
+            List::read(path, &self.request.look)?.candidates(&names.collect(), &places)?
+        };
+        for before in &contests {
+            let mut contest = before.clone();
+            for paper in &mut contest.constituencies {
+                if self.plan.are_tables {
+                    self.add_those_without_figures(paper, &listed, (before, contests.len()));
+                }
+                self.enter_facts(paper, &listed)?;
+            }
+            if contest != *before {
+                self.list_papers(&contest)?;
+            }
+        }
+        let left = listed.into_iter().filter(|one| one.facts.withdrawal == Some(Withdrawal::BeforeTheRunoff));
+        Ok(left.map(|one| one.name).collect())
+    }
+
+    /// Totals may have no row for somebody without votes. Where it is plain on which paper of a contest among so many they stood, they are put on it.
+    fn add_those_without_figures(
+        &self,
+        paper: &mut Constituency,
+        listed: &[Candidate],
+        (contest, contests): (&Contest, usize),
+    ) {
+        let is_only =
+            contests == 1 && contest.constituencies.len() == 1 && listed.iter().all(|one| one.constituency.is_none());
+        let own: Vec<&Candidate> = listed.iter().filter(|one| is_only || stands_in(one, paper)).collect();
+        // The table of a runoff alone may be that of the first round.
+        for one in
+            own.iter().filter(|one| one.facts.withdrawal.is_none() && (!self.request.hints.is_runoff || own.len() == 2))
+        {
+            let is_there = paper.options.iter().any(|option| {
+                crate::totals::may_be_one(name(option), &one.name) || fold(name(option)) == fold(&one.name)
+            });
+            let id = Id::new(one.name.as_str()).ok().filter(|_| !is_there && !self.request.choices.answers());
+            let (name, role) = (Text::same(&one.name), Role::Contender);
+            paper.options.extend(id.map(|id| BallotOption {
+                id,
+                name,
+                role,
+                registered: None,
+                candidates: None,
+                party: None,
+            }));
+        }
+    }
+
+    fn enter_facts(&mut self, paper: &mut Constituency, listed: &[Candidate]) -> Result<(), TallyError> {
+        let place = paper.clone();
+        for option in &mut paper.options {
+            // Namesakes may stand in two constituencies.
+            let named = listed.iter().filter(|one| likeness(&one.name) == likeness(name(option)));
+            let Some(one) = named.max_by_key(|one| stands_in(one, &place)) else { continue };
+            let Facts { withdrawal, registered, length } = one.facts;
+            if withdrawal == Some(Withdrawal::BeforeTheVote) {
+                option.role = Role::Withdrawn;
+            }
+            (option.registered, option.candidates) = (registered.or(option.registered), length.or(option.candidates));
+            if let Some(party) = one.party.as_ref().filter(|party| option.party.is_none() && **party != one.name) {
+                option.party = self.party(party)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// The identifier of a party, which is listed if it is new.
+    fn party(&mut self, name: &str) -> Result<Option<Id>, TallyError> {
+        let parties = tables(self.edit()?.root(), "party");
+        let known = parties
+            .iter()
+            .find(|party| party.get("name").or(party.get("id")).and_then(|own| own.as_str()) == Some(name));
+        let known = known.and_then(|party| Some(party.get("id")?.as_str()?.to_owned()));
+        let id = known.unwrap_or_else(|| {
+            let id = if can_be_id(name) { name.to_owned() } else { format!("party-{}", parties.len() + 1) };
+            parties.push(Table::from_iter([("id", value(&id)), ("name", value(name))]));
+            id
+        });
+        Ok(Id::new(id).ok())
+    }
+}
+
+pub(super) fn name(option: &BallotOption) -> &str {
+    option.name.get(Language::English)
+}
+
+fn stands_in(one: &Candidate, paper: &Constituency) -> bool {
+    one.constituency.as_deref().map(likeness) == Some(likeness(paper.id.as_str()))
+}

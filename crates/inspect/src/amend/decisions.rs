@@ -1,0 +1,230 @@
+//! What a commission has decided: lots drawn, rulings given, findings accepted and figures corrected.
+
+use std::fs;
+use std::path::PathBuf;
+
+use jiff::civil::Date;
+use saylau_sheets::folder::cannot_read;
+use saylau_tally::election::Election as Model;
+use saylau_tally::finding::Code;
+use saylau_tally::law::{self, ContestResult};
+use saylau_tally::message::{Message, say};
+use saylau_tally::outcome::{DecisionKind, Outcome, Question, QuestionKind, RecordedDecision, Value};
+use saylau_tally::text::{Id, Language, Text};
+use toml_edit::{Array, Item, Table, value};
+
+use super::text::{day, name, tables};
+use super::{Election, is_one_file, refused};
+use crate::ballots::some;
+use crate::describe::words::likeness;
+use crate::draft::options::visible;
+use crate::plan::Purpose;
+use crate::told::shell_word;
+use crate::{DraftError, TallyError};
+
+/// What a commission has decided.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Decisions {
+    /// Who was drawn by lot, in the order of the ties.
+    pub lots: Vec<String>,
+    /// Who, or which reading of the law, was chosen by a ruling.
+    pub rulings: Vec<String>,
+    /// The codes of the blocking findings that it accepts.
+    pub accepted: Vec<String>,
+    /// Why it accepts them.
+    pub reason: Option<String>,
+    /// The day of all these.
+    pub day: Option<Date>,
+    /// Who decided, if not the commission of the election.
+    pub author: Option<String>,
+    /// The table of corrections.
+    pub corrections: Option<PathBuf>,
+}
+
+/// One `--lot` or `--ruling`.
+#[derive(Clone, Copy)]
+struct Answer<'a> {
+    by: DecisionKind,
+    chosen: &'a str,
+}
+
+impl Answer<'_> {
+    fn refused(self, why: Message) -> DraftError {
+        let option = if self.by == DecisionKind::Lot { "--lot" } else { "--ruling" };
+        refused(&format!("{option} {}", shell_word(self.chosen)), why)
+    }
+
+    /// Whom it names among some options of a contest, or readings of the law.
+    fn among<'i>(self, among: &'i [Id], election: &Model) -> Option<&'i Id> {
+        let is_exact = |id: &&Id| id.as_str() == self.chosen || called(id, election) == self.chosen;
+        let is_alike = |id: &&Id| likeness(called(id, election)) == likeness(self.chosen);
+        among.iter().find(is_exact).or_else(|| among.iter().find(is_alike))
+    }
+}
+
+/// The name of an option. A reading of the law has none but its identifier.
+fn called<'e>(id: &'e Id, election: &'e Model) -> &'e str {
+    let mut constituencies = election.contests.iter().flat_map(|contest| &contest.constituencies);
+    let option = constituencies.find_map(|constituency| constituency.option(id));
+    option.map_or(id.as_str(), |option| option.name.get(Language::English))
+}
+
+/// The questions that a decision can answer, each with its contest and constituency.
+fn open(results: &[ContestResult]) -> impl Iterator<Item = (&Id, &Id, &Question)> {
+    let all = results.iter().flat_map(|result| result.determinations.iter().map(move |one| (&result.contest, one)));
+    all.filter_map(|(contest, one)| match &one.outcome {
+        Outcome::Unresolved { question } if question.kind != QuestionKind::MissingFigure => {
+            Some((contest, &one.constituency, question))
+        }
+        _ => None,
+    })
+}
+
+impl Election<'_> {
+    /// Answers each open question that a lot or a ruling is given for. An answer may call a runoff, whose ballot paper is then completed.
+    pub(super) fn decide_what_is_open(&mut self) -> Result<(), TallyError> {
+        let Decisions { lots, rulings, .. } = self.request.decisions;
+        let of = |by| move |chosen| Answer { by, chosen: String::as_str(chosen) };
+        let mut answers: Vec<Answer> =
+            lots.iter().map(of(DecisionKind::Lot)).chain(rulings.iter().map(of(DecisionKind::Ruling))).collect();
+        let has_runoff = self.loaded()?.election.contests.iter().any(super::is_second);
+        let mut stored = self.loaded.decisions.clone();
+        while has_runoff || !answers.is_empty() {
+            let results = match self.decided()? {
+                Ok(results) => results,
+                Err(law::Error::PairDiffers { contest, constituency, expected, found }) => {
+                    self.complete_pair(&contest, &constituency, &expected, &found)?;
+                    continue;
+                }
+                // Whoever decides the election says why it cannot be.
+                Err(_) => break,
+            };
+            let Some(&answer) = answers.first() else { break };
+            let election = &self.loaded()?.election;
+            let asked = open(&results).find(|(.., question)| answer.among(&question.among, election).is_some());
+            let Some((contest, constituency, question)) = asked else {
+                // A command that is run again finds its decisions in the folder.
+                let is_it = |id: &Id| answer.among(std::slice::from_ref(id), election).is_some();
+                let chosen =
+                    stored.iter_mut().map(|decision| &mut decision.chosen).find(|chosen| chosen.iter().any(is_it));
+                let Some(chosen) = chosen else { return Err(unasked(answer, &results, election).into()) };
+                chosen.retain(|id| !is_it(id));
+                answers.remove(0);
+                continue;
+            };
+            let mut chosen: Vec<Id> = Vec::new();
+            answers.retain(|other| {
+                let id = other.among(&question.among, election).filter(|id| !chosen.contains(id));
+                let id = id.filter(|_| other.by == answer.by && (chosen.len() as u64) < question.choose);
+                chosen.extend(id.cloned());
+                id.is_none()
+            });
+            if (chosen.len() as u64) < question.choose {
+                let tied = some(question.among.iter().map(|id| called(id, election)));
+                let why = say!("{} of {tied} are to be chosen; give the option once for each", question.choose);
+                return Err(answer.refused(why).into());
+            }
+            let (contest, constituency, among) = (contest.clone(), constituency.clone(), question.among.clone());
+            let (author, date) = self.author_and_day(Some(&contest))?;
+            let (question, by) = (question.kind, answer.by);
+            self.record(RecordedDecision { contest, constituency, question, among, chosen, by, author, date })?;
+        }
+        Ok(())
+    }
+
+    fn record(&mut self, decision: RecordedDecision) -> Result<(), TallyError> {
+        let ids = |ids: &[Id]| value(ids.iter().map(Id::as_str).collect::<Array>());
+        let table = Table::from_iter([
+            ("contest", value(decision.contest.as_str())),
+            ("constituency", value(decision.constituency.as_str())),
+            ("question", value(decision.question.name())),
+            ("among", ids(&decision.among)),
+            ("chosen", ids(&decision.chosen)),
+            ("by", value(if decision.by == DecisionKind::Lot { "lot" } else { "ruling" })),
+            ("author", name(|language| decision.author.get(language).to_owned())),
+            ("date", day(decision.date)),
+        ]);
+        tables(self.edit()?.root(), "decision").push(table);
+        // No figure has changed, so the files are read again only for an election that is kept, whose record has the digest of its text.
+        if self.request.purpose == Purpose::Outcome {
+            self.loaded.decisions.push(decision);
+            self.is_stale = false;
+        }
+        Ok(())
+    }
+
+    /// Who has decided, and when. Without a day it is that on which a `contest` was voted on, and the result says so.
+    fn author_and_day(&mut self, contest: Option<&Id>) -> Result<(Text, Date), TallyError> {
+        let decisions = self.request.decisions;
+        let findings = self.loaded.findings.iter().filter(|finding| finding.code == Code::SecondRoundDay);
+        let of_runoff =
+            findings.filter(|finding| contest.is_none() || finding.contest.as_ref() == contest).find_map(|finding| {
+                if let Some(Value::Date(day)) = finding.values.get("date") { Some(*day) } else { None }
+            });
+        let day = decisions.day.or(of_runoff).unwrap_or(self.loaded.election.date);
+        if decisions.day.is_none() && self.request.purpose != Purpose::Outcome {
+            self.assume(say!(
+                "the commission is taken to have decided on the day of voting, as --decided-on is not given"
+            ))?;
+        }
+        let loaded = &self.loaded;
+        let unnamed = say!("Election commission");
+        let [kk, ru, en] = Language::ALL.map(|language| Some(unnamed.get(language).to_owned()));
+        let commission = loaded.commission.as_ref().map(|commission| commission.name.clone());
+        let author = decisions.author.as_deref().map(Text::same).or(commission);
+        Ok((author.unwrap_or(Text { kk, ru, en }), day))
+    }
+
+    pub(super) fn enter_acceptances(&mut self) -> Result<(), TallyError> {
+        let Decisions { accepted, reason, .. } = self.request.decisions;
+        for code in accepted {
+            let loaded = self.loaded()?;
+            if loaded.acceptances.iter().any(|known| known.code == *code && known.station.is_none()) {
+                continue;
+            }
+            if loaded.findings.iter().all(|finding| finding.code != *code) {
+                let why = say!("this election has no such finding; leave the option out");
+                return Err(refused(&format!("--accept {}", shell_word(code)), why).into());
+            }
+            let (author, date) = self.author_and_day(None)?;
+            tables(self.edit()?.root(), "acceptance").push(Table::from_iter([
+                ("code", value(code)),
+                ("author", name(|language| author.get(language).to_owned())),
+                ("date", day(date)),
+                ("reason", value(reason.as_deref().unwrap_or_default())),
+            ]));
+        }
+        Ok(())
+    }
+
+    /// Takes a table of corrections. Where the election has one, the new one has to begin with it, so that no correction is lost.
+    pub(super) fn enter_corrections(&mut self) -> Result<(), TallyError> {
+        let Some(path) = &self.request.decisions.corrections else { return Ok(()) };
+        let read = |path: &PathBuf| fs::read(path).map_err(|error| cannot_read(&path.display().to_string(), &error));
+        let (new, root) = (read(path)?, self.edit()?.root());
+        let named = root.get("corrections").and_then(|table| table.get("file")?.as_str()).map(str::to_owned);
+        let known = self.plan.draft.files.iter_mut().find(|(_, name)| Some(name) == named.as_ref());
+        if let Some((old, _)) = known {
+            if !is_one_file(old, path) && !new.starts_with(read(old)?.trim_ascii_end()) {
+                let why = say!("the election has other corrections already; add these below them in {}", old.display());
+                return Err(refused("--corrections", why).into());
+            }
+            old.clone_from(path);
+        } else {
+            let file = self.take_file(path);
+            self.edit()?.root().insert("corrections", Item::Table(Table::from_iter([("file", file)])));
+        }
+        Ok(self.loaded().map(drop)?)
+    }
+}
+
+/// The error about an answer that fits no open question.
+fn unasked(answer: Answer, results: &[ContestResult], election: &Model) -> DraftError {
+    answer.refused(match open(results).next() {
+        Some((.., question)) => {
+            let tied: Vec<String> = question.among.iter().map(|id| visible(called(id, election))).collect();
+            say!("it names none of the tied: {}", tied.join("; "))
+        }
+        None => say!("it answers no tie and no open question; leave it out"),
+    })
+}

@@ -1,0 +1,59 @@
+//! A table of voters with a row for each of them, and no numbers to add up.
+
+use saylau_sheets::error::Error;
+use saylau_tally::message::say;
+
+use crate::ballots::lists::List;
+use crate::describe::words::{has, is_all, is_marked};
+use crate::draft::options::visible;
+
+/// The column that names each voter, where the table is a roll.
+pub(crate) fn column(list: &List) -> Option<usize> {
+    let is_figure =
+        |at: usize| list.rows[1..].iter().all(|row| row[at].replace(char::is_whitespace, "").parse::<u64>().is_ok());
+    // Beside yes or no for each row, a number is that of one elector.
+    let is_ticked = presence(list).is_some_and(|at| list.rows[1..].iter().all(|row| is_present(&row[at]).is_some()));
+    let names_one = |at: &usize| {
+        let header = &list.rows[0][*at];
+        let is_person = ["voter", "attendee", "person"].iter().any(|meaning| has(header, meaning));
+        is_person
+            && list.hint(*at).is_none_or(|role| !role.is_place())
+            && (!is_figure(*at) || has(header, "identifier") || is_ticked)
+    };
+    let counts = |at: usize| is_figure(at) && !names_one(&at) && list.hint(at).is_none() && presence(list) != Some(at);
+    let numbered = || list.columns().find(|at| is_ticked && has(&list.rows[0][*at], "row-number"));
+    list.columns().find(names_one).or_else(numbered).filter(|_| list.rows.len() > 1 && !list.columns().any(counts))
+}
+
+/// The column that says who was present at a sitting, or how many.
+pub(crate) fn presence(list: &List) -> Option<usize> {
+    let says_it = |at: &usize| list.rows[1..].iter().any(|row| is_all(&row[*at], "present"));
+    list.columns().find(|at| has(&list.rows[0][*at], "present")).or_else(|| list.columns().find(says_it))
+}
+
+/// Whether a cell says that its elector was present; nothing where it says something else.
+pub(crate) fn is_present(cell: &str) -> Option<bool> {
+    let is_denied = || cell.to_lowercase().starts_with("не ") && has(cell, "present");
+    if is_all(cell, "absent") || is_denied() {
+        Some(false)
+    } else {
+        is_marked(cell).or(is_all(cell, "present").then_some(true))
+    }
+}
+
+/// The same table with numbers to add up: one more column counts each row once, and that of the `presence` has ones and zeros.
+pub(super) fn counted(mut list: List, presence: Option<usize>) -> Result<List, Error> {
+    if let Some(at) = presence {
+        for row in 1..list.rows.len() {
+            let Some(is_present) = is_present(&list.rows[row][at]) else {
+                let why = say!("“{}” does not say whether an elector was present", visible(&list.rows[row][at]));
+                return Err(list.wrong(why, say!("write yes or no in line {}", list.lines[row])));
+            };
+            list.rows[row][at] = u8::from(is_present).to_string();
+        }
+    }
+    for (at, row) in list.rows.iter_mut().enumerate() {
+        row.push(if at == 0 { "voters" } else { "1" }.to_owned());
+    }
+    Ok(list)
+}

@@ -1,0 +1,374 @@
+//! The second round: files that are read apart from the first, who left before it, and one of the pair who got no vote.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+
+use saylau_sheets::nearest::nearest;
+use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Role, Round};
+use saylau_tally::message::{Message, say};
+use saylau_tally::rules::Rule;
+use saylau_tally::text::{Id, Language};
+use toml_edit::{Array, InlineTable, Item, Table, value};
+
+use super::candidates::name;
+use super::text::{self, ElectionText, day, inner, number, tables};
+use super::{Election, has_gaps, is_second, refused};
+use crate::ballots::{lines, some};
+use crate::describe::words::likeness;
+use crate::plan::Plan;
+use crate::told::shell_word;
+use crate::totals::{may_be_one, same_option};
+use crate::{DraftChoices, DraftError, DraftKind, DraftRule, TallyError};
+
+/// Where the files of a second round lie in the election's folder.
+const FOLDER: &str = "second-round";
+
+/// The kind and the rule by which the second round of a contest is read; nothing where it can have none.
+fn kind_of_runoff(contest: &Contest) -> Option<(DraftKind, Option<DraftRule>)> {
+    let has_lists = contest.constituencies.iter().any(|one| one.seats.is_some_and(|seats| seats > 1));
+    Some(match contest.kind {
+        ContestKind::President => (DraftKind::President, None),
+        ContestKind::Senate => (DraftKind::Senate, None),
+        ContestKind::MajilisConstituency => (DraftKind::MajilisConstituency, None),
+        ContestKind::Maslikhat { .. } if !has_lists => (DraftKind::MajilisConstituency, None),
+        ContestKind::Custom(Rule::Majority { .. }) => (DraftKind::Custom, Some(DraftRule::Majority)),
+        _ => return None,
+    })
+}
+
+impl Election<'_> {
+    /// Makes second rounds of all contests, whose first are not at hand.
+    pub(super) fn enter_lone_runoff(&mut self) -> Result<(), TallyError> {
+        for contest in if self.request.hints.is_runoff { self.contests()? } else { Vec::new() } {
+            if kind_of_runoff(&contest).is_none() {
+                return Err(refused("--round 2", no_runoff()).into());
+            }
+            let table = self.edit()?.contest(&contest.id);
+            table.insert("round", number(2));
+            table.insert("title", text::name(|language| say!("Second round").get(language).to_owned()));
+            if let Some(assumed) = table.get_mut("assumed").and_then(Item::as_array_mut) {
+                assumed.retain(|one| one.as_str() != Some("constituencies"));
+            }
+        }
+        Ok(())
+    }
+
+    /// How the files of a second round are to be read; nothing where the election holds these very files already.
+    pub(crate) fn choices_of_runoff(&mut self) -> Result<Option<DraftChoices>, TallyError> {
+        let (contests, request) = (self.contests()?, self.request);
+        if contests.iter().any(is_second) {
+            let held: Vec<_> = self.plan.draft.files.iter().filter_map(|(path, _)| fs::read(path).ok()).collect();
+            let given = crate::files::of(&request.hints.second_round)?;
+            if given.iter().all(|path| fs::read(path).is_ok_and(|bytes| held.contains(&bytes))) {
+                return Ok(None);
+            }
+            let why = say!(
+                "the election has its second round already; to change a figure, correct it with --corrections FILE, or replace its file in the election's folder"
+            );
+            return Err(refused("--second-round", why).into());
+        }
+        let (kind, rule) =
+            contests.iter().find_map(kind_of_runoff).ok_or_else(|| refused("--second-round", no_runoff()))?;
+        let date = request.hints.second_date.or(request.choices.date).or(Some(self.loaded.election.date));
+        Ok(Some(DraftChoices { kind, rule, date, seats: None, ..request.choices.clone() }))
+    }
+
+    /// Adds the election of some files as the second round.
+    pub(crate) fn enter_runoff(&mut self, mut second: Plan) -> Result<(), TallyError> {
+        let (contests, loaded) = (self.contests()?, second.take_count()?);
+        let file = second.draft.files.first().map(|(path, _)| path.display().to_string()).unwrap_or_default();
+        let mut text = ElectionText::parse(&second.draft.toml)?;
+        let firsts: Vec<&Contest> = contests.iter().filter(|contest| kind_of_runoff(contest).is_some()).collect();
+        for contest in &loaded.election.contests {
+            let first = followed(contest, &firsts, loaded.election.contests.len()).ok_or_else(|| {
+                let why = say!(
+                    "no contest of the first round has the candidates of this one; name the contests as that does"
+                );
+                DraftError::Unclear { file: file.clone(), question: why, readings: Message::default() }
+            })?;
+            let id = format!("{}-2", first.id);
+            text.take_names(contest, first, &file, has_gaps(&loaded))?;
+            let of_first = self.edit()?.contest(&first.id).clone();
+            let table = text.contest(&contest.id);
+            for key in ["kind", "level", "rule"] {
+                table.remove(key);
+                table
+                    .extend(of_first.get(key).cloned().and_then(|item| item.into_value().ok()).map(|item| (key, item)));
+            }
+            table.extend([("round", number(2)), ("follows", value(first.id.as_str()))]);
+            table.extend(self.request.hints.second_date.map(|date| ("date", day(date))));
+            table.insert("title", title(first, &say!("Second round"), contests.len()));
+            table.insert("assumed", value(assumed_of_runoff(table)));
+            text.rename_contest(&contest.id, &id);
+            let own = self.edit()?;
+            own.contest(&first.id).insert("title", title(first, &say!("First round"), contests.len()));
+            own.register_too(&first.id, &id);
+        }
+        self.plan.lacks_second_date = self.request.hints.second_date.is_none();
+        self.join(second, &loaded, text, FOLDER)
+    }
+
+    /// Enters who left before the runoff: those whom `--withdrawn` names, and those who are `listed` as such.
+    pub(super) fn enter_withdrawals(&mut self, listed: &[String]) -> Result<(), TallyError> {
+        let said = self.request.hints.withdrawn.iter().map(|name| (name, true));
+        for (gone, is_said) in said.chain(listed.iter().map(|name| (name, false))) {
+            let (contests, option) = (self.contests()?, format!("--withdrawn {}", shell_word(gone)));
+            let mut stood = Vec::new();
+            for second in &contests {
+                let Round::Second { follows, dropped_out } = &second.round else { continue };
+                let first = contests.iter().find(|first| first.id == *follows && first.id != second.id);
+                let papers = first.into_iter().flat_map(|first| &first.constituencies);
+                for paper in papers.filter(|paper| second.constituency(&paper.id).is_some()) {
+                    let is_known =
+                        |id: &Id| dropped_out.iter().any(|out| (&out.constituency, &out.option) == (&paper.id, id));
+                    stood.extend(paper.options.iter().map(|one| (second, &paper.id, one, is_known(&one.id))));
+                }
+            }
+            let named: Vec<_> = stood.iter().filter(|(_, _, one, _)| likeness(name(one)) == likeness(gone)).collect();
+            match named[..] {
+                [(.., true)] => {}
+                [(second, constituency, one, false)] => {
+                    let out =
+                        InlineTable::from_iter([("constituency", constituency.as_str()), ("option", one.id.as_str())]);
+                    self.edit()?.drop_out(&second.id, out);
+                }
+                [] if !is_said => {}
+                [] if stood.is_empty() => {
+                    let why = say!(
+                        "this option is for who left between the rounds, and needs both; who left before the vote is marked in the table of --candidates"
+                    );
+                    return Err(refused(&option, why).into());
+                }
+                _ => {
+                    let candidates = some(stood.iter().map(|(_, _, one, _)| name(one)));
+                    return Err(refused(
+                        &option,
+                        say!("the name has to be that of one candidate of the first round: {}", candidates),
+                    )
+                    .into());
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Puts on the ballot paper of a runoff those of the `expected` pair for whom the files have no vote.
+    pub(super) fn complete_pair(
+        &mut self,
+        contest: &Id,
+        place: &Id,
+        expected: &[Id],
+        found: &[Id],
+    ) -> Result<(), TallyError> {
+        let contests = self.contests()?;
+        let options =
+            contests.iter().filter_map(|contest| contest.constituency(place)).flat_map(|paper| &paper.options);
+        let options: BTreeMap<&Id, &BallotOption> = options.rev().map(|option| (&option.id, option)).collect();
+        let only_in = |ones: &[Id], others: &[Id]| -> Vec<&BallotOption> {
+            ones.iter().filter(|id| !others.contains(id)).filter_map(|id| options.get(id).copied()).collect()
+        };
+        let (lacking, strangers) = (only_in(expected, found), only_in(found, expected));
+        let names = |options: &[&BallotOption]| some(options.iter().map(|option| name(option)));
+        let withdrawn: Vec<String> =
+            lacking.iter().map(|one| format!("--withdrawn {}", shell_word(name(one)))).collect();
+        let second = contests
+            .iter()
+            .find(|second| second.id == *contest)
+            .filter(|_| strangers.is_empty() && !lacking.is_empty());
+        let Some(mut second) = second.cloned() else {
+            let question = say!(
+                "The first round sends {} to the runoff, and its files have {}. Who withdrew?",
+                names(&only_in(expected, &[])),
+                names(&only_in(found, &[]))
+            );
+            let way =
+                (!lacking.is_empty()).then(|| say!("{}    the next by votes took the place", withdrawn.join(" ")));
+            let ways = way.into_iter().chain([say!("If nobody did, these are not the files of this runoff.")]);
+            return Err(
+                DraftError::Unclear { file: "`--second-round`".to_owned(), question, readings: lines(ways) }.into()
+            );
+        };
+        for paper in second.constituencies.iter_mut().filter(|paper| paper.id == *place) {
+            paper.options.extend(lacking.iter().copied().cloned());
+        }
+        self.list_papers(&second)?;
+        self.assume(say!(
+            "{} stood in the runoff and got no vote; otherwise say {}",
+            names(&lacking),
+            withdrawn.join(" ")
+        ))?;
+        Ok(())
+    }
+}
+
+fn no_runoff() -> Message {
+    say!(
+        "only one seat that takes a majority has a second round: a President, a constituency, the Senate or --rule majority"
+    )
+}
+
+/// What the result calls a round. That of an only contest needs no other name.
+fn title(first: &Contest, round: &Message, contests: usize) -> Item {
+    text::name(|language: Language| match contests {
+        1 => round.get(language).to_owned(),
+        _ => format!("{}. {}", first.title.get(language), round.get(language)),
+    })
+}
+
+/// What is still assumed of a round whose constituencies and candidates the first one gives.
+fn assumed_of_runoff(contest: &Table) -> Array {
+    let assumed = contest.get("assumed").and_then(Item::as_array).into_iter().flatten().filter_map(|one| one.as_str());
+    assumed.filter(|one| !["ballot-paper", "constituencies"].contains(one)).collect()
+}
+
+fn has_name(paper: &Constituency, option: &BallotOption) -> bool {
+    paper.options.iter().any(|other| option.role == Role::Contender && likeness(name(other)) == likeness(name(option)))
+}
+
+/// The first round of one among so many `seconds`: the only one, that of its name, or that of its candidates.
+fn followed<'f>(second: &Contest, firsts: &[&'f Contest], seconds: usize) -> Option<&'f Contest> {
+    let options = || second.constituencies.iter().flat_map(|paper| &paper.options);
+    let has_names =
+        |first: &&&Contest| first.constituencies.iter().any(|paper| options().any(|one| has_name(paper, one)));
+    match (firsts, &firsts.iter().filter(has_names).collect::<Vec<_>>()[..]) {
+        ([only], _) => Some(*only).filter(|_| seconds == 1),
+        (_, [only]) => Some(**only),
+        _ => firsts.iter().find(|first| likeness(first.id.as_str()) == likeness(second.id.as_str())).copied(),
+    }
+}
+
+impl ElectionText {
+    /// Gives the constituencies and the candidates of a second round the identifiers that they have in the `first`.
+    fn take_names(&mut self, second: &Contest, first: &Contest, file: &str, has_gaps: bool) -> Result<(), DraftError> {
+        let ask = |question, readings| DraftError::Unclear { file: file.to_owned(), question, readings };
+        let (mut renamed, mut ids, mut places) = (second.clone(), BTreeMap::new(), Vec::new());
+        for paper in &mut renamed.constituencies {
+            let earlier = earlier(paper, first, second.constituencies.len() == 1).ok_or_else(|| {
+                let known = some(first.constituencies.iter().map(|one| one.id.as_str()));
+                let why = say!("“{}” is no constituency of the first round, which has {known}; give the file a column that names them so", paper.id.as_str());
+                ask(why, Message::default())
+            })?;
+            for option in &mut paper.options {
+                let is_it = |other: &&BallotOption| {
+                    likeness(name(other)) == likeness(name(option))
+                        || (other.role, option.role) == (Role::AgainstAll, Role::AgainstAll)
+                };
+                match earlier.options.iter().find(is_it) {
+                    Some(known) => {
+                        ids.insert(option.id.to_string(), known.id.to_string());
+                        *option = BallotOption {
+                            role: if known.role == Role::Withdrawn { option.role } else { known.role },
+                            ..known.clone()
+                        };
+                    }
+                    None if option.role != Role::Contender => {}
+                    None => return Err(stranger(name(option), earlier, file)),
+                }
+            }
+            places.push((paper.id.clone(), earlier));
+        }
+        self.list_papers(&renamed);
+        if !has_gaps {
+            self.count_lacking_as_zero(&second.id);
+        }
+        ids.retain(|old, new| old != new);
+        self.sources(&second.id).for_each(|source| rename_options(source, &ids));
+        for (own, earlier) in places {
+            let table = self.constituency(second, &own);
+            if !table.contains_key("entitled") {
+                table.extend(earlier.entitled.map(|entitled| ("entitled", number(entitled))));
+            }
+            if own != earlier.id {
+                self.rename_only_constituency(second, &own, &earlier.id);
+            }
+        }
+        Ok(())
+    }
+
+    /// Where one constituency votes again, no row has to name it.
+    pub(super) fn rename_only_constituency(&mut self, contest: &Contest, old: &Id, new: &Id) {
+        for source in self.sources(&contest.id) {
+            inner(source, "columns").and_then(|columns| columns.remove("constituency"));
+        }
+        let table = self.contest(&contest.id);
+        if *old == Id::nation() {
+            let mut own = Table::from_iter([("id", value(new.as_str()))]);
+            own.extend(["entitled", "option"].into_iter().filter_map(|key| Some((key, table.remove(key)?))));
+            tables(table, "constituency").push(own);
+        } else if *new == Id::nation() {
+            let own = std::mem::take(tables(table, "constituency")).into_iter().flatten();
+            table.extend(own.filter(|(key, _)| ["entitled", "option"].contains(&key.as_str())));
+        } else {
+            self.constituency(contest, old).insert("id", value(new.as_str()));
+        }
+    }
+
+    /// Has the register place the stations of a second round as it does those of the first.
+    fn register_too(&mut self, first: &Id, second: &str) {
+        let columns =
+            self.root().get_mut("register").and_then(|register| register.as_table_like_mut()?.get_mut("columns"));
+        if let Some(each) =
+            columns.and_then(|columns| columns.as_table_like_mut()?.get_mut("constituency")?.as_table_like_mut())
+            && let Some(column) = each.get(first.as_str()).cloned()
+        {
+            each.insert(second, column);
+        }
+    }
+
+    fn drop_out(&mut self, contest: &Id, out: InlineTable) {
+        match self.contest(contest).entry("dropped_out").or_insert(value(Array::new())) {
+            Item::ArrayOfTables(all) => all.push(out.into_table()),
+            all => all.as_array_mut().into_iter().for_each(|all| all.push(out.clone())),
+        }
+    }
+}
+
+/// The constituency of the first round that votes again. One that does so `alone` is known by its candidates, whatever it is called.
+fn earlier<'f>(paper: &Constituency, first: &'f Contest, alone: bool) -> Option<&'f Constituency> {
+    let shares = |other: &&Constituency| paper.options.iter().any(|option| has_name(other, option));
+    let by_names: Vec<&Constituency> = first.constituencies.iter().filter(shares).collect();
+    match (&first.constituencies[..], &by_names[..]) {
+        ([only], _) | (_, &[only]) if alone => Some(only),
+        _ => first.constituency(&paper.id),
+    }
+}
+
+/// The question about a name that the first round does not have.
+fn stranger(written: &str, earlier: &Constituency, file: &str) -> DraftError {
+    let names = || earlier.options.iter().map(name);
+    let meant = names().find(|other| may_be_one(written, other)).or_else(|| nearest(written, names()));
+    let ways = [
+        match meant {
+            Some(meant) => say!("{}    another spelling of this name", same_option(written, meant)),
+            None => say!("{}    another spelling of NAME", same_option(written, "NAME")),
+        },
+        say!("{}    a spoilt ballot", format!("--invalid {}", shell_word(written))),
+    ];
+    let question = say!("What is “{written}”? It did not stand in the first round, which has {}.", some(names()));
+    DraftError::Unclear { file: file.to_owned(), question, readings: lines(ways) }
+}
+
+/// Makes a source count for other identifiers: each old one has its new one.
+fn rename_options(source: &mut Table, ids: &BTreeMap<String, String>) {
+    let mut in_cells: BTreeSet<&String> = ids.keys().collect();
+    for key in ["figures", "options"] {
+        let Some(columns) = inner(source, key) else { continue };
+        let moved: Vec<_> = ids.iter().filter_map(|(old, new)| Some((old, new, columns.remove(old)?))).collect();
+        for (old, new, column) in moved {
+            in_cells.remove(old);
+            columns.insert(new, column);
+        }
+    }
+    if !in_cells.is_empty() {
+        source.entry("choices").or_insert(Item::Table(Table::new()));
+    }
+    let Some(spellings) = inner(source, "choices") else { return };
+    for (_, id) in spellings.iter_mut() {
+        if let Some(new) = id.as_str().and_then(|old| ids.get(old)) {
+            *id = value(new);
+        }
+    }
+    for old in in_cells {
+        spellings.entry(old).or_insert(value(&ids[old]));
+    }
+}

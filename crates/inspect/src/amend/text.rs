@@ -1,0 +1,162 @@
+//! The text of an `election.toml`, edited in place: its comments, and whatever a commission has written into it, stay as they are.
+
+use std::fmt;
+
+use saylau_tally::election::{BallotOption, Contest, Role};
+use saylau_tally::message::Message;
+use saylau_tally::text::{Id, Language, Text};
+use toml_edit::{ArrayOfTables, DocumentMut, InlineTable, Item, Table, TableLike, Value, value};
+
+use crate::DraftError;
+
+/// The keys of the tables that a text may have several of. Only these can be added to another text.
+const REPEATED: [&str; 4] = ["contest", "source", "assumption", "warning"];
+
+pub(crate) struct ElectionText(DocumentMut);
+
+impl fmt::Display for ElectionText {
+    fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
+        self.0.fmt(formatter)
+    }
+}
+
+impl ElectionText {
+    pub(crate) fn parse(toml: &str) -> Result<Self, DraftError> {
+        toml.parse().map(Self).map_err(|error| DraftError::File(Message::same(error.to_string())))
+    }
+
+    pub(crate) fn root(&mut self) -> &mut Table {
+        self.0.as_table_mut()
+    }
+
+    /// Adds the lines of further tables at the end.
+    pub(crate) fn append(&mut self, toml: &str) -> Result<(), DraftError> {
+        for key in REPEATED.into_iter().chain(["decision", "acceptance"]) {
+            if self.0.contains_key(key) {
+                tables(self.root(), key);
+            }
+        }
+        *self = Self::parse(&format!("{self}{toml}"))?;
+        Ok(())
+    }
+
+    /// Adds the contests of another election, with their sources and all that is assumed of them.
+    pub(crate) fn absorb(&mut self, mut other: Self) -> Result<(), DraftError> {
+        other.0.retain(|key, _| REPEATED.contains(&key));
+        // Both files are read in the same way more often than not, and a result need not say so twice.
+        for key in ["assumption", "warning"] {
+            let text = |table: &Table| table.get("text").map(ToString::to_string);
+            let known: Vec<_> = tables(self.root(), key).iter().map(text).collect();
+            tables(other.root(), key).retain(|table| !known.contains(&text(table)));
+        }
+        self.append(&format!("\n{}", other.to_string().trim_start()))
+    }
+
+    /// The table of a contest.
+    pub(crate) fn contest(&mut self, id: &Id) -> &mut Table {
+        with_id(tables(self.root(), "contest"), id)
+    }
+
+    /// The sources that may have rows of a contest.
+    pub(crate) fn sources(&mut self, contest: &Id) -> impl Iterator<Item = &mut Table> {
+        let is_own = |source: &&mut Table| text_of(source, "contest").is_none_or(|id| id == contest.as_str());
+        tables(self.root(), "source").iter_mut().filter(is_own)
+    }
+
+    /// The table that speaks of one constituency: that of the contest itself, where it is held in the nation.
+    pub(crate) fn constituency(&mut self, contest: &Contest, id: &Id) -> &mut Table {
+        let table = self.contest(&contest.id);
+        if table.remove("constituencies").is_some() {
+            for constituency in &contest.constituencies {
+                let listed = with_id(tables(table, "constituency"), &constituency.id);
+                listed.extend(constituency.region.iter().map(|region| ("region", value(region.as_str()))));
+            }
+        }
+        if table.contains_key("constituency") { with_id(tables(table, "constituency"), id) } else { table }
+    }
+
+    /// Lists the ballot paper of every constituency as the contest has it, in the place of whatever the text said of it.
+    pub(crate) fn list_papers(&mut self, contest: &Contest) {
+        let table = self.contest(&contest.id);
+        table.remove("options");
+        table.remove("option");
+        for constituency in &contest.constituencies {
+            let options = constituency.options.iter().map(option).collect();
+            self.constituency(contest, &constituency.id).insert("option", Item::ArrayOfTables(options));
+        }
+    }
+
+    /// Says of the totals of a contest that whoever has no figure in them has no votes.
+    pub(crate) fn count_lacking_as_zero(&mut self, contest: &Id) {
+        for source in self.sources(contest).filter(|source| is_of_totals(source)) {
+            source.insert("empty_votes", value("zero"));
+        }
+    }
+}
+
+pub(crate) fn is_of_totals(source: &Table) -> bool {
+    !source.contains_key("kind") && !source.contains_key("layout")
+}
+
+/// The tables under a key, however they were written; none where the key is new.
+pub(crate) fn tables<'t>(parent: &'t mut Table, key: &str) -> &'t mut ArrayOfTables {
+    if !parent.get(key).is_some_and(Item::is_array_of_tables) {
+        let inline = parent.remove(key).and_then(|item| item.into_array_of_tables().ok());
+        parent.insert(key, Item::ArrayOfTables(inline.unwrap_or_default()));
+    }
+    match &mut parent[key] {
+        Item::ArrayOfTables(tables) => tables,
+        _ => unreachable!("the key was given such tables above"),
+    }
+}
+
+/// The table with an identifier; a new one where none has it.
+fn with_id<'t>(tables: &'t mut ArrayOfTables, id: &Id) -> &'t mut Table {
+    let found = tables.iter().position(|table| text_of(table, "id") == Some(id.as_str()));
+    let at = found.unwrap_or_else(|| {
+        tables.push(Table::from_iter([("id", id.as_str())]));
+        tables.len() - 1
+    });
+    tables.get_mut(at).unwrap_or_else(|| unreachable!("the position was found or made above"))
+}
+
+/// The table under a key, inline or not.
+pub(crate) fn inner<'t>(parent: &'t mut Table, key: &str) -> Option<&'t mut dyn TableLike> {
+    parent.get_mut(key)?.as_table_like_mut()
+}
+
+pub(crate) fn text_of<'t>(table: &'t Table, key: &str) -> Option<&'t str> {
+    table.get(key)?.as_str()
+}
+
+/// The format has no larger number than 63 bits, and no election has so many voters.
+pub(crate) fn number(number: u64) -> Item {
+    value(i64::try_from(number).unwrap_or(i64::MAX))
+}
+
+pub(crate) fn day(day: jiff::civil::Date) -> Item {
+    day.to_string().parse::<Value>().map(Item::Value).unwrap_or_default()
+}
+
+/// A name: once, where all languages have the same.
+pub(crate) fn name(in_language: impl Fn(Language) -> String) -> Item {
+    let names = Language::ALL.map(|language| (language.code(), in_language(language)));
+    if names.iter().all(|(_, name)| *name == names[0].1) {
+        value(&names[0].1)
+    } else {
+        value(InlineTable::from_iter(names))
+    }
+}
+
+fn option(BallotOption { id, name: called, role, registered, candidates, party }: &BallotOption) -> Table {
+    let role = toml::Value::try_from(role).ok().filter(|_| *role != Role::Contender);
+    let keys = [
+        ("id", Some(value(id.as_str()))),
+        ("name", (*called != Text::same(id.as_str())).then(|| name(|language| called.get(language).to_owned()))),
+        ("role", role.as_ref().and_then(toml::Value::as_str).map(value)),
+        ("registered", registered.map(number)),
+        ("candidates", candidates.map(number)),
+        ("party", party.as_ref().filter(|party| *party != id).map(|party| value(party.as_str()))),
+    ];
+    keys.into_iter().filter_map(|(key, item)| Some((key, item?))).collect()
+}

@@ -1,0 +1,255 @@
+//! How many may vote, which no ballot shows and every quorum needs, and how many electors were present.
+
+mod table;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+
+use saylau_sheets::error::Error;
+use saylau_tally::count::{ContestCount, StationCount};
+use saylau_tally::election::{Contest, ContestKind};
+use saylau_tally::message::say;
+use saylau_tally::text::Id;
+use toml_edit::{Array, InlineTable, Item, Table, value};
+
+use self::table::{Row, Voters, whole_number};
+use super::impossible::{above_voters, ballots};
+use super::text::{ElectionText, number};
+use super::{Election, is_second, refused};
+use crate::ballots::lists::List;
+use crate::ballots::{Hints, some};
+use crate::describe::words::likeness;
+use crate::draft::options::visible;
+use crate::{DraftError, InspectOptions, Role, TallyError};
+
+/// The table of voters, unless one number is given.
+pub(crate) fn table(hints: &Hints, look: &InspectOptions) -> Result<Option<List>, Error> {
+    let path = hints.voters.as_deref().filter(|given| whole_number(given).is_none() || Path::new(given).exists());
+    path.map(|path| List::read(Path::new(path), look)).transpose()
+}
+
+/// The voters of each constituency of each contest.
+type Entitled = Vec<BTreeMap<Id, Row>>;
+
+impl Election<'_> {
+    /// Enters `--voters` and `--present`.
+    pub(super) fn enter_voters(&mut self) -> Result<(), TallyError> {
+        let hints = self.request.hints;
+        if let Some(given) = &hints.voters {
+            let option = format!("--voters {given}");
+            let entitled = match table(hints, &self.request.look)? {
+                Some(list) => self.of_table(list, false)?,
+                None => self.one_number(&option, Row { voters: whole_number(given), present: None })?,
+            };
+            self.enter_entitled(&option, entitled)?;
+        }
+        if let Some(present) = hints.present {
+            let option = format!("--present {present}");
+            if self.contests()?.iter().any(|contest| contest.kind != ContestKind::Senate) {
+                return Err(
+                    refused(&option, say!("only the Senate is elected at a sitting; leave the option out")).into()
+                );
+            }
+            let entitled = self.one_number(&option, Row { voters: None, present: Some(present) })?;
+            self.enter_entitled(&option, entitled)?;
+        }
+        Ok(())
+    }
+
+    /// Enters the electors of ballots that have a row for each of them, present or not. These rows are the `roll`.
+    pub(crate) fn enter_sitting(&mut self, roll: List) -> Result<(), TallyError> {
+        let file = roll.path.display().to_string();
+        let entitled = self.of_table(roll, true)?;
+        self.enter_entitled(&file, entitled)
+    }
+
+    fn one_number(&mut self, option: &str, row: Row) -> Result<Entitled, TallyError> {
+        let of = |contest: &Contest| match &contest.constituencies[..] {
+            [only] => Ok(BTreeMap::from([(only.id.clone(), row)])),
+            _ => Err(refused(
+                option,
+                say!(
+                    "each constituency has its own voters; give a table with a row for each, and its number of voters"
+                ),
+            )),
+        };
+        Ok(self.contests()?.iter().map(of).collect::<Result<_, _>>()?)
+    }
+
+    /// The voters by a table. One of stations becomes the register, where it spells them as the count does.
+    fn of_table(&mut self, list: List, has_ballots: bool) -> Result<Entitled, TallyError> {
+        let (contests, counts) = (self.contests()?, self.loaded()?.counts.clone());
+        let stations = || counts.iter().flat_map(|count| &count.stations);
+        let names = stations().flat_map(|one| [Some(&one.station), Some(&one.constituency), one.region.as_ref()]);
+        let is_senate = contests.iter().all(|contest| contest.kind == ContestKind::Senate);
+        let table = Voters::of(list, &names.flatten().map(Id::as_str).collect(), is_senate)?;
+        let by_station = table.stations(&stations().collect::<Vec<_>>());
+        let in_constituencies =
+            contests.iter().filter(|contest| contest.constituencies.iter().any(|one| one.id != Id::nation()));
+        let areas = in_constituencies.flat_map(|contest| &contest.constituencies).map(|one| one.id.as_str());
+        let area = table.column_of(&areas.collect(), Role::Constituency);
+        let region =
+            table.column_of(&stations().filter_map(|one| Some(one.region.as_ref()?.as_str())).collect(), Role::Region);
+        if !has_ballots {
+            table.unused(
+                &[by_station.as_deref().unwrap_or_default(), area.as_slice(), region.as_slice()].concat(),
+                &mut self.ledger,
+            );
+        }
+        if let Some(columns) =
+            by_station.as_ref().filter(|columns| table.is_register(columns, stations(), &contests, area))
+        {
+            let has_regions = stations().any(|one| one.region.is_some());
+            self.enter_register(&table, columns, area, table.headed(Role::Region).filter(|_| !has_regions))?;
+            return Ok(Vec::new());
+        }
+        table.has_each_place_once()?;
+        let mut entitled = Entitled::new();
+        for (contest, count) in contests.iter().zip(&counts) {
+            let is_whole = contest.constituencies.len() == 1;
+            let has_regions = count.stations.iter().all(|one| one.region.is_some());
+            // The lists may come as one sum beside the stations of the constituencies.
+            let has_stations = |_: &&Vec<usize>| count.stations.len() > 1 || contests.len() == 1 || !is_whole;
+            let area = area.filter(|_| contest.constituencies.iter().all(|one| one.id != Id::nation()));
+            entitled.push(match (by_station.as_ref().filter(has_stations), area, region.filter(|_| has_regions)) {
+                (Some(columns), ..) => {
+                    by_place(&table, columns, contest, count, |one| table::station(one, columns.len()))?
+                }
+                (_, Some(at), _) => by_place(&table, &[at], contest, count, |one| one.constituency.as_str())?,
+                (.., Some(at)) => {
+                    by_place(&table, &[at], contest, count, |one| one.region.as_ref().map_or("", Id::as_str))?
+                }
+                _ if is_whole && table.is_all_of(contest, count, contests.len()) => {
+                    BTreeMap::from([(contest.constituencies[0].id.clone(), table.sum())])
+                }
+                _ => {
+                    let why =
+                        say!("no column of this table has the stations, constituencies or regions of the ballots");
+                    let help = say!("spell them as the ballots do, or give one number with --voters");
+                    return Err(table.list.wrong(why, help).into());
+                }
+            });
+        }
+        Ok(entitled)
+    }
+
+    /// Writes the numbers down. Where ballots are weighted, so are voters.
+    fn enter_entitled(&mut self, option: &str, entitled: Entitled) -> Result<(), TallyError> {
+        let unit = 10_u64.pow(self.plan.weight_decimals.unwrap_or(0).into());
+        let (contests, counts) = (self.contests()?, &self.loaded.counts);
+        let mut all = Vec::new();
+        for ((contest, count), entitled) in contests.iter().zip(counts).zip(entitled) {
+            let sums = count.sums().map(|sums| sums.constituencies).unwrap_or_default();
+            for (id, Row { voters, present }) in entitled {
+                let voters = voters.map(|voters| voters.saturating_mul(unit));
+                let cast = sums.get(&id).map_or(0, |sum| ballots(sum, contest));
+                if let Some(voters) = voters.filter(|voters| cast > *voters) {
+                    let (place, ballots) = (visible(id.as_str()), cast);
+                    let why = if contest.constituencies.len() > 1 {
+                        say!(
+                            "“{place}” has more ballots ({ballots}) than voters ({voters}); correct the one that is wrong"
+                        )
+                    } else {
+                        say!("there are more ballots ({ballots}) than voters ({voters}); correct the one that is wrong")
+                    };
+                    return Err(refused(option, why).into());
+                }
+                all.push((contest, id, [("entitled", voters), ("present", present)]));
+            }
+        }
+        for (contest, id, keys) in all {
+            let table = self.edit()?.constituency(contest, &id);
+            table.extend(keys.into_iter().filter_map(|(key, figure)| Some((key, number(figure?)))));
+        }
+        if self.plan.weight_decimals.is_some() {
+            self.assume(say!("--voters is taken for the weights of all who may vote, added up"))?;
+        }
+        Ok(())
+    }
+
+    fn enter_register(
+        &mut self,
+        table: &Voters,
+        station: &[usize],
+        area: Option<usize>,
+        region: Option<usize>,
+    ) -> Result<(), TallyError> {
+        let option = format!("--voters {}", table.list.path.display());
+        if self.plan.weight_decimals.is_some_and(|decimals| decimals > 0) {
+            let why = say!("weights have decimals, so give --voters the sum of all weights as one number");
+            return Err(refused(&option, why).into());
+        }
+        let (file, contests) = (self.take_file(&table.list.path), self.contests()?);
+        let position = |at: usize| i64::try_from(at + 1).unwrap_or(i64::MAX);
+        let mut columns =
+            Table::from_iter([("station", value(station.iter().copied().map(position).collect::<Array>()))]);
+        columns.extend(region.map(|at| ("region", position(at))));
+        let local = contests.iter().filter(|contest| contest.constituencies.iter().all(|one| one.id != Id::nation()));
+        let each = |at| local.map(|contest| (contest.id.as_str(), position(at))).collect::<InlineTable>();
+        columns.extend(area.map(each).map(|each| ("constituency", each)));
+        columns.insert("on_list", value(position(table.column)));
+        let mut register = table.as_register(&file);
+        register.insert("columns", Item::Table(columns));
+        Ok(self.edit()?.put_register(register, &option)?)
+    }
+}
+
+impl ElectionText {
+    fn put_register(&mut self, register: Table, option: &str) -> Result<(), DraftError> {
+        let file = |register: &Item| register.get("file").and_then(Item::as_str).map(str::to_owned);
+        let register = Item::Table(register);
+        if let Some(other) =
+            self.root().get("register").and_then(file).filter(|other| Some(other) != file(&register).as_ref())
+        {
+            return Err(refused(option, say!("{other} lists the stations already; give only one of the two")));
+        }
+        self.root().insert("register", register);
+        Ok(())
+    }
+}
+
+/// The voters of each constituency, where some `columns` of the table name the `place` of each station. The two have to have the same places.
+fn by_place<'c>(
+    table: &Voters,
+    columns: &[usize],
+    contest: &Contest,
+    count: &'c ContestCount,
+    place: impl Fn(&'c StationCount) -> &'c str,
+) -> Result<BTreeMap<Id, Row>, TallyError> {
+    let mut voters = table.by(columns);
+    let mut places: BTreeMap<String, (&str, BTreeSet<&Id>, u64)> = BTreeMap::new();
+    for station in &count.stations {
+        let (_, constituencies, cast) =
+            places.entry(likeness(place(station))).or_insert((place(station), BTreeSet::new(), 0));
+        constituencies.insert(&station.constituency);
+        *cast = cast.saturating_add(ballots(&station.count, contest));
+    }
+    let (mut entitled, mut above) = (BTreeMap::<Id, Row>::new(), Vec::new());
+    for (key, (name, constituencies, cast)) in &places {
+        let lacks =
+            || table.list.wrong(say!("the table has no voters for {}", some([*name])), say!("add a row for it"));
+        let (_, row) = voters.remove(key).ok_or_else(lacks)?;
+        let [constituency] = Vec::from_iter(constituencies)[..] else {
+            let why = say!(
+                "each constituency has its own voters; give a table with a row for each, and its number of voters"
+            );
+            return Err(refused(&format!("--voters {}", table.list.path.display()), why).into());
+        };
+        above.extend(
+            row.voters
+                .filter(|voters| cast > voters && *name != constituency.as_str())
+                .map(|voters| (*name, *cast, voters)),
+        );
+        entitled.entry((*constituency).clone()).and_modify(|sum| *sum = sum.plus(row)).or_insert(row);
+    }
+    // Only some constituencies vote again.
+    let may_lack = is_second(contest) && contest.constituencies.iter().all(|one| one.id != Id::nation());
+    if !voters.is_empty() && !may_lack {
+        let why = say!("there are voters and no ballots for {}", some(voters.values().map(|(name, _)| name.as_str())));
+        return Err(table.list.wrong(why, say!("give the ballots of every place that is in the table")).into());
+    }
+    if !above.is_empty() {
+        return Err(table.list.wrong(above_voters(&above), say!("Correct the file.")).into());
+    }
+    Ok(entitled)
+}

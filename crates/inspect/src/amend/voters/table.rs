@@ -1,0 +1,254 @@
+//! A table of voters: which column has their numbers, and which name the places of a count.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_columns::words::begins_total;
+use saylau_sheets::alike::fold;
+use saylau_sheets::error::Error;
+use saylau_tally::count::{ContestCount, StationCount};
+use saylau_tally::election::Contest;
+use saylau_tally::message::say;
+use saylau_tally::text::Id;
+use toml_edit::{Array, InlineTable, Table, Value, value};
+
+use crate::Role;
+use crate::amend::roll;
+use crate::amend::text::number;
+use crate::ballots::lists::List;
+use crate::ballots::some;
+use crate::describe::words::{self, likeness};
+use crate::ledger::Ledger;
+
+pub(super) struct Voters {
+    pub list: List,
+    /// The column of their numbers.
+    pub column: usize,
+    /// That of the electors who are present.
+    present: Option<usize>,
+    /// That which names each voter, where the table has a row for each.
+    roll: Option<usize>,
+    has_header: bool,
+}
+
+/// The numbers of one place.
+#[derive(Clone, Copy)]
+pub(super) struct Row {
+    pub voters: Option<u64>,
+    pub present: Option<u64>,
+}
+
+impl Row {
+    pub(super) fn plus(self, other: Self) -> Self {
+        let sum = |one: Option<u64>, other: Option<u64>| Some(one?.saturating_add(other?));
+        Self { voters: sum(self.voters, other.voters), present: sum(self.present, other.present) }
+    }
+}
+
+/// A whole number, with or without spaces between its thousands.
+pub(super) fn whole_number(text: &str) -> Option<u64> {
+    words::whole(&text.replace(char::is_whitespace, "")).parse().ok().filter(|_| !text.starts_with('+'))
+}
+
+/// The last parts of a station's name, which may begin with its region or constituency.
+pub(super) fn station(station: &StationCount, parts: usize) -> &str {
+    let name = station.station.as_str();
+    name.rmatch_indices('/').nth(parts - 1).map_or(name, |(at, _)| &name[at + 1..])
+}
+
+impl Voters {
+    /// The table of a count that has these `places`. Who was present matters only at a sitting.
+    pub(super) fn of(list: List, places: &BTreeSet<&str>, is_sitting: bool) -> Result<Self, Error> {
+        let (roll, presence) = (roll::column(&list), roll::presence(&list));
+        let list = if roll.is_some() { roll::counted(list, presence.filter(|_| is_sitting))? } else { list };
+        let places: BTreeSet<String> = places.iter().flat_map(|name| name.split('/')).map(fold).collect();
+        let is_figures = |at: &usize| {
+            2 * list.rows.iter().filter(|row| whole_number(&row[*at]).is_some()).count() >= list.rows.len()
+        };
+        let is_other = |at: &usize| {
+            list.hint(*at).is_some_and(|hint| hint.is_place() || hint == Role::RowNumber)
+                || list.among(*at, &places) + 1 >= list.rows.len().max(2)
+        };
+        let (headed, others): (Vec<usize>, Vec<usize>) = list
+            .columns()
+            .filter(|at| is_figures(at) && ![roll, presence].contains(&Some(*at)))
+            .partition(|at| words::has(&list.rows[0][*at], "voters"));
+        let others: Vec<usize> = others.into_iter().filter(|at| !is_other(at)).collect();
+        let column = match (roll, &if headed.is_empty() { others } else { headed }[..]) {
+            (Some(_), _) => list.columns().end - 1,
+            (None, [only]) => *only,
+            _ => {
+                return Err(list.wrong(
+                    say!("it is not clear which column has the numbers of voters"),
+                    say!("head that column, and no other, `voters`"),
+                ));
+            }
+        };
+        let (present, has_header) = (presence.filter(|_| is_sitting), whole_number(&list.rows[0][column]).is_none());
+        let table = Self { list, column, present, roll, has_header };
+        let lacks = |row: &&Vec<String>| present.iter().chain([&column]).any(|at| whole_number(&row[*at]).is_none());
+        let odd = table.rows().find(lacks).cloned();
+        match odd {
+            Some(row) => Err(table.list.wrong(
+                say!("this row has no whole number of voters: {}", some(row.iter().map(String::as_str))),
+                say!("write the number with digits alone"),
+            )),
+            None => Ok(table),
+        }
+    }
+
+    /// The cell by which a row says that it is a total.
+    fn total(row: &[String]) -> Option<usize> {
+        row.iter().position(|cell| !cell.is_empty()).filter(|at| begins_total(&format!("{} of", row[*at])))
+    }
+
+    pub(super) fn rows(&self) -> impl Iterator<Item = &Vec<String>> {
+        self.list.rows.iter().skip(usize::from(self.has_header)).filter(|row| Self::total(row).is_none())
+    }
+
+    fn figures(&self, row: &[String]) -> Row {
+        Row { voters: whole_number(&row[self.column]), present: self.present.and_then(|at| whole_number(&row[at])) }
+    }
+
+    pub(super) fn headed(&self, role: Role) -> Option<usize> {
+        self.list.columns().find(|at| self.has_header && self.list.hint(*at) == Some(role))
+    }
+
+    /// The column that has most of some places of one `level`, and is not headed as a place of another.
+    pub(super) fn column_of(&self, places: &BTreeSet<&str>, level: Role) -> Option<usize> {
+        let names: BTreeSet<String> = places.iter().map(|name| likeness(name)).collect();
+        let is_other = |hint: Role| match level {
+            _ if hint == Role::RowNumber => level != Role::Station,
+            Role::Station => hint == Role::Constituency,
+            Role::Constituency | Role::Region => hint == Role::Station,
+            _ => false,
+        };
+        let may_be = |at: &usize| {
+            ![Some(self.column), self.present, self.roll].contains(&Some(*at))
+                && !self.list.hint(*at).is_some_and(is_other)
+        };
+        let found = |at: &usize| self.by(&[*at]).keys().filter(|name| names.contains(*name)).count();
+        let best = self.list.columns().filter(may_be).max_by_key(|at| (found(at), self.list.hint(*at) == Some(level)));
+        best.filter(|at| !names.is_empty() && 2 * found(at) >= names.len())
+    }
+
+    /// The columns that name some stations, or the last part of their names where that tells them apart.
+    pub(super) fn stations(&self, stations: &[&StationCount]) -> Option<Vec<usize>> {
+        let is_area = |one: &&StationCount| {
+            [Some(&one.constituency), one.region.as_ref()].iter().flatten().any(|area| area.as_str() == station(one, 1))
+        };
+        if self.roll.is_some() || stations.iter().all(is_area) {
+            return None;
+        }
+        let names: BTreeSet<&str> = stations.iter().map(|one| one.station.as_str()).collect();
+        let parts = names.iter().map(|name| name.split('/').count()).max()?;
+        let part = |at: usize| {
+            let level = if at == 0 { Role::Station } else { Role::Place };
+            self.column_of(&names.iter().filter_map(|name| name.rsplit('/').nth(at)).collect(), level)
+        };
+        let is_enough = || stations.iter().map(|one| station(one, 1)).collect::<BTreeSet<_>>().len() == names.len();
+        let all: Option<Vec<usize>> = (0..parts).rev().map(part).collect();
+        let all = all.filter(|all| all.iter().collect::<BTreeSet<_>>().len() == parts);
+        all.or_else(|| part(0).filter(|_| is_enough()).map(|at| vec![at]))
+    }
+
+    /// Whether the engine can take it for the register: it has to find each station as it is spelt, and to miss none of a constituency.
+    pub(super) fn is_register<'s>(
+        &self,
+        columns: &[usize],
+        stations: impl Iterator<Item = &'s StationCount>,
+        contests: &[Contest],
+        area: Option<usize>,
+    ) -> bool {
+        let (listed, names) =
+            (self.by(columns), stations.map(|one| (one.station.as_str(), station(one, columns.len()))));
+        let names: BTreeSet<(&str, &str)> = names.collect();
+        let is_spelt = |(name, part): &(&str, &str)| listed.get(&likeness(part)).is_none_or(|(spelt, _)| spelt == name);
+        let areas: BTreeSet<&str> =
+            contests.iter().flat_map(|one| &one.constituencies).map(|one| one.id.as_str()).collect();
+        let is_placed = match area {
+            Some(at) => self.rows().all(|row| areas.contains(row[at].as_str())),
+            None => areas == BTreeSet::from([Id::nation().as_str()]) || listed.len() == names.len(),
+        };
+        self.present.is_none() && is_placed && names.iter().all(is_spelt)
+    }
+
+    /// Whether all rows are of a contest that has none of their places: they are the voters themselves, or it is one sum for the whole country.
+    pub(super) fn is_all_of(&self, contest: &Contest, count: &ContestCount, contests: usize) -> bool {
+        let is_nation = contest.constituencies[0].id == Id::nation();
+        let is_one = self.rows().count() == 1 && count.stations.iter().all(|one| one.region.is_none());
+        self.roll.is_some() || is_one || (is_nation && (count.stations.len() == 1 || contests > 1))
+    }
+
+    /// Refuses two rows that nothing but their number of voters can tell apart: added up, they would raise the quorum.
+    pub(super) fn has_each_place_once(&self) -> Result<(), Error> {
+        let is_name = |at: &usize| {
+            ![Some(self.column), self.present].contains(&Some(*at)) && self.list.hint(*at) != Some(Role::RowNumber)
+        };
+        let is_place = |at: &usize| self.list.hint(*at).is_some_and(Role::is_place);
+        // Electors may be numbered anew in each region.
+        let names: Vec<usize> = match self.roll {
+            Some(at) => self.list.columns().filter(is_place).filter(|_| self.present.is_some()).chain([at]).collect(),
+            None => self.list.columns().filter(is_name).collect(),
+        };
+        let mut seen = BTreeSet::new();
+        match self.rows().find(|row| {
+            !names.is_empty() && !seen.insert(names.iter().map(|at| likeness(&row[*at])).collect::<Vec<_>>())
+        }) {
+            Some(row) => Err(self.list.wrong(
+                say!("the table has two rows for {}", some(names.iter().map(|at| row[*at].as_str()))),
+                say!("take one of them out"),
+            )),
+            None => Ok(()),
+        }
+    }
+
+    /// The name and the numbers of each place that some columns name together.
+    pub(super) fn by(&self, columns: &[usize]) -> BTreeMap<String, (String, Row)> {
+        let mut sums: BTreeMap<String, (String, Row)> = BTreeMap::new();
+        for row in self.rows() {
+            let name = columns.iter().map(|at| row[*at].as_str()).collect::<Vec<_>>().join("/");
+            let figures = self.figures(row);
+            sums.entry(likeness(&name)).and_modify(|(_, sum)| *sum = sum.plus(figures)).or_insert((name, figures));
+        }
+        sums
+    }
+
+    pub(super) fn sum(&self) -> Row {
+        self.rows().map(|row| self.figures(row)).reduce(Row::plus).unwrap_or(Row { voters: Some(0), present: None })
+    }
+
+    /// Names the columns that hold neither these `places` nor numbers that are used.
+    pub(super) fn unused(&self, places: &[usize], ledger: &mut Ledger) {
+        let used = [self.roll.as_slice(), places, &[self.column], self.present.as_slice()].concat();
+        self.list.unused(&used, self.has_header, ledger);
+    }
+
+    /// The keys of `[register]` that say how the table is written, which has this name in the election's folder.
+    pub(super) fn as_register(&self, file: &str) -> Table {
+        let lie = &self.list.lie;
+        let totals = self.list.rows.iter().filter_map(|row| Self::total(row).map(|at| (at, row[at].as_str())));
+        let skip = |(at, cell): (usize, &str)| {
+            let position = i64::try_from(at + 1).unwrap_or(i64::MAX);
+            InlineTable::from_iter([("column", Value::from(position)), ("equals", cell.into())])
+        };
+        let skip: Array = totals.collect::<BTreeSet<_>>().into_iter().map(skip).collect();
+        let has = |fits: fn(&String) -> bool| self.rows().any(|row| fits(&row[self.column]));
+        let marks = [
+            ("thousands", " ", has(|cell| cell.contains(char::is_whitespace))),
+            ("decimal", ".", has(|cell| cell.ends_with(".0"))),
+        ];
+        let marks: InlineTable = marks.into_iter().filter_map(|(key, mark, has)| has.then_some((key, mark))).collect();
+        let delimiter = if lie.delimiter == b'\t' { "tab".to_owned() } else { char::from(lie.delimiter).to_string() };
+        let keys = [
+            ("file", Some(value(file))),
+            ("encoding", lie.encoding.as_deref().map(value)),
+            ("sheet", lie.sheet.as_deref().map(value)),
+            ("delimiter", (lie.delimiter != b',').then(|| value(delimiter))),
+            ("skip_rows", (lie.titles > 0).then(|| number(lie.titles))),
+            ("header_rows", (!self.has_header).then(|| number(0))),
+            ("skip", (!skip.is_empty()).then(|| value(skip))),
+            ("numbers", (!marks.is_empty()).then(|| value(marks))),
+        ];
+        keys.into_iter().filter_map(|(key, item)| Some((key, item?))).collect()
+    }
+}

@@ -1,0 +1,187 @@
+//! An election whose files are read in parts: the two votes for a Majilis, and two rounds that one reader cannot take together.
+
+mod sitting;
+mod split;
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+use saylau_ingest::load;
+use saylau_sheets::folder::cannot_read;
+use saylau_tally::message::say;
+
+use self::sitting::Sitting;
+use crate::amend::{Election, refused};
+use crate::ballots::Hints;
+use crate::plan::{Plan, Request, of_files};
+use crate::told::RowFilter;
+use crate::totals::{invalid_option, same_option};
+use crate::{Draft, DraftChoices, DraftError, DraftKind, InspectOptions, TallyError, ballots, files};
+
+/// Some files, or some sheets or rows of them.
+#[derive(Clone, Default)]
+struct Part {
+    paths: Vec<PathBuf>,
+    sheets: Vec<String>,
+    filters: Vec<RowFilter>,
+    /// What `--column` would say of its columns.
+    columns: Vec<String>,
+}
+
+/// Reads the parts of one request.
+struct Reader<'r> {
+    request: &'r Request<'r>,
+    /// Whether there are several, so that an option may speak of another one.
+    is_split: bool,
+    parts: usize,
+    /// For each option that a part had no use for: how many had none, and what one of them said.
+    unmet: BTreeMap<String, (usize, DraftError)>,
+}
+
+/// The election of files, with all that a person says of it.
+pub(crate) fn of_request(request: &Request) -> Result<Plan, TallyError> {
+    let hints = request.hints;
+    let has_rounds =
+        !hints.second_round.is_empty() || hints.second_date.is_some() || split::is_headed_by_rounds(request);
+    let is_sitting = || Sitting::of(request.paths, request).map(|sitting| sitting.is_some());
+    // Ballots show their votes and rounds in one pass, and the first round helps to read the second.
+    if (has_rounds || request.choices.kind == DraftKind::Majilis)
+        && !is_sitting()?
+        && let Some(plan) = ballots::plan(request, false)?
+    {
+        return Election::amended(plan, request, |_| Ok(()));
+    }
+    let (first, second) = split::rounds(request, has_rounds)?;
+    let mut reader = Reader { request, is_split: second.is_some(), parts: 0, unmet: BTreeMap::new() };
+    let plan = reader.first_round(&first)?;
+    let plan = Election::amended(plan, request, |election| reader.runoff(election, second))?;
+    reader.has_met_all()?;
+    Ok(plan)
+}
+
+/// The election in a folder, with all that a person adds to it.
+pub(crate) fn of_folder(folder: &Path, request: &Request) -> Result<Plan, TallyError> {
+    let (loaded, path) = (load(folder, &request.options)?, folder.join("election.toml"));
+    let toml = std::fs::read_to_string(&path).map_err(|error| cannot_read(&path.display().to_string(), &error))?;
+    let named =
+        |file: PathBuf| Some((file.clone(), file.strip_prefix(folder).ok()?.to_string_lossy().replace('\\', "/")));
+    let files = files::of(&[folder.to_owned()])?.into_iter().filter(|file| *file != path).filter_map(named).collect();
+    let mut plan = Plan::of(Draft { toml, files, ..Draft::default() }, Ok(loaded));
+    plan.is_stored = true;
+    let paths = request.hints.second_round.clone();
+    let second = (!paths.is_empty()).then(|| Part { paths, ..Part::default() });
+    let mut reader = Reader { request, is_split: false, parts: 0, unmet: BTreeMap::new() };
+    Election::amended(plan, request, |election| reader.runoff(election, second))
+}
+
+impl Reader<'_> {
+    fn first_round(&mut self, part: &Part) -> Result<Plan, TallyError> {
+        let request = self.request;
+        let hints = &Hints { second_round: Vec::new(), second_date: None, ..request.hints.clone() };
+        let choices = &request.choices;
+        let has_two_votes = choices.kind == DraftKind::Majilis || choices.has_local_lists();
+        if !has_two_votes {
+            return self.read(part, choices, hints);
+        }
+        // Unless they were tried with both rounds, the files may still be ballots.
+        if (choices.kind == DraftKind::Maslikhat || !request.hints.second_round.is_empty())
+            && let Some(plan) = ballots::plan(&Request { paths: &part.paths, hints, ..request.clone() }, false)?
+        {
+            return Ok(plan);
+        }
+        let (of_constituencies, of_lists) = split::votes(part, request)?;
+        self.is_split |= of_constituencies.is_some() && of_lists.is_some();
+        let (candidates, lists) = split::kinds(choices);
+        let constituencies = of_constituencies.map(|part| self.read(&part, &candidates, hints)).transpose()?;
+        match (constituencies, of_lists.map(|part| self.read(&part, &lists, hints)).transpose()?) {
+            (Some(constituencies), Some(lists)) => Election::of(constituencies, request)?.with_lists(lists),
+            (Some(only), None) => Election::of(only, request)?.with_one_vote(false),
+            (None, Some(only)) => Election::of(only, request)?.with_one_vote(true),
+            (None, None) => Err(DraftError::NothingToCount.into()),
+        }
+    }
+
+    fn runoff(&mut self, election: &mut Election, part: Option<Part>) -> Result<(), TallyError> {
+        let Some(part) = part else { return Ok(()) };
+        let Some(choices) = election.choices_of_runoff()? else { return Ok(()) };
+        let hints =
+            &Hints { second_round: Vec::new(), second_date: None, is_runoff: true, ..self.request.hints.clone() };
+        let second = self.read(&part, &choices, hints)?;
+        election.enter_runoff(second)
+    }
+
+    /// The plan of one part. Options that speak of nothing in it are left to the others.
+    fn read(&mut self, part: &Part, choices: &DraftChoices, hints: &Hints) -> Result<Plan, TallyError> {
+        let (mut choices, mut hints, mut filters) = (choices.clone(), hints.clone(), self.request.filters.to_vec());
+        if let [only] = &part.sheets[..] {
+            choices.sheet = Some(only.clone());
+        }
+        choices.columns.extend_from_slice(&part.columns);
+        self.parts += 1;
+        loop {
+            let look = InspectOptions {
+                sheet: choices.sheet.as_deref(),
+                described: choices.describe_votes(),
+                ..self.request.look
+            };
+            let (paths, filtered) = (&part.paths, &[&filters[..], &part.filters].concat());
+            let request = Request {
+                paths,
+                look,
+                choices: choices.clone(),
+                hints: &hints,
+                filters: filtered,
+                sheets: &part.sheets,
+                ..self.request.clone()
+            };
+            let error = match of_part(&request) {
+                Err(TallyError::Draft(error)) if self.is_split => error,
+                planned => return planned,
+            };
+            let option = match &error {
+                DraftError::Unclear { file, .. } => file.trim_matches('`').to_owned(),
+                DraftError::NoColumn { given, .. } => format!("--column {given}"),
+                DraftError::NoReading(_) => "--reading".to_owned(),
+                _ => return Err(error.into()),
+            };
+            let before = (choices.clone(), hints.clone(), filters.len());
+            filters.retain(|filter| filter.option() != option);
+            hints.same.retain(|(written, name)| same_option(written, name) != option);
+            hints.invalid.retain(|name| invalid_option(name) != option);
+            choices
+                .columns
+                .retain(|given| !matches!(error, DraftError::NoColumn { .. }) || format!("--column {given}") != option);
+            choices.reading = choices.reading.filter(|_| option != "--reading");
+            if before == (choices.clone(), hints.clone(), filters.len()) {
+                return Err(error.into());
+            }
+            self.unmet.entry(option).or_insert((0, error)).0 += 1;
+        }
+    }
+
+    /// Refuses an option that no part had a use for.
+    fn has_met_all(self) -> Result<(), DraftError> {
+        self.unmet.into_values().find(|(parts, _)| *parts == self.parts).map_or(Ok(()), |(_, error)| Err(error))
+    }
+}
+
+/// The plan of files that are read together.
+fn of_part(request: &Request) -> Result<Plan, TallyError> {
+    let Some(Sitting { roll, filters, assumed, warning }) = Sitting::of(request.paths, request)? else {
+        return of_files(request).map_err(|unplanned| unplanned.error);
+    };
+    let request = &Request { filters: &[request.filters, &filters].concat(), ..request.clone() };
+    let plan = ballots::plan(request, false)?.ok_or_else(|| {
+        refused(
+            &roll.path.display().to_string(),
+            say!("the rows say who was present, and none has a vote; give this table as --voters beside the ballots"),
+        )
+    })?;
+    let mut election = Election::of(plan, request)?;
+    election.enter_sitting(roll)?;
+    election.assume(assumed)?;
+    if let Some(warning) = warning {
+        election.warn(warning);
+    }
+    election.finished()
+}

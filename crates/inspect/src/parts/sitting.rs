@@ -1,0 +1,105 @@
+//! Ballots for the Senate as the record of a sitting has them: a row for each elector, with whether they were present.
+
+use std::collections::BTreeSet;
+use std::path::PathBuf;
+
+use saylau_sheets::column_name::FileCell;
+use saylau_tally::message::{Message, say};
+
+use crate::amend::roll::{self, is_present};
+use crate::ballots::lists::List;
+use crate::describe::words::is_all;
+use crate::draft::options::visible;
+use crate::plan::Request;
+use crate::told::RowFilter;
+use crate::{DraftKind, Role, TallyError, files};
+
+/// The electors of the whole country are a few thousand, so a longer file is none of theirs.
+const LONGEST: u64 = 4 << 20;
+
+pub(super) struct Sitting {
+    /// All rows, as a table of voters.
+    pub roll: List,
+    /// They leave out the rows that are no ballots.
+    pub filters: Vec<RowFilter>,
+    pub assumed: Message,
+    pub warning: Option<Message>,
+}
+
+impl Sitting {
+    /// Nothing where the files are anything else, or a person has said what the column of the presence is for.
+    pub(super) fn of(paths: &[PathBuf], request: &Request) -> Result<Option<Self>, TallyError> {
+        let Some(roll) =
+            Some(paths).filter(|_| request.choices.kind == DraftKind::Senate).and_then(|paths| rows(paths, request))
+        else {
+            return Ok(None);
+        };
+        let (header, rows) = (&roll.rows[0], &roll.rows[1..]);
+        let names: Vec<[&str; 2]> = header.iter().map(|name| [name.as_str(); 2]).collect();
+        let is_filtered = |at: usize| request.filters.iter().any(|filter| filter.find(&names) == Some(at));
+        let told =
+            |at: usize| request.choices.told().find(|told| told.find(&names).is_ok_and(|found| found.contains(&at)));
+        let is_ticked = |at: &usize| rows.iter().all(|row| is_present(&row[*at]).is_some()) && told(*at).is_none();
+        let presence = roll::presence(&roll).filter(is_ticked).filter(|at| !is_filtered(*at));
+        let has_role = |at: &usize, role| told(*at).map(|told| told.role).or(roll.hint(*at)) == Some(role);
+        let has_rounds = roll.columns().any(|at| has_role(&at, Role::Round));
+        let Some(presence) = presence.filter(|_| roll::column(&roll).is_some() && !has_rounds) else { return Ok(None) };
+        let choice = roll.columns().find(|at| has_role(at, Role::Choice));
+        let (came, absent): (Vec<_>, Vec<_>) =
+            (1..roll.rows.len()).partition(|row| is_present(&roll.rows[*row][presence]) == Some(true));
+        let chosen = |row: &usize| choice.map(|at| roll.rows[*row][at].as_str());
+        let is_vote =
+            |cell: &str| cell.contains(char::is_alphanumeric) && !is_all(cell, "absent") && !is_all(cell, "unranked");
+        if let Some(row) = absent.iter().find(|row| chosen(row).is_some_and(is_vote)) {
+            let why = say!("the elector in line {} was absent, and has a vote", roll.lines[*row]);
+            return Err(roll.wrong(why, say!("Correct the file.")).into());
+        }
+        let cells =
+            |rows: &[usize], at: usize| rows.iter().map(|row| visible(&roll.rows[*row][at])).collect::<BTreeSet<_>>();
+        let skip = |at: usize| move |cell: String| RowFilter::skip(&format!("{0}-{0}", at + 1), &cell).unsaid();
+        let mut filters: Vec<RowFilter> = cells(&absent, presence).into_iter().map(skip(presence)).collect();
+        let mut warning = None;
+        if let Some(at) = choice {
+            filters.extend(cells(&came, at).into_iter().filter(|cell| is_all(cell, "absent")).map(skip(at)));
+            let empty = came.iter().filter(|row| chosen(row) == Some("")).count();
+            warning = (empty > 0 && !is_filtered(at)).then(|| {
+                say!(
+                    "electors who were present and have no choice ({empty}) are counted as blank ballots; if they did not vote, say {}",
+                    RowFilter::skip(&(at + 1).to_string(), "").option()
+                )
+            });
+        }
+        let assumed = say!(
+            "each row is an elector, and “{}” says that {} of {} were present",
+            visible(&header[presence]),
+            came.len(),
+            rows.len()
+        );
+        Ok(Some(Self { roll, filters, assumed, warning }))
+    }
+}
+
+/// The rows of small files with the same header. Where they are several, one more column has the name of each, for that may be its region.
+fn rows(paths: &[PathBuf], request: &Request) -> Option<List> {
+    let paths = files::of(paths).ok()?;
+    let read = |path: &PathBuf| {
+        let mut list = path
+            .metadata()
+            .ok()
+            .filter(|file| file.len() <= LONGEST)
+            .and_then(|_| List::read(path, &request.look).ok())?;
+        let name = FileCell::NAME.of(&path.file_name()?.to_string_lossy()).ok().filter(|_| paths.len() > 1);
+        for (at, row) in list.rows.iter_mut().enumerate() {
+            row.extend(name.clone().map(|name| if at == 0 { "region".to_owned() } else { name }));
+        }
+        Some(list).filter(|list| list.rows.len() > 1)
+    };
+    let mut lists = paths.iter().map(read);
+    let mut all = lists.next()??;
+    for list in lists {
+        let list = list.filter(|list| list.rows[0] == all.rows[0])?;
+        all.rows.extend(list.rows.into_iter().skip(1));
+        all.lines.extend(list.lines.into_iter().skip(1));
+    }
+    Some(all)
+}

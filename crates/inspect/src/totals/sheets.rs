@@ -1,0 +1,89 @@
+//! A workbook with a sheet for each district of one contest, and perhaps one that sums them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_columns::words::{begins_total, ends_in_total, key};
+use saylau_tally::message::{Message, say};
+
+use crate::describe::words::{has, is_second};
+use crate::shown::plain;
+use crate::tables::label;
+use crate::taken::Taken;
+use crate::told::shell_word;
+use crate::{DraftChoices, DraftError, DraftKind};
+
+/// The votes of a table by name.
+fn votes(taken: &Taken) -> BTreeMap<String, u64> {
+    let mut votes = BTreeMap::new();
+    for (_, name, more) in taken.contests().flat_map(|contest| &contest.options).filter(|(.., votes)| *votes > 0) {
+        let sum: &mut u64 = votes.entry(key(name)).or_default();
+        *sum = sum.saturating_add(*more);
+    }
+    votes
+}
+
+fn are_sheets(results: &[Taken]) -> bool {
+    results.len() > 1 && results.iter().all(|taken| taken.open.files[0].path == results[0].open.files[0].path)
+}
+
+/// Whether the sheets are places of the one contest that the law has. Sheets that are called as rounds or questions are none.
+pub(crate) fn are_places(results: &[Taken], choices: &DraftChoices) -> bool {
+    let is_referendum = choices.kind == DraftKind::Referendum;
+    let is_place = |taken: &Taken| {
+        let label = label(taken);
+        let is_round = has(&label, "round") && is_second(&label).is_some();
+        taken.contests().count() == 1
+            && !is_round
+            && !(is_referendum && (has(&label, "motion") || label.contains(char::is_numeric)))
+    };
+    let papers: Vec<BTreeSet<String>> = results.iter().map(|taken| votes(taken).into_keys().collect()).collect();
+    let all: BTreeSet<&String> = papers.iter().flatten().collect();
+    // Somebody may have no votes in a district. Two names of many are a runoff.
+    let is_alike =
+        |paper: &BTreeSet<String>| paper.len() == all.len() || (paper.len() > 2 && 2 * paper.len() > all.len());
+    are_sheets(results)
+        && (super::is_one_contest(choices) || is_referendum)
+        && results.iter().all(is_place)
+        && papers.iter().all(is_alike)
+}
+
+/// Takes out the sheet that sums the others, and says so. One that is called a total and differs from them is a question.
+pub(crate) fn without_summary(results: &mut Vec<Taken>, choices: &DraftChoices) -> Result<Option<Message>, DraftError> {
+    if !are_sheets(results) || choices.kind == DraftKind::Custom {
+        return Ok(None);
+    }
+    let all: Vec<_> = results.iter().map(votes).collect();
+    let of_others = |at: usize| {
+        let mut sums: BTreeMap<String, u64> = BTreeMap::new();
+        for (name, votes) in all.iter().enumerate().filter(|(other, _)| *other != at).flat_map(|(_, votes)| votes) {
+            let sum = sums.entry(name.clone()).or_default();
+            *sum = sum.saturating_add(*votes);
+        }
+        sums
+    };
+    if let Some(at) = (0..all.len()).find(|at| of_others(*at) == all[*at]) {
+        let label = label(&results.remove(at));
+        return Ok(Some(plain(&say!("the sheet “{label}” is the sum of the others, and is not counted again"))));
+    }
+    let is_total =
+        |label: &String| begins_total(&format!("{label} of")) || ends_in_total(label) || has(label, "summary");
+    let Some((at, label)) = results.iter().map(label).enumerate().find(|(_, label)| is_total(label)) else {
+        return Ok(None);
+    };
+    let others = of_others(at);
+    let names = results.iter().flat_map(Taken::contests).flat_map(|contest| &contest.options).map(|(_, name, _)| name);
+    let of = |votes: &BTreeMap<String, u64>, name: &str| votes.get(&key(name)).copied().unwrap_or(0);
+    let name = names.into_iter().find(|name| of(&all[at], name) != of(&others, name)).map_or("", String::as_str);
+    Err(DraftError::Unclear {
+        file: results[at].open.called(),
+        question: plain(&say!(
+            "The sheet “{label}” gives “{name}” {} votes, and the other sheets together {}. Which is right?",
+            of(&all[at], name),
+            of(&others, name)
+        )),
+        readings: crate::ballots::lines([
+            say!("Correct the file."),
+            say!("{}    count this one", format!("--sheet {}", shell_word(&label))),
+        ]),
+    })
+}

@@ -1,0 +1,218 @@
+//! Whatever an election meets, the commands that are printed bring it to its end, and nobody edits an `election.toml`.
+
+use std::fs;
+
+use super::{Desk, numbered, outcome};
+use crate::program::{Run, fixtures};
+
+const PRESIDENT: &str = "--kind president --date 2005-12-04";
+const FIRST: &str = "candidate,votes\nAsh,45\nElm,35\nFir,20\n";
+
+impl Desk {
+    /// Runs the last command that a run has printed, with these words for its placeholders.
+    #[track_caller]
+    fn follow(&self, run: &Run, words: &[(&str, &str)], more: &[&str]) -> Run {
+        let said = format!("{}{}", run.stderr, run.stdout);
+        let (_, command) = said.rsplit_once("saylau certify ").unwrap_or_else(|| panic!("no command in {said}"));
+        let typed: Vec<&str> = (command.lines().next().unwrap().split(' '))
+            .map(|word| words.iter().find(|(placeholder, _)| *placeholder == word).map_or(word, |(_, meant)| *meant))
+            .collect();
+        self.run(&format!("certify {}", typed.join(" ")), more)
+    }
+}
+
+#[track_caller]
+fn ends(run: &Run, code: i32, said: &str) {
+    let all = format!("{}{}", run.stderr, run.stdout);
+    assert!(run.code == Some(code) && all.contains(said), "{:?}: {all}", run.code);
+}
+
+#[test]
+fn a_tie_a_correction_and_a_runoff_lead_to_a_signed_result() {
+    let desk = Desk::new();
+    let commission = fixtures().join("oddities/a-commission-of-seven");
+    let members = fs::read_to_string(commission.join("election.toml")).unwrap();
+    let public = members.split('"').find(|text| text.starts_with("ssh-ed25519")).unwrap();
+    desk.save("chair", fs::read(commission.join("keys/aigul")).unwrap()).save("chair.pub", public);
+    desk.save("members.csv", "name,role,key\nA. Abenova,chairperson,chair.pub\n");
+    desk.save("a.csv", "station,Ash,Elm,Fir,invalid\n11,25,10,20,3\n12,15,20,10,2\n");
+    desk.save(
+        "b.csv",
+        numbered("ballot,station,choice", &[("11,Ash", 30), ("11,Fir", 22), ("12,Ash", 18), ("12,Fir", 30)]),
+    );
+    let tie = desk.run(&format!("certify a.csv {PRESIDENT} --commission members.csv"), &[]);
+    ends(&tie, 3, "Draw a lot for who goes to the runoff: Elm; Fir.");
+    let drawn = desk.follow(&tie, &[("NAME", "Fir")], &["--decided-on", "2005-12-06"]);
+    ends(&drawn, 0, "Runoff: Ash, Fir.");
+    desk.save(
+        "c.csv",
+        "date,author,reason,contest,station,figure,old,new\n2005-12-07,Commission,recount,contest,11,Ash,25,27\n",
+    );
+    let corrected = desk.run("certify a-election --corrections c.csv", &[]);
+    ends(&corrected, 0, "Ash: 42");
+    let before = desk.read("a-election/election.toml");
+    ends(&desk.follow(&corrected, &[("FILE", "a.csv"), ("DAY", "2005-12-18")], &[]), 2, "not the files of this runoff");
+    assert_eq!(desk.read("a-election/election.toml"), before);
+    for signed in [&[][..], &["--key", "chair"]] {
+        let runoff = desk.follow(&corrected, &[("FILE", "b.csv"), ("DAY", "2005-12-18")], signed);
+        ends(&runoff, 0, "Fir is elected President");
+    }
+    desk.said("verify a-result --inputs a-election --commission members.csv --require-signatures");
+    let record = desk.read("a-result/record.json");
+    for kept in ["recount", "2005-12-06", "A. Abenova", "[42,30,30]"] {
+        assert!(record.contains(kept), "{kept}");
+    }
+    assert_eq!(desk.names(), "a-election a-result a.csv b.csv c.csv chair chair.pub members.csv");
+}
+
+#[test]
+fn a_folder_takes_the_runoff_of_one_constituency_and_refuses_another_election() {
+    let desk = Desk::new();
+    desk.save("a.csv", "constituency,candidate,votes\n7,Ash,45\n7,Elm,35\n7,Fir,20\n8,Oak,70\n8,Yew,30\n");
+    desk.save("b.csv", "candidate,votes\nAsh,48\nElm,52\n").save("c.csv", "candidate,votes\nAsh,58\nElm,52\n");
+    let first = desk.run("certify a.csv --kind majilis --date 2004-09-19", &[]);
+    ends(&desk.follow(&first, &[("FILE", "b.csv"), ("DAY", "2004-10-03")], &[]), 0, "Elm is elected");
+    ends(&desk.follow(&first, &[("FILE", "c.csv"), ("DAY", "2004-10-03")], &[]), 2, "has its second round already");
+    ends(&desk.run("certify a-election --kind president", &[]), 2, "is an election's folder");
+    desk.said("verify a-result --inputs a-election");
+}
+
+#[test]
+fn the_next_by_votes_takes_the_place_of_who_withdrew() {
+    let desk = Desk::new();
+    desk.save("a.csv", FIRST).save("b.csv", "candidate,votes\nAsh,48\nFir,52\n");
+    desk.save("list.csv", "name,status\nAsh,\nElm,withdrew before the runoff\nFir,\n");
+    let line = format!("a.csv {PRESIDENT} --second-round b.csv --second-date 2005-12-18");
+    assert!(desk.refused(&line, 2).contains("--withdrawn Elm"));
+    for option in ["--withdrawn=Elm", "--candidates=list.csv"] {
+        let expected = [
+            outcome(&[("Ash", 45), ("Elm", 35), ("Fir", 20)], "runoff", &["Ash", "Elm"]),
+            outcome(&[("Ash", 48), ("Fir", 52)], "elected", &["Fir"]),
+        ];
+        assert_eq!(desk.certify(&line, &[option]), expected.into());
+    }
+}
+
+#[test]
+fn a_vote_may_be_unanimous() {
+    for second in ["candidate,votes\nElm,60\n".to_owned(), numbered("ballot,choice", &[("Elm", 60)])] {
+        let desk = Desk::new();
+        desk.save("a.csv", FIRST).save("b.csv", second).save("list.csv", "name\nAsh\nElm\n");
+        let elected = outcome(&[("Ash", 0), ("Elm", 60)], "elected", &["Elm"]);
+        assert!(
+            desk.certify(&format!("a.csv {PRESIDENT} --second-round b.csv --second-date 2005-12-18"), &[])
+                .contains(&elected)
+        );
+        assert_eq!(desk.certify(&format!("b.csv {PRESIDENT} --round 2 --candidates list.csv"), &[]), [elected].into());
+    }
+    let desk = Desk::new();
+    let found = desk
+        .save("a.csv", "option,votes\nYes,50\n")
+        .certify("a.csv --kind referendum --date 2004-09-19 --voters 60", &[]);
+    assert_eq!(found, [outcome(&[("Yes", 50), ("No", 0)], "adopted", &[])].into());
+}
+
+#[test]
+fn one_candidate_is_voted_for_and_against_once_the_commission_accepts_it() {
+    let ballots = numbered("ballot,choice", &[("for", 40), ("against", 57)]);
+    let totals = "station,candidate,for,against,invalid\n31,Ash,22,30,1\n32,Ash,18,27,2\n";
+    for (table, option) in [
+        (totals, ""),
+        ("choice,votes\nfor,40\nagainst,57\n", "--candidates list.csv"),
+        (&ballots, "--candidates list.csv"),
+    ] {
+        let desk = Desk::new();
+        desk.save("a.csv", table).save("list.csv", "name\nAsh\n");
+        let alone = desk.run(&format!("certify a.csv --kind president --date 1999-01-10 --out out {option}"), &[]);
+        ends(&alone, 3, "--accept one-candidate");
+        ends(&desk.follow(&alone, &[("TEXT", "held")], &[]), 0, "Ash: 40");
+        assert!(desk.read("out/record.json").contains("\"kind\":\"not-elected\""));
+    }
+}
+
+#[test]
+fn the_table_of_candidates_says_who_withdrew_who_was_registered_first_and_how_long_a_list_is() {
+    let ballots = |rows: &[(&str, usize)]| numbered("ballot,choice", rows);
+    for table in
+        ["candidate,votes\nAsh,55\nElm,35\nFir,10\n".to_owned(), ballots(&[("Ash", 55), ("Elm", 35), ("Fir", 10)])]
+    {
+        let desk = Desk::new();
+        desk.save("a.csv", table).save("list.csv", "ФИО;Выбыл\nAsh;да\nElm;нет\nFir;\n");
+        let (_, kind, named) =
+            desk.certify(&format!("a.csv {PRESIDENT} --candidates list.csv"), &[]).pop_first().unwrap();
+        assert!(kind == "runoff" && !named.contains_key("Ash"), "{kind} {named:?}");
+    }
+    // Ten seats: 5.5 and 4.5, and the equal remainders go to the list that was registered earlier.
+    for table in ["party,votes\nAltyn,55\nDala,45\n".to_owned(), ballots(&[("Altyn", 55), ("Dala", 45)])] {
+        let desk = Desk::new();
+        desk.save("a.csv", table)
+            .save("list.csv", "party,registered,candidates\nAltyn,02.08.2004,4\nDala,30.07.2004,9\n");
+        let tie = desk.run("certify a.csv --kind majilis-list --date 2004-09-19 --out out", &[]);
+        ends(&tie, 3, "--candidates FILE");
+        ends(&desk.follow(&tie, &[("FILE", "list.csv")], &[]), 0, "");
+        let record = desk.read("out/record.json");
+        assert!(
+            record.contains(r#"{"option":"Altyn","seats":5,"vacant":1}"#)
+                && record.contains(r#""option":"Dala","seats":5"#),
+            "{record}"
+        );
+    }
+}
+
+#[test]
+fn the_senate_is_counted_as_its_sitting_records_it() {
+    // Of 40 electors 20 vote: a quorum of 30 who are present, and none of 40.
+    let line = "a.csv --kind senate --date 2011-08-19";
+    let rows = |present: usize, vote: bool| {
+        let row = |at: usize| {
+            let choice = ["Ash", "Elm", "did not vote", ""][[14, 20, present].iter().filter(|end| at >= **end).count()];
+            format!(
+                "E{at},Aktobe,{}{}\n",
+                if at < present { "yes" } else { "no" },
+                if vote { format!(",{choice}") } else { String::new() }
+            )
+        };
+        format!(
+            "elector,region,present{}\n{}",
+            if vote { ",choice" } else { "" },
+            (0..40).map(row).collect::<Vec<_>>().concat()
+        )
+    };
+    let (totals, ballots) = (
+        "candidate,votes\nAsh,14\nElm,6\n".to_owned(),
+        numbered("ballot,region,choice", &[("Aktobe,Ash", 14), ("Aktobe,Elm", 6)]),
+    );
+    for (present, kind, named) in [(30, "elected", &["Ash"][..]), (40, "not-valid", &[])] {
+        let (table, number) =
+            (format!("region,electors,present\nAktobe,40,{present}\n"), format!("--voters 40 --present {present}"));
+        for (votes, voters, option) in [
+            (&rows(present, true), String::new(), ""),
+            (&ballots, rows(present, false), "--voters v.csv"),
+            (&totals, rows(present, false), "--voters v.csv"),
+            (&ballots, table.clone(), "--voters v.csv"),
+            (&totals, table.clone(), "--voters v.csv"),
+            (&totals, String::new(), &number),
+        ] {
+            let desk = Desk::new();
+            let found = desk.save("a.csv", votes).save("v.csv", voters).certify(&format!("{line} {option}"), &[]);
+            assert_eq!(found, [outcome(&[("Ash", 14), ("Elm", 6)], kind, named)].into(), "{option}: {votes}");
+        }
+    }
+    let desk = Desk::new();
+    let unstated = desk.save("a.csv", &totals).run(&format!("certify {line} --voters 40"), &[]);
+    ends(&desk.follow(&unstated, &[("N", "30")], &[]), 0, "Ash is elected");
+    assert!(
+        desk.save("a.csv", rows(30, true).replace("E39,Aktobe,no,", "E39,Aktobe,no,Elm"))
+            .refused(line, 2)
+            .contains("line 41 was absent")
+    );
+}
+
+#[test]
+fn two_questions_are_two_however_alike_they_are_answered() {
+    let desk = Desk::new();
+    desk.save("a.csv", numbered("ballot,question 1,question 2", &[("yes,yes", 19), ("no,no", 18), ("yes,spoilt", 3)]));
+    let expected =
+        [outcome(&[("yes", 22), ("no", 18)], "adopted", &[]), outcome(&[("yes", 19), ("no", 18)], "not-adopted", &[])];
+    assert_eq!(desk.certify("a.csv --kind referendum --date 2004-09-19 --voters 60", &[]), expected.into());
+}
