@@ -138,6 +138,23 @@ fn a_party_may_have_a_word_of_protocols_in_its_name() {
 }
 
 #[test]
+fn a_person_may_have_more_than_half_in_every_station() {
+    let rows = (0..14).map(|at| {
+        format!("{},{},{},{},{}\n", 101 + at, 9 + at * at * 3 % 11, 58 + at * 5 % 13, 19 + at * 3 % 7, 1 + at % 3)
+    });
+    let rows = rows.collect::<Vec<_>>().concat();
+    let people = Election::of(&PRESIDENT, &format!("station,Ann Ash,Eva Elm,Fay Fir,invalid\n{rows}"));
+    assert_eq!(people.votes(&[]), "Ann Ash 174, Eva Elm 890, Fay Fir 308");
+    Election::of(&PRESIDENT, &format!("station,Ann Ash,Xq,Fay Fir,invalid\n{rows}")).asks(&[], "may count voters");
+}
+
+#[test]
+fn blank_ballots_are_found_under_every_documented_header_of_the_choice() {
+    let table = "region,Жауап,votes\nNorth,Ash,247\nNorth,Elm,80\nNorth,,6\nSouth,Ash,259\nSouth,Elm,70\nSouth,,5\n";
+    assert_eq!(Election::of(&PRESIDENT, table).votes(&[]), "Ash 506, Elm 150");
+}
+
+#[test]
 fn a_column_keeps_its_role_when_all_its_values_are_equal() {
     let table = "station,ballots_cast,invalid,candidate,votes\n1,450,9,Ash,331\n1,450,9,Elm,210\n2,450,11,Ash,208\n2,450,11,Elm,231\n";
     assert_eq!(Election::of(&PRESIDENT, table).certify(&[]).run.code, Some(3));
@@ -307,12 +324,12 @@ fn options_about_names_work_on_rows_and_on_columns() {
     for table in [long, "station,Ash,Elm,Torn,invalid\n1,310,335,4,3\n2,301,327,6,1\n"] {
         let election = Election::of(&PRESIDENT, table);
         assert_eq!(election.votes(&["--invalid=Torn", "--same=Ash=Ann Ash"]), "Ann Ash 611, Elm 662");
-        election.asks(&["--invalid=Torn", "--keep=last"], "`--keep`");
         election.asks(&["--invalid=Tron"], "no row and no column");
         election.asks(&["--same=Oak=Ash"], "no row and no column");
         let closed = election.and("--candidates=list.csv", "candidate\nAsh\nElm\n");
         assert_eq!(closed.answered("not in the list of candidates", &["--invalid", "Torn"]), "Ash 611, Elm 662");
     }
+    Election::of(&PRESIDENT, long).asks(&["--invalid=Torn", "--keep=last"], "--keep needs a column");
 }
 
 #[test]

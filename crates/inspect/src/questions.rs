@@ -55,6 +55,15 @@ pub(crate) fn answered<'t>(
         (Verdict::Ask(mut question), None) if check == "form" && is_landslide(open, &question.readings, choices) => {
             question.readings.swap_remove(0)
         }
+        (Verdict::Ask(mut question), None)
+            if check == "counts-voters"
+                && is_landslide(open, &question.readings, choices)
+                && are_people(open, &question.readings[0]) =>
+        {
+            let mut reading = question.readings.swap_remove(0);
+            reading.notes.insert(0, question.text);
+            reading
+        }
         (Verdict::Ask(question), None) => return Err(unclear(open, question, check, choices).into()),
     };
     given::obeyed(&open.given, &open.table, &reading)?;
@@ -82,6 +91,16 @@ fn is_landslide(open: &OpenTable, readings: &[Reading], choices: &DraftChoices) 
         && open.table.at(&reading.roles.choices).iter().all(is_name)
         && accounts.peek().is_some()
         && accounts.all(|account| account == Account::Invalid)
+}
+
+/// Whether the header of every choice is written as the full name of a person, and has no word of a protocol in it.
+fn are_people(open: &OpenTable, reading: &Reading) -> bool {
+    open.table.at(&reading.roles.choices).iter().all(|column| {
+        let mut parts = column.name.split_whitespace();
+        parts.clone().count() > 1
+            && parts.all(|part| part.starts_with(char::is_uppercase))
+            && !words::hints_at_account(&column.name)
+    })
 }
 
 /// What is said of one contest. Where there is none of this name, the error names those there are.

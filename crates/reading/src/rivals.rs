@@ -53,7 +53,8 @@ pub(crate) fn no_rival(table: &Table, Proposal { judged, roles, .. }: &Proposal)
         {
             places.entry(fact.place).or_default()[usize::from(fact.choice == leader)] += u128::from(fact.figure);
         }
-        let fewer = places.values().filter(|[others, own]| own < others).count();
+        // A count of voters that was taken before the polls closed falls a little short too.
+        let fewer = places.values().filter(|[others, own]| 10 * own < 9 * others).count();
         fewer > 1 && ratio(fewer, places.len()) > FIFTH
     };
     let (mut first, mut suspects) = (None, FxHashSet::default());
