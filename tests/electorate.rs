@@ -9,6 +9,7 @@ use jiff::civil::date;
 use saylau_ingest::Options;
 use saylau_inspect::{DraftChoices, DraftKind, DraftRule, Hints, InspectOptions, Purpose, Request, RowFilter, plan};
 use saylau_sheets::form::Keep;
+use saylau_sheets::input::Store;
 use saylau_tally::finding::Severity;
 use saylau_tally::text::Language;
 
@@ -218,13 +219,20 @@ fn options(shape: Shape, folder: &Path) -> [(&'static str, Said); 4] {
     [
         ("--rule", said(&plurality)),
         ("--kind", said(&DraftChoices { kind: DraftKind::President, ..day })),
-        ("--candidates", Said { hints: Hints { candidates: Some(paper), ..Hints::default() }, ..said(&plurality) }),
+        (
+            "--candidates",
+            Said {
+                hints: Hints { candidates: Some(Store::default().at(paper)), ..Hints::default() },
+                ..said(&plurality)
+            },
+        ),
         ("--column", said(&DraftChoices { columns: vec![format!("station={station}")], ..plurality })),
     ]
 }
 
 /// The votes of each name, or why there are none.
 fn count(files: &[PathBuf], Said { choices, hints, filters }: &Said) -> Result<BTreeMap<String, u64>, String> {
+    let files = &Store::default().all(files);
     let request = Request::new(files, &InspectOptions::default(), choices, &Options::default());
     let plan =
         plan(&Request { hints, filters, purpose: Purpose::Result, ..request }).map_err(|error| error.to_string())?;

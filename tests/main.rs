@@ -22,6 +22,7 @@ mod forms;
 mod inspect;
 mod law_cases;
 mod levels;
+mod library;
 mod limits;
 mod links;
 #[cfg(unix)]

@@ -6,9 +6,9 @@ use std::path::{Path, PathBuf};
 
 use clap::{CommandFactory, Parser, Subcommand, ValueEnum};
 use jiff::civil::Date;
+use saylau_job::paths::{nameless, result_beside};
 use saylau_parliament::calendar::Office;
 use saylau_report::shell_word;
-use saylau_tally::message::say;
 use saylau_tally::text::Language;
 
 use crate::exit::Failure;
@@ -221,47 +221,12 @@ pub(crate) fn beside(path: &Path, ending: &str) -> Option<PathBuf> {
     Some(named.with_file_name(name))
 }
 
-/// `town` for `town.csv.gz`, and `vote 09.06.2024` for `vote 09.06.2024.xlsx`; a folder as it is.
-pub(crate) fn without_endings(path: &Path) -> PathBuf {
-    let ending = |path: &Path| path.extension().unwrap_or_default().to_string_lossy().to_ascii_lowercase();
-    let last = ending(path);
-    let is_ending = last.len() <= 6
-        && last.starts_with(|first: char| first.is_ascii_alphabetic())
-        && last.chars().all(|letter| letter.is_ascii_alphanumeric());
-    if path.is_dir() || !is_ending {
-        return path.to_owned();
-    }
-    let stem = path.with_extension("");
-    let is_format =
-        ["csv", "tsv", "txt", "json", "jsonl", "xml", "blt", "xlsx", "xls", "ods"].contains(&&*ending(&stem));
-    if is_format { stem.with_extension("") } else { stem }
-}
-
 /// A new folder beside `path`: where there is a `town` already, it is `town-2`, then `town-3`.
 pub(crate) fn new_beside(path: &Path, ending: &str) -> Result<PathBuf, Failure> {
     let first = beside(path, ending).ok_or_else(nameless)?;
     let numbered = (2..).filter_map(|number: u64| beside(&first, &format!("-{number}")));
     let free = |path: &PathBuf| path.symlink_metadata().is_err();
     Ok(iter::once(first.clone()).chain(numbered).find(free).unwrap_or(first))
-}
-
-/// Nothing can be called after a folder without a name, such as `/`.
-pub(crate) fn nameless() -> Failure {
-    say!("say where to write it with --out").into()
-}
-
-/// Where the result of the election in a folder goes: beside it.
-pub(crate) fn result_beside(folder: &Path) -> PathBuf {
-    // Without a slash at the end, after which `-result` would be a name in the folder.
-    let folder: PathBuf = folder.components().collect();
-    match folder.file_name() {
-        Some(name) => {
-            let mut name = name.to_owned();
-            name.push("-result");
-            folder.with_file_name(name)
-        }
-        None => folder.join("../result"),
-    }
 }
 
 /// The command that certifies the election in a folder, with the result beside it.

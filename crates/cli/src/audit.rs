@@ -10,6 +10,7 @@ use saylau_audit::record::{Audit, Audited, COUNTS, FILE, Terms};
 use saylau_audit::risk::limit;
 use saylau_audit::sampler::Seed;
 use saylau_audit::sheet;
+use saylau_job::paths::nameless;
 use saylau_record::{put_files::put_files, result_file::result_file, signatures};
 use saylau_report::{SLIPS, audit_slips, audited, render_audit, render_audit_plan, render_audit_stations, shell_word};
 use saylau_tally::count::Account;
@@ -19,7 +20,7 @@ use saylau_tally::text::Id;
 use saylau_words::Phrases;
 use serde_json::{Value, json};
 
-use crate::arguments::{Lang, beside, nameless};
+use crate::arguments::{Lang, beside};
 use crate::exit::{Exit, Failure, told_as};
 use crate::messages::readable_json;
 

@@ -18,10 +18,10 @@ use serde_json::json;
 
 use crate::drafting::Drafting;
 use crate::exit::{Exit, Failure};
-use crate::init::cannot;
 use crate::output::quiet;
 use crate::own_output::OwnOutput;
 use job::Job;
+use saylau_job::paths::cannot;
 use scanner::Stages;
 
 const EXAMPLE: &str = "\
@@ -137,7 +137,7 @@ pub(crate) fn run(arguments: &Arguments, threads: Option<u16>) -> Result<Exit, F
         doing(&if round == 0 { "Warming up".to_owned() } else { format!("Round {round} of {rounds}") })?;
         match job.run(round > 0) {
             // Too few made-up ballots make no election, and the scanner has its times all the same.
-            Err(_) if stages.is_some() && !drafting.is_said() => break,
+            Err(_) if stages.is_some() && !drafting.election(&[]).is_said() => break,
             done => done?,
         }
     }

@@ -2,9 +2,9 @@
 
 use std::path::PathBuf;
 
-use saylau_inspect::Members;
+use saylau_job::Election;
 
-use crate::exit::Failure;
+use crate::drafting::WithOptions;
 
 #[derive(Clone, Debug, Default, clap::Args)]
 #[command(next_help_heading = "The commission")]
@@ -18,13 +18,7 @@ pub(crate) struct Commission {
 }
 
 impl Commission {
-    pub(crate) fn is_said(&self) -> bool {
-        self.members.is_some()
-    }
-
-    /// What it adds to `election.toml`.
-    pub(crate) fn toml(&self) -> Result<String, Failure> {
-        let members = self.members.as_deref().map(Members::read).transpose()?;
-        Ok(members.map(|members| members.toml(self.commission_name.as_deref())).unwrap_or_default())
+    pub(crate) fn add_to(&self, election: Election) -> Election {
+        election.with_files(Election::commission, &self.members).with("commission-name", &self.commission_name)
     }
 }

@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write as _};
 use std::path::PathBuf;
 
-use saylau_ballots::Scanner;
 use saylau_parliament::composition::{
     Affiliations, Composition, Region, appealed, majilis, registration_suspended, senate_of_elections,
 };
@@ -16,8 +15,10 @@ use saylau_tally::text::{Id, Text};
 use saylau_words::{Chamber, render_composition};
 
 use crate::arguments::Lang;
-use crate::decided::{Decided, edition_named};
+use crate::drafting::WithOptions;
 use crate::exit::{Exit, Failure};
+use crate::limits::max_bytes;
+use saylau_job::{Decided, Election, Input};
 
 const EXAMPLE: &str = "\
 Example, with the folder that `saylau example` writes:
@@ -61,9 +62,9 @@ fn constituency(name: &str) -> Result<Id, String> {
 }
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
-    let edition = arguments.law.as_deref().map(edition_named).transpose()?;
-    let decided = Decided::of_folder(&arguments.folder, edition, Scanner::default(), arguments.lang.into())
-        .map_err(|failure| failure.in_folder(&arguments.folder))?;
+    let election =
+        Election::stored(Input::path(&arguments.folder)).with("law", &arguments.law).with("max-bytes", max_bytes());
+    let decided = election.count()?.decided;
     let (chamber, composition) = put_together(arguments, &decided)?;
     let text = if arguments.json {
         format!("{}\n", as_json(&composition)?)

@@ -5,6 +5,8 @@ use std::path::PathBuf;
 use jiff::civil::Date;
 
 use crate::arguments::day;
+use crate::drafting::WithOptions;
+use saylau_job::Election;
 
 #[derive(Clone, Debug, clap::Args)]
 #[command(next_help_heading = "What the commission decides")]
@@ -34,20 +36,18 @@ pub(crate) struct Decisions {
 }
 
 impl Decisions {
-    pub(crate) fn said(&self) -> saylau_inspect::Decisions {
-        let Self { lot, ruling, accept, reason, decided_on, decided_by, corrections } = self.clone();
-        saylau_inspect::Decisions {
-            lots: lot,
-            rulings: ruling,
-            accepted: accept,
-            reason,
-            day: decided_on,
-            author: decided_by,
-            corrections,
-        }
+    pub(crate) fn add_to(&self, election: Election) -> Election {
+        election
+            .with("lot", &self.lot)
+            .with("ruling", &self.ruling)
+            .with("accept", &self.accept)
+            .with("reason", &self.reason)
+            .with("decided-on", self.decided_on)
+            .with("decided-by", &self.decided_by)
+            .with_files(Election::corrections, &self.corrections)
     }
 
     pub(crate) fn is_said(&self) -> bool {
-        self.said() != saylau_inspect::Decisions::default()
+        !(self.lot.is_empty() && self.ruling.is_empty() && self.accept.is_empty() && self.corrections.is_none())
     }
 }

@@ -12,7 +12,7 @@ use serde_json::json;
 
 use crate::arguments::{Lang, certify_command};
 use crate::exit::{Exit, Failure, told_as};
-use crate::init::{cannot, exists};
+use saylau_job::paths::{cannot, exists};
 
 const EXAMPLE: &str = "\
 Example:

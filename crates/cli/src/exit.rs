@@ -6,13 +6,15 @@ use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
+pub(crate) use saylau_job::Error as Failure;
 use saylau_sheets::error::Error as InputError;
-use saylau_tally::message::{Message, ToMessage, say};
+use saylau_tally::message::{ToMessage, say};
 use saylau_tally::text::Language;
 use serde_json::{Value, json};
 
-use crate::messages::{error_line, readable_json};
+use crate::messages::{doubts, error_line, readable_json};
 use crate::output::{in_colour, quiet};
+use crate::reading::questions_json;
 
 /// How a run ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -68,106 +70,49 @@ pub(crate) fn said(written: &Path, said: io::Result<()>) -> Result<Exit, Failure
     Ok(Exit::Done)
 }
 
-/// An error that ends the run, and what was found before it.
-#[derive(Debug)]
-pub(crate) struct Failure {
-    message: Message,
-    error: Box<dyn std::error::Error + Send + Sync>,
-    /// Doubts about the inputs that may be its cause: in words, and as lines for programs.
-    before: Option<(String, Vec<Value>)>,
+impl Exit {
+    /// The code that a failure ends with.
+    pub(crate) fn of(failure: &Failure) -> Self {
+        if failure.cause().is::<Untold>() { Self::Untold } else { Self::BadInput }
+    }
 }
 
-impl Failure {
-    /// The same failure with the doubts about the inputs that may be its cause.
-    pub(crate) fn after(mut self, doubts: (String, Vec<Value>)) -> Self {
-        self.before = Some(doubts);
-        self
-    }
+/// Whether the reader of our output has gone away, which is no error: `saylau tally big.csv | head`.
+pub(crate) fn is_broken_pipe(failure: &Failure) -> bool {
+    // A writer of CSV or JSON wraps the error of the pipe it writes to.
+    let cause: &(dyn std::error::Error + 'static) = failure.cause();
+    std::iter::successors(Some(cause), |error| error.source())
+        .any(|error| error.downcast_ref::<io::Error>().is_some_and(|io| io.kind() == io::ErrorKind::BrokenPipe))
+}
 
-    /// The same failure, whose file is named with the folder it lies in.
-    pub(crate) fn in_folder(mut self, folder: &Path) -> Self {
-        self.error = match self.error.downcast::<InputError>() {
-            Ok(error) => Box::new(error.in_folder(folder)),
-            Err(other) => other,
-        };
-        self
-    }
+/// The failure for people: the doubts about the inputs that may be its cause, then the error with the line it is about.
+pub(crate) fn text(failure: &Failure, language: Language) -> String {
+    let error = match failure.cause().downcast_ref::<InputError>() {
+        Some(error) => error.render_in(in_colour(&io::stderr()), language),
+        None => say!("error: {}", failure.message()).get(language).to_owned(),
+    };
+    doubts(failure, language).0 + &error
+}
 
-    /// The same failure of an election that was drafted and not kept, so that nobody is sent to an `election.toml` that is not there.
-    pub(crate) fn of_a_draft(mut self, language: Language) -> Self {
-        const FILE: &str = "election.toml";
-        if !self.text(language).contains(FILE) {
-            return self;
-        }
-        let advice =
-            say!("no election.toml was written: `saylau init` makes one of the same files, to edit and to certify");
-        let advised = |text: &str| Message::same(format!("{text}; {}", advice.get(language)));
-        self.error = match self.error.downcast::<InputError>() {
-            Ok(error) => {
-                let help = error.help_in(language).map_or_else(|| advice.clone(), advised);
-                let placeless = InputError::new(error.kind(), "", Message::same(error.message_in(language)));
-                Box::new(if error.file() == FILE { placeless } else { *error }.help(help))
-            }
-            Err(other) => other,
-        };
-        let message = self.message.get(language);
-        self.message = advised(message.strip_prefix("election.toml: ").unwrap_or(message));
-        self
+/// The failure as lines for programs: the doubts, then the error.
+pub(crate) fn lines(failure: &Failure, language: Language) -> Vec<Value> {
+    let mut line = match failure.cause().downcast_ref::<InputError>() {
+        Some(error) => input_line(error, language),
+        None => error_line(code(failure), failure.message().get(language)),
+    };
+    if !failure.questions().is_empty() {
+        line["questions"] = questions_json(failure.questions(), language);
     }
+    doubts(failure, language).1.into_iter().chain([line]).collect()
+}
 
-    /// Whether the reader of our output has gone away, which is no error: `saylau tally big.csv | head`.
-    pub(crate) fn is_broken_pipe(&self) -> bool {
-        // A writer of CSV or JSON wraps the error of the pipe it writes to.
-        let mut error: Option<&(dyn std::error::Error + 'static)> = Some(self.error.as_ref());
-        while let Some(cause) = error {
-            if cause.downcast_ref::<io::Error>().is_some_and(|io| io.kind() == io::ErrorKind::BrokenPipe) {
-                return true;
-            }
-            error = cause.source();
-        }
-        false
-    }
-
-    /// What went wrong, without its place in a file.
-    pub(crate) fn into_message(self) -> Message {
-        self.message
-    }
-
-    /// The code to end with.
-    pub(crate) fn exit(&self) -> Exit {
-        if self.error.is::<Untold>() { Exit::Untold } else { Exit::BadInput }
-    }
-
-    /// The failure for people: the doubts, then the error with the line it is about.
-    pub(crate) fn text(&self, language: Language) -> String {
-        let error = match self.error.downcast_ref::<InputError>() {
-            Some(error) => error.render_in(in_colour(&io::stderr()), language),
-            None => say!("error: {}", self.message).get(language).to_owned(),
-        };
-        let before = self.before.as_ref().map_or("", |(text, _)| text);
-        format!("{before}{error}")
-    }
-
-    /// The failure as lines for programs: the doubts, then the error.
-    pub(crate) fn lines(&self, language: Language) -> Vec<Value> {
-        let mut lines = self.before.as_ref().map(|(_, lines)| lines.clone()).unwrap_or_default();
-        lines.push(match self.error.downcast_ref::<InputError>() {
-            Some(error) => input_line(error, language),
-            None => error_line(self.code(), self.message.get(language)),
-        });
-        lines
-    }
-
-    fn code(&self) -> &'static str {
-        let error = self.error.as_ref();
-        if let Some(error) = error.downcast_ref::<saylau_record::error::Error>() {
-            return error.code();
-        }
-        match (&self.before, error.is::<io::Error>() || error.is::<Untold>()) {
-            (Some(_), _) => "undecidable",
-            (None, true) => "system",
-            (None, false) => "usage",
-        }
+fn code(failure: &Failure) -> &'static str {
+    let error = failure.cause();
+    match error.downcast_ref::<saylau_record::error::Error>() {
+        Some(error) => error.code(),
+        None if failure.undecidable().is_some() => "undecidable",
+        None if error.is::<io::Error>() || error.is::<Untold>() => "system",
+        None => "usage",
     }
 }
 
@@ -183,10 +128,4 @@ fn input_line(error: &InputError, language: Language) -> Value {
         "values": {},
         "row": error.text(),
     })
-}
-
-impl<E: ToMessage + std::error::Error + Send + Sync + 'static> From<E> for Failure {
-    fn from(error: E) -> Self {
-        Self { message: error.to_message(), error: Box::new(error), before: None }
-    }
 }

@@ -1,23 +1,22 @@
 //! `saylau init`: begin an election's folder from files.
 
-use std::io;
 use std::path::{Path, PathBuf};
 
 use jiff::civil::Date;
-use saylau_ballots::Scanner;
 use saylau_ingest::grouped::Digests;
 use saylau_inspect::{Assumed, Beginning, Draft, DraftKind, DraftRule, NewContest, NewOption, Purpose};
-use saylau_tally::message::{Message, say};
+use saylau_job::paths::{exists, without_endings};
+use saylau_job::{Election, Reading, election_folder, guards};
+use saylau_tally::message::say;
 use saylau_tally::text::{Language, visible};
 use saylau_words::Phrases;
 use serde_json::json;
 
-use crate::arguments::{Lang, certify_command, new_beside, without_endings};
-use crate::ballots::has_every_day;
+use crate::arguments::{Lang, certify_command, new_beside};
 use crate::commission::Commission;
-use crate::drafting::{Drafting, Wish, notes, shown, to_check, warnings};
-use crate::election_folder::{self};
+use crate::drafting::Drafting;
 use crate::exit::{Exit, Failure, told_as};
+use crate::reading::{notes, reading_json, shown, to_check, warnings};
 
 const EXAMPLE: &str = "\
 Example:
@@ -76,23 +75,17 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     if toml.symlink_metadata().is_ok() {
         return Err(exists(&toml));
     }
-    let commission = arguments.commission.toml()?;
     if let Some(date) = arguments.drafting.date.filter(|_| arguments.files.is_empty()) {
-        return begin(arguments, out, date, &commission);
+        return begin(arguments, out, date, &arguments.commission.add_to(arguments.drafting.election(&[])));
     }
-    let wish = Wish {
-        purpose: Purpose::Draft,
-        digests: Digests::Unseen,
-        scanner: Scanner::Fastest,
-        commission: &commission,
-        edition: None,
-    };
-    let mut plan = arguments.drafting.plan(&arguments.files, wish)?;
-    has_every_day(&plan)?;
-    let written = election_folder::write(&mut plan.draft, out)?;
-    let language = arguments.lang.into();
-    let (shown, said) = (shown(&plan, language), [notes(&plan, language), warnings(&plan, language)].concat());
-    Begun { draft: plan.draft, shown, said, written }.told(arguments, out)
+    let mut planned = arguments.drafting.with_progress(&arguments.files, |election| {
+        arguments.commission.add_to(election).plan(Purpose::Draft, Digests::Unseen)
+    })?;
+    guards::has_every_day(&planned.plan)?;
+    let written = election_folder::write(&mut planned, out)?;
+    let (reading, language) = (Reading::of(&planned.plan), arguments.lang.into());
+    let said = [notes(&reading, language), warnings(&reading, language)].concat();
+    Begun { draft: planned.plan.draft, reading, said, written }.told(arguments, out)
 }
 
 /// Where an election goes that nobody named a folder for: `town.csv` into `town`.
@@ -107,7 +100,7 @@ struct Begun {
     /// The draft of its `election.toml`.
     draft: Draft,
     /// How the files are read.
-    shown: Vec<String>,
+    reading: Reading,
     /// What is said besides, such as of columns that nobody counts.
     said: Vec<String>,
     /// The files, `election.toml` first.
@@ -116,8 +109,9 @@ struct Begun {
 
 impl Begun {
     fn told(&self, arguments: &Arguments, out: &Path) -> Result<Exit, Failure> {
-        let Self { draft, shown, said, written } = self;
+        let Self { draft, reading, said, written } = self;
         let language = arguments.lang.into();
+        let shown = shown(reading, language);
         let object = || {
             let assumed = |one: &Assumed| json!({ "why": one.why.get(language), "about": one.about });
             json!({
@@ -126,6 +120,7 @@ impl Begun {
                 "assumed": draft.assumed.iter().map(assumed).collect::<Vec<_>>(),
                 "notes": said,
                 "reading": shown,
+                "read": reading_json(reading, language),
             })
         };
         let shown: String = shown.iter().flat_map(|line| [line, "\n"]).collect();
@@ -134,8 +129,9 @@ impl Begun {
 }
 
 /// Begins an election of which there is no figure yet.
-fn begin(arguments: &Arguments, out: &Path, date: Date, commission: &str) -> Result<Exit, Failure> {
-    arguments.drafting.ranked.fit(&arguments.drafting.by, None)?;
+fn begin(arguments: &Arguments, out: &Path, date: Date, election: &Election) -> Result<Exit, Failure> {
+    let commission = &election.commission_toml()?;
+    guards::ranked_options_fit(election.choices())?;
     if arguments.drafting.by.rule.is_some_and(DraftRule::is_ranked) {
         return Err(say!("a ranked count needs the ballots themselves; name their files").into());
     }
@@ -150,7 +146,7 @@ fn begin(arguments: &Arguments, out: &Path, date: Date, commission: &str) -> Res
         .drafting
         .title
         .clone()
-        .unwrap_or_else(|| arguments.drafting.choices().called().get(arguments.lang.into()).to_owned());
+        .unwrap_or_else(|| election.choices().called().get(arguments.lang.into()).to_owned());
     let options = arguments.ballot.iter().map(option).collect();
     let contests = vec![NewContest { kind: arguments.drafting.by.kind, title: title.clone(), options, seats: None }];
     let beginning = Beginning { title, date, contests, stations: Vec::new(), commission: Vec::new() };
@@ -168,8 +164,8 @@ fn begin(arguments: &Arguments, out: &Path, date: Date, commission: &str) -> Res
         toml.push_str(commission);
     }
     let texts: Vec<_> = files.iter().map(|(name, text)| (&**name, &**text)).collect();
-    let written = election_folder::put(out, &[], &texts)?;
-    Begun { draft: Draft::default(), shown: Vec::new(), said: vec![fill_in], written }.told(arguments, out)
+    let written = election_folder::put(out, &texts)?;
+    Begun { draft: Draft::default(), reading: Reading::default(), said: vec![fill_in], written }.told(arguments, out)
 }
 
 /// The rule that was asked for, in one line of `election.toml`; what was not said is as in a draft from files.
@@ -215,12 +211,4 @@ fn say(language: Language, draft: &Draft, said: &[String], out: &Path) -> String
     lines.push(phrases.say("init-then", &[("command", &certify_command(out))]));
     lines.push(String::new());
     lines.join("\n")
-}
-
-pub(crate) fn exists(path: &Path) -> Failure {
-    say!("{} exists already, and nothing is overwritten; name another folder with --out", path.display()).into()
-}
-
-pub(crate) fn cannot(what: &Message, path: &Path, error: &io::Error) -> Failure {
-    say!("cannot {what} {}: {error}", path.display()).into()
 }

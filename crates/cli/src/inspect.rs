@@ -3,10 +3,9 @@
 use std::io::{self, Write};
 use std::path::PathBuf;
 
-use saylau_ingest::Options;
 use saylau_inspect::{
-    BYTES, Column, ColumnType, Compared, DraftChoices, FileRead, Form, InspectOptions, Inspected, OddRows, Relation,
-    Request, Role, View, view,
+    BYTES, Column, ColumnType, Compared, DraftChoices, FileRead, Form, Inspected, OddRows, Relation, Role, TallyError,
+    View,
 };
 use saylau_tally::message::ToMessage;
 use saylau_tally::text::{Language, visible};
@@ -14,11 +13,10 @@ use saylau_words::Phrases;
 use serde_json::{Value, json};
 
 use crate::arguments::{Lang, number};
-use crate::drafting::reading;
+use crate::drafting::of_files;
 use crate::exit::{Exit, Failure};
-use crate::limits::max_bytes;
-use crate::profile;
 use crate::progress::Progress;
+use crate::reading::{self, questions_json};
 
 const EXAMPLE: &str = "\
 Example:
@@ -70,24 +68,6 @@ pub(crate) struct Opening {
     pub(crate) sheet: Option<String>,
 }
 
-impl Opening {
-    /// Whether a person said anything of it.
-    pub(crate) fn is_said(&self) -> bool {
-        self.encoding.is_some() || self.member.is_some() || self.sheet.is_some()
-    }
-
-    /// The same for whoever looks at files.
-    pub(crate) fn look(&self) -> InspectOptions<'_> {
-        InspectOptions {
-            encoding: self.encoding.as_deref(),
-            member: self.member.as_deref(),
-            sheet: self.sheet.as_deref(),
-            max_bytes: max_bytes(),
-            ..InspectOptions::default()
-        }
-    }
-}
-
 /// What a person says of the contests and columns of files.
 #[derive(Clone, Debug, clap::Args)]
 pub(crate) struct Told {
@@ -104,13 +84,16 @@ pub(crate) struct Told {
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let View { groups, plan } = looked_at(arguments)?;
-    let lines = |language| plan.as_ref().map(|plan| reading(plan, language)).unwrap_or_default();
+    let lines = |language| plan.as_ref().map(|plan| reading::lines(plan, language)).unwrap_or_default();
     let question = |language| plan.as_ref().err().map(|error| error.to_message().get(language).to_owned());
     let mut out = io::stdout().lock();
     if arguments.json {
+        let asked = if let Err(TallyError::Draft(error)) = &plan { Some(Failure::from(error.clone())) } else { None };
+        let questions = questions_json(asked.as_ref().map_or(&[], Failure::questions), Language::English);
         let with_plan = |mut group: Value| {
             (group["reading"], group["question"]) =
                 (lines(Language::English).into(), question(Language::English).into());
+            group["questions"] = questions.clone();
             group
         };
         serde_json::to_writer_pretty(&mut out, &groups.iter().map(as_json).map(with_plan).collect::<Vec<_>>())
@@ -137,12 +120,8 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
 fn looked_at(Arguments { files, bytes, told, opening, profile, reading, .. }: &Arguments) -> Result<View, Failure> {
     let lengths = files.iter().filter_map(|file| file.metadata().ok()).map(|metadata| metadata.len()).sum();
     let progress = Progress::new(lengths);
-    let look = InspectOptions { bytes: *bytes, progress: Some(&|bytes| progress.advance(bytes)), ..opening.look() };
-    let Told { contest, columns, votes_each } = told.clone();
-    let choices = DraftChoices { contest, columns, votes_each, reading: *reading, ..DraftChoices::default() };
-    let profile = &profile::chosen(profile.as_deref(), opening.is_said() || choices != DraftChoices::default())?;
-    let request = Request::new(files, &look, &choices, &Options { max_bytes: max_bytes(), ..Options::default() });
-    Ok(view(&Request { profile, ..request })?)
+    let election = of_files(files, told, opening, profile.as_deref(), *reading);
+    election.progress(move |bytes| progress.advance(bytes)).view(*bytes)
 }
 
 /// How many files are named one by one.

@@ -11,9 +11,9 @@ use saylau_words::{LawView, editions_apart, render_edition, render_editions_apar
 use serde_json::{Value, json};
 
 use crate::arguments::Lang;
-use crate::decided::edition_named;
 use crate::exit::{Exit, Failure};
 use crate::messages::readable_json;
+use saylau_job::edition_named;
 
 const EXAMPLE: &str = "\
 Example:

@@ -18,14 +18,9 @@ mod commands_page;
 mod commission;
 mod completions;
 mod composition;
-mod continued_folder;
-mod decided;
 mod decisions;
-mod default_out;
 mod diff;
-mod drafted_folder;
 mod drafting;
-mod election_folder;
 mod eligibility;
 mod example;
 mod exit;
@@ -40,13 +35,12 @@ mod outcome;
 mod output;
 mod own_output;
 mod page;
-mod preview;
 mod procedure;
-mod profile;
 mod progress;
 mod protocol;
 mod prove;
 mod ranked;
+mod reading;
 #[cfg(test)]
 mod released;
 mod rules;
@@ -75,8 +69,6 @@ use crate::arguments::{Arguments, Command, Lang};
 use crate::exit::{Exit, Failure};
 use crate::messages::{MessageFormat, say_failure};
 use crate::output::Colour;
-#[doc(hidden)]
-pub use crate::preview::preview;
 
 /// The language of the locale, in which the desk speaks to its terminal too.
 #[doc(hidden)]
@@ -114,10 +106,10 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     match dispatch(arguments, typed) {
         Ok(exit) => exit.into(),
         // A reader that has seen enough closes the pipe: `saylau tally big.csv | head`.
-        Err(failure) if failure.is_broken_pipe() => Exit::Done.into(),
+        Err(failure) if exit::is_broken_pipe(&failure) => Exit::Done.into(),
         Err(failure) => {
             say_failure(&failure, language, format);
-            failure.exit().into()
+            Exit::of(&failure).into()
         }
     }
 }

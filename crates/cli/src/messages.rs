@@ -8,8 +8,10 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 use std::path::Path;
 
+use crate::reading::questions_json;
 use clap::ValueEnum;
 use saylau_ingest::lines_at;
+use saylau_job::{Decided, Question};
 use saylau_record::certification::Certification;
 use saylau_report::{
     FindingMessage, finding_messages, open_questions, render_doubts, render_refusal_with, render_warnings,
@@ -21,7 +23,7 @@ use saylau_tally::text::Language;
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use crate::exit::Failure;
+use crate::exit::{self, Failure};
 use crate::output::in_colour;
 
 /// How errors and findings are said.
@@ -46,13 +48,20 @@ pub(crate) struct FileLines<'a> {
     pub kept: &'a BTreeMap<(String, u64), String>,
 }
 
+impl<'a> FileLines<'a> {
+    /// Those of an election that was read out of this folder.
+    pub(crate) fn of(decided: &'a Decided, folder: &'a Path) -> Self {
+        Self { folder, kept: &decided.loaded.lines }
+    }
+}
+
 /// Says what ended the run.
 pub(crate) fn say_failure(failure: &Failure, language: Language, format: MessageFormat) {
     let mut err = io::stderr().lock();
     // Nobody is left to tell where even the error stream is closed.
     let _ = match format {
-        MessageFormat::Text => writeln!(err, "{}", failure.text(language)),
-        MessageFormat::Json => failure.lines(language).iter().try_for_each(|line| writeln!(err, "{line}")),
+        MessageFormat::Text => writeln!(err, "{}", exit::text(failure, language)),
+        MessageFormat::Json => exit::lines(failure, language).iter().try_for_each(|line| writeln!(err, "{line}")),
     };
 }
 
@@ -64,7 +73,11 @@ pub(crate) fn say_refusal(
     format: MessageFormat,
 ) -> io::Result<()> {
     if format == MessageFormat::Json {
-        return say_findings(files, certification, language, format);
+        let mut lines = certification_lines(files, certification, language);
+        if let Some(last) = lines.last_mut() {
+            last["questions"] = questions_json(&Question::of_refusal(certification), language);
+        }
+        return lines.iter().try_for_each(|line| writeln!(io::stderr(), "{line}"));
     }
     let pictures = Pictures::of(files, certification.findings, certification.set_aside);
     let text = render_refusal_with(certification, language, &|message, help| pictures.show(message, help, language));
@@ -112,7 +125,11 @@ pub(crate) fn say_rows(
 }
 
 /// The doubts about the inputs of an election that could not be decided: in words, and as lines for programs.
-pub(crate) fn doubts(files: FileLines, certification: &Certification, language: Language) -> (String, Vec<Value>) {
+pub(crate) fn doubts(failure: &Failure, language: Language) -> (String, Vec<Value>) {
+    let Some((decided, folder)) = failure.undecidable() else { return Default::default() };
+    let (files, Ok(certification)) = (FileLines::of(decided, folder), &decided.certification(false)) else {
+        return Default::default();
+    };
     let pictures = Pictures::of(files, certification.findings, certification.set_aside);
     let text = render_doubts(certification, language, &|message, help| pictures.show(message, help, language));
     (text, certification_lines(files, certification, language))

@@ -6,15 +6,15 @@ use std::path::{Path, PathBuf};
 
 use saylau_ingest::Loaded;
 use saylau_inspect::DraftKind;
+use saylau_job::paths::cannot;
+use saylau_job::{Decided, guards};
 use saylau_report::{Documents, render_text};
 use saylau_tally::message::say;
 use tempfile::NamedTempFile;
 
 use crate::arguments::Lang;
-use crate::decided::Decided;
 use crate::drafting::{By, Drafting};
 use crate::exit::Failure;
-use crate::init::cannot;
 use crate::output::with_headline;
 use crate::own_output::OwnOutput;
 
@@ -42,12 +42,12 @@ impl Wanted {
         if self.page.as_deref().and_then(Path::extension).is_some_and(|ending| ending.eq_ignore_ascii_case("pdf")) {
             return Err(say!("--page writes a web page, such as result.html; a browser can print it as PDF").into());
         }
-        if self.asks() { self.drafting.lacks() } else { Ok(()) }
+        if self.asks() { guards::has_rule_and_day(self.drafting.election(&[]).choices()) } else { Ok(()) }
     }
 
     /// Decides the count of some files, as `certify` does, and writes the page where one is asked for.
-    pub(crate) fn decide(&self, files: &[PathBuf], loaded: Loaded, lang: Lang) -> Result<Documents, Failure> {
-        let decided = Decided::of_loaded(Path::new(""), loaded, None, lang.into())?;
+    pub(crate) fn decide(&self, files: &[PathBuf], loaded: Loaded) -> Result<Documents, Failure> {
+        let decided = Decided::of_loaded(Path::new(""), loaded, None)?;
         let provisional = !decided.certification(false)?.can_be_certified();
         let documents = Documents::of(&decided.certification(provisional)?)?;
         if let Some(page) = &self.page {

@@ -8,7 +8,7 @@ use saylau_rehearsal::sample::Sample;
 use saylau_tally::message::say;
 
 use crate::exit::Failure;
-use crate::init::cannot;
+use saylau_job::paths::cannot;
 
 /// A kind of file that this program writes.
 #[derive(Clone, Copy)]

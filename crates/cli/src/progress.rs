@@ -19,11 +19,6 @@ pub(crate) struct Progress {
 }
 
 impl Progress {
-    /// A bar for all the files of an election's folder.
-    pub(crate) fn of_folder(folder: &Path) -> Self {
-        Self::new(bytes_below(folder))
-    }
-
     /// A bar for files, and for those in folders.
     pub(crate) fn of_files(paths: &[PathBuf]) -> Self {
         let bytes = |path: &PathBuf| {

@@ -2,12 +2,13 @@
 
 use std::path::{Path, PathBuf};
 
+use saylau_job::paths::nameless;
 use saylau_record::put_files::put_files;
 use saylau_report::protocol_page;
 use saylau_tally::message::say;
 use serde_json::json;
 
-use crate::arguments::{Lang, beside, nameless};
+use crate::arguments::{Lang, beside};
 use crate::exit::{Exit, Failure, told_as};
 use crate::own_output::OwnOutput;
 

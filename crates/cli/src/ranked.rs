@@ -2,12 +2,12 @@
 
 use std::io::Write;
 
-use saylau_inspect::{DraftKind, DraftRule};
+use saylau_job::Election;
 use saylau_record::record::Record;
 use saylau_report::rctab_summaries;
 use saylau_tally::message::say;
 
-use crate::drafting::By;
+use crate::drafting::WithOptions;
 use crate::exit::Failure;
 
 /// What the options stand under in the help.
@@ -36,65 +36,23 @@ pub(crate) struct Ranked {
     until_two: bool,
 }
 
-/// The value as `election.toml` has it.
 fn number_or_any(given: &str) -> Result<String, &'static str> {
-    match given.parse::<u32>() {
-        Ok(number) => Ok(number.to_string()),
-        Err(_) if given == "any" => Ok("\"any\"".to_owned()),
-        Err(_) => Err("write a whole number, or any"),
+    if given == "any" || given.parse::<u32>().is_ok() {
+        Ok(given.to_owned())
+    } else {
+        Err("write a whole number, or any")
     }
 }
 
 impl Ranked {
-    /// The keys of the rule that were given, with their values as `election.toml` has them.
-    pub(crate) fn keys(&self) -> Vec<(&'static str, String)> {
-        let word = |word: &Option<String>| word.as_ref().map(|word| format!("\"{word}\""));
-        let keys = [
-            ("overvote", word(&self.overvote)),
-            ("skipped_ranks", self.skipped_ranks.clone()),
-            ("repeated", word(&self.repeated)),
-            ("ties", word(&self.ties)),
-            ("batch", self.batch.then(|| true.to_string())),
-            ("until_two", self.until_two.then(|| true.to_string())),
-        ];
-        keys.into_iter().filter_map(|(key, value)| Some((key, value?))).collect()
-    }
-
-    /// Refuses options that the rule would ignore, and a single transferable vote without its method.
-    pub(crate) fn fit(&self, by: &By, votes_each: Option<u64>) -> Result<(), Failure> {
-        let of_stv = matches!(by.method.as_deref(), Some("scotland" | "portland"));
-        let Some(rule) = by.rule.filter(|rule| rule.is_ranked()) else {
-            return match self.keys().first() {
-                _ if of_stv => Err(say!("this method belongs to --rule stv").into()),
-                Some((key, _)) => {
-                    Err(say!("--{} needs --rule instant-runoff or --rule stv", key.replace('_', "-")).into())
-                }
-                None => Ok(()),
-            };
-        };
-        let is_stv = rule == DraftRule::Stv;
-        if is_stv && !of_stv {
-            return Err(say!("add --method scotland or --method portland: they move surpluses differently, and can elect different people").into());
-        }
-        if !is_stv && by.seats.is_some_and(|seats| seats != 1) {
-            return Err(say!("instant runoff fills one seat; for several, use --rule stv").into());
-        }
-        let strange = [
-            ("kind", by.kind != DraftKind::Custom),
-            ("threshold", by.bar.is_some()),
-            ("base", by.base.is_some()),
-            ("votes-each", votes_each.is_some()),
-            ("method", !is_stv && by.method.is_some()),
-            ("batch", is_stv && self.batch),
-            ("until-two", is_stv && self.until_two),
-        ];
-        match strange.into_iter().find(|(_, given)| *given) {
-            Some((option, _)) => {
-                let (by, option) = (format!("--rule {}", rule.name()), format!("--{option}"));
-                Err(say!("{by} does not use {option}; leave it out, or name a rule that does").into())
-            }
-            None => Ok(()),
-        }
+    pub(crate) fn add_to(&self, election: Election) -> Election {
+        election
+            .with("overvote", &self.overvote)
+            .with("skipped-ranks", &self.skipped_ranks)
+            .with("repeated", &self.repeated)
+            .with("ties", &self.ties)
+            .option("batch", self.batch)
+            .option("until-two", self.until_two)
     }
 }
 

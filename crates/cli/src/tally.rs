@@ -7,7 +7,6 @@ use std::path::PathBuf;
 
 use clap::ValueEnum;
 use rayon::prelude::*;
-use saylau_ballots::Scanner;
 use saylau_ingest::Loaded;
 use saylau_ingest::grouped::Digests;
 use saylau_inspect::{DraftRule, Plan, Purpose};
@@ -16,7 +15,6 @@ use saylau_report::{Documents, FindingMessage, finding_messages};
 use saylau_tally::count::{Account, ContestCount, Count, StationCount};
 use saylau_tally::election::{BallotOption, Constituency, Contest};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
-use saylau_tally::mapping::Meaning;
 use saylau_tally::message::say;
 use saylau_tally::text::{Id, Language, is_control};
 use saylau_words::{Values, Words, numbers};
@@ -24,13 +22,14 @@ use serde::{Serialize, Serializer};
 use serde_json::json;
 
 use crate::arguments::Lang;
-use crate::ballots::has_every_day;
-use crate::drafting::{Wish, assumptions, is_complete, reading};
 use crate::exit::{Exit, Failure};
 use crate::messages::{MessageFormat, say_rows};
 use crate::outcome::Wanted;
 use crate::output::quiet;
+use crate::reading::{assumptions, lines, reading_json};
 use crate::{advice, ranked};
+use saylau_job::guards::{ask_about_numbers, has_every_day, is_complete};
+use saylau_job::{Question, Reading};
 
 const EXAMPLE: &str = "\
 Example:
@@ -81,13 +80,12 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
     }
     let purpose = if wanted.asks() { Purpose::Outcome } else { Purpose::Sums };
     let digests = if wanted.asks() || matches!(printed, Format::Json) { Digests::Wanted } else { Digests::Unseen };
-    let mut plan = wanted
-        .drafting
-        .plan(files, Wish { purpose, digests, scanner: Scanner::Fastest, commission: "", edition: None })?;
+    let mut plan = wanted.drafting.with_progress(files, |election| election.plan(purpose, digests))?.plan;
     if wanted.page.is_some() {
         has_every_day(&plan)?;
     }
     let to_decide = plan.count.as_ref().ok().filter(|_| wanted.asks()).cloned();
+    let read = matches!(printed, Format::Json).then(|| Reading::of(&plan)).unwrap_or_default();
     let loaded = plan.sums()?;
     ask_about_numbers(&loaded)?;
     match format {
@@ -95,8 +93,8 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
         MessageFormat::Json => say_rows(&loaded.findings, &loaded.set_aside, words.language(), format)?,
     }
     let decide = |loaded| {
-        is_complete(&plan.draft, words.language())?;
-        wanted.decide(&wanted.drafting.ballots.with_second_round(files), loaded, *lang)
+        is_complete(&plan.draft)?;
+        wanted.decide(&wanted.drafting.ballots.with_second_round(files), loaded)
     };
     let decided = to_decide.map(decide).transpose()?;
     let (mut out, mut exit) = (io::stdout().lock(), Exit::Done);
@@ -113,7 +111,7 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
             // Whoever takes the sums into a program gets nothing else on that stream.
             decided.iter().try_for_each(|decided| wanted.say(decided, *lang, io::stderr()))?;
         }
-        (Format::Json, decided) => as_json(&mut out, &plan, &loaded, decided.as_ref())?,
+        (Format::Json, decided) => as_json(&mut out, &plan, &read, &loaded, decided.as_ref())?,
         (Format::Rctab, decided) => {
             if let Some(decided) = decided
                 && !ranked::print_rctab(decided.record(), &mut out)?
@@ -124,9 +122,9 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
         }
     }
     let record = decided.as_ref().map(Documents::record);
-    if let Some(next) =
-        record.and_then(|record| advice::answer(&record.election, &record.results, &advice::typed(typed)))
-    {
+    if let Some(next) = record.and_then(|record| {
+        advice::answer(&Question::of_results(&record.election, &record.results), &advice::typed(typed))
+    }) {
         match (printed, format) {
             (Format::Table, _) => writeln!(out, "\n{}", next.get(words.language()))?,
             (_, MessageFormat::Text) => writeln!(io::stderr(), "\n{}", next.get(words.language()))?,
@@ -140,24 +138,6 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
     std::mem::forget(loaded);
     Ok(exit)
 }
-
-/// Files that number their ballots anew, or hold the same ones, would lose all but the first: whoever knows which it is has to say it.
-fn ask_about_numbers(loaded: &Loaded) -> Result<(), Failure> {
-    let repeated = loaded.findings.iter().filter(|finding| finding.code == "ballot-repeated").count();
-    let rows: u64 = loaded.sources.iter().map(|source| source.rows_read).sum();
-    let mut ballots = loaded.mappings.iter().filter_map(|mapping| mapping.columns.get(&Meaning::Ballot)?.first());
-    let column = ballots.find_map(|column| column.header.clone().or_else(|| Some(column.position?.to_string())));
-    match column {
-        Some(column) if repeated > 1 && u64::try_from(repeated).unwrap_or(u64::MAX).saturating_mul(MOST_REPEATED) > rows => Err(say!(
-            "{repeated} of {rows} ballots have the number of another one and would not count; if each file numbers its own ballots, add --column \"none={column}\"; if files hold the same ballots, leave one out"
-        )
-        .into()),
-        _ => Ok(()),
-    }
-}
-
-/// One ballot in so many may be there twice by mistake.
-const MOST_REPEATED: u64 = 10;
 
 /// A text of a file as it may be shown: a name must not steer the terminal, and write other figures over the true ones.
 fn shown(text: &str) -> String {
@@ -179,7 +159,7 @@ fn say_what_was_read(plan: &Plan, loaded: &Loaded, decided: bool, words: &Words)
         let values = Values::default().text("file", shown(&path)).number("rows", source.rows_counted, words);
         writeln!(err, "{}", words.say("tally-read", &values.number("aside", source.rows_set_aside, words)))?;
     }
-    reading(plan, words.language()).iter().filter(|_| !quiet()).try_for_each(|line| writeln!(err, "{line}"))?;
+    lines(plan, words.language()).iter().filter(|_| !quiet()).try_for_each(|line| writeln!(err, "{line}"))?;
     let assumed = assumptions(&plan.draft, words.language());
     if !assumed.is_empty() && !decided && !quiet() {
         writeln!(err, "{}", words.plain("init-check"))?;
@@ -362,7 +342,13 @@ impl<I: Iterator<Item: Serialize>, F: Fn() -> I> Serialize for Each<F> {
     }
 }
 
-fn as_json(out: impl Write, plan: &Plan, loaded: &Loaded, decided: Option<&Documents>) -> Result<(), Failure> {
+fn as_json(
+    out: impl Write,
+    plan: &Plan,
+    read: &Reading,
+    loaded: &Loaded,
+    decided: Option<&Documents>,
+) -> Result<(), Failure> {
     let accounts = |count: &Count| {
         let reported = Account::ALL.into_iter().filter_map(|account| Some((account.name(), count.account(account)?)));
         reported.collect()
@@ -400,7 +386,8 @@ fn as_json(out: impl Write, plan: &Plan, loaded: &Loaded, decided: Option<&Docum
         "assumed": assumptions(&plan.draft, Language::English),
         "expected": loaded.expected,
         "findings": loaded.findings,
-        "reading": reading(plan, Language::English),
+        "read": reading_json(read, Language::English),
+        "reading": lines(plan, Language::English),
         "set_aside": loaded.set_aside,
         "sources": loaded.sources,
     });

@@ -4,7 +4,6 @@ use std::fs::{self, File};
 use std::io::{self, Read as _, Write};
 use std::path::{Path, PathBuf};
 
-use saylau_ballots::Scanner;
 use saylau_definition::announced;
 use saylau_inspect::Members;
 use saylau_record::known::{AllowedSigners, Known};
@@ -14,19 +13,23 @@ use saylau_record::record::record_at;
 use saylau_record::result_file::result_file;
 use saylau_record::staging::parent;
 use saylau_report::{
-    AuditVerification, Check, Status, Verification, is_audit, is_vote, render_audit, render_commission,
-    render_disproved, render_proved, render_verification, shell_word, verify, verify_audit, verify_vote,
+    AuditVerification, Check, Status, Unverified, Verification, is_audit, is_vote, render_audit, render_commission,
+    render_disproved, render_proved, render_verification, shell_word, verify_audit, verify_vote,
 };
 use saylau_tally::commission::Announced;
 use saylau_tally::message::say;
 use serde_json::{Value, json};
 
 use crate::arguments::{Lang, certify_command};
-use crate::decided::{Decided, edition_named};
 use crate::exit::{Exit, Failure};
+use crate::limits::max_bytes;
 use crate::messages::{MessageFormat, say_failure};
 use crate::output::quiet;
+use crate::progress::Progress;
 use crate::vote::DecidedVote;
+use saylau_ingest::Options;
+use saylau_job::recount;
+use saylau_sheets::input::InputPath;
 
 const EXAMPLE: &str = "\
 Example:
@@ -213,7 +216,7 @@ fn known(from: &Path, arguments: &Arguments) -> Result<Known, Failure> {
     }
     let (text, members) = match arguments.members {
         Some(members) => (text.into_owned(), members),
-        None if is_table(from) => Members::read(from)?.allowed_signers(),
+        None if is_table(from) => Members::read(&InputPath::on_disk(from))?.allowed_signers(),
         None => return Err(say!(
             "{shown} has no [commission], and a list of keys does not say how many members there are: add their number, as in --members 7, those without a key included"
         )
@@ -298,17 +301,11 @@ fn vote(result: &Path, arguments: &Arguments) -> Result<Checked, Failure> {
 }
 
 fn election(result: &Path, arguments: &Arguments) -> Result<Checked, Failure> {
-    // The result's own checks tell what is wrong with a record that cannot be read.
-    let record = arguments.inputs.as_ref().and_then(|inputs| Some((inputs, record_at(result).ok()?)));
-    let (decided, failure) = apart(record.map(|(inputs, record)| {
-        let edition = edition_named(&record.edition.name)?;
-        let decided = Decided::of_folder(inputs, Some(edition), Scanner::default(), arguments.lang.into())
-            .map_err(|failure| failure.in_folder(inputs))?;
-        Ok((decided, record.provisional))
-    }));
-    let certification =
-        decided.as_ref().map(|(decided, provisional)| decided.certification(*provisional)).transpose()?;
-    Ok((verify(result, certification.as_ref())?, failure))
+    let inputs = arguments.inputs.as_deref();
+    let progress = Progress::of_files(arguments.inputs.as_slice());
+    let options =
+        Options { progress: Some(&|bytes| progress.advance(bytes)), max_bytes: max_bytes(), ..Options::default() };
+    recount(&Unverified::at(result)?, inputs.map(InputPath::on_disk).as_ref(), &options)
 }
 
 /// What was read, or else why it could not be.

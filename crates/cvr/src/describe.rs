@@ -4,7 +4,7 @@ use csv::{Writer, WriterBuilder};
 
 use super::ballot::{Ballot, Contest, Needs, Take};
 use super::sums::{Beside, Summing, Sums};
-use super::{ExportFile, System, read_by};
+use super::{ExportFile, ExportInput, System, read_by};
 use saylau_sheets::error::Error;
 use saylau_sheets::folder::ReadFile;
 use saylau_sheets::form::Form;
@@ -52,7 +52,8 @@ const NUMBER: &str = "№";
 /// Reads the files of an export to their end, and keeps up to `most` bytes of what says where its ballots come from. Nothing where they are
 /// no cast vote records.
 pub fn describe(files: Vec<ExportFile>, wanted: &Wanted, most: u64) -> Result<Option<Described>, Error> {
-    Ok(surveyed(None, files, wanted, (most, true), &|_, _| Vec::new())?.map(|survey| survey.described))
+    Ok(surveyed(None, super::export::on_disk(files), wanted, (most, true), &|_, _| Vec::new())?
+        .map(|survey| survey.described))
 }
 
 /// What an export holds, and how much of it.
@@ -70,7 +71,7 @@ pub struct Survey {
 #[doc(hidden)]
 pub fn survey(
     form: Option<&Form>,
-    files: Vec<ExportFile>,
+    files: Vec<ExportInput>,
     wanted: &Wanted,
     most: u64,
     beside: Beside,
@@ -80,7 +81,7 @@ pub fn survey(
 
 fn surveyed(
     form: Option<&Form>,
-    files: Vec<ExportFile>,
+    files: Vec<ExportInput>,
     wanted: &Wanted,
     (most, needs_digest): (u64, bool),
     beside: Beside,

@@ -1,11 +1,11 @@
 //! The files of an export: one, several of a folder that belong together, or those in an archive.
 
 use std::collections::BTreeMap;
-use std::fs::File;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 use saylau_sheets::error::{Error, ErrorKind};
+use saylau_sheets::input::{InputPath, Store};
 use saylau_sheets::opening::{self, Members, Opened, Wanted};
 use saylau_tally::message::{Message, say};
 
@@ -26,9 +26,30 @@ pub struct ExportFile {
     pub opened: Option<Opened>,
 }
 
+/// An [`ExportFile`] that need not be on disk.
+#[doc(hidden)]
+pub struct ExportInput {
+    pub name: String,
+    pub path: InputPath,
+    pub opened: Option<Opened>,
+}
+
+pub(crate) fn on_disk(files: Vec<ExportFile>) -> Vec<ExportInput> {
+    let store = Store::default();
+    files
+        .into_iter()
+        .map(|ExportFile { name, path, opened }| ExportInput { name, path: store.at(path), opened })
+        .collect()
+}
+
 /// The files that belong together, as places in `paths`, in the order of the first of each group. Hart and the format of NIST may have a file a ballot,
 /// Dominion has files of ballots beside those that say what their numbers mean, and so has Clear Ballot; any other file stands alone.
 pub fn sets(paths: &[&Path]) -> Vec<Vec<usize>> {
+    sets_of(&paths.iter().copied().map(InputPath::on_disk).collect::<Vec<_>>())
+}
+
+#[doc(hidden)]
+pub fn sets_of(paths: &[InputPath]) -> Vec<Vec<usize>> {
     let mut sets: Vec<Vec<usize>> = Vec::new();
     let mut begun: BTreeMap<(Option<&Path>, System), usize> = BTreeMap::new();
     let mut names = Vec::new();
@@ -61,15 +82,15 @@ pub fn sets(paths: &[&Path]) -> Vec<Vec<usize>> {
 }
 
 /// Whether a file only says what the numbers in the ballots beside it mean, which their header says too.
-pub(crate) fn lists_names(file: &ExportFile) -> bool {
+pub(crate) fn lists_names(file: &ExportInput) -> bool {
     head_of(&file.path).is_ok_and(|head| clear_ballot::lists_names(&head))
 }
 
-fn head_of(path: &Path) -> io::Result<String> {
+fn head_of(path: &InputPath) -> io::Result<String> {
     let mut head = Vec::new();
     // Whatever is no ordinary file can be read only once.
     if path.is_file() {
-        File::open(path)?.take(HEAD).read_to_end(&mut head)?;
+        path.open()?.take(HEAD).read_to_end(&mut head)?;
     }
     Ok(String::from_utf8_lossy(&head).into_owned())
 }
@@ -109,7 +130,7 @@ pub(crate) type Source<'r> = Counted<&'r mut (dyn Read + 'r)>;
 
 /// The parts of an export that is no table: files, or members of an archive.
 pub(crate) struct Parts<'a> {
-    files: &'a [ExportFile],
+    files: &'a [ExportInput],
     wanted: &'a Wanted,
     members: Option<Members>,
     read: Vec<Option<ReadFile>>,
@@ -117,9 +138,9 @@ pub(crate) struct Parts<'a> {
 
 impl<'a> Parts<'a> {
     /// The parts of an export.
-    pub(crate) fn open(files: &'a [ExportFile], wanted: &'a Wanted) -> Result<Self, Error> {
+    pub(crate) fn open(files: &'a [ExportInput], wanted: &'a Wanted) -> Result<Self, Error> {
         let members = match files {
-            [file] if is_archive(file, wanted)? => Some(Members::open(&file.name, &file.path, wanted)?),
+            [file] if is_archive(file, wanted)? => Some(Members::open_input(&file.name, &file.path, wanted)?),
             _ => None,
         };
         Ok(Self { files, wanted, members, read: files.iter().map(|_| None).collect() })
@@ -179,7 +200,7 @@ impl<'a> Parts<'a> {
             return parsed(&name, &mut members.read(part)?, parse);
         }
         let file = &self.files[part];
-        let mut opened = opening::stream(&file.name, &file.path, self.wanted)?;
+        let mut opened = file.path.stream(&file.name, self.wanted)?;
         let value = parsed(&file.name, &mut opened.text, parse)?;
         let digest = opened.stamp.take().ok_or_else(|| Error::internal("a file was read without its digest"))?;
         let read = ReadFile { sha256: digest.sha256, length: digest.length, read_as: opened.read_as, bytes: None };
@@ -214,8 +235,8 @@ impl<'a> Parts<'a> {
 }
 
 /// Whether a file is an archive with several files in it that belong together.
-pub(crate) fn is_archive(file: &ExportFile, wanted: &Wanted) -> Result<bool, Error> {
-    Ok(wanted.sheet.is_none() && file.path.is_file() && Members::names(&file.name, &file.path, wanted)?.is_some())
+pub(crate) fn is_archive(file: &ExportInput, wanted: &Wanted) -> Result<bool, Error> {
+    Ok(wanted.sheet.is_none() && file.path.is_file() && Members::names_in(&file.name, &file.path, wanted)?.is_some())
 }
 
 fn parsed<T>(

@@ -4,7 +4,7 @@ use rustc_hash::FxHashMap;
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::folder::{Bytes, ReadFile};
 use saylau_sheets::form::{Form, Holds, Keep, Question};
-use saylau_sheets::opening::{self, Opened, Wanted};
+use saylau_sheets::opening::{Opened, Wanted};
 use saylau_sheets::reason::Reason;
 use saylau_sheets::sheet::{Row, Sheet, text};
 use saylau_tally::finding::Code;
@@ -14,14 +14,14 @@ use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Verdict, Vote,
 use super::lists::is_ballot_row;
 use super::rows::{Papers, Rows};
 use super::words::is_total;
-use super::{ExportFile, table};
+use super::{ExportInput, table};
 
 /// No ballot gives a candidate more points, nor has more ranks.
 const HIGHEST: u64 = 1000;
 
 /// Reads every ballot of a file.
-pub(crate) fn read(file: &ExportFile, wanted: &Wanted, form: &Form, take: &mut dyn Take) -> Result<ReadFile, Error> {
-    let Opened { text, read_as, stamp } = opening::stream(&file.name, &file.path, wanted)?;
+pub(crate) fn read(file: &ExportInput, wanted: &Wanted, form: &Form, take: &mut dyn Take) -> Result<ReadFile, Error> {
+    let Opened { text, read_as, stamp } = file.path.stream(&file.name, wanted)?;
     if !take.needs_digest() {
         stamp.forgo();
     }

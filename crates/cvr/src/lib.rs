@@ -58,6 +58,8 @@ use self::ballot::Take;
 use self::counted::Position;
 pub use self::describe::{Described, describe};
 pub use self::export::{ExportFile, sets};
+#[doc(hidden)]
+pub use self::export::{ExportInput, sets_of};
 use self::export::{Parts, is_archive, lists_names};
 use self::rows::Rows;
 pub use saylau_tally::titles::votes_in;
@@ -138,21 +140,30 @@ const HEAD: u64 = 256 << 10;
 ///
 /// `blank_without` says of files in the format of NIST whether a ballot that lacks a contest was left blank in it, or came on a paper without it.
 pub fn read(
-    mut files: Vec<ExportFile>,
+    files: Vec<ExportFile>,
+    wanted: &Wanted,
+    blank_without: Option<bool>,
+    take: &mut dyn Take,
+) -> Result<Option<(System, Vec<ReadFile>)>, Error> {
+    read_export(export::on_disk(files), wanted, blank_without, take)
+}
+
+fn read_export(
+    mut files: Vec<ExportInput>,
     wanted: &Wanted,
     blank_without: Option<bool>,
     take: &mut dyn Take,
 ) -> Result<Option<(System, Vec<ReadFile>)>, Error> {
     if files.len() > 1 && lists_names(&files[1]) {
         let beside = files.split_off(1);
-        let Some((system, mut ballots)) = read(files, wanted, blank_without, take)? else { return Ok(None) };
+        let Some((system, mut ballots)) = read_export(files, wanted, blank_without, take)? else { return Ok(None) };
         ballots.extend(Parts::open(&beside, wanted)?.finish()?);
         return Ok(Some((system, ballots)));
     }
     if let [file] = files.as_mut_slice()
         && !is_archive(file, wanted)?
     {
-        let opened = file.opened.take().map_or_else(|| opening::stream(&file.name, &file.path, wanted), Ok)?;
+        let opened = file.opened.take().map_or_else(|| file.path.stream(&file.name, wanted), Ok)?;
         let Opened { mut text, read_as, stamp } = opened;
         if !take.needs_digest() {
             stamp.forgo();
@@ -199,14 +210,14 @@ pub fn read(
 #[doc(hidden)]
 pub fn read_by(
     form: Option<&Form>,
-    files: Vec<ExportFile>,
+    files: Vec<ExportInput>,
     wanted: &Wanted,
     blank_without: Option<bool>,
     take: &mut dyn Take,
 ) -> Result<Option<(System, Vec<ReadFile>)>, Error> {
     match (form, &files[..]) {
         (Some(form), [file]) => Ok(Some((System::List, vec![form::read(file, wanted, form, take)?]))),
-        _ => read(files, wanted, blank_without, take),
+        _ => read_export(files, wanted, blank_without, take),
     }
 }
 

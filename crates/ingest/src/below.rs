@@ -4,7 +4,7 @@ use std::path::Path;
 
 use saylau_record::below::{Below, Given};
 use saylau_record::results_csv::heading;
-use saylau_record::signatures::SignatureFiles;
+use saylau_record::signatures::{FOLDER, SignatureFiles};
 use saylau_sheets::column_name::ColumnName;
 use saylau_sheets::error::Error;
 use saylau_sheets::folder::Folder;
@@ -33,9 +33,16 @@ pub(crate) fn take(
         let read =
             |name: &str| folder.read(&format!("{path}/{name}")).map_err(|error| error.spot_in(file, result.span()));
         let (record, results_csv) = (read("record.json")?, read("results.csv")?);
-        let lies = folder.locate(&record.path)?;
-        let signatures = SignatureFiles::read(lies.parent().unwrap_or(Path::new("")))
-            .map_err(|error| file.complain(result.span(), error.to_message()))?;
+        let lies = folder.input(&record.path)?;
+        let signatures = if lies.is_on_disk() {
+            SignatureFiles::read(lies.parent().unwrap_or(Path::new("")))
+                .map_err(|error| file.complain(result.span(), error.to_message()))?
+        } else {
+            let names = folder.matching(&format!("{path}/{FOLDER}/*")).unwrap_or_default();
+            let files = names.iter().map(|name| folder.read(name)).collect::<Result<Vec<_>, _>>()?;
+            let contents = files.iter().filter_map(|file| Some((file.path.rsplit_once('/')?.1, &file.content[..])));
+            SignatureFiles::of_files(contents)
+        };
         let given = Given {
             path,
             record: &record.content,

@@ -1,7 +1,6 @@
 //! Files of ballots whose rows the scanner has grouped. Whoever drafts an election from the groups hands them on, and the files are not read again.
 
 use std::collections::BTreeSet;
-use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
@@ -9,11 +8,12 @@ use saylau_ballots::groups::{Grouping, Groups, group};
 use saylau_ballots::{Again, Content, Input, SEEN, Settings};
 use saylau_sheets::error::Error;
 use saylau_sheets::folder::{Bytes, ReadFile};
+use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::Wanted;
 
 use crate::load::Options;
 use crate::readers::ballot_source::{SET_ASIDE_LIMIT, cannot_count};
-use crate::readers::unpacked::Unpacked;
+use crate::readers::unpacked::{self, Unpacked};
 
 /// Ballot numbers that do not count up take this much memory before they go to temporary files.
 pub(crate) const NUMBERS_IN_MEMORY: usize = 256 << 20;
@@ -21,7 +21,7 @@ pub(crate) const NUMBERS_IN_MEMORY: usize = 256 << 20;
 /// A file that is to be grouped.
 pub struct BallotFile {
     /// Where it lies.
-    pub path: PathBuf,
+    pub path: InputPath,
     /// How it is opened.
     pub opening: Wanted,
     /// The beginning of its text up to the first row of data, under the name that it has in the election.
@@ -65,7 +65,7 @@ impl Grouped {
         let digests = if may_be_copies(&files) { Digests::Wanted } else { digests };
         let input = |BallotFile { path, opening, head, grouping }: &BallotFile| {
             let (again, unpacked) = if head.read_as.is_none() {
-                (Again::File(path.clone()), None)
+                (unpacked::plain(path), None)
             } else {
                 let (open, unpacked) = Unpacked::with(&head.path, path.clone(), opening, digests);
                 (Again::Open(open), Some(unpacked))
@@ -107,6 +107,6 @@ impl Grouped {
 /// Whether two of these files may have the same text, as far as their lengths tell.
 fn may_be_copies(files: &[BallotFile]) -> bool {
     let mut lengths = BTreeSet::new();
-    let length = |file: &BallotFile| Some(file.path.metadata().ok()?.len()).filter(|_| file.head.read_as.is_none());
+    let length = |file: &BallotFile| file.path.length().filter(|_| file.head.read_as.is_none());
     files.len() > 1 && !files.iter().all(|file| length(file).is_some_and(|length| lengths.insert(length)))
 }

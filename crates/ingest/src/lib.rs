@@ -39,7 +39,11 @@ mod texts;
 mod unstated;
 
 pub use described::fitting;
+#[doc(hidden)]
+pub use described::fitting_input;
 pub use doubts::lines::lines_at;
 pub use load::{Loaded, Options, load, load_by_profile, load_files};
+#[doc(hidden)]
+pub use load::{load_folder, load_inputs_by_profile};
 /// The counter of ballot files, where programs of earlier releases look for it.
 pub use saylau_ballots as ballots;

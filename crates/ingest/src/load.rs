@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use saylau_parliament::calendar::election_day;
+use saylau_sheets::input::{InputPath, Store};
 use saylau_tally::commission::Commission;
 use saylau_tally::correction::Correction;
 use saylau_tally::count::{ContestCount, Rankings};
@@ -100,8 +101,13 @@ pub struct Loaded {
 
 /// Reads the folder of an election.
 pub fn load(dir: &Path, options: &Options) -> Result<Loaded, Error> {
+    load_folder(&InputPath::on_disk(dir), options)
+}
+
+#[doc(hidden)]
+pub fn load_folder(dir: &InputPath, options: &Options) -> Result<Loaded, Error> {
     on_threads(options, || {
-        let folder = Folder::open(dir)?;
+        let folder = Folder::at(dir)?;
         let toml = folder.read(FILE).map_err(|error| {
             error.help(say!(
                 "an election's folder holds a file of this name; `saylau init FILES --out FOLDER` begins one"
@@ -113,26 +119,31 @@ pub fn load(dir: &Path, options: &Options) -> Result<Loaded, Error> {
 
 /// Reads files that lie anywhere, by what an `election.toml` says that nobody has saved; each file has the name it has in that.
 pub fn load_files(toml: &str, files: &[(PathBuf, String)], options: &Options) -> Result<Loaded, Error> {
-    load_unsaved(toml, files, Drafted::NOT, options)
+    load_unsaved(toml, &Store::default().named(files), Drafted::NOT, options)
 }
 
 impl Digests {
     /// Does what [`load_files`] does, and takes the digests if they are wanted.
-    pub fn load(self, toml: &str, files: &[(PathBuf, String)], options: &Options) -> Result<Loaded, Error> {
+    pub fn load(self, toml: &str, files: &[(InputPath, String)], options: &Options) -> Result<Loaded, Error> {
         load_unsaved(toml, files, Drafted { grouped: None, digests: self }, options)
     }
 }
 
 impl Grouped {
     /// Reads an election as [`load`] would read a folder with this `election.toml` and these files. Those that are grouped are not read again.
-    pub fn load(&self, toml: &str, files: &[(PathBuf, String)], options: &Options) -> Result<Loaded, Error> {
+    pub fn load(&self, toml: &str, files: &[(InputPath, String)], options: &Options) -> Result<Loaded, Error> {
         load_unsaved(toml, files, Drafted { grouped: Some(self), ..Drafted::NOT }, options)
     }
 }
 
-fn load_unsaved(toml: &str, files: &[(PathBuf, String)], drafted: Drafted, options: &Options) -> Result<Loaded, Error> {
+fn load_unsaved(
+    toml: &str,
+    files: &[(InputPath, String)],
+    drafted: Drafted,
+    options: &Options,
+) -> Result<Loaded, Error> {
     on_threads(options, || {
-        let folder = Folder::of_files(files.iter().map(|(path, name)| (name.clone(), path.clone())));
+        let folder = Folder::of_inputs(files);
         let (sha256, length) = (digest(toml.as_bytes()), toml.len() as u64);
         let toml = Bytes { path: FILE.to_owned(), content: toml.into(), sha256, length, read_as: None };
         read(&folder, &toml, drafted, options)
@@ -141,12 +152,21 @@ fn load_unsaved(toml: &str, files: &[(PathBuf, String)], drafted: Drafted, optio
 
 /// Counts files that lie anywhere by a profile, which describes such files and no election; each has a name, for messages and for `files` in the profile.
 pub fn load_by_profile(
-    (name, profile): (&str, &[u8]),
+    profile: (&str, &[u8]),
     files: &[(PathBuf, String)],
     options: &Options,
 ) -> Result<Loaded, Error> {
+    load_inputs_by_profile(profile, &Store::default().named(files), options)
+}
+
+#[doc(hidden)]
+pub fn load_inputs_by_profile(
+    (name, profile): (&str, &[u8]),
+    files: &[(InputPath, String)],
+    options: &Options,
+) -> Result<Loaded, Error> {
     on_threads(options, || {
-        let folder = Folder::of_files(files.iter().map(|(path, name)| (name.clone(), path.clone())));
+        let folder = Folder::of_inputs(files);
         let names: Vec<String> = files.iter().map(|(_, name)| name.clone()).collect();
         let file = ElectionFile::profile(name, profile)?;
         let mut settings = file.profile_settings(&names, &[])?;
@@ -261,7 +281,7 @@ fn read_by(
     let acceptances = accepted(file, &settings.acceptances, &findings)?;
     let expected = expected::expected(&scope, &election, &counts, &findings, &acceptances);
     findings.extend(assumed::look(&scope, &election, &expected));
-    findings.extend(sources.iter().flat_map(assumed::unseen));
+    findings.extend(sources.iter().flat_map(|source| assumed::unseen(folder, source)));
     cells::mark(&scope, &inputs, &files, &mut findings);
     sort(&mut findings);
     // A row that is malformed as such is found by every source that uses its file.
@@ -341,7 +361,7 @@ fn read_register(
     options: &Options,
 ) -> Result<Bytes, Error> {
     let name = &settings.file;
-    folder.locate(name.get_ref()).map_err(|error| error.spot_in(file, name.span()))?;
+    folder.input(name.get_ref()).map_err(|error| error.spot_in(file, name.span()))?;
     folder.read_text(name.get_ref(), &options.bounded(&settings.opening))
 }
 

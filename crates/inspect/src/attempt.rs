@@ -8,7 +8,6 @@ use saylau_sheets::error::Error;
 use saylau_tally::count::{Account, Count};
 use saylau_tally::finding::{Code, Finding, SetAside, Severity};
 use saylau_tally::text::Id;
-use tempfile::TempDir;
 
 use crate::draft::reported::Remarks;
 use crate::draft::{self, Assumed, Described, Draft, Open, Use};
@@ -26,8 +25,8 @@ pub(crate) struct Attempt {
     pub count: Result<Loaded, Error>,
     /// The accounts that were left out, for they count something else.
     pub mistaken: Vec<Account>,
-    /// Where a copy is counted: the folder that holds it, and what was read of the files themselves.
-    pub copied: Option<(TempDir, Originals)>,
+    /// Where a copy is counted: what was read of the files themselves.
+    pub originals: Option<Originals>,
 }
 
 impl Attempt {
@@ -35,21 +34,19 @@ impl Attempt {
         let mut draft = draft::of_sources(sources, assumed, &request.choices, Use::Kept)?;
         draft.toml.push_str(request.commission);
         let count = if is_countable(&draft) {
-            request.digests.load(&draft.toml, &draft.files, &request.options)
+            request.digests.load(&draft.toml, &draft.inputs(&request.store), &request.options)
         } else {
             request.digests.load(
                 &draft::of_sources(sources, assumed, &request.choices.only_counting(), Use::Counted)?.toml,
-                &draft.files,
+                &draft.inputs(&request.store),
                 &request.options,
             )
         };
-        Ok(Self { draft, count, mistaken: Vec::new(), copied: None })
+        Ok(Self { draft, count, mistaken: Vec::new(), originals: None })
     }
 
     pub(crate) fn plan(self) -> Plan {
-        let (folder, originals) = self.copied.unzip();
-        let copy = folder.iter().zip(&self.draft.copy).map(|(folder, (name, _))| folder.path().join(name)).next();
-        Plan { originals, copy, folders: folder.into_iter().collect(), ..Plan::of(self.draft, self.count) }
+        Plan { originals: self.originals, ..Plan::of(self.draft, self.count) }
     }
 }
 

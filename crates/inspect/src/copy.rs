@@ -1,16 +1,14 @@
 //! Tables that no description fits: their figures are copied into a plain table, and that is counted.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::{env, fs};
 
 use rustc_hash::FxHashMap;
 use saylau_columns::headers::{self, Says};
 use saylau_cvr::votes_in;
-use saylau_ingest::load_files;
+use saylau_ingest::grouped::Digests;
 use saylau_reading::facts::{Fact, Places};
 use saylau_reading::invariants::Misfit;
 use saylau_reading::{Contest, Reading, Table, words};
-use saylau_sheets::opening::explain;
 use saylau_tally::count::{Account, Count};
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::{Id, is_control};
@@ -63,15 +61,8 @@ pub(crate) fn counted(results: &[Taken], assumed: &[Assumed], request: &Request)
     let stand_in = (!is_countable(&draft))
         .then(|| draft::of_copy(&figures, assumed, &request.choices.only_counting(), Use::Counted));
     let counted = stand_in.as_ref().unwrap_or(&draft);
-    let unwritten = |error| explain(&env::temp_dir().display().to_string(), error);
-    let folder = tempfile::tempdir().map_err(unwritten)?;
-    let mut files = counted.files.clone();
-    if let Some((name, text)) = &counted.copy {
-        fs::write(folder.path().join(name), text).map_err(unwritten)?;
-        files.push((folder.path().join(name), name.clone()));
-    }
-    let count = load_files(&counted.toml, &files, &request.options);
-    Ok(Attempt { draft, count, mistaken: figures.mistaken, copied: Some((folder, figures.originals)) })
+    let count = Digests::Wanted.load(&counted.toml, &counted.inputs(&request.store), &request.options);
+    Ok(Attempt { draft, count, mistaken: figures.mistaken, originals: Some(figures.originals) })
 }
 
 /// Whether a choice says that its voters abstained.

@@ -1,7 +1,6 @@
 //! Cast vote records, and lists that people type: their contests, and which of the other columns number the ballots and name their stations.
 
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use csv::ReaderBuilder;
@@ -13,9 +12,10 @@ use saylau_columns::words::{self, Word};
 use saylau_cvr::describe::{FileContest, Survey, WRITE_IN, survey};
 use saylau_cvr::sums::{Beside, Sums};
 use saylau_cvr::words::list_ballots_alone;
-use saylau_cvr::{Described, ExportFile, System};
+use saylau_cvr::{Described, ExportInput, System};
 use saylau_sheets::error::Error;
 use saylau_sheets::form::Form;
+use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::Wanted;
 use saylau_tally::message::say;
 
@@ -67,7 +67,7 @@ pub(crate) struct Export {
 
 /// Files of an export that are read together.
 pub(crate) struct Part {
-    pub paths: Vec<PathBuf>,
+    pub paths: Vec<InputPath>,
     wanted: Wanted,
     pub sums: Sums,
     /// The contest and the name of each choice of the sums.
@@ -83,13 +83,13 @@ pub(crate) struct Members {
 
 impl Export {
     /// Reads files that belong together; nothing where they are no cast vote records.
-    pub(crate) fn of(paths: &[&Path], wanted: &Wanted) -> Result<Option<Self>, Error> {
+    pub(crate) fn of(paths: &[&InputPath], wanted: &Wanted) -> Result<Option<Self>, Error> {
         Self::read(paths, wanted, None, &beside)
     }
 
     /// Reads the answers of a form, and adds them up by these `columns`.
     pub(crate) fn of_form(
-        path: &Path,
+        path: &InputPath,
         wanted: &Wanted,
         form: &Form,
         columns: &[(usize, bool)],
@@ -107,16 +107,16 @@ impl Export {
         };
         let mut parts = Vec::new();
         for part in &self.parts {
-            let paths: Vec<&Path> = part.paths.iter().map(PathBuf::as_path).collect();
+            let paths: Vec<&InputPath> = part.paths.iter().collect();
             parts.extend(Self::read(&paths, &part.wanted, None, &more)?.into_iter().flat_map(|again| again.parts));
         }
         self.parts = parts;
         Ok(())
     }
 
-    fn read(paths: &[&Path], wanted: &Wanted, form: Option<&Form>, beside: Beside) -> Result<Option<Self>, Error> {
+    fn read(paths: &[&InputPath], wanted: &Wanted, form: Option<&Form>, beside: Beside) -> Result<Option<Self>, Error> {
         let file =
-            |path: &&Path| ExportFile { name: path.display().to_string(), path: path.to_path_buf(), opened: None };
+            |path: &&InputPath| ExportInput { name: path.display().to_string(), path: (*path).clone(), opened: None };
         let Some(Survey { described: Described { system, mut contests, members, read }, ballots, sums, names }) =
             survey(form, paths.iter().map(file).collect(), wanted, MEMBERS, beside)?
         else {
@@ -144,14 +144,13 @@ impl Export {
             rows: if at == 0 { ballots } else { 0 },
             whole: true,
         });
-        let part =
-            Part { paths: paths.iter().map(|path| path.to_path_buf()).collect(), wanted: wanted.clone(), sums, names };
+        let part = Part { paths: paths.iter().copied().cloned().collect(), wanted: wanted.clone(), sums, names };
         let (files, members, parts) = (files.collect(), vec![(0, members)], vec![part.into()]);
         Ok(Some(Self { system, contests, files, members, parts }))
     }
 
-    pub(crate) fn paths(&self) -> impl Iterator<Item = PathBuf> {
-        self.files.iter().map(|file| PathBuf::from(&file.path))
+    pub(crate) fn paths(&self) -> impl Iterator<Item = InputPath> {
+        self.parts.iter().flat_map(|part| part.paths.iter().cloned())
     }
 
     /// Whether it lists ballots without their votes, as voting systems do beside their records.

@@ -1,12 +1,12 @@
 //! The files a person means: those named, and those in the folders named.
 
 use std::collections::BTreeSet;
-use std::fs;
 use std::io;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::folder::cannot_read;
+use saylau_sheets::input::{Entry, InputPath};
 use saylau_sheets::nearest::nearest;
 use saylau_tally::message::say;
 use saylau_tally::text::is_of_file_manager;
@@ -18,7 +18,7 @@ const MOST: usize = 100_000;
 const DEEPEST: usize = 16;
 
 /// The files, each once, those of a folder in the order of their names. Files that begin with a dot are left out, and so are those that a spreadsheet program leaves beside an open workbook.
-pub(super) fn of(paths: &[PathBuf]) -> Result<Vec<PathBuf>, Error> {
+pub(super) fn of(paths: &[InputPath]) -> Result<Vec<InputPath>, Error> {
     let mut found = Vec::new();
     for path in paths {
         if path.is_dir() {
@@ -57,11 +57,11 @@ fn lock_of(name: &str) -> Option<&str> {
 }
 
 /// Why a file that a person named cannot be read, with the name that he may have meant.
-fn unreadable(path: &Path, error: &io::Error) -> Error {
+fn unreadable(path: &InputPath, error: &io::Error) -> Error {
     let unreadable = cannot_read(&path.display().to_string(), error);
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    let beside = fs::read_dir(folder).into_iter().flatten().flatten();
-    let beside: Vec<String> = beside.filter_map(|entry| entry.file_name().into_string().ok()).collect();
+    let beside = path.store().at(folder).read_dir().unwrap_or_default();
+    let beside: Vec<String> = beside.into_iter().filter_map(|(name, _)| name.into_string().ok()).collect();
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     match nearest(&name, beside.iter().map(String::as_str)).filter(|_| error.kind() == io::ErrorKind::NotFound) {
         Some(meant) => unreadable.help(say!("did you mean `{meant}`?")),
@@ -69,25 +69,18 @@ fn unreadable(path: &Path, error: &io::Error) -> Error {
     }
 }
 
-fn in_folder(folder: &Path, found: &mut Vec<PathBuf>, deeper: usize) -> Result<(), Error> {
+fn in_folder(folder: &InputPath, found: &mut Vec<InputPath>, deeper: usize) -> Result<(), Error> {
     let name = folder.display().to_string();
-    let mut entries = Vec::new();
-    for entry in fs::read_dir(folder).map_err(|error| cannot_read(&name, &error))? {
-        let entry = entry.map_err(|error| cannot_read(&name, &error))?;
-        let name = entry.file_name();
-        let name = name.to_string_lossy();
-        if !name.starts_with('.') && !is_of_file_manager(&name) && lock_of(&name).is_none() {
-            entries.push(entry);
+    for (entry, kind) in folder.read_dir().map_err(|error| cannot_read(&name, &error))? {
+        let called = entry.to_string_lossy();
+        if called.starts_with('.') || is_of_file_manager(&called) || lock_of(&called).is_some() {
+            continue;
         }
-    }
-    entries.sort_by_key(fs::DirEntry::file_name);
-    for entry in entries {
-        let kind = entry.file_type().map_err(|error| cannot_read(&name, &error))?;
         // A link may lead anywhere, even back to where it stands.
-        if kind.is_dir() && deeper > 0 {
-            in_folder(&entry.path(), found, deeper - 1)?;
-        } else if kind.is_file() {
-            found.push(entry.path());
+        if kind == Entry::Folder && deeper > 0 {
+            in_folder(&folder.join(&entry), found, deeper - 1)?;
+        } else if kind == Entry::File {
+            found.push(folder.join(&entry));
         }
         if found.len() > MOST {
             return Err(Error::new(ErrorKind::Setting, name, say!("the folder holds more than {MOST} files"))

@@ -4,9 +4,7 @@ mod beginnings;
 mod statistics;
 
 use std::collections::BTreeSet;
-use std::fs::File;
 use std::io::Read;
-use std::path::{Path, PathBuf};
 
 use csv::ByteRecord;
 use saylau_columns::matrix::{At, CELLS_HELD};
@@ -16,9 +14,11 @@ use saylau_reading::grid::{Aside, Class};
 use saylau_reading::read;
 use saylau_sheets::blocks::Blocks;
 use saylau_sheets::error::Error;
-use saylau_sheets::opening::{self, Opened, explain};
+use saylau_sheets::input::{InputPath, Store};
+use saylau_sheets::opening::{Opened, explain};
 use saylau_sheets::records::{Record, Records, mend_line_ends};
 use saylau_tally::digest::{Hasher, hexadecimal};
+use std::path::{Path, PathBuf};
 
 use self::beginnings::Beginnings;
 use self::statistics::described;
@@ -51,13 +51,14 @@ pub struct View {
 /// [`tally`](fn@crate::tally) counts it, or that of the likeliest reading where that asks a question.
 pub fn inspect(paths: &[PathBuf], options: &InspectOptions) -> Result<Vec<Inspected>, Error> {
     let engine = Options { max_bytes: options.max_bytes, ..Options::default() };
-    view(&Request::new(paths, options, &DraftChoices::default(), &engine)).map(|view| view.groups)
+    view(&Request::new(&Store::default().all(paths), options, &DraftChoices::default(), &engine))
+        .map(|view| view.groups)
 }
 
 /// The same with all that a person says, and with the plan.
 pub fn view(request: &Request) -> Result<View, Error> {
-    let beginnings = Beginnings::of(request.paths, &request.look)?;
-    let request = &Request { paths: &beginnings.paths, ..request.clone() };
+    let beginnings = Beginnings::of(request)?;
+    let request = &Request { paths: &beginnings.paths, store: beginnings.store.clone(), ..request.clone() };
     let planned = of_files(request);
     let are_ballots = planned.as_ref().map_or_else(|unplanned| unplanned.are_ballots, |plan| plan.groups.is_some());
     let plan = planned.map_err(|unplanned| unplanned.error);
@@ -66,15 +67,15 @@ pub fn view(request: &Request) -> Result<View, Error> {
         beginnings.name(&mut groups);
         return Ok(View { groups, plan });
     }
-    let counted = |path: &Path, width: usize| {
+    let counted = |path: &InputPath, width: usize| {
         Some(counted(plan.as_ref().ok()?, path, width)).filter(|roles| roles.layout != Layout::Unknown)
     };
-    let is_ballots = |path: &&PathBuf| {
+    let is_ballots = |path: &&InputPath| {
         are_ballots && (plan.is_err() || counted(path, 0).is_some_and(|roles| roles.layout.is_ballots()))
     };
-    let (ballots, others): (Vec<&PathBuf>, Vec<&PathBuf>) = beginnings.paths.iter().partition(is_ballots);
+    let (ballots, others): (Vec<&InputPath>, Vec<&InputPath>) = beginnings.paths.iter().partition(is_ballots);
     let mut groups = of_ballots(&ballots, &request.look, &counted)?;
-    let others: Vec<PathBuf> = others.into_iter().cloned().collect();
+    let others: Vec<InputPath> = others.into_iter().cloned().collect();
     let opened = |choices| open::open_as_said(&others, &request.look, choices, Said::of(request), true);
     let untold = DraftChoices::default();
     // What is wrong with an option is said with the plan.
@@ -88,8 +89,8 @@ pub fn view(request: &Request) -> Result<View, Error> {
     };
     let planned_roles =
         |open: &OpenTable| plan.as_ref().ok()?.tables.iter().find(|table| table.file == open.key()).cloned();
-    let is_table = |path: &Path| {
-        opened.tables.iter().any(|open| open.files[0].path == path && (plan.is_err() || planned_roles(open).is_some()))
+    let is_table = |path: &InputPath| {
+        opened.tables.iter().any(|open| open.files[0].path == *path && (plan.is_err() || planned_roles(open).is_some()))
     };
     let exports: Vec<Export> =
         opened.exports.iter().filter(|export| !export.paths().any(|path| is_table(&path))).cloned().collect();
@@ -110,14 +111,14 @@ pub fn view(request: &Request) -> Result<View, Error> {
         ));
     }
     groups.extend(exports.into_iter().map(of_export));
-    groups.extend(opened.markup.iter().map(|path| of_markup(path)));
+    groups.extend(opened.markup.iter().map(|path| of_markup(&request.store.at(path))));
     beginnings.name(&mut groups);
     Ok(View { groups, plan })
 }
 
 /// The roles that the columns of a file had in the count.
-fn counted(plan: &Plan, path: &Path, width: usize) -> Roles {
-    let name = plan.draft.files.iter().find(|(file, _)| file == path).map(|(_, name)| Path::new(name));
+fn counted(plan: &Plan, path: &InputPath, width: usize) -> Roles {
+    let name = plan.draft.files.iter().find(|(file, _)| *file == **path).map(|(_, name)| Path::new(name));
     let mappings = |Loaded { sources, mappings, .. }: &'_ Loaded| {
         let own = sources
             .iter()
@@ -260,25 +261,26 @@ fn file_read(file: &open::File) -> FileRead {
 }
 
 /// XML and JSON have no columns.
-fn of_markup(path: &str) -> Inspected {
-    let text_bytes = Path::new(path).metadata().map_or(0, |file| file.len());
-    let file = FileRead { path: path.to_owned(), read_as: None, sha256: None, text_bytes, rows: 0, whole: true };
+fn of_markup(path: &InputPath) -> Inspected {
+    let text_bytes = path.length().unwrap_or(0);
+    let file =
+        FileRead { path: path.display().to_string(), read_as: None, sha256: None, text_bytes, rows: 0, whole: true };
     let (columns, matrix) = Rows::new(0, CELLS_HELD).finish(std::iter::empty());
     Inspected { header_rows: 0, ..described(vec![file], columns, &matrix, unknown(0)) }
 }
 
 fn of_export(export: Export) -> Inspected {
-    let (columns, matrix) = export.columns();
+    let ((columns, matrix), paths) = (export.columns(), export.paths().collect::<Vec<_>>());
     let (roles, Export { system, contests, mut files, .. }) = (export::roles(&export, &columns), export);
-    for file in files.iter_mut().filter(|file| file.sha256.is_none()) {
-        file.sha256 = digest_of(Path::new(&file.path));
+    for (file, path) in files.iter_mut().zip(&paths).filter(|(file, _)| file.sha256.is_none()) {
+        file.sha256 = digest_of(path);
     }
     Inspected { form: Form::Records { system, contests }, ..described(files, columns, &matrix, roles) }
 }
 
 /// Nothing where the file cannot be read again.
-fn digest_of(path: &Path) -> Option<String> {
-    let (mut file, mut hasher, mut block) = (File::open(path).ok()?, Hasher::default(), vec![0; BLOCK]);
+fn digest_of(path: &InputPath) -> Option<String> {
+    let (mut file, mut hasher, mut block) = (path.open().ok()?, Hasher::default(), vec![0; BLOCK]);
     loop {
         match file.read(&mut block).ok()? {
             0 => return Some(hexadecimal(&hasher.finish())),
@@ -289,9 +291,9 @@ fn digest_of(path: &Path) -> Option<String> {
 
 /// Ballots are looked at as they come, for there may be millions.
 fn of_ballots(
-    paths: &[&PathBuf],
+    paths: &[&InputPath],
     look: &InspectOptions,
-    counted: &dyn Fn(&Path, usize) -> Option<Roles>,
+    counted: &dyn Fn(&InputPath, usize) -> Option<Roles>,
 ) -> Result<Vec<Inspected>, Error> {
     let mut alike: Vec<Vec<Head>> = Vec::new();
     for path in paths {
@@ -329,7 +331,7 @@ fn look_at_ballots(
     look: &InspectOptions,
 ) -> Result<FileRead, Error> {
     let (path, delimiter) = (head.path.display().to_string(), head.lie.delimiter);
-    let Opened { text, read_as, stamp } = opening::stream(&path, &head.path, &head.opening)?;
+    let Opened { text, read_as, stamp } = head.path.stream(&path, &head.opening)?;
     let (mut blocks, mut block, mut record, mut cells) =
         (Blocks::new(text, delimiter), Vec::new(), Record::default(), ByteRecord::new());
     let mut read = FileRead { path, read_as, sha256: None, text_bytes: 0, rows: 0, whole: true };

@@ -57,7 +57,7 @@ use saylau_tally::finding::ReadAs;
 #[doc(hidden)]
 pub use self::amend::Decisions;
 #[doc(hidden)]
-pub use self::ballots::Hints;
+pub use self::ballots::{Hints, Voters};
 pub use self::beginning::{Beginning, NewContest, NewMember, NewOption, NewStation, Signatories};
 pub use self::draft::{Assumed, Draft, DraftChoices, DraftError, DraftKind, DraftRule, Open};
 pub use self::forms::{Form, Turned};
@@ -70,6 +70,8 @@ pub use self::members::Members;
 pub use self::plan::{ByProfile, Plan, Purpose, Request, continued, plan};
 pub use self::profiles::Profile;
 pub use self::roles::{Layout, Role, Roles, Why};
+#[doc(hidden)]
+pub use self::shown::{Shown, ShownColumn};
 pub use self::tables::sheets_with_votes;
 pub use self::tally::{Proven, Settled, Tally, TallyError, draft, settled, tally};
 #[doc(hidden)]

@@ -1,10 +1,9 @@
 //! A commission as its secretary lists it: a row for each member, with the name, the role and perhaps a key.
 
 use std::fmt::Write as _;
-use std::fs;
-use std::path::Path;
 
 use saylau_sheets::error::{Error, Spot};
+use saylau_sheets::input::InputPath;
 use saylau_tally::commission::{Commission, Role};
 use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::public_key::PublicKey;
@@ -40,7 +39,7 @@ struct Columns {
 
 impl Members {
     /// Reads their table. A key is the line of a `.pub` file, or the name of such a file beside the table.
-    pub fn read(path: &Path) -> Result<Self, Error> {
+    pub fn read(path: &InputPath) -> Result<Self, Error> {
         let list = List::read(path, &InspectOptions::default())?;
         let columns = Columns::of(&list)?;
         let mut all: Vec<Member> = Vec::new();
@@ -120,7 +119,7 @@ impl Columns {
     }
 
     /// The member of a row, or what is wrong and what to do.
-    fn member(&self, row: &[String], table: &Path, before: &[Member]) -> Result<Member, (Message, Message)> {
+    fn member(&self, row: &[String], table: &InputPath, before: &[Member]) -> Result<Member, (Message, Message)> {
         let name = self.name(row);
         if name.is_empty() {
             return Err((say!("this member has no name"), say!("write the name, or take the row out")));
@@ -161,10 +160,10 @@ fn is_key(cell: &str) -> bool {
         || cell.to_lowercase().ends_with(".pub")
 }
 
-fn public_key(cell: &str, table: &Path) -> Result<PublicKey, Message> {
+fn public_key(cell: &str, table: &InputPath) -> Result<PublicKey, Message> {
     let is_line = cell.contains(" AAAA") || cell.starts_with("-----");
-    let file = table.with_file_name("").join(cell);
-    let read = || fs::read_to_string(&file).map_err(|error| say!("cannot read the key {}: {error}", file.display()));
+    let file = table.store().at(table.with_file_name("")).join(cell);
+    let read = || file.read_to_string().map_err(|error| say!("cannot read the key {}: {error}", file.display()));
     let line = if is_line { cell.to_owned() } else { read()? };
     if line.contains("PRIVATE KEY") {
         return Err(say!("this is a private key, which belongs to its owner alone"));

@@ -2,18 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{Cursor, Read};
-use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use saylau_columns::words;
-use saylau_cvr::{BEGINNINGS, System, is_table, sets};
+use saylau_cvr::{BEGINNINGS, System, is_table, sets_of};
 use saylau_reading::hints::Is;
 use saylau_reading::{Grid, Table, grid};
 use saylau_sheets::blocks::Blocks;
 use saylau_sheets::error::{Error, ErrorKind};
-use saylau_sheets::opening::{
-    self, Digest, Encoding, Members, Opened, Unseen, Wanted, explain, is_workbook, refuse_long,
-};
+use saylau_sheets::input::InputPath;
+use saylau_sheets::opening::{Digest, Encoding, Members, Opened, Unseen, Wanted, explain, is_workbook};
 use saylau_sheets::records::{Record, Records, mend_line_ends};
 use saylau_sheets::sheet::BYTE_ORDER_MARK;
 use saylau_sheets::width::{LONGEST_HEADER, refuse_wide};
@@ -40,7 +38,7 @@ const OF_LIST: u64 = 2 << 20;
 /// A file, or a sheet of a workbook, as it was opened.
 #[derive(Clone)]
 pub(crate) struct File {
-    pub path: PathBuf,
+    pub path: InputPath,
     /// Its name in messages.
     pub name: String,
     pub wanted: Wanted,
@@ -90,7 +88,7 @@ pub(crate) struct OpenFiles {
 
 /// Opens files and folders of files. Where only a draft is wanted, or a person says where the votes are, a table `may_be_long`.
 pub(crate) fn open(
-    paths: &[PathBuf],
+    paths: &[InputPath],
     look: &InspectOptions,
     choices: &DraftChoices,
     may_be_long: bool,
@@ -100,7 +98,7 @@ pub(crate) fn open(
 
 /// The same with what a person has `said` of their rows and names.
 pub(crate) fn open_as_said(
-    paths: &[PathBuf],
+    paths: &[InputPath],
     look: &InspectOptions,
     choices: &DraftChoices,
     said: Said,
@@ -109,7 +107,7 @@ pub(crate) fn open_as_said(
     let files = named(&files::of(paths)?);
     let left = look.max_bytes.map_or(BYTES, |most| most.min(BYTES));
     let mut opener = Opener { look, may_be_long, left, grids: Vec::new(), opened: OpenFiles::default() };
-    let first = sets(&files.iter().map(|(path, _)| path.as_path()).collect::<Vec<_>>())
+    let first = sets_of(&files.iter().map(|(path, _)| path.clone()).collect::<Vec<_>>())
         .into_iter()
         .try_for_each(|set| opener.take(&set.into_iter().map(|at| &files[at]).collect::<Vec<_>>()));
     let is_book = match &first {
@@ -142,12 +140,12 @@ struct Opener<'a> {
 
 impl Opener<'_> {
     /// Opens a file, or files that make one export together.
-    fn take(&mut self, set: &[&(PathBuf, String)]) -> Result<(), Error> {
+    fn take(&mut self, set: &[&(InputPath, String)]) -> Result<(), Error> {
         let [(path, name), more @ ..] = set else { return Ok(()) };
-        let paths: Vec<&Path> = set.iter().map(|(path, _)| path.as_path()).collect();
+        let paths: Vec<&InputPath> = set.iter().map(|(path, _)| path).collect();
         let called = path.display().to_string();
         let wanted = wanted(&called, self.look)?;
-        let is_archive = || Members::names(&called, path, &wanted).is_ok_and(|names| names.is_some());
+        let is_archive = || Members::names_in(&called, path, &wanted).is_ok_and(|names| names.is_some());
         if (!more.is_empty() || is_archive()) && self.export(Export::of(&paths, &wanted)?) {
             return Ok(());
         }
@@ -193,18 +191,25 @@ impl Opener<'_> {
         true
     }
 
-    fn table(&mut self, path: &Path, name: &str, wanted: Wanted, head: Vec<u8>, opened: Opened) -> Result<(), Error> {
+    fn table(
+        &mut self,
+        path: &InputPath,
+        name: &str,
+        wanted: Wanted,
+        head: Vec<u8>,
+        opened: Opened,
+    ) -> Result<(), Error> {
         let called = path.display().to_string();
         let is_short = (head.len() as u64) < HEAD / 2;
         if !is_short && !self.may_be_long {
-            refuse_long(&called, path, &wanted)?;
+            path.refuse_long(&called, &wanted)?;
         }
         let Opened { text, read_as, stamp } = opened;
         let rows = |text: &mut (dyn Read + Send)| {
             Grid::read(text, self.look.delimiter).map_err(|error| explain(&called, error))
         };
         let is_plain = read_as.as_ref().is_none_or(|read_as| read_as.container.is_none());
-        let is_long = is_plain && path.metadata().is_ok_and(|file| file.len() > self.left);
+        let is_long = is_plain && path.length() > Some(self.left);
         let mut text = text.take(if is_long { 0 } else { self.left + 1 });
         let mut grid = rows(&mut text)?;
         let (mut text_bytes, mut digest) = (self.left + 1 - text.limit(), stamp.take());
@@ -221,7 +226,7 @@ impl Opener<'_> {
     }
 
     /// Opens the sheets of a workbook that are not open yet. One that cannot be read holds no table.
-    fn other_sheets(&mut self, path: &Path, name: &str) -> Result<(), Error> {
+    fn other_sheets(&mut self, path: &InputPath, name: &str) -> Result<(), Error> {
         let wanted = wanted(name, self.look)?;
         let first = self.grids.first().and_then(|(_, file)| file.sheet().map(str::to_owned));
         for sheet in sheets(path, &wanted).into_iter().filter(|sheet| Some(sheet) != first.as_ref()) {
@@ -268,8 +273,8 @@ fn tables(
 }
 
 /// The first whole lines of a text, and all of it.
-fn head(name: &str, path: &Path, wanted: &Wanted) -> Result<(Vec<u8>, Opened), Error> {
-    let Opened { mut text, read_as, stamp } = opening::stream(name, path, wanted)?;
+fn head(name: &str, path: &InputPath, wanted: &Wanted) -> Result<(Vec<u8>, Opened), Error> {
+    let Opened { mut text, read_as, stamp } = path.stream(name, wanted)?;
     let (mut read, mut cut) = (Vec::new(), true);
     // A header may be longer than what is enough for most files.
     while cut && !read.contains(&b'\n') && read.len() <= LONGEST_HEADER {
@@ -285,13 +290,9 @@ fn head(name: &str, path: &Path, wanted: &Wanted) -> Result<(Vec<u8>, Opened), E
 }
 
 /// The whole lines among the first bytes of a text.
-fn beginning_of(name: &str, path: &Path, wanted: &Wanted, bytes: u64) -> Result<Vec<u8>, Error> {
+fn beginning_of(name: &str, path: &InputPath, wanted: &Wanted, bytes: u64) -> Result<Vec<u8>, Error> {
     let mut text = Vec::new();
-    opening::stream(name, path, wanted)?
-        .text
-        .take(bytes)
-        .read_to_end(&mut text)
-        .map_err(|error| explain(name, error))?;
+    path.stream(name, wanted)?.text.take(bytes).read_to_end(&mut text).map_err(|error| explain(name, error))?;
     text.truncate(memchr::memrchr(b'\n', &text).map_or(text.len(), |at| at + 1));
     Ok(text)
 }
@@ -310,9 +311,9 @@ pub(crate) fn is_markup(text: &[u8]) -> bool {
 }
 
 /// The sheets of a workbook, where it has several.
-pub(crate) fn sheets(path: &Path, wanted: &Wanted) -> Vec<String> {
+pub(crate) fn sheets(path: &InputPath, wanted: &Wanted) -> Vec<String> {
     // No sheet has an empty name, so the error names those there are.
-    let error = opening::stream("", path, &Wanted { sheet: Some(String::new()), ..wanted.clone() }).err();
+    let error = path.stream("", &Wanted { sheet: Some(String::new()), ..wanted.clone() }).err();
     error.map(|error| error.sheets_meant().to_vec()).filter(|sheets| sheets.len() > 1).unwrap_or_default()
 }
 
@@ -345,7 +346,7 @@ impl File {
         self.digest
             .as_ref()
             .zip(self.sheet())
-            .map(|(digest, sheet)| Unseen::of(&digest.sha256, sheet))
+            .map(|(digest, sheet)| Unseen::of(&self.path, &digest.sha256, sheet))
             .unwrap_or_default()
     }
 
@@ -361,7 +362,7 @@ impl File {
         let text: Box<dyn Read> = if is_near {
             Box::new(&self.beginning[..])
         } else {
-            let Ok(opened) = opening::stream(&self.name, &self.path, &self.wanted) else { return BTreeMap::new() };
+            let Ok(opened) = self.path.stream(&self.name, &self.wanted) else { return BTreeMap::new() };
             opened.stamp.forgo();
             Box::new(opened.text.take(self.text_bytes))
         };

@@ -4,10 +4,10 @@ mod sitting;
 mod split;
 
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
 
-use saylau_ingest::load;
+use saylau_ingest::load_folder;
 use saylau_sheets::folder::cannot_read;
+use saylau_sheets::input::InputPath;
 use saylau_tally::message::say;
 
 use self::sitting::Sitting;
@@ -21,7 +21,7 @@ use crate::{Draft, DraftChoices, DraftError, DraftKind, InspectOptions, TallyErr
 /// Some files, or some sheets or rows of them.
 #[derive(Clone, Default)]
 struct Part {
-    paths: Vec<PathBuf>,
+    paths: Vec<InputPath>,
     sheets: Vec<String>,
     filters: Vec<RowFilter>,
     /// What `--column` would say of its columns.
@@ -60,11 +60,12 @@ pub(crate) fn of_request(request: &Request) -> Result<Plan, TallyError> {
 }
 
 /// The election in a folder, with all that a person adds to it.
-pub(crate) fn of_folder(folder: &Path, request: &Request) -> Result<Plan, TallyError> {
-    let (loaded, path) = (load(folder, &request.options)?, folder.join("election.toml"));
-    let toml = std::fs::read_to_string(&path).map_err(|error| cannot_read(&path.display().to_string(), &error))?;
-    let named =
-        |file: PathBuf| Some((file.clone(), file.strip_prefix(folder).ok()?.to_string_lossy().replace('\\', "/")));
+pub(crate) fn of_folder(folder: &InputPath, request: &Request) -> Result<Plan, TallyError> {
+    let (loaded, path) = (load_folder(folder, &request.options)?, folder.join("election.toml"));
+    let toml = path.read_to_string().map_err(|error| cannot_read(&path.display().to_string(), &error))?;
+    let named = |file: InputPath| {
+        Some((file.to_path_buf(), file.strip_prefix(&**folder).ok()?.to_string_lossy().replace('\\', "/")))
+    };
     let files = files::of(&[folder.to_owned()])?.into_iter().filter(|file| *file != path).filter_map(named).collect();
     let mut plan = Plan::of(Draft { toml, files, ..Draft::default() }, Ok(loaded));
     plan.is_stored = true;

@@ -5,14 +5,17 @@
 use std::env;
 use std::fs::File;
 use std::io::{self, Read};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
+use crate::draft::held;
+use crate::shown::Shown;
 use saylau_ingest::grouped::{Digests, Grouped};
-use saylau_ingest::{Loaded, Options, load_files};
+use saylau_ingest::{Loaded, Options};
 use saylau_sheets::error::{Error, ErrorKind};
+use saylau_sheets::input::{Entry, InputPath, Store};
 use saylau_sheets::opening::explain;
 use saylau_tally::law::Edition;
-use saylau_tally::message::{Message, say};
+use saylau_tally::message::say;
 use tempfile::TempDir;
 
 use crate::amend::Decisions;
@@ -32,7 +35,9 @@ use crate::{
 #[derive(Clone)]
 pub struct Request<'a> {
     /// Files and folders of files; `-` is standard input.
-    pub paths: &'a [PathBuf],
+    pub paths: &'a [InputPath],
+    /// Where these are looked up, and the files that options name.
+    pub store: Store,
     /// How they are opened.
     pub look: InspectOptions<'a>,
     /// What is decided, and what their columns are.
@@ -91,8 +96,8 @@ pub struct Plan {
     pub draft: Draft,
     /// The count by it. Where it leaves anything open, the count has stand-ins for that and elects nobody.
     pub count: Result<Loaded, Error>,
-    /// How the files are read, a line each.
-    pub reading: Vec<Message>,
+    /// How the files are read.
+    pub reading: Shown,
     /// The name of the profile that was recognised.
     pub profile: Option<String>,
     /// Whether the files say who cast each ballot, so that the election's folder is not for publishing.
@@ -111,19 +116,24 @@ pub struct Plan {
     pub(crate) weight_decimals: Option<u8>,
     /// The table of candidates, as it was matched with the files.
     pub(crate) listed: Option<Vec<Candidate>>,
-    /// Where the copy of the figures lies, if one is counted.
-    pub(crate) copy: Option<PathBuf>,
     pub(crate) tables: Vec<TableRoles>,
     pub(crate) forms: Vec<Export>,
     /// What was read of the files, where a copy of their figures is counted.
     pub(crate) originals: Option<Originals>,
-    /// They hold copies, and are removed with the plan.
-    pub(crate) folders: Vec<TempDir>,
+    /// The names and texts of the copies of figures that other parts of the election count.
+    pub(crate) copies: Vec<(String, String)>,
+    /// It holds what came through pipes, and is removed with the plan.
+    pub(crate) piped: Option<TempDir>,
 }
 
 impl<'a> Request<'a> {
     /// The sums of files of which nothing more is said.
-    pub fn new(paths: &'a [PathBuf], look: &InspectOptions<'a>, choices: &DraftChoices, options: &Options<'a>) -> Self {
+    pub fn new(
+        paths: &'a [InputPath],
+        look: &InspectOptions<'a>,
+        choices: &DraftChoices,
+        options: &Options<'a>,
+    ) -> Self {
         static UNSAID: std::sync::LazyLock<(Hints, Decisions)> = std::sync::LazyLock::new(Default::default);
         let mut choices = choices.clone();
         for (chosen, looked) in [
@@ -135,6 +145,7 @@ impl<'a> Request<'a> {
         }
         Self {
             paths,
+            store: paths.first().map(|path| path.store().clone()).unwrap_or_default(),
             look: InspectOptions { described: choices.describe_votes(), max_bytes: options.max_bytes, ..*look },
             choices,
             hints: &UNSAID.0,
@@ -157,21 +168,21 @@ impl Plan {
         Self {
             draft,
             count,
-            reading: Vec::new(),
+            reading: Shown::default(),
             profile: None,
             names_voters: false,
             is_stored: false,
             groups: None,
             weight_decimals: None,
             listed: None,
-            copy: None,
             is_closed: None,
             lacks_second_date: false,
             are_tables: false,
             tables: Vec::new(),
             forms: Vec::new(),
             originals: None,
-            folders: Vec::new(),
+            piped: None,
+            copies: Vec::new(),
         }
     }
 
@@ -180,10 +191,9 @@ impl Plan {
         self.groups.is_some() || !self.forms.is_empty()
     }
 
-    /// The files that a count needs, each with its name in the election's folder.
-    pub(crate) fn all_files(&self) -> Vec<(PathBuf, String)> {
-        let copy = self.copy.clone().zip(self.draft.copy.as_ref().map(|(name, _)| name.clone()));
-        self.draft.files.iter().cloned().chain(copy).collect()
+    /// The files of its folder but `election.toml`, each with its name there.
+    pub fn inputs(&self, store: &Store) -> Vec<(InputPath, String)> {
+        self.draft.inputs(store).into_iter().chain(self.copies.iter().map(|copy| held(store, copy))).collect()
     }
 
     /// Takes the count out.
@@ -229,21 +239,21 @@ impl Plan {
 pub fn plan(request: &Request) -> Result<Plan, TallyError> {
     request.choices.columns.iter().try_for_each(|text| Told::parse(text).map(drop))?;
     let is_kept = matches!(request.purpose, Purpose::Draft | Purpose::Result);
-    if is_kept && request.paths.iter().any(|path| is_pipe(path)) {
+    if is_kept && request.paths.iter().any(is_pipe) {
         return Err(DraftError::StandardInput.into());
     }
-    let copies = tempfile::tempdir().map_err(|error| explain(&env::temp_dir().display().to_string(), error))?;
-    let paths = alone(request.paths)?.iter().map(|path| kept(path, &copies)).collect::<Result<Vec<_>, _>>()?;
+    let mut piped = None;
+    let paths = alone(request.paths)?.iter().map(|path| kept(path, &mut piped)).collect::<Result<Vec<_>, _>>()?;
     let mut plan = parts::of_request(&Request { paths: &paths, ..request.clone() })?;
     if request.is_strict {
         plan.guesses_nothing(request)?;
     }
-    plan.folders.push(copies);
+    plan.piped = piped;
     Ok(plan)
 }
 
 /// Adds what a person says to the election in a folder, and counts it. Nothing is written: the draft has the new text, and all files.
-pub fn continued(folder: &Path, request: &Request) -> Result<Plan, TallyError> {
+pub fn continued(folder: &InputPath, request: &Request) -> Result<Plan, TallyError> {
     parts::of_folder(folder, request)
 }
 
@@ -268,33 +278,36 @@ pub(crate) fn of_files(request: &Request) -> Result<Plan, Unplanned> {
 fn by_profile(request: &Request) -> Result<Option<Plan>, TallyError> {
     let Request { paths, choices, options, purpose, .. } = request;
     let (profile, loaded, is_named) = match request.profile {
-        ByProfile::Named(profile) => (profile.clone(), profile.count(paths, options)?, true),
-        ByProfile::Recognised if choices.kind != DraftKind::Majilis => match Profile::recognise(paths, options)? {
+        ByProfile::Named(profile) => (profile.clone(), profile.count_inputs(paths, options)?, true),
+        ByProfile::Recognised if choices.kind != DraftKind::Majilis => match Profile::recognise_inputs(paths, options)?
+        {
             Some((profile, loaded)) => (profile, loaded, false),
             None => return Ok(None),
         },
         _ => return Ok(None),
     };
-    let mut draft = match profile.draft(paths, &loaded, choices) {
-        _ if *purpose == Purpose::Sums => Draft::default(),
-        Some(draft) => draft,
-        None if is_named => {
-            return Err(DraftError::File(say!(
-                "no profile says which answer of a question means yes; leave out --profile"
-            ))
-            .into());
-        }
-        None => return Ok(None),
-    };
+    let mut draft =
+        match profile.draft(&paths.iter().map(|path| path.to_path_buf()).collect::<Vec<_>>(), &loaded, choices) {
+            _ if *purpose == Purpose::Sums => Draft::default(),
+            Some(draft) => draft,
+            None if is_named => {
+                return Err(DraftError::File(say!(
+                    "no profile says which answer of a question means yes; leave out --profile"
+                ))
+                .into());
+            }
+            None => return Ok(None),
+        };
     draft.toml.push_str(request.commission);
     let reading = shown::by_profile(profile.name(), &loaded);
     let decides = matches!(purpose, Purpose::Outcome | Purpose::Result) && is_countable(&draft);
-    let count = if decides { load_files(&draft.toml, &draft.files, options) } else { Ok(loaded) };
+    let count =
+        if decides { Digests::Wanted.load(&draft.toml, &draft.inputs(&request.store), options) } else { Ok(loaded) };
     Ok(Some(Plan { reading, profile: (!is_named).then(|| profile.name().to_owned()), ..Plan::of(draft, count) }))
 }
 
 /// A folder with one file is that file.
-fn alone(paths: &[PathBuf]) -> Result<Vec<PathBuf>, Error> {
+fn alone(paths: &[InputPath]) -> Result<Vec<InputPath>, Error> {
     let inside = match paths {
         [folder] if folder.is_dir() => files::of(paths)?,
         _ => Vec::new(),
@@ -303,32 +316,35 @@ fn alone(paths: &[PathBuf]) -> Result<Vec<PathBuf>, Error> {
 }
 
 /// Whether a file can be read only once. What cannot be asked for its kind is told when it is opened.
-pub(crate) fn is_pipe(path: &Path) -> bool {
-    path.as_os_str() == "-" || path.metadata().is_ok_and(|metadata| !metadata.is_file() && !metadata.is_dir())
+pub(crate) fn is_pipe(path: &InputPath) -> bool {
+    (path.as_os_str() == "-" && path.is_on_disk()) || path.metadata().is_ok_and(|(entry, _)| entry == Entry::Other)
 }
 
-/// A file that can be read more than once: what comes through a pipe is copied.
-fn kept(path: &Path, copies: &TempDir) -> Result<PathBuf, Error> {
+/// A file that can be read more than once: what comes through a pipe is copied into a temporary folder.
+fn kept(path: &InputPath, piped: &mut Option<TempDir>) -> Result<InputPath, Error> {
     if !is_pipe(path) {
-        return Ok(path.to_owned());
+        return Ok(path.clone());
     }
+    let copies = match piped {
+        Some(copies) => copies,
+        None => {
+            piped.insert(tempfile::tempdir().map_err(|error| explain(&env::temp_dir().display().to_string(), error))?)
+        }
+    };
     let name = path.display().to_string();
     let (mut from, called): (Box<dyn Read>, _) = if name == "-" {
         (Box::new(io::stdin().lock()), "standard-input".as_ref())
     } else {
-        (
-            Box::new(File::open(path).map_err(|error| explain(&name, error))?),
-            path.file_name().unwrap_or("pipe".as_ref()),
-        )
+        (Box::new(path.open().map_err(|error| explain(&name, error))?), path.file_name().unwrap_or("pipe".as_ref()))
     };
     let copy = copies.path().join(called);
     File::create_new(&copy)
         .and_then(|mut to| io::copy(&mut from, &mut to))
         .map_err(|error| not_copied(&name, &error))?;
-    Ok(copy)
+    Ok(path.store().at(copy))
 }
 
-pub(crate) fn not_copied(name: &str, error: &io::Error) -> Error {
+fn not_copied(name: &str, error: &io::Error) -> Error {
     Error::new(ErrorKind::Unreadable, name, say!("it cannot be copied to a temporary file: {error}"))
         .help(say!("make room where temporary files are, or name another folder for them by TMPDIR"))
 }

@@ -1,9 +1,11 @@
 //! Profiles: how the files of publishers are described. Many ship with the program and are known by the columns they name.
 
+use std::ops::Deref;
 use std::path::{Path, PathBuf};
 
-use saylau_ingest::{Loaded, Options, fitting, load_by_profile};
+use saylau_ingest::{Loaded, Options, fitting_input, load_inputs_by_profile};
 use saylau_sheets::error::Error;
+use saylau_sheets::input::{InputPath, Store};
 use saylau_tally::finding::{Code, Finding, Severity};
 
 use crate::draft::{Draft, DraftChoices, DraftError, by_profile};
@@ -73,6 +75,13 @@ impl Profile {
     /// The shipped profile of some files, and what it makes of them. It speaks for them only if they have every column that it names, all of their rows
     /// can be taken, and nothing contradicts it.
     pub fn recognise(paths: &[PathBuf], options: &Options) -> Result<Option<(Self, Loaded)>, DraftError> {
+        Self::recognise_inputs(&Store::default().all(paths), options)
+    }
+
+    pub(crate) fn recognise_inputs(
+        paths: &[InputPath],
+        options: &Options,
+    ) -> Result<Option<(Self, Loaded)>, DraftError> {
         let mut fit: Option<Vec<&str>> = None;
         for path in paths {
             let known = fit.as_ref();
@@ -84,7 +93,7 @@ impl Profile {
             if left.is_empty() || !path.is_file() {
                 return Ok(None);
             }
-            fit = Some(fitting(&left, path));
+            fit = Some(fitting_input(&left, path));
         }
         // Columns that may be votes show another layout, even where they would change nobody's seat.
         let doubts =
@@ -92,7 +101,8 @@ impl Profile {
         let clean = |loaded: &Loaded| !loaded.findings.iter().any(doubts);
         let fit = fit.unwrap_or_default().into_iter();
         let profiles = fit.filter_map(|name| Self::shipped().find(|profile| profile.name == name));
-        let counted = profiles.filter_map(|profile| Some((profile.count(paths, options).ok().filter(clean)?, profile)));
+        let counted =
+            profiles.filter_map(|profile| Some((profile.count_inputs(paths, options).ok().filter(clean)?, profile)));
         let mut counted: Vec<_> = counted.map(|(loaded, profile)| (profile, loaded)).collect();
         if counted.len() > 1 {
             let names: Vec<String> = counted.iter().map(|(profile, _)| format!("--profile {}", profile.name)).collect();
@@ -104,7 +114,11 @@ impl Profile {
 
     /// Counts files as it describes them: nothing is recognised then.
     pub fn count(&self, paths: &[PathBuf], options: &Options) -> Result<Loaded, Error> {
-        load_by_profile((&self.name, self.text.as_bytes()), &named(paths), options)
+        self.count_inputs(&Store::default().all(paths), options)
+    }
+
+    pub(crate) fn count_inputs(&self, paths: &[InputPath], options: &Options) -> Result<Loaded, Error> {
+        load_inputs_by_profile((&self.name, self.text.as_bytes()), &named(paths), options)
     }
 
     /// The beginning of an `election.toml` with its lines for files that were counted by it; nothing where they cannot say enough.
@@ -114,7 +128,7 @@ impl Profile {
 }
 
 /// Files with their names, without folders where that tells them apart.
-pub(crate) fn named(paths: &[PathBuf]) -> Vec<(PathBuf, String)> {
+pub(crate) fn named<P: Clone + Deref<Target = Path>>(paths: &[P]) -> Vec<(P, String)> {
     let whole = |path: &Path| path.display().to_string();
     let short = |path: &Path| path.file_name().map_or_else(|| whole(path), |name| name.to_string_lossy().into_owned());
     let mut names: Vec<String> = paths.iter().map(|path| short(path)).collect();

@@ -6,11 +6,12 @@ use saylau_ingest::Loaded;
 use saylau_reading::grid::Class;
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
-use saylau_tally::text::{Language, is_control, shell_word};
+use saylau_tally::text::{is_control, shell_word};
 
 use crate::draft::Described;
 use crate::draft::options::visible;
 use crate::export::{Export, Members};
+use crate::ledger::Ledger;
 use crate::open::OpenTable;
 use crate::register::Register;
 use crate::roles::in_mapping;
@@ -24,31 +25,73 @@ const WIDEST: usize = 32;
 const LINES: usize = 12;
 
 /// So many cells of a column, and so many lines that are not counted, are shown.
-const EXAMPLES: usize = 3;
+pub(crate) const EXAMPLES: usize = 3;
 
-/// A column as it is shown.
-struct Shown {
-    position: usize,
-    header: String,
-    role: Option<Role>,
-    examples: Vec<String>,
+/// How files are read.
+#[derive(Clone, Default)]
+pub struct Shown {
+    /// All of it in words, a line each.
+    pub lines: Vec<Message>,
+    /// The columns of all files.
+    pub columns: Vec<ShownColumn>,
+    /// What the election does not use, where that is neither a question nor a warning.
+    pub loose_ends: Vec<Message>,
+}
+
+impl Shown {
+    fn of_columns(heading: Message, all: Vec<ShownColumn>) -> Self {
+        Self { lines: [vec![heading], columns(&all)].concat(), columns: all, loose_ends: Vec::new() }
+    }
+
+    pub(crate) fn append(&mut self, other: Self) {
+        self.lines.extend(other.lines);
+        self.columns.extend(other.columns);
+        self.loose_ends.extend(other.loose_ends);
+    }
+
+    pub(crate) fn add_loose_ends(&mut self, ledger: &Ledger) {
+        self.lines.extend(ledger.lines());
+        self.loose_ends.extend(ledger.lines());
+    }
+}
+
+/// A column of a file with its role.
+#[derive(Clone, Debug)]
+pub struct ShownColumn {
+    /// The first file that has it.
+    pub file: String,
+    /// 1 for the first.
+    pub position: usize,
+    /// Empty where it has none.
+    pub header: String,
+    /// Absent where the file has no reading.
+    pub role: Option<Role>,
+    /// Some of its values, unless they name voters.
+    pub examples: Vec<String>,
+}
+
+impl ShownColumn {
+    /// Its role as `--column` calls it.
+    pub fn role_name(&self) -> &'static str {
+        self.role.map_or("none", crate::told::name)
+    }
 }
 
 /// The reading by which a table is counted. `counted` is its count, where that has no other tables in it.
-pub(crate) fn counted(taken: &Taken, counted: Option<&Loaded>, choices: &DraftChoices) -> Vec<Message> {
-    let mut lines = vec![rows_are(taken)];
-    lines.extend(columns(of_table(taken.open, Some(&taken.roles()))));
+pub(crate) fn counted(taken: &Taken, counted: Option<&Loaded>, choices: &DraftChoices) -> Shown {
+    let mut shown = Shown::of_columns(rows_are(taken), of_table(taken.open, Some(&taken.roles())));
+    let lines = &mut shown.lines;
     lines.extend(other_rows(taken));
     lines.extend((!taken.reading.facts.ballots).then(|| grade::figures(taken, counted)));
     lines.extend(grade::contests(taken, choices));
     lines.extend(options(taken, choices).filter(|_| !taken.is_chosen).map(|options| say!("As options: {options}")));
-    lines
+    shown
 }
 
 /// The reading of this `number` among those of a question.
 pub(crate) fn offered(taken: &Taken, number: usize, choices: &DraftChoices) -> Vec<Message> {
     let mut lines = vec![say!("Reading {number} in full:")];
-    lines.extend(columns(of_table(taken.open, Some(&taken.roles()))));
+    lines.extend(columns(&of_table(taken.open, Some(&taken.roles()))));
     lines.extend(grade::contests(taken, choices));
     lines.push(match options(taken, choices) {
         Some(options) => {
@@ -63,44 +106,46 @@ pub(crate) fn offered(taken: &Taken, number: usize, choices: &DraftChoices) -> V
 
 /// The columns of a table that has no reading.
 pub(crate) fn bare(open: &OpenTable) -> Vec<Message> {
-    columns(of_table(open, None))
+    columns(&of_table(open, None))
 }
 
-pub(crate) fn register(open: &OpenTable, register: &Register) -> Vec<Message> {
+pub(crate) fn register(open: &OpenTable, register: &Register) -> Shown {
     let first = say!("{}: each row is a station of the register. Its columns:", visible(&open.files[0].name));
-    [vec![first], columns(of_table(open, Some(&register.roles(open.headers.len()))))].concat()
+    Shown::of_columns(first, of_table(open, Some(&register.roles(open.headers.len()))))
 }
 
-pub(crate) fn export(export: &Export, members: &Members) -> Vec<Message> {
+pub(crate) fn export(export: &Export, members: &Members) -> Shown {
     let file = visible(&export.parts[0].paths[0].file_name().unwrap_or_default().to_string_lossy());
     let names: Vec<String> =
         export.contests.iter().take(LINES).map(|contest| format!("“{}”", cut(&contest.name))).collect();
     let more = if export.contests.len() > LINES { ", …" } else { "" };
     if export.system == saylau_cvr::System::Blt {
-        return vec![say!("{file}: ranked ballots (BLT) of {}{more}.", names.join(", "))];
+        return Shown::of_columns(say!("{file}: ranked ballots (BLT) of {}{more}.", names.join(", ")), Vec::new());
     }
-    let shown = |(column, (role, _)): (&crate::Column, &(Role, _))| Shown {
+    let shown = |(column, (role, _)): (&crate::Column, &(Role, _))| ShownColumn {
+        file: file.clone(),
         position: column.position,
         header: column.header.clone(),
         role: Some(*role),
         examples: Vec::new(),
     };
-    let mut lines = vec![say!(
+    let heading = say!(
         "{file}: each row is a ballot ({}). Its contests: {}{more}. Its other columns:",
         export.system.name(),
         names.join(", ")
-    )];
-    lines.extend(columns(members.columns.iter().zip(&members.roles.columns).map(shown).collect()));
-    lines
+    );
+    Shown::of_columns(heading, members.columns.iter().zip(&members.roles.columns).map(shown).collect())
 }
 
 /// The columns that a profile uses.
-pub(crate) fn by_profile(name: &str, loaded: &Loaded) -> Vec<Message> {
+pub(crate) fn by_profile(name: &str, loaded: &Loaded) -> Shown {
+    let file = loaded.sources.iter().find(|source| source.mappings.contains(&0)).map(|source| source.path.as_str());
     let used = loaded.mappings.iter().take(1).flat_map(in_mapping).filter_map(|(role, column)| {
         let position = usize::try_from(column.position?).ok()?;
         Some((
             position,
-            Shown {
+            ShownColumn {
+                file: file.unwrap_or_default().to_owned(),
                 position,
                 header: column.header.clone().unwrap_or_default(),
                 role: Some(role),
@@ -108,10 +153,8 @@ pub(crate) fn by_profile(name: &str, loaded: &Loaded) -> Vec<Message> {
             },
         ))
     });
-    let mut lines =
-        vec![say!("The profile {} gives the columns these roles, and says what the contests are:", visible(name))];
-    lines.extend(columns(used.collect::<BTreeMap<_, _>>().into_values().collect()));
-    lines
+    let heading = say!("The profile {} gives the columns these roles, and says what the contests are:", visible(name));
+    Shown::of_columns(heading, used.collect::<BTreeMap<_, _>>().into_values().collect())
 }
 
 fn rows_are(taken: &Taken) -> Message {
@@ -131,8 +174,9 @@ fn rows_are(taken: &Taken) -> Message {
     }
 }
 
-fn of_table(open: &OpenTable, roles: Option<&Roles>) -> Vec<Shown> {
-    let shown = |(at, header): (usize, &String)| Shown {
+fn of_table(open: &OpenTable, roles: Option<&Roles>) -> Vec<ShownColumn> {
+    let shown = |(at, header): (usize, &String)| ShownColumn {
+        file: open.files[0].name.clone(),
         position: at + 1,
         header: header.clone(),
         role: roles.map(|roles| roles.columns[at].0),
@@ -142,18 +186,18 @@ fn of_table(open: &OpenTable, roles: Option<&Roles>) -> Vec<Shown> {
 }
 
 /// A line for each column that is used, and one for all others. Every choice is named, for a column of invalid ballots hides in the middle of a range.
-fn columns(all: Vec<Shown>) -> Vec<Message> {
-    let is_unused = |column: &Shown| matches!(column.role, Some(Role::Beside | Role::Unknown | Role::Empty));
+fn columns(all: &[ShownColumn]) -> Vec<Message> {
+    let is_unused = |column: &ShownColumn| matches!(column.role, Some(Role::Beside | Role::Unknown | Role::Empty));
     let are_many = all.iter().filter(|column| matches!(column.role, Some(Role::Option) | None)).count() > LINES;
-    let (unused, used): (Vec<Shown>, Vec<Shown>) = all.into_iter().partition(is_unused);
+    let (unused, used): (Vec<ShownColumn>, Vec<ShownColumn>) = all.iter().cloned().partition(is_unused);
     let is_bare = used.iter().all(|column| column.role.is_none());
-    let (listed, used): (Vec<Shown>, Vec<Shown>) = used.into_iter().partition(|column| {
+    let (listed, used): (Vec<ShownColumn>, Vec<ShownColumn>) = used.into_iter().partition(|column| {
         are_many && if is_bare { column.position > 2 * LINES } else { column.role == Some(Role::Option) }
     });
     let width = used.iter().map(|column| cut(&column.header).chars().count()).max().unwrap_or(0);
-    let words = |column: &Shown| column.role.map(role).unwrap_or_default();
-    let line = |column: &Shown| {
-        in_each_language(|language| {
+    let words = |column: &ShownColumn| column.role.map(role).unwrap_or_default();
+    let line = |column: &ShownColumn| {
+        Message::in_each_language(|language| {
             let roles = used.iter().map(|column| words(column).get(language).chars().count()).max().unwrap_or(0);
             let examples: Vec<String> = column.examples.iter().map(|cell| cut(cell)).collect();
             let role = if is_bare { String::new() } else { format!("{:roles$}  ", words(column).get(language)) };
@@ -162,7 +206,7 @@ fn columns(all: Vec<Shown>) -> Vec<Message> {
                 .to_owned()
         })
     };
-    let named = |columns: &[Shown], most: usize| {
+    let named = |columns: &[ShownColumn], most: usize| {
         let names = columns
             .iter()
             .take(most)
@@ -173,7 +217,7 @@ fn columns(all: Vec<Shown>) -> Vec<Message> {
     lines
         .extend((!listed.is_empty() && is_bare).then(|| Message::same(format!("      {}", named(&listed, 4 * LINES)))));
     lines.extend((!listed.is_empty() && !is_bare).then(|| say!("      votes for: {}", named(&listed, usize::MAX))));
-    let unused: Vec<Shown> =
+    let unused: Vec<ShownColumn> =
         unused.into_iter().filter(|column| column.role != Some(Role::Empty) || !column.header.is_empty()).collect();
     lines.extend((!unused.is_empty()).then(|| say!("      not counted: {}", named(&unused, 2 * LINES))));
     lines
@@ -297,17 +341,13 @@ pub(crate) fn cut(text: &str) -> String {
     text.char_indices().nth(WIDEST).map_or_else(|| text.clone(), |(end, _)| format!("{}…", &text[..end]))
 }
 
-fn in_each_language(text: impl Fn(Language) -> String) -> Message {
-    Message::new(&Language::ALL.map(text).each_ref().map(String::as_str), &[])
-}
-
 /// Messages one behind another, with a text between them.
 pub(crate) fn joined(parts: impl IntoIterator<Item = Message>, between: &str) -> Message {
     let parts: Vec<Message> = parts.into_iter().collect();
-    in_each_language(|language| parts.iter().map(|part| part.get(language)).collect::<Vec<_>>().join(between))
+    Message::in_each_language(|language| parts.iter().map(|part| part.get(language)).collect::<Vec<_>>().join(between))
 }
 
 /// A message whose names, which come from a file, cannot steer a terminal.
 pub(crate) fn plain(message: &Message) -> Message {
-    in_each_language(|language| message.get(language).replace(is_control, "\u{fffd}"))
+    Message::in_each_language(|language| message.get(language).replace(is_control, "\u{fffd}"))
 }

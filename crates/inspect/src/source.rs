@@ -1,12 +1,12 @@
 //! Files as an election's file will name them, with what they hold.
 
 use std::collections::BTreeMap;
-use std::path::PathBuf;
 
 use crate::draft::reported::Remarks;
 use crate::draft::{Described, Numbers, headers};
 use crate::open::OpenTable;
 use crate::register::Register;
+use saylau_sheets::input::InputPath;
 
 /// Files with the same columns.
 #[derive(Clone)]
@@ -19,7 +19,7 @@ pub(crate) struct Source {
 /// A file, and how it is opened.
 #[derive(Clone)]
 pub(crate) struct SourceFile {
-    pub path: PathBuf,
+    pub path: InputPath,
     pub opening: Opening,
 }
 

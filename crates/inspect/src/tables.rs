@@ -1,7 +1,6 @@
 //! The plan for files that are no plain ballots. Each table gets its reading; what these say becomes a description, or else a copy of the figures.
 
 use std::collections::BTreeSet;
-use std::path::PathBuf;
 
 use saylau_cvr::System;
 use saylau_cvr::words::list_ballots_alone;
@@ -10,6 +9,7 @@ use saylau_reading::column::Kind;
 use saylau_reading::verdict::{Checked, checked};
 use saylau_reading::{Verdict, read, words};
 use saylau_sheets::error::{Error, ErrorKind};
+use saylau_sheets::input::{InputPath, Store};
 use saylau_tally::message::{Message, say};
 
 use crate::attempt::{self, Attempt};
@@ -177,14 +177,18 @@ fn not_counted(label: &str, why: &Message) -> Message {
 /// What is said of columns is said of one sheet, and the others are not counted.
 fn other_sheets(open: &OpenTable, request: &Request) -> Option<Message> {
     let is_one = open.files[0].sheet().is_some() && request.choices.tells_of_a_table();
-    let sheets = is_one.then(|| sheets_with_votes(request.paths, &request.look, &request.options))?.join("”, “");
+    let sheets = is_one.then(|| voting_sheets(request.paths, &request.look, &request.options))?.join("”, “");
     (!sheets.is_empty()).then(|| {
         shown::plain(&say!("several sheets have votes, and only one is counted; name it with --sheet: “{sheets}”"))
     })
 }
 
 /// The sheets of a workbook that hold votes, where several do and none is named.
-pub fn sheets_with_votes(paths: &[PathBuf], look: &InspectOptions, options: &Options) -> Vec<String> {
+pub fn sheets_with_votes(paths: &[std::path::PathBuf], look: &InspectOptions, options: &Options) -> Vec<String> {
+    voting_sheets(&Store::default().all(paths), look, options)
+}
+
+pub(crate) fn voting_sheets(paths: &[InputPath], look: &InspectOptions, options: &Options) -> Vec<String> {
     let look = InspectOptions { max_bytes: options.max_bytes, described: true, ..*look };
     let opened = open::open(paths, &look, &DraftChoices::default(), false).ok().filter(|opened| opened.are_sheets);
     let results = opened.as_ref().and_then(of_sheets).map(|sorted| sorted.results).filter(|results| results.len() > 1);
@@ -292,7 +296,10 @@ fn of_tables(mut sorted: Sorted, exports: &[Export], request: &Request) -> Resul
     let Looked { again, mut ledger, listed } = totals::look(&sorted.results, together, &sorted.unread, request)?;
     if let Some((hints, lines)) = again {
         match plan(&Request { hints: &hints, ..request.clone() }) {
-            Ok(plan) => return Ok(Plan { reading: [plan.reading, lines].concat(), ..plan }),
+            Ok(mut plan) => {
+                plan.reading.lines.extend(lines);
+                return Ok(plan);
+            }
             // No `--reading` can choose among readings that the names as they are written do not have. The ledger asks about these.
             Err(error) if error.to_string().contains("--reading") && hints.candidates.is_none() => {}
             Err(error) => return Err(error),
@@ -306,7 +313,8 @@ fn of_tables(mut sorted: Sorted, exports: &[Export], request: &Request) -> Resul
     sorted.left_out.extend(skipped.iter().cloned().chain(summary));
     let commission = ledger.toml() + request.commission;
     let mut plan = counted(sorted, exports, &Request { commission: &commission, ..request.clone() })?;
-    plan.reading.extend(skipped.into_iter().chain(ledger.lines()));
+    plan.reading.lines.extend(skipped);
+    plan.reading.add_loose_ends(&ledger);
     Ok(Plan { listed, ..plan })
 }
 
@@ -336,7 +344,9 @@ fn counted(sorted: Sorted, exports: &[Export], request: &Request) -> Result<Plan
     if !exports.is_empty() {
         beside.extend(checks(&results, choices)?);
         let mut plan = ballots::of_exports(exports, &beside, &assumed(&left_out, true), request)?;
-        plan.reading.extend(results.iter().flat_map(|taken| shown::counted(taken, None, choices)));
+        for taken in &results {
+            plan.reading.append(shown::counted(taken, None, choices));
+        }
         plan.tables = results.iter().map(Taken::kept).collect();
         return Ok(plan.with_registers(&registers));
     }
@@ -374,8 +384,10 @@ fn counted(sorted: Sorted, exports: &[Export], request: &Request) -> Result<Plan
         taken.accounts.retain(|account, _| !attempt.mistaken.contains(account));
     }
     let counted = attempt.count.as_ref().ok();
-    let reading =
-        results.iter().flat_map(|taken| shown::counted(taken, counted.filter(|_| together), choices)).collect();
+    let mut reading = shown::Shown::default();
+    for taken in &results {
+        reading.append(shown::counted(taken, counted.filter(|_| together), choices));
+    }
     let tables = results.iter().map(Taken::kept).collect();
     Ok(Plan { reading, tables, are_tables: true, ..attempt.plan() }.with_registers(&registers))
 }
@@ -384,7 +396,7 @@ impl Plan {
     /// The same with the reading of the registers beside its files.
     fn with_registers(mut self, registers: &[(&OpenTable, Register)]) -> Self {
         for (open, register) in registers {
-            self.reading.extend(shown::register(open, register));
+            self.reading.append(shown::register(open, register));
             self.tables.push(TableRoles {
                 file: open.key(),
                 roles: register.roles(open.table.columns.len()),
@@ -442,7 +454,7 @@ pub(crate) struct Beside {
 }
 
 /// Looks at the files beside plain ballots.
-pub(crate) fn beside(paths: &[PathBuf], look: &InspectOptions, choices: &DraftChoices) -> Result<Beside, TallyError> {
+pub(crate) fn beside(paths: &[InputPath], look: &InspectOptions, choices: &DraftChoices) -> Result<Beside, TallyError> {
     if paths.is_empty() {
         return Ok(Beside::default());
     }
@@ -459,7 +471,7 @@ pub(crate) fn beside(paths: &[PathBuf], look: &InspectOptions, choices: &DraftCh
     };
     let unknown =
         opened.tables.iter().filter(|open| !is_used(open)).find(|open| open.headers.len() > 1).map(OpenTable::called);
-    let is_register = |path: &PathBuf| registers.iter().any(|(open, _)| open.files[0].path == *path);
+    let is_register = |path: &InputPath| registers.iter().any(|(open, _)| open.files[0].path == *path);
     let exported = opened
         .exports
         .iter()

@@ -1,7 +1,6 @@
 //! A table with the reading that is taken for it. Everything that is shown of the table, and everything that is counted, comes from here.
 
 use std::collections::BTreeMap;
-use std::path::PathBuf;
 
 use saylau_columns::headers::{self, Says};
 use saylau_reading::column::{Column, Columns, Figure, Groups, Kind};
@@ -13,6 +12,7 @@ use saylau_reading::{Reading, Table};
 use saylau_sheets::error::Error;
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
+use std::path::PathBuf;
 
 use crate::accounts::{self, Accounts};
 use crate::draft::called;
@@ -268,6 +268,6 @@ impl<'t> Taken<'t> {
 impl OpenTable {
     /// What tells it from the other tables.
     pub(crate) fn key(&self) -> (PathBuf, Option<String>) {
-        self.files.first().map(|file| (file.path.clone(), file.sheet().map(str::to_owned))).unwrap_or_default()
+        self.files.first().map(|file| (file.path.to_path_buf(), file.sheet().map(str::to_owned))).unwrap_or_default()
     }
 }

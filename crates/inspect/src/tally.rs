@@ -4,6 +4,7 @@ use std::path::PathBuf;
 
 use saylau_ingest::{Loaded, Options};
 use saylau_sheets::error::Error;
+use saylau_sheets::input::Store;
 use saylau_tally::message::ToMessage;
 
 use crate::draft::{Draft, DraftChoices, DraftError};
@@ -55,7 +56,7 @@ pub fn tally(
 ) -> Result<Tally, TallyError> {
     // What is decided changes no sum.
     let choices = DraftChoices { kind: DraftKind::Custom, rule: None, ..choices.clone() };
-    let mut plan = plan(&Request::new(paths, look, &choices, options))?;
+    let mut plan = plan(&Request::new(&Store::default().all(paths), look, &choices, options))?;
     let loaded = plan.sums()?;
     Ok(Tally { loaded, proven: plan.are_tables.then(Proven::default), draft: plan.draft })
 }
@@ -67,7 +68,10 @@ pub fn settled(
     choices: &DraftChoices,
     options: &Options,
 ) -> Result<Settled, TallyError> {
-    let plan = plan(&Request { purpose: Purpose::Draft, ..Request::new(paths, look, choices, options) })?;
+    let plan = plan(&Request {
+        purpose: Purpose::Draft,
+        ..Request::new(&Store::default().all(paths), look, choices, options)
+    })?;
     Ok((plan.draft, plan.count.ok()))
 }
 

@@ -2,25 +2,22 @@
 
 use std::path::Path;
 
-use saylau_ballots::Scanner;
-use saylau_ingest::{Loaded, Options, load};
+use saylau_ingest::{Loaded, Options, load_folder};
 use saylau_record::certification::Certification;
 use saylau_record::previous::Previous;
 use saylau_record::reading::PROGRAM;
+use saylau_sheets::input::InputPath;
 use saylau_tally::count::{ContestCount, ContestSums};
 use saylau_tally::election::{ContestKind, Election};
 use saylau_tally::law::{ContestResult, Edition, decide_election, keep_paths};
 use saylau_tally::message::{Message, say};
-use saylau_tally::text::Language;
 use saylau_words::render_law_error;
 
-use crate::exit::Failure;
-use crate::limits::max_bytes;
-use crate::messages::{FileLines, doubts};
-use crate::progress::Progress;
+use crate::Error;
 
 /// An election's folder, read and decided.
-pub(crate) struct Decided {
+pub struct Decided {
+    /// What was read and counted.
     pub loaded: Loaded,
     edition: &'static Edition,
     sums: Vec<ContestSums>,
@@ -31,37 +28,17 @@ pub(crate) struct Decided {
 
 impl Decided {
     /// Reads the folder and decides every contest by the edition named, else by the one in force on the day of the election.
-    pub(crate) fn of_folder(
-        folder: &Path,
-        edition: Option<&'static Edition>,
-        scanner: Scanner,
-        language: Language,
-    ) -> Result<Self, Failure> {
-        let progress = Progress::of_folder(folder);
-        let loaded = load(
-            folder,
-            &Options {
-                progress: Some(&|bytes| progress.advance(bytes)),
-                scanner,
-                max_bytes: max_bytes(),
-                ..Options::default()
-            },
-        )?;
-        drop(progress);
-        Self::of_loaded(folder, loaded, edition, language)
+    pub fn of_folder(folder: &InputPath, edition: Option<&'static Edition>, options: &Options) -> Result<Self, Error> {
+        let loaded = load_folder(folder, options).map_err(|error| error.in_folder(folder))?;
+        Self::of_loaded(folder, loaded, edition)
     }
 
     /// The same for an election that is read already; errors point into the folder.
-    pub(crate) fn of_loaded(
-        folder: &Path,
-        loaded: Loaded,
-        edition: Option<&'static Edition>,
-        language: Language,
-    ) -> Result<Self, Failure> {
+    pub fn of_loaded(folder: &Path, loaded: Loaded, edition: Option<&'static Edition>) -> Result<Self, Error> {
         let edition = edition.or_else(|| in_force(&loaded.election)).ok_or_else(|| no_edition(&loaded.election))?;
         let sums = loaded.counts.iter().map(ContestCount::sums).collect::<Result<Vec<_>, _>>()?;
         let previous = loaded.previous.as_ref().map(|(path, bytes)| {
-            let wrong = |reason: Message| Failure::from(say!("{}: {reason}", folder.join(path).display()));
+            let wrong = |reason: Message| Error::from(say!("{}: {reason}", folder.join(path).display()));
             Previous::of(bytes, &loaded.election).map_err(wrong)
         });
         let previous = previous.transpose()?;
@@ -71,38 +48,31 @@ impl Decided {
         match kept.and_then(|()| decide_election(election, &decided.sums, decisions, edition)) {
             Ok(results) => decided.results = results,
             Err(error) => {
-                // The doubts about the inputs may be the cause and come first: a row set aside can leave a first round without the
-                // outcome that the second rests on.
-                let doubts = doubts(decided.files(folder), &decided.certification(false)?, language);
                 let place = folder.join("election.toml").display().to_string();
-                return Err(Failure::from(Message::same(render_law_error(&error, &place, language))).after(doubts));
+                let message = Message::in_each_language(|language| render_law_error(&error, &place, language));
+                return Err(Error::from(message).after(decided, folder));
             }
         }
         Ok(decided)
     }
 
-    /// The lines of the files in this folder, out of which it was read.
-    pub(crate) fn files<'a>(&'a self, folder: &'a Path) -> FileLines<'a> {
-        FileLines { folder, kept: &self.loaded.lines }
-    }
-
     /// The election.
-    pub(crate) fn election(&self) -> &Election {
+    pub fn election(&self) -> &Election {
         &self.loaded.election
     }
 
     /// The edition it was decided by.
-    pub(crate) fn edition(&self) -> &'static Edition {
+    pub fn edition(&self) -> &'static Edition {
         self.edition
     }
 
     /// What the law makes of its contests.
-    pub(crate) fn results(&self) -> &[ContestResult] {
+    pub fn results(&self) -> &[ContestResult] {
         &self.results
     }
 
     /// The certification, or the provisional result.
-    pub(crate) fn certification(&self, provisional: bool) -> Result<Certification<'_>, Failure> {
+    pub fn certification(&self, provisional: bool) -> Result<Certification<'_>, Error> {
         Ok(Certification {
             election: &self.loaded.election,
             edition: saylau_record::record::Edition::of(self.edition)?,
@@ -136,14 +106,14 @@ fn in_force(election: &Election) -> Option<&'static Edition> {
     Edition::on(election.date).or_else(|| if all_custom { Edition::all().first() } else { None })
 }
 
-fn no_edition(election: &Election) -> Failure {
+fn no_edition(election: &Election) -> Error {
     let first = Edition::all().first().map_or("", Edition::name);
     let date = election.date;
     say!("no edition of the law known here was in force on {date}; name one with --law, such as --law {first}").into()
 }
 
 /// The edition a person names, or an error that lists those there are.
-pub(crate) fn edition_named(name: &str) -> Result<&'static Edition, Failure> {
+pub fn edition_named(name: &str) -> Result<&'static Edition, Error> {
     Edition::named(name).ok_or_else(|| {
         let known: Vec<&str> = Edition::all().iter().map(Edition::name).collect();
         say!(

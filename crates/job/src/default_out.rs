@@ -9,16 +9,16 @@ use saylau_record::record::{Record, record_at};
 use saylau_tally::election::{Election, Round};
 use saylau_tally::message::say;
 
+use crate::Error;
 use crate::drafted_folder::place_beside;
-use crate::exit::Failure;
 
 /// Refuses where `out` has the result of an election of another day or with none of these contests.
-pub(crate) fn is_free_for_folder(out: &Path, election: &Election) -> Result<(), Failure> {
+pub(crate) fn is_free_for_folder(out: &Path, election: &Election) -> Result<(), Error> {
     is_free(out, |former| is_the_same(&former.election, election))
 }
 
 /// The same for a draft, which must also be of the same kinds and have the file that `out` is called after.
-pub(crate) fn is_free_for_draft(out: &Path, election: &Election, draft: &Draft, first: &Path) -> Result<(), Failure> {
+pub(crate) fn is_free_for_draft(out: &Path, election: &Election, draft: &Draft, first: &Path) -> Result<(), Error> {
     let kinds = |election: &Election| -> HashSet<_> {
         let first_rounds = election.contests.iter().filter(|contest| !matches!(contest.round, Round::Second { .. }));
         first_rounds.map(|contest| discriminant(&contest.kind)).collect()
@@ -40,7 +40,7 @@ fn is_the_same(one: &Election, other: &Election) -> bool {
     one.date == other.date && one.contests.iter().any(|contest| other.contest(&contest.id).is_some())
 }
 
-fn is_free(out: &Path, is_ours: impl Fn(&Record) -> bool) -> Result<(), Failure> {
+fn is_free(out: &Path, is_ours: impl Fn(&Record) -> bool) -> Result<(), Error> {
     // What is no result is refused by whoever writes one.
     let Some(former) = record_at(out).ok().filter(|former| !is_ours(former)) else { return Ok(()) };
     let (out, date) = (out.display(), former.election.date);

@@ -1,31 +1,29 @@
 //! The election's folder that `certify` drafts beside a result.
 //!
-//! It is made out of sight while the result is made, and takes its place only when nothing can refuse any more. A hidden file in it
+//! It is made out of sight, and takes its place only when nothing can refuse any more. A hidden file in it
 //! lists what was written. So a later run knows whether anybody has worked in it, and replaces it only where nobody has.
 
 use std::collections::BTreeMap;
-use std::fs::{self, File};
+use std::fs;
 use std::io::{self, BufRead, BufReader};
-use std::panic::resume_unwind;
 use std::path::{Path, PathBuf};
-use std::thread::{self, JoinHandle};
 use std::time::SystemTime;
 
+use crate::planned::{Given, Planned};
 use saylau_ingest::Loaded;
-use saylau_inspect::{Draft, Hints, Plan};
 use saylau_record::digest;
 use saylau_record::left_behind::is_left_behind;
 use saylau_record::record::record_at;
 use saylau_record::staging::{self, Staging};
 use saylau_report::shell_word;
+use saylau_sheets::input::InputPath;
 use saylau_tally::digest::{Hasher, hexadecimal};
 use saylau_tally::message::say;
-use saylau_tally::text::Language;
 
-use crate::arguments::{nameless, result_beside};
-use crate::election_folder::{NewParents, fill, texts};
-use crate::exit::Failure;
-use crate::init::cannot;
+use crate::Error;
+use crate::election_folder::{Copies, NewParents, TOML, fill};
+use crate::paths::cannot;
+use crate::paths::{nameless, result_beside};
 
 /// The hidden file: the name of the result in a comment, then the digests as `sha256sum` lists them.
 const LIST: &str = ".saylau-draft";
@@ -39,8 +37,9 @@ pub(crate) struct Stamps(BTreeMap<PathBuf, (u64, Option<SystemTime>)>);
 
 impl Stamps {
     /// Of all files that an election may be drafted from.
-    pub(crate) fn of_inputs(files: &[PathBuf], Hints { second_round, voters, candidates, .. }: Hints) -> Self {
-        Self::of(files.iter().chain(&second_round).chain(&candidates).chain(&voters.map(PathBuf::from)))
+    pub(crate) fn of_inputs(Given { files, hints, decisions, .. }: &Given) -> Self {
+        let all = files.iter().chain(&hints.second_round).chain(&decisions.corrections).cloned().chain(hints.tables());
+        Self::of(&all.filter(InputPath::is_on_disk).map(|path| path.to_path_buf()).collect::<Vec<_>>())
     }
 
     /// The first file that is not as it was.
@@ -69,8 +68,8 @@ fn files_below(folder: &Path) -> Vec<PathBuf> {
     entries.flatten().filter(|entry| !is_left_behind(entry)).flat_map(below).collect()
 }
 
-fn digest_of_file(file: &Path) -> io::Result<String> {
-    let (mut file, mut hasher) = (BufReader::with_capacity(1 << 18, File::open(file)?), Hasher::default());
+fn digest_of_file(file: &InputPath) -> io::Result<String> {
+    let (mut file, mut hasher) = (BufReader::with_capacity(1 << 18, file.open()?), Hasher::default());
     while let bytes @ [_, ..] = file.fill_buf()? {
         hasher.update(bytes);
         let length = bytes.len();
@@ -95,52 +94,41 @@ pub(crate) struct DraftedFolder {
     there: There,
     digests: Digests,
     originals: Vec<PathBuf>,
-    copying: Option<JoinHandle<Result<(), Failure>>>,
     staging: Option<Staging>,
     /// Last, for they are empty only when the staging is gone.
     _parents: NewParents,
 }
 
 impl DraftedFolder {
-    /// Begins to copy the files of a plan for the result in `out`, and gives its count. `before` is how they were before they were counted.
-    pub(crate) fn begin(
-        mut plan: Plan,
-        before: Stamps,
-        out: &Path,
-        language: Language,
-    ) -> Result<(Loaded, Self), Failure> {
-        let loaded = plan.take_count().map_err(|error| Failure::from(error).of_a_draft(language))?;
-        let place = place_beside(out)?;
-        let digests = digests_of(&plan.draft, &loaded)?;
-        let originals: Vec<PathBuf> = plan.draft.files.iter().map(|(from, _)| from.clone()).collect();
+    /// Copies the files of a plan for the result in `out`. `before` is how they were before they were counted.
+    pub(crate) fn new(planned: &Planned, loaded: &Loaded, before: &Stamps, out: &Path) -> Result<Self, Error> {
+        let (place, inputs, toml) = (place_beside(out)?, planned.inputs(), &planned.plan.draft.toml);
+        let digests = digests_of(&inputs, toml, loaded)?;
+        let on_disk = inputs.iter().filter(|(from, _)| from.is_on_disk());
+        let originals: Vec<PathBuf> = on_disk.map(|(from, _)| from.to_path_buf()).collect();
         let there = look(&place, &digests, &originals, out)?;
-        let (copying, staging, parents) = (None, None, NewParents::of(&place)?);
+        let parents = NewParents::of(&place)?;
         let mut folder =
-            Self { place, out: out.to_owned(), there, digests, originals, copying, staging, _parents: parents };
-        if !matches!(folder.there, There::TheSame) {
-            folder.copy(plan, before)?;
+            Self { place, out: out.to_owned(), there, digests, originals, staging: None, _parents: parents };
+        if matches!(folder.there, There::TheSame) {
+            return Ok(folder);
         }
-        Ok((loaded, folder))
-    }
-
-    fn copy(&mut self, plan: Plan, before: Stamps) -> Result<(), Failure> {
-        let fresh = self.staging.insert(Staging::of(&self.place)?).join("folder");
-        let result = self.out.file_name().unwrap_or_default().to_string_lossy().replace('\n', " ");
-        let list = format!("# {result}\n{}", listed(&self.digests));
-        self.copying = Some(thread::Builder::new().spawn(move || {
-            // The whole plan lives as long as the copying, for some of its files may be temporary.
-            let plan = plan;
-            let draft = &plan.draft;
-            fill(&fresh, &draft.files, &[texts(draft), vec![(LIST, &list)]].concat())?;
-            let is_changed = |file: &&PathBuf| before.0.get(*file).is_some_and(|was| stamp(file) != Some(*was));
-            draft.files.iter().map(|(from, _)| from).find(is_changed).map_or(Ok(()), |file| Err(changed(file)))
-        })?);
-        Ok(())
+        let fresh = folder.staging.insert(Staging::of(&folder.place)?).join("folder");
+        let result = out.file_name().unwrap_or_default().to_string_lossy().replace('\n', " ");
+        fill(
+            &fresh,
+            &Copies::of(planned, inputs),
+            &[(TOML, toml), (LIST, &format!("# {result}\n{}", listed(&folder.digests)))],
+        )?;
+        let is_changed = |file: &&PathBuf| before.0.get(*file).is_some_and(|was| stamp(file) != Some(*was));
+        if let Some(file) = folder.originals.iter().find(is_changed) {
+            return Err(changed(file));
+        }
+        Ok(folder)
     }
 
     /// Gives the folder its place together with the result, which `write` writes: where that refuses, all stays as it was.
-    pub(crate) fn keep_with<T>(mut self, write: impl FnOnce() -> Result<T, Failure>) -> Result<T, Failure> {
-        self.copying.take().map_or(Ok(()), |copying| copying.join().unwrap_or_else(|panic| resume_unwind(panic)))?;
+    pub(crate) fn keep_with<T>(self, write: impl FnOnce() -> Result<T, Error>) -> Result<T, Error> {
         let (Some(staging), place) = (&self.staging, &self.place) else { return write() };
         let fresh = staging.join("folder");
         match &self.there {
@@ -172,7 +160,7 @@ impl DraftedFolder {
     }
 
     /// Keeps the folder of an election that has no result, and gives its place: another one where the folder there proves a result that stays.
-    pub(crate) fn keep_undecided(mut self) -> Result<PathBuf, Failure> {
+    pub(crate) fn keep_undecided(mut self) -> Result<PathBuf, Error> {
         if matches!(&self.there, There::Untouched(digests, _) if is_made_of(&self.out, digests)) {
             self.place.set_file_name(format!("{}-undecided", name_of(&self.out)?));
             self.there = look(&self.place, &self.digests, &self.originals, &self.out)?;
@@ -182,18 +170,6 @@ impl DraftedFolder {
         }
         let place = self.place.clone();
         self.keep_with(|| Ok(place))
-    }
-
-    /// Where it is to be.
-    pub(crate) fn place(&self) -> &Path {
-        &self.place
-    }
-}
-
-impl Drop for DraftedFolder {
-    /// A copy that went on would make its folders again behind the back of whoever removes them.
-    fn drop(&mut self) {
-        drop(self.copying.take().map(JoinHandle::join));
     }
 }
 
@@ -209,26 +185,25 @@ pub(crate) fn result_of(folder: &Path) -> PathBuf {
 }
 
 /// Where the election of a result is drafted.
-pub(crate) fn place_beside(out: &Path) -> Result<PathBuf, Failure> {
+pub(crate) fn place_beside(out: &Path) -> Result<PathBuf, Error> {
     Ok(out.with_file_name(format!("{}-election", name_of(out)?)))
 }
 
 /// What a result and its election are called after.
-fn name_of(out: &Path) -> Result<String, Failure> {
+fn name_of(out: &Path) -> Result<String, Error> {
     let name = out.file_name().ok_or_else(nameless)?.to_string_lossy();
     Ok(name.strip_suffix("-result").unwrap_or(&name).to_owned())
 }
 
 /// The digests of the folder of a draft. The count has taken those of the files that it read.
-fn digests_of(draft: &Draft, loaded: &Loaded) -> Result<Digests, Failure> {
+fn digests_of(inputs: &[(InputPath, String)], toml: &str, loaded: &Loaded) -> Result<Digests, Error> {
     let sources = loaded.sources.iter().filter(|source| !source.sha256.is_empty());
     let counted: BTreeMap<_, _> = sources.map(|source| (&source.path, &source.sha256)).collect();
-    let files = draft.files.iter().map(|(from, name)| {
+    let files = inputs.iter().map(|(from, name)| {
         let digest = counted.get(name).map_or_else(|| digest_of_file(from), |digest| Ok((*digest).clone()));
         Ok((name.clone(), digest.map_err(|error| cannot(&say!("read"), from, &error))?))
     });
-    let texts = texts(draft).into_iter().map(|(name, text)| Ok((name.to_owned(), digest::sha256(text.as_bytes()))));
-    files.chain(texts).collect()
+    files.chain([Ok((TOML.to_owned(), digest::sha256(toml.as_bytes())))]).collect()
 }
 
 /// The digests of what is in a folder; nothing where it holds anything but files that can be read.
@@ -237,7 +212,7 @@ fn digests_in(folder: &Path) -> Option<Digests> {
     let entry = |file: PathBuf| {
         file.symlink_metadata().ok().filter(fs::Metadata::is_file)?;
         let name = file.strip_prefix(folder).ok()?.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
-        Some((name, digest_of_file(&file).ok()?))
+        Some((name, digest_of_file(&InputPath::on_disk(&file)).ok()?))
     };
     files.map(entry).collect()
 }
@@ -247,10 +222,10 @@ fn listed(digests: &Digests) -> String {
 }
 
 /// What stands at the place of a folder with these digests; an error where it differs and must stay.
-fn look(place: &PathBuf, wanted: &Digests, originals: &[PathBuf], out: &Path) -> Result<There, Failure> {
+fn look(place: &PathBuf, wanted: &Digests, originals: &[PathBuf], out: &Path) -> Result<There, Error> {
     let Ok(metadata) = place.symlink_metadata() else { return Ok(There::Nothing) };
     if !place.join("election.toml").is_file() {
-        return Err(crate::init::exists(place));
+        return Err(crate::paths::exists(place));
     }
     let stamps = Stamps::of([place]);
     let Some(found) = digests_in(place) else { return Err(worked_in(place, out)) };
@@ -277,42 +252,35 @@ fn is_made_of(result: &Path, digests: &Digests) -> bool {
     })
 }
 
-fn worked_in(folder: &Path, out: &Path) -> Failure {
+fn worked_in(folder: &Path, out: &Path) -> Error {
     let command = format!("saylau certify {} --out {}", shell_word(folder), shell_word(out));
     let folder = folder.display();
     say!("{folder} may hold somebody's work and is not replaced; go on with it by `{command}`, or name another folder with --out")
         .into()
 }
 
-pub(crate) fn changed(file: &Path) -> Failure {
+pub(crate) fn changed(file: &Path) -> Error {
     say!("{} changed while it was counted; run the command again when nothing writes to it any more", file.display())
         .into()
 }
 
 #[cfg(test)]
 mod tests {
-    use clap::{Args, FromArgMatches};
-    use saylau_ballots::Scanner;
-    use saylau_inspect::Purpose;
+    use saylau_inspect::DraftKind;
 
     use super::*;
-    use crate::drafting::{Drafting, Wish};
+    use crate::{Election, Input};
 
     #[test]
     fn an_original_that_changes_between_count_and_copy_is_refused_and_nothing_is_left() {
         let scratch = tempfile::tempdir().unwrap();
-        let (files, ballots) = ([scratch.path().join("b.csv")], "ballot,station,choice\n1,A,Ash\n2,A,Elm\n3,A,Ash\n");
-        fs::write(&files[0], ballots).unwrap();
-        let line = ["certify", "--kind=president", "--date=2005-12-04"];
-        let said = Drafting::augment_args(clap::Command::new("certify")).get_matches_from(line);
-        let digests = saylau_ingest::grouped::Digests::Wanted;
-        let wish = Wish { purpose: Purpose::Result, digests, scanner: Scanner::Fastest, commission: "", edition: None };
-        let before = Stamps::of(&files);
-        let plan = Drafting::from_arg_matches(&said).unwrap().plan(&files, wish).unwrap();
-        fs::write(&files[0], format!("{ballots}4,A,Elm\n")).unwrap();
+        let (file, ballots) = (scratch.path().join("b.csv"), "ballot,station,choice\n1,A,Ash\n2,A,Elm\n3,A,Ash\n");
+        fs::write(&file, ballots).unwrap();
+        let election = Election::new(DraftKind::President, jiff::civil::date(2005, 12, 4));
+        let result = election.ballots(Input::path(&file)).certify().unwrap();
+        fs::write(&file, format!("{ballots}4,A,Elm\n")).unwrap();
 
-        let (_, folder) = DraftedFolder::begin(plan, before, &scratch.path().join("a/out"), Language::English).unwrap();
-        let refused = folder.keep_undecided().unwrap_err().text(Language::English);
+        let refused = result.write_to(scratch.path().join("a/out")).unwrap_err().to_string();
         assert!(refused.contains("changed while it was counted"), "{refused}");
         assert_eq!(fs::read_dir(scratch.path()).unwrap().count(), 1);
     }

@@ -1,46 +1,56 @@
 //! Writes the folder of a drafted election: whole or not at all, and over nothing that is there.
 
-use std::fs::{self, File};
-use std::io::{self, BufRead, BufReader};
+use std::fs::{self, File, Metadata};
+use std::io::{self, BufRead, BufReader, Read};
 use std::iter;
 use std::path::{Path, PathBuf};
 
-use saylau_inspect::Draft;
 use saylau_record::staging::{Staging, parent, sync_folder, write_file};
+use saylau_sheets::input::InputPath;
 use saylau_tally::message::say;
 use tempfile::TempPath;
 
-use crate::exit::Failure;
-use crate::init::{cannot, exists};
+use crate::paths::{cannot, exists};
+use crate::{Error, Planned};
 
 pub(crate) const TOML: &str = "election.toml";
 
-/// Writes the folder, and gives the files that were written, `election.toml` first.
-pub(crate) fn write(draft: &mut Draft, out: &Path) -> Result<Vec<PathBuf>, Failure> {
-    let copied = to_copy(out, draft)?;
-    // A run that was interrupted may have left the copy of the figures.
-    let is_there = |name: &str, text: &str| fs::read(out.join(name)).is_ok_and(|there| there == text.as_bytes());
-    let texts: Vec<_> = texts(draft).into_iter().filter(|(name, text)| !is_there(name, text)).collect();
-    put(out, &copied, &texts)
+/// The files that are copied into a folder, each with its name there.
+#[derive(Default)]
+pub(crate) struct Copies {
+    files: Vec<(InputPath, String)>,
+    /// Whether they say who voted how.
+    are_private: bool,
 }
 
-/// The files of a draft that are no copies, each with its text.
-pub(crate) fn texts(draft: &Draft) -> Vec<(&str, &str)> {
-    let figures = draft.copy.iter().map(|(name, figures)| (&**name, &**figures));
-    iter::once((TOML, &*draft.toml)).chain(figures).collect()
+impl Copies {
+    pub(crate) fn of(planned: &Planned, files: Vec<(InputPath, String)>) -> Self {
+        Self { files, are_private: planned.plan.names_voters }
+    }
+}
+
+/// Writes a folder that has only these texts, each under its name.
+pub fn put(out: &Path, texts: &[(&str, &str)]) -> Result<Vec<PathBuf>, Error> {
+    put_copies(out, &Copies::default(), texts)
+}
+
+/// Writes the folder, and gives the files that were written, `election.toml` first.
+pub fn write(planned: &mut Planned, out: &Path) -> Result<Vec<PathBuf>, Error> {
+    let copied = to_copy(out, planned)?;
+    put_copies(out, &Copies::of(planned, copied), &[(TOML, &planned.plan.draft.toml)])
 }
 
 /// The files to be copied and their names; those that lie in the folder already are named by the place they have.
-fn to_copy(out: &Path, draft: &mut Draft) -> Result<Vec<(PathBuf, String)>, Failure> {
+fn to_copy(out: &Path, planned: &mut Planned) -> Result<Vec<(InputPath, String)>, Error> {
     let root = fs::canonicalize(out).ok();
     let mut copied = Vec::new();
-    for (from, name) in draft.files.clone() {
-        let inside = root.as_ref().and_then(|root| {
-            let full = fs::canonicalize(&from).ok()?;
+    for (from, name) in planned.inputs() {
+        let inside = root.as_ref().filter(|_| from.is_on_disk()).and_then(|root| {
+            let full = from.canonicalize().ok()?;
             Some(full.strip_prefix(root).ok()?.to_string_lossy().replace('\\', "/"))
         });
         if let Some(inside) = inside {
-            draft.rename(&name, &inside);
+            planned.plan.draft.rename(&name, &inside);
             continue;
         }
         let to = out.join(&name);
@@ -57,13 +67,12 @@ fn to_copy(out: &Path, draft: &mut Draft) -> Result<Vec<(PathBuf, String)>, Fail
 }
 
 /// Whether two files hold the same bytes.
-fn are_the_same(one: &Path, other: &Path) -> bool {
+fn are_the_same(one: &InputPath, other: &Path) -> bool {
     let same = || -> io::Result<bool> {
-        let (one, other) = (File::open(one)?, File::open(other)?);
-        let (one_is, other_is) = (one.metadata()?, other.metadata()?);
-        if !(one_is.is_file() && other_is.is_file() && one_is.len() == other_is.len()) {
+        if one.length() != Some(other.metadata()?.len()) {
             return Ok(false);
         }
+        let (one, other) = (one.open()?, File::open(other)?);
         let (mut one, mut other) = (BufReader::with_capacity(1 << 16, one), BufReader::with_capacity(1 << 16, other));
         loop {
             let (ours, theirs) = (one.fill_buf()?, other.fill_buf()?);
@@ -80,13 +89,13 @@ fn are_the_same(one: &Path, other: &Path) -> bool {
 
 /// Makes the files beside their places and puts them there: a new folder as a whole, and into one that is there `election.toml` last, so
 /// that whoever finds it finds everything it names.
-pub(crate) fn put(out: &Path, copied: &[(PathBuf, String)], texts: &[(&str, &str)]) -> Result<Vec<PathBuf>, Failure> {
+fn put_copies(out: &Path, copied: &Copies, texts: &[(&str, &str)]) -> Result<Vec<PathBuf>, Error> {
     let (toml, is_new) = (out.join(TOML), !out.exists());
     let _parents = NewParents::of(out)?;
     let staging = Staging::of(if is_new { out } else { &toml })?;
     let fresh = staging.join("folder");
     fill(&fresh, copied, texts)?;
-    let names = copied.iter().map(|(_, name)| &**name).chain(texts.iter().map(|(name, _)| *name));
+    let names = copied.files.iter().map(|(_, name)| &**name).chain(texts.iter().map(|(name, _)| *name));
     let others: Vec<&str> = names.filter(|name| *name != TOML).collect();
     if is_new {
         staging.put("folder", out)?;
@@ -99,11 +108,17 @@ pub(crate) fn put(out: &Path, copied: &[(PathBuf, String)], texts: &[(&str, &str
 }
 
 /// Makes a new folder with copies of files and with texts, each under its name, and flushes it to the disk.
-pub(crate) fn fill(fresh: &Path, copied: &[(PathBuf, String)], texts: &[(&str, &str)]) -> Result<(), Failure> {
+pub(crate) fn fill(fresh: &Path, copied: &Copies, texts: &[(&str, &str)]) -> Result<(), Error> {
     fs::create_dir(fresh).map_err(|error| cannot(&say!("make"), fresh, &error))?;
-    for (from, name) in copied {
-        let source = File::open(from).map_err(|error| cannot(&say!("read"), from, &error))?;
-        copy(source, &fresh.join(name)).map_err(|error| cannot(&say!("copy"), from, &error))?;
+    for (from, name) in &copied.files {
+        let (unread, to) = (|error| cannot(&say!("read"), from, &error), &fresh.join(name));
+        let done = if from.is_on_disk() {
+            let file = File::open(&**from).map_err(unread)?;
+            file.metadata().and_then(|original| copy(file, mode(&original), to))
+        } else {
+            copy(from.open().map_err(unread)?, if copied.are_private { 0o600 } else { 0o666 }, to)
+        };
+        done.map_err(|error| cannot(&say!("copy"), from, &error))?;
     }
     for (name, text) in texts {
         write_file(&fresh.join(name), text.as_bytes())
@@ -112,15 +127,24 @@ pub(crate) fn fill(fresh: &Path, copied: &[(PathBuf, String)], texts: &[(&str, &
     sync_folder(fresh).map_err(|error| cannot(&say!("write"), fresh, &error))
 }
 
-/// Copies a file to a new one that nobody can read who cannot read the first: it may say who voted how. Its owner can always correct it.
-fn copy(mut from: File, to: &Path) -> io::Result<()> {
+/// The permissions of a copy. Nobody can read it who cannot read the original, which may say who voted how, and its owner can always correct it.
+#[cfg(unix)]
+fn mode(original: &Metadata) -> u32 {
+    std::os::unix::fs::MetadataExt::mode(original) & 0o666 | 0o600
+}
+
+/// A new file takes the permissions of its folder.
+#[cfg(not(unix))]
+fn mode(_: &Metadata) -> u32 {
+    0
+}
+
+#[cfg_attr(not(unix), expect(unused_variables, reason = "there are no modes"))]
+fn copy(mut from: impl Read, mode: u32, to: &Path) -> io::Result<()> {
     fs::create_dir_all(parent(to))?;
     let mut options = File::options();
     #[cfg(unix)]
-    {
-        use std::os::unix::fs::{OpenOptionsExt, PermissionsExt};
-        options.mode(from.metadata()?.permissions().mode() & 0o666 | 0o600);
-    }
+    std::os::unix::fs::OpenOptionsExt::mode(&mut options, mode);
     let mut file = options.write(true).create_new(true).open(to)?;
     // Linux clones the file where the disk can. A hard link would be as cheap everywhere, but changes with the original.
     io::copy(&mut from, &mut file)?;
@@ -131,7 +155,7 @@ fn copy(mut from: File, to: &Path) -> io::Result<()> {
 pub(crate) struct NewParents(Vec<PathBuf>);
 
 impl NewParents {
-    pub(crate) fn of(path: &Path) -> Result<Self, Failure> {
+    pub(crate) fn of(path: &Path) -> Result<Self, Error> {
         let above = parent(path);
         let missing = above.ancestors().take_while(|folder| folder.symlink_metadata().is_err());
         let new = Self(missing.map(Path::to_owned).collect());
@@ -156,7 +180,7 @@ struct Placed {
 }
 
 impl Placed {
-    fn put(&mut self, fresh: &Path, to: &Path) -> Result<(), Failure> {
+    fn put(&mut self, fresh: &Path, to: &Path) -> Result<(), Error> {
         // In front, so that inner folders go before those they lie in.
         self.parents.insert(0, NewParents::of(to)?);
         let placed = TempPath::try_from_path(fresh).and_then(|fresh| Ok(fresh.persist_noclobber(to)?));

@@ -12,6 +12,7 @@ use saylau_tally::commission::{Commission, Member};
 use saylau_tally::message::{Message, say};
 use saylau_tally::public_key::{KeyError, PublicKey};
 use saylau_tally::text::Id;
+use saylau_tally::text::is_of_file_manager;
 
 use crate::difference::{Difference, difference};
 use crate::digest;
@@ -204,17 +205,29 @@ impl SignatureFiles {
             }
             let metadata = entry.metadata().map_err(unreadable)?;
             let name = entry.file_name();
-            let (name, shown) = (name.to_string_lossy(), shown(&name.to_string_lossy()));
-            let plain = name.is_ascii() && *name == shown && !name.starts_with('.');
-            let content = if metadata.is_file() && plain { read_file(&entry.path())? } else { None };
-            files.insert(shown, content);
+            let name = name.to_string_lossy();
+            let content = if metadata.is_file() && is_plain(&name) { read_file(&entry.path())? } else { None };
+            files.insert(shown(&name), content);
         }
         Ok(Self(files))
+    }
+
+    /// The same of files in memory, each with its name in the folder of signatures.
+    #[doc(hidden)]
+    pub fn of_files<'f>(files: impl IntoIterator<Item = (&'f str, &'f [u8])>) -> Self {
+        let file = |(name, bytes): (&str, &[u8])| {
+            (shown(name), (is_plain(name) && bytes.len() as u64 <= LIMIT).then(|| bytes.to_vec()))
+        };
+        Self(files.into_iter().filter(|(name, _)| !is_of_file_manager(name)).map(file).collect())
     }
 
     fn get(&self, name: &str) -> Option<&[u8]> {
         self.0.get(name)?.as_deref()
     }
+}
+
+fn is_plain(name: &str) -> bool {
+    name.is_ascii() && name == shown(name) && !name.starts_with('.')
 }
 
 /// A name as it may be printed. Anybody can add a file, and one that is named with spaces and a sentence would look like a line of this program.

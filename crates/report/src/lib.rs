@@ -61,8 +61,12 @@ pub use terminal::messages::{FindingMessage, OpenQuestion, finding_messages, ope
 pub use terminal::proof::{proof_page, render_disproved, render_proved};
 pub use terminal::refusal::{Picture, render_doubts, render_refusal, render_refusal_with, render_warnings};
 pub use terminal::signatures::{render_commission, render_signed, render_to_sign};
+#[doc(hidden)]
+pub use terminal::summary::who_won;
 pub use terminal::summary::{render_protocol_command, render_signed_text, render_text};
 pub use terminal::verification::render_verification;
+#[doc(hidden)]
+pub use verify::Unverified;
 pub use verify::{Check, CheckKind, Status, Verification, verify};
 pub use verify_audit::{AuditVerification, SLIPS, audited, is_audit, verify_audit};
 pub use verify_vote::{is_vote, verify_vote};

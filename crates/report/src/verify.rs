@@ -18,7 +18,7 @@ use saylau_tally::finding::{Acceptance, Code, Severity, Source};
 use saylau_tally::law;
 use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::relations;
-use saylau_tally::text::{Id, Language, Text};
+use saylau_tally::text::{Id, Language, Text, is_of_file_manager};
 
 use crate::documents::{self, Documents, ELECTION, SECOND_PROGRAM, disclosed};
 use crate::findings_csv::{self, OfStation};
@@ -362,6 +362,32 @@ pub fn verify(out: &Path, recomputed: Option<&Certification>) -> Result<Verifica
     verify_held(&Held::read(out, &ELECTION)?, recomputed)
 }
 
+/// A result as it was read, which is yet to be checked.
+#[doc(hidden)]
+pub struct Unverified(Held<Record>);
+
+impl Unverified {
+    /// The one in a folder.
+    pub fn at(out: &Path) -> Result<Self, Error> {
+        Held::read(out, &ELECTION).map(Self)
+    }
+
+    /// The one that has these files, by their names in its folder.
+    pub fn of_files(files: &BTreeMap<String, Vec<u8>>) -> Result<Self, Error> {
+        Held::of_files(files, &ELECTION).map(Self)
+    }
+
+    /// Its record, where that can be read.
+    pub fn record(&self) -> Option<&Record> {
+        self.0.record()
+    }
+
+    /// Does what [`verify`] does.
+    pub fn verify(&self, recomputed: Option<&Certification>) -> Result<Verification, Error> {
+        verify_held(&self.0, recomputed)
+    }
+}
+
 /// Checks a result that was read, so that whoever goes on with its bytes goes on with those that were checked.
 pub(crate) fn verify_held(held: &Held<Record>, recomputed: Option<&Certification>) -> Result<Verification, Error> {
     let signatures = held.signatures(held.record().and_then(|record| record.commission.as_ref()));
@@ -550,6 +576,31 @@ impl<R: Recorded> Held<R> {
                 None => strays.push(name.to_string_lossy().into_owned()),
             }
         }
+        Self::of(out, form, files, strays, signatures)
+    }
+
+    /// Takes files in memory, each by its name in the folder.
+    fn of_files(all: &BTreeMap<String, Vec<u8>>, form: &'static Form) -> Result<Self, Error> {
+        let (mut files, mut strays, mut signed) = (BTreeMap::new(), Vec::new(), Vec::new());
+        for (name, bytes) in all {
+            match (form.file(name), name.split_once('/')) {
+                (Some(file), _) => drop(files.insert(file, bytes.clone())),
+                (_, Some((signatures::FOLDER, name))) => signed.push((name, &bytes[..])),
+                _ if is_of_file_manager(name) => {}
+                _ => strays.push(name.clone()),
+            }
+        }
+        let signatures = (!signed.is_empty()).then(|| SignatureFiles::of_files(signed));
+        Self::of(Path::new(""), form, files, strays, signatures)
+    }
+
+    fn of(
+        out: &Path,
+        form: &'static Form,
+        files: BTreeMap<&'static str, Vec<u8>>,
+        mut strays: Vec<String>,
+        signatures: Option<SignatureFiles>,
+    ) -> Result<Self, Error> {
         strays.sort();
         let record = match files.get(form.key_file).map(|bytes| read_record(bytes)) {
             Some(Err(later @ Unread::Later(_))) => return Err(later.at(out.join(form.key_file))),

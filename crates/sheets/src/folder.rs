@@ -4,7 +4,6 @@
 //! a symbolic link. A file is read once; the bytes that are parsed are the bytes that are digested.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::{Component, Path, PathBuf};
 
@@ -14,6 +13,7 @@ use saylau_tally::message::say;
 use saylau_tally::text::is_of_file_manager;
 
 use crate::error::{Error, ErrorKind};
+use crate::input::{Entry, InputPath, Store};
 use crate::nearest::did_you_mean;
 use crate::opening::{self, MOST_TEXT, Opened, Wanted};
 
@@ -49,17 +49,22 @@ const LISTED: usize = 10;
 
 /// An election's folder, or files that stand for one.
 pub struct Folder {
-    root: PathBuf,
+    root: InputPath,
     /// Files that a person named, by their names here; they may lie anywhere.
-    named: BTreeMap<String, PathBuf>,
+    named: BTreeMap<String, InputPath>,
 }
 
 impl Folder {
     /// The folder at `path`.
     pub fn open(path: &Path) -> Result<Self, Error> {
+        Self::at(&InputPath::on_disk(path))
+    }
+
+    #[doc(hidden)]
+    pub fn at(path: &InputPath) -> Result<Self, Error> {
         let name = path.display().to_string();
         let help = || say!("give the folder that holds `election.toml`; `saylau init FILES --out FOLDER` makes one");
-        let root = fs::canonicalize(path).map_err(|error| match error.kind() {
+        let root = path.canonicalize().map_err(|error| match error.kind() {
             io::ErrorKind::NotFound => {
                 Error::new(ErrorKind::Missing, name.as_str(), say!("there is no such folder")).help(help())
             }
@@ -73,7 +78,14 @@ impl Folder {
 
     /// No folder, but files that a person named on the command line, each under the name it has here.
     pub fn of_files(files: impl IntoIterator<Item = (String, PathBuf)>) -> Self {
-        Self { root: PathBuf::new(), named: files.into_iter().collect() }
+        let store = Store::default();
+        Self::of_inputs(&files.into_iter().map(|(name, path)| (store.at(path), name)).collect::<Vec<_>>())
+    }
+
+    #[doc(hidden)]
+    pub fn of_inputs(files: &[(InputPath, String)]) -> Self {
+        let root = files.first().map(|(path, _)| path.store().clone()).unwrap_or_default().at("");
+        Self { root, named: files.iter().map(|(path, name)| (name.clone(), path.clone())).collect() }
     }
 
     /// Reads a file by its name relative to the folder, as it is.
@@ -84,31 +96,31 @@ impl Folder {
     /// Reads a file of rows, whatever it is packed in and however its letters are written.
     pub fn read_text(&self, name: &str, wanted: &Wanted) -> Result<Bytes, Error> {
         let bytes = self.read_up_to(name, wanted.max_bytes.unwrap_or(MOST_TEXT))?;
-        let text = opening::whole(name, bytes.content, wanted)?;
+        let text = opening::whole(name, bytes.content, wanted, self.input(name)?.workbooks())?;
         Ok(Bytes { content: text.content, read_as: text.read_as, ..bytes })
     }
 
     /// The same as a stream, where the file is longer than `long`. Nothing where it has to be seen as a whole: an archive, a workbook, or a text whose encoding
     /// is yet to be found out.
     pub fn stream_text(&self, name: &str, wanted: &Wanted, long: u64) -> Option<Opened> {
-        let (path, most) = (self.locate(name).ok()?, wanted.max_bytes.unwrap_or(MOST_TEXT));
-        let mut file = File::open(&path).ok()?;
+        let (path, most) = (self.input(name).ok()?, wanted.max_bytes.unwrap_or(MOST_TEXT));
+        let mut file = path.open().ok()?;
         let mut head = [0; 8];
         file.read_exact(&mut head).ok()?;
-        if !(long..=most).contains(&file.metadata().ok()?.len()) || opening::has_parts(&head) {
+        if !(long..=most).contains(&path.length()?) || opening::has_parts(&head) {
             return None;
         }
-        let opened = opening::stream(name, &path, &Wanted { max_bytes: Some(most), ..wanted.clone() }).ok()?;
+        let opened = path.stream(name, &Wanted { max_bytes: Some(most), ..wanted.clone() }).ok()?;
         let is_utf8 = opened.read_as.as_ref().is_none_or(|read_as| read_as.encoding.is_none());
         (is_utf8 || wanted.encoding.is_some()).then_some(opened)
     }
 
     fn read_up_to(&self, name: &str, most: u64) -> Result<Bytes, Error> {
-        let path = self.locate(name)?;
+        let path = self.input(name)?;
         let mut content = Vec::new();
         // One byte more shows that there are more.
-        let file = File::open(path).map_err(|error| cannot_read(name, &error))?;
-        if file.metadata().is_ok_and(|metadata| metadata.len() > most) {
+        let file = path.open().map_err(|error| cannot_read(name, &error))?;
+        if path.length() > Some(most) {
             return Err(opening::too_large(name, most));
         }
         let read = file.take(most.saturating_add(1)).read_to_end(&mut content);
@@ -121,11 +133,16 @@ impl Folder {
 
     /// The place of a file, made sure to exist, to be a file and to lie inside the folder.
     pub fn locate(&self, name: &str) -> Result<PathBuf, Error> {
+        self.input(name).map(|path| path.to_path_buf())
+    }
+
+    #[doc(hidden)]
+    pub fn input(&self, name: &str) -> Result<InputPath, Error> {
         if let Some(path) = self.named.get(name) {
             return Ok(path.clone());
         }
         stays_inside(name)?;
-        let path = fs::canonicalize(self.root.join(name)).map_err(|error| {
+        let path = self.root.join(name).canonicalize().map_err(|error| {
             let error = cannot_read(name, &error);
             let there = self.names_beside(name);
             if error.kind() != ErrorKind::Missing || there.is_empty() {
@@ -135,7 +152,7 @@ impl Folder {
             let more = if there.len() > LISTED { ", …" } else { "" };
             error.help(say!("{meant}the folder holds: {}{more}", there[..there.len().min(LISTED)].join(", ")))
         })?;
-        if !path.starts_with(&self.root) {
+        if !path.starts_with(&*self.root) {
             return Err(Error::new(ErrorKind::Outside, name, say!("the link points outside the election's folder"))
                 .help(say!("put a copy of the file into the folder")));
         }
@@ -148,8 +165,8 @@ impl Folder {
     /// The names beside a file that is not there, sorted; without settings such as `election.toml`, which hold no rows.
     fn names_beside(&self, name: &str) -> Vec<String> {
         let folder = name.rsplit_once('/').map_or("", |(folder, _)| folder);
-        let entries = fs::read_dir(self.root.join(folder)).into_iter().flatten().flatten();
-        let names = entries.filter_map(|entry| entry.file_name().into_string().ok());
+        let entries = self.root.join(folder).read_dir().unwrap_or_default();
+        let names = entries.into_iter().filter_map(|(name, _)| name.into_string().ok());
         let mut names: Vec<String> = names
             .filter(|name| !name.starts_with('.') && Path::new(name).extension() != Some("toml".as_ref()))
             .map(|name| joined(folder, &name))
@@ -173,7 +190,7 @@ impl Folder {
         let mut parts: Vec<&str> = name.split('/').filter(|part| !part.is_empty()).collect();
         if !pattern.contains('*') {
             if !self.root.join(&name).is_dir() {
-                self.locate(&name)?;
+                self.input(&name)?;
                 return Ok(vec![name]);
             }
             parts.extend(["**", "*"]);
@@ -207,24 +224,21 @@ impl Folder {
         if any_folders {
             self.walk(folder, if rest.is_empty() { &["*"] } else { rest }, pattern, found)?;
         }
-        let entries = match fs::read_dir(self.root.join(folder)) {
+        let entries = match self.root.join(folder).read_dir() {
             Err(error) if matches!(error.kind(), io::ErrorKind::NotFound | io::ErrorKind::NotADirectory) => {
                 return Ok(());
             }
             entries => entries.map_err(|error| cannot_read(pattern, &error))?,
         };
-        for entry in entries {
-            let entry = entry.map_err(|error| cannot_read(pattern, &error))?;
-            let name = entry.file_name();
+        for (name, kind) in entries {
             let text = name.to_string_lossy();
             let hidden = (text.starts_with('.') && !part.starts_with('.')) || is_of_file_manager(&text);
             if hidden || !(any_folders || matches(part, &text)) {
                 continue;
             }
-            let kind = entry.file_type().map_err(|error| cannot_read(pattern, &error))?;
             // A link to a folder is not followed: it may lead back to where it lies.
             let deeper = any_folders || !rest.is_empty();
-            if deeper != kind.is_dir() && (deeper || !kind.is_symlink()) {
+            if deeper != (kind == Entry::Folder) && (deeper || kind != Entry::Link) {
                 continue;
             }
             let Some(name) = name.to_str() else {
@@ -236,7 +250,7 @@ impl Folder {
                 .help(say!("give the file another name")));
             };
             let path = joined(folder, name);
-            if !deeper && kind.is_file() {
+            if !deeper && kind == Entry::File {
                 // No link was followed on the way here, so the file lies where it stands.
                 found.insert(path);
             } else if !deeper {
@@ -251,7 +265,7 @@ impl Folder {
     }
 
     fn take(&self, path: String, found: &mut BTreeSet<String>) -> Result<(), Error> {
-        self.locate(&path)?;
+        self.input(&path)?;
         found.insert(path);
         Ok(())
     }
@@ -324,6 +338,8 @@ pub fn cannot_read(name: &str, error: &io::Error) -> Error {
 
 #[cfg(test)]
 mod tests {
+    use std::fs;
+
     use super::*;
 
     #[test]

@@ -31,6 +31,8 @@ pub mod folder;
 #[doc(hidden)]
 pub mod form;
 mod header_elsewhere;
+#[doc(hidden)]
+pub mod input;
 pub mod natural;
 pub mod nearest;
 pub mod opening;

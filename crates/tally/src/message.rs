@@ -47,6 +47,12 @@ impl Message {
         Self(Said::Made(Box::new([text.clone(), text.clone(), text])))
     }
 
+    /// What a function says in each language.
+    #[doc(hidden)]
+    pub fn in_each_language(text: impl Fn(Language) -> String) -> Self {
+        Self(Said::Made(Box::new(Language::ALL.map(text))))
+    }
+
     /// The sentence in a language.
     pub fn get(&self, language: Language) -> &str {
         match &self.0 {

@@ -3,7 +3,6 @@
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use saylau_ballots::Scanner;
 use saylau_ballots::limit::read_and_add;
 use saylau_ingest::Loaded;
 use saylau_ingest::grouped::Digests;
@@ -16,8 +15,7 @@ use saylau_words::Phrases;
 use serde_json::{Value, json};
 
 use super::measure::{Rounds, quotient, seconds, whole};
-use crate::certify;
-use crate::drafting::{Drafting, Wish};
+use crate::drafting::Drafting;
 use crate::exit::Failure;
 
 /// What a job ends with.
@@ -76,21 +74,20 @@ impl Job {
     }
 
     fn tally(&mut self, counts: bool) -> Result<(Vec<PathBuf>, Size, End), Failure> {
-        let wish = Wish {
-            purpose: Purpose::Sums,
-            digests: Digests::Unseen,
-            scanner: Scanner::Fastest,
-            commission: "",
-            edition: None,
-        };
-        let plan = self.import.of(counts, || self.drafting.plan(&self.files, wish))?;
+        let plan =
+            self.import.of(counts, || self.drafting.election(&self.files).plan(Purpose::Sums, Digests::Unseen))?.plan;
         let size = Size::of(&plan.count?, plan.is_closed.is_some());
         Ok((plan.draft.files.into_iter().map(|(path, _)| path).collect(), size, End::Sums))
     }
 
     fn certify(&mut self, out: &Path, counts: bool) -> Result<(Vec<PathBuf>, Size, End), Failure> {
-        let (decided, folder, are_ballots) =
-            self.import.of(counts, || certify::silently(&self.files, &self.drafting, out))?;
+        let (counted, folder) = self.import.of(counts, || {
+            let counted = self.drafting.election(&self.files).option("provisional", true).count()?;
+            let folder = counted.keep_undecided(out)?;
+            Ok::<_, Failure>((counted, folder))
+        })?;
+        let (decided, are_ballots) =
+            (&counted.decided, counted.drafted().is_some_and(|planned| planned.plan.are_ballots()));
         let is_provisional = !decided.certification(false)?.can_be_certified();
         let certification = decided.certification(is_provisional)?;
         let documents = self.report.of(counts, || Documents::of(&certification))?;

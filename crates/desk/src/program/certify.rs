@@ -1,17 +1,18 @@
-//! The result: made by `saylau certify` of the folder, as anybody can make it.
+//! The result: made of the folder, as anybody can make it with `saylau certify`.
 
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
 use saylau_definition::announced;
 use saylau_ingest::{Options, load};
-use saylau_record::digest::sha256;
+use saylau_job::{Election, Error, Input};
+use saylau_record::certification::Certification;
 use saylau_record::signatures::{SignatureFiles, Signatures};
+use saylau_report::{finding_messages, open_questions};
 use saylau_tally::finding::{Finding, Severity};
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::{Id, Language};
-use serde_json::Value;
 
 use super::desk::{Desk, Failed};
 use crate::evening::{Deed, Refusal};
@@ -28,7 +29,7 @@ impl Desk {
         self.folder.join(format!("result-{number}"))
     }
 
-    /// Certifies what is counted. What `saylau certify` says against it is given back, and then there is no result.
+    /// Certifies what is counted. What stands against it is given back, and then there is no result.
     pub fn certify(&mut self, person: &Id, request: &str, language: Language) -> Result<Vec<Stop>, Failed> {
         if self.store.has_answered(request)? {
             return Ok(Vec::new());
@@ -37,23 +38,12 @@ impl Desk {
         // A table that was open in another program when its protocol was counted has the figures of before.
         folder::write(&self.folder, &self.evening)?;
         let out = self.result(self.evening.records().len() + 1);
-        let (folder, out) = (self.folder.as_os_str(), out.as_os_str());
-        let output = saylau(&[
-            "--message-format=json".as_ref(),
-            "certify".as_ref(),
-            folder,
-            "--out".as_ref(),
-            out,
-            "--lang".as_ref(),
-            language.code().as_ref(),
-        ])?;
-        if !output.status.success() {
-            return Ok(stops(&String::from_utf8_lossy(&output.stderr)));
-        }
-        let path = PathBuf::from(out).join("record.json");
-        let record =
-            fs::read(&path).map_err(|source| Failed::Other(say!("cannot read {}: {source}", path.display())))?;
-        self.does(person, request, Deed::Certify { record: sha256(&record) })?;
+        let record = match certified(&self.folder, &out, language) {
+            Ok(Ok(record)) => record,
+            Ok(Err(stops)) => return Ok(stops),
+            Err(error) => return Ok(failed(&error, language)),
+        };
+        self.does(person, request, Deed::Certify { record })?;
         Ok(Vec::new())
     }
 
@@ -113,32 +103,50 @@ impl Desk {
     }
 }
 
-/// What stands against a result, out of the lines that `saylau certify` writes for programs. A line that is none of them is said as it is.
-fn stops(said: &str) -> Vec<Stop> {
-    let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
-    let mut stops = Vec::new();
-    for line in said.lines() {
-        let Ok(line) = serde_json::from_str::<Value>(line) else {
-            stops.push(Stop { message: line.to_owned(), help: String::new(), question: None, finding: None });
-            continue;
-        };
-        if line["accepted"] == true || !["blocking", "error"].contains(&line["severity"].as_str().unwrap_or_default()) {
-            continue;
-        }
-        let among = line["values"]["among"].as_array().map(|among| among.iter().map(text).collect::<Vec<_>>());
-        let kind = line["code"].as_str().and_then(|code| code.strip_prefix("question-"));
-        let question = kind.zip(among).filter(|(_, among)| !among.is_empty()).map(|(kind, among)| Asked {
-            contest: text(&line["contest"]),
-            constituency: text(&line["constituency"]),
-            kind: kind.to_owned(),
-            by_lot: line["values"]["by_lot"] == true,
-            among,
-        });
-        let finding = (line["severity"] == "blocking" && question.is_none())
-            .then(|| ["code", "contest", "station"].map(|name| text(&line[name])));
-        stops.push(Stop { message: text(&line["message"]), help: text(&line["help"]), question, finding });
+/// Writes the result of the election in a folder and gives the digest of its record, or else what stands against it.
+fn certified(folder: &Path, out: &Path, language: Language) -> Result<Result<String, Vec<Stop>>, Error> {
+    let counted = Election::stored(Input::path(folder)).count()?;
+    if counted.is_undecided()? {
+        return Ok(Err(stops(&counted.certification()?, language)));
     }
-    stops
+    let result = counted.into_result()?;
+    result.write_to(out)?;
+    Ok(Ok(result.documents().record_sha256()))
+}
+
+/// The findings that nobody has accepted, and the open questions.
+fn stops(certification: &Certification, language: Language) -> Vec<Stop> {
+    let found =
+        finding_messages(certification.findings, certification.acceptances, Some(certification.election), language);
+    let found =
+        found.into_iter().filter(|one| one.finding.severity == Severity::Blocking && !one.accepted).map(|one| {
+            let (finding, name) =
+                (one.finding, |id: &Option<Id>| id.as_ref().map(ToString::to_string).unwrap_or_default());
+            let finding = Some([finding.code.clone(), name(&finding.contest), name(&finding.station)]);
+            Stop { message: one.message, help: one.help, question: None, finding }
+        });
+    let asked = open_questions(certification, language).into_iter().map(|one| {
+        let question = (!one.among.is_empty()).then(|| Asked {
+            contest: one.contest.to_string(),
+            constituency: one.constituency.to_string(),
+            kind: one.kind.to_owned(),
+            by_lot: one.by_lot,
+            among: one.among.iter().map(ToString::to_string).collect(),
+        });
+        Stop { message: one.message, help: one.help, question, finding: None }
+    });
+    found.chain(asked).collect()
+}
+
+/// An error, after the findings that may be its cause.
+fn failed(error: &Error, language: Language) -> Vec<Stop> {
+    let certification = error.undecidable().and_then(|(decided, _)| decided.certification(false).ok());
+    let mut all = certification.map(|certification| stops(&certification, language)).unwrap_or_default();
+    let of_input = error.cause().downcast_ref::<saylau_sheets::error::Error>();
+    let message = of_input.map_or_else(|| error.message().get(language), |error| error.message_in(language));
+    let help = of_input.and_then(|error| error.help_in(language)).unwrap_or_default();
+    all.push(Stop { message: message.to_owned(), help: help.to_owned(), question: None, finding: None });
+    all
 }
 
 /// Runs a command of `saylau`, which this program is too.

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use saylau_job::{Election, Input};
 use saylau_record::digest::sha256;
 use saylau_record::record::{ALWAYS_LISTED, Record, record_at};
 use saylau_report::races;
@@ -20,12 +21,12 @@ use crate::words::Words;
 impl Desk {
     /// The count as somebody is told it.
     pub fn count(&self, watcher: Watcher, words: &Words) -> Count {
-        self.count_of(&self.preview(words), watcher, words)
+        self.count_of(&self.preview(), watcher, words)
     }
 
     /// The count before a decision, and all that a result of it would warn of.
     pub fn count_with_warnings(&self, words: &Words) -> (Count, Vec<Remark>) {
-        let preview = self.preview(words);
+        let preview = self.preview();
         let mut warnings = match &preview {
             Ok((record, findings)) if !self.evening.is_certified() => self.warnings(record, findings, words),
             _ => Vec::new(),
@@ -40,10 +41,13 @@ impl Desk {
         sha256(format!("{figures:?}").as_bytes())
     }
 
-    fn preview(&self, words: &Words) -> Result<(Record, Vec<Finding>), Failed> {
+    fn preview(&self) -> Result<(Record, Vec<Finding>), Failed> {
         // A table that could not be written when its protocol was counted would give the count of before.
         folder::write(&self.folder, &self.evening)?;
-        saylau_cli::preview(&self.folder, words.language()).map_err(Failed::Other)
+        let result = Election::stored(Input::path(&self.folder)).option("provisional", true).certify();
+        let result = result.map_err(|error| Failed::Other(error.message().clone()))?;
+        let (found, documents) = (&result.counted().decided.loaded.findings, result.documents());
+        Ok((documents.record().clone(), [found, documents.told()].concat()))
     }
 
     fn count_of(&self, preview: &Result<(Record, Vec<Finding>), Failed>, watcher: Watcher, words: &Words) -> Count {

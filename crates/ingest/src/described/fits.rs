@@ -7,6 +7,7 @@ use std::path::Path;
 use saylau_definition::{ContestOf, Description, ElectionFile, Layout, Settings, SourceSettings};
 use saylau_sheets::column_name::ColumnName;
 use saylau_sheets::folder::Bytes;
+use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::{self, Wanted};
 use saylau_sheets::records::mend_line_ends;
 use toml::Spanned;
@@ -27,13 +28,23 @@ const NAMES: usize = 4;
 
 /// Those of the profiles, each a name and a text, whose columns a file has: all of them, and enough to be no accident.
 pub fn fitting<'p>(profiles: &[(&'p str, &'p str)], path: &Path) -> Vec<&'p str> {
+    fitting_input(profiles, &InputPath::on_disk(path))
+}
+
+#[doc(hidden)]
+pub fn fitting_input<'p>(profiles: &[(&'p str, &'p str)], path: &InputPath) -> Vec<&'p str> {
     let mut opened = BTreeMap::new();
     let fits = |(name, profile): &&(&str, &str)| fits(name, profile, path, &mut opened).unwrap_or(false);
     profiles.iter().filter(fits).map(|(name, _)| *name).collect()
 }
 
 /// Whether a file has the columns of a profile; nothing where it cannot be read as the profile says.
-fn fits(name: &str, profile: &str, path: &Path, opened: &mut BTreeMap<(Wanted, u64), Option<Bytes>>) -> Option<bool> {
+fn fits(
+    name: &str,
+    profile: &str,
+    path: &InputPath,
+    opened: &mut BTreeMap<(Wanted, u64), Option<Bytes>>,
+) -> Option<bool> {
     let called = path.file_name()?.to_string_lossy().into_owned();
     let file = ElectionFile::profile(name, profile.as_bytes()).ok()?;
     let settings = file.profile_settings(std::slice::from_ref(&called), &[]).ok()?;
@@ -72,8 +83,8 @@ fn has_columns(
 }
 
 /// So much of a file's text; nothing where it cannot be opened.
-fn beginning(name: &str, path: &Path, wanted: &Wanted, most: u64) -> Option<Bytes> {
-    let opened = opening::stream(name, path, wanted).ok()?;
+fn beginning(name: &str, path: &InputPath, wanted: &Wanted, most: u64) -> Option<Bytes> {
+    let opened = path.stream(name, wanted).ok()?;
     let mut content = Vec::new();
     opened.text.take(most).read_to_end(&mut content).ok()?;
     mend_line_ends(&mut content);

@@ -22,7 +22,7 @@ use saylau_definition::{ElectionFile, Layout, Settings, SourceSettings};
 use saylau_sheets::error::Error;
 use saylau_sheets::folder::Folder;
 
-pub use self::fits::fitting;
+pub use self::fits::{fitting, fitting_input};
 pub(crate) use self::interner::Interner;
 pub(crate) use self::papers::fill_in;
 pub(crate) use self::rows::Extract;

@@ -1,7 +1,8 @@
 //! What the figures do not show, and a reader of the result has to know: what `election.toml` only assumes, and which law was not read.
 
 use saylau_definition::Assumption;
-use saylau_sheets::opening::Unseen;
+use saylau_sheets::folder::Folder;
+use saylau_sheets::opening::{Unseen, is_workbook};
 use saylau_tally::election::{Contest, ContestKind, Election, Round};
 use saylau_tally::expected::Expected;
 use saylau_tally::finding::{Code, Finding, Severity, Source};
@@ -35,14 +36,16 @@ pub(crate) fn look(scope: &Scope, election: &Election, expected: &[Expected]) ->
 }
 
 /// A warning for all that the sheet of a workbook does not show as it is read.
-pub(crate) fn unseen(source: &Source) -> Vec<Finding> {
+pub(crate) fn unseen(folder: &Folder, source: &Source) -> Vec<Finding> {
+    let is_workbook = is_workbook(source.read_as.as_ref());
+    let Some(path) = is_workbook.then(|| folder.input(&source.path).ok()).flatten() else { return Vec::new() };
     let sheet = source.read_as.as_ref().and_then(|read_as| read_as.part.as_deref()).unwrap_or_default();
     let warning = |remark: Message| {
         let said = |language| Value::Text(format!("{}, {sheet}: {}.", source.path, remark.get(language)));
         let with = |finding: Finding, language: Language| finding.with(language.code(), said(language));
         Language::ALL.into_iter().fold(Finding::new(Code::ReadingAssumed, Severity::Warning), with)
     };
-    Unseen::of(&source.sha256, sheet).remarks().into_iter().map(warning).collect()
+    Unseen::of(&path, &source.sha256, sheet).remarks().into_iter().map(warning).collect()
 }
 
 fn note(code: Code) -> Finding {

@@ -9,7 +9,7 @@ use saylau_tally::finding::{Finding, Place};
 use crate::inputs::Inputs;
 use saylau_definition::{ElectionFile, FILE, Settings, SourceSettings};
 use saylau_sheets::folder::{Folder, ReadFile, is_meant};
-use saylau_sheets::opening::{self, Wanted};
+use saylau_sheets::opening::Wanted;
 
 /// Longer lines are cut: nobody reads more of one.
 const LONGEST: u64 = 1 << 16;
@@ -80,8 +80,8 @@ fn opening_of(settings: &Settings, file: &str) -> Wanted {
 }
 
 fn lines_of(folder: &Folder, file: &str, wanted: &Wanted, lines: &BTreeSet<u64>) -> Option<Vec<(u64, String)>> {
-    let path = folder.locate(file).ok()?;
-    lines_in(BufReader::with_capacity(1 << 16, opening::stream(file, &path, wanted).ok()?.text), lines)
+    let path = folder.input(file).ok()?;
+    lines_in(BufReader::with_capacity(1 << 16, path.stream(file, wanted).ok()?.text), lines)
 }
 
 /// These lines of a text, as far as it has them.

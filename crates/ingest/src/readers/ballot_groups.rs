@@ -61,7 +61,7 @@ pub(crate) fn count(
         let Some((grouping, length)) = grouping(scope, uses.clone().map(source), &head)? else { return Ok(Vec::new()) };
         head.content = head.content[..length].to_vec();
         found.push(known.filter(|(_, known)| serves(&known.grouping, &grouping)).map(|(input, _)| *input));
-        files.push(BallotFile { path: folder.locate(&file.path)?, opening: file.opening.clone(), head, grouping });
+        files.push(BallotFile { path: folder.input(&file.path)?, opening: file.opening.clone(), head, grouping });
     }
     let anew;
     let (grouped, found) = if let Some(at_hand) = at_hand.zip(found.into_iter().collect::<Option<Vec<_>>>()) {

@@ -30,7 +30,7 @@ use saylau_definition::{Constituencies, ContestOf, Layout, MarkSpellings, Source
 use saylau_sheets::column_name::ColumnName;
 use saylau_sheets::error::{Error, ErrorKind, Spot};
 use saylau_sheets::folder::{Bytes, Folder, ReadFile};
-use saylau_sheets::opening::{self, explain};
+use saylau_sheets::opening::explain;
 use saylau_sheets::sheet::{RowPlace, Sheet};
 
 /// How much of a file is looked at for its header.
@@ -217,7 +217,7 @@ fn paper_of(scope: &Scope, contest: usize, constituency: Option<&Id>) -> Option<
 /// The first bytes of a file's text, in whole lines.
 pub(crate) fn head(folder: &Folder, file: &InputFile) -> Result<Bytes, Error> {
     let path = &file.path;
-    let opened = opening::stream(path, &folder.locate(path)?, &file.opening)?;
+    let opened = folder.input(path)?.stream(path, &file.opening)?;
     let mut content = Vec::new();
     let more = u64::try_from(HEAD).unwrap_or(u64::MAX);
     opened.text.take(more).read_to_end(&mut content).map_err(|error| explain(path, error))?;
@@ -281,12 +281,12 @@ impl ScanPlan {
         let mut unpacked: Vec<Option<Arc<Unpacked>>> = Vec::new();
         for ((&usage, &plain), head) in self.usages.iter().zip(&self.plain).zip(&self.heads) {
             let file = inputs.file(usage);
-            let path = folder.locate(&file.path)?;
+            let path = folder.input(&file.path)?;
             let again = if plain {
                 unpacked.push(None);
-                Again::File(path)
+                super::unpacked::plain(&path)
             } else {
-                let (open, found) = Unpacked::of(&file.path, path, &file.opening);
+                let (open, found) = Unpacked::with(&file.path, path, &file.opening, crate::grouped::Digests::Wanted);
                 unpacked.push(Some(found));
                 Again::Open(open)
             };

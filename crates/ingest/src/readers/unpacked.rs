@@ -4,12 +4,23 @@ use std::io::{self, Read};
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError};
 
+use saylau_ballots::Again;
+use saylau_sheets::input::InputPath;
 use saylau_tally::finding::ReadAs;
 
 use saylau_sheets::folder::ReadFile;
-use saylau_sheets::opening::{self, Stamp, Wanted};
+use saylau_sheets::opening::{Stamp, Wanted};
 
 use crate::grouped::Digests;
+
+/// How the counter opens a plain text. A file on disk it reads at several places at once.
+pub(crate) fn plain(path: &InputPath) -> Again {
+    if path.is_on_disk() {
+        return Again::File(path.to_path_buf());
+    }
+    let path = path.clone();
+    Again::Open(Arc::new(move || Ok(path.open()?)))
+}
 
 /// What is found out about such a file while it is read.
 #[derive(Default)]
@@ -17,21 +28,22 @@ pub struct Unpacked(Mutex<Option<(Stamp, Option<ReadAs>)>>);
 
 impl Unpacked {
     /// What opens a file, called `name` in messages, and what will be known of it.
+    #[expect(clippy::needless_pass_by_value, reason = "released so")]
     pub fn of(name: &str, path: PathBuf, wanted: &Wanted) -> (saylau_ballots::Open, Arc<Self>) {
-        Self::with(name, path, wanted, Digests::Wanted)
+        Self::with(name, InputPath::on_disk(&path), wanted, Digests::Wanted)
     }
 
     /// The same, with a digest only if it is wanted.
     pub(crate) fn with(
         name: &str,
-        path: PathBuf,
+        path: InputPath,
         wanted: &Wanted,
         digests: Digests,
     ) -> (saylau_ballots::Open, Arc<Self>) {
         let found = Arc::new(Self::default());
         let (name, wanted, told) = (name.to_owned(), wanted.clone(), Arc::clone(&found));
         let open = move || -> io::Result<Box<dyn Read + Send>> {
-            let opened = opening::stream(&name, &path, &wanted).map_err(io::Error::other)?;
+            let opened = path.stream(&name, &wanted).map_err(io::Error::other)?;
             if digests == Digests::Unseen {
                 opened.stamp.forgo();
             }

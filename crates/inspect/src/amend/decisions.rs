@@ -1,7 +1,6 @@
 //! What a commission has decided: lots drawn, rulings given, findings accepted and figures corrected.
 
-use std::fs;
-use std::path::PathBuf;
+use saylau_sheets::input::InputPath;
 
 use jiff::civil::Date;
 use saylau_sheets::folder::cannot_read;
@@ -38,7 +37,7 @@ pub struct Decisions {
     /// Who decided, if not the commission of the election.
     pub author: Option<String>,
     /// The table of corrections.
-    pub corrections: Option<PathBuf>,
+    pub corrections: Option<InputPath>,
 }
 
 /// One `--lot` or `--ruling`.
@@ -200,16 +199,17 @@ impl Election<'_> {
     /// Takes a table of corrections. Where the election has one, the new one has to begin with it, so that no correction is lost.
     pub(super) fn enter_corrections(&mut self) -> Result<(), TallyError> {
         let Some(path) = &self.request.decisions.corrections else { return Ok(()) };
-        let read = |path: &PathBuf| fs::read(path).map_err(|error| cannot_read(&path.display().to_string(), &error));
+        let read = |path: &InputPath| path.read().map_err(|error| cannot_read(&path.display().to_string(), &error));
         let (new, root) = (read(path)?, self.edit()?.root());
         let named = root.get("corrections").and_then(|table| table.get("file")?.as_str()).map(str::to_owned);
         let known = self.plan.draft.files.iter_mut().find(|(_, name)| Some(name) == named.as_ref());
         if let Some((old, _)) = known {
-            if !is_one_file(old, path) && !new.starts_with(read(old)?.trim_ascii_end()) {
+            let held = &path.store().at(&*old);
+            if !is_one_file(held, path) && !new.starts_with(read(held)?.trim_ascii_end()) {
                 let why = say!("the election has other corrections already; add these below them in {}", old.display());
                 return Err(refused("--corrections", why).into());
             }
-            old.clone_from(path);
+            *old = path.to_path_buf();
         } else {
             let file = self.take_file(path);
             self.edit()?.root().insert("corrections", Item::Table(Table::from_iter([("file", file)])));

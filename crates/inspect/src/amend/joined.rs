@@ -98,13 +98,16 @@ impl Election<'_> {
         // A register of the stations is one for the whole election.
         let register =
             text.root().get("register").and_then(|register| register.get("file")?.as_str()).map(str::to_owned);
-        let (own, mut shared) = (self.plan.all_files(), Vec::new());
-        for (path, name) in other.all_files().into_iter().filter(|(_, name)| Some(name) != register.as_ref()) {
+        let (own, mut shared) = (self.request.store.named(&self.plan.draft.files), Vec::new());
+        let files = self.request.store.named(&other.draft.files);
+        for (path, name) in files.into_iter().filter(|(_, name)| Some(name) != register.as_ref()) {
             match own.iter().find(|(known, _)| is_one_file(known, &path)) {
                 Some((_, known)) => shared.push((name, known.clone())),
-                None => self.plan.draft.files.push((path, format!("{folder}/{name}"))),
+                None => self.plan.draft.files.push((path.to_path_buf(), format!("{folder}/{name}"))),
             }
         }
+        let copies = other.draft.copy.take().into_iter().chain(other.copies);
+        self.plan.copies.extend(copies.map(|(name, text)| (format!("{folder}/{name}"), text)));
         let moved = |file: &mut Value| {
             let name = file.as_str().unwrap_or_default();
             let known = shared.iter().find(|(other, _)| other == name).map(|(_, known)| known.clone());
@@ -123,8 +126,7 @@ impl Election<'_> {
         other.draft.open.retain(|open| !plan.draft.open.contains(open));
         plan.draft.assumed.append(&mut other.draft.assumed);
         plan.draft.open.append(&mut other.draft.open);
-        plan.reading.append(&mut other.reading);
-        plan.folders.append(&mut other.folders);
+        plan.reading.append(other.reading);
         plan.names_voters |= other.names_voters;
         plan.listed = plan.listed.take().or(other.listed);
         plan.originals = None;

@@ -12,11 +12,10 @@ mod runoff;
 mod text;
 mod voters;
 
-use std::path::{Path, PathBuf};
-
 use jiff::civil::date;
 use saylau_ingest::Loaded;
 use saylau_sheets::error::Error;
+use saylau_sheets::input::InputPath;
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::{Contest, ContestKind, Round};
 use saylau_tally::finding::{Code, Severity};
@@ -27,7 +26,7 @@ use toml_edit::value;
 pub use self::decisions::Decisions;
 pub(crate) use self::joined::one_vote;
 use self::text::ElectionText;
-pub(crate) use self::voters::table as table_of_voters;
+pub(crate) use self::voters::whole_number;
 use crate::draft::{Assumed, Open, place};
 use crate::ledger::Ledger;
 use crate::plan::{Plan, Request};
@@ -88,7 +87,7 @@ impl<'r> Election<'r> {
         if !ledger.toml().is_empty() {
             self.edit()?.append(&ledger.toml())?;
         }
-        self.plan.reading.extend(ledger.lines());
+        self.plan.reading.add_loose_ends(&ledger);
         self.loaded()?;
         if let Some(text) = self.text {
             self.plan.draft.toml = text.to_string();
@@ -122,7 +121,7 @@ impl<'r> Election<'r> {
         if std::mem::take(&mut self.is_stale)
             && let Some(toml) = self.countable()
         {
-            let (files, options) = (self.plan.all_files(), &self.request.options);
+            let (files, options) = (self.plan.inputs(&self.request.store), &self.request.options);
             self.loaded = match &self.plan.groups {
                 Some(groups) => groups.load(&toml, &files, options)?,
                 None => self.request.digests.load(&toml, &files, options)?,
@@ -168,13 +167,15 @@ impl<'r> Election<'r> {
     }
 
     /// Takes a file into the election's folder, and gives its name there.
-    fn take_file(&mut self, path: &Path) -> String {
-        if let Some((_, name)) = self.plan.draft.files.iter().find(|(other, _)| is_one_file(other, path)) {
+    fn take_file(&mut self, path: &InputPath) -> String {
+        if let Some((_, name)) =
+            self.plan.draft.files.iter().find(|(other, _)| is_one_file(&path.store().at(other), path))
+        {
             return name.clone();
         }
-        let names = self.plan.all_files().into_iter().map(|(_, name)| name.to_lowercase());
+        let names = self.plan.inputs(&self.request.store).into_iter().map(|(_, name)| name.to_lowercase());
         let name = place::free(&mut names.chain(["election.toml".to_owned()]).collect(), None, path);
-        self.plan.draft.files.push((path.to_owned(), name.clone()));
+        self.plan.draft.files.push((path.to_path_buf(), name.clone()));
         name
     }
 
@@ -213,7 +214,7 @@ fn is_second(contest: &Contest) -> bool {
     contest.round != Round::First
 }
 
-fn is_one_file(one: &Path, other: &Path) -> bool {
-    let full = |path: &Path| path.canonicalize().unwrap_or_else(|_| PathBuf::from(path));
+fn is_one_file(one: &InputPath, other: &InputPath) -> bool {
+    let full = |path: &InputPath| path.canonicalize().unwrap_or_else(|_| path.clone());
     full(one) == full(other)
 }

@@ -1,7 +1,6 @@
 //! The second round: files that are read apart from the first, who left before it, and one of the pair who got no vote.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
 
 use saylau_sheets::nearest::nearest;
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Role, Round};
@@ -57,9 +56,10 @@ impl Election<'_> {
     pub(crate) fn choices_of_runoff(&mut self) -> Result<Option<DraftChoices>, TallyError> {
         let (contests, request) = (self.contests()?, self.request);
         if contests.iter().any(is_second) {
-            let held: Vec<_> = self.plan.draft.files.iter().filter_map(|(path, _)| fs::read(path).ok()).collect();
+            let held: Vec<_> =
+                self.plan.draft.files.iter().filter_map(|(path, _)| request.store.at(path).read().ok()).collect();
             let given = crate::files::of(&request.hints.second_round)?;
-            if given.iter().all(|path| fs::read(path).is_ok_and(|bytes| held.contains(&bytes))) {
+            if given.iter().all(|path| path.read().is_ok_and(|bytes| held.contains(&bytes))) {
                 return Ok(None);
             }
             let why = say!(

@@ -3,30 +3,23 @@
 mod table;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
 
-use saylau_sheets::error::Error;
 use saylau_tally::count::{ContestCount, StationCount};
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::message::say;
 use saylau_tally::text::Id;
 use toml_edit::{Array, InlineTable, Item, Table, value};
 
-use self::table::{Row, Voters, whole_number};
+pub(crate) use self::table::whole_number;
+use self::table::{Row, Voters};
 use super::impossible::{above_voters, ballots};
 use super::text::{ElectionText, number};
 use super::{Election, is_second, refused};
 use crate::ballots::lists::List;
-use crate::ballots::{Hints, some};
+use crate::ballots::{self, some};
 use crate::describe::words::likeness;
 use crate::draft::options::visible;
-use crate::{DraftError, InspectOptions, Role, TallyError};
-
-/// The table of voters, unless one number is given.
-pub(crate) fn table(hints: &Hints, look: &InspectOptions) -> Result<Option<List>, Error> {
-    let path = hints.voters.as_deref().filter(|given| whole_number(given).is_none() || Path::new(given).exists());
-    path.map(|path| List::read(Path::new(path), look)).transpose()
-}
+use crate::{DraftError, Role, TallyError};
 
 /// The voters of each constituency of each contest.
 type Entitled = Vec<BTreeMap<Id, Row>>;
@@ -36,10 +29,16 @@ impl Election<'_> {
     pub(super) fn enter_voters(&mut self) -> Result<(), TallyError> {
         let hints = self.request.hints;
         if let Some(given) = &hints.voters {
-            let option = format!("--voters {given}");
-            let entitled = match table(hints, &self.request.look)? {
-                Some(list) => self.of_table(list, false)?,
-                None => self.one_number(&option, Row { voters: whole_number(given), present: None })?,
+            let (option, entitled) = match given {
+                ballots::Voters::Table(path) => {
+                    let list = List::read(path, &self.request.look)?;
+                    (format!("--voters {}", path.display()), self.of_table(list, false)?)
+                }
+                ballots::Voters::Number(number) => {
+                    let option = format!("--voters {number}");
+                    let entitled = self.one_number(&option, Row { voters: Some(*number), present: None })?;
+                    (option, entitled)
+                }
             };
             self.enter_entitled(&option, entitled)?;
         }

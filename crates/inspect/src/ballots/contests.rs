@@ -408,7 +408,7 @@ fn has_every_vote(
         };
         return Err(asking.ask(
             say!("a Majilis is elected by lists and in constituencies, and only one of these votes was found: {found}. Where is the other?"),
-            say!("\n  --column choice=4,5    in two columns, at these positions\n  --column contest=4     in rows of its own, which this column names\n  --kind {kind}    nowhere: certify this vote alone"),
+            say!("\n  --column choice=N,N    in two columns, at these positions\n  --column contest=N     in rows of its own, which this column names\n  --kind {kind}    nowhere: certify this vote alone"),
         ));
     }
     if has(Vote::List) && asking.choices.kind == DraftKind::Maslikhat && asking.choices.seats.is_none() {

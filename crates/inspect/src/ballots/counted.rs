@@ -33,8 +33,8 @@ pub(super) fn of(
         draft::of_ballots(found, &to_count, &Hints { second_date: None, ..(*hints).clone() })?.toml + &ledger.toml()
     };
     let count = match grouped {
-        Some(grouped) => Ok(grouped.load(&toml, &draft.files, options)?),
-        None => request.digests.load(&toml, &draft.files, options),
+        Some(grouped) => Ok(grouped.load(&toml, &draft.inputs(&request.store), options)?),
+        None => request.digests.load(&toml, &draft.inputs(&request.store), options),
     };
     Ok((draft, count))
 }

@@ -1,7 +1,6 @@
 //! One pass of the scanner over all ballots that name or mark their choice, and the names that their files get in the election's folder.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::PathBuf;
 
 use saylau_ballots::groups::Grouping;
 use saylau_ingest::grouped::{BallotFile, Grouped};
@@ -25,7 +24,7 @@ pub(super) fn of(
     let mut names = Vec::new();
     for (is_second, folder) in [(false, "ballots"), (true, "second-round")] {
         let of_round = all.iter().filter(|(files, _)| files.is_second == is_second);
-        let paths: BTreeSet<PathBuf> = of_round.flat_map(|(files, _)| files.paths.iter().cloned()).collect();
+        let paths: BTreeSet<_> = of_round.flat_map(|(files, _)| &files.paths).map(|path| path.to_path_buf()).collect();
         names.push(place::of_ballots(&mut taken, paths, folder));
     }
     let (mut sets, mut inputs) = (Vec::new(), Vec::new());
@@ -41,7 +40,7 @@ pub(super) fn of(
         files.inputs = inputs.len()..inputs.len() + heads.len();
         for mut head in heads {
             head.shorten();
-            head.text.path.clone_from(&names[usize::from(files.is_second)][&head.path]);
+            head.text.path.clone_from(&names[usize::from(files.is_second)][&*head.path]);
             let grouping = Grouping {
                 delimiter: head.lie.delimiter,
                 header_rows: head.above(),

@@ -4,11 +4,11 @@ mod facts;
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
 
 use saylau_sheets::alike::fold;
 use saylau_sheets::error::{Error, ErrorKind};
-use saylau_sheets::opening::{self, read_whole};
+use saylau_sheets::input::InputPath;
+use saylau_sheets::opening::read_whole;
 use saylau_sheets::sheet::BYTE_ORDER_MARK;
 use saylau_tally::message::{Message, say};
 
@@ -23,7 +23,7 @@ use crate::ledger::{Ledger, documented};
 
 /// Such a table.
 pub(crate) struct List {
-    pub path: PathBuf,
+    pub path: InputPath,
     pub lie: Lie,
     /// Its rows from the header on, if it has one; all are as wide as the first.
     pub rows: Vec<Vec<String>>,
@@ -45,14 +45,14 @@ pub(crate) struct Candidate {
 }
 
 impl List {
-    pub(crate) fn read(path: &Path, look: &InspectOptions) -> Result<Self, Error> {
+    pub(crate) fn read(path: &InputPath, look: &InspectOptions) -> Result<Self, Error> {
         let name = path.display().to_string();
         crate::files::of(&[path.to_owned()])?;
         let wanted =
             crate::open::wanted(&name, &InspectOptions { max_bytes: look.max_bytes, ..InspectOptions::default() })?;
         let empty = || Error::new(ErrorKind::Empty, name.as_str(), say!("the file holds nothing"));
         let Head { opening, lie, headers, titles, .. } = Head::of(path, &wanted)?.ok_or_else(empty)?;
-        let text = read_whole(&name, opening::stream(&name, path, &opening)?.text, &opening)?;
+        let text = read_whole(&name, path.stream(&name, &opening)?.text, &opening)?;
         let text = text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&text);
         let ends: Vec<usize> = memchr::memchr_iter(b'\n', text).collect();
         let rows = heads::rows(text, lie.delimiter).skip(usize::try_from(lie.titles).unwrap_or(usize::MAX));

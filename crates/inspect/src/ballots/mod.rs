@@ -22,8 +22,8 @@ pub(crate) mod sources;
 mod surveyed;
 pub(crate) mod table;
 
+use saylau_sheets::input::InputPath;
 use std::collections::BTreeSet;
-use std::path::PathBuf;
 
 use jiff::civil::Date;
 use saylau_ingest::grouped::Grouped;
@@ -48,7 +48,7 @@ use crate::{Role, TallyError};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Hints {
     /// The files of the second round.
-    pub second_round: Vec<PathBuf>,
+    pub second_round: Vec<InputPath>,
     /// Its day.
     pub second_date: Option<Date>,
     /// Whether the files themselves are of a second round.
@@ -57,10 +57,10 @@ pub struct Hints {
     pub withdrawn: Vec<String>,
     /// How many electors were present at a sitting.
     pub present: Option<u64>,
-    /// How many may vote: a number, or the path of a table by station, constituency or region.
-    pub voters: Option<String>,
+    /// How many may vote.
+    pub voters: Option<Voters>,
     /// A table of who stands.
-    pub candidates: Option<PathBuf>,
+    pub candidates: Option<InputPath>,
     /// Values that mark a spoilt ballot.
     pub invalid: Vec<String>,
     /// Spellings, each with the name that it means.
@@ -71,7 +71,32 @@ pub struct Hints {
     pub keep: Option<Keep>,
 }
 
+/// How many may vote.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Voters {
+    /// In the one constituency that there is.
+    Number(u64),
+    /// A table by station, constituency or region, or with a row for each voter.
+    Table(InputPath),
+}
+
+impl Voters {
+    /// A number as people write it.
+    pub fn number(text: &str) -> Option<u64> {
+        crate::amend::whole_number(text)
+    }
+}
+
 impl Hints {
+    fn table_of_voters(&self) -> Option<&InputPath> {
+        if let Some(Voters::Table(path)) = &self.voters { Some(path) } else { None }
+    }
+
+    /// The tables that say who stands and who may vote.
+    pub fn tables(&self) -> impl Iterator<Item = InputPath> {
+        self.candidates.iter().chain(self.table_of_voters()).cloned()
+    }
+
     /// Whether they say anything that is written into an election once it is counted.
     pub(crate) fn amend(&self) -> bool {
         *self != Self { invalid: self.invalid.clone(), same: self.same.clone(), keep: self.keep, ..Self::default() }
@@ -244,7 +269,7 @@ fn summed(request: &Request, asking: &Asking) -> Result<Summed, Stop> {
 /// The one way from ballots that were added up to their election and its count.
 fn drafted(request: &Request, are_marks: bool, summed: &dyn Fn(&Asking) -> Result<Summed, Stop>) -> Result<Plan, Stop> {
     let &Request { ref look, ref choices, hints, .. } = request;
-    let candidates = hints.candidates.as_deref().map(|path| List::read(path, look)).transpose()?;
+    let candidates = hints.candidates.as_ref().map(|path| List::read(path, look)).transpose()?;
     let listed = candidates.as_ref().map(List::folded).unwrap_or_default();
     let is_told = choices.describe_votes() || tells_of_ballots(choices);
     let insists = are_marks || choices.kind != DraftKind::Custom || *hints != Hints::default() || is_told;
@@ -261,7 +286,7 @@ fn drafted(request: &Request, are_marks: bool, summed: &dyn Fn(&Asking) -> Resul
         });
     }
     counted::weigh_alike(&mut all, &asking)?;
-    let voters = crate::amend::table_of_voters(hints, look)?;
+    let voters = hints.table_of_voters().map(|path| List::read(path, look)).transpose()?;
     let places = places::join(&mut all, voters.as_ref(), &asking)?;
     let mut election = contests::of(&all, grouped.as_ref(), candidates.as_ref(), &mut ledger, &asking)?;
     if let Some(list) = &voters {
@@ -288,7 +313,7 @@ fn drafted(request: &Request, are_marks: bool, summed: &dyn Fn(&Asking) -> Resul
                 .iter()
                 .flat_map(|grouped| sources::of_groups(&election, &all, &shared, grouped, &asking))
                 .collect(),
-            files: &files,
+            files: &files.iter().map(|(path, name)| (path.to_path_buf(), name.clone())).collect::<Vec<_>>(),
             others: [others.clone(), sources::of_surveys(&election, &all, &shared)].concat(),
             titles: if all[0].survey.is_none() { &all[0].files.titles } else { &[] },
             assumed: &assumed,
@@ -308,8 +333,10 @@ fn drafted(request: &Request, are_marks: bool, summed: &dyn Fn(&Asking) -> Resul
         ledger.note(say!("If a number that stands twice is one ballot, --keep first counts it once."));
     }
     let is_form = |read: &&Read| read.files.form.is_some();
+    let mut reading = shown::reading(&election, &all, &within);
+    reading.add_loose_ends(&ledger);
     Ok(Plan {
-        reading: shown::reading(&election, &all, &within).into_iter().chain(ledger.lines()).collect(),
+        reading,
         is_closed: Some(election.contests.iter().all(|contest| contest.is_closed)),
         lacks_second_date: hints.second_date.is_none()
             && election.contests.iter().any(|contest| contest.follows.is_some()),

@@ -13,7 +13,7 @@ use super::{Read, joined, some};
 use crate::Role;
 use crate::describe::questions::UNTITLED;
 use crate::draft::options::visible;
-use crate::shown::cut;
+use crate::shown::{EXAMPLES, Shown, ShownColumn, cut};
 
 /// Longer headers are not aligned with the others.
 const WIDEST: usize = 24;
@@ -22,14 +22,14 @@ const WIDEST: usize = 24;
 const UNUSED: usize = 3;
 
 /// The lines that show it. `within` has for each table where its numbers begin anew. No cell of a voter is shown.
-pub(super) fn reading(election: &Election, all: &[Read], within: &[Vec<usize>]) -> Vec<Message> {
-    let mut lines = Vec::new();
+pub(super) fn reading(election: &Election, all: &[Read], within: &[Vec<usize>]) -> Shown {
+    let mut shown = Shown::default();
     for (at, read) in all.iter().enumerate() {
-        match &read.survey {
-            Some(Survey { export, members: Some(members) }) => lines.extend(crate::shown::export(export, members)),
-            _ => lines.extend(read.columns(&|column| read.roles_of(column, at, election, &within[at]))),
-        }
-        lines.extend(read.files.form.iter().flat_map(|guess| cells(&guess.form)));
+        shown.append(match &read.survey {
+            Some(Survey { export, members: Some(members) }) => crate::shown::export(export, members),
+            _ => read.columns(&|column| read.roles_of(column, at, election, &within[at])),
+        });
+        shown.lines.extend(read.files.form.iter().flat_map(|guess| cells(&guess.form)));
     }
     let meanings = election.contests.iter().flat_map(|contest| {
         contest.meanings.iter().filter(|(value, _)| contest.in_file.is_none() || !value.is_empty())
@@ -40,8 +40,8 @@ pub(super) fn reading(election: &Election, all: &[Read], within: &[Vec<usize>]) 
         Some(spoilt.iter().copied().filter(|value| !value.is_empty())).filter(|words| words.clone().next().is_some());
     let spoilt: Vec<Message> =
         words.map(some).into_iter().chain(spoilt.contains("").then(|| say!("no choice"))).collect();
-    lines.extend((!spoilt.is_empty()).then(|| say!("Counted as spoilt ballots: {}.", joined(spoilt, ", "))));
-    lines
+    shown.lines.extend((!spoilt.is_empty()).then(|| say!("Counted as spoilt ballots: {}.", joined(spoilt, ", "))));
+    shown
 }
 
 /// What the cells of a form are taken for that name nobody, or somebody in another spelling.
@@ -87,7 +87,7 @@ fn of_question(form: &Form, column: usize) -> Option<(Role, Message)> {
 
 impl Read {
     /// A line for each column, with what it is used for.
-    fn columns(&self, roles_of: &dyn Fn(usize) -> Vec<(Role, Message)>) -> Vec<Message> {
+    fn columns(&self, roles_of: &dyn Fn(usize) -> Vec<(Role, Message)>) -> Shown {
         let Self { files, table, .. } = self;
         let said = |column: usize| {
             Some(roles_of(column))
@@ -118,7 +118,14 @@ impl Read {
         if !self.finds_repeats() {
             lines.push(say!("No column numbers the ballots or names the voter, so repeated ones cannot be found."));
         }
-        lines
+        let column = |(at, header): (usize, &String)| {
+            let role = roles_of(at).first().map(|(role, _)| *role);
+            // A column that is not used may name the voters too.
+            let values = table.columns.get(at).filter(|_| role.is_some_and(|role| role != Role::Voter));
+            let examples = values.iter().flat_map(|column| &column.values).take(EXAMPLES).cloned().collect();
+            ShownColumn { file: files.called.clone(), position: at + 1, header: header.clone(), role, examples }
+        };
+        Shown { lines, columns: files.headers.iter().enumerate().map(column).collect(), loose_ends: Vec::new() }
     }
 
     /// All that a column of this table, which is the one at a place, is used for.

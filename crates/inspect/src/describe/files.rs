@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 use std::ops::Range;
-use std::path::PathBuf;
 
 use saylau_cvr::System;
 use saylau_cvr::describe::Described;
 use saylau_cvr::words::list_ballots_alone;
 use saylau_sheets::error::Error;
+use saylau_sheets::input::InputPath;
 use saylau_tally::message::say;
 
 use super::columns::{Column, Kind, Sample, Told, Voter};
@@ -38,7 +38,7 @@ pub(crate) struct Files {
     /// What messages call them.
     pub called: String,
     /// Each file or sheet, and how it lies.
-    pub paths: Vec<PathBuf>,
+    pub paths: Vec<InputPath>,
     pub lies: Vec<Lie>,
     /// For each a hash of its first rows: two with the same sums are copies only if these come in the same order.
     pub orders: Vec<u64>,
@@ -199,7 +199,7 @@ impl Files {
 
     /// The files as an election names them, read as these `keys` say.
     pub(crate) fn as_source(&self, keys: crate::ballots::sources::Source) -> Source {
-        let file = |(path, Lie { encoding, delimiter, sheet, .. }): (&PathBuf, &Lie)| SourceFile {
+        let file = |(path, Lie { encoding, delimiter, sheet, .. }): (&InputPath, &Lie)| SourceFile {
             path: path.clone(),
             opening: Opening { encoding: encoding.clone(), delimiter: *delimiter, sheet: sheet.clone() },
         };

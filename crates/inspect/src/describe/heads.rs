@@ -2,15 +2,16 @@
 
 use std::hash::BuildHasher;
 use std::io::{Cursor, Read};
-use std::path::{Path, PathBuf};
 
 use crate::Role;
 use rustc_hash::FxBuildHasher;
+use saylau_cvr::ExportInput;
 use saylau_cvr::describe::Described;
-use saylau_cvr::{ExportFile, describe};
+use saylau_cvr::describe::survey;
 use saylau_reading::grid;
 use saylau_sheets::error::Error;
 use saylau_sheets::folder::Bytes;
+use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::{self, Wanted, explain, is_workbook};
 use saylau_sheets::records::{Record, Records};
 use saylau_sheets::sheet::{BYTE_ORDER_MARK, one_line};
@@ -42,7 +43,7 @@ pub(crate) struct Lie {
 
 /// The beginning of a file or sheet.
 pub(crate) struct Head {
-    pub path: PathBuf,
+    pub path: InputPath,
     pub opening: Wanted,
     pub lie: Lie,
     /// One for each column; empty ones where the file has no header.
@@ -63,7 +64,7 @@ pub(crate) struct Head {
 
 impl Head {
     /// Opens a file; nothing where it has no rows.
-    pub(crate) fn of(path: &Path, wanted: &Wanted) -> Result<Option<Self>, Error> {
+    pub(crate) fn of(path: &InputPath, wanted: &Wanted) -> Result<Option<Self>, Error> {
         let (text, whole) = beginning(path, wanted, SAMPLE)?;
         let content = text.content.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&text.content);
         let first = in_whole_lines(content, SHAPE);
@@ -161,15 +162,15 @@ impl Head {
         let again = self.is_short().then(|| beginning(&self.path, &self.opening, SHAPE)).transpose()?;
         let text = in_whole_lines(&again.as_ref().map_or(&self.text, |(text, _)| text).content, SHAPE).to_vec();
         let opened = opening::of_stream(&self.text.path, Box::new(Cursor::new(text)), &Wanted::default())?;
-        let file = ExportFile { name: self.text.path.clone(), path: self.path.clone(), opened: Some(opened) };
-        describe(vec![file], &Wanted::default(), 0)
+        let file = ExportInput { name: self.text.path.clone(), path: self.path.clone(), opened: Some(opened) };
+        Ok(survey(None, vec![file], &Wanted::default(), 0, &|_, _| Vec::new())?.map(|survey| survey.described))
     }
 }
 
 /// The first whole lines of a file's text, and whether they are all.
-fn beginning(path: &Path, wanted: &Wanted, most: usize) -> Result<(Bytes, bool), Error> {
+fn beginning(path: &InputPath, wanted: &Wanted, most: usize) -> Result<(Bytes, bool), Error> {
     let name = path.display().to_string();
-    let opened = opening::stream(&name, path, wanted)?;
+    let opened = path.stream(&name, wanted)?;
     let mut content = Vec::new();
     opened.text.take(most as u64 + 1).read_to_end(&mut content).map_err(|error| explain(&name, error))?;
     let whole = content.len() <= most;

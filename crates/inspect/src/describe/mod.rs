@@ -17,10 +17,10 @@ mod voters;
 pub(crate) mod words;
 
 use std::collections::{BTreeSet, VecDeque};
-use std::path::{Path, PathBuf};
 
 use rayon::prelude::*;
 use saylau_sheets::error::{Error, ErrorKind};
+use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::{Wanted, is_workbook};
 use saylau_tally::message::say;
 
@@ -32,7 +32,7 @@ use crate::draft::options::visible;
 use crate::ledger::Ledger;
 use crate::plan::Request;
 use crate::source::Source;
-use crate::tables::{self, Beside, sheets_with_votes};
+use crate::tables::{self, Beside, voting_sheets};
 use crate::{Role, open};
 
 /// All files that were named.
@@ -90,7 +90,7 @@ pub(crate) fn all(request: &Request, asking: &Asking, ledger: &mut Ledger) -> Re
         || described.ballots.iter().any(|(files, _)| !files.voters.columns.is_empty() || files.voters.weight.is_some());
     let has_books = heads().any(|head| is_workbook(head.text.read_as.as_ref()));
     if described.ballots.iter().all(|(files, _)| files.is_second)
-        || (!insists && has_books && !sheets_with_votes(paths, look, options).is_empty())
+        || (!insists && has_books && !voting_sheets(paths, look, options).is_empty())
     {
         return Err(Stop::NoBallots);
     }
@@ -109,10 +109,10 @@ pub(crate) fn all(request: &Request, asking: &Asking, ledger: &mut Ledger) -> Re
 }
 
 /// The files of the first round and those of the second. A table that an option names may lie among them.
-fn rounds(Request { paths, hints, .. }: &Request) -> Result<[(Vec<PathBuf>, bool); 2], Error> {
+fn rounds(Request { paths, hints, .. }: &Request) -> Result<[(Vec<InputPath>, bool); 2], Error> {
     let second = if hints.second_round.is_empty() { Vec::new() } else { crate::files::of(&hints.second_round)? };
-    let apart = second.iter().cloned().chain(hints.candidates.clone()).chain(hints.voters.iter().map(PathBuf::from));
-    let apart: BTreeSet<PathBuf> = apart.filter_map(|path| path.canonicalize().ok()).collect();
+    let apart = second.iter().cloned().chain(hints.tables());
+    let apart: BTreeSet<InputPath> = apart.filter_map(|path| path.canonicalize().ok()).collect();
     let mut first = crate::files::of(paths)?;
     first.retain(|path| apart.is_empty() || !path.canonicalize().is_ok_and(|path| apart.contains(&path)));
     Ok([(first, false), (second, true)])
@@ -120,10 +120,10 @@ fn rounds(Request { paths, hints, .. }: &Request) -> Result<[(Vec<PathBuf>, bool
 
 /// The beginnings of files, those with the same header together. Files that have none join the `others`, unless they `must_open`.
 fn alike(
-    paths: &[PathBuf],
+    paths: &[InputPath],
     must_open: bool,
     request: &Request,
-    others: &mut Vec<PathBuf>,
+    others: &mut Vec<InputPath>,
 ) -> Result<Vec<Vec<Head>>, Error> {
     let (wanted, mut alike) = (open::wanted("", &request.look)?, Vec::<Vec<Head>>::new());
     let heads: Vec<_> = paths.par_iter().enumerate().map(|(at, path)| heads_of(path, &wanted, at == 0)).collect();
@@ -141,7 +141,7 @@ fn alike(
 }
 
 /// The beginning of a file, or of each sheet of a workbook where none is named.
-fn heads_of(path: &Path, wanted: &Wanted, is_sampled: bool) -> Result<Vec<Head>, Error> {
+fn heads_of(path: &InputPath, wanted: &Wanted, is_sampled: bool) -> Result<Vec<Head>, Error> {
     let head = Head::of(path, wanted);
     let is_book = match &head {
         Ok(head) => head.as_ref().is_some_and(|head| is_workbook(head.text.read_as.as_ref())),
@@ -157,7 +157,7 @@ fn heads_of(path: &Path, wanted: &Wanted, is_sampled: bool) -> Result<Vec<Head>,
 
 impl Described {
     /// Takes what else was named: a register, or protocols that the ballots are checked against.
-    fn beside(&mut self, paths: &[PathBuf], request: &Request, asking: &Asking) -> Result<(), Stop> {
+    fn beside(&mut self, paths: &[InputPath], request: &Request, asking: &Asking) -> Result<(), Stop> {
         let Beside { sources, left_out, other_ballots, unknown } =
             tables::beside(paths, &request.look, asking.choices)?;
         if let Some(file) = other_ballots.or(unknown.filter(|_| asking.insists)) {
@@ -171,7 +171,7 @@ impl Described {
         Ok(())
     }
 
-    fn leave_out(&mut self, heads: Vec<Head>, others: &mut Vec<PathBuf>) {
+    fn leave_out(&mut self, heads: Vec<Head>, others: &mut Vec<InputPath>) {
         for head in heads {
             if let Some(sheet) = &head.lie.sheet {
                 self.assumed.push(say!("the sheet “{sheet}” holds no ballots, and is not counted").into());

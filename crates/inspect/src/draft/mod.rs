@@ -15,6 +15,7 @@ mod write;
 use std::path::PathBuf;
 
 use jiff::civil::Date;
+use saylau_sheets::input::{InputPath, Store};
 use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::text::{Language, visible};
 
@@ -37,6 +38,18 @@ pub struct Draft {
     pub open: Vec<Open>,
     /// What was only recognised; the text says it too, in comments.
     pub assumed: Vec<Assumed>,
+}
+
+impl Draft {
+    /// The files that a count needs, each with its name in the election's folder.
+    pub(crate) fn inputs(&self, store: &Store) -> Vec<(InputPath, String)> {
+        store.named(&self.files).into_iter().chain(self.copy.iter().map(|copy| held(store, copy))).collect()
+    }
+}
+
+/// A text that is to be counted as a file of this name.
+pub(crate) fn held(store: &Store, (name, text): &(String, String)) -> (InputPath, String) {
+    (store.with(name.as_ref(), text.clone().into_bytes()).at(name), name.clone())
 }
 
 /// Something that was only recognised.

@@ -44,9 +44,9 @@ pub(super) fn of(sources: &[Source]) -> Placed {
 }
 
 /// The same for files that one source names.
-pub(crate) fn of_paths<'p>(paths: impl IntoIterator<Item = &'p PathBuf>) -> Vec<(PathBuf, String)> {
+pub(crate) fn of_paths<'p>(paths: impl IntoIterator<Item = &'p Path>) -> Vec<(PathBuf, String)> {
     let mut taken = BTreeSet::from(["election.toml".to_owned()]);
-    paths.into_iter().map(|path| (path.clone(), free(&mut taken, None, path))).collect()
+    paths.into_iter().map(|path| (path.to_owned(), free(&mut taken, None, path))).collect()
 }
 
 /// The names that other files must not get beside these sources, in lower case.

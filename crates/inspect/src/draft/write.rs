@@ -68,7 +68,7 @@ pub(crate) fn of_sources(
 
 /// The election of protocols whose votes are yet to come. Nobody could be elected by it.
 pub(crate) fn of_blank_form(open: &OpenTable, choices: &DraftChoices) -> Draft {
-    let files = place::of_paths(open.files.iter().map(|file| &file.path));
+    let files = place::of_paths(open.files.iter().map(|file| &*file.path));
     let mut writer = Writer::default();
     writer.head(&files[0].1, &[], &[], choices);
     writer.contest(

@@ -1,31 +1,32 @@
 //! Of a pipe, and of a file that is longer than a person wants to wait for, the beginning is copied and looked at.
 
-use std::fs;
 use std::io::{self, Read};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use saylau_sheets::error::Error;
+use saylau_sheets::input::{InputPath, Store};
 use saylau_sheets::opening::{self, Opened, explain};
-use tempfile::TempDir;
 
 use crate::open::{is_markup, wanted};
-use crate::plan::{is_pipe, not_copied};
+use crate::plan::{Request, is_pipe};
 use crate::{BYTES, FileRead, InspectOptions, Inspected, OF_LONG, files};
 
 /// Files that can be read whole, and more than once.
 pub(super) struct Beginnings {
-    pub paths: Vec<PathBuf>,
-    /// Each copy with what it is a copy of, and the folder that holds it.
-    copies: Vec<(PathBuf, FileRead, TempDir)>,
+    pub paths: Vec<InputPath>,
+    /// Each copy with what it is a copy of.
+    copies: Vec<(InputPath, FileRead)>,
     /// The files that were not looked at, for the bound was reached.
     unread: Vec<String>,
+    pub store: Store,
 }
 
 impl Beginnings {
-    pub(super) fn of(paths: &[PathBuf], look: &InspectOptions) -> Result<Self, Error> {
-        let (mut all, mut left) = (Self { paths: Vec::new(), copies: Vec::new(), unread: Vec::new() }, look.bytes);
+    pub(super) fn of(Request { paths, look, store, .. }: &Request) -> Result<Self, Error> {
+        let (mut all, mut left) =
+            (Self { paths: Vec::new(), copies: Vec::new(), unread: Vec::new(), store: store.clone() }, look.bytes);
         for path in files::of(paths)? {
-            let length = path.metadata().map_or(0, |file| file.len());
+            let length = path.length().unwrap_or(0);
             if left == 0 {
                 all.unread.push(path.display().to_string());
             } else if is_pipe(&path) || length > left || look.bytes < BYTES {
@@ -37,18 +38,19 @@ impl Beginnings {
                 all.paths.push(path);
             }
         }
+        all.paths = all.paths.iter().map(|path| all.store.at(&**path)).collect();
         Ok(all)
     }
 
     /// Takes a file as it is, or a copy of its first `bytes`. Says how much text was read.
-    fn take(&mut self, path: &Path, bytes: u64, look: &InspectOptions) -> Result<u64, Error> {
+    fn take(&mut self, path: &InputPath, bytes: u64, look: &InspectOptions) -> Result<u64, Error> {
         let name = path.display().to_string();
         let wanted = wanted(&name, look)?;
         let opened = match (name.as_str(), is_pipe(path)) {
             ("-", _) => opening::of_stream(&name, Box::new(io::stdin()), &wanted).map(Some),
-            (_, true) => opening::stream(&name, path, &wanted).map(Some),
+            (_, true) => path.stream(&name, &wanted).map(Some),
             // An archive may hold an export, which has no beginning of its own.
-            (_, false) => Ok(opening::stream(&name, path, &wanted).ok()),
+            (_, false) => Ok(path.stream(&name, &wanted).ok()),
         };
         let Some(Opened { text: stream, read_as, stamp }) = opened? else {
             self.paths.push(path.to_owned());
@@ -65,23 +67,21 @@ impl Beginnings {
             text.pop();
             text.truncate(memchr::memrchr(b'\n', &text).map_or(text.len(), |at| at + 1));
         }
-        let folder = tempfile::tempdir().map_err(|error| not_copied(&name, &error))?;
-        let copy = folder.path().join(path.file_name().filter(|_| name != "-").unwrap_or("standard-input".as_ref()));
-        fs::write(&copy, text).map_err(|error| not_copied(&name, &error))?;
+        // Two files may have one name.
+        let called = path.file_name().filter(|_| name != "-").unwrap_or("standard-input".as_ref());
+        let copy = Path::new(&format!("beginning-{}", self.copies.len())).join(called);
+        self.store = self.store.with(&copy, text);
+        let copy = self.store.at(copy);
         let sha256 = stamp.take().filter(|_| whole).map(|digest| digest.sha256);
         self.paths.push(copy.clone());
-        self.copies.push((
-            copy,
-            FileRead { path: name, read_as, sha256, text_bytes: read.min(bytes), rows: 0, whole },
-            folder,
-        ));
+        self.copies.push((copy, FileRead { path: name, read_as, sha256, text_bytes: read.min(bytes), rows: 0, whole }));
         Ok(read)
     }
 
     /// Makes groups speak of the files themselves, and not of their copies.
     pub(super) fn name(&self, groups: &mut [Inspected]) {
         let original =
-            |path: &str| self.copies.iter().find(|(copy, ..)| copy == Path::new(path)).map(|(_, file, _)| file);
+            |path: &str| self.copies.iter().find(|(copy, _)| **copy == *Path::new(path)).map(|(_, file)| file);
         for group in groups.iter_mut() {
             for file in &mut group.files {
                 *file = FileRead { rows: file.rows, ..original(&file.path).unwrap_or(file).clone() };

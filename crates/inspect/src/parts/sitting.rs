@@ -1,9 +1,9 @@
 //! Ballots for the Senate as the record of a sitting has them: a row for each elector, with whether they were present.
 
 use std::collections::BTreeSet;
-use std::path::PathBuf;
 
 use saylau_sheets::column_name::FileCell;
+use saylau_sheets::input::InputPath;
 use saylau_tally::message::{Message, say};
 
 use crate::amend::roll::{self, is_present};
@@ -28,7 +28,7 @@ pub(super) struct Sitting {
 
 impl Sitting {
     /// Nothing where the files are anything else, or a person has said what the column of the presence is for.
-    pub(super) fn of(paths: &[PathBuf], request: &Request) -> Result<Option<Self>, TallyError> {
+    pub(super) fn of(paths: &[InputPath], request: &Request) -> Result<Option<Self>, TallyError> {
         let Some(roll) =
             Some(paths).filter(|_| request.choices.kind == DraftKind::Senate).and_then(|paths| rows(paths, request))
         else {
@@ -80,14 +80,11 @@ impl Sitting {
 }
 
 /// The rows of small files with the same header. Where they are several, one more column has the name of each, for that may be its region.
-fn rows(paths: &[PathBuf], request: &Request) -> Option<List> {
+fn rows(paths: &[InputPath], request: &Request) -> Option<List> {
     let paths = files::of(paths).ok()?;
-    let read = |path: &PathBuf| {
-        let mut list = path
-            .metadata()
-            .ok()
-            .filter(|file| file.len() <= LONGEST)
-            .and_then(|_| List::read(path, &request.look).ok())?;
+    let read = |path: &InputPath| {
+        let mut list =
+            path.length().filter(|length| *length <= LONGEST).and_then(|_| List::read(path, &request.look).ok())?;
         let name = FileCell::NAME.of(&path.file_name()?.to_string_lossy()).ok().filter(|_| paths.len() > 1);
         for (at, row) in list.rows.iter_mut().enumerate() {
             row.extend(name.clone().map(|name| if at == 0 { "region".to_owned() } else { name }));

@@ -1,11 +1,11 @@
 //! Which files, sheets or rows of totals are of which round, and which are the vote for the lists.
 
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
 
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::words::{Header, is_constituency};
 use saylau_reading::{Contest, read};
+use saylau_sheets::input::InputPath;
 use saylau_tally::law::Edition;
 use saylau_tally::message::{Message, say};
 
@@ -20,7 +20,7 @@ use crate::told::RowFilter;
 use crate::{DraftChoices, DraftError, DraftKind, DraftRule, InspectOptions, Role, TallyError, files};
 
 /// The tables of one file, as they are before anybody says anything of them.
-fn tables(path: &PathBuf, request: &Request) -> Result<Vec<OpenTable>, TallyError> {
+fn tables(path: &InputPath, request: &Request) -> Result<Vec<OpenTable>, TallyError> {
     let look = InspectOptions { described: true, ..request.look };
     Ok(open::open(std::slice::from_ref(path), &look, &DraftChoices::default(), true)?.tables)
 }
@@ -58,10 +58,9 @@ pub(super) fn rounds(request: &Request, has_rounds: bool) -> Result<(Part, Optio
     let hints = request.hints;
     let mut first = Part { paths: request.paths.to_vec(), ..Part::default() };
     // A table that an option names may lie among the files.
-    let named = files::of(&hints.second_round).unwrap_or_default().into_iter().chain(hints.candidates.clone());
-    let named: Vec<PathBuf> =
-        named.chain(hints.voters.iter().map(PathBuf::from)).filter_map(|path| path.canonicalize().ok()).collect();
-    let is_named = |path: &PathBuf| path.canonicalize().is_ok_and(|path| named.contains(&path));
+    let named = files::of(&hints.second_round).unwrap_or_default().into_iter().chain(hints.tables());
+    let named: Vec<InputPath> = named.filter_map(|path| path.canonicalize().ok()).collect();
+    let is_named = |path: &InputPath| path.canonicalize().is_ok_and(|path| named.contains(&path));
     let (others, own): (Vec<_>, Vec<_>) =
         if named.is_empty() { Vec::new() } else { files::of(request.paths)? }.into_iter().partition(is_named);
     if !others.is_empty() && !own.is_empty() {
@@ -139,7 +138,7 @@ pub(super) fn kinds(choices: &DraftChoices) -> (DraftChoices, DraftChoices) {
 
 /// A table of totals, and whether it is the vote for the lists, where that shows.
 struct Found<'f> {
-    path: &'f PathBuf,
+    path: &'f InputPath,
     sheet: Option<String>,
     are_lists: Option<bool>,
 }
@@ -182,7 +181,7 @@ pub(super) fn votes(part: &Part, request: &Request) -> Result<(Option<Part>, Opt
     let of = |wanted: bool| {
         let (own, rest): (Vec<&Found>, Vec<&Found>) =
             found.iter().partition(|one| one.are_lists.unwrap_or(others) == wanted);
-        let has = |all: &[&Found], path: &PathBuf| all.iter().any(|one| one.path == path);
+        let has = |all: &[&Found], path: &InputPath| all.iter().any(|one| one.path == path);
         let paths = paths.iter().filter(|path| has(&own, path) || !has(&rest, path)).cloned().collect();
         let sheets = own.iter().filter(|one| has(&rest, one.path)).filter_map(|one| one.sheet.clone()).collect();
         (!own.is_empty() || (found.is_empty() && wanted == others)).then(|| Part { paths, sheets, ..part.clone() })
@@ -190,7 +189,7 @@ pub(super) fn votes(part: &Part, request: &Request) -> Result<(Option<Part>, Opt
     Ok((of(false), of(true)))
 }
 
-fn which_vote(path: &Path) -> DraftError {
+fn which_vote(path: &InputPath) -> DraftError {
     DraftError::Unclear {
         file: path.display().to_string(),
         question: say!("Are these the votes of party lists or of candidates?"),

@@ -1,10 +1,10 @@
 //! Files and sheets that are not counted, have no rows or seem to be cut, and those that make more contests than the law has.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::PathBuf;
 
 use saylau_reading::column::Kind;
 use saylau_reading::grid::Class;
+use saylau_sheets::input::InputPath;
 use saylau_tally::message::{Message, say};
 
 use super::papers::Paper;
@@ -145,7 +145,7 @@ pub(super) fn one_contest(results: &[Taken], together: bool, choices: &DraftChoi
 
 /// Asks about a file with two of the names beside another with more, for the same places: added up, two rounds would be one.
 pub(super) fn runoff_among_them(paper: &Paper, choices: &DraftChoices, ledger: &mut Ledger) {
-    let mut files: BTreeMap<&PathBuf, (BTreeSet<usize>, BTreeSet<Vec<&str>>)> = BTreeMap::new();
+    let mut files: BTreeMap<&InputPath, (BTreeSet<usize>, BTreeSet<Vec<&str>>)> = BTreeMap::new();
     for place in
         paper.places.iter().filter(|_| choices.kind == DraftKind::President || choices.kind.in_constituencies())
     {

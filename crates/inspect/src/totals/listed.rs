@@ -1,9 +1,9 @@
 //! `--candidates` closes the ballot paper of totals, and gives their codes the names.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
 
 use saylau_sheets::alike::fold;
+use saylau_sheets::input::InputPath;
 use saylau_sheets::nearest::nearest;
 use saylau_tally::message::say;
 
@@ -19,7 +19,7 @@ use crate::shown::plain;
 
 /// The names and codes in the tables that the list writes otherwise, each with its name there, and the list. What is in only one of the two is a loose end.
 pub(super) fn spellings(
-    path: &Path,
+    path: &InputPath,
     papers: &[Paper],
     request: &Request,
     ledger: &mut Ledger,

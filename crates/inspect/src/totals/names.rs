@@ -94,7 +94,7 @@ pub(super) fn for_and_against(papers: &[Paper], request: &Request) -> Result<BTr
     let (Some(yes), Some(no), 2, true) = (given(true), given(false), paper.names.len(), is_by_law) else {
         return Ok(BTreeMap::new());
     };
-    let list = request.hints.candidates.as_deref().map(|path| List::read(path, &request.look)).transpose()?;
+    let list = request.hints.candidates.as_ref().map(|path| List::read(path, &request.look)).transpose()?;
     let listed = list.as_ref().and_then(List::only_name).map(str::to_owned);
     let is_name =
         |column: &&Column| has(&column.name, "candidates") && column.distinct == 1 && column.kind == Kind::Text;

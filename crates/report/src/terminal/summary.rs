@@ -131,7 +131,8 @@ fn waiting(text: &mut String, record: &Record, contest: &Contest, result: &Conte
 }
 
 /// Who won, in a line; where there are several contests, a line more for each.
-pub(crate) fn who_won(record: &Record, words: &Words) -> Vec<String> {
+#[doc(hidden)]
+pub fn who_won(record: &Record, words: &Words) -> Vec<String> {
     let headline = Headline::of(record, Chamber::of(record, words).as_ref(), words);
     let contests =
         rounds::in_order(record).into_iter().filter(|_| record.results.len() > 1).map(|(_, contest, result)| {

@@ -4,10 +4,10 @@
 //! what is unpacked is what is digested, and what the archive says of the member's length and checksum is held against it.
 
 use std::collections::BTreeSet;
-use std::fs::File;
 use std::io::{self, BufReader, Cursor, Read, Seek, Take};
 use std::path::Path;
 
+use crate::input::InputPath;
 use flate2::Crc;
 use flate2::bufread::DeflateDecoder;
 use saylau_tally::finding::ReadAs;
@@ -194,7 +194,12 @@ pub struct Members {
 impl Members {
     /// The names in the archive at a path that may be meant; nothing where it is none, is a workbook, or a single file may be.
     pub fn names(name: &str, path: &Path, wanted: &Wanted) -> Result<Option<Vec<String>>, Error> {
-        let mut raw: Box<dyn Seekable> = Box::new(File::open(path).map_err(|error| explain(name, error))?);
+        Self::names_in(name, &InputPath::on_disk(path), wanted)
+    }
+
+    #[doc(hidden)]
+    pub fn names_in(name: &str, path: &InputPath, wanted: &Wanted) -> Result<Option<Vec<String>>, Error> {
+        let mut raw = path.open().map_err(|error| explain(name, error))?;
         if kind::of(&read_head(name, &mut raw, kind::ENOUGH)?) != Kind::Zip {
             return Ok(None);
         }
@@ -207,9 +212,14 @@ impl Members {
 
     /// Takes an archive into memory, to read its files one after another.
     pub fn open(name: &str, path: &Path, wanted: &Wanted) -> Result<Self, Error> {
+        Self::open_input(name, &InputPath::on_disk(path), wanted)
+    }
+
+    #[doc(hidden)]
+    pub fn open_input(name: &str, path: &InputPath, wanted: &Wanted) -> Result<Self, Error> {
         let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
         let mut content = Vec::new();
-        let file = File::open(path).map_err(|error| explain(name, error))?;
+        let file = path.open().map_err(|error| explain(name, error))?;
         file.take(most.saturating_add(1)).read_to_end(&mut content).map_err(|error| explain(name, error))?;
         let length = u64::try_from(content.len()).unwrap_or(u64::MAX);
         if length > most {

@@ -20,7 +20,6 @@ mod transcode;
 mod workbook;
 mod zstd;
 
-use std::fs::File;
 use std::io::{self, Cursor, Read};
 use std::path::Path;
 use std::sync::Arc;
@@ -40,10 +39,12 @@ pub use self::failure::explain;
 use self::gzip::Gzip;
 use self::kind::Kind;
 use self::transcode::Transcoder;
+pub(crate) use self::workbook::Workbooks;
 #[doc(hidden)]
 pub use self::workbook::unseen::Unseen;
 use self::zstd::Frames;
 use crate::error::{Error, ErrorKind};
+use crate::input::{Entry, InputPath, Seekable};
 pub(crate) use crate::opening::workbook::text::reference;
 
 /// The most text one file may give, where it is held in memory as a whole and no other bound is asked for.
@@ -108,7 +109,7 @@ pub(crate) fn has_parts(head: &[u8]) -> bool {
 }
 
 /// Opens a file whose bytes are in memory.
-pub(crate) fn whole(name: &str, raw: Vec<u8>, wanted: &Wanted) -> Result<Text, Error> {
+pub(crate) fn whole(name: &str, raw: Vec<u8>, wanted: &Wanted, books: &Workbooks) -> Result<Text, Error> {
     let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
     let length = u64::try_from(raw.len()).unwrap_or(u64::MAX);
     if kind::of(&raw) == Kind::Text {
@@ -120,19 +121,21 @@ pub(crate) fn whole(name: &str, raw: Vec<u8>, wanted: &Wanted) -> Result<Text, E
         if encoding == Encoding::Utf8 && json_lines::keys(&raw[..raw.len().min(HEAD)]).is_none() {
             return Ok(Text { content: raw, read_as: None });
         }
-        return read_all(name, Box::new(Cursor::new(raw)), length, wanted);
+        return read_all(name, Box::new(Cursor::new(raw)), length, wanted, books);
     }
     let raw: Arc<[u8]> = raw.into();
-    read_all(name, Box::new(Cursor::new(raw)), length, wanted)
+    read_all(name, Box::new(Cursor::new(raw)), length, wanted, books)
 }
 
-/// A source of bytes that can be gone back in.
-pub(crate) trait Seekable: Read + io::Seek + Send {}
-impl<T: Read + io::Seek + Send> Seekable for T {}
-
-fn read_all(name: &str, raw: Box<dyn Seekable>, length: u64, wanted: &Wanted) -> Result<Text, Error> {
+fn read_all(
+    name: &str,
+    raw: Box<dyn Seekable>,
+    length: u64,
+    wanted: &Wanted,
+    books: &Workbooks,
+) -> Result<Text, Error> {
     let bound = Wanted { max_bytes: Some(wanted.max_bytes.unwrap_or(MOST_TEXT)), ..wanted.clone() };
-    let mut opened = of_seekable(name, raw, length, &bound)?;
+    let mut opened = of_seekable(name, raw, length, &bound, books)?;
     let mut content = Vec::new();
     opened.text.read_to_end(&mut content).map_err(|error| explain(name, error))?;
     Ok(Text { content, read_as: opened.read_as })
@@ -148,16 +151,42 @@ pub fn read_whole(name: &str, text: impl Read, wanted: &Wanted) -> Result<Vec<u8
 
 /// Opens a file for reading as a stream.
 pub fn stream(name: &str, path: &Path, wanted: &Wanted) -> Result<Opened, Error> {
-    let file = File::open(path).map_err(|error| explain(name, error))?;
-    let metadata = file.metadata().map_err(|error| explain(name, error))?;
-    if metadata.is_dir() {
-        return Err(Error::new(ErrorKind::NotAFile, name, say!("this is not a file")));
+    InputPath::on_disk(path).stream(name, wanted)
+}
+
+/// Refuses a file with more text than may be held in memory, before anything is made of its rows. Whatever else is wrong is said by whoever reads it.
+pub fn refuse_long(name: &str, path: &Path, wanted: &Wanted) -> Result<(), Error> {
+    InputPath::on_disk(path).refuse_long(name, wanted)
+}
+
+impl InputPath {
+    /// Does what [`stream`] does.
+    pub fn stream(&self, name: &str, wanted: &Wanted) -> Result<Opened, Error> {
+        let file = self.open().map_err(|error| explain(name, error))?;
+        match self.metadata().map_err(|error| explain(name, error))? {
+            (Entry::Folder, _) => Err(Error::new(ErrorKind::NotAFile, name, say!("this is not a file"))),
+            (Entry::File, length) => of_seekable(name, file, length, wanted, self.workbooks()),
+            _ => of_stream(name, file, wanted),
+        }
     }
-    // What is no ordinary file, such as a pipe, can be read once and from its start only.
-    if metadata.is_file() {
-        of_seekable(name, Box::new(file), metadata.len(), wanted)
-    } else {
-        of_stream(name, Box::new(file), wanted)
+
+    /// Does what [`refuse_long`] does.
+    pub fn refuse_long(&self, name: &str, wanted: &Wanted) -> Result<(), Error> {
+        let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
+        let mut file = self.open().map_err(|error| explain(name, error))?;
+        let kind = kind::of(&read_head(name, &mut file, kind::ENOUGH)?);
+        let refused = match kind {
+            Kind::Text if self.length() > Some(most) => Err(too_large(name, most)),
+            Kind::Gzip | Kind::Zstd | Kind::Zip => {
+                self.stream(name, &Wanted { max_bytes: Some(most), ..wanted.clone() }).and_then(|mut opened| {
+                    // An archive says how long its files are.
+                    let text = if kind == Kind::Zip { Ok(0) } else { io::copy(&mut opened.text, &mut io::sink()) };
+                    text.map(drop).map_err(|error| explain(name, error))
+                })
+            }
+            _ => Ok(()),
+        };
+        refused.or_else(|error| if error.kind() == ErrorKind::TooLarge { Err(error) } else { Ok(()) })
     }
 }
 
@@ -170,14 +199,20 @@ pub fn of_stream(name: &str, mut raw: Box<dyn Read + Send>, wanted: &Wanted) -> 
             let mut content = head;
             Bounded::new(&mut raw, most).read_to_end(&mut content).map_err(|error| explain(name, error))?;
             let length = u64::try_from(content.len()).unwrap_or(u64::MAX);
-            of_seekable(name, Box::new(Cursor::new(content)), length, wanted)
+            of_seekable(name, Box::new(Cursor::new(content)), length, wanted, &Workbooks::default())
         }
         // How long it will be is not known, so only an absolute bound can be kept to.
         kind => packed(name, kind, Digested::new(Cursor::new(head).chain(raw)), u64::MAX / MOST_TIMES, wanted),
     }
 }
 
-fn of_seekable(name: &str, mut raw: Box<dyn Seekable>, length: u64, wanted: &Wanted) -> Result<Opened, Error> {
+fn of_seekable(
+    name: &str,
+    mut raw: Box<dyn Seekable>,
+    length: u64,
+    wanted: &Wanted,
+    books: &Workbooks,
+) -> Result<Opened, Error> {
     let head = read_head(name, &mut raw, kind::ENOUGH)?;
     let kind = kind::of(&head);
     if kind == Kind::Gzip {
@@ -185,7 +220,7 @@ fn of_seekable(name: &str, mut raw: Box<dyn Seekable>, length: u64, wanted: &Wan
     }
     raw.rewind().map_err(|error| explain(name, error))?;
     if has_parts(&head) {
-        if let Some(opened) = workbook::open_again(name, &mut raw, length, wanted) {
+        if let Some(opened) = workbook::open_again(name, &mut raw, length, wanted, books) {
             return opened;
         }
         raw.rewind().map_err(|error| explain(name, error))?;
@@ -194,11 +229,11 @@ fn of_seekable(name: &str, mut raw: Box<dyn Seekable>, length: u64, wanted: &Wan
         Kind::Zip => {
             let archive = archive::look(name, &mut raw)?;
             if let Some(format) = archive.workbook {
-                return workbook::open(name, raw, format, wanted);
+                return workbook::open(name, raw, format, wanted, books);
             }
             archive.open(name, raw, most_of(length, wanted), wanted)
         }
-        Kind::CompoundFile => workbook::open(name, raw, workbook::Format::Xls, wanted),
+        Kind::CompoundFile => workbook::open(name, raw, workbook::Format::Xls, wanted, books),
         kind => packed(name, kind, Digested::new(raw), length, wanted),
     }
 }
@@ -270,25 +305,6 @@ fn encoding_of(name: &str, head: &[u8], wanted: &Wanted) -> Result<Encoding, Err
             )))
         }
     }
-}
-
-/// Refuses a file with more text than may be held in memory, before anything is made of its rows. Whatever else is wrong is said by whoever reads it.
-pub fn refuse_long(name: &str, path: &Path, wanted: &Wanted) -> Result<(), Error> {
-    let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
-    let mut file = File::open(path).map_err(|error| explain(name, error))?;
-    let kind = kind::of(&read_head(name, &mut file, kind::ENOUGH)?);
-    let refused = match kind {
-        Kind::Text if file.metadata().is_ok_and(|metadata| metadata.len() > most) => Err(too_large(name, most)),
-        Kind::Gzip | Kind::Zstd | Kind::Zip => {
-            stream(name, path, &Wanted { max_bytes: Some(most), ..wanted.clone() }).and_then(|mut opened| {
-                // An archive says how long its files are.
-                let text = if kind == Kind::Zip { Ok(0) } else { io::copy(&mut opened.text, &mut io::sink()) };
-                text.map(drop).map_err(|error| explain(name, error))
-            })
-        }
-        _ => Ok(()),
-    };
-    refused.or_else(|error| if error.kind() == ErrorKind::TooLarge { Err(error) } else { Ok(()) })
 }
 
 /// Refuses what `gzip` packed where it is too long, before anything is made of its rows.

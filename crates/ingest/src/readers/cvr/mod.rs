@@ -8,8 +8,6 @@ mod places;
 mod ranking;
 mod skip;
 
-use std::path::Path;
-
 use rayon::prelude::*;
 use saylau_tally::message::say;
 
@@ -23,7 +21,7 @@ use crate::readers::source_rows::SourceRows;
 use crate::scope::Scope;
 use saylau_ballots::Settings;
 use saylau_ballots::seen::Seen;
-use saylau_cvr::{ExportFile, read_by, sets};
+use saylau_cvr::{ExportInput, read_by, sets_of};
 use saylau_definition::{Layout, Purpose, SourceSettings, WithoutContest};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::folder::{Folder, ReadFile};
@@ -77,19 +75,19 @@ fn count_source(
     let blank_without = without_contest.map(|without| without == WithoutContest::Blank);
     let series = if settings.purpose == Purpose::Check { source + 1 } else { 0 };
     let usages = inputs.of_source(source);
-    let paths = usages.iter().map(|&usage| folder.locate(inputs.path(usage))).collect::<Result<Vec<_>, _>>()?;
+    let paths = usages.iter().map(|&usage| folder.input(inputs.path(usage))).collect::<Result<Vec<_>, _>>()?;
     let form = settings.ballots.form.as_ref();
     let sets = match form {
         Some(_) => (0..paths.len()).map(|at| vec![at]).collect(),
-        None => sets(&paths.iter().map(AsRef::as_ref).collect::<Vec<&Path>>()),
+        None => sets_of(&paths),
     };
     let read_one = |set: &Vec<usize>| -> Result<_, Error> {
-        let file = |&at: &usize| ExportFile {
+        let file = |&at: &usize| ExportInput {
             name: inputs.path(usages[at]).to_owned(),
             path: paths[at].clone(),
             opened: None,
         };
-        let files: Vec<ExportFile> = set.iter().map(file).collect();
+        let files: Vec<ExportInput> = set.iter().map(file).collect();
         let of_set: Vec<usize> = set.iter().map(|&at| usages[at]).collect();
         let first = files[0].name.clone();
         let mut counting =

@@ -45,7 +45,7 @@ impl Row {
 }
 
 /// A whole number, with or without spaces between its thousands.
-pub(super) fn whole_number(text: &str) -> Option<u64> {
+pub(crate) fn whole_number(text: &str) -> Option<u64> {
     words::whole(&text.replace(char::is_whitespace, "")).parse().ok().filter(|_| !text.starts_with('+'))
 }
 

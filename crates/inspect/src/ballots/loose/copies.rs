@@ -1,9 +1,8 @@
 //! Files that may hold the same ballots.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
-use std::path::Path;
 
+use saylau_sheets::input::InputPath;
 use saylau_tally::message::say;
 
 use crate::ballots::{Read, some};
@@ -83,7 +82,6 @@ impl Read {
 }
 
 /// Whether two files are the same to the byte. The count refuses those, whatever a person answers.
-fn are_the_same_bytes(one: &Path, other: &Path) -> bool {
-    let length = |path: &Path| path.metadata().map(|metadata| metadata.len()).ok();
-    one != other && length(one) == length(other) && fs::read(one).ok() == fs::read(other).ok()
+fn are_the_same_bytes(one: &InputPath, other: &InputPath) -> bool {
+    one != other && one.length() == other.length() && one.read().ok() == other.read().ok()
 }

@@ -65,8 +65,8 @@ pub(crate) fn of_ballots(found: &Ballots, choices: &DraftChoices, hints: &Hints)
             &found
                 .files
                 .first()
-                .map(|(path, _)| path)
-                .or(surveyed)
+                .map(|(path, _)| path.as_path())
+                .or(surveyed.map(|path| &**path))
                 .map(|path| path.to_string_lossy())
                 .unwrap_or_default(),
         ),

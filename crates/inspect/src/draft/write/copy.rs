@@ -22,10 +22,9 @@ const TOTAL: &str = "(stated total)";
 /// The election of copied figures, with what was `assumed` when they were read.
 pub(crate) fn of_copy(copy: &Figures, assumed: &[Assumed], choices: &DraftChoices, used: Use) -> Draft {
     let Figures { misfits, originals, .. } = copy;
-    let mut paths: Vec<_> = copy.files.iter().map(|file| &file.path).collect();
+    let mut paths: Vec<_> = copy.files.iter().map(|file| &*file.path).collect();
     paths.dedup();
-    let wanted = "figures.csv".into();
-    let mut files = place::of_paths(paths.into_iter().chain([&wanted]));
+    let mut files = place::of_paths(paths.into_iter().chain(["figures.csv".as_ref()]));
     let name = files.pop().unwrap_or_default().1;
     let mut writer = Writer { used, ..Writer::default() };
     writer.head(&files[0].1, &copy.remarks, assumed, choices);

@@ -34,7 +34,7 @@ pub(crate) fn by_profile(
     if choices.answers() {
         return None;
     }
-    let files = place::of_paths(paths);
+    let files = place::of_paths(paths.iter().map(PathBuf::as_path));
     let mut writer = Writer::default();
     writer.head(&files.first()?.1, &[], &[], choices);
     for contest in contests {

@@ -8,13 +8,29 @@ use calamine::Sheet;
 
 use super::Format;
 use super::text::SheetText;
+use super::unseen::Unseen;
 use crate::error::Error;
 use crate::opening::{Digest, MOST_TEXT, Wanted};
 
 /// No longer file is kept, and no more of its text.
 const KEPT: usize = 64 << 20;
 
-static LAST: Mutex<Option<Arc<Book>>> = Mutex::new(None);
+/// What is known of the workbooks of one election.
+#[derive(Default)]
+pub(crate) struct Workbooks {
+    last: Mutex<Option<Arc<Book>>>,
+    unseen: Arc<UnseenSheets>,
+}
+
+/// What was found in each sheet that has been read, by the digest of its workbook and its name. Whoever reads a text gets nothing but the text.
+type UnseenSheets = Mutex<BTreeMap<(String, String), Unseen>>;
+
+impl Workbooks {
+    pub(super) fn unseen(&self, sha256: &str, sheet: &str) -> Unseen {
+        let found = self.unseen.lock().unwrap_or_else(PoisonError::into_inner);
+        found.get(&(sha256.to_owned(), sheet.to_owned())).cloned().unwrap_or_default()
+    }
+}
 
 /// A workbook, and what has been taken out of it.
 pub(super) struct Book {
@@ -24,6 +40,7 @@ pub(super) struct Book {
     /// The delimiter of its texts, and how long they may be.
     how: (u8, u64),
     pub taken: Mutex<Taken>,
+    unseen: Arc<UnseenSheets>,
 }
 
 #[derive(Default)]
@@ -46,15 +63,23 @@ fn how(wanted: &Wanted) -> (u8, u64) {
 
 impl Book {
     /// Another workbook, which is the last one from now on.
-    pub(super) fn new(content: Vec<u8>, digest: Digest, format: Format, wanted: &Wanted) -> Arc<Self> {
-        let book = Arc::new(Self { content, digest, format, how: how(wanted), taken: Mutex::default() });
-        *LAST.lock().unwrap_or_else(PoisonError::into_inner) = (book.content.len() <= KEPT).then(|| Arc::clone(&book));
+    pub(super) fn new(
+        content: Vec<u8>,
+        digest: Digest,
+        format: Format,
+        wanted: &Wanted,
+        books: &Workbooks,
+    ) -> Arc<Self> {
+        let unseen = Arc::clone(&books.unseen);
+        let book = Arc::new(Self { content, digest, format, how: how(wanted), taken: Mutex::default(), unseen });
+        *books.last.lock().unwrap_or_else(PoisonError::into_inner) =
+            (book.content.len() <= KEPT).then(|| Arc::clone(&book));
         book
     }
 
     /// The last one, if a file of this length has its bytes.
-    pub(super) fn last(file: &mut dyn Read, length: u64, wanted: &Wanted) -> Option<Arc<Self>> {
-        let last = LAST.lock().unwrap_or_else(PoisonError::into_inner).clone();
+    pub(super) fn last(file: &mut dyn Read, length: u64, wanted: &Wanted, books: &Workbooks) -> Option<Arc<Self>> {
+        let last = books.last.lock().unwrap_or_else(PoisonError::into_inner).clone();
         let book = last.filter(|book| (book.how, book.digest.length) == (how(wanted), length))?;
         let mut room = vec![0; 1 << 16];
         let is_same = book.content.chunks(room.len()).all(|part| {
@@ -74,7 +99,8 @@ impl Book {
     ) -> Result<Arc<[u8]>, Error> {
         let hidden = taken.sheets.iter().filter(|other| super::is_hidden(other) && other.name != sheet);
         text.unseen.sheets.extend(hidden.map(|other| other.name.clone()));
-        text.take_unseen().keep(&self.digest.sha256, sheet);
+        let key = (self.digest.sha256.clone(), sheet.to_owned());
+        self.unseen.lock().unwrap_or_else(PoisonError::into_inner).insert(key, text.take_unseen());
         let text: Arc<[u8]> = text.finish(name)?.into_bytes().into();
         if taken.bytes + text.len() > KEPT && text.len() <= KEPT {
             (taken.texts, taken.bytes) = (BTreeMap::new(), 0);

@@ -23,6 +23,7 @@ use calamine::{Reader, Sheet, SheetType, SheetVisible, Xlsb, XlsbError, Xlsx, Xl
 use saylau_tally::finding::ReadAs;
 use saylau_tally::message::{ToMessage, say};
 
+pub(crate) use self::last::Workbooks;
 use self::last::{Book, Taken};
 use super::archive::refuse_bomb;
 use super::digested::{Digested, Stamp};
@@ -63,14 +64,20 @@ impl Format {
 type Library<'l> = (Vec<Sheet>, Box<dyn FnMut(&str) -> Result<SheetText, Error> + 'l>);
 
 /// Opens a workbook: the sheet that is asked for, or the first that is not empty.
-pub(super) fn open(name: &str, raw: Box<dyn Seekable>, format: Format, wanted: &Wanted) -> Result<Opened, Error> {
+pub(super) fn open(
+    name: &str,
+    raw: Box<dyn Seekable>,
+    format: Format,
+    wanted: &Wanted,
+    books: &Workbooks,
+) -> Result<Opened, Error> {
     refuse_settings(name, wanted)?;
     let (file, stamp) = Digested::new(raw);
     let mut content = Vec::new();
     let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
     bounded::Bounded::new(file, most).read_to_end(&mut content).map_err(|error| explain(name, error))?;
     let digest = stamp.take().ok_or_else(|| Error::internal("a file was read without its digest"))?;
-    opened(name, &Book::new(content, digest, format, wanted), wanted)
+    opened(name, &Book::new(content, digest, format, wanted, books), wanted)
 }
 
 /// The same, if a file of this length is the workbook that was opened last.
@@ -79,8 +86,10 @@ pub(super) fn open_again(
     raw: &mut dyn Read,
     length: u64,
     wanted: &Wanted,
+    books: &Workbooks,
 ) -> Option<Result<Opened, Error>> {
-    Book::last(raw, length, wanted).map(|book| refuse_settings(name, wanted).and_then(|()| opened(name, &book, wanted)))
+    Book::last(raw, length, wanted, books)
+        .map(|book| refuse_settings(name, wanted).and_then(|()| opened(name, &book, wanted)))
 }
 
 fn refuse_settings(name: &str, wanted: &Wanted) -> Result<(), Error> {

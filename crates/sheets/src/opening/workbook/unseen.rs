@@ -1,10 +1,9 @@
 //! What the text of a sheet does not show: rows, columns and sheets that are hidden, and formulas that have no value.
 
-use std::collections::BTreeMap;
-use std::sync::{Mutex, PoisonError};
-
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::visible;
+
+use crate::input::InputPath;
 
 /// So many rows or columns are named.
 const NAMED: usize = 5;
@@ -22,20 +21,10 @@ pub struct Unseen {
     pub(super) zeros: Vec<(u32, u32)>,
 }
 
-/// What was found in each sheet that has been read, by the digest of its workbook and its name. Whoever reads a text gets nothing but the text.
-static FOUND: Mutex<BTreeMap<(String, String), Unseen>> = Mutex::new(BTreeMap::new());
-
 impl Unseen {
-    /// That of a sheet which has been read, in the workbook with this SHA-256 digest.
-    pub fn of(sha256: &str, sheet: &str) -> Self {
-        let found = FOUND.lock().unwrap_or_else(PoisonError::into_inner);
-        found.get(&(sha256.to_owned(), sheet.to_owned())).cloned().unwrap_or_default()
-    }
-
-    pub(super) fn keep(self, sha256: &str, sheet: &str) {
-        if self != Self::default() {
-            FOUND.lock().unwrap_or_else(PoisonError::into_inner).insert((sha256.to_owned(), sheet.to_owned()), self);
-        }
+    /// That of a sheet which has been read, in the workbook at a path that had this SHA-256 digest.
+    pub fn of(path: &InputPath, sha256: &str, sheet: &str) -> Self {
+        path.workbooks().unseen(sha256, sheet)
     }
 
     pub(super) fn add_formula(&mut self, row: u32, column: u32) {

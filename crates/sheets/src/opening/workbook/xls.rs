@@ -212,7 +212,11 @@ mod tests {
 
     #[test]
     fn letters_of_two_bytes_are_read_so_whatever_the_file_says_of_them() {
-        let text = |book: &[u8]| crate::opening::whole("book.xls", book.to_vec(), &Wanted::default()).unwrap().content;
+        let text = |book: &[u8]| {
+            crate::opening::whole("book.xls", book.to_vec(), &Wanted::default(), &crate::opening::Workbooks::default())
+                .unwrap()
+                .content
+        };
         let of_unicode = [0x42, 0, 2, 0, 0xB0, 4];
         let at = BOOK.windows(6).position(|bytes| bytes == of_unicode).unwrap();
         let mut book = BOOK.to_vec();

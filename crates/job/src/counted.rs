@@ -1,0 +1,176 @@
+//! An election that is counted and decided, before anybody knows whether it has a result.
+
+use std::path::{Path, PathBuf};
+
+use saylau_ingest::grouped::Digests;
+use saylau_inspect::Purpose;
+use saylau_record::certification::Certification;
+use saylau_sheets::input::InputPath;
+use saylau_tally::message::say;
+
+use crate::default_out::{is_free_for_draft, is_free_for_folder};
+use crate::drafted_folder::{DraftedFolder, Stamps, place_beside, result_of};
+use crate::election_folder::TOML;
+use crate::paths::{result_beside, without_endings};
+use crate::planned::Given;
+use crate::{Decided, Election, Error, Planned, Reading, guards};
+
+/// An election with its count, and what the law makes of it.
+pub struct Counted {
+    /// The count and the outcomes.
+    pub decided: Decided,
+    /// How the files were read; nothing is said of those that a folder had already.
+    pub reading: Reading,
+    pub(crate) origin: Origin,
+    pub(crate) is_provisional: bool,
+    pub(crate) merges_small: bool,
+}
+
+/// What an election was made of.
+pub(crate) enum Origin {
+    /// Its folder, as it is.
+    Stored(InputPath),
+    /// Its folder on disk, and what is added to it. The stamps are from before the count.
+    Continued(PathBuf, Planned, Stamps),
+    /// Files, after the first of which its result is called. It has no folder on disk yet.
+    Drafted(PathBuf, Planned, Stamps),
+}
+
+impl Election {
+    /// Counts the votes and applies the law.
+    #[doc(hidden)]
+    pub fn count(&self) -> Result<Counted, Error> {
+        let given = self.given()?;
+        let (decided, reading, origin) = match given.folder()? {
+            Some(folder) if given.is_said() => given.of_continued(folder)?,
+            Some(folder) => {
+                let decided = Decided::of_folder(folder, given.edition, &given.options())?;
+                let reading = Reading::of_stored(&decided.loaded);
+                (decided, reading, Origin::Stored(folder.clone()))
+            }
+            None => given.of_files()?,
+        };
+        let (is_provisional, merges_small) = (self.settings.is_provisional, self.settings.merges_small);
+        let counted = Counted { decided, reading, origin, is_provisional, merges_small };
+        if merges_small && counted.decided.loaded.min_ballots.iter().all(|bound| *bound == 0) {
+            let unbound = say!(
+                "--merge-small needs the bound: write [secrecy] with min_ballots = 10, or another number, into election.toml"
+            );
+            return Err(counted.refused(unbound.into()).with_reading(counted.reading));
+        }
+        Ok(counted)
+    }
+
+    pub(crate) fn reading(&self) -> Result<Reading, Error> {
+        let given = self.given()?;
+        if given.folder()?.is_some() {
+            return self.count().map(|counted| counted.reading);
+        }
+        let decides = guards::has_rule_and_day(&self.settings.choices).is_ok();
+        let mut plan = given.plan(if decides { Purpose::Outcome } else { Purpose::Sums }, Digests::Unseen)?.plan;
+        let reading = Reading::of(&plan);
+        plan.take_count().map_err(|error| Error::from(error).of_a_draft())?;
+        Ok(reading)
+    }
+}
+
+impl Given<'_> {
+    /// The election's folder, where that is what is given. One path that is no file, and of which nothing is said, has to be one.
+    fn folder(&self) -> Result<Option<&InputPath>, Error> {
+        match (self.files.iter().find(|path| path.join(TOML).exists()), &self.files[..]) {
+            (Some(folder), _) if !guards::adds_to_a_folder(self) => {
+                let folder = folder.display();
+                Err(say!("{folder} is an election's folder, and its election.toml says what is elected and how its files are read; certify it by itself, or name the files in it").into())
+            }
+            (None, [only]) if !self.is_said() && !only.is_file() => Ok(Some(only)),
+            (stored, _) => Ok(stored),
+        }
+    }
+
+    fn of_continued(&self, folder: &InputPath) -> Result<(Decided, Reading, Origin), Error> {
+        let before = Stamps::of_inputs(self);
+        let mut planned = self.continued(folder)?;
+        guards::has_every_day(&planned.plan)?;
+        let reading = Reading::of(&planned.plan);
+        let loaded = planned.plan.take_count().map_err(Error::from);
+        let origin = if folder.is_on_disk() { Origin::Continued } else { Origin::Drafted };
+        match loaded.and_then(|loaded| Decided::of_loaded(folder, loaded, self.edition)) {
+            Ok(decided) => Ok((decided, reading, origin(folder.to_path_buf(), planned, before))),
+            Err(error) => Err(error.with_reading(reading)),
+        }
+    }
+
+    fn of_files(&self) -> Result<(Decided, Reading, Origin), Error> {
+        if !self.settings.elects() {
+            return Err(say!(
+                "say what is elected and when, as in --kind president --date 1999-01-10, or name a --rule; an election.toml is certified by naming its folder"
+            )
+            .into());
+        }
+        guards::has_rule_and_day(&self.settings.choices)?;
+        let before = Stamps::of_inputs(self);
+        let mut planned = self.plan(Purpose::Result, Digests::Wanted)?;
+        guards::has_every_day(&planned.plan)?;
+        guards::has_voters_for_its_quorum(self, &planned.plan)?;
+        guards::is_complete(&planned.plan.draft)?;
+        let reading = Reading::of(&planned.plan);
+        let loaded = planned.plan.take_count().map_err(Error::from);
+        // There is no folder yet that an error could point into.
+        match loaded.and_then(|loaded| Decided::of_loaded(Path::new(""), loaded, self.edition)) {
+            Ok(decided) => Ok((decided, reading, Origin::Drafted(self.files[0].to_path_buf(), planned, before))),
+            Err(error) => Err(error.of_a_draft().with_reading(reading)),
+        }
+    }
+}
+
+impl Counted {
+    /// What a result would be made of.
+    pub fn certification(&self) -> Result<Certification<'_>, Error> {
+        Ok(Certification { merge_small: self.merges_small, ..self.decided.certification(self.is_provisional)? })
+    }
+
+    /// Whether findings or open questions stand against its result.
+    pub fn is_undecided(&self) -> Result<bool, Error> {
+        Ok(!self.is_provisional && !self.certification()?.can_be_certified())
+    }
+
+    /// The plan of an election that has no folder yet.
+    pub fn drafted(&self) -> Option<&Planned> {
+        if let Origin::Drafted(_, planned, _) = &self.origin { Some(planned) } else { None }
+    }
+
+    /// Where its folder is, or will be beside the result in `out`.
+    pub fn folder(&self, out: &Path) -> Result<PathBuf, Error> {
+        match &self.origin {
+            Origin::Stored(folder) => Ok(folder.to_path_buf()),
+            Origin::Continued(folder, ..) => Ok(folder.clone()),
+            Origin::Drafted(..) => place_beside(out),
+        }
+    }
+
+    /// Where the result goes if nobody names a folder. It replaces only an earlier one of the same election.
+    pub fn default_out(&self) -> Result<PathBuf, Error> {
+        let election = self.decided.election();
+        if let Origin::Drafted(first, planned, _) = &self.origin {
+            let out = result_beside(&without_endings(first));
+            return is_free_for_draft(&out, election, &planned.plan.draft, first).map(|()| out);
+        }
+        let out = result_of(&self.folder(Path::new(""))?);
+        is_free_for_folder(&out, election).map(|()| out)
+    }
+
+    /// Writes the folder of a drafted election that gets no result in `out`, so that a person can go on in it. Gives the folder.
+    pub fn keep_undecided(&self, out: &Path) -> Result<PathBuf, Error> {
+        match &self.origin {
+            Origin::Drafted(_, planned, before) => {
+                DraftedFolder::new(planned, &self.decided.loaded, before, out)?.keep_undecided()
+            }
+            _ => self.folder(out),
+        }
+    }
+
+    /// An error that sends nobody to an `election.toml` that is not there.
+    pub(crate) fn refused(&self, error: Error) -> Error {
+        if self.drafted().is_some() { error.of_a_draft() } else { error }
+    }
+}

@@ -1,0 +1,150 @@
+//! Why there is no result.
+
+use std::fmt;
+use std::path::{Path, PathBuf};
+
+use saylau_inspect::DraftError;
+use saylau_record::certification::Certification;
+use saylau_report::render_refusal;
+use saylau_sheets::error::Error as InputError;
+use saylau_tally::message::{Message, ToMessage, say};
+use saylau_tally::text::Language;
+
+use crate::election_folder::TOML;
+use crate::{Decided, Finding, Question, Reading};
+
+/// Why an election has no result, or why that was not written. `Display` gives it in English.
+pub struct Error(Box<Inner>);
+
+struct Inner {
+    message: Message,
+    cause: Box<dyn std::error::Error + Send + Sync>,
+    is_undecided: bool,
+    questions: Vec<Question>,
+    findings: Vec<Finding>,
+    reading: Option<Reading>,
+    /// An election that the law could not be applied to, and its folder.
+    undecidable: Option<(Decided, PathBuf)>,
+}
+
+impl Error {
+    /// What is wrong and what to do, with the file and the line where there is one.
+    pub fn text(&self, language: Language) -> String {
+        match self.cause().downcast_ref::<InputError>() {
+            Some(error) => error.render_in(false, language),
+            None => self.0.message.get(language).to_owned(),
+        }
+    }
+
+    /// Whether all was read and counted, and findings or an open question stand against the result. The command ends with exit code 3 then, and else with 2.
+    pub fn is_undecided(&self) -> bool {
+        self.0.is_undecided
+    }
+
+    /// What a person is asked. Once these are answered, others may follow.
+    pub fn questions(&self) -> &[Question] {
+        &self.0.questions
+    }
+
+    /// The findings of the count, where it came that far.
+    pub fn findings(&self) -> &[Finding] {
+        &self.0.findings
+    }
+
+    /// How the files were read, where it came that far.
+    pub fn reading(&self) -> Option<&Reading> {
+        self.0.reading.as_ref()
+    }
+
+    /// What went wrong, without the line that it is about.
+    #[doc(hidden)]
+    pub fn message(&self) -> &Message {
+        &self.0.message
+    }
+
+    /// The error that it was made of.
+    #[doc(hidden)]
+    pub fn cause(&self) -> &(dyn std::error::Error + Send + Sync + 'static) {
+        self.0.cause.as_ref()
+    }
+
+    /// The election that the law could not be applied to, and its folder. Its findings may be the cause: a row set aside can leave a first round
+    /// without the outcome that the second rests on.
+    #[doc(hidden)]
+    pub fn undecidable(&self) -> Option<(&Decided, &Path)> {
+        self.0.undecidable.as_ref().map(|(decided, folder)| (decided, folder.as_path()))
+    }
+
+    pub(crate) fn undecided(certification: &Certification) -> Self {
+        let Certification { findings, acceptances, election, .. } = certification;
+        let mut error = Self::from(Message::in_each_language(|language| render_refusal(certification, language)));
+        error.0.is_undecided = true;
+        error.0.questions = Question::of_refusal(certification);
+        error.0.findings = Finding::all(findings, acceptances, election);
+        error
+    }
+
+    pub(crate) fn after(mut self, decided: Decided, folder: &Path) -> Self {
+        self.0.findings = Finding::all(&decided.loaded.findings, &decided.loaded.acceptances, decided.election());
+        self.0.undecidable = Some((decided, folder.to_owned()));
+        self
+    }
+
+    pub(crate) fn with_reading(mut self, reading: Reading) -> Self {
+        self.0.reading = Some(reading);
+        self
+    }
+
+    /// The same error of an election that was drafted and not kept, so that nobody is sent to an `election.toml` that is not there.
+    pub(crate) fn of_a_draft(mut self) -> Self {
+        if !self.text(Language::English).contains(TOML) {
+            return self;
+        }
+        let advice =
+            say!("no election.toml was written: `saylau init` makes one of the same files, to edit and to certify");
+        let advised = |text: &dyn Fn(Language) -> Option<String>| {
+            Message::in_each_language(|language| {
+                text(language).into_iter().chain([advice.get(language).to_owned()]).collect::<Vec<_>>().join("; ")
+            })
+        };
+        self.0.cause = match self.0.cause.downcast::<InputError>() {
+            Ok(error) => {
+                let help = advised(&|language| error.help_in(language).map(str::to_owned));
+                let message = Message::in_each_language(|language| error.message_in(language).to_owned());
+                Box::new(
+                    if error.file() == TOML { InputError::new(error.kind(), "", message) } else { *error }.help(help),
+                )
+            }
+            Err(other) => other,
+        };
+        let message = &self.0.message;
+        self.0.message =
+            advised(&|language| Some(message.get(language).trim_start_matches("election.toml: ").to_owned()));
+        self
+    }
+}
+
+#[doc(hidden)]
+impl<E: ToMessage + std::error::Error + Send + Sync + 'static> From<E> for Error {
+    fn from(error: E) -> Self {
+        let (message, cause): (_, Box<dyn std::error::Error + Send + Sync>) = (error.to_message(), Box::new(error));
+        let questions = cause.downcast_ref::<DraftError>().map(Question::of_files).unwrap_or_default();
+        let (findings, reading, undecidable) = Default::default();
+        Self(Box::new(Inner { message, cause, is_undecided: false, questions, findings, reading, undecidable }))
+    }
+}
+
+impl fmt::Display for Error {
+    fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
+        formatter.write_str(&self.text(Language::English))
+    }
+}
+
+/// A `main` that returns the error prints this.
+impl fmt::Debug for Error {
+    fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
+        fmt::Display::fmt(self, formatter)
+    }
+}
+
+impl std::error::Error for Error {}

@@ -1,0 +1,46 @@
+//! Counts an election, decides it by the Constitution of Kazakhstan or by a rule that you name, and gives a result that anyone can verify.
+//!
+//! It does what `saylau certify` does, and writes the same bytes. Inputs may be files, bytes, or anything that is read by ranges; without files, no file system is used.
+//!
+//! ```
+//! use saylau::{Date, Election, Input, Kind, Language};
+//!
+//! let result = Election::new(Kind::President, Date::new(2005, 12, 4)?)
+//!     .ballots(Input::bytes("votes.csv", "candidate,votes\nAsh,210\nElm,130\n"))
+//!     .voters(400)
+//!     .certify()?;
+//! assert_eq!(result.outcome()[0].elected(Language::English), ["Ash"]);
+//! assert!(saylau::verify(&result.files())?.passed());
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
+//!
+//! Saylau never guesses where the files or the law leave something open. The [`Error`] then has a [`Question`] with the answers that settle it:
+//!
+//! ```
+//! use saylau::{Date, Election, Input, Kind, Language};
+//!
+//! let election = Election::new(Kind::President, Date::new(2005, 12, 4)?)
+//!     .ballots(Input::bytes("votes.csv", "candidate,votes\nAsh,40\nElm,30\nFir,30\n"));
+//! let tie = election.certify().unwrap_err();
+//! let drawn = &tie.questions()[0].answers()[1];
+//! assert_eq!(drawn.meaning(Language::English), "Fir");
+//! let result = election.answer(drawn).certify()?;
+//! assert_eq!(result.outcome()[0].runoff(Language::English), ["Ash", "Fir"]);
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
+//!
+//! The default feature `cli` builds the program. Add the library with `--no-default-features` to leave that out.
+
+pub use jiff::civil::Date;
+pub use saylau_inspect::DraftKind as Kind;
+pub use saylau_job::{
+    Answer, BallotPaper, Column, Election, ElectionResult, Error, Files, Finding, Input, Outcome, Question, Reading,
+    Verification, verify, verify_with_inputs,
+};
+pub use saylau_sheets::input::ReadAt;
+pub use saylau_tally::text::Language;
+
+/// The programs that the manual shows are compiled and run.
+#[cfg(doctest)]
+#[doc = include_str!("../docs/guides/library.md")]
+struct Guide;
