@@ -306,6 +306,7 @@ fn the_guards_of_the_command_hold_for_the_library() {
     let of = || president().ballots(votes.clone());
     for (election, said) in [
         (president(), "has no votes"),
+        (Election::stored(other()), "this is not a folder"),
         (of().voters(90), "more ballots (100) than voters (90)"),
         (of().option("seats", 3), "does not use --seats"),
         (of().option("seats", "many"), "--seats does not take “many”"),

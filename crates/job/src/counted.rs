@@ -82,7 +82,7 @@ impl Given<'_> {
                 let folder = folder.display();
                 Err(say!("{folder} is an election's folder, and its election.toml says what is elected and how its files are read; certify it by itself, or name the files in it").into())
             }
-            (None, [only]) if !self.is_said() && !only.is_file() => Ok(Some(only)),
+            (None, [only]) if self.settings.is_stored || !(self.is_said() || only.is_file()) => Ok(Some(only)),
             (stored, _) => Ok(stored),
         }
     }

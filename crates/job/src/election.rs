@@ -45,7 +45,9 @@ impl Election {
 
     /// The election in a folder with an `election.toml`. A runoff, decisions, corrections and the commission may be added to it.
     pub fn stored(folder: Input) -> Self {
-        Self::default().ballots(folder)
+        let mut election = Self::default();
+        election.settings.is_stored = true;
+        election.ballots(folder)
     }
 
     /// Adds a file or a folder with the votes, as ballots or as totals.

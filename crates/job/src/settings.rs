@@ -14,12 +14,15 @@ const RANKED: [&str; 6] = ["overvote", "skipped_ranks", "repeated", "ties", "bat
 
 /// All that is said of an election but its inputs.
 #[derive(Clone, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "each is an option that is there or not")]
 pub(crate) struct Settings {
     pub choices: DraftChoices,
     pub hints: Hints,
     pub decisions: Decisions,
     pub only: Vec<RowFilter>,
     pub skip: Vec<RowFilter>,
+    /// Whether the caller has said that the input is an election's folder.
+    pub is_stored: bool,
     pub is_strict: bool,
     pub profile: Option<String>,
     pub commission_name: Option<String>,
