@@ -4,7 +4,6 @@ mod beginnings;
 mod statistics;
 
 use std::collections::BTreeSet;
-use std::io::Read;
 
 use csv::ByteRecord;
 use saylau_columns::matrix::{At, CELLS_HELD};
@@ -17,7 +16,6 @@ use saylau_sheets::error::Error;
 use saylau_sheets::input::{InputPath, Store};
 use saylau_sheets::opening::{Opened, explain};
 use saylau_sheets::records::{Record, Records, mend_line_ends};
-use saylau_tally::digest::{Hasher, hexadecimal};
 use std::path::{Path, PathBuf};
 
 use self::beginnings::Beginnings;
@@ -273,20 +271,9 @@ fn of_export(export: Export) -> Inspected {
     let ((columns, matrix), paths) = (export.columns(), export.paths().collect::<Vec<_>>());
     let (roles, Export { system, contests, mut files, .. }) = (export::roles(&export, &columns), export);
     for (file, path) in files.iter_mut().zip(&paths).filter(|(file, _)| file.sha256.is_none()) {
-        file.sha256 = digest_of(path);
+        file.sha256 = path.sha256().ok();
     }
     Inspected { form: Form::Records { system, contests }, ..described(files, columns, &matrix, roles) }
-}
-
-/// Nothing where the file cannot be read again.
-fn digest_of(path: &InputPath) -> Option<String> {
-    let (mut file, mut hasher, mut block) = (path.open().ok()?, Hasher::default(), vec![0; BLOCK]);
-    loop {
-        match file.read(&mut block).ok()? {
-            0 => return Some(hexadecimal(&hasher.finish())),
-            read => hasher.update(&block[..read]),
-        }
-    }
 }
 
 /// Ballots are looked at as they come, for there may be millions.

@@ -5,7 +5,6 @@
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::io::{self, BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
@@ -17,7 +16,6 @@ use saylau_record::record::record_at;
 use saylau_record::staging::{self, Staging};
 use saylau_report::shell_word;
 use saylau_sheets::input::InputPath;
-use saylau_tally::digest::{Hasher, hexadecimal};
 use saylau_tally::message::say;
 
 use crate::Error;
@@ -66,16 +64,6 @@ fn files_below(folder: &Path) -> Vec<PathBuf> {
         if entry.file_type().is_ok_and(|kind| kind.is_dir()) { files_below(&entry.path()) } else { vec![entry.path()] }
     };
     entries.flatten().filter(|entry| !is_left_behind(entry)).flat_map(below).collect()
-}
-
-fn digest_of_file(file: &InputPath) -> io::Result<String> {
-    let (mut file, mut hasher) = (BufReader::with_capacity(1 << 18, file.open()?), Hasher::default());
-    while let bytes @ [_, ..] = file.fill_buf()? {
-        hasher.update(bytes);
-        let length = bytes.len();
-        file.consume(length);
-    }
-    Ok(hexadecimal(&hasher.finish()))
 }
 
 /// What stands where the folder is to be.
@@ -200,7 +188,7 @@ fn digests_of(inputs: &[(InputPath, String)], toml: &str, loaded: &Loaded) -> Re
     let sources = loaded.sources.iter().filter(|source| !source.sha256.is_empty());
     let counted: BTreeMap<_, _> = sources.map(|source| (&source.path, &source.sha256)).collect();
     let files = inputs.iter().map(|(from, name)| {
-        let digest = counted.get(name).map_or_else(|| digest_of_file(from), |digest| Ok((*digest).clone()));
+        let digest = counted.get(name).map_or_else(|| from.sha256(), |digest| Ok((*digest).clone()));
         Ok((name.clone(), digest.map_err(|error| cannot(&say!("read"), from, &error))?))
     });
     files.chain([Ok((TOML.to_owned(), digest::sha256(toml.as_bytes())))]).collect()
@@ -212,7 +200,7 @@ fn digests_in(folder: &Path) -> Option<Digests> {
     let entry = |file: PathBuf| {
         file.symlink_metadata().ok().filter(fs::Metadata::is_file)?;
         let name = file.strip_prefix(folder).ok()?.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
-        Some((name, digest_of_file(&InputPath::on_disk(&file)).ok()?))
+        Some((name, InputPath::on_disk(&file).sha256().ok()?))
     };
     files.map(entry).collect()
 }

@@ -85,20 +85,7 @@ impl Outcome {
 
     /// Its kind as `record.json` has it, such as `elected`, `runoff`, `seats`, `adopted`, `not-adopted`, or `not-valid` for want of a quorum.
     pub fn kind(&self) -> &'static str {
-        match self.decided {
-            Decided::Elected { .. } => "elected",
-            Decided::Runoff { .. } => "runoff",
-            Decided::RepeatElection => "repeat-election",
-            Decided::Leads { .. } => "leads",
-            Decided::Figures => "figures",
-            Decided::NotElected => "not-elected",
-            Decided::Seats { .. } => "seats",
-            Decided::NotDistributed => "not-distributed",
-            Decided::NotValid => "not-valid",
-            Decided::Adopted => "adopted",
-            Decided::NotAdopted => "not-adopted",
-            Decided::Unresolved { .. } => "unresolved",
-        }
+        self.decided.name()
     }
 
     /// The candidates who are elected.

@@ -97,7 +97,7 @@ impl Election {
     /// Whether anything is said of the election or its files.
     #[doc(hidden)]
     pub fn is_said(&self) -> bool {
-        !self.given().is_ok_and(|given| !given.is_said())
+        self.given().ok().is_none_or(|given| given.is_said())
     }
 }
 

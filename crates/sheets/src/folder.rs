@@ -90,13 +90,14 @@ impl Folder {
 
     /// Reads a file by its name relative to the folder, as it is.
     pub fn read(&self, name: &str) -> Result<Bytes, Error> {
-        self.read_up_to(name, MOST_TEXT)
+        read_up_to(&self.input(name)?, name, MOST_TEXT)
     }
 
     /// Reads a file of rows, whatever it is packed in and however its letters are written.
     pub fn read_text(&self, name: &str, wanted: &Wanted) -> Result<Bytes, Error> {
-        let bytes = self.read_up_to(name, wanted.max_bytes.unwrap_or(MOST_TEXT))?;
-        let text = opening::whole(name, bytes.content, wanted, self.input(name)?.workbooks())?;
+        let path = self.input(name)?;
+        let bytes = read_up_to(&path, name, wanted.max_bytes.unwrap_or(MOST_TEXT))?;
+        let text = opening::whole(name, bytes.content, wanted, path.workbooks())?;
         Ok(Bytes { content: text.content, read_as: text.read_as, ..bytes })
     }
 
@@ -113,22 +114,6 @@ impl Folder {
         let opened = path.stream(name, &Wanted { max_bytes: Some(most), ..wanted.clone() }).ok()?;
         let is_utf8 = opened.read_as.as_ref().is_none_or(|read_as| read_as.encoding.is_none());
         (is_utf8 || wanted.encoding.is_some()).then_some(opened)
-    }
-
-    fn read_up_to(&self, name: &str, most: u64) -> Result<Bytes, Error> {
-        let path = self.input(name)?;
-        let mut content = Vec::new();
-        // One byte more shows that there are more.
-        let file = path.open().map_err(|error| cannot_read(name, &error))?;
-        if path.length() > Some(most) {
-            return Err(opening::too_large(name, most));
-        }
-        let read = file.take(most.saturating_add(1)).read_to_end(&mut content);
-        let length = u64::try_from(read.map_err(|error| cannot_read(name, &error))?).unwrap_or(u64::MAX);
-        if length > most {
-            return Err(opening::too_large(name, most));
-        }
-        Ok(Bytes { path: name.to_owned(), sha256: digest(&content), content, length, read_as: None })
     }
 
     /// The place of a file, made sure to exist, to be a file and to lie inside the folder.
@@ -269,6 +254,21 @@ impl Folder {
         found.insert(path);
         Ok(())
     }
+}
+
+fn read_up_to(path: &InputPath, name: &str, most: u64) -> Result<Bytes, Error> {
+    let mut content = Vec::new();
+    // One byte more shows that there are more.
+    let file = path.open().map_err(|error| cannot_read(name, &error))?;
+    if path.length() > Some(most) {
+        return Err(opening::too_large(name, most));
+    }
+    let read = file.take(most.saturating_add(1)).read_to_end(&mut content);
+    let length = u64::try_from(read.map_err(|error| cannot_read(name, &error))?).unwrap_or(u64::MAX);
+    if length > most {
+        return Err(opening::too_large(name, most));
+    }
+    Ok(Bytes { path: name.to_owned(), sha256: digest(&content), content, length, read_as: None })
 }
 
 /// Whether a file is one of those that [`Folder::matching`] finds for a pattern.

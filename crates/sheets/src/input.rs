@@ -6,10 +6,12 @@ use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::fs::{self, File};
-use std::io::{self, ErrorKind, Read, Seek, SeekFrom};
+use std::io::{self, BufRead, BufReader, ErrorKind, Read, Seek, SeekFrom};
 use std::ops::Deref;
 use std::path::{Component, Path, PathBuf};
 use std::sync::Arc;
+
+use saylau_tally::digest::{Hasher, hexadecimal};
 
 use crate::opening::Workbooks;
 
@@ -218,6 +220,17 @@ impl InputPath {
     /// The same as text.
     pub fn read_to_string(&self) -> io::Result<String> {
         io::read_to_string(self.open()?)
+    }
+
+    /// The SHA-256 digest of a file, which is not held in memory for it.
+    pub fn sha256(&self) -> io::Result<String> {
+        let (mut file, mut hasher) = (BufReader::with_capacity(1 << 18, self.open()?), Hasher::default());
+        while let bytes @ [_, ..] = file.fill_buf()? {
+            hasher.update(bytes);
+            let length = bytes.len();
+            file.consume(length);
+        }
+        Ok(hexadecimal(&hasher.finish()))
     }
 
     pub(crate) fn workbooks(&self) -> &Workbooks {

@@ -95,6 +95,27 @@ pub enum Outcome {
     },
 }
 
+impl Outcome {
+    /// The name of its kind, as the record, the words and the style sheets have it.
+    #[doc(hidden)]
+    pub fn name(&self) -> &'static str {
+        match self {
+            Self::Elected { .. } => "elected",
+            Self::Runoff { .. } => "runoff",
+            Self::RepeatElection => "repeat-election",
+            Self::Leads { .. } => "leads",
+            Self::Figures => "figures",
+            Self::NotElected => "not-elected",
+            Self::Seats { .. } => "seats",
+            Self::NotDistributed => "not-distributed",
+            Self::NotValid => "not-valid",
+            Self::Adopted => "adopted",
+            Self::NotAdopted => "not-adopted",
+            Self::Unresolved { .. } => "unresolved",
+        }
+    }
+}
+
 /// The seats of one list.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ListSeats {

@@ -58,7 +58,7 @@ fn in_words(text: &Text, severity: Severity) -> Finding {
 
 /// A name or a statement from `election.toml`, to stand in a sentence of the program.
 pub(crate) fn in_each_language(text: &Text) -> Message {
-    Message::new(&Language::ALL.map(|language| text.get(language)), &[])
+    Message::in_each_language(|language| text.get(language).to_owned())
 }
 
 /// The sentence stands among the values in each language, for no other program knows it.

@@ -327,25 +327,7 @@ const KINDS: [&str; 13] = [
 /// What became of a constituency, as `word-outcome-` has it.
 pub(crate) fn kind_of(record: &Record, contest: &Contest, determination: &Determination) -> &'static str {
     let counting = record.progress_in(&contest.id, &determination.constituency).is_some();
-    if counting { "counting" } else { outcome_name(&determination.outcome) }
-}
-
-/// The name of an outcome's kind, as words and style sheets use it.
-fn outcome_name(outcome: &Outcome) -> &'static str {
-    match outcome {
-        Outcome::Elected { .. } => "elected",
-        Outcome::Runoff { .. } => "runoff",
-        Outcome::RepeatElection => "repeat-election",
-        Outcome::Leads { .. } => "leads",
-        Outcome::Figures => "figures",
-        Outcome::NotElected => "not-elected",
-        Outcome::Seats { .. } => "seats",
-        Outcome::NotDistributed => "not-distributed",
-        Outcome::NotValid => "not-valid",
-        Outcome::Adopted => "adopted",
-        Outcome::NotAdopted => "not-adopted",
-        Outcome::Unresolved { .. } => "unresolved",
-    }
+    if counting { "counting" } else { determination.outcome.name() }
 }
 
 /// How many constituencies have which outcome, each with its name in a word or two.

@@ -159,21 +159,7 @@ pub(super) fn determined(ballot: &Ballot, outcome: Outcome, course: Course) -> D
 }
 
 fn word(outcome: &Outcome) -> Value {
-    let word = match outcome {
-        Outcome::Elected { .. } => "outcome-elected",
-        Outcome::Runoff { .. } => "outcome-runoff",
-        Outcome::RepeatElection => "outcome-repeat-election",
-        Outcome::Leads { .. } => "outcome-leads",
-        Outcome::Figures => "outcome-figures",
-        Outcome::NotElected => "outcome-not-elected",
-        Outcome::Seats { .. } => "outcome-seats",
-        Outcome::NotDistributed => "outcome-not-distributed",
-        Outcome::NotValid => "outcome-not-valid",
-        Outcome::Adopted => "outcome-adopted",
-        Outcome::NotAdopted => "outcome-not-adopted",
-        Outcome::Unresolved { .. } => "outcome-unresolved",
-    };
-    Value::Word(word.to_owned())
+    Value::Word(format!("outcome-{}", outcome.name()))
 }
 
 /// The options that an outcome is about.
