@@ -2,9 +2,12 @@
 //!
 //! Each crate lists its texts with their translations in its module `texts`, by [`texts!`](macro@texts). [`say!`](macro@say) makes a message of one, as `format!` makes
 //! a text. One that is not listed does not compile, and one that nobody says is dead code. `saylau_tally::message` has both, and what they make.
+//!
+//! `{rows|row|rows}` is the plural form that the number `rows` takes. Russian has three, as after 1, 2 and 5: `{rows|строка|строки|строк}`.
 
 #![forbid(unsafe_code)]
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 use proc_macro2::{Ident, TokenStream, TokenTree};
@@ -74,16 +77,28 @@ fn arm(of: &TokenStream, attributes: &[Attribute], fields: &Fields) -> Result<To
     Ok(quote!(#of { #(#bound),* } => #said,))
 }
 
-/// The places for values in a text, each with the name of the value, or its number where it has none. Other braces are a part of the text:
-/// `write { a = 1 }`.
-fn places(text: &str) -> Vec<(Range<usize>, String)> {
+/// A place for a value in a text.
+struct Place {
+    at: Range<usize>,
+    /// The name of the value, or its number where it has none.
+    name: String,
+    /// The plural forms that the value chooses from, with `|` between them; none where the value itself is printed.
+    forms: Option<String>,
+}
+
+/// The places for values in a text. Other braces are a part of the text: `write { a = 1 }`.
+fn places(text: &str) -> Vec<Place> {
     let (mut places, mut unnamed) = (Vec::new(), 0..);
     for (start, _) in text.match_indices('{') {
-        let Some((name, _)) = text[start + 1..].split_once('}') else { break };
+        let Some((inside, _)) = text[start + 1..].split_once('}') else { break };
+        let (name, forms) = inside.split_once('|').map_or((inside, None), |(name, forms)| (name, Some(forms)));
         if name.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '_') {
             let number = if name.is_empty() { unnamed.next() } else { None };
-            let at = start..start + name.len() + 2;
-            places.push((at, number.map_or_else(|| name.to_owned(), |number: usize| number.to_string())));
+            places.push(Place {
+                at: start..start + inside.len() + 2,
+                name: number.map_or_else(|| name.to_owned(), |number: usize| number.to_string()),
+                forms: forms.map(str::to_owned),
+            });
         }
     }
     places
@@ -92,7 +107,7 @@ fn places(text: &str) -> Vec<(Range<usize>, String)> {
 /// The names of the values in a text, in their order.
 fn names(text: &LitStr) -> Vec<String> {
     let mut names: Vec<String> = Vec::new();
-    for (_, name) in places(&text.value()) {
+    for Place { name, .. } in places(&text.value()) {
         if !names.contains(&name) {
             names.push(name);
         }
@@ -100,14 +115,25 @@ fn names(text: &LitStr) -> Vec<String> {
     names
 }
 
-/// A text in which each value is the character of its number among `names`: no text holds one of the first nine.
-fn numbered(text: &LitStr, names: &[String]) -> Result<String> {
+/// The names of the values that a text prints.
+fn printed(text: &LitStr) -> BTreeSet<String> {
+    places(&text.value()).into_iter().filter(|place| place.forms.is_none()).map(|place| place.name).collect()
+}
+
+/// A text as `Message::new` takes it: each value is the character of its number among `names`, and no text holds one of the first nine. A plural
+/// has as many `forms` as the language of the text.
+fn numbered(text: &LitStr, names: &[String], forms: usize) -> Result<String> {
     let mut said = text.value();
-    for (at, name) in places(&said).into_iter().rev() {
-        let number = names.iter().position(|other| *other == name).and_then(|number| u8::try_from(number).ok());
-        let number = number.filter(|number| *number < b'\t');
-        let number = number.ok_or_else(|| Error::new_spanned(text, format!("there is no value `{name}`")))?;
-        said.replace_range(at, char::from(number).encode_utf8(&mut [0]));
+    for place in places(&said).into_iter().rev() {
+        let number = names.iter().position(|name| *name == place.name).and_then(|number| u8::try_from(number).ok());
+        let number = number.filter(|number| *number < b'\t').map(char::from);
+        let number = number.ok_or_else(|| Error::new_spanned(text, format!("there is no value `{}`", place.name)))?;
+        let written = match place.forms {
+            None => number.to_string(),
+            Some(given) if given.split('|').count() == forms => format!("\u{e}{number}{given}\u{f}"),
+            Some(_) => return Err(Error::new_spanned(text, format!("a plural has {forms} forms in this language"))),
+        };
+        said.replace_range(place.at, &written);
     }
     Ok(said)
 }
@@ -129,11 +155,11 @@ impl Parse for Texts {
             let [english, kazakh, russian]: [LitStr; 3] = [input.parse()?, input.parse()?, input.parse()?];
             let (name, names, span) = (constant(&english), names(&english), english.span());
             for translation in [&kazakh, &russian] {
-                if self::names(translation).len() != names.len() {
+                if printed(translation) != printed(&english) {
                     return Err(Error::new_spanned(translation, format!("the values are: {}", names.join(", "))));
                 }
             }
-            let (kazakh, russian) = (numbered(&kazakh, &names)?, numbered(&russian, &names)?);
+            let (kazakh, russian) = (numbered(&kazakh, &names, 2)?, numbered(&russian, &names, 3)?);
             constants.extend(quote_spanned!(span=> pub(crate) const #name: [&str; 2] = [#kazakh, #russian];));
         }
         Ok(Self(constants))
@@ -180,7 +206,7 @@ impl Said {
             quote!(::saylau_tally::message::ToMessage::to_message(&(#value)))
         });
         let values: Vec<TokenStream> = values.collect();
-        let said = numbered(text, &names)?;
+        let said = numbered(text, &names, 2)?;
         // Where there are only values, there is nothing to translate.
         let texts = if said.contains(char::is_alphabetic) {
             let constant = constant(text);

@@ -26,14 +26,21 @@ impl Message {
         Self(Said::Fixed(texts))
     }
 
-    /// A text in which each value stands where the character of its number does.
+    /// A text in which each value stands where the character of its number does. Between U+000E and U+000F stand such a character and the
+    /// plural forms that its value chooses from.
     pub fn new(texts: &[&str; 3], values: &[Self]) -> Self {
         let filled = |language: Language| {
-            let mut said = String::new();
-            for letter in texts[language as usize].chars() {
-                match usize::try_from(u32::from(letter)).ok().and_then(|number| values.get(number)) {
-                    Some(value) => said += value.get(language),
-                    None => said.push(letter),
+            let value = |letter: char| Some(values.get(usize::try_from(u32::from(letter)).ok()?)?.get(language));
+            let (mut said, mut letters) = (String::new(), texts[language as usize].chars());
+            while let Some(letter) = letters.next() {
+                if letter == '\u{e}' {
+                    let number = letters.next().and_then(value).unwrap_or_default();
+                    let forms: String = letters.by_ref().take_while(|letter| *letter != '\u{f}').collect();
+                    said += plural_form(number, &forms, language);
+                } else if let Some(value) = value(letter) {
+                    said += value;
+                } else {
+                    said.push(letter);
                 }
             }
             said
@@ -75,6 +82,30 @@ impl Message {
             _ => Self::same(text),
         }
     }
+}
+
+/// The plural form that a number takes in a language: `one`, `few`, `many` or `other`, as the CLDR names them.
+#[doc(hidden)]
+pub fn plural(number: u64, language: Language) -> &'static str {
+    match (language, number % 10, number % 100) {
+        (Language::Russian, 1, tens) if tens != 11 => "one",
+        (Language::Russian, 2..=4, tens) if !(12..=14).contains(&tens) => "few",
+        (Language::Russian, ..) => "many",
+        _ if number == 1 => "one",
+        _ => "other",
+    }
+}
+
+/// The one of `forms` that goes with a number, whose thousands may be grouped.
+fn plural_form<'f>(number: &str, forms: &'f str, language: Language) -> &'f str {
+    let number = number.replace(|letter: char| !letter.is_ascii_digit(), "").parse().unwrap_or(0);
+    let mut forms = forms.split('|');
+    let form = match plural(number, language) {
+        "one" => forms.next(),
+        "few" => forms.nth(1),
+        _ => forms.next_back(),
+    };
+    form.unwrap_or_default()
 }
 
 impl Default for Message {
@@ -149,5 +180,17 @@ mod tests {
         let message = Message::new(&["\u{1}: \u{0}", "\u{0}: \u{1}", "\u{0}, \u{1}"], &[reason, 17_u64.to_message()]);
         assert_eq!(Language::ALL.map(|language| message.get(language)), ["17: себеп", "причина: 17", "reason, 17"]);
         assert_eq!(message.to_string(), "reason, 17");
+    }
+
+    #[test]
+    fn a_number_chooses_its_plural_form() {
+        let texts = ["\u{0} жол", "\u{0} \u{e}\u{0}строка|строки|строк\u{f}", "\u{0} \u{e}\u{0}row|rows\u{f}."];
+        let said = |rows: &str, language| Message::new(&texts, &[Message::same(rows)]).get(language).to_owned();
+        assert_eq!(
+            ["1", "21", "1,001"].map(|rows| said(rows, Language::English)),
+            ["1 row.", "21 rows.", "1,001 rows."]
+        );
+        let russian = ["21", "3", "12", "0"].map(|rows| said(rows, Language::Russian));
+        assert_eq!(russian, ["21 строка", "3 строки", "12 строк", "0 строк"]);
     }
 }

@@ -137,20 +137,7 @@ pub fn date(date: Date, language: Language) -> String {
 
 /// The plural form that a number takes in a language: `one`, `few`, `many` or `other`, as the CLDR names them.
 pub fn plural(number: u64, language: Language) -> &'static str {
-    match language {
-        Language::Russian => match (number % 10, number % 100) {
-            (1, tens) if tens != 11 => "one",
-            (2..=4, tens) if !(12..=14).contains(&tens) => "few",
-            _ => "many",
-        },
-        Language::Kazakh | Language::English => {
-            if number == 1 {
-                "one"
-            } else {
-                "other"
-            }
-        }
-    }
+    saylau_tally::message::plural(number, language)
 }
 
 fn with_percent_sign(number: &str, language: Language) -> String {
