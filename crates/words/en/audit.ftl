@@ -1,7 +1,7 @@
 # What an audit by hand says: the plan, the stations that were drawn, what their paper shows.
 
 audit-heading = { $contest }: audit by hand, risk limit { $limit }
-audit-plan = If no error is found, { $draws } draws confirm the outcome: about { $stations } of { $all-stations } stations, with { $ballots } of { $all-ballots } ballots.
+audit-plan = If no error is found, the outcome is confirmed after draw { $draws }: about { $stations } of { $all-stations } stations, with { $ballots } of { $all-ballots } ballots.
 audit-plan-too-many = More than { $draws } draws would be needed to confirm the outcome.
 audit-dear = Counting every station again costs no more and leaves no risk: do that instead.
 audit-dearest = Hardest to rule out: { $change }.
@@ -11,11 +11,11 @@ audit-next = Publish every protocol first, then throw at least 24 digits in publ
 audit-together = { $row } is one row for several stations: { $stations }. Count them all and write down the sum.
 audit-fetch = Stations to count by hand, in this order: { $stations }
 audit-more = … and { $stations } more
-audit-risk = Risk after { $draws } draws: { $risk }; the limit is { $limit }.
+audit-risk = The risk after draw { $draws } is { $risk }; the limit is { $limit }.
 audit-exactly = Exactly: { $fraction }
 audit-exactly-in-file = The exact fraction is in { $file }.
-audit-agree = Every protocol that was checked agrees with what was found: { $stations }.
-audit-differ = Protocols that differ from what was found: { $differing } of { $stations }. Reported → found:
+audit-agree = Every protocol that was checked ({ $stations } in all) agrees with what was found.
+audit-differ = The count by hand differs from { $differing } of the protocols checked ({ $stations } in all). Reported → found:
 audit-confirmed = Confirmed: the ballots of the stations drawn support the outcome.
 audit-draw-on = Not confirmed yet. The next stations to count are in the sheet, with empty cells.
 audit-count-all = Count every station again. That count is the result.
@@ -24,7 +24,10 @@ audit-because-more-ballots = Station { $station } holds more ballots than it can
 audit-because-whole-bound = Station { $station } is wrong by as much as it can be, so that no further station could confirm the outcome.
 audit-because-too-many-draws = More than { $draws } draws would be needed.
 audit-holds = The audit holds: it follows from the result, the seed and the counts.
-audit-fails = The audit is NOT verified. Checks that failed: { $failed }.
+audit-fails = The audit is NOT verified. { $failed } { $failed-plural ->
+        [one] check
+       *[other] checks
+    } failed.
 audit-sheet-title = Count by hand
 audit-sheet-figure = Ballots
 audit-sheet-counted = Counted

@@ -47,8 +47,14 @@ step-months-before-the-end = The term ends on { $term_end }; not later than { $n
      [one] month
     *[other] months
  } before that. The last day is { $last }.
-step-within-hours = From { $from }, within { $hours } hours: until { $last }.
-step-not-before-hours = Counted from { $event }, { $from }: at least { $hours } hours must pass. Not before { $first }.
+step-within-hours = From { $from }, within { $hours } { $hours-plural ->
+        [one] hour
+       *[other] hours
+    }: until { $last }.
+step-not-before-hours = Counted from { $event }, { $from }: at least { $hours } { $hours-plural ->
+        [one] hour
+       *[other] hours
+    } must pass. Not before { $first }.
 step-between-months = Counted from { $event }, { $from }: the first day is { $first }, the last { $last }.
 step-term-end-given = The end of the term is given: { $event }, { $last }.
 step-term-end = The term is { $years } { $years-plural ->
@@ -61,31 +67,31 @@ step-until-the-next-oath = The powers end when the next President takes the oath
 step-second-wednesday-of-january = Elected on { $elected }. The second Wednesday of the next January is { $day }.
 step-regular-session = The first working day of September is { $first }, the last one of June { $last }.
 step-not-known = Not known: { $event }.
-step-coincides-with-parliament = A new Parliament is elected on that day: { $day }.
-step-coincides-with-majilis = Deputies of the Majilis are elected on that day: { $day }.
+step-coincides-with-parliament = A new Parliament is elected on that day, { $day }.
+step-coincides-with-majilis = Deputies of the Majilis are elected on that day, { $day }.
 step-suspended-by-appeal = An appeal to the Constitutional Council, { $from }, suspends the inauguration.
-step-last-year-of-the-term = The last year of the term: { $from } to { $term_end }.
-step-year-after-dissolution = Within a year after the previous dissolution: { $from } to { $last }.
+step-last-year-of-the-term = The last year of the term, { $from } to { $term_end }.
+step-year-after-dissolution = Within a year after the previous dissolution, { $from } to { $last }.
 step-emergency = A state of emergency or martial law since { $from }.
-step-last-six-months = The last six months of the President's term: { $from } to { $term_end }.
-step-third-in-a-year = The third time in a year: { $first }, { $second }, { $third }.
-step-third-in-twelve-months = The third time in twelve months, though not in one calendar year: { $first }, { $second }, { $third }. The text does not say which year it means.
-step-end-of-month-disputed = In time counting forwards and not counting backwards: { $first } to { $last }.
+step-last-six-months = The last six months of the President's term, { $from } to { $term_end }.
+step-third-in-a-year = The third time in a year ({ $first }, { $second }, { $third }).
+step-third-in-twelve-months = The third time in twelve months, though not in one calendar year ({ $first }, { $second }, { $third }). The text does not say which year it means.
+step-end-of-month-disputed = The days from { $first } to { $last } are in time counting forwards and not counting backwards.
 step-long-before-the-end = Until { $last } no deadline forbids it, but a regular election is held because a term ends, and this one runs to { $term_end }.
 step-did-not-happen = There was no such event: { $event }.
 step-not-a-regular-election = Not a regular election: { $day }. The day of the oath is that of regular ones.
 step-wording-begins = The provision is in force in this wording since { $from }.
 step-another-constitution = Another Constitution is in force since { $from }.
 
-step-wording-not-held = The wording in force since { $from } is not held: the dates follow the earlier one, and no verdict is given.
+step-wording-not-held = The wording in force since { $from } is not held, so the dates follow the earlier one, and no verdict is given.
 step-appeal-not-known = It is not known whether there was an appeal to the Constitutional Council, which would suspend the inauguration.
 step-oath-after-suspension-silent = When a suspended oath is taken the text does not say.
-step-time-not-known = The time of day is not known, only the day: { $event }.
+step-time-not-known = Only the day of { $event } is known, not the time.
 step-stands-still = The term stands still from { $from } to { $last }, while the Constitutional Council considers the law.
-step-over-recess = It goes on after the recess of the Parliament, in July and August. Counted through it, the term would have ended on { $otherwise }; for terms before 3 October 2013 that is a reading.
+step-over-recess = It goes on after the recess of the Parliament, in July and August. Counted through it, the term would have ended on { $otherwise }; for terms before 3 October 2013 that is a reading of the law.
 step-akims-end = The powers of the akims of the oblasts, the major cities and the capital end when the newly elected President takes office.
-step-shortened-to-ten-days = The term is shortened to ten days: so the official texts in Kazakh and Russian; an English translation that says by ten days has no force.
-step-closed-at-eight = The hours of voting are not given: the count is taken to begin at { $from }.
+step-shortened-to-ten-days = The term is shortened to ten days, as the official texts in Kazakh and Russian say; an English translation that says by ten days has no force.
+step-closed-at-eight = The hours of voting are not given, so the count is assumed to begin at { $from }.
 
 word-matter-president-term = The President's term of office
 word-matter-president-election = Regular election of the President

@@ -5,7 +5,10 @@ absences-more = Absent more than three times:
 absences-perhaps = Perhaps absent more than three times:
 absences-fewer = Absent, not more than three times:
 absences-none = Nobody was absent.
-absences-of = { $member }: { $absent }
+absences-of = { $member }: { $absent } { $absent-plural ->
+        [one] absence
+       *[other] absences
+    }
 absences-unclear = not clear: { $days }
 absences-reasons = Absence without a good reason for more than three times leads to a penalty (Constitution, Art. 52(2)). Whether there was a good reason the lists do not say; absences from committees come on top. The Chamber decides: saylau vote LIST --motion deputy-penalty --fact absences=NUMBER
 
@@ -14,7 +17,19 @@ vote-outcome-line = Outcome: { $outcome }
 vote-figures = { $body }: total number { $total }; present { $present }; for { $for }, against { $against }, abstained { $abstained }
 vote-signatures = { $body }: total number { $total }; signed { $for }
 vote-reasons = Why:
-vote-findings = Findings: { $findings }. Rows set aside: { $rows }.
+vote-findings = { $findings-any ->
+        [yes] { $findings } { $findings-plural ->
+            [one] remark
+           *[other] remarks
+        }
+       *[no] No remarks
+    } on the votes. { $rows-any ->
+        [yes] { $rows } { $rows-plural ->
+            [one] row was
+           *[other] rows were
+        }
+       *[no] No row was
+    } set aside.
 vote-kicker = Vote
 vote-wording = By the Constitution in its wording of { $name }.
 vote-other-wording = On the day of the vote the Constitution was in another wording.
@@ -44,8 +59,8 @@ column-not-known = Not known
 case-heading = Procedure: { $procedure }
 case-event = { $moment } · { $event }: { $from } → { $to }
 case-lapse = { $moment } · the term ran out: { $from } → { $to }
-case-refused = { $moment } · { $event }: REFUSED; stays: { $from }
-case-open = { $moment } · { $event }: NOT DECIDED; stays for now: { $from }
+case-refused = { $moment } · { $event }: REFUSED; the case stays at “{ $from }”
+case-open = { $moment } · { $event }: NOT DECIDED; for now the case stays at “{ $from }”
 case-state = State: { $state }
 case-ended = Nothing can follow.
 case-due = By { $last } at the latest
@@ -58,32 +73,71 @@ case-next-after = only after { $moment }
 step-presence-missed = { $body }, quorum: present { $part } of a total number of { $total }; { $short } short of the { $needed } needed.
 step-presence-exact = { $body }, quorum: present { $part } of a total number of { $total }; exactly the { $needed } needed.
 step-presence-exceeded = { $body }, quorum: present { $part } of a total number of { $total }; { $spare } more than the { $needed } needed.
-step-bar-missed = { $body }: votes for { $part } of a total number of { $total }; { $short } short of the { $needed } needed.
-step-bar-exact = { $body }: votes for { $part } of a total number of { $total }; exactly the { $needed } needed.
-step-bar-exceeded = { $body }: votes for { $part } of a total number of { $total }; { $spare } more than the { $needed } needed.
+step-bar-missed = { $body }: { $part } { $part-plural ->
+        [one] vote
+       *[other] votes
+    } for, of a total number of { $total }; { $short } short of the { $needed } needed.
+step-bar-exact = { $body }: { $part } { $part-plural ->
+        [one] vote
+       *[other] votes
+    } for, of a total number of { $total }; exactly the { $needed } needed.
+step-bar-exceeded = { $body }: { $part } { $part-plural ->
+        [one] vote
+       *[other] votes
+    } for, of a total number of { $total }; { $spare } more than the { $needed } needed.
 step-signatures-missed = { $body }: signed { $part } of a total number of { $total }; { $short } short of the { $needed } needed.
 step-signatures-exact = { $body }: signed { $part } of a total number of { $total }; exactly the { $needed } needed.
 step-signatures-exceeded = { $body }: signed { $part } of a total number of { $total }; { $spare } more than the { $needed } needed.
-step-votes-do-not-add-up = { $body }: the figures contradict each other: more votes than present, or more present than the total number.
+step-votes-do-not-add-up = { $body }: the figures contradict each other, with more votes than present, or more present than the total number.
 step-presence-not-stated = { $body }: how many were present is not stated, so the quorum cannot be checked.
-step-total-cannot-be = { $body }: a body of { $seats } seats cannot vote with a total number of { $total }. Correct the total number, or state the seats.
-step-chairperson-decides = { $body }: equal votes, { $votes } on either side. The vote of the Chairperson decides, and it was: { $chairperson }.
+step-total-cannot-be = { $body }: a body of { $seats } { $seats-plural ->
+        [one] seat
+       *[other] seats
+    } cannot vote with a total number of { $total }. Correct the total number, or state the seats.
+step-chairperson-decides = { $body }: equal votes, { $votes } on either side. The vote of the Chairperson decides, and it was { $chairperson }.
 step-vote-is-repeated = Equal votes, { $votes } on either side, without the Chairperson. Whoever stands in for him has no deciding vote: the vote is held again with a member who was absent.
 step-facts-missing = Needed to decide, and stated by nobody: { $facts }.
 step-facts-supposed = Nobody stated whether there is this impediment, and the outcome holds only where there is none: { $facts }.
-step-total-number-open = { $body }: { $in_office } of { $seats } seats are filled, and no law says which of the two is the total number. Of the seats { $needed_of_seats } are needed: { $by_seats }. Of those in office { $needed_in_office } are needed: { $by_in_office }. A ruling is stated as total_number = "seats" or "in-office".
-step-accusation-base-reading = The provision says "majority of the deputies" and not "of the total number"; the total number is taken, as in the next sentence of the paragraph.
+step-total-number-open = { $body }: { $in_office } of { $seats } { $seats-plural ->
+        [one] seat
+       *[other] seats
+    } { $in_office-plural ->
+        [one] is
+       *[other] are
+    } filled, and no law says which of the two is the total number. Of the seats { $needed_of_seats } { $needed_of_seats-plural ->
+        [one] is
+       *[other] are
+    } needed ({ $by_seats }). Of those in office { $needed_in_office } { $needed_in_office-plural ->
+        [one] is
+       *[other] are
+    } needed ({ $by_in_office }). A ruling is stated as total_number = "seats" or "in-office".
+step-accusation-base-reading = The provision says "majority of the deputies" and not "of the total number"; the total number is used, as in the next sentence of the paragraph.
 step-quorum-set-elsewhere = The quorum of this body is not in the Constitution and is not checked here.
-step-vacant-seats = { $body }: { $in_office } of { $seats } seats are filled. Of the seats { $needed_of_seats } are needed, of those in office { $needed_in_office }; the outcome is the same.
-step-council-abstention = Abstained: { $abstained }. Members of the Constitutional Council who are present may not abstain.
-step-hangs-on-doubt = { $body }: votes that cannot be known: { $votes }. The outcome depends on them; see the findings.
+step-vacant-seats = { $body }: { $in_office } of { $seats } { $seats-plural ->
+        [one] seat
+       *[other] seats
+    } { $in_office-plural ->
+        [one] is
+       *[other] are
+    } filled. Of the seats { $needed_of_seats } { $needed_of_seats-plural ->
+        [one] is
+       *[other] are
+    } needed, of those in office { $needed_in_office }; the outcome is the same.
+step-council-abstention = { $abstained } { $abstained-plural ->
+        [one] member
+       *[other] members
+    } abstained. Members of the Constitutional Council who are present may not abstain.
+step-hangs-on-doubt = { $body }: the outcome depends on { $votes } { $votes-plural ->
+        [one] vote
+       *[other] votes
+    } that cannot be known; see the remarks on the votes.
 step-vote-outcome = { $motion }: { $outcome }.
 
-step-condition-fifth-of-parliament = Initiative of not less than one fifth of the total number of deputies of the Parliament: initiators { $initiators }, total number { $total }, needed { $needed }: { $result }.
-step-condition-third-of-majilis = Initiative of not less than one third of the total number of deputies of the Majilis: initiators { $initiators }, total number { $total }, needed { $needed }: { $result }.
-step-condition-third-of-chamber = Initiative of not less than one third of the total number of deputies of the Chamber: initiators { $initiators }, total number { $total }, needed { $needed }: { $result }.
-step-condition-proposed-by = Who proposes: { $by }: { $result }.
-step-condition-two-readings = Not less than two readings; held: { $readings }: { $result }.
+step-condition-fifth-of-parliament = Initiative of not less than one fifth of the total number of deputies of the Parliament (initiators { $initiators }, total number { $total }, needed { $needed }): { $result }.
+step-condition-third-of-majilis = Initiative of not less than one third of the total number of deputies of the Majilis (initiators { $initiators }, total number { $total }, needed { $needed }): { $result }.
+step-condition-third-of-chamber = Initiative of not less than one third of the total number of deputies of the Chamber (initiators { $initiators }, total number { $total }, needed { $needed }): { $result }.
+step-condition-proposed-by = Who proposes ({ $by }): { $result }.
+step-condition-two-readings = Not less than two readings (the number held is { $readings }): { $result }.
 step-condition-concluded = Conclusion of the body required ({ $expert }): { $result }.
 step-condition-equal-commission = Commission of equal numbers from each Chamber and of physicians; Senate { $senate }, Majilis { $majilis }, physicians { $physicians }: { $result }.
 step-condition-secret = Secret ballot: { $result }.
@@ -91,36 +145,36 @@ step-condition-month-from-objections = Objections presented { $since }; last day
 step-condition-two-months-from-accusation = Accusation brought { $since }; last day for the decision { $last }; day of the vote { $date }: { $result }. After the last day the accusation is rejected.
 step-condition-six-months-from-first-appeal = Six months have expired since the first appeal; first appeal { $since }, vote { $moment }: { $result }.
 step-condition-48-hours-from-call = Not earlier than 48 hours after the question was raised; raised { $since }, vote { $moment }: { $result }.
-step-condition-twice-a-year = Not more than twice a year; used before in this year: { $before }: { $result }.
+step-condition-twice-a-year = Not more than twice a year (the number of earlier uses this year is { $before }): { $result }.
 step-condition-delegated-for-a-year = Powers delegated for not more than one year; from { $from } until { $until }: { $result }.
-step-condition-stated = Required: { $fact }: { $result }.
-step-condition-unless = Impediment: { $fact }; stated: { $stated }. The condition that there is none: { $result }.
-step-condition-not-acting-president = Whoever took over the powers of the President may not initiate amendments to the Constitution; proposed by: { $by }: { $result }.
-step-condition-chairperson-nominated = Nominated by the President in the Senate, by the deputies in the Majilis; nominated by: { $by }: { $result }.
+step-condition-stated = Precondition ({ $fact }): { $result }.
+step-condition-unless = Is there this impediment ({ $fact })? The answer given is “{ $stated }”. The condition that there is none: { $result }.
+step-condition-not-acting-president = Whoever took over the powers of the President may not initiate amendments to the Constitution (the proposer is { $by }): { $result }.
+step-condition-chairperson-nominated = Nominated by the President in the Senate, by the deputies in the Majilis (here, { $by }): { $result }.
 step-condition-government-resolution = A draft that costs the state has the positive resolution of the Government: { $result }.
 step-condition-not-in-last-six-months = Not in the last six months of the President's term; it ends { $ends }, day of the act { $date }: { $result }.
 step-condition-year-from-dissolution = Not within a year after the previous dissolution; previous dissolution { $since }, now { $moment }: { $result }.
 
 step-event-happened = { $event } → { $state }.
-step-vote-changed-nothing = { $event }: the vote changes nothing; the state stays: { $state }.
+step-vote-changed-nothing = { $event }: the vote changes nothing; the case stays at “{ $state }”.
 step-term-ran-out = The term ran out on { $last }; what follows by itself: { $state }.
 step-term-ran-out-silently = The term ran out on { $last }, and the Constitution does not say what follows. The state stays: { $state }.
-step-refused-order = Out of order: { $event } is not possible in this state: { $state }.
+step-refused-order = Out of order: { $event } is not possible while the case stands at “{ $state }”.
 step-refused-early = Too early: { $event } in the state { $state }; the term is counted from { $since } and is not over.
 step-refused-late = Too late, and without effect: { $event }; the last day was { $last }. The state is: { $state }.
 step-happened-late = Late: { $event }; the last day was { $last }. The law does not say what follows from the delay, and the act stands.
-step-term-over-recess = In time: { $event }. The term would have ended on { $otherwise }; it does not run out while the Parliament is not in session, and the last day is { $last }. For terms before 3 October 2013 that is a reading.
+step-term-over-recess = In time: { $event }. The term would have ended on { $otherwise }; it does not run out while the Parliament is not in session, and the last day is { $last }. For terms before 3 October 2013 that is a reading of the law.
 step-waits-for-an-answer = Not decided: { $event }. Something before it waits for an answer, and nothing follows until it is given; the case stands at “{ $state }”.
 step-refused-backwards = { $event } is dated before what happened last; the state stays: { $state }.
-step-condition-absent = Absent without a good reason more than three times, or let another vote; absences: { $absences }: { $result }.
-step-condition-seven-committees = No more than seven standing committees; with this one: { $committees }: { $result }.
+step-condition-absent = Absent without a good reason more than three times, or let another vote (the number of absences is { $absences }): { $result }.
+step-condition-seven-committees = No more than seven standing committees (with this one the number is { $committees }): { $result }.
 step-condition-not-rejected = Not rejected by two thirds of all deputies of each Chamber: { $result }.
 step-outside-the-session = The vote was held on { $date }, between two regular sessions: then only an extraordinary joint session sits, and only on the issues it was called for.
-step-refused-other-body = { $event }: the first appeal was made by the other Chamber ({ $first }), and each acts for itself. For this one ({ $body }) it is the first, which belongs in a case of its own; the state stays: { $state }.
+step-refused-other-body = { $event }: the first appeal was made by the other Chamber ({ $first }), and each acts for itself. For this one ({ $body }) it is the first, which belongs in a case of its own; this case stays at “{ $state }”.
 step-refused-without-vote = { $event } is a vote ({ $motion }), and the votes of the bodies it needs are not given, or others are.
 step-refused-without-referendum = { $event }: the figures of the referendum are not given or contradict each other.
-step-referendum-valid = The referendum is valid if more than half of those entitled took part: { $part } of { $total }.
-step-referendum-adopted = Adopted if more than half of those who took part voted for: { $part } of { $total }.
+step-referendum-valid = The referendum is valid if more than half of those entitled took part; { $part } of { $total } did.
+step-referendum-adopted = Adopted if more than half of those who took part voted for; { $part } of { $total } did.
 step-effect-draft-deemed-adopted = The draft is deemed adopted without a vote.
 step-effect-government-must-resign = The Government has to submit its resignation to the President.
 step-effect-dissolution-possible = The President may dissolve the Parliament.
@@ -451,7 +505,10 @@ finding-deputy-repeated = { $deputy } ({ $body }) stands here again with the sam
 finding-deputy-votes-differ = { $deputy } ({ $body }) stands with different votes; none of them is counted.
     .heading = Different votes of one deputy
     .help = Find out which vote was cast, and remove the other row.
-finding-deputy-without-vote = { $body }: deputies without a vote of their own, taken as absent: { $deputies }.
+finding-deputy-without-vote = { $deputies } ({ $body }) cast no vote of their own and { $deputies-plural ->
+        [one] counts
+       *[other] count
+    } as absent.
     .heading = Deputies without a vote
     .help = Add the missing votes, if they were cast.
 finding-vote-unreadable = The vote of { $deputy } ({ $body }) is none that is known here; it is not counted.

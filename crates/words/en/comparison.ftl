@@ -2,18 +2,27 @@
 
 comparison-first = First
 comparison-second = Second
-comparison-edition = edition “{ $name }” of the law
+comparison-edition = version “{ $name }” of the law
 comparison-equal = No differences.
-comparison-members = Members of the record that differ: { $members }
+comparison-members = Parts of record.json that differ: { $members }
 comparison-outcome = Outcome, { $place }
 comparison-sum = Sum, { $place }
 comparison-station = Station { $station }, { $place }
 comparison-station-first = Station { $station }, { $place }: in the first result only
 comparison-station-second = Station { $station }, { $place }: in the second result only
 comparison-none = none
-comparison-stations = { $place }: stations that differ: { $stations }
-comparison-gone = Findings that are gone: { $findings }
-comparison-new = New findings: { $findings }
+comparison-stations = { $place }: { $stations } { $stations-plural ->
+        [one] station differs
+       *[other] stations differ
+    }
+comparison-gone = { $findings } { $findings-plural ->
+        [one] remark is
+       *[other] remarks are
+    } gone
+comparison-new = { $findings } new { $findings-plural ->
+        [one] remark
+       *[other] remarks
+    }
 comparison-more = and { $more } more; --json has all
 comparison-follows = The second replaces the first.
 comparison-precedes = The first replaces the second.

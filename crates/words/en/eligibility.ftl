@@ -10,57 +10,93 @@ eligible-eligible = eligible
 eligible-not-eligible = not eligible
 eligible-cannot-be-established = cannot be established
 eligible-wording-not-held = the wording in force on that day is not held
-eligible-summary = In all: { $all }; eligible: { $eligible }; not eligible: { $not }; cannot be established: { $unknown }.
+eligible-summary = Of { $all } { $all-plural ->
+        [one] person
+       *[other] people
+    }, { $eligible } { $eligible-plural ->
+        [one] is
+       *[other] are
+    } eligible and { $not } { $not-plural ->
+        [one] is
+       *[other] are
+    } not; for { $unknown } it cannot be established.
 voter-eligible = may vote
 voter-not-eligible = may not vote
 voter-cannot-be-established = cannot be established
 voter-wording-not-held = the wording in force on that day is not held
-voter-summary = In all: { $all }; may vote: { $eligible }; may not vote: { $not }; cannot be established: { $unknown }.
+voter-summary = Of { $all } { $all-plural ->
+        [one] person
+       *[other] people
+    }, { $eligible } may vote and { $not } may not; for { $unknown } it cannot be established.
 
 step-requirement-met = Met: { $requirement }.
 step-requirement-not-met = Not met: { $requirement }.
 step-requirement-unknown = Cannot be established: { $requirement }. Missing: { $fields }.
-step-age-reached = Asked: { $years } { $years-plural ->
-     [one] year
-    *[other] years
- } of age. Counted from { $since }, complete on { $complete }; the day asked about is { $on }: reached.
-step-age-not-reached = Asked: { $years } { $years-plural ->
-     [one] year
-    *[other] years
- } of age. Counted from { $since }, complete on { $complete }; the day asked about is { $on }: not reached.
-step-citizenship-reached = Asked: { $years } { $years-plural ->
-     [one] year
-    *[other] years
- } of citizenship. Counted from { $since }, complete on { $complete }; the election is on { $on }: reached.
-step-citizenship-not-reached = Asked: { $years } { $years-plural ->
-     [one] year
-    *[other] years
- } of citizenship. Counted from { $since }, complete on { $complete }; the election is on { $on }: not reached.
-step-residence-reached = Asked: { $years } { $years-plural ->
-     [one] year
-    *[other] years
- } of residence in Kazakhstan. Counted from { $since }, complete on { $complete }; the election is on { $on }: reached.
-step-region-reached = Asked: { $years } { $years-plural ->
-     [one] year
-    *[other] years
- } of permanent residence in the region. Counted from { $since }, complete on { $complete }; the election is on { $on }: reached.
-step-region-not-reached = Asked: { $years } { $years-plural ->
-     [one] year
-    *[other] years
- } of permanent residence in the region. Counted from { $since }, complete on { $complete }; the election is on { $on }: not reached.
+step-age-reached = The law asks for { $years } { $years-plural ->
+        [one] year
+       *[other] years
+    } of age. Counted from { $since }, complete on { $complete }; the day asked about is { $on }: reached.
+step-age-not-reached = The law asks for { $years } { $years-plural ->
+        [one] year
+       *[other] years
+    } of age. Counted from { $since }, complete on { $complete }; the day asked about is { $on }: not reached.
+step-citizenship-reached = The law asks for { $years } { $years-plural ->
+        [one] year
+       *[other] years
+    } of citizenship. Counted from { $since }, complete on { $complete }; the election is on { $on }: reached.
+step-citizenship-not-reached = The law asks for { $years } { $years-plural ->
+        [one] year
+       *[other] years
+    } of citizenship. Counted from { $since }, complete on { $complete }; the election is on { $on }: not reached.
+step-residence-reached = The law asks for { $years } { $years-plural ->
+        [one] year
+       *[other] years
+    } of residence in Kazakhstan. Counted from { $since }, complete on { $complete }; the election is on { $on }: reached.
+step-region-reached = The law asks for { $years } { $years-plural ->
+        [one] year
+       *[other] years
+    } of permanent residence in the region. Counted from { $since }, complete on { $complete }; the election is on { $on }: reached.
+step-region-not-reached = The law asks for { $years } { $years-plural ->
+        [one] year
+       *[other] years
+    } of permanent residence in the region. Counted from { $since }, complete on { $complete }; the election is on { $on }: not reached.
 step-region-differs = Lives in { $region } and stands in { $stands_in }: not the same region.
-step-lived-years-enough = Years lived in Kazakhstan: { $lived }; asked: not fewer than { $years }. Enough.
-step-lived-years-too-few = Years lived in Kazakhstan: { $lived }; asked: not fewer than { $years }. Too few.
-step-terms-below-limit = Times elected in a row: { $terms }; not more than { $limit } are allowed. Allowed.
-step-terms-at-limit = Times elected in a row: { $terms }; not more than { $limit } are allowed. Not allowed.
-step-service-enough = Length of service: { $served_years } years { $served_months } months; asked: not less than { $years } { $years-plural ->
-     [one] year
-    *[other] years
- }. Enough.
-step-service-too-short = Length of service: { $served_years } years { $served_months } months; asked: not less than { $years } { $years-plural ->
-     [one] year
-    *[other] years
- }. Too short.
+step-lived-years-enough = Has lived in Kazakhstan for { $lived } { $lived-plural ->
+        [one] year
+       *[other] years
+    }; the law asks for at least { $years }. Enough.
+step-lived-years-too-few = Has lived in Kazakhstan for { $lived } { $lived-plural ->
+        [one] year
+       *[other] years
+    }; the law asks for at least { $years }. Too few.
+step-terms-below-limit = Elected { $terms } { $terms-plural ->
+        [one] time
+       *[other] times
+    } in a row; the limit is { $limit }. Allowed.
+step-terms-at-limit = Elected { $terms } { $terms-plural ->
+        [one] time
+       *[other] times
+    } in a row; the limit is { $limit }. Not allowed.
+step-service-enough = Has served { $served_years } { $served_years-plural ->
+        [one] year
+       *[other] years
+    } and { $served_months } { $served_months-plural ->
+        [one] month
+       *[other] months
+    }; the law asks for at least { $years } { $years-plural ->
+        [one] year
+       *[other] years
+    }. Enough.
+step-service-too-short = Has served { $served_years } { $served_years-plural ->
+        [one] year
+       *[other] years
+    } and { $served_months } { $served_months-plural ->
+        [one] month
+       *[other] months
+    }; the law asks for at least { $years } { $years-plural ->
+        [one] year
+       *[other] years
+    }. Too short.
 
 step-birthday-on-the-day = The age of { $years } is reached on the very day of the election; born on { $birth }. The whole birthday counts.
 step-leap-day-birthday = Born on 29 February, { $birth }: the age of { $years } is reached on 28 February of this year.

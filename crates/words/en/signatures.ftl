@@ -1,6 +1,15 @@
 # Who signed a result, and on its page who is to sign it.
 
-commission-must-sign = Members: { $members }. Signatures needed: { $must }. Signed so far: { $signed }.
+commission-must-sign = { $must } of { $members } { $members-plural ->
+        [one] member
+       *[other] members
+    } must sign. { $signed-any ->
+        [yes] { $signed } { $signed-plural ->
+            [one] has
+           *[other] have
+        } signed so far
+       *[no] Nobody has signed yet
+    }.
 commission-compare = Anybody can write keys into a result. Compare their fingerprints with those that the commission published before the vote, or let saylau verify do it: name them with --commission.
 commission-majority = A decision of a commission takes a majority of all of its members [Law on Elections, Art. 20].
 column-role = Role
@@ -12,10 +21,19 @@ role-secretary = secretary
 role-member = member
 
 signatures-of = Signatures, { $commission }
-signatures-claimed = Signed by { $signed } of { $members } members; needed: { $must }. These keys come from the result itself, and anybody can write keys into one: to be sure, add --commission FILE with the table of members or the election.toml that the commission published, or compare the fingerprints.
-signatures-enough = Signed by { $signed } of { $members } members of the commission that you named; needed: { $must }. Sufficient.
-signatures-short = Signed by { $signed } of { $members } members of the commission that you named; needed: { $must }. NOT SUFFICIENT.
-signatures-no-commission = The record names no commission: no signature counts.
+signatures-claimed = Signed by { $signed } of { $members } { $members-plural ->
+        [one] member
+       *[other] members
+    }; { $must } must sign. These keys come from the result itself, and anybody can write keys into one: to be sure, add --commission FILE with the table of members or the election.toml that the commission published, or compare the fingerprints.
+signatures-enough = Signed by { $signed } of { $members } { $members-plural ->
+        [one] member
+       *[other] members
+    } of the commission that you named; { $must } must sign. Sufficient.
+signatures-short = Signed by { $signed } of { $members } { $members-plural ->
+        [one] member
+       *[other] members
+    } of the commission that you named; { $must } must sign. NOT SUFFICIENT.
+signatures-no-commission = The result names no commission, so no signature counts.
 signatures-signed = signed
 signatures-not-signed = not signed
 signatures-without-key = not signed, has no key

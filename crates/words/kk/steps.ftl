@@ -1,105 +1,108 @@
 # Шешімнің әр қадамы не дейді. Кілттер мен мәндер saylau_tally::law::messages ішінде.
 
-step-base-valid = Үлес жарамды бюллетеньдер санынан есептеледі: { $base }.
-step-base-ballots = Үлес жәшіктерден алынған барлық бюллетень санынан, жарамсыздарын қоса, есептеледі: { $base }.
-step-base-ballots-summed = Үлес барлық бюллетень санынан есептеледі. Жәшіктерден алынғандардың саны көрсетілмеген, сондықтан ол қосып шығарылды: дауыстар { $votes } + { $not_counted-any ->
-        [yes] жарамсыз { $invalid } + есепке алынбайтын { $not_counted }
-       *[no] жарамсыз { $invalid }
+step-base-valid = Пайыз { $base } жарамды бюллетеньнен есептеледі.
+step-base-ballots = Пайыз жәшіктерден алынған { $base } бюллетеньнен, жарамсыздарын қоса, есептеледі.
+step-base-ballots-summed = Пайыз барлық бюллетеньнен есептеледі. Жәшіктерден алынғандардың саны көрсетілмеген, сондықтан ол қосып шығарылды: { $votes } дауыс + { $not_counted-any ->
+        [yes] { $invalid } жарамсыз + { $not_counted } есепке алынбайтын
+       *[no] { $invalid } жарамсыз
     } = { $base }.
-step-nobody-took-part = Дауыс беруге ешкім қатысқан жоқ: үлес есептейтін сан жоқ.
+step-nobody-took-part = Дауыс беруге ешкім қатысқан жоқ, сондықтан пайыз есептелмейді.
 step-figure-missing = Заңға қажет мәлімет көрсетілмеген: { $figure }.
 
-step-quorum-reached = Қатысуға құқығы бар: { $entitled }; қатысқаны: { $took_part }. Дауыс беру өткізілді деп есептеледі.
-step-quorum-missed = Қатысуға құқығы бар: { $entitled }; қатысқаны: { $took_part }. Дауыс беру өткізілмеді деп танылады.
-step-attendance-reached = Таңдаушылар: { $entitled }; келгені: { $present }. Отырыс заңды.
-step-attendance-missed = Таңдаушылар: { $entitled }; келгені: { $present }. Отырыс заңды емес.
-step-sitting-quorum-reached = Келген таңдаушылар: { $present }; дауыс беруге қатысқаны: { $took_part }. Сайлау өткізілді деп есептеледі.
-step-sitting-quorum-missed = Келген таңдаушылар: { $present }; дауыс беруге қатысқаны: { $took_part }. Сайлау өткізілмеді деп танылады.
+step-quorum-reached = Қатысуға құқығы бар { $entitled } адамнан { $took_part } адам қатысты. Дауыс беру өткізілді деп есептеледі.
+step-quorum-missed = Қатысуға құқығы бар { $entitled } адамнан { $took_part } адам қатысты. Дауыс беру өткізілмеді деп танылады.
+step-attendance-reached = { $entitled } таңдаушыдан { $present } таңдаушы келді. Отырыс заңды.
+step-attendance-missed = { $entitled } таңдаушыдан { $present } таңдаушы келді. Отырыс заңды емес.
+step-sitting-quorum-reached = Келген { $present } таңдаушыдан { $took_part } таңдаушы дауыс беруге қатысты. Сайлау өткізілді деп есептеледі.
+step-sitting-quorum-missed = Келген { $present } таңдаушыдан { $took_part } таңдаушы дауыс беруге қатысты. Сайлау өткізілмеді деп танылады.
 step-quorum-depends-on-invalid = Кворумның бар-жоғы заңды қалай түсінуге байланысты: жарамсыз бюллетеньдермен бірге { $with_invalid }, оларсыз { $without_invalid } қатысты; құқығы бары { $entitled }.
 step-sitting-depends-on-invalid = Отырыс кворумының бар-жоғы заңды қалай түсінуге байланысты: жарамсыз бюллетеньдермен бірге { $with_invalid }, оларсыз { $without_invalid } қатысты; келгені { $present }.
 
-step-majority-reached = { $option }: { $votes } дауыс, қажетті көпшілік жиналды.
-step-majority-missed = { $option }: ең көп дауыс, { $votes }, бірақ қажетті көпшілік жиналмады.
+step-majority-reached = { $option } { $votes } дауыс алып, қажетті көпшілікті жинады.
+step-majority-missed = { $option } { $votes } дауыспен алда, бірақ қажетті көпшілікті жинамады.
 step-runoff-pair = Дауыс берудің екінші туры ең көп дауыс алған екеуінің арасында өтеді: { $first } ({ $first_votes }) және { $second } ({ $second_votes }).
-step-runoff-pair-tied = Дауыс саны тең, әрқайсысында { $votes }: { $options }. Екінші турда оларға қалған орын: { $choose }. Орынды кім алатынын заң айтпайды.
+step-runoff-pair-tied = { $options } тең, { $votes } дауыстан алды, ал екінші турда оларға { $choose } орын қалды. Орынды кім алатынын заң айтпайды.
 step-no-pair = Кандидат біреу ғана, сондықтан екінші турға жұп жоқ.
 step-no-second-round = Ереже екінші турды көздемейді.
 
 step-second-round-waits = Екінші турға кімдер шығатынын бірінші тур әлі анықтаған жоқ.
-step-dropped-out = Екінші турға дейін шығып қалды: { $option }.
-step-second-round-pair = Екінші турға қатысады: { $first } және { $second }.
+step-dropped-out = { $option } екінші турға дейін шығып қалды.
+step-second-round-pair = Екінші турға { $first } және { $second } қатысады.
 step-pair-incomplete = Екінші турға толық жұп қалмады. Қалғаны: { $options }.
-step-second-round-elected = { $option }: { $votes } дауыс, бұл { $other } алған дауыстан көп ({ $other_votes }).
-step-second-round-tied = Екінші турда дауыс саны тең, әрқайсысында { $votes }: { $options }.
+step-second-round-elected = { $option } { $votes } дауыс алды, бұл { $other } алған дауыстан көп ({ $other_votes }).
+step-second-round-tied = { $options } екінші турда тең, { $votes } дауыстан алды.
 step-repeat-election = Кандидаттар жаңадан ұсынылып, қайта сайлау өткізіледі.
 step-repeated-within-two-months = Сайлау жарамсыз; ол екі ай ішінде қайта өткізіледі.
 step-elected-without-vote = Тек { $option } қалды, ол дауыс берусіз сайланды.
 step-replacement-not-at-hand = Екінші турда босаған орынды біреу ала ма, кім алады – қолда жоқ заң редакциясында айтылған. Дауыс саны бойынша келесілер: { $options }.
 step-law-silent = Бұдан не шығатынын мұнда бар мәтіндердің ешқайсысы айтпайды.
 
-step-most-votes = Ең көп дауыс: { $option }, { $votes }.
-step-no-rule = Сайлау файлында ереже көрсетілмеген, сондықтан бұл дауыстармен ешкім сайланбайды.
+step-most-votes = { $option } { $votes } дауыспен алда.
+step-no-rule = Ереже көрсетілмеген, сондықтан бұл дауыстармен ешкім сайланбайды.
 step-part-of-an-election = Бұл — сайлаудың бір бөлігінің учаскелері. Мұнда оның деректері анықталады; барлық учаскенің деректерінен не шығатынын жоғары тұрған комиссия айтады.
-step-most-votes-elected = { $place }-мандат: { $option }, { $votes } дауыс.
-step-equal-votes-for-seats = Дауыс саны тең, әрқайсысында { $votes }: { $options }. Оларға қалған мандат: { $choose }.
+step-most-votes-elected = { $option } { $votes } дауыспен { $place }-мандатты алады.
+step-equal-votes-for-seats = { $options } тең, { $votes } дауыстан алды, ал оларға { $choose } мандат қалды.
 
-step-list-admitted = { $list }: { $votes } дауыс, кедергіден өтті.
-step-list-below-bar = { $list }: { $votes } дауыс, кедергіден өтпеді.
-step-list-admitted-without-bar = { $list }: { $votes } дауыс; ережеде кедергі жоқ.
+step-list-admitted = { $list } { $votes } дауыс алып, кедергіден өтті.
+step-list-below-bar = { $list } { $votes } дауыс алып, кедергіден өтпеді.
+step-list-admitted-without-bar = { $list } { $votes } дауыс алды; ережеде кедергі жоқ.
 step-no-list-admitted = Бірде-бір партиялық тізім кедергіден өтпеді.
-step-one-list-takes-all = Кедергіден бір ғана партиялық тізім, { $list }, өтті және барлық мандатты алады: { $seats }.
+step-one-list-takes-all = Кедергіден тек { $list } өтті және барлық { $seats } мандатты алады.
 step-next-list-admitted = Кедергіден бір ғана партиялық тізім өтті, сондықтан мандат бөлуге дауыс саны бойынша келесісі де жіберіледі: { $list }, { $votes } дауыс.
-step-next-list-tied = Кедергіден бір ғана партиялық тізім өтті, ал одан кейінгілердің дауыс саны тең, әрқайсысында { $votes }: { $options }.
+step-next-list-tied = Кедергіден бір ғана партиялық тізім өтті, ал одан кейінгі { $options } тең, { $votes } дауыстан алды.
 step-no-next-list = Кедергіден бір ғана партиялық тізім өтті, мандат бөлуге жіберілетін басқа тізім жоқ.
 
-step-quota = Алғашқы сайлау жеке саны (квота): жіберілген тізімдердің дауысы { $votes }, бөлінетін мандат { $seats }; { $quota }.
-step-integer-seats = { $list }: { $votes } дауыс, бөліндінің тұтас бөлігі { $seats }, қалдығы { $remainder }.
+step-quota = Алғашқы сайлау жеке саны (квота) — { $quota }: жіберілген тізімдер алған { $votes } дауыс { $seats } мандатқа бөлінеді.
+step-integer-seats = { $list }: { $votes } дауыс — { $seats } толық квота, қалдығы { $remainder }.
 step-remainder-seat = { $list } { $remainder } қалдығы бойынша тағы бір мандат алады.
-step-remainders-equal-registration = Қалдықтар тең, { $remainder }: { $options }. Мандатты бұрын тіркелген тізім алады: { $chosen }.
-step-remainders-equal = Қалдықтар тең, { $remainder }: { $options }. Оларға қалған мандат: { $choose }. Тіркелу реті мұны шешпейді.
-step-reduced-seats = { $list }: { $votes } дауыс квотаға бөлініп, { $factor } санына көбейтілді: { $product }. Мандат: { $seats }.
-step-reduced-seats-least = { $list }: { $votes } дауыс квотаға бөлініп, { $factor } санына көбейтілді: { $product }. Мандаттың ең аз саны беріледі: { $seats }.
-step-rest-of-seats = { $list } қалған мандаттарды алады: { $seats }.
-step-average-seats = { $list }: { $votes } дауыс, { $seats } мандат. Соңғы мандатының орташасы: { $last }; келесісінікі { $next } болар еді.
-step-averages-equal = Орташалар тең, { $average }: { $options }. Оларға қалған мандат: { $choose }.
-step-list-too-short = { $list }: { $seats } мандат алды, тізімінде { $candidates } кандидат бар; бос қалғаны { $vacant }.
-step-seats-distributed = Бөлінген мандат: { $seats }; бос қалғаны: { $vacant }.
+step-remainders-equal-registration = { $options } тізімдерінің қалдықтары тең, { $remainder }. Мандатты бұрын тіркелген { $chosen } алады.
+step-remainders-equal = { $options } тізімдерінің қалдықтары тең, { $remainder }, ал оларға { $choose } мандат қалды. Тіркелу реті мұны шешпейді.
+step-reduced-seats = { $list } { $seats } мандат алады: { $votes } дауысты квотаға бөліп, { $factor } санына көбейткенде { $product } шығады.
+step-reduced-seats-least = { $list } ең аз мөлшерде, { $seats } мандат алады: { $votes } дауысты квотаға бөліп, { $factor } санына көбейткенде { $product } шығады.
+step-rest-of-seats = { $list } қалған { $seats } мандатты алады.
+step-average-seats = { $list } { $votes } дауыспен { $seats } мандат алады. Соңғы мандатының орташасы — { $last }; келесісінікі { $next } болар еді.
+step-averages-equal = { $options } тізімдерінің орташалары тең, { $average }, ал оларға { $choose } мандат қалды.
+step-list-too-short = { $list } { $seats } мандат алды, ал тізімінде { $candidates } кандидат бар, сондықтан { $vacant } мандат бос қалады.
+step-seats-distributed = { $seats } мандат бөлінді; { $vacant-any ->
+        [yes] { $vacant } мандат бос қалады
+       *[no] бос қалғаны жоқ
+    }.
 
 step-question-adopted = { $base } дауыстың { $yes } дауысы «жақтап» берілді: шешім қабылданды деп есептеледі.
 step-question-not-adopted = { $base } дауыстың { $yes } дауысы «жақтап» берілді: шешім қабылданбады.
 step-region-majority = { $region }: «жақтап» { $yes }, барлығы { $base }; көпшілік бар.
 step-region-no-majority = { $region }: «жақтап» { $yes }, барлығы { $base }; көпшілік жоқ.
-step-regions-reached = Көпшілік жиналған өңірлер: { $regions }, барлығы { $of }; жеткілікті.
-step-regions-missed = Көпшілік жиналған өңірлер: { $regions }, барлығы { $of }; жеткіліксіз.
+step-regions-reached = { $of } өңірдің { $regions } өңірінде көпшілік бар, жеткілікті.
+step-regions-missed = { $of } өңірдің { $regions } өңірінде көпшілік бар, жеткіліксіз.
 step-regions-announced = Жарияланғаны: { $of } өңірдің { $regions } өңірінде көпшілік бар, жеткілікті. Дереккөзі: { $source }.
 step-regions-announced-missed = Жарияланғаны: { $of } өңірдің { $regions } өңірінде көпшілік бар, жеткіліксіз. Дереккөзі: { $source }.
 step-regions-decide-amendment = Өңірлердің көпшілігінсіз тек Конституцияға түзету қабылданбайды; файлдарда бұл мәселенің қандай екені айтылмаған.
 step-rule-not-at-hand = Сол күнгі редакция қолда жоқ: не ең көп дауыс алған, не жартысынан астамын алған сайланатын, әйтпесе екінші тур өтетін. Деректерден біреудің жарамсыздарын қоса алғанда барлық бюллетеньнің жартысынан астамын алғаны көрінбейді, сондықтан нәтиже осыған байланысты.
 
-step-ranked-majority = Жарамды бюллетень: { $ballots }. Кезеңнің қолданыстағы дауыстарының жартысынан көбін алған кандидат сайланады.
+step-ranked-majority = Санақта { $ballots } жарамды бюллетень бар. Кезеңнің қолданыстағы дауыстарының жартысынан көбін алған кандидат сайланады.
 step-ranked-quota = Квота — { $quota }: жарамды бюллетеньдер ({ $ballots }) мандат санынан ({ $seats }) бірге артық санға бөлініп, бүтін бөлігіне бір қосылады.
-step-ranked-earlier-rounds = { $round }-кезеңде дауыстары тең: { $options }. Алдыңғы кезеңдер бойынша таңдалғаны: { $left }.
-step-ranked-tie = { $round }-кезеңде дауыстары тең: { $options }.
+step-ranked-earlier-rounds = { $options } { $round }-кезеңде тең дауыс алды. Алдыңғы кезеңдер бойынша олардың ішінен { $left } қалады.
+step-ranked-tie = { $options } { $round }-кезеңде тең дауыс алды.
 step-ranked-elected = { $option } { $round }-кезеңде сайланды.
 step-decided-by-lot = Жеребе бойынша ({ $date }): { $chosen }.
 step-decided-by-ruling = Шешім бойынша ({ $date }): { $chosen }.
 step-reading-chosen = Заңды түсіну туралы шешім бойынша ({ $date }): { $reading }.
 
 step-two-candidates-conflict = Кандидат екеу, ешкім сайланбады: Конституция екінші турды, Сайлау туралы заң қайта сайлауды талап етеді. Конституция қолданылды.
-step-one-candidate = Бюллетеньде бір ғана кандидат болды: { $option }.
-step-one-candidate-against-law-on-elections = Бюллетеньде бір ғана кандидат болды: { $option }. Заңда мұндай сайлау көзделмеген: ол екі айға дейін ұзартылып, кандидаттар жаңадан ұсынылады.
+step-one-candidate = { $option } — бюллетеньдегі жалғыз кандидат.
+step-one-candidate-against-law-on-elections = { $option } — бюллетеньдегі жалғыз кандидат. Заңда мұндай сайлау көзделмеген: ол екі айға дейін ұзартылып, кандидаттар жаңадан ұсынылады.
 step-alone-in-second-round = Екінші турда бір кандидат қалды. Ондайда оған қатысқандардың жартысынан астамы дауыс беруі керектігі ұқсастық бойынша шығарылды: 2004 жылғы сәуірге дейін заң мұны Сенат туралы айтқан.
 step-first-round-not-given = Бірінші турдың деректері берілмеген, сондықтан екінші турға кімнің қатысуға құқылы болғаны тексерілген жоқ.
-step-second-quorum-reading = Таңдаушылар кворумы екінші турға да қажет деп түсініледі: ереже турларды ажыратпайды.
-step-region-supposed = Партиялық тізімдер тек облыстардың, республикалық маңызы бар қалалардың және астананың мәслихаттарында қолданылады, сондықтан бұл солардың бірі деп алынды; оны сайлаудағы `level` айтады.
+step-second-quorum-reading = Таңдаушылар кворумы екінші турға да қолданылды, өйткені ереже турларды ажыратпайды.
+step-region-supposed = Партиялық тізімдер тек облыстардың, республикалық маңызы бар қалалардың және астананың мәслихаттарында қолданылады, сондықтан бұл солардың бірі деп болжанды. Оны election.toml ішінде `level` арқылы көрсетуге болады.
 step-filled-as-before = Мандат бұрын алынғандай, округте толтырылады; бұл редакцияда кезекті сайлаудағы барлық мандат партиялық тізімдерге беріледі.
 step-lists-not-in-election = Мұндай мәслихат мандаттарының жартысы партиялық тізімдермен толтырылады, ал сайлауда тізім жоқ.
 step-regions-not-counted = Өңірлердегі көпшілік жарияланғандай алынды, ол санақтан шықпайды. Дереккөзі: { $source }.
-step-withdrawn-on-ballot = { $option } шығып қалды, бірақ бюллетеньде қалды, дауысы { $votes }: олар қатысқандардың даусы болып есептеледі, бірақ ешкімді сайламайды.
+step-withdrawn-on-ballot = { $option } шығып қалды, бірақ бюллетеньде қалып, { $votes } дауыс алды. Олар қатысқандардың даусы болып есептеледі, бірақ ешкімді сайламайды.
 step-withdrawn-passed-over = { $option } шығып қалды және ешбір бюллетеньде ескерілмейді.
-step-write-ins-led = Қолмен жазылған есімдер бірінші таңдау бойынша көшбасшылар қатарында: { $votes }. Олар бірге саналады және жеңе алмайды: олардың бірі жеңуі мүмкін бе еді, тексеріңіз.
-step-reduced-quota-reading = { $list }: мандат саны { $seats }, тек кедергіден өткен тізімнің квотасы бойынша. Квотада екі тізімнің де даусы болса, { $otherwise } болар еді; заң қайсысы екенін айтпайды.
-step-against-all-leads = Бәріне қарсы берілген дауыс, { $votes }, алда тұрған кандидат алған дауыстан көп: { $option }, { $option_votes }.
+step-write-ins-led = Қолмен жазылған есімдер бірінші таңдау бойынша { $votes } дауыспен көшбасшылар қатарында. Олар бірге саналады және жеңе алмайды: олардың бірі жеңуі мүмкін бе еді, тексеріңіз.
+step-reduced-quota-reading = { $list } тек кедергіден өткен тізімнің квотасы бойынша { $seats } мандат алады. Квотада екі тізімнің де даусы болса, { $otherwise } болар еді; заң қайсысы екенін айтпайды.
+step-against-all-leads = { $option } кандидаттар арасында { $option_votes } дауыспен алда, бірақ бәріне қарсы одан көп, { $votes } дауыс берілді.
 step-base-depends = Бюллетень есебі сәйкес келмейді, ал нәтиже соған байланысты. { $base } бюллетень болса: { $outcome } ({ $options }). { $other_base } болса: { $other_outcome } ({ $other_options }). Хаттамаларда көрсетілген сан алынды.
 step-sitting-not-checked = Келген таңдаушылардың саны көрсетілмеген, сондықтан отырыстың кворумы тексерілмеді.
 step-quorums-conflict = Екі заң әртүрлі кворум талап етеді, ал нәтиже соған байланысты: қатысқаны { $took_part }, келгені { $present }, құқығы бары { $entitled }.

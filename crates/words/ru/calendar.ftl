@@ -43,18 +43,24 @@ step-within-years = Отсчёт: { $event }, { $from }. Срок: { $number } {
     *[many] лет
  }. Последний день: { $last }.
 step-same-day = В тот же день: { $event }, { $from }.
-step-not-before-months = Отсчёт: { $event }, { $from }. Должно пройти не менее: { $number } { $number-plural ->
-     [one] месяц
-     [few] месяца
-    *[many] месяцев
- }. Первый день: { $first }.
+step-not-before-months = Отсчёт: { $event }, { $from }. Должно пройти не менее { $number } { $number-plural ->
+        [one] месяца
+       *[other] месяцев
+    }. Первый день: { $first }.
 step-months-before-the-end = Срок полномочий истекает: { $term_end }. Не позднее чем за { $number } { $number-plural ->
      [one] месяц
      [few] месяца
     *[many] месяцев
  } до этого. Последний день: { $last }.
-step-within-hours = Начало: { $from }. Срок, часов: { $hours }. Конец: { $last }.
-step-not-before-hours = Отсчёт: { $event }, { $from }. Должно пройти не менее, часов: { $hours }. Не раньше: { $first }.
+step-within-hours = Начало: { $from }. Срок: { $hours } { $hours-plural ->
+        [one] час
+        [few] часа
+       *[many] часов
+    }. Конец: { $last }.
+step-not-before-hours = Отсчёт: { $event }, { $from }. Должно пройти не менее { $hours } { $hours-plural ->
+        [one] часа
+       *[other] часов
+    }. Не раньше { $first }.
 step-between-months = Отсчёт: { $event }, { $from }. Первый день: { $first }; последний день: { $last }.
 step-term-end-given = Конец срока полномочий задан: { $event }, { $last }.
 step-term-end = Срок полномочий: { $years } { $years-plural ->
@@ -68,31 +74,31 @@ step-until-the-next-oath = Полномочия прекращаются, ког
 step-second-wednesday-of-january = День избрания: { $elected }. Вторая среда следующего января: { $day }.
 step-regular-session = Первый рабочий день сентября: { $first }. Последний рабочий день июня: { $last }.
 step-not-known = Неизвестно: { $event }.
-step-coincides-with-parliament = В этот день избирается новый состав Парламента: { $day }.
-step-coincides-with-majilis = В этот день избираются депутаты Мажилиса: { $day }.
+step-coincides-with-parliament = В этот день, { $day }, избирается новый состав Парламента.
+step-coincides-with-majilis = В этот день, { $day }, избираются депутаты Мажилиса.
 step-suspended-by-appeal = Обращение в Конституционный Совет, { $from }: вступление в должность приостанавливается.
-step-last-year-of-the-term = Последний год срока полномочий: { $from } – { $term_end }.
-step-year-after-dissolution = Не прошёл год после предыдущего роспуска: { $from } – { $last }.
-step-emergency = Чрезвычайное или военное положение; начало: { $from }.
-step-last-six-months = Последние шесть месяцев срока полномочий Президента: { $from } – { $term_end }.
-step-third-in-a-year = В третий раз в течение года: { $first }, { $second }, { $third }.
-step-third-in-twelve-months = В третий раз за двенадцать месяцев, но не более двух раз в календарном году: { $first }, { $second }, { $third }. О каком годе речь, текст не говорит.
-step-end-of-month-disputed = При счёте вперёд срок соблюдён, при счёте назад – нет: { $first } – { $last }.
+step-last-year-of-the-term = Последний год срока полномочий, с { $from } по { $term_end }.
+step-year-after-dissolution = Не прошёл год после предыдущего роспуска, с { $from } по { $last }.
+step-emergency = Чрезвычайное или военное положение с { $from }.
+step-last-six-months = Последние шесть месяцев срока полномочий Президента, с { $from } по { $term_end }.
+step-third-in-a-year = В третий раз в течение года ({ $first }, { $second }, { $third }).
+step-third-in-twelve-months = В третий раз за двенадцать месяцев, но не более двух раз в календарном году ({ $first }, { $second }, { $third }). О каком годе речь, текст не говорит.
+step-end-of-month-disputed = С { $first } по { $last } при счёте вперёд срок соблюдён, при счёте назад – нет.
 step-long-before-the-end = До { $last } включительно никакой срок этого не запрещает, но очередные выборы проводят в связи с окончанием полномочий, а они длятся до { $term_end }.
 step-did-not-happen = Такого события не было: { $event }.
 step-not-a-regular-election = Это не очередные выборы: { $day }. День присяги назначен для очередных.
-step-wording-begins = Норма в этой редакции действует с даты: { $from }.
+step-wording-begins = Норма в этой редакции действует с { $from }.
 step-another-constitution = С даты { $from } действует другая Конституция.
 
-step-wording-not-held = Редакции, действующей с даты { $from }, в программе нет: даты посчитаны по прежней, вывод о законности не делается.
+step-wording-not-held = Редакции, действующей с { $from }, в программе нет, поэтому даты посчитаны по прежней, вывод о законности не делается.
 step-appeal-not-known = Неизвестно, было ли обращение в Конституционный Совет: оно приостановило бы вступление в должность.
 step-oath-after-suspension-silent = Когда приносится приостановленная присяга, текст не говорит.
-step-time-not-known = Время неизвестно, дан только день: { $event }.
+step-time-not-known = Время неизвестно, дан только день ({ $event }).
 step-stands-still = Срок приостановлен с { $from } по { $last }: закон рассматривает Конституционный Совет.
 step-over-recess = Срок продолжается после перерыва между сессиями, в июле и августе. Без учёта перерыва он истёк бы { $otherwise }; для сроков до 3 октября 2013 года это толкование.
 step-akims-end = Полномочия акимов областей, городов республиканского значения и столицы прекращаются при вступлении в должность вновь избранного Президента.
 step-shortened-to-ten-days = Срок сокращается до десяти дней: так в официальных текстах на казахском и русском языках; английский перевод говорит о сокращении на десять дней и силы не имеет.
-step-closed-at-eight = Часы голосования не заданы: начало подсчёта принято как { $from }.
+step-closed-at-eight = Часы голосования не заданы, поэтому предполагается, что подсчёт начался { $from }.
 
 word-matter-president-term = Срок полномочий Президента
 word-matter-president-election = Очередные выборы Президента

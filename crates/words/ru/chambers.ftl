@@ -5,7 +5,11 @@ absences-more = Отсутствовали более трёх раз:
 absences-perhaps = Возможно, отсутствовали более трёх раз:
 absences-fewer = Отсутствовали не более трёх раз:
 absences-none = Отсутствовавших нет.
-absences-of = { $member }: { $absent }
+absences-of = { $member }: { $absent } { $absent-plural ->
+        [one] пропуск
+        [few] пропуска
+       *[many] пропусков
+    }
 absences-unclear = неясно: { $days }
 absences-reasons = Отсутствие без уважительных причин более трёх раз влечёт взыскание (Конституция, ст. 52(2)). Была ли причина уважительной, списки не говорят; отсутствие на заседаниях комитетов прибавляется. Решает Палата: saylau vote СПИСОК --motion deputy-penalty --fact absences=ЧИСЛО
 
@@ -14,7 +18,25 @@ vote-outcome-line = Итог: { $outcome }
 vote-figures = { $body }: общее число { $total }; присутствуют { $present }; за { $for }, против { $against }, воздержались { $abstained }
 vote-signatures = { $body }: общее число { $total }; подписали { $for }
 vote-reasons = Почему:
-vote-findings = Замечания: { $findings }. Строк отложено: { $rows }.
+vote-findings = { $findings-any ->
+        [yes] К голосам есть { $findings } { $findings-plural ->
+            [one] замечание
+            [few] замечания
+           *[many] замечаний
+        }
+       *[no] Замечаний к голосам нет
+    }. { $rows-any ->
+        [yes] { $rows-plural ->
+            [one] Отложена
+            [few] Отложены
+           *[many] Отложено
+        } { $rows } { $rows-plural ->
+            [one] строка
+            [few] строки
+           *[many] строк
+        }
+       *[no] Отложенных строк нет
+    }.
 vote-kicker = Голосование
 vote-wording = По Конституции в редакции { $name } года.
 vote-other-wording = В день голосования действовала другая редакция Конституции.
@@ -44,46 +66,78 @@ column-not-known = Неизвестно
 case-heading = Процедура: { $procedure }
 case-event = { $moment } · { $event }: { $from } → { $to }
 case-lapse = { $moment } · срок истёк: { $from } → { $to }
-case-refused = { $moment } · { $event }: ОТКЛОНЕНО; остаётся: { $from }
-case-open = { $moment } · { $event }: НЕ РЕШЕНО; пока остаётся: { $from }
+case-refused = { $moment } · { $event }: ОТКЛОНЕНО; остаётся «{ $from }»
+case-open = { $moment } · { $event }: НЕ РЕШЕНО; пока остаётся «{ $from }»
 case-state = Состояние: { $state }
 case-ended = Дальнейших шагов нет.
-case-due = Не позднее: { $last }
-case-due-then = Не позднее: { $last }; затем наступает само собой: { $lapse }
+case-due = Не позднее { $last }
+case-due-then = Не позднее { $last }; затем наступает само собой: { $lapse }
 case-next = Что может последовать:
 case-next-event = { $event } → { $to }
 case-next-vote = { $event } → { $to }, если решение принято; иначе → { $otherwise }
-case-next-after = только после: { $moment }
+case-next-after = только после { $moment }
 
 step-presence-missed = { $body }, кворум: присутствуют { $part } из общего числа { $total }; нужно { $needed }, не хватает { $short }.
 step-presence-exact = { $body }, кворум: присутствуют { $part } из общего числа { $total }; нужно { $needed }, набрано ровно столько.
 step-presence-exceeded = { $body }, кворум: присутствуют { $part } из общего числа { $total }; нужно { $needed }, на { $spare } больше.
-step-bar-missed = { $body }: голосов «за» { $part } из общего числа { $total }; нужно { $needed }, не хватает { $short }.
-step-bar-exact = { $body }: голосов «за» { $part } из общего числа { $total }; нужно { $needed }, набрано ровно столько.
-step-bar-exceeded = { $body }: голосов «за» { $part } из общего числа { $total }; нужно { $needed }, на { $spare } больше.
+step-bar-missed = { $body }: { $part } { $part-plural ->
+        [one] голос
+        [few] голоса
+       *[many] голосов
+    } «за» из общего числа { $total }; нужно { $needed }, не хватает { $short }.
+step-bar-exact = { $body }: { $part } { $part-plural ->
+        [one] голос
+        [few] голоса
+       *[many] голосов
+    } «за» из общего числа { $total }; нужно { $needed }, набрано ровно столько.
+step-bar-exceeded = { $body }: { $part } { $part-plural ->
+        [one] голос
+        [few] голоса
+       *[many] голосов
+    } «за» из общего числа { $total }; нужно { $needed }, на { $spare } больше.
 step-signatures-missed = { $body }: подписали { $part } из общего числа { $total }; нужно { $needed }, не хватает { $short }.
 step-signatures-exact = { $body }: подписали { $part } из общего числа { $total }; нужно { $needed }, набрано ровно столько.
 step-signatures-exceeded = { $body }: подписали { $part } из общего числа { $total }; нужно { $needed }, на { $spare } больше.
-step-votes-do-not-add-up = { $body }: цифры противоречат друг другу: голосов больше, чем присутствующих, или присутствующих больше общего числа.
+step-votes-do-not-add-up = { $body }: цифры противоречат друг другу — голосов больше, чем присутствующих, или присутствующих больше общего числа.
 step-presence-not-stated = { $body }: число присутствующих не указано, поэтому кворум не проверить.
-step-total-cannot-be = { $body }: орган, в котором мест { $seats }, не может голосовать при общем числе { $total }. Исправьте общее число или укажите число мест.
-step-chairperson-decides = { $body }: голоса разделились поровну, по { $votes }. Решающим является голос Председателя: { $chairperson }.
+step-total-cannot-be = { $body }: орган, в котором { $seats } { $seats-plural ->
+        [one] место
+        [few] места
+       *[many] мест
+    }, не может голосовать при общем числе { $total }. Исправьте общее число или укажите число мест.
+step-chairperson-decides = { $body }: голоса разделились поровну, по { $votes }. Решающим является голос Председателя ({ $chairperson }).
 step-vote-is-repeated = Голоса разделились поровну, по { $votes }, в отсутствие Председателя. У того, кто его замещает, решающего голоса нет: голосование повторяется с участием отсутствовавшего члена.
 step-facts-missing = Нужно для решения, но никем не указано: { $facts }.
 step-facts-supposed = Есть ли такое препятствие, никто не указал, а итог верен, только если его нет: { $facts }.
-step-total-number-open = { $body }: занято { $in_office } из { $seats } мест, а что из этого общее число, ни один закон не говорит. От числа мест нужно { $needed_of_seats }: { $by_seats }. От числа избранных нужно { $needed_in_office }: { $by_in_office }. Решение об этом указывается как total_number = "seats" или "in-office".
+step-total-number-open = { $body }: занято { $in_office } из { $seats } { $seats-plural ->
+        [one] места
+       *[other] мест
+    }, а что из этого общее число, ни один закон не говорит. От числа мест нужно { $needed_of_seats } ({ $by_seats }). От числа избранных нужно { $needed_in_office } ({ $by_in_office }). Решение об этом указывается как total_number = "seats" или "in-office".
 step-accusation-base-reading = Норма говорит о большинстве депутатов, не называя общего числа; взято общее число, как в следующем предложении того же пункта.
 step-quorum-set-elsewhere = Кворум этого органа установлен не Конституцией и здесь не проверяется.
-step-vacant-seats = { $body }: занято { $in_office } из { $seats } мест. От числа мест нужно { $needed_of_seats }, от числа избранных { $needed_in_office }; итог один и тот же.
-step-council-abstention = Воздержались: { $abstained }. Присутствующие члены Конституционного Совета воздерживаться не вправе.
-step-hangs-on-doubt = { $body }: голосов, которые нельзя установить: { $votes }. От них зависит итог; см. замечания.
+step-vacant-seats = { $body }: занято { $in_office } из { $seats } { $seats-plural ->
+        [one] места
+       *[other] мест
+    }. От числа мест нужно { $needed_of_seats }, от числа избранных { $needed_in_office }; итог один и тот же.
+step-council-abstention = { $abstained-plural ->
+        [one] Воздержался
+       *[other] Воздержались
+    } { $abstained } { $abstained-plural ->
+        [one] член
+        [few] члена
+       *[many] членов
+    } Совета. Присутствующие члены Конституционного Совета воздерживаться не вправе.
+step-hangs-on-doubt = { $body }: итог зависит от { $votes } { $votes-plural ->
+        [one] голоса, который
+       *[other] голосов, которые
+    } нельзя установить; см. замечания.
 step-vote-outcome = { $motion }: { $outcome }.
 
-step-condition-fifth-of-parliament = Инициатива не менее одной пятой от общего числа депутатов Парламента: инициаторов { $initiators }, общее число { $total }, нужно { $needed }: { $result }.
-step-condition-third-of-majilis = Инициатива не менее одной трети от общего числа депутатов Мажилиса: инициаторов { $initiators }, общее число { $total }, нужно { $needed }: { $result }.
-step-condition-third-of-chamber = Инициатива не менее одной трети от общего числа депутатов Палаты: инициаторов { $initiators }, общее число { $total }, нужно { $needed }: { $result }.
-step-condition-proposed-by = Кто вносит: { $by }: { $result }.
-step-condition-two-readings = Не менее двух чтений; проведено: { $readings }: { $result }.
+step-condition-fifth-of-parliament = Инициатива не менее одной пятой от общего числа депутатов Парламента (инициаторов { $initiators }, общее число { $total }, нужно { $needed }): { $result }.
+step-condition-third-of-majilis = Инициатива не менее одной трети от общего числа депутатов Мажилиса (инициаторов { $initiators }, общее число { $total }, нужно { $needed }): { $result }.
+step-condition-third-of-chamber = Инициатива не менее одной трети от общего числа депутатов Палаты (инициаторов { $initiators }, общее число { $total }, нужно { $needed }): { $result }.
+step-condition-proposed-by = Кто вносит ({ $by }): { $result }.
+step-condition-two-readings = Не менее двух чтений (число проведённых — { $readings }): { $result }.
 step-condition-concluded = Необходимое заключение ({ $expert }): { $result }.
 step-condition-equal-commission = Комиссия из равного числа депутатов от каждой Палаты и специалистов медицины; Сенат { $senate }, Мажилис { $majilis }, специалисты { $physicians }: { $result }.
 step-condition-secret = Тайное голосование: { $result }.
@@ -91,32 +145,32 @@ step-condition-month-from-objections = Возражения направлены
 step-condition-two-months-from-accusation = Обвинение предъявлено { $since }; последний день решения { $last }; день голосования { $date }: { $result }. После последнего дня обвинение признаётся отклонённым.
 step-condition-six-months-from-first-appeal = Истекли шесть месяцев со дня первого обращения; первое обращение { $since }, голосование { $moment }: { $result }.
 step-condition-48-hours-from-call = Не ранее чем через сорок восемь часов после постановки вопроса; поставлен { $since }, голосование { $moment }: { $result }.
-step-condition-twice-a-year = Не более двух раз в год; ранее в этом году: { $before }: { $result }.
+step-condition-twice-a-year = Не более двух раз в год (число прежних случаев в этом году — { $before }): { $result }.
 step-condition-delegated-for-a-year = Полномочия делегированы не более чем на один год; с { $from } по { $until }: { $result }.
-step-condition-stated = Необходимо: { $fact }: { $result }.
-step-condition-unless = Препятствие: { $fact }; указано: { $stated }. Условие об отсутствии препятствия: { $result }.
-step-condition-not-acting-president = Лицо, принявшее на себя полномочия Президента, не вправе инициировать изменения и дополнения в Конституцию; вносит: { $by }: { $result }.
-step-condition-chairperson-nominated = В Сенате кандидатуру выдвигает Президент, в Мажилисе — депутаты; выдвинул: { $by }: { $result }.
+step-condition-stated = Необходимое условие ({ $fact }): { $result }.
+step-condition-unless = Есть ли препятствие ({ $fact })? Ответ — «{ $stated }». Условие об отсутствии препятствия: { $result }.
+step-condition-not-acting-president = Лицо, принявшее на себя полномочия Президента, не вправе инициировать изменения и дополнения в Конституцию (кто вносит — { $by }): { $result }.
+step-condition-chairperson-nominated = В Сенате кандидатуру выдвигает Президент, в Мажилисе — депутаты (здесь — { $by }): { $result }.
 step-condition-government-resolution = По проекту, сокращающему доходы или увеличивающему расходы государства, есть положительное заключение Правительства: { $result }.
 step-condition-not-in-last-six-months = Не в последние шесть месяцев срока полномочий Президента; срок истекает { $ends }, день акта { $date }: { $result }.
 step-condition-year-from-dissolution = Не в течение одного года после предыдущего роспуска; предыдущий роспуск { $since }, сейчас { $moment }: { $result }.
 
 step-event-happened = { $event } → { $state }.
-step-vote-changed-nothing = { $event }: голосование ничего не меняет; состояние прежнее: { $state }.
+step-vote-changed-nothing = { $event }: голосование ничего не меняет; остаётся «{ $state }».
 step-term-ran-out = Срок истёк { $last }; само собой наступает: { $state }.
 step-term-ran-out-silently = Срок истёк { $last }, а Конституция не говорит, что следует дальше. Состояние прежнее: { $state }.
-step-refused-order = Не в том порядке: { $event } — невозможно в состоянии: { $state }.
+step-refused-order = Не в том порядке: { $event } — невозможно в состоянии «{ $state }».
 step-refused-early = Слишком рано: { $event } в состоянии «{ $state }»; срок считается от { $since } и не истёк.
 step-refused-late = Слишком поздно и без последствий: { $event }; последний день был { $last }. Состояние: { $state }.
 step-happened-late = С опозданием: { $event }; последний день был { $last }. Что следует из опоздания, закон не говорит, и действие остаётся в силе.
 step-term-over-recess = В срок: { $event }. Срок истёк бы { $otherwise }; пока у Парламента нет сессии, он не истекает, последний день { $last }. Для сроков до 3 октября 2013 года это толкование.
 step-waits-for-an-answer = Не решено: { $event }. Что-то до этого ждёт ответа, и пока его нет, ничего не следует; дело стоит на «{ $state }».
-step-refused-backwards = { $event }: дата раньше последнего события; состояние прежнее: { $state }.
-step-condition-absent = Отсутствие без уважительных причин более трёх раз или передача голоса; отсутствий: { $absences }: { $result }.
-step-condition-seven-committees = Не более семи постоянных комитетов; вместе с этим: { $committees }: { $result }.
+step-refused-backwards = { $event }: дата раньше последнего события; остаётся «{ $state }».
+step-condition-absent = Отсутствие без уважительных причин более трёх раз или передача голоса (число отсутствий — { $absences }): { $result }.
+step-condition-seven-committees = Не более семи постоянных комитетов (их число вместе с этим — { $committees }): { $result }.
 step-condition-not-rejected = Не отклонена двумя третями от общего числа депутатов каждой Палаты: { $result }.
 step-outside-the-session = День голосования – { $date } – между очередными сессиями: в это время проводится только внеочередная совместная сессия и только по вопросам, ради которых она созвана.
-step-refused-other-body = { $event }: первое обращение сделала другая Палата ({ $first }), а каждая действует самостоятельно. Для этой ({ $body }) оно первое и идёт отдельным делом; состояние прежнее: { $state }.
+step-refused-other-body = { $event }: первое обращение сделала другая Палата ({ $first }), а каждая действует самостоятельно. Для этой ({ $body }) оно первое и идёт отдельным делом; остаётся «{ $state }».
 step-refused-without-vote = { $event } — голосование ({ $motion }), а нужных голосов Палат или органа нет либо даны другие.
 step-refused-without-referendum = { $event }: цифры референдума не указаны или противоречат друг другу.
 step-referendum-valid = Референдум считается состоявшимся, если участвовало более половины имеющих право: { $part } из { $total }.
@@ -442,7 +496,7 @@ finding-deputy-not-on-roll = { $deputy } нет в списке ({ $body }); г�
     }
     .heading = Нет в списке депутатов
     .help = Исправьте имя или внесите депутата в список.
-finding-vote-by-proxy = Голос { $deputy } ({ $body }) подан другим лицом: { $cast_by }; депутаты голосуют лично, голос не учтён.
+finding-vote-by-proxy = { $cast_by } голосует за депутата { $deputy } ({ $body }); депутаты голосуют лично, голос не учтён.
     .heading = Голосование за другого
     .help = Исправить нельзя: по Конституции депутаты голосуют лично.
 finding-deputy-repeated = { $deputy } ({ $body }) стоит повторно с тем же голосом; учтён один раз.
@@ -451,7 +505,7 @@ finding-deputy-repeated = { $deputy } ({ $body }) стоит повторно с
 finding-deputy-votes-differ = { $deputy } ({ $body }) указан с разными голосами; ни один не учтён.
     .heading = Разные голоса одного депутата
     .help = Выясните, какой голос подан, и удалите другую строку.
-finding-deputy-without-vote = { $body }: депутаты без своего голоса, считаются отсутствующими: { $deputies }.
+finding-deputy-without-vote = { $deputies } ({ $body }) — без своего голоса; это считается отсутствием.
     .heading = Депутаты без голоса
     .help = Добавьте недостающие голоса, если они поданы.
 finding-vote-unreadable = Голос { $deputy } ({ $body }) не распознан; он не учтён.

@@ -4,16 +4,31 @@ comparison-first = Первый
 comparison-second = Второй
 comparison-edition = редакция закона «{ $name }»
 comparison-equal = Различий нет.
-comparison-members = Различаются части записи: { $members }
+comparison-members = Различаются части record.json: { $members }
 comparison-outcome = Итог, { $place }
 comparison-sum = Сумма, { $place }
 comparison-station = Участок { $station }, { $place }
 comparison-station-first = Участок { $station }, { $place }: только в первом результате
 comparison-station-second = Участок { $station }, { $place }: только во втором результате
 comparison-none = нет
-comparison-stations = { $place }: участков с различиями: { $stations }
-comparison-gone = Снятых замечаний: { $findings }
-comparison-new = Новых замечаний: { $findings }
+comparison-stations = { $place }: { $stations-plural ->
+        [one] различается
+       *[other] различаются
+    } { $stations } { $stations-plural ->
+        [one] участок
+        [few] участка
+       *[many] участков
+    }
+comparison-gone = Снято { $findings } { $findings-plural ->
+        [one] замечание
+        [few] замечания
+       *[many] замечаний
+    }
+comparison-new = { $findings } { $findings-plural ->
+        [one] новое замечание
+        [few] новых замечания
+       *[many] новых замечаний
+    }
 comparison-more = и ещё { $more }; полностью с ключом --json
 comparison-follows = Второй заменяет первый.
 comparison-precedes = Первый заменяет второй.

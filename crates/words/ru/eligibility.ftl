@@ -10,69 +10,130 @@ eligible-eligible = может быть избран
 eligible-not-eligible = не может быть избран
 eligible-cannot-be-established = установить нельзя
 eligible-wording-not-held = редакции, действовавшей в этот день, в программе нет
-eligible-summary = Всего: { $all }; могут быть избраны: { $eligible }; не могут: { $not }; установить нельзя: { $unknown }.
+eligible-summary = Из { $all } { $all-plural ->
+        [one] человека
+       *[other] человек
+    } { $eligible } { $eligible-plural ->
+        [one] может быть избран
+       *[other] могут быть избраны
+    }, { $not } не { $not-plural ->
+        [one] может
+       *[other] могут
+    }; для { $unknown } это установить нельзя.
 voter-eligible = может голосовать
 voter-not-eligible = не может голосовать
 voter-cannot-be-established = установить нельзя
 voter-wording-not-held = редакции, действовавшей в этот день, в программе нет
-voter-summary = Всего: { $all }; могут голосовать: { $eligible }; не могут: { $not }; установить нельзя: { $unknown }.
+voter-summary = Из { $all } { $all-plural ->
+        [one] человека
+       *[other] человек
+    } { $eligible } { $eligible-plural ->
+        [one] может
+       *[other] могут
+    } голосовать, { $not } не { $not-plural ->
+        [one] может
+       *[other] могут
+    }; для { $unknown } это установить нельзя.
 
 step-requirement-met = Требование выполнено: { $requirement }.
 step-requirement-not-met = Требование не выполнено: { $requirement }.
 step-requirement-unknown = Установить нельзя: { $requirement }. Не хватает полей: { $fields }.
-step-age-reached = Требуется: { $years } { $years-plural ->
-     [one] год
-     [few] года
-    *[many] лет
- }, возраст. Отсчёт: { $since }; исполняется: { $complete }; проверяется на день: { $on }. Исполнилось.
-step-age-not-reached = Требуется: { $years } { $years-plural ->
-     [one] год
-     [few] года
-    *[many] лет
- }, возраст. Отсчёт: { $since }; исполняется: { $complete }; проверяется на день: { $on }. Не исполнилось.
-step-citizenship-reached = Требуется: { $years } { $years-plural ->
-     [one] год
-     [few] года
-    *[many] лет
- }, в гражданстве. Отсчёт: { $since }; исполняется: { $complete }; день выборов: { $on }. Исполнилось.
-step-citizenship-not-reached = Требуется: { $years } { $years-plural ->
-     [one] год
-     [few] года
-    *[many] лет
- }, в гражданстве. Отсчёт: { $since }; исполняется: { $complete }; день выборов: { $on }. Не исполнилось.
-step-residence-reached = Требуется: { $years } { $years-plural ->
-     [one] год
-     [few] года
-    *[many] лет
- }, проживания в Казахстане. Отсчёт: { $since }; исполняется: { $complete }; день выборов: { $on }. Исполнилось.
-step-region-reached = Требуется: { $years } { $years-plural ->
-     [one] год
-     [few] года
-    *[many] лет
- }, постоянного проживания в регионе. Отсчёт: { $since }; исполняется: { $complete }; день выборов: { $on }. Исполнилось.
-step-region-not-reached = Требуется: { $years } { $years-plural ->
-     [one] год
-     [few] года
-    *[many] лет
- }, постоянного проживания в регионе. Отсчёт: { $since }; исполняется: { $complete }; день выборов: { $on }. Не исполнилось.
+step-age-reached = Требуется возраст не менее { $years } { $years-plural ->
+        [one] года
+       *[other] лет
+    }. Отсчёт идёт с { $since }, срок исполняется { $complete }; проверяется на { $on }. Исполнилось.
+step-age-not-reached = Требуется возраст не менее { $years } { $years-plural ->
+        [one] года
+       *[other] лет
+    }. Отсчёт идёт с { $since }, срок исполняется { $complete }; проверяется на { $on }. Не исполнилось.
+step-citizenship-reached = Требуется не менее { $years } { $years-plural ->
+        [one] года
+       *[other] лет
+    } в гражданстве. Отсчёт идёт с { $since }, срок исполняется { $complete }; день выборов — { $on }. Исполнилось.
+step-citizenship-not-reached = Требуется не менее { $years } { $years-plural ->
+        [one] года
+       *[other] лет
+    } в гражданстве. Отсчёт идёт с { $since }, срок исполняется { $complete }; день выборов — { $on }. Не исполнилось.
+step-residence-reached = Требуется не менее { $years } { $years-plural ->
+        [one] года
+       *[other] лет
+    } проживания в Казахстане. Отсчёт идёт с { $since }, срок исполняется { $complete }; день выборов — { $on }. Исполнилось.
+step-region-reached = Требуется не менее { $years } { $years-plural ->
+        [one] года
+       *[other] лет
+    } постоянного проживания в регионе. Отсчёт идёт с { $since }, срок исполняется { $complete }; день выборов — { $on }. Исполнилось.
+step-region-not-reached = Требуется не менее { $years } { $years-plural ->
+        [one] года
+       *[other] лет
+    } постоянного проживания в регионе. Отсчёт идёт с { $since }, срок исполняется { $complete }; день выборов — { $on }. Не исполнилось.
 step-region-differs = Регион проживания: { $region }; регион избрания: { $stands_in }. Они различаются.
-step-lived-years-enough = Прожито в Казахстане лет: { $lived }; требуется не менее { $years }. Достаточно.
-step-lived-years-too-few = Прожито в Казахстане лет: { $lived }; требуется не менее { $years }. Недостаточно.
-step-terms-below-limit = Избран подряд, раз: { $terms }; более { $limit } раз подряд нельзя. Допускается.
-step-terms-at-limit = Избран подряд, раз: { $terms }; более { $limit } раз подряд нельзя. Не допускается.
-step-service-enough = Стаж работы, лет: { $served_years }, месяцев: { $served_months }; требуется не менее { $years } { $years-plural ->
-     [one] год
-     [few] года
-    *[many] лет
- }. Достаточно.
-step-service-too-short = Стаж работы, лет: { $served_years }, месяцев: { $served_months }; требуется не менее { $years } { $years-plural ->
-     [one] год
-     [few] года
-    *[many] лет
- }. Недостаточно.
+step-lived-years-enough = В Казахстане { $lived-plural ->
+        [one] прожит
+       *[other] прожито
+    } { $lived } { $lived-plural ->
+        [one] год
+        [few] года
+       *[many] лет
+    }; требуется не менее { $years }. Достаточно.
+step-lived-years-too-few = В Казахстане { $lived-plural ->
+        [one] прожит
+       *[other] прожито
+    } { $lived } { $lived-plural ->
+        [one] год
+        [few] года
+       *[many] лет
+    }; требуется не менее { $years }. Недостаточно.
+step-terms-below-limit = У кандидата { $terms } { $terms-plural ->
+        [one] избрание
+        [few] избрания
+       *[many] избраний
+    } подряд; более { $limit } { $limit-plural ->
+        [one] раза
+       *[other] раз
+    } подряд нельзя. Допускается.
+step-terms-at-limit = У кандидата { $terms } { $terms-plural ->
+        [one] избрание
+        [few] избрания
+       *[many] избраний
+    } подряд; более { $limit } { $limit-plural ->
+        [one] раза
+       *[other] раз
+    } подряд нельзя. Не допускается.
+step-service-enough = Стаж работы — { $served_years } { $served_years-plural ->
+        [one] год
+        [few] года
+       *[many] лет
+    } и { $served_months } { $served_months-plural ->
+        [one] месяц
+        [few] месяца
+       *[many] месяцев
+    }; требуется не менее { $years } { $years-plural ->
+        [one] года
+       *[other] лет
+    }. Достаточно.
+step-service-too-short = Стаж работы — { $served_years } { $served_years-plural ->
+        [one] год
+        [few] года
+       *[many] лет
+    } и { $served_months } { $served_months-plural ->
+        [one] месяц
+        [few] месяца
+       *[many] месяцев
+    }; требуется не менее { $years } { $years-plural ->
+        [one] года
+       *[other] лет
+    }. Недостаточно.
 
-step-birthday-on-the-day = Требуемый возраст исполняется в самый день выборов: { $years }, дата рождения { $birth }. День рождения засчитывается целиком.
-step-leap-day-birthday = Родившемуся 29 февраля { $years } в этом году исполняется 28 февраля; дата рождения { $birth }.
+step-birthday-on-the-day = Требуемый возраст, { $years } { $years-plural ->
+        [one] год
+        [few] года
+       *[many] лет
+    }, исполняется в самый день выборов; дата рождения — { $birth }. День рождения засчитывается целиком.
+step-leap-day-birthday = Родившемуся 29 февраля { $years } { $years-plural ->
+        [one] год
+        [few] года
+       *[many] лет
+    } в этом году исполняется 28 февраля; дата рождения — { $birth }.
 step-president-since-2026 = Конституция 2026 года требует, кроме прочего, высшего образования и пяти лет государственной службы и допускает один срок; засчитывается ли прежнее президентство, спорно. Полного её текста в программе нет, поэтому ничего не решается.
 step-offices-not-known = Занимаемые должности неизвестны: их совместимость с мандатом не проверена.
 step-other-citizenship = Есть и гражданство другого государства. Оно не признаётся: для закона Республики это только её гражданин. Утрачено ли из-за него гражданство Республики, говорит закон о гражданстве.

@@ -1,6 +1,16 @@
 # Кто подписал результат, а на его странице — кто должен его подписать.
 
-commission-must-sign = Членов: { $members }. Эту запись должны подписать не менее { $must } из них. Подписали: { $signed }.
+commission-must-sign = Результат должны подписать не менее { $must } из { $members } { $members-plural ->
+        [one] члена
+       *[other] членов
+    } комиссии. { $signed-any ->
+        [yes] Пока есть { $signed } { $signed-plural ->
+            [one] подпись
+            [few] подписи
+           *[many] подписей
+        }
+       *[no] Подписей пока нет
+    }.
 commission-compare = Ключи в результат может вписать кто угодно. Сверьте их отпечатки с теми, которые комиссия опубликовала до голосования, или поручите это saylau verify: укажите их ключом --commission.
 commission-majority = Решение комиссии принимается большинством от общего числа её членов [закон о выборах, ст. 20].
 column-role = Должность
@@ -12,10 +22,52 @@ role-secretary = секретарь
 role-member = член комиссии
 
 signatures-of = Подписи, { $commission }
-signatures-claimed = Подписали { $signed } из { $members }; нужно: { $must }. Эти ключи взяты из самого результата, а вписать их туда может кто угодно: сверьте отпечатки с теми, которые опубликовала комиссия, или укажите её ключи через --commission.
-signatures-enough = Подписали { $signed } из { $members } членов комиссии, которую вы указали; нужно: { $must }. Достаточно.
-signatures-short = Подписали { $signed } из { $members } членов комиссии, которую вы указали; нужно: { $must }. НЕДОСТАТОЧНО.
-signatures-no-commission = В записи не названа комиссия: ни одна подпись не засчитывается.
+signatures-claimed = { $signed-plural ->
+        [one] Подписал
+       *[other] Подписали
+    } { $signed } из { $members } { $members-plural ->
+        [one] члена
+       *[other] членов
+    } комиссии; { $must-plural ->
+        [one] нужна
+        [few] нужны
+       *[many] нужно
+    } { $must } { $must-plural ->
+        [one] подпись
+        [few] подписи
+       *[many] подписей
+    }. Эти ключи взяты из самого результата, а вписать их туда может кто угодно: сверьте отпечатки с теми, которые опубликовала комиссия, или укажите её ключи через --commission.
+signatures-enough = { $signed-plural ->
+        [one] Подписал
+       *[other] Подписали
+    } { $signed } из { $members } { $members-plural ->
+        [one] члена
+       *[other] членов
+    } комиссии, которую вы указали; { $must-plural ->
+        [one] нужна
+        [few] нужны
+       *[many] нужно
+    } { $must } { $must-plural ->
+        [one] подпись
+        [few] подписи
+       *[many] подписей
+    }. Достаточно.
+signatures-short = { $signed-plural ->
+        [one] Подписал
+       *[other] Подписали
+    } { $signed } из { $members } { $members-plural ->
+        [one] члена
+       *[other] членов
+    } комиссии, которую вы указали; { $must-plural ->
+        [one] нужна
+        [few] нужны
+       *[many] нужно
+    } { $must } { $must-plural ->
+        [one] подпись
+        [few] подписи
+       *[many] подписей
+    }. НЕДОСТАТОЧНО.
+signatures-no-commission = В результате не названа комиссия, поэтому ни одна подпись не засчитывается.
 signatures-signed = подпись есть
 signatures-not-signed = подписи нет
 signatures-without-key = подписи нет, ключа тоже
@@ -24,8 +76,8 @@ signatures-repeated = ещё одна подпись того же члена к
 signatures-dissent = особое мнение, { $name }
 signatures-foreign-dissent = мнение подписано ключом, который не принадлежит члену комиссии, { $key }: не засчитывается
 signatures-wrong = НЕ ЗАСЧИТЫВАЕТСЯ: должно быть { $expected }, есть { $found }
-signatures-written = Подпись поставлена: { $name }, { $role }:
-signatures-dissent-written = Особое мнение подписано: { $name }, { $role }:
+signatures-written = { $name }, { $role }, ставит подпись:
+signatures-dissent-written = { $name }, { $role }, подписывает особое мнение:
 signatures-to-sign = На подпись:
 signatures-aloud = чтобы прочесть вслух:
 signatures-ask = Подписать? Напишите «да»:

@@ -1,112 +1,364 @@
 # Что говорит каждый шаг решения. Ключи и значения заданы в saylau_tally::law::messages.
 
-step-base-valid = Доли считаются от числа действительных бюллетеней: { $base }.
-step-base-ballots = Доли считаются от числа всех бюллетеней, извлечённых из урн, включая недействительные: { $base }.
-step-base-ballots-summed = Доли считаются от числа всех бюллетеней. Число извлечённых из урн не указано, поэтому оно сложено: голоса { $votes } + { $not_counted-any ->
-        [yes] недействительные { $invalid } + не учитываемые { $not_counted }
-       *[no] недействительные { $invalid }
+step-base-valid = Проценты считаются от { $base } { $base-plural ->
+        [one] действительного бюллетеня
+       *[other] действительных бюллетеней
+    }.
+step-base-ballots = Проценты считаются от { $base } { $base-plural ->
+        [one] бюллетеня, извлечённого
+       *[other] бюллетеней, извлечённых
+    } из урн, включая недействительные.
+step-base-ballots-summed = Проценты считаются от всех бюллетеней. Сколько их извлечено из урн, не указано, поэтому число получено сложением: { $votes } { $votes-plural ->
+        [one] голос
+        [few] голоса
+       *[many] голосов
+    } + { $invalid } { $invalid-plural ->
+        [one] недействительный
+       *[other] недействительных
+    }{ $not_counted-any ->
+        [yes] {" "}+ { $not_counted } { $not_counted-plural ->
+            [one] не учитываемый
+           *[other] не учитываемых
+        }
+       *[no] {""}
     } = { $base }.
-step-nobody-took-part = Никто не принял участия в голосовании: доли считать не от чего.
+step-nobody-took-part = Никто не принял участия в голосовании, поэтому процентов нет.
 step-figure-missing = Не указано то, что нужно по закону: { $figure }.
 
-step-quorum-reached = Приняли участие { $took_part } из { $entitled } имеющих на это право: голосование считается состоявшимся.
-step-quorum-missed = Приняли участие { $took_part } из { $entitled } имеющих на это право: голосование признаётся несостоявшимся.
-step-attendance-reached = Присутствуют { $present } из { $entitled } выборщиков: заседание правомочно.
-step-attendance-missed = Присутствуют { $present } из { $entitled } выборщиков: заседание неправомочно.
-step-sitting-quorum-reached = Приняли участие { $took_part } из { $present } присутствующих выборщиков: выборы считаются состоявшимися.
-step-sitting-quorum-missed = Приняли участие { $took_part } из { $present } присутствующих выборщиков: выборы признаются несостоявшимися.
-step-quorum-depends-on-invalid = Есть ли кворум, зависит от толкования закона: с недействительными бюллетенями приняли участие { $with_invalid }, без них — { $without_invalid } из { $entitled } имеющих на это право.
-step-sitting-depends-on-invalid = Есть ли кворум заседания, зависит от толкования закона: с недействительными бюллетенями приняли участие { $with_invalid }, без них — { $without_invalid } из { $present } присутствующих.
+step-quorum-reached = { $took_part-plural ->
+        [one] Принял
+       *[other] Приняли
+    } участие { $took_part } из { $entitled } { $entitled-plural ->
+        [one] имеющего
+       *[other] имеющих
+    } на это право: голосование считается состоявшимся.
+step-quorum-missed = { $took_part-plural ->
+        [one] Принял
+       *[other] Приняли
+    } участие { $took_part } из { $entitled } { $entitled-plural ->
+        [one] имеющего
+       *[other] имеющих
+    } на это право: голосование признаётся несостоявшимся.
+step-attendance-reached = { $present-plural ->
+        [one] Присутствует
+       *[other] Присутствуют
+    } { $present } из { $entitled } { $entitled-plural ->
+        [one] выборщика
+       *[other] выборщиков
+    }: заседание правомочно.
+step-attendance-missed = { $present-plural ->
+        [one] Присутствует
+       *[other] Присутствуют
+    } { $present } из { $entitled } { $entitled-plural ->
+        [one] выборщика
+       *[other] выборщиков
+    }: заседание неправомочно.
+step-sitting-quorum-reached = { $took_part-plural ->
+        [one] Принял
+       *[other] Приняли
+    } участие { $took_part } из { $present } { $present-plural ->
+        [one] присутствующего выборщика
+       *[other] присутствующих выборщиков
+    }: выборы считаются состоявшимися.
+step-sitting-quorum-missed = { $took_part-plural ->
+        [one] Принял
+       *[other] Приняли
+    } участие { $took_part } из { $present } { $present-plural ->
+        [one] присутствующего выборщика
+       *[other] присутствующих выборщиков
+    }: выборы признаются несостоявшимися.
+step-quorum-depends-on-invalid = Есть ли кворум, зависит от толкования закона: с недействительными бюллетенями { $with_invalid-plural ->
+        [one] принял
+       *[other] приняли
+    } участие { $with_invalid }, без них — { $without_invalid } из { $entitled } { $entitled-plural ->
+        [one] имеющего
+       *[other] имеющих
+    } на это право.
+step-sitting-depends-on-invalid = Есть ли кворум заседания, зависит от толкования закона: с недействительными бюллетенями { $with_invalid-plural ->
+        [one] принял
+       *[other] приняли
+    } участие { $with_invalid }, без них — { $without_invalid } из { $present } { $present-plural ->
+        [one] присутствующего
+       *[other] присутствующих
+    }.
 
-step-majority-reached = { $option }: голосов { $votes }, требуемое большинство набрано.
-step-majority-missed = { $option }: больше всех голосов, { $votes }, но требуемое большинство не набрано.
+step-majority-reached = { $option } получает { $votes } { $votes-plural ->
+        [one] голос
+        [few] голоса
+       *[many] голосов
+    } и набирает требуемое большинство.
+step-majority-missed = { $option } лидирует с { $votes } { $votes-plural ->
+        [one] голосом
+       *[other] голосами
+    }, но не набирает требуемого большинства.
 step-runoff-pair = Во второй тур голосования выходят двое с наибольшим числом голосов: { $first } ({ $first_votes }) и { $second } ({ $second_votes }).
-step-runoff-pair-tied = Равное число голосов, по { $votes }: { $options }. Мест во втором туре на них: { $choose }. Кому они достаются, закон не говорит.
+step-runoff-pair-tied = { $options } набирают по { $votes } { $votes-plural ->
+        [one] голосу
+        [few] голоса
+       *[many] голосов
+    } и претендуют на { $choose } { $choose-plural ->
+        [one] место
+        [few] места
+       *[many] мест
+    } во втором туре. Кто из них проходит, закон не говорит.
 step-no-pair = Кандидат только один, и пары для второго тура нет.
 step-no-second-round = Правило не предусматривает второго тура.
 
 step-second-round-waits = Первый тур ещё не определил участников второго.
-step-dropped-out = До второго тура выбыл участник: { $option }.
-step-second-round-pair = Во втором туре участвуют: { $first } и { $second }.
+step-dropped-out = { $option } выбывает до второго тура.
+step-second-round-pair = Во втором туре участвуют { $first } и { $second }.
 step-pair-incomplete = Для второго тура не осталось полной пары. Остались: { $options }.
-step-second-round-elected = { $option }: голосов { $votes }, больше, чем { $other } ({ $other_votes }).
-step-second-round-tied = Во втором туре равное число голосов, по { $votes }: { $options }.
+step-second-round-elected = { $option } набирает { $votes } { $votes-plural ->
+        [one] голос
+        [few] голоса
+       *[many] голосов
+    } — больше, чем { $other } ({ $other_votes }).
+step-second-round-tied = { $options } набирают во втором туре поровну, по { $votes } { $votes-plural ->
+        [one] голосу
+        [few] голоса
+       *[many] голосов
+    }.
 step-repeat-election = Проводятся повторные выборы с новым выдвижением кандидатов.
 step-repeated-within-two-months = Выборы не состоялись; они повторяются в течение двух месяцев.
-step-elected-without-vote = Остаётся только { $option }, избрание без голосования.
+step-elected-without-vote = Остаётся только { $option } и избирается без голосования.
 step-replacement-not-at-hand = Занимает ли кто-то место во втором туре и кто, сказано в редакции закона, которой нет под рукой. Следующие по числу голосов: { $options }.
 step-law-silent = Ни один из имеющихся здесь текстов не говорит, что из этого следует.
 
-step-most-votes = Больше всего голосов: { $option }, { $votes }.
-step-no-rule = В файле выборов не указано правило, поэтому по этим голосам никто не избран.
+step-most-votes = { $option } лидирует с { $votes } { $votes-plural ->
+        [one] голосом
+       *[other] голосами
+    }.
+step-no-rule = Правило не указано, поэтому по этим голосам никто не избран.
 step-part-of-an-election = Это участки одной части выборов. Здесь устанавливаются её данные; что следует из данных всех участков вместе, определяет вышестоящая комиссия.
-step-most-votes-elected = Мандат { $place }: { $option }, голосов { $votes }.
-step-equal-votes-for-seats = Равное число голосов, по { $votes }: { $options }. Мандатов на них осталось: { $choose }.
+step-most-votes-elected = { $option } набирает { $votes } { $votes-plural ->
+        [one] голос
+        [few] голоса
+       *[many] голосов
+    } и получает мандат { $place }.
+step-equal-votes-for-seats = { $options } набирают по { $votes } { $votes-plural ->
+        [one] голосу
+        [few] голоса
+       *[many] голосов
+    } и претендуют на { $choose } { $choose-plural ->
+        [one] мандат
+        [few] мандата
+       *[many] мандатов
+    }.
 
-step-list-admitted = { $list }: голосов { $votes }, барьер преодолён.
-step-list-below-bar = { $list }: голосов { $votes }, барьер не преодолён.
-step-list-admitted-without-bar = { $list }: голосов { $votes }; правило не устанавливает барьера.
+step-list-admitted = { $list } набирает { $votes } { $votes-plural ->
+        [one] голос
+        [few] голоса
+       *[many] голосов
+    } и преодолевает барьер.
+step-list-below-bar = { $list } набирает { $votes } { $votes-plural ->
+        [one] голос
+        [few] голоса
+       *[many] голосов
+    } и не преодолевает барьер.
+step-list-admitted-without-bar = { $list } набирает { $votes } { $votes-plural ->
+        [one] голос
+        [few] голоса
+       *[many] голосов
+    }; правило не устанавливает барьера.
 step-no-list-admitted = Ни один партийный список не преодолел барьер.
-step-one-list-takes-all = Барьер преодолел только один партийный список, { $list }, и получает все мандаты: { $seats }.
-step-next-list-admitted = Барьер преодолел только один партийный список, поэтому к распределению допускается следующий по числу голосов: { $list }, голосов { $votes }.
-step-next-list-tied = Барьер преодолел только один партийный список, а у следующих за ним равное число голосов, по { $votes }: { $options }.
+step-one-list-takes-all = Только { $list } преодолевает барьер и получает все мандаты ({ $seats }).
+step-next-list-admitted = Барьер преодолел только один партийный список, поэтому к распределению допускается и следующий по числу голосов — { $list } с { $votes } { $votes-plural ->
+        [one] голосом
+       *[other] голосами
+    }.
+step-next-list-tied = Барьер преодолел только один партийный список, а следующие за ним { $options } набирают поровну, по { $votes } { $votes-plural ->
+        [one] голосу
+        [few] голоса
+       *[many] голосов
+    }.
 step-no-next-list = Барьер преодолел только один партийный список, и другого списка, который можно допустить, нет.
 
-step-quota = Первое избирательное частное (квота): голоса допущенных списков { $votes }, делится мандатов { $seats }; { $quota }.
-step-integer-seats = { $list }: голосов { $votes }, целая часть частного { $seats }, остаток { $remainder }.
+step-quota = Первое избирательное частное (квота) равно { $quota }: { $votes } { $votes-plural ->
+        [one] голос
+        [few] голоса
+       *[many] голосов
+    } допущенных списков делим на { $seats } { $seats-plural ->
+        [one] мандат
+        [few] мандата
+       *[many] мандатов
+    }.
+step-integer-seats = { $list }: { $votes } { $votes-plural ->
+        [one] голос
+        [few] голоса
+       *[many] голосов
+    } — это { $seats } { $seats-plural ->
+        [one] полная квота
+        [few] полные квоты
+       *[many] полных квот
+    }, остаток { $remainder }.
 step-remainder-seat = { $list } получает ещё один мандат по остатку { $remainder }.
-step-remainders-equal-registration = Равные остатки, { $remainder }: { $options }. Мандат получает список, зарегистрированный ранее: { $chosen }.
-step-remainders-equal = Равные остатки, { $remainder }: { $options }. Мандатов на них осталось: { $choose }. Порядок регистрации этого не решает.
-step-reduced-seats = { $list }: голоса { $votes }, делённые на квоту и умноженные на { $factor }: { $product }. Мандатов: { $seats }.
-step-reduced-seats-least = { $list }: голоса { $votes }, делённые на квоту и умноженные на { $factor }: { $product }. Даётся наименьшее число мандатов: { $seats }.
-step-rest-of-seats = { $list } получает остальные мандаты: { $seats }.
-step-average-seats = { $list }: голосов { $votes }, мандатов { $seats }. Среднее последнего мандата: { $last }; следующий стоил бы { $next }.
-step-averages-equal = Равные средние, { $average }: { $options }. Мандатов на них осталось: { $choose }.
-step-list-too-short = { $list }: мандатов получено { $seats }, кандидатов в списке { $candidates }; вакантными остаются { $vacant }.
-step-seats-distributed = Распределено мандатов: { $seats }; вакантных: { $vacant }.
+step-remainders-equal-registration = { $options } имеют равные остатки, { $remainder }. { $chosen } { $chosen-plural ->
+        [one] получает мандат как список, зарегистрированный
+       *[other] получают по мандату как списки, зарегистрированные
+    } ранее.
+step-remainders-equal = { $options } имеют равные остатки, { $remainder }, и претендуют на { $choose } { $choose-plural ->
+        [one] мандат
+        [few] мандата
+       *[many] мандатов
+    }. Порядок регистрации этого не решает.
+step-reduced-seats = { $list } получает { $seats } { $seats-plural ->
+        [one] мандат
+        [few] мандата
+       *[many] мандатов
+    }: если { $votes } { $votes-plural ->
+        [one] голос
+        [few] голоса
+       *[many] голосов
+    } разделить на квоту и умножить на { $factor }, выходит { $product }.
+step-reduced-seats-least = { $list } получает положенный минимум, { $seats } { $seats-plural ->
+        [one] мандат
+        [few] мандата
+       *[many] мандатов
+    }: если { $votes } { $votes-plural ->
+        [one] голос
+        [few] голоса
+       *[many] голосов
+    } разделить на квоту и умножить на { $factor }, выходит { $product }.
+step-rest-of-seats = { $list } получает { $seats-plural ->
+        [one] оставшийся
+       *[other] оставшиеся
+    } { $seats } { $seats-plural ->
+        [one] мандат
+        [few] мандата
+       *[many] мандатов
+    }.
+step-average-seats = { $list } получает { $seats } { $seats-plural ->
+        [one] мандат
+        [few] мандата
+       *[many] мандатов
+    } при { $votes } { $votes-plural ->
+        [one] голосе
+       *[other] голосах
+    }. Среднее последнего мандата — { $last }; у следующего было бы { $next }.
+step-averages-equal = { $options } имеют равные средние, { $average }, и претендуют на { $choose } { $choose-plural ->
+        [one] мандат
+        [few] мандата
+       *[many] мандатов
+    }.
+step-list-too-short = { $list } получает { $seats } { $seats-plural ->
+        [one] мандат
+        [few] мандата
+       *[many] мандатов
+    }, а в списке { $candidates } { $candidates-plural ->
+        [one] кандидат
+        [few] кандидата
+       *[many] кандидатов
+    }, поэтому { $vacant } { $vacant-plural ->
+        [one] мандат остаётся вакантным
+        [few] мандата остаются вакантными
+       *[many] мандатов остаются вакантными
+    }.
+step-seats-distributed = { $seats-plural ->
+        [one] Распределён
+       *[other] Распределено
+    } { $seats } { $seats-plural ->
+        [one] мандат
+        [few] мандата
+       *[many] мандатов
+    }; { $vacant-any ->
+        [yes] { $vacant } { $vacant-plural ->
+            [one] остаётся вакантным
+           *[other] остаются вакантными
+        }
+       *[no] вакантных нет
+    }.
 
-step-question-adopted = «За» проголосовали { $yes } из { $base }: решение считается принятым.
-step-question-not-adopted = «За» проголосовали { $yes } из { $base }: решение не принято.
+step-question-adopted = «За» { $yes-plural ->
+        [one] проголосовал
+       *[other] проголосовали
+    } { $yes } из { $base }: решение считается принятым.
+step-question-not-adopted = «За» { $yes-plural ->
+        [one] проголосовал
+       *[other] проголосовали
+    } { $yes } из { $base }: решение не принято.
 step-region-majority = { $region }: «за» { $yes } из { $base }, большинство есть.
 step-region-no-majority = { $region }: «за» { $yes } из { $base }, большинства нет.
-step-regions-reached = Большинство в регионах: { $regions } из { $of }, достаточно.
-step-regions-missed = Большинство в регионах: { $regions } из { $of }, недостаточно.
-step-regions-announced = Объявлено: большинство в { $regions } из { $of } регионов, этого достаточно. Источник: { $source }.
-step-regions-announced-missed = Объявлено: большинство в { $regions } из { $of } регионов, этого недостаточно. Источник: { $source }.
+step-regions-reached = Большинство есть в { $regions } из { $of } { $of-plural ->
+        [one] региона
+       *[other] регионов
+    }, этого достаточно.
+step-regions-missed = Большинство есть в { $regions } из { $of } { $of-plural ->
+        [one] региона
+       *[other] регионов
+    }, этого недостаточно.
+step-regions-announced = Объявлено: большинство в { $regions } из { $of } { $of-plural ->
+        [one] региона
+       *[other] регионов
+    }, этого достаточно. Источник: { $source }.
+step-regions-announced-missed = Объявлено: большинство в { $regions } из { $of } { $of-plural ->
+        [one] региона
+       *[other] регионов
+    }, этого недостаточно. Источник: { $source }.
 step-regions-decide-amendment = Без большинства регионов не принимается только поправка к Конституции; в файлах не сказано, о чём этот вопрос.
 step-rule-not-at-hand = Редакции того дня нет под рукой: избирало либо наибольшее число голосов, либо более половины, а иначе второй тур. Из данных не видно, чтобы у кого-то было более половины всех бюллетеней, включая недействительные, и итог зависит от этого.
 
-step-ranked-majority = Действительных бюллетеней: { $ballots }. Для избрания нужно больше половины действующих голосов раунда.
+step-ranked-majority = В подсчёте { $ballots } { $ballots-plural ->
+        [one] действительный бюллетень
+        [few] действительных бюллетеня
+       *[many] действительных бюллетеней
+    }. Для избрания нужно больше половины действующих голосов раунда.
 step-ranked-quota = Квота — { $quota }: действительные бюллетени ({ $ballots }) делятся на число мандатов ({ $seats }) плюс один, и к целой части прибавляется единица.
-step-ranked-earlier-rounds = Равные голоса в раунде { $round }: { $options }. По прежним раундам выбор сужается до: { $left }.
-step-ranked-tie = Равенство голосов в раунде { $round }: { $options }.
+step-ranked-earlier-rounds = { $options } набирают в раунде { $round } поровну. По прежним раундам из них { $left-plural ->
+        [one] остаётся
+       *[other] остаются
+    } { $left }.
+step-ranked-tie = { $options } набирают в раунде { $round } поровну.
 step-ranked-elected = В раунде { $round } мандат получает { $option }.
 step-decided-by-lot = По жребию от { $date }: { $chosen }.
 step-decided-by-ruling = По решению от { $date }: { $chosen }.
 step-reading-chosen = По решению от { $date } о толковании закона: { $reading }.
 
 step-two-candidates-conflict = Кандидатов двое, и никто не избран: Конституция требует второго тура, Закон о выборах — повторных выборов. Применена Конституция.
-step-one-candidate = В бюллетене был только один кандидат: { $option }.
-step-one-candidate-against-law-on-elections = В бюллетене был только один кандидат: { $option }. Таких выборов закон не предусматривает: они продлеваются не более чем на два месяца, с новым выдвижением.
+step-one-candidate = { $option } — единственный кандидат в бюллетене.
+step-one-candidate-against-law-on-elections = { $option } — единственный кандидат в бюллетене. Таких выборов закон не предусматривает: они продлеваются не более чем на два месяца, с новым выдвижением.
 step-alone-in-second-round = Во втором туре остался один кандидат. Что за него тогда должно проголосовать более половины принявших участие, выведено по аналогии: до апреля 2004 года закон говорил так о Сенате.
 step-first-round-not-given = Данные первого тура не представлены, поэтому не проверено, кто имел право участвовать во втором.
-step-second-quorum-reading = Кворум выборщиков понимается как нужный и во втором туре: норма туров не различает.
-step-region-supposed = Партийные списки есть только в маслихатах областей, городов республиканского значения и столицы, поэтому это принято за один из них; об этом говорит `level` в выборах.
+step-second-quorum-reading = Кворум выборщиков применён и ко второму туру, так как норма туров не различает.
+step-region-supposed = Партийные списки есть только в маслихатах областей, городов республиканского значения и столицы, поэтому предполагается, что это один из них. Указать это можно через `level` в election.toml.
 step-filled-as-before = Мандат замещается так, как был получен, в округе; в этой редакции все мандаты очередных выборов распределяются по партийным спискам.
 step-lists-not-in-election = Половина мандатов такого маслихата замещается по партийным спискам, а в выборах их нет.
 step-regions-not-counted = Большинство в регионах взято как объявлено и из подсчёта не следует. Источник: { $source }.
-step-withdrawn-on-ballot = { $option } – выбывший кандидат, оставшийся в бюллетене, голосов { $votes }: они считаются голосами принявших участие, но никого не избирают.
+step-withdrawn-on-ballot = { $option } выбывает, но остаётся в бюллетене и получает { $votes } { $votes-plural ->
+        [one] голос
+        [few] голоса
+       *[many] голосов
+    }. Такие голоса считаются голосами принявших участие, но никого не избирают.
 step-withdrawn-passed-over = { $option } – выбывший кандидат, он пропускается во всех бюллетенях.
-step-write-ins-led = Вписанные имена среди лидеров по первым предпочтениям: { $votes }. Они считаются вместе и победить не могут: проверьте, не мог ли победить кто-то из них.
-step-reduced-quota-reading = { $list }: мандатов { $seats } по квоте одного списка, преодолевшего барьер. С голосами обоих списков в квоте было бы { $otherwise }; какая верна, закон не говорит.
-step-against-all-leads = Против всех подано больше голосов, { $votes }, чем за первого из кандидатов: { $option }, { $option_votes }.
-step-base-depends = Числа бюллетеней не сходятся, и от этого зависит исход. При { $base } бюллетенях: { $outcome } ({ $options }). При { $other_base }: { $other_outcome } ({ $other_options }). Взято указанное в протоколах число.
+step-write-ins-led = Вписанные имена набирают { $votes } { $votes-plural ->
+        [one] голос
+        [few] голоса
+       *[many] голосов
+    } и входят в число лидеров по первым предпочтениям. Они считаются вместе и победить не могут: проверьте, не мог ли победить кто-то из них.
+step-reduced-quota-reading = { $list } получает { $seats } { $seats-plural ->
+        [one] мандат
+        [few] мандата
+       *[many] мандатов
+    } по квоте одного списка, преодолевшего барьер. С голосами обоих списков в квоте было бы { $otherwise }; какая верна, закон не говорит.
+step-against-all-leads = { $option } лидирует среди кандидатов с { $option_votes } { $option_votes-plural ->
+        [one] голосом
+       *[other] голосами
+    }, но против всех подано больше — { $votes }.
+step-base-depends = Числа бюллетеней не сходятся, и от этого зависит исход. При { $base } { $base-plural ->
+        [one] бюллетене
+       *[other] бюллетенях
+    }: { $outcome } ({ $options }). При { $other_base }: { $other_outcome } ({ $other_options }). Взято указанное в протоколах число.
 step-sitting-not-checked = Число присутствующих выборщиков не указано, поэтому кворум заседания не проверен.
 step-quorums-conflict = Два закона требуют разного кворума, и от этого зависит исход: приняли участие { $took_part }, присутствовали { $present }, всего имеют право { $entitled }.
-step-entitled-differs = Число имеющих право голоса указано дважды и по-разному: { $entitled } и { $on_list }. Взято первое.
+step-entitled-differs = Число имеющих право голоса указано и как { $entitled }, и как { $on_list }. Взято первое.
 step-against-all-unforeseen = В бюллетене есть строка «Против всех», которой эта редакция закона не знает.
 step-reduced-seats-rounded = { $list }: { $product } — не целое число, и закон не говорит, как его округлить; взята целая часть, { $seats }.
-step-seats-left-empty = Кандидатов меньше, чем мандатов: избрано { $elected }, мандатов { $seats }.
+step-seats-left-empty = Кандидатов меньше, чем мандатов, поэтому { $elected-plural ->
+        [one] замещён
+       *[other] замещено
+    } только { $elected } из { $seats } { $seats-plural ->
+        [one] мандата
+       *[other] мандатов
+    }.
 
 word-account-in_boxes = бюллетени, извлечённые из урн
 word-account-invalid = недействительные бюллетени
