@@ -142,7 +142,8 @@ impl ToSign {
         if looked_at == found {
             return Ok(());
         }
-        let reason = say!("its {} has the SHA-256 digest {found}, not the one you looked at, {looked_at}", self.file());
+        let reason =
+            say!("its {} has the SHA-256 checksum {found}, not the one you looked at, {looked_at}", self.file());
         Err(Error::NotToSign { path: self.out.clone(), reason })
     }
 
@@ -179,7 +180,7 @@ impl ToSign {
                 SignWith::Key(_) => text = format!("{} SHA-256 {sha256}\n\n{text}", self.file()),
                 SignWith::File(_) => {
                     let reason = say!(
-                        "it does not name the record: put a line with its digest {sha256} into it and sign it again"
+                        "it does not name the result: put a line with its checksum {sha256} into it and sign it again"
                     );
                     return Err(refuse(reason));
                 }

@@ -96,9 +96,12 @@ impl Verification {
     pub fn require_signatures(&mut self) {
         let shortfall = match self.backing {
             Some(backing) if backing.suffices() => return,
-            Some(Backing { signed, must_sign, .. }) => {
-                difference(signatures::FOLDER, "", say!("{must_sign} members who signed"), signed.to_string())
-            }
+            Some(Backing { signed, must_sign, .. }) => difference(
+                signatures::FOLDER,
+                "",
+                say!("{must_sign} {must_sign|member|members} who signed"),
+                signed.to_string(),
+            ),
             None => {
                 let expected =
                     say!("keys of the commission from elsewhere than the result; name them with --commission");
@@ -122,13 +125,13 @@ impl Verification {
         if let Some(edition) = self.other_edition.clone() {
             self.fail(
                 CheckKind::Certified,
-                stands("edition.name", say!("the edition in force on the day of voting"), Message::same(edition)),
+                stands("edition.name", say!("the law in force on the day of voting"), Message::same(edition)),
             );
         }
         if !self.own_rules.is_empty() {
             self.fail(
                 CheckKind::Certified,
-                stands("election.contests", say!("contests decided by the law"), say!("a rule of its own")),
+                stands("election.contests", say!("outcomes decided by the law"), say!("a rule of its own")),
             );
         }
         // Only the release that wrote a page can compare it, and nothing on it is more than the record says.
@@ -551,7 +554,7 @@ impl Held<Record> {
 
 /// What `results.csv` is where its rows cannot be read or added up.
 fn no_counts(reason: &str) -> Difference {
-    whole_file("results.csv", say!("rows of the record's contests"), reason)
+    whole_file("results.csv", say!("rows of the counts in record.json"), reason)
 }
 
 impl<R: Recorded> Held<R> {
@@ -900,7 +903,12 @@ fn roots(counts: &[ContestCount], record: &Record) -> Option<Difference> {
 
 fn edition(held: &Edition) -> Option<Difference> {
     let Some(law) = law::Edition::named(&held.name) else {
-        return Some(difference("record.json", "edition.name", say!("an edition that this program knows"), &held.name));
+        return Some(difference(
+            "record.json",
+            "edition.name",
+            say!("a version of the law that this program knows"),
+            &held.name,
+        ));
     };
     let known = Edition::of(law).ok()?;
     (known != *held).then(|| json_difference("edition", &known, held)).flatten()
@@ -920,20 +928,25 @@ pub(crate) fn findings(
         .and_then(|counts| Ok((counts, findings_csv::listed_in(bytes)?)))
     {
         Ok(read) => read,
-        Err(reason) => return Some(whole_file("findings.csv", say!("rows of findings"), &reason)),
+        Err(reason) => return Some(whole_file("findings.csv", say!("rows of remarks"), &reason)),
     };
     if counts != recorded.counts {
         return json_difference("findings.counts", &counts, &recorded.counts);
     }
     let (listed, due) = (recorded.listed.len(), csv::Reader::from_reader(&found[..]).records().count());
     if listed != due {
-        return Some(difference("record.json", "findings.listed", say!("{due} findings"), listed.to_string()));
+        return Some(difference(
+            "record.json",
+            "findings.listed",
+            say!("{due} {due|remark|remarks}"),
+            listed.to_string(),
+        ));
     }
     match findings_csv::write(&recorded.listed, election) {
         // Another release has other sentences for the same.
         Ok(listed) if record.other_release().is_some() && findings_csv::are_alike(&found, &listed) => None,
         Ok(listed) => Difference::of_lines("findings.csv", &listed, &found),
-        Err(error) => Some(whole_file("findings.csv", say!("the record's findings"), error.to_string())),
+        Err(error) => Some(whole_file("findings.csv", say!("the remarks in record.json"), error.to_string())),
     }
 }
 
@@ -1027,7 +1040,7 @@ fn certified(record: &Record) -> Option<Difference> {
     }
     let (blocking, accepted) = record.findings.of_severity(Severity::Blocking);
     if accepted < blocking {
-        let found = say!("{} blocking findings that nobody accepted", blocking - accepted);
+        let found = say!("{open} blocking {open|error|errors} that nobody accepted", open = blocking - accepted);
         return Some(difference("record.json", "findings.counts", say!("0 in a certified result"), &found));
     }
     if let Some(contest) = record.election.contests.iter().find(|contest| record.missing(&contest.id).is_some()) {
@@ -1076,7 +1089,9 @@ pub(crate) fn page(bytes: &[u8], anew: Result<Vec<u8>, Error>, other_release: Op
     match anew {
         Ok(expected) if other_release.is_some() && expected != bytes => Finding::NotChecked,
         Ok(expected) => Difference::of_lines("report.html", &expected, bytes).into(),
-        Err(error) => Finding::Failed(whole_file("report.html", say!("the page of the record"), error.to_string())),
+        Err(error) => {
+            Finding::Failed(whole_file("report.html", say!("the page that record.json gives"), error.to_string()))
+        }
     }
 }
 
@@ -1092,7 +1107,7 @@ pub(crate) fn second_program(bytes: &[u8], other_release: Option<&str>) -> Findi
     if SECOND_PROGRAMS.contains(&(program, &found)) {
         return Finding::Passed;
     }
-    Finding::Failed(whole_file("verify.html", say!("the second program of {program}"), say!("another file")))
+    Finding::Failed(whole_file("verify.html", say!("the checking page of {program}"), say!("another file")))
 }
 
 /// Whether `inputs.sha256` lists the record's sources.

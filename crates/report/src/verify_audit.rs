@@ -141,7 +141,7 @@ fn result_of(out: &Path, sha256: &str, named: Option<&Path>) -> Result<PathBuf, 
     beside.into_iter().find(is_it).ok_or_else(|| Error::NotToAudit {
         path: out.to_owned(),
         reason: say!(
-            "the result it is of, whose record.json has the SHA-256 digest {sha256}, does not lie beside it; put it there, or name its folder to `saylau verify` with --inputs"
+            "the result it is of, whose record.json has the SHA-256 checksum {sha256}, does not lie beside it; put it there, or name its folder to `saylau verify` with --inputs"
         ),
     })
 }

@@ -117,7 +117,7 @@ fn votes(bytes: Option<&[u8]>, record: &VoteRecord) -> Option<Difference> {
     match votes_csv::counts(bytes, &record.counts) {
         Ok(counts) if counts == record.counts => None,
         Ok(counts) => json_difference("counts", &counts, &record.counts),
-        Err(reason) => Some(whole_file("votes.csv", say!("rows of the record's bodies"), &reason)),
+        Err(reason) => Some(whole_file("votes.csv", say!("rows of the bodies in record.json"), &reason)),
     }
 }
 
@@ -137,7 +137,7 @@ fn certified(record: &VoteRecord) -> Option<Difference> {
     }
     let (blocking, _) = record.findings.of_severity(Severity::Blocking);
     if blocking > 0 {
-        let found = say!("{blocking} blocking findings");
+        let found = say!("{blocking} blocking {blocking|error|errors}");
         return Some(difference("record.json", "findings.counts", say!("0 in a certified result"), &found));
     }
     let open = record.decision.outcome == VoteOutcome::Unresolved;

@@ -73,7 +73,7 @@ pub fn export(out: &Path, to: &Path) -> Result<Written, Error> {
         return Err(refuse(say!("it does not verify ({failed}); `saylau verify` tells more")));
     }
     let (Some(record), Some(results)) = (held.record(), held.file("results.csv")) else {
-        return Err(refuse(say!("it has no record")));
+        return Err(refuse(say!("it has no record.json")));
     };
     let source = Source {
         record,
