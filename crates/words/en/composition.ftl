@@ -22,7 +22,7 @@ succession-unresolved = The Constitution does not say who takes over the powers 
 succession-not-applicable = The article was not in force on that day, or not in this form: no answer is given.
 succession-oath-by = The oath is taken not later than { $day }.
 succession-until = The powers are held to the end of the term: { $day }.
-step-part-of-chamber = { $part }: { $seats } { $seats-plural ->
+step-part-of-chamber = { $part } — { $seats } { $seats-plural ->
         [one] seat
        *[other] seats
     }; { $filled } filled, { $vacant } vacant, { $open } open.

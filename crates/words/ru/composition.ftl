@@ -22,7 +22,7 @@ succession-unresolved = К кому переходят полномочия Пр
 succession-not-applicable = В этот день статья не действовала или действовала не в этой редакции: ответа нет.
 succession-oath-by = Присяга приносится не позднее { $day }.
 succession-until = Полномочия переходят на оставшийся срок, до { $day }.
-step-part-of-chamber = { $part }: { $seats } { $seats-plural ->
+step-part-of-chamber = { $part } — { $seats } { $seats-plural ->
         [one] мандат
         [few] мандата
        *[many] мандатов

@@ -63,7 +63,7 @@ const WORDS = {
       provisionalOpen: "Нәтиже алдын ала: бекіту шарттары қаралмады.",
       signed: "Қол қойғандар: {list}.", missing: "Қол қоймағандар: {list}.", enough: "{n} қолтаңба бар, керегі {must}: жеткілікті.", notEnough: "{n} қолтаңба бар, керегі {must}: жеткіліксіз.",
       foreign: "Комиссия мүшесінікі емес, саналмайды: {list}.", repeated: "Қайталанған, саналмайды: {list}.", dissents: "Ерекше пікір: {list}.", known: "Бұл — бақылау сомасын сіз көрсеткен комиссия.", ownWord: "Комиссия мен кілттерін нәтиженің өзі атайды. Комиссияның SHA-256 бақылау сомасы, оны жарияланғанымен салыстырыңыз: {sha256}", noCommission: "Нәтижеде комиссия аталмаған.", stranger: "бөтен",
-      proves: "{stations} учаскесі {total} учаскенің жалпы қосындысына мына сандармен кірді: {votes}.", untrusted: "Осы бақылау сомасын жарияланғанымен салыстырыңыз: {root}", trusted: "Сіз сенетін бақылау сомасы: {root}",
+      proves: "{stations} сандары {total} учаскенің жалпы қосындысына кірді: {votes}.", untrusted: "Осы бақылау сомасын жарияланғанымен салыстырыңыз: {root}", trusted: "Сіз сенетін бақылау сомасы: {root}",
     },
     accounts: {
       on_list: "тізімдердегі сайлаушылар", present: "қатысқан таңдаушылар", received: "комиссия алған бюллетеньдер", issued: "берілген бюллетеньдер", issued_outside: "үй-жайдан тыс берілген бюллетеньдер", unused: "пайдаланылмай жойылған бюллетеньдер", lost: "жоғалған бюллетеньдер", unaccounted: "есепте жоқ бюллетеньдер", in_boxes: "жәшіктерден алынған бюллетеньдер", in_mobile_boxes: "тасымалданатын жәшіктерден алынған бюллетеньдер", invalid: "жарамсыз бюллетеньдер", blank: "белгі қойылмаған бюллетеньдер", overvoted: "артық белгі қойылған бюллетеньдер", valid: "жарамды бюллетеньдер", not_counted: "жарамды, бірақ есепке алынбайтын бюллетеньдер",
@@ -165,7 +165,7 @@ const WORDS = {
       provisionalOpen: "Результат предварительный: условия утверждения не рассматривались.",
       signed: "Подписали: {list}.", missing: "Не подписали: {list}.", enough: "Есть {n} {n|подпись|подписи|подписей}, а нужно {must}: этого достаточно.", notEnough: "Есть {n} {n|подпись|подписи|подписей}, а нужно {must}: этого недостаточно.",
       foreign: "Не членов комиссии, не считаются: {list}.", repeated: "Повторные, не считаются: {list}.", dissents: "Особое мнение: {list}.", known: "Это комиссия, контрольную сумму которой вы указали.", ownWord: "Комиссию и её ключи называет сам результат. SHA-256 комиссии, сверьте с опубликованным: {sha256}", noCommission: "В результате комиссия не названа.", stranger: "посторонний",
-      proves: "Участок {stations} входит в общую сумму по {total} {total|участку|участкам|участкам} с такими числами: {votes}.", untrusted: "Сверьте эту контрольную сумму с опубликованной: {root}", trusted: "Контрольная сумма, которой вы доверяете: {root}",
+      proves: "Числа по {stations} входят в общую сумму по {total} {total|участку|участкам|участкам}: {votes}.", untrusted: "Сверьте эту контрольную сумму с опубликованной: {root}", trusted: "Контрольная сумма, которой вы доверяете: {root}",
     },
     accounts: {
       on_list: "избиратели в списках", present: "присутствовавшие выборщики", received: "полученные комиссией бюллетени", issued: "выданные бюллетени", issued_outside: "бюллетени, выданные вне помещения", unused: "погашенные бюллетени", lost: "утраченные бюллетени", unaccounted: "неучтённые бюллетени", in_boxes: "бюллетени, извлечённые из урн", in_mobile_boxes: "бюллетени из переносных урн", invalid: "недействительные бюллетени", blank: "бюллетени без отметок", overvoted: "бюллетени с лишними отметками", valid: "действительные бюллетени", not_counted: "действительные, но не учитываемые бюллетени",
@@ -267,7 +267,7 @@ const WORDS = {
       provisionalOpen: "The result is provisional: the conditions of a certification were not looked at.",
       signed: "Signed by: {list}.", missing: "Not signed by: {list}.", enough: "{n} {n|member has|members have} signed, and {must} must: that is enough.", notEnough: "{n} {n|member has|members have} signed, and {must} must: that is not enough.",
       foreign: "By nobody of the commission, not counted: {list}.", repeated: "Repeated, not counted: {list}.", dissents: "Dissenting opinion: {list}.", known: "It is the commission whose checksum you gave.", ownWord: "The commission and its keys are named by the result itself. SHA-256 of the commission, compare it with the published one: {sha256}", noCommission: "The result names no commission.", stranger: "a stranger",
-      proves: "Station {stations} is in a total of {total} {total|station|stations}, with these figures: {votes}.", untrusted: "Compare this checksum with the published one: {root}", trusted: "The checksum you trust: {root}",
+      proves: "The figures of {stations} are in a total of {total} {total|station|stations}: {votes}.", untrusted: "Compare this checksum with the published one: {root}", trusted: "The checksum you trust: {root}",
     },
     accounts: {
       on_list: "voters on the lists", present: "electors present", received: "ballots received", issued: "ballots issued", issued_outside: "ballots issued outside the premises", unused: "unused ballots, cancelled", lost: "lost ballots", unaccounted: "unaccounted ballots", in_boxes: "ballots found in the boxes", in_mobile_boxes: "ballots in the mobile boxes", invalid: "invalid ballots", blank: "ballots without a mark", overvoted: "ballots with too many marks", valid: "valid ballots", not_counted: "valid ballots that are not counted",
@@ -371,9 +371,9 @@ function tellSignatures(facts, words, language) {
 function tellProof(facts, words, language, record) {
   const { subject, count, root, trusted } = facts;
   const place = record?.election.contests.find(c => c.id === subject.contest)?.constituencies.find(c => c.id === subject.constituency);
-  const votes = subject.count.votes.map((n, i) => `${place ? named_(place.options[i]?.name, language) : i + 1}: ${grouped(n, language)}`).join("; ");
+  const votes = subject.count.votes.map((n, i) => `${place ? named_(place.options[i]?.name, language) : i + 1} — ${grouped(n, language)}`).join("; ");
   const lines = ACCOUNTS.filter(name => subject.count.accounts[name]);
-  const accounts = lines.map(name => `${words.accounts[name]}: ${grouped(subject.count.accounts[name].sum, language)}`).join("; ");
+  const accounts = lines.map(name => `${words.accounts[name]} — ${grouped(subject.count.accounts[name].sum, language)}`).join("; ");
   return [
     fill(words.notes.proves, { stations: (subject.stations ?? [subject.region ?? subject.constituency]).join(", "), votes: [votes, accounts].filter(t => t).join("; "), total: grouped(count.stations, language) }),
     fill(words.notes[trusted ? "trusted" : "untrusted"], { root }),
