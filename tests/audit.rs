@@ -122,11 +122,7 @@ fn two_errors_take_some_more_stations_and_a_changed_result_is_not_audited() {
         _ => {}
     });
     let first = nation.assess();
-    assert!(
-        first.code == Some(1) && first.stdout.contains("Protocols that differ from what was found: 2 of"),
-        "{}",
-        first.stdout
-    );
+    assert!(first.code == Some(1) && first.stdout.contains("The count by hand differs from 2 of"), "{}", first.stdout);
     assert!(first.stdout.contains("Not confirmed yet"), "{}", first.stdout);
     nation.count(|_, _| {});
     let second = nation.assess();
@@ -294,7 +290,7 @@ fn constituencies_are_audited_together_or_alone() {
     assert!(together.contains("More than 10,000 draws") && together.contains("(constituency 3)"), "{together}");
     let alone = ["result", "--contest", "constituencies", "--constituency", "2", "--seed", SEED];
     let drawn = nation.done(&[&["audit", "draw"], &alone[..]].concat());
-    assert!(drawn.contains("If no error is found, 19 draws") && drawn.contains("in this order: 2/"), "{drawn}");
+    assert!(drawn.contains("is confirmed after draw 19:") && drawn.contains("in this order: 2/"), "{drawn}");
     nation.count(|_, _| {});
     let assessed = nation.done(&[&["audit", "assess"], &alone[..], &["result-audit/counts.csv"]].concat());
     assert!(assessed.contains("✓ Confirmed"), "{assessed}");

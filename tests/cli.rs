@@ -399,9 +399,9 @@ fn a_what_if_is_nowhere_called_final() {
     let run = saylau([[Path::new("certify"), &majilis_2004()], [Path::new("--out"), &what_if], law].concat());
     assert!(!run.stdout.contains("saylau protocol"), "{}", run.stdout);
     let run = saylau([Path::new("diff"), &out, &what_if]);
-    let standings: Vec<&str> = run.stdout.lines().filter(|line| line.contains("; edition")).collect();
-    let what_if = "    By the edition “1998”, not the law of the day; edition “1998” of the law";
-    assert_eq!(standings, ["    Final count, not signed; edition “2004” of the law", what_if], "{}", run.stdout);
+    let standings: Vec<&str> = run.stdout.lines().filter(|line| line.contains("; version")).collect();
+    let what_if = "    By the edition “1998”, not the law of the day; version “1998” of the law";
+    assert_eq!(standings, ["    Final count, not signed; version “2004” of the law", what_if], "{}", run.stdout);
 }
 
 #[test]

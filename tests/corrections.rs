@@ -66,7 +66,7 @@ fn a_correction_that_was_altered_is_refused() {
         fs::write(&path, serde_json::to_string(&altered).unwrap()).unwrap();
         let run = saylau([Path::new("verify"), &out]);
         assert_eq!(run.code, Some(1), "{place}: {}", run.stdout);
-        let refused = "✗ failed: the corrections do not lead to the figures and outcomes of the record";
+        let refused = "✗ failed: the corrections do not lead to the figures and outcomes of the result";
         assert!(run.stdout.contains(refused), "{place}: {}", run.stdout);
     }
     fs::write(&path, whole).unwrap();
@@ -156,9 +156,9 @@ fn findings_that_are_gone_and_new_are_told() {
     let (first, second) = (result("first", ",321,"), result("second", ",320,"));
     let run = saylau([Path::new("diff"), &first, &second]);
     assert_eq!(run.code, Some(1));
-    assert!(run.stdout.contains("Findings that are gone: 1\n  boxes-not-accounted [1]"), "{}", run.stdout);
+    assert!(run.stdout.contains("1 remark is gone\n  boxes-not-accounted [1]"), "{}", run.stdout);
     let run = saylau([Path::new("diff"), &second, &first]);
-    assert!(run.stdout.contains("New findings: 1\n  boxes-not-accounted [1]"), "{}", run.stdout);
+    assert!(run.stdout.contains("1 new remark\n  boxes-not-accounted [1]"), "{}", run.stdout);
 }
 
 #[test]

@@ -86,7 +86,7 @@ fn the_record_has_paths_and_no_preference_that_never_counted() {
     place.printed("protocol @result --lang en --out @protocol.html");
     for page in ["result/report.html", "protocol.html"] {
         let page = fs::read_to_string(place.0.path().join(page)).unwrap();
-        assert!(page.contains("Round 3. A tie in round 3: Cedar, Dogwood. Lot drawn on"));
+        assert!(page.contains("Round 3. Cedar, Dogwood are tied in round 3. Lot drawn on"));
     }
 }
 

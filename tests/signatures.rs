@@ -106,7 +106,7 @@ fn four_of_seven_suffice_and_three_do_not() {
     let three = verify(&out);
     assert_eq!(three.code, Some(0));
     assert!(
-        three.stdout.contains("Signed by 3 of 7 members; needed: 4. These keys come from the result itself"),
+        three.stdout.contains("Signed by 3 of 7 members; 4 must sign. These keys come from the result itself"),
         "{}",
         three.stdout
     );
@@ -120,7 +120,7 @@ fn four_of_seven_suffice_and_three_do_not() {
         "– Daniyar Kassymov, member: not signed",
         "✓ Yelena Kim, member: signed",
         "– Ivan Petrenko, member: not signed, has no key",
-        "Signed by 4 of 7 members of the commission that you named; needed: 4. Sufficient.",
+        "Signed by 4 of 7 members of the commission that you named; 4 must sign. Sufficient.",
     ] {
         assert!(four.stdout.contains(line), "{line}: {}", four.stdout);
     }
@@ -128,7 +128,7 @@ fn four_of_seven_suffice_and_three_do_not() {
     let changed: Vec<_> = changed.map(|((path, _), _)| path.file_name().unwrap().to_owned()).collect();
     assert_eq!(changed, ["outputs.sha256", "report.html"], "the page says who signed, and nothing else is touched");
     let page = fs::read_to_string(out.join("report.html")).unwrap();
-    assert!(page.contains("Signed so far: 4."));
+    assert!(page.contains("4 have signed so far."));
     let inputs = election().to_str().unwrap().to_owned();
     let all = with_commission(&out, &election().join("election.toml"), &["--require-certified", "--inputs", &inputs]);
     assert_eq!(all.code, Some(0), "{}", all.stdout);
@@ -192,7 +192,7 @@ fn the_name_of_a_strangers_file_and_a_list_of_keys_cannot_pass_for_a_line_of_the
     let (scratch, out) = certified();
     signed_by(&out, &["aigul"]);
     let signatures = out.join("signatures");
-    let said = "Signed by 7 of 7 members of the commission that you named; needed: 4. Sufficient";
+    let said = "Signed by 7 of 7 members of the commission that you named; 4 must sign. Sufficient";
     fs::copy(signatures.join("aigul.sig"), signatures.join(format!("x{}{said}.sig", " ".repeat(64)))).unwrap();
     let run = required(&out);
     assert!(run.code == Some(1) && !run.stdout.contains("Signed by 7"), "{}", run.stdout);
@@ -351,7 +351,7 @@ fn whatever_is_no_signature_of_this_record_fails_the_verification() {
     ]);
     assert_eq!(other_run.code, Some(0), "{}", other_run.stderr);
     let run = sign(&other, "--key", &key("zhanar"));
-    let warning = "It is a what-if by the edition “1998” of the law";
+    let warning = "It is a what-if under the version “1998” of the law";
     assert!(run.code == Some(0) && run.stdout.contains(warning), "{}{}", run.stdout, run.stderr);
     let of_other = fs::read_to_string(other.join("signatures/zhanar.sig")).unwrap();
     let long = "A".repeat((1 << 20) + 1);

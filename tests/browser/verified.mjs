@@ -54,7 +54,7 @@ export async function verified({ page, work, saylau, expect, same, until, quiet,
   const words = Saylau.WORDS.en;
   const good = (found, how) => {
     same([found.verdict, found.failed], [words.verdict.held, []], `${how}: the verdict`);
-    expect(found.checks.includes("4, of 4 needed") && found.says.includes("Otan — 7"), `${how}: signatures and seats are said: ${found.summary}`);
+    expect(found.checks.includes("4 members have signed, and 4 must") && found.says.includes("Otan — 7"), `${how}: signatures and seats are said: ${found.summary}`);
     quiet(page, how);
   };
   good(await drop(out), "a folder that is dropped");
@@ -80,7 +80,7 @@ export async function verified({ page, work, saylau, expect, same, until, quiet,
   const proof = join(work, "station.json"), station = "ALM-0001", { roots } = JSON.parse(record);
   same(saylau("prove", out, station, "--out", proof).status, 0, "a station is proved");
   const beside = await drop(out, proof);
-  expect(beside.failed.length === 0 && beside.checks.includes(`Station: ${station}`), `a proof beside its result: ${JSON.stringify(beside.failed)}`);
+  expect(beside.failed.length === 0 && beside.checks.includes(`The figures of ${station}`), `a proof beside its result: ${JSON.stringify(beside.failed)}`);
   for (const [root, verdict] of [[roots[0].sha256, words.verdict.proof], ["0".repeat(64), words.verdict.proofFailed]]) {
     await open("en");
     await page.value(`document.getElementById('root').value = '${root}'`);

@@ -440,7 +440,7 @@ fn a_result_by_another_edition_does_not_look_final_anywhere() {
         documents.write(&out).unwrap();
         let text = render_verification(&verify(&out, None).unwrap(), Language::English);
         let last = text.lines().last().unwrap();
-        assert!(last.contains("a what-if by the edition “1998” of the law"), "{last}");
+        assert!(last.contains("a what-if under the version “1998” of the law"), "{last}");
         assert_eq!(last.contains("provisional"), provisional, "{last}");
     }
 }

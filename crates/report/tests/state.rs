@@ -48,7 +48,7 @@ fn while_stations_are_missing_somebody_leads_and_nobody_has_a_seat() {
     let text = render_text(record, Language::English, true);
     assert!(text.lines().nth(1).unwrap().ends_with(&format!("{counted} of {} stations", counted + 2)), "{text}");
     assert!(text.contains("Otan leads with 2,883,706 votes"), "{text}");
-    assert!(!text.contains("Seats:") && !text.contains("7 seats") && !text.contains("Electoral quota"), "{text}");
+    assert!(!text.contains("Seats:") && !text.contains("7 seats") && !text.contains("electoral quota"), "{text}");
     // 200,000 ballots against AIST leave it at 6.78 per cent, and its seat to another.
     assert!(text.contains("AIST bloc: open; seats from 0 to 2"), "{text}");
     assert!(text.contains("One of these stations alone could still turn the outcome: late, later."), "{text}");

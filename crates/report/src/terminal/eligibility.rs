@@ -126,13 +126,13 @@ mod tests {
              A: eligible\n\
              \n\
              =B: not eligible\n  \
-             - Constitution, Art. 51(4): Asked: 25 years of age. Counted from 20 September 1979, complete on 20 September \
-             2004; the day asked about is 19 September 2004: not reached.\n\
+             - Constitution, Art. 51(4): The law asks for 25 years of age. Counted from 20 September 1979, complete on \
+             20 September 2004; the day asked about is 19 September 2004: not reached.\n\
              \n\
              C: cannot be established\n  \
              - Constitution, Art. 33(2): Cannot be established: a citizen of the Republic. Missing: citizen.\n\
              \n\
-             In all: 3; eligible: 1; not eligible: 1; cannot be established: 1.\n"
+             Of 3 people, 1 is eligible and 1 is not; for 1 it cannot be established.\n"
         );
     }
 

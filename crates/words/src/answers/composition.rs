@@ -94,14 +94,14 @@ mod tests {
         assert_eq!(
             text,
             "Majilis: 10 of 77 seats are filled\n  \
-             - Constitution, Art. 50(3): Single-mandate constituencies: 67 seats; filled 0, vacant 0, open 67.\n  \
-             - Constitution, Art. 50(3): Party lists: 10 seats; filled 10, vacant 0, open 0.\n\
+             - Constitution, Art. 50(3): Single-mandate constituencies — 67 seats; 0 filled, 0 vacant, 67 open.\n  \
+             - Constitution, Art. 50(3): Party lists — 10 seats; 10 filled, 0 vacant, 0 open.\n\
              \n\
              By party\n    \
              7  Otan\n    \
              3  asar\n\
              \n  \
-             ! Note: Constitution, Art. 50(3): Constituencies given: 0; by law: 67.\n"
+             ! Note: Constitution, Art. 50(3): The results cover 0 constituencies; the law has 67.\n"
         );
     }
 }
