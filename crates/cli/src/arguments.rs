@@ -25,24 +25,24 @@ use crate::{
 pub(crate) struct Arguments {
     /// How many threads to use; by default one for each core. The result is the same with any number
     // More threads than this only wait for each other, and a mistyped number must not bring a machine to its knees.
-    #[arg(long, global = true, help_heading = GLOBAL, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=512))]
+    #[arg(long, global = true, help_heading = GLOBAL, hide_short_help = true, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=512))]
     pub(crate) threads: Option<u16>,
 
     /// Errors and findings as text for people, or as json for programs: one object a line on the error stream
-    #[arg(long, global = true, help_heading = GLOBAL, value_name = "FORMAT", value_enum, default_value = "text")]
+    #[arg(long, global = true, help_heading = GLOBAL, hide_short_help = true, value_name = "FORMAT", value_enum, default_value = "text")]
     pub(crate) message_format: MessageFormat,
 
-    /// Print answers, warnings and errors only: no notes on what was read or written
+    /// Print the headline, warnings and errors only
     #[arg(short, long, global = true, help_heading = GLOBAL)]
     pub(crate) quiet: bool,
 
     /// When to print in colour
-    #[arg(long, global = true, help_heading = GLOBAL, value_name = "WHEN", value_enum, default_value = "auto")]
+    #[arg(long, global = true, help_heading = GLOBAL, hide_short_help = true, value_name = "WHEN", value_enum, default_value = "auto")]
     pub(crate) color: Colour,
 
     /// The most text that one file may hold, such as 2000000, 512M or 2G; by default 512M, or 250 times the length of a packed file of
     /// ballots if that is more
-    #[arg(long, global = true, help_heading = GLOBAL, value_name = "BYTES", value_parser = limits::bytes)]
+    #[arg(long, global = true, help_heading = GLOBAL, hide_short_help = true, value_name = "BYTES", value_parser = limits::bytes)]
     pub(crate) max_bytes: Option<u64>,
 
     #[command(subcommand)]
@@ -140,6 +140,14 @@ pub(crate) const GROUPS: [(&str, &[&str]); 6] = [
 /// What can be typed on the command line, its commands in groups: for those who make manual pages of it.
 pub fn command_line() -> clap::Command {
     let command = Arguments::command().mut_subcommands(|command| command.help_template(COMMAND_HELP));
+    let usual = |argument: clap::Arg| match certify::USUAL.iter().find(|(id, _)| argument.get_id() == *id) {
+        Some((_, in_short)) => {
+            let in_full = argument.get_help().cloned().unwrap_or_default();
+            argument.long_help(in_full).help(*in_short)
+        }
+        None => argument.hide_short_help(true),
+    };
+    let command = command.mut_subcommand("certify", |certify| certify.mut_args(usual));
     let mut commands = String::new();
     for (group, names) in GROUPS {
         let _ = writeln!(commands, "{group}:");
@@ -253,7 +261,9 @@ mod tests {
     /// The lines of the examples in the help of all commands.
     fn examples() -> Vec<String> {
         let command = Arguments::command();
-        let helps = command.get_subcommands().filter_map(|command| Some(command.get_after_help()?.to_string()));
+        let helps = command
+            .get_subcommands()
+            .filter_map(|command| Some(command.get_after_long_help().or(command.get_after_help())?.to_string()));
         helps
             .flat_map(|help| help.lines().filter(|line| line.starts_with("  ")).map(str::to_owned).collect::<Vec<_>>())
             .collect()

@@ -8,8 +8,7 @@ use clap::ValueEnum;
 use saylau_ballots::Scanner;
 use saylau_job::{Counted, ElectionResult, Question, Reading, Written};
 use saylau_record::certification::Certification;
-use saylau_record::state::State;
-use saylau_report::{render_protocol_command, render_signed, render_signed_text};
+use saylau_report::{Summary, render_protocol_command, render_signed};
 use saylau_tally::message::say;
 use saylau_tally::text::{Language, visible};
 
@@ -17,10 +16,32 @@ use crate::advice;
 use crate::arguments::Lang;
 use crate::commission::Commission;
 use crate::drafting::{Drafting, WithOptions};
-use crate::exit::{Exit, Failure, said, told};
+use crate::exit::{Exit, Failure, said};
 use crate::messages::{FileLines, MessageFormat, say_findings, say_refusal};
-use crate::output::{quiet, with_headline};
-use crate::reading::{notes, shown, to_check};
+use crate::output::{quiet, result_text};
+use crate::reading::{in_short, notes, shown, to_check};
+
+/// The options that `-h` shows, each in a line, so that it fits a screen.
+pub(crate) const USUAL: [(&str, &str); 14] = [
+    ("files", "Files of ballots or results, or an election's folder"),
+    ("out", "The folder to write"),
+    ("provisional", "Write the result although it cannot be certified"),
+    ("steps", "Print every step with its arithmetic"),
+    ("json", "Print record.json"),
+    ("lang", "The language to print in"),
+    ("kind", "What is elected, by the law of Kazakhstan"),
+    ("rule", "Elsewhere, the rule that says who is elected"),
+    ("seats", "How many seats there are"),
+    ("date", "The day of voting, such as 2004-09-19"),
+    ("second_round", "The ballots or totals of the runoff"),
+    ("second_date", "The day of the runoff"),
+    ("voters", "How many may vote: a number or a table"),
+    ("candidates", "The ballot paper: a table of names"),
+];
+
+const SHORT_EXAMPLE: &str = "\
+Example (--help has all options):
+  saylau certify president/ballots.csv --kind president --date 1999-01-10";
 
 const EXAMPLE: &str = "\
 Example, with the files that `saylau example president` and `saylau example` write:
@@ -38,7 +59,7 @@ corrections and the commission are added by their options. Until it is changed, 
 
 #[derive(Debug, clap::Args)]
 #[expect(clippy::struct_excessive_bools, reason = "each is an option that is there or not")]
-#[command(after_help = EXAMPLE)]
+#[command(after_help = SHORT_EXAMPLE, after_long_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// Files of ballots or results, or folders of them; or an election's folder
     #[arg(required = true)]
@@ -49,7 +70,7 @@ pub(crate) struct Arguments {
     /// Write the result although stations are missing or a question is open, and say so in it
     #[arg(long)]
     provisional: bool,
-    /// Print every step with its article and its arithmetic
+    /// Print how each column is read, every step with its article and its arithmetic, and the margins
     #[arg(long)]
     steps: bool,
     /// Merge stations that are so small that their figures would tell how somebody voted ([secrecy] in election.toml sets the bound)
@@ -91,25 +112,16 @@ impl From<ScannerName> for Scanner {
     }
 }
 
-/// Says how the files are read.
-fn say_reading(reading: &Reading, language: Language, format: MessageFormat) -> io::Result<()> {
-    let lines = [shown(reading, language), notes(reading, language)].concat();
-    lines
-        .iter()
-        .filter(|_| format == MessageFormat::Text && !quiet())
-        .try_for_each(|line| writeln!(io::stderr(), "{}", visible(line)))
-}
-
-/// Says where a drafted election is, once it is there.
-fn say_kept(folder: &Path, language: Language, format: MessageFormat) -> io::Result<()> {
-    if format != MessageFormat::Text || quiet() {
+/// Says how the files are read: column by column with the steps, else in short.
+fn say_reading(reading: &Reading, arguments: &Arguments, format: MessageFormat) -> io::Result<()> {
+    let language = arguments.lang.into();
+    let read = if arguments.steps { shown(reading, language) } else { in_short(reading, language) };
+    let lines = [read, notes(reading, language)].concat();
+    if lines.is_empty() || format != MessageFormat::Text || quiet() {
         return Ok(());
     }
-    writeln!(
-        io::stderr(),
-        "{}\n",
-        visible(say!("The election and its files are in {}.", folder.display()).get(language))
-    )
+    lines.iter().try_for_each(|line| writeln!(io::stderr(), "{}", visible(line)))?;
+    writeln!(io::stderr())
 }
 
 pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageFormat) -> Result<Exit, Failure> {
@@ -121,7 +133,7 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
         arguments.commission.add_to(election).count()
     });
     let reading = counted.as_ref().map_or_else(Failure::reading, |counted| Some(&counted.reading));
-    reading.map_or(Ok(()), |reading| say_reading(reading, lang, format))?;
+    reading.map_or(Ok(()), |reading| say_reading(reading, arguments, format))?;
     let counted = counted?;
     let out = arguments.out.clone().map_or_else(|| counted.default_out(), Ok)?;
     if counted.is_undecided()? {
@@ -132,20 +144,20 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
     let certification = result.counted().certification()?;
     let findings = [certification.findings, result.documents().told()].concat();
     let all = Certification { findings: &findings, ..certification };
-    let files = FileLines::of(&result.counted().decided, &folder);
+    let files = FileLines::of_counted(result.counted(), &folder);
     // Findings point into the folder, so those of a draft wait until it is there.
     if !is_drafted {
         say_findings(files, &all, lang, format)?;
     }
     let written = result.write_signed(&out, &arguments.key)?;
     if is_drafted {
-        said(&out, say_kept(&folder, lang, format).and_then(|()| say_findings(files, &all, lang, format)))?;
+        said(&out, say_findings(files, &all, lang, format))?;
     }
     let told = if arguments.json {
         let record = result.documents().file("record.json").unwrap_or_default();
         said(&out, io::stdout().write_all(record).and_then(|()| writeln!(io::stdout())))
     } else {
-        told(&out, &summary(&result, &written, arguments, (&folder, &out)))
+        said(&out, io::stdout().write_all(summary(&result, &written, arguments, (&folder, &out)).as_bytes()))
     };
     // The program ends here, and giving back the memory of a nation station by station takes longer than all of its law.
     std::mem::forget(result);
@@ -162,37 +174,65 @@ fn refuse(
 ) -> Result<Exit, Failure> {
     let (folder, certification) = (counted.keep_undecided(out)?, counted.certification()?);
     if let Some(planned) = counted.drafted().filter(|_| format == MessageFormat::Text) {
-        say_kept(&folder, lang, format)?;
         // A result would have said it.
-        to_check(&planned.plan.draft, lang).iter().try_for_each(|line| writeln!(io::stderr(), "{line}"))?;
+        let assumed = to_check(&planned.plan.draft, lang);
+        assumed
+            .iter()
+            .chain((!assumed.is_empty()).then_some(&String::new()))
+            .try_for_each(|line| writeln!(io::stderr(), "{line}"))?;
     }
-    say_refusal(FileLines::of(&counted.decided, &folder), &certification, lang, format)?;
-    if let (Some(next), MessageFormat::Text) =
-        (advice::answer(&Question::of_refusal(&certification), &advice::typed(typed)), format)
-    {
-        writeln!(io::stderr(), "\n{}", next.get(lang))?;
+    let next = advice::answer(&Question::of_refusal(&certification), &advice::typed(typed));
+    let next = next.as_ref().map(|next| next.get(lang));
+    say_refusal(FileLines::of_counted(counted, &folder), &certification, next, lang, format)?;
+    if counted.drafted().is_some() && format == MessageFormat::Text && !quiet() {
+        writeln!(
+            io::stderr(),
+            "{}",
+            visible(say!("The election and its files are in {}.", folder.display()).get(lang))
+        )?;
     }
     Ok(Exit::Undecided)
 }
 
-/// The result in words, and the commands that come next.
+/// The result in words, what was written, and the commands that come next.
 fn summary(result: &ElectionResult, written: &Written, arguments: &Arguments, (folder, out): (&Path, &Path)) -> String {
     let (record, lang) = (result.documents().record(), arguments.lang.into());
     let signatures = written.signed.as_ref().map(|signed| &signed.signatures);
-    let text = with_headline(&render_signed_text(record, signatures, lang, arguments.steps));
-    let mut text = format!("{text}\n{}\n", written.folder.join("report.html").display());
-    if !arguments.provisional && State::of(record, None).is_final() {
-        text += &render_protocol_command(&written.folder, lang);
-        text.push('\n');
+    let mut summary = Summary::of(record, signatures, lang, arguments.steps);
+    let is_drafted = result.counted().drafted().is_some();
+    // Whoever names a folder has not typed which election it is.
+    let title = (!is_drafted && !quiet()).then(|| format!("{}\n\n", summary.title));
+    let page = written.folder.join("report.html");
+    let wrote = if is_drafted {
+        say!("Wrote {} and {}.", page.display(), folder.join("").display())
+    } else {
+        say!("Wrote {}.", page.display())
+    };
+    let state = summary.is_final.then(|| format!(" {}.", summary.state));
+    let mut last = vec![
+        visible(wrote.get(lang)).into_owned() + &state.unwrap_or_default(),
+        format!("SHA-256 {}", result.documents().record_sha256()),
+    ];
+    if summary.lacks_voters && is_drafted && !record.is_all_custom() {
+        let hint = say!("For turnout, add --voters.").get(lang).to_owned();
+        match summary
+            .figures
+            .first_mut()
+            .and_then(|table| table.last_mut())
+            .filter(|last| last.ends_with('.') && !last.starts_with(' '))
+        {
+            Some(below_table) => *below_table = format!("{below_table} {hint}"),
+            None => summary.notes.insert(0, hint),
+        }
     }
+    last.extend((!arguments.provisional && summary.is_final).then(|| render_protocol_command(&written.folder, lang)));
     let law =
         arguments.law.iter().flat_map(|law| ["--law", law]).chain(arguments.merge_small.then_some("--merge-small"));
     let again = [OsStr::new("certify"), folder.as_os_str(), OsStr::new("--out"), out.as_os_str()];
     let again: Vec<OsString> = again.into_iter().chain(law.map(OsStr::new)).map(OsStr::to_owned).collect();
-    if let Some(next) = advice::after_the_runoff(record, &advice::typed(&again)) {
-        text.extend([next.get(lang), "\n"]);
-    }
-    match &written.signed {
+    last.extend(advice::after_the_runoff(record, &advice::typed(&again)).map(|next| next.get(lang).to_owned()));
+    let text = title.unwrap_or_default() + &result_text(summary, last);
+    match written.signed.as_ref().filter(|_| !quiet()) {
         Some(signed) => format!("{text}\n{}", render_signed(signed, lang)),
         None => text,
     }

@@ -119,7 +119,7 @@ fn command(page: &mut String, told: &mut BTreeSet<String>, command: &Command, ab
 fn as_json(page: &mut String, command: &Command, above: &str) {
     let name = format!("{above} {}", command.get_name());
     if let Some(argument) = command.get_arguments().find(|argument| argument.get_id() == "json") {
-        let help = argument.get_help().unwrap().to_string();
+        let help = argument.get_long_help().or(argument.get_help()).unwrap().to_string();
         let what = help.strip_prefix("Print JSON instead of text: ").expect("the help says what the JSON holds");
         let _ = writeln!(page, "| `{name}` | {what} |");
     }
@@ -129,7 +129,7 @@ fn as_json(page: &mut String, command: &Command, above: &str) {
 }
 
 fn row(page: &mut String, argument: &Arg) {
-    let mut said = argument.get_help().map(ToString::to_string).unwrap_or_default();
+    let mut said = argument.get_long_help().or(argument.get_help()).map(ToString::to_string).unwrap_or_default();
     let values: Vec<String> = argument
         .get_possible_values()
         .iter()

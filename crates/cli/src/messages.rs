@@ -6,16 +6,14 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::io::{self, Write};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use crate::reading::questions_json;
 use clap::ValueEnum;
 use saylau_ingest::lines_at;
-use saylau_job::{Decided, Question};
+use saylau_job::{Counted, Decided, Question};
 use saylau_record::certification::Certification;
-use saylau_report::{
-    FindingMessage, finding_messages, open_questions, render_doubts, render_refusal_with, render_warnings,
-};
+use saylau_report::{FindingMessage, Refusal, finding_messages, open_questions, render_doubts, render_warnings};
 use saylau_sheets::excerpt::render_finding;
 use saylau_tally::finding::{Finding, Place, SetAside, Severity};
 use saylau_tally::outcome::Value as SheetCell;
@@ -46,12 +44,26 @@ pub(crate) struct FileLines<'a> {
     pub folder: &'a Path,
     /// Lines by file and number.
     pub kept: &'a BTreeMap<(String, u64), String>,
+    /// Of an election that was drafted just now: each file as it was given, and its name in the folder.
+    pub given: &'a [(PathBuf, String)],
 }
 
 impl<'a> FileLines<'a> {
     /// Those of an election that was read out of this folder.
     pub(crate) fn of(decided: &'a Decided, folder: &'a Path) -> Self {
-        Self { folder, kept: &decided.loaded.lines }
+        Self { folder, kept: &decided.loaded.lines, given: &[] }
+    }
+
+    /// Those of an election that was counted from its files or its folder.
+    pub(crate) fn of_counted(counted: &'a Counted, folder: &'a Path) -> Self {
+        let given = counted.drafted().map(|planned| &planned.plan.draft.files[..]).unwrap_or_default();
+        Self { given, ..Self::of(&counted.decided, folder) }
+    }
+
+    /// The file to correct. A stored election counts its own copy, and whoever corrects another one changes nothing.
+    fn path(&self, name: &str) -> PathBuf {
+        let given = self.given.iter().find(|(path, copy)| copy == name && path.is_file());
+        given.map_or_else(|| self.folder.join(name), |(path, _)| path.clone())
     }
 }
 
@@ -65,10 +77,11 @@ pub(crate) fn say_failure(failure: &Failure, language: Language, format: Message
     };
 }
 
-/// Says why an election cannot be certified.
+/// Says why an election cannot be certified; `next` is the command that takes it further.
 pub(crate) fn say_refusal(
     files: FileLines,
     certification: &Certification,
+    next: Option<&str>,
     language: Language,
     format: MessageFormat,
 ) -> io::Result<()> {
@@ -80,8 +93,9 @@ pub(crate) fn say_refusal(
         return lines.iter().try_for_each(|line| writeln!(io::stderr(), "{line}"));
     }
     let pictures = Pictures::of(files, certification.findings, certification.set_aside);
-    let text = render_refusal_with(certification, language, &|message, help| pictures.show(message, help, language));
-    write!(io::stderr().lock(), "{text}")
+    let picture = &|message: &FindingMessage, help| pictures.show(message, help, language);
+    let refusal = Refusal { certification, picture, is_drafted: !files.given.is_empty(), next };
+    write!(io::stderr().lock(), "{}", refusal.text(language))
 }
 
 /// Says the findings of an election, and what it leaves open, for programs; people have every warning, and the rest in the report.
@@ -219,9 +233,8 @@ fn row_at<'r>(rows: &BTreeMap<(&str, u64), (u64, &'r str)>, place: &Place) -> Op
 
 /// The lines that findings are about.
 struct Pictures<'a> {
-    folder: &'a Path,
+    files: FileLines<'a>,
     rows: BTreeMap<(&'a str, u64), (u64, &'a str)>,
-    kept: &'a BTreeMap<(String, u64), String>,
     lines: BTreeMap<(String, u64), String>,
 }
 
@@ -236,14 +249,14 @@ impl<'a> Pictures<'a> {
             row_at(&rows, place).is_some() || files.kept.contains_key(&(place.file.clone(), place.line))
         };
         let lines = lines_at(files.folder, places.filter(|place| !known(place)).take(PICTURED));
-        Self { folder: files.folder, rows, kept: files.kept, lines }
+        Self { files, rows, lines }
     }
 
     /// The row or the line at a place, and the line it begins at.
     fn row(&self, place: Option<&Place>) -> Option<(u64, &str)> {
         let place = place?;
         let at = (place.file.clone(), place.line);
-        let kept = || self.kept.get(&at).or_else(|| self.lines.get(&at)).map(|line| (place.line, line.as_str()));
+        let kept = || self.files.kept.get(&at).or_else(|| self.lines.get(&at)).map(|line| (place.line, line.as_str()));
         row_at(&self.rows, place).or_else(kept)
     }
 
@@ -252,14 +265,12 @@ impl<'a> Pictures<'a> {
         let place = message.finding.place.as_ref()?;
         let row = self.row(Some(place))?;
         let help = Some(message.help.as_str()).filter(|text| help && !text.is_empty());
-        let station = message.finding.station.as_ref().map(|station| format!(" [{station}]")).unwrap_or_default();
         let cell = match message.finding.values.get("sheet_cell") {
             Some(SheetCell::Text(cell)) => format!("{cell}: "),
             _ => String::new(),
         };
-        let said = format!("{cell}{}{station}", message.message);
-        // The election's folder may hold a copy, and whoever corrects another one changes nothing.
-        let file = self.folder.join(&place.file).display().to_string();
+        let said = format!("{cell}{}", message.with_station(language));
+        let file = self.files.path(&place.file).display().to_string();
         // The text of a ballot is not kept, and a picture of nothing shows nothing.
         let (said, row) = match (row, place.column) {
             ((_, ""), Some(column)) => (format!("{file}:{}:{column}: {said}", place.line), None),

@@ -8,14 +8,14 @@ use saylau_ingest::Loaded;
 use saylau_inspect::DraftKind;
 use saylau_job::paths::cannot;
 use saylau_job::{Decided, guards};
-use saylau_report::{Documents, render_text};
-use saylau_tally::message::say;
+use saylau_report::{Documents, Summary};
+use saylau_tally::message::{Message, say};
 use tempfile::NamedTempFile;
 
 use crate::arguments::Lang;
 use crate::drafting::{By, Drafting};
 use crate::exit::Failure;
-use crate::output::with_headline;
+use crate::output::result_text;
 use crate::own_output::OwnOutput;
 
 /// By which rule somebody is elected, and where the page goes.
@@ -56,15 +56,17 @@ impl Wanted {
         Ok(documents)
     }
 
-    /// Says who is elected, and where the page is.
-    pub(crate) fn say(&self, documents: &Documents, lang: Lang, mut out: impl Write) -> io::Result<()> {
-        let text = with_headline(&render_text(documents.record(), lang.into(), false));
-        // The last paragraph is about the record, which nobody keeps here.
-        writeln!(out, "{}", text.trim_end().rsplit_once("\n\n").map_or(text.as_str(), |(result, _)| result))?;
-        match &self.page {
-            Some(page) => writeln!(out, "\n{}", page.display()),
-            None => Ok(()),
-        }
+    /// Says who is elected, where the page is, and the command that comes `next`.
+    pub(crate) fn say(
+        &self,
+        documents: &Documents,
+        next: Option<Message>,
+        lang: Lang,
+        mut out: impl Write,
+    ) -> io::Result<()> {
+        let page = self.page.iter().map(|page| say!("Wrote {}.", page.display()));
+        let last = page.chain(next).map(|line| line.get(lang.into()).to_owned()).collect();
+        write!(out, "{}", result_text(Summary::of(documents.record(), None, lang.into(), false), last))
     }
 }
 

@@ -4,6 +4,7 @@ use std::io::{self, IsTerminal};
 use std::sync::OnceLock;
 
 use clap::ValueEnum;
+use saylau_report::Summary;
 
 static ASKED: OnceLock<(bool, Colour)> = OnceLock::new();
 
@@ -48,11 +49,15 @@ pub(crate) fn in_colour(stream: &impl IsTerminal) -> bool {
     }
 }
 
-/// A result with its first sentence in bold, where the terminal shows colours.
-pub(crate) fn with_headline(text: &str) -> String {
-    let Some((head, rest)) = text.split_once("\n\n").filter(|_| in_colour(&io::stdout())) else {
-        return text.to_owned();
-    };
-    let (headline, rest) = rest.split_at(rest.find('\n').unwrap_or(rest.len()));
-    format!("{head}\n\n\u{1b}[1m{headline}\u{1b}[0m{rest}")
+/// A result as the terminal shows it: the headline, and unless quiet is asked for the figures and the notes, which end with `last`.
+pub(crate) fn result_text(summary: Summary, last: Vec<String>) -> String {
+    let Summary { state, is_final, mut headline, figures, mut notes, .. } = summary;
+    if let Some(first) = headline.first_mut().filter(|_| in_colour(&io::stdout())) {
+        *first = format!("\u{1b}[1m{first}\u{1b}[0m");
+    }
+    // Nobody may take a count so far for the result, however little is printed.
+    headline.extend((!is_final).then(|| format!("{state}.")));
+    notes.extend(last);
+    let rest = figures.into_iter().chain([notes]).filter(|_| !quiet());
+    [headline].into_iter().chain(rest).map(|lines| lines.join("\n") + "\n").collect::<Vec<_>>().join("\n")
 }

@@ -24,6 +24,11 @@ pub(crate) fn shown(reading: &Reading, language: Language) -> Vec<String> {
     lines.chain(papers.into_iter().flatten()).collect()
 }
 
+/// How files are read, in a few sentences.
+pub(crate) fn in_short(reading: &Reading, language: Language) -> Vec<String> {
+    reading.in_short().iter().map(|line| line.get(language).to_owned()).collect()
+}
+
 /// What is said of an election that is written.
 pub(crate) fn notes(reading: &Reading, language: Language) -> Vec<String> {
     reading.notes().iter().map(|note| note.get(language).to_owned()).collect()

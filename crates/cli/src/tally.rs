@@ -16,7 +16,7 @@ use saylau_tally::count::{Account, ContestCount, Count, StationCount};
 use saylau_tally::election::{BallotOption, Constituency, Contest};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::message::say;
-use saylau_tally::text::{Id, Language, is_control};
+use saylau_tally::text::{Id, Language, is_control, visible};
 use saylau_words::{Values, Words, numbers};
 use serde::{Serialize, Serializer};
 use serde_json::json;
@@ -101,22 +101,21 @@ pub(crate) fn run(arguments: &Arguments, typed: &[OsString], format: MessageForm
     match (printed, &decided) {
         // A result has the sums, too.
         (Format::Table, Some(decided)) => {
-            wanted.say(decided, *lang, &mut out)?;
             let next = advice::after_the_runoff(decided.record(), &advice::typed(typed));
-            next.iter().try_for_each(|next| writeln!(out, "\n{}", next.get(words.language())))?;
+            wanted.say(decided, next, *lang, &mut out)?;
         }
         (Format::Table, None) => table(&mut out, &loaded, &words)?,
         (Format::Csv, decided) => {
             csv(&mut out, &loaded)?;
             // Whoever takes the sums into a program gets nothing else on that stream.
-            decided.iter().try_for_each(|decided| wanted.say(decided, *lang, io::stderr()))?;
+            decided.iter().try_for_each(|decided| wanted.say(decided, None, *lang, io::stderr()))?;
         }
         (Format::Json, decided) => as_json(&mut out, &plan, &read, &loaded, decided.as_ref())?,
         (Format::Rctab, decided) => {
             if let Some(decided) = decided
                 && !ranked::print_rctab(decided.record(), &mut out)?
             {
-                wanted.say(decided, *lang, io::stderr())?;
+                wanted.say(decided, None, *lang, io::stderr())?;
                 exit = Exit::Undecided;
             }
         }
@@ -152,14 +151,16 @@ fn say_what_was_read(plan: &Plan, loaded: &Loaded, decided: bool, words: &Words)
     let mut paths = BTreeSet::new();
     let twice: BTreeSet<&String> =
         sources.iter().map(|source| &source.path).filter(|path| !paths.insert(*path)).collect();
-    for source in sources.iter().filter(|source| source.path != "election.toml" && !quiet()) {
+    // A result has the number of ballots.
+    for source in sources.iter().filter(|source| source.path != "election.toml" && !quiet() && !decided) {
         let again = twice.contains(&source.path);
         let sheet = source.read_as.as_ref().and_then(|read_as| read_as.part.as_ref()).filter(|_| again);
         let path = sheet.map_or_else(|| source.path.clone(), |sheet| format!("{}, {sheet}", source.path));
         let values = Values::default().text("file", shown(&path)).number("rows", source.rows_counted, words);
         writeln!(err, "{}", words.say("tally-read", &values.number("aside", source.rows_set_aside, words)))?;
     }
-    lines(plan, words.language()).iter().filter(|_| !quiet()).try_for_each(|line| writeln!(err, "{line}"))?;
+    let read = if decided { &plan.reading.in_short() } else { &plan.reading.lines };
+    read.iter().filter(|_| !quiet()).try_for_each(|line| writeln!(err, "{}", visible(line.get(words.language()))))?;
     let assumed = assumptions(&plan.draft, words.language());
     if !assumed.is_empty() && !decided && !quiet() {
         writeln!(err, "{}", words.plain("init-check"))?;
@@ -187,6 +188,9 @@ fn say_what_was_read(plan: &Plan, loaded: &Loaded, decided: bool, words: &Words)
     if let Some(more) = doubts.len().checked_sub(SHOWN).filter(|more| *more > 0) {
         let more = u64::try_from(more).unwrap_or(u64::MAX);
         writeln!(err, "{}", words.say("tally-more", &Values::default().number("more", more, words)))?;
+    }
+    if decided && !quiet() {
+        writeln!(err)?;
     }
     Ok(())
 }
@@ -245,8 +249,11 @@ fn table(mut out: impl Write, loaded: &Loaded, words: &Words) -> Result<(), Fail
             };
             writeln!(out, "{:>15} {:9}  ({account})", numbers::whole(figure, language), "")?;
         }
-        if let Some(ahead) = ahead(&options, words) {
-            writeln!(out, "{ahead}")?;
+        let base = (all > 0).then(|| words.say("base-of-votes", &Values::default().number("base", all, words)));
+        if let Some(said) =
+            ahead(&options, words).into_iter().chain(base).reduce(|ahead, base| format!("{ahead} {base}"))
+        {
+            writeln!(out, "{said}")?;
         }
         // Of the stations of one constituency among several nobody may know how many are missing.
         let expected = loaded.expected.iter().find(|expected| expected.contest == contest.id);

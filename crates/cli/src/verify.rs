@@ -44,7 +44,7 @@ Example:
   saylau verify proof.json --root 3f…
   saylau verify proof.json --record result
 
-With --inputs the result is rebuilt and compared. Without it, only the result's internal consistency is checked, and the last line says so. For an \
+With --inputs the result is rebuilt and compared. Without it, only the result's internal consistency is checked, and the first line says so. For an \
 audit, the result must lie beside it.
 
 Anybody can write keys into a result. So take the commission from where it was published before the vote: its table of members, its election.toml, the SHA-256 digest that \
@@ -150,13 +150,13 @@ fn audit(folder: &Path, arguments: &Arguments, known: Option<&Known>) -> Result<
         verification.require_signatures();
     }
     let audit = audit.filter(|_| verification.passed());
-    let found = audit.map(|(record, audit)| format!("{}\n", render_audit(&record, &audit, arguments.lang.into())));
+    let found = audit.map(|(record, audit)| format!("\n{}", render_audit(&record, &audit, arguments.lang.into())));
     say(&verification, arguments, &found.unwrap_or_default())?;
     Ok(if verification.passed() { Exit::Done } else { Exit::Differs })
 }
 
-/// Says what was found, `before` first; where the person asked for quiet, the exit code is the answer.
-fn say(verification: &Verification, arguments: &Arguments, before: &str) -> io::Result<()> {
+/// Says what was found, and then `after`; where the person asked for quiet, the exit code is the answer.
+fn say(verification: &Verification, arguments: &Arguments, after: &str) -> io::Result<()> {
     let mut out = io::stdout().lock();
     let not_read = arguments.result.as_deref().map(left_behind).unwrap_or_default();
     if arguments.json {
@@ -165,11 +165,12 @@ fn say(verification: &Verification, arguments: &Arguments, before: &str) -> io::
     if quiet() {
         return Ok(());
     }
+    write!(out, "{}{after}", render_verification(verification, arguments.lang.into()))?;
     if !not_read.is_empty() {
         let said = say!("Left behind by a file manager, and not read: {}", not_read.join(", "));
-        writeln!(out, "{}\n", said.get(arguments.lang.into()))?;
+        writeln!(out, "\n{}", said.get(arguments.lang.into()))?;
     }
-    write!(out, "{before}{}", render_verification(verification, arguments.lang.into()))
+    Ok(())
 }
 
 fn as_json(verification: &Verification, not_read: &[String]) -> Value {

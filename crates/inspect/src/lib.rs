@@ -30,6 +30,7 @@ mod files;
 mod forms;
 mod given;
 mod grade;
+mod in_short;
 mod inspected;
 mod ledger;
 mod members;

@@ -1,6 +1,6 @@
 //! How files are read, for a person to check: each column with its role, what the reading rests on, and the options that say the same.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_ingest::Loaded;
 use saylau_reading::grid::Class;
@@ -11,6 +11,7 @@ use saylau_tally::text::{is_control, shell_word};
 use crate::draft::Described;
 use crate::draft::options::visible;
 use crate::export::{Export, Members};
+use crate::in_short::Uses;
 use crate::ledger::Ledger;
 use crate::open::OpenTable;
 use crate::register::Register;
@@ -36,14 +37,21 @@ pub struct Shown {
     pub columns: Vec<ShownColumn>,
     /// What the election does not use, where that is neither a question nor a warning.
     pub loose_ends: Vec<Message>,
+    /// The tables that can be said in short, by the first of their lines: their files and columns.
+    pub(crate) tables: BTreeMap<usize, (String, Uses)>,
+    /// The lines that are left out in short.
+    pub(crate) details: BTreeSet<usize>,
 }
 
 impl Shown {
     fn of_columns(heading: Message, all: Vec<ShownColumn>) -> Self {
-        Self { lines: [vec![heading], columns(&all)].concat(), columns: all, loose_ends: Vec::new() }
+        Self { lines: [vec![heading], columns(&all)].concat(), columns: all, ..Self::default() }
     }
 
     pub(crate) fn append(&mut self, other: Self) {
+        let before = self.lines.len();
+        self.tables.extend(other.tables.into_iter().map(|(at, table)| (before + at, table)));
+        self.details.extend(other.details.into_iter().map(|at| before + at));
         self.lines.extend(other.lines);
         self.columns.extend(other.columns);
         self.loose_ends.extend(other.loose_ends);
@@ -80,11 +88,23 @@ impl ShownColumn {
 /// The reading by which a table is counted. `counted` is its count, where that has no other tables in it.
 pub(crate) fn counted(taken: &Taken, counted: Option<&Loaded>, choices: &DraftChoices) -> Shown {
     let mut shown = Shown::of_columns(rows_are(taken), of_table(taken.open, Some(&taken.roles())));
+    let roles = |column: &ShownColumn| {
+        let used = column.role.filter(|role| !matches!(role, Role::Beside | Role::Unknown | Role::Empty));
+        used.map(|used| (used, role(used))).into_iter().collect()
+    };
+    let columns = shown.columns.iter().filter(|column| column.role != Some(Role::Empty) || !column.header.is_empty());
+    let holds_votes = |role| {
+        if taken.reading.facts.ballots { role == Role::Choice } else { matches!(role, Role::Votes | Role::Option) }
+    };
+    let uses = Uses::of(columns.map(|column| (column.header.as_str(), roles(column))), holds_votes);
+    shown.shorten(shown.lines.len(), files(taken), uses.filter(|_| !taken.table.turned && !taken.open.is_rearranged));
     let lines = &mut shown.lines;
     lines.extend(other_rows(taken));
     lines.extend((!taken.reading.facts.ballots).then(|| grade::figures(taken, counted)));
     lines.extend(grade::contests(taken, choices));
-    lines.extend(options(taken, choices).filter(|_| !taken.is_chosen).map(|options| say!("As options: {options}")));
+    if let Some(options) = options(taken, choices).filter(|_| !taken.is_chosen) {
+        shown.add_detail(say!("As options: {options}"));
+    }
     shown
 }
 
@@ -157,12 +177,17 @@ pub(crate) fn by_profile(name: &str, loaded: &Loaded) -> Shown {
     Shown::of_columns(heading, used.collect::<BTreeMap<_, _>>().into_values().collect())
 }
 
-fn rows_are(taken: &Taken) -> Message {
-    let file = visible(&match (&taken.open.files[..], taken.open.files[0].wanted.sheet.as_ref()) {
+/// The file of a table, or the first and the last of several.
+fn files(taken: &Taken) -> String {
+    visible(&match (&taken.open.files[..], taken.open.files[0].wanted.sheet.as_ref()) {
         ([only], Some(sheet)) => format!("{}, {sheet}", only.name),
         ([first, .., last], _) => format!("{} … {}", first.name, last.name),
         (files, _) => files[0].name.clone(),
-    });
+    })
+}
+
+fn rows_are(taken: &Taken) -> Message {
+    let file = files(taken);
     match (taken.is_wide(), taken.table.turned) {
         _ if taken.reading.facts.ballots => say!("{}: each row is a ballot. Its columns:", file),
         (true, true) => say!("{file}: each column is a place. Its rows:"),

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use saylau_inspect::DraftError;
 use saylau_record::certification::Certification;
-use saylau_report::render_refusal;
+use saylau_report::Refusal;
 use saylau_sheets::error::Error as InputError;
 use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::text::Language;
@@ -77,7 +77,8 @@ impl Error {
 
     pub(crate) fn undecided(certification: &Certification) -> Self {
         let Certification { findings, acceptances, election, .. } = certification;
-        let mut error = Self::from(Message::in_each_language(|language| render_refusal(certification, language)));
+        let refusal = Refusal { certification, picture: &|_, _| None, is_drafted: true, next: None };
+        let mut error = Self::from(Message::in_each_language(|language| refusal.text(language)));
         error.0.is_undecided = true;
         error.0.questions = Question::of_refusal(certification);
         error.0.findings = Finding::all(findings, acceptances, election);

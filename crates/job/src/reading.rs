@@ -13,6 +13,7 @@ use crate::{BallotPaper, Finding};
 #[derive(Clone, Debug, Default)]
 pub struct Reading {
     lines: Vec<Message>,
+    in_short: Vec<Message>,
     notes: Vec<Message>,
     columns: Vec<Column>,
     papers: Vec<BallotPaper>,
@@ -66,6 +67,7 @@ impl Reading {
         let unused = plan.reading.loose_ends.iter().cloned().map(Finding::loose_end);
         Self {
             lines: plan.reading.lines.clone(),
+            in_short: plan.reading.in_short(),
             notes: copy.chain(profile).chain(plan.names_voters.then_some(private)).collect(),
             columns: plan.reading.columns.iter().cloned().map(Column).collect(),
             is_closed: plan.is_closed.filter(|_| plan.count.is_ok()),
@@ -113,6 +115,12 @@ impl Reading {
     /// The reading in words, a line each, as `saylau tally` prints it. Names in it come from the files: escape them for a terminal or a page.
     pub fn lines(&self, language: Language) -> Vec<&str> {
         self.lines.iter().map(|line| line.get(language)).collect()
+    }
+
+    /// The same in a few sentences, as they stand above a result.
+    #[doc(hidden)]
+    pub fn in_short(&self) -> &[Message] {
+        &self.in_short
     }
 
     /// What is said of an election that is written: that it counts a copy, by which profile, and that its files are private.

@@ -59,10 +59,12 @@ pub use terminal::comparison::render_comparison;
 pub use terminal::eligibility::{Examined, eligibility_csv, render_eligibility};
 pub use terminal::messages::{FindingMessage, OpenQuestion, finding_messages, open_questions};
 pub use terminal::proof::{proof_page, render_disproved, render_proved};
+#[doc(hidden)]
+pub use terminal::refusal::Refusal;
 pub use terminal::refusal::{Picture, render_doubts, render_refusal, render_refusal_with, render_warnings};
 pub use terminal::signatures::{render_commission, render_signed, render_to_sign};
 #[doc(hidden)]
-pub use terminal::summary::who_won;
+pub use terminal::summary::{Summary, who_won};
 pub use terminal::summary::{render_protocol_command, render_signed_text, render_text};
 pub use terminal::verification::render_verification;
 #[doc(hidden)]

@@ -53,20 +53,22 @@
 #let head(..cells) = table.header(..cells.pos().map(cell => text(8pt, fill: faint, cell)))
 #let right-aligned(columns) = (column, row) => if columns.contains(column) { right } else { left }
 
-#let figures(lines, stations) = table(
+#let figures(part) = block(breakable: false, table(
   columns: (1fr, auto),
   align: right-aligned((1,)),
   head(label("column-account"), label("column-number")),
-  ..for line in lines {
+  ..if part.stations != none { ([#label("column-stations") \ #in-words(part.stations)], strong(part.stations.number)) },
+  ..for line in part.accounts {
     (
       [#line.name #if line.partial != none [(#line.partial)] \ #in-words(line.figure)],
       strong(line.figure.number),
     )
   },
-  ..if stations != none { ([#label("column-stations") \ #in-words(stations)], strong(stations.number)) },
-)
+  ..if part.turnout != none { (part.turnout.first(), strong(part.turnout.last())) },
+))
 
 #let votes(decided) = {
+  if decided.quorum != none { block(sticky: true, decided.quorum) }
   if decided.ranked != none { block(sticky: true, strong(label("ranked-first-preferences"))) }
   let seats = decided.seats
   table(
@@ -124,27 +126,19 @@
 
 #let verdict(text-of) = block(width: 100%, stroke: (left: 2pt), inset: (left: 8pt, y: 4pt), above: 1em, below: 1em, text(10.5pt, strong(text-of)))
 
-// The outcome of a constituency, unless the sheet begins with the same words, and its quorum.
-#let outcome(decided) = {
-  if decided.outcome != t.outcome { block(sticky: true, verdict(decided.outcome)) }
-  if decided.quorum != none { block(sticky: true, decided.quorum) }
-}
-
 // The way to it.
 #let way(decided, level: 3) = {
   if decided.ranked != none {
     heading(level: level, outlined: false, label("ranked-rounds"))
-    par(decided.ranked.summary)
     set text(8.5pt)
     for sheet in decided.ranked.tables {
-      table(
+      block(breakable: lines(sheet.rows.map(row => row.name), 40) > 30, table(
         columns: (1fr,) + (auto,) * sheet.head.len(),
         align: (column, row) => if column == 0 { left } else { right },
         head("", ..sheet.head),
         ..for row in sheet.rows { (row.name, ..row.cells.map(cell => if cell.elected { strong(cell.votes) } else { cell.votes })) },
-      )
+      ))
     }
-    for told in decided.ranked.story { par(told) }
   }
   if decided.flags.len() > 0 {
     heading(level: level, outlined: false, label("section-flags"))
@@ -174,32 +168,29 @@
   #t.day
 ]
 #v(0.5em)
-#block(width: 100%, stroke: 0.6pt + (if t.watermark == none { luma(120) } else { rgb("#a32020") }), inset: 8pt)[
-  #strong(t.status)
-  #for line in t.law { linebreak() + line }
-  #if t.reasons.len() > 0 { list(..t.reasons) }
-]
-
-// The result.
-#block(above: 1.4em, text(14pt, strong(t.outcome)))
-#for line in t.beside { par(line) }
-#if t.chamber.len() > 0 {
-  table(
-    columns: (1fr, auto, auto),
-    align: right-aligned((2,)),
-    ..for (name, seats, from) in t.chamber { (name, text(8.5pt, from), [#in-words(seats) #h(0.6em) #strong(seats.number)]) },
-  )
+#if t.status != none {
+  block(width: 100%, stroke: 0.6pt + (if t.watermark == none { luma(120) } else { rgb("#a32020") }), inset: 8pt)[
+    #strong(t.status)
+    #if t.reasons.len() > 0 { list(..t.reasons) }
+  ]
 }
 
-// The contests.
+// The contests: voters and turnout, then the votes, then what follows from them.
 #for contest in t.contests {
-  if t.contests.len() > 1 { heading(level: 1, contest.title) }
-  block(sticky: true, contest.about.join(linebreak()))
+  if contest.is_titled { heading(level: 1, contest.title) }
+  if contest.about.len() > 0 { block(sticky: true, contest.about.join(linebreak())) }
   // Without a heading for the contest, its parts are those of the sheet.
-  let part(name) = heading(level: if t.contests.len() > 1 { 2 } else { 1 }, label(name))
+  let part(name) = heading(level: if contest.is_titled { 2 } else { 1 }, label(name))
+  if contest.accounts.len() > 0 or contest.stations != none {
+    part("protocol-figures")
+    figures(contest)
+  }
   if contest.only != none {
-    outcome(contest.only)
+    part("column-votes")
     votes(contest.only)
+    way(contest.only, level: 2)
+    // The decision above the signatures says it of a single contest.
+    if t.contests.len() > 1 or contest.only.is_void { verdict(contest.only.outcome) }
   }
   if contest.constituencies != none {
     let outcomes(parts) = table(
@@ -209,7 +200,8 @@
     )
     let parts = contest.constituencies.parts
     let waiting = parts.position(decided => decided.begins_waiting)
-    par(contest.tally.map(((name, number)) => name + ": " + number).join(" · "))
+    part("column-outcome")
+    block(sticky: true, contest.tally)
     if waiting != 0 { outcomes(parts.slice(0, waiting)) }
     if waiting != none {
       part("section-waiting")
@@ -217,13 +209,6 @@
     }
     par(contest.constituencies.pointer)
   }
-  part("protocol-figures")
-  figures(contest.accounts, contest.stations)
-  if contest.turnout != none {
-    let (name, share) = contest.turnout
-    text(8.5pt, name + ": " + share)
-  }
-  if contest.only != none { way(contest.only, level: 2) }
   if contest.regions != none { par(contest.regions.pointer) }
 }
 
@@ -259,8 +244,8 @@
   heading(level: 1, label("section-assumed"))
   list(..t.assumed)
 }
-#heading(level: 1, label("section-findings"))
-#if t.findings.len() == 0 { par(t.no_findings) } else {
+#if t.findings.len() > 0 {
+  heading(level: 1, label("section-findings"))
   table(
     columns: (1fr, auto, auto, auto),
     align: right-aligned((2, 3)),
@@ -278,13 +263,26 @@
   )
 }
 
+// The decision. It stays on one page with the signatures, which say nothing alone.
+#heading(level: 1, label("protocol-decision"))
+#block(sticky: true, text(14pt, strong(t.outcome)))
+#for line in t.beside { block(sticky: true, line) }
+#if t.chamber.len() > 0 {
+  block(sticky: true, table(
+    columns: (1fr, auto, auto),
+    align: right-aligned((2,)),
+    ..for (name, seats, from) in t.chamber { (name, text(8.5pt, from), [#in-words(seats) #h(0.6em) #strong(seats.number)]) },
+  ))
+}
+#block(sticky: true, text(8.5pt, t.law.join(linebreak())))
+
 // The signatures. Each member's line stays on one page.
 #let blank(width) = box(width: width, baseline: 2pt, stroke: (bottom: 0.6pt), height: 1em)
 #let digital = t.signing.digital != none
 #block(breakable: not together, above: 2em)[
 #heading(level: 1, label("protocol-signatures"))
 #block(sticky: true)[
-  #t.signing.note \
+  #if t.signing.note != none { t.signing.note + linebreak() }
   #label("protocol-drawn-up") #blank(38mm) #h(1em) #label("protocol-place") #blank(50mm)
 ]
 #table(
@@ -325,10 +323,10 @@
         set text(8.5pt)
         set table(inset: (x: 4pt, y: 2pt))
         heading(level: 2, decided.name + if decided.region not in ("", decided.name) { ", " + decided.region })
-        outcome(decided)
+        figures(decided)
         votes(decided)
-        figures(decided.accounts, decided.stations)
         way(decided)
+        verdict(decided.outcome)
       }
       // A constituency is read on one page, where it has room on one: 170 mm by 255 mm.
       context block(above: 1.8em, breakable: measure(part, width: 170mm).height > 240mm, part)

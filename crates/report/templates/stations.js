@@ -65,9 +65,10 @@
       const cast = row => votes.reduce((sum, column) => sum + column[row], 0);
       const base = row => paper(row)?.ballots
         ? account('in_boxes')(row) ?? cast(row) + (account('invalid')(row) ?? 0) + (account('not_counted')(row) ?? 0) : cast(row);
+      const tookPart = row => account('issued')(row) ?? account('in_boxes')(row);
       const leader = row => Math.max(...votes.map(column => column[row]));
       const shown = contest.shown ? row => votes[contest.shown[0]][row] : leader;
-      return { ...contest, ids, region: columns[0], constituency: columns[1], counted: columns[2], account, votes, paper, base, shown, bar: contest.shown?.[1] };
+      return { ...contest, ids, region: columns[0], constituency: columns[1], counted: columns[2], account, votes, paper, base, tookPart, shown, named: contest.shown?.[0], bar: contest.shown?.[1] };
     });
   };
   let opening;
@@ -75,9 +76,9 @@
 
   const protocol = (contest, row) => {
     const line = (label, figure, share, total) => make('tr', total ? { class: 'total' } : {}, make('th', { scope: 'row' }, label), make('td', { class: 'number' }, figure), make('td', { class: 'number' }, share));
-    const lines = contest.accounts.map(key => [key, contest.account(key)(row)]).filter(([, figure]) => figure !== null)
+    const lines = contest.accounts.map(key => [key, contest.account(key)(row)]).filter(([key, figure]) => figure !== null && (figure > 0 || !['blank', 'overvoted'].includes(key)))
       .map(([key, figure]) => line(say('account-' + key), whole(figure), ''));
-    const [issued, listed] = [contest.account('issued')(row), contest.account('on_list')(row)];
+    const [issued, listed] = [contest.tookPart(row), contest.account('on_list')(row)];
     if (issued !== null && listed) lines.push(line(say('accounts-turnout'), percent(issued, listed), ''));
     if (!contest.counted[row]) return make('div', {}, make('p', {}, say('stations-without-protocol')), make('table', {}, make('caption', {}, contest.ids[row]), make('tbody', {}, ...lines)));
     const votes = contest.paper(row).options.map((option, place) => line(name(option), whole(contest.votes[place][row]), percent(contest.votes[place][row], contest.base(row), contest.bar), true));
@@ -93,12 +94,15 @@
     if (others.length === 0) return [protocol(contest, row)];
     return [[contest, row], ...others].flatMap(([one, place]) => [make('h4', {}, name(one.title)), protocol(one, place)]);
   };
+  /** The names of those whose share stands beside a station. */
+  const whose = (contest, row) => (contest.paper(row)?.options ?? [])
+    .filter((_, place) => contest.named === undefined ? contest.shown(row) > 0 && contest.votes[place][row] === contest.shown(row) : place === contest.named).map(name).join(', ');
   const station = (contest, row, contests) => {
     const region = names.regions[contest.region[row] - 1];
     const listed = contest.account('on_list')(row);
-    const where = [region && name(region[1]), contest.constituencies.length > 1 && contest.paper(row) && name(contest.paper(row).name), listed !== null && `${say('stations-voters')} ${whole(listed)}`];
-    const share = contest.counted[row] ? percent(contest.shown(row), contest.base(row), contest.bar) : say('stations-missing');
-    const element = make('details', { class: 'it' }, make('summary', {}, make('span', { class: 'q' }, contest.ids[row]), make('span', { class: 'a' }, share), make('span', { class: 'sub' }, [...new Set(where.filter(Boolean))].join(' · '))));
+    const where = [region && name(region[1]), contest.constituencies.length > 1 && contest.paper(row) && name(contest.paper(row).name), listed !== null && say('stations-voters', { voters: whole(listed) })];
+    const share = contest.counted[row] ? [make('small', {}, whose(contest, row)), ` ${percent(contest.shown(row), contest.base(row), contest.bar)}`] : [say('stations-missing')];
+    const element = make('details', { class: 'it' }, make('summary', {}, make('span', { class: 'q' }, contest.ids[row]), make('span', { class: 'a' }, ...share), make('span', { class: 'sub' }, [...new Set(where.filter(Boolean))].join(' · '))));
     element.addEventListener('toggle', () => { if (element.childElementCount === 1) element.append(make('div', {}, ...protocols(contest, row, contests))); });
     return element;
   };
@@ -116,7 +120,7 @@
     set(picture, { class: 'histogram', viewBox: `0 0 ${BINS} 100`, preserveAspectRatio: 'none', 'aria-hidden': 'true' });
     bins.forEach((count, bin) => picture.append(set(document.createElementNS(space, 'rect'),
       { class: (bin + 1) * 100 / BINS <= contest.bar ? 'under' : '', x: bin + .1, y: 100 - 100 * count / most, width: .8, height: 100 * count / most })));
-    const option = contest.shown && contest.constituencies.length === 1 ? contest.constituencies[0].options[names.contests.find(one => one.id === contest.id).shown?.[0]] : undefined;
+    const option = contest.constituencies.length === 1 ? contest.constituencies[0].options[contest.named] : undefined;
     const title = option === undefined ? say('histogram-leader') : say('histogram-share', { option: name(option) });
     const sign = language() === 'en' ? '%' : '\u00a0%';
     return [make('h3', {}, title), picture, make('p', { class: 'axis', 'aria-hidden': 'true' }, ...['0', '50', '100'].map(mark => make('span', {}, mark + sign)))];
@@ -157,7 +161,7 @@
       };
       rows = [];
       for (let row = 0; row < contest.ids.length; row++) if ((!region.value || contest.region[row] === Number(region.value)) && found(row)) rows.push(row);
-      const [issued, listed] = [contest.account('issued'), contest.account('on_list')];
+      const [issued, listed] = [contest.tookPart, contest.account('on_list')];
       const by = { share: row => contest.counted[row] ? contest.shown(row) / contest.base(row) : -1, turnout: row => listed(row) ? (issued(row) ?? -1) / listed(row) : -1 }[order.value];
       if (by) {
         const keys = new Float64Array(contest.ids.length);

@@ -65,7 +65,7 @@ verdict-failed = The result is NOT verified. { $failed } { $failed-plural ->
     } failed.
 verdict-too-few = No check found a difference, but too few members have signed: the result is NOT certified.
 
-standing-page-not-compared = { $program } wrote it, another version than this one, so its page was not compared: who won stands above, and saylau page writes the page again.
+standing-page-not-compared = { $program } wrote it, another version than this one, so its page was not compared: who won stands below, and saylau page writes the page again.
 standing-provisional = The result is provisional, not certified.
 standing-what-if = It is a what-if under the version “{ $name }” of the law, not the one in force on the day of voting, and is not certified.
 standing-own-rule = Decided by the organizers’ own rule, not by the law of Kazakhstan: { $contests }.

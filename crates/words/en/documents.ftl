@@ -8,22 +8,44 @@ act-parliament = Law on the Parliament
 act-constitutional-council = Law on the Constitutional Council
 act-custom = the rule stated
 
-outcome-elected = { $options-plural ->
-    [one] { $options } is elected.
-   *[other] Elected: { $options }.
-}
-outcome-runoff = Nobody is elected yet. Runoff: { $options }.
-outcome-led-to-runoff = The first round led to a runoff: { $options }.
-outcome-led-to-runoff-on = The first round, on { $first }, led to a runoff on { $second }: { $options }.
+outcome-elected = { $options } { $options-plural ->
+    [one] is
+   *[other] are
+} elected.
+outcome-elected-by-lot = { $options } { $options-plural ->
+    [one] is
+   *[other] are
+} elected by lot.
+outcome-answer = The answer is “{ $options }”.
+outcome-tied = { $options } are tied, with { $votes } { $votes-plural ->
+    [one] vote
+   *[other] votes
+} each.
+outcome-tied-for-seats = { $options } are tied for the last { $choose-plural ->
+    [one] seat
+   *[other] { $choose } seats
+}, with { $votes } { $votes-plural ->
+    [one] vote
+   *[other] votes
+} each.
+outcome-tied-for-runoff = { $options } are tied for a place in the runoff, with { $votes } { $votes-plural ->
+    [one] vote
+   *[other] votes
+} each.
+outcome-runoff = Nobody is elected yet: { $options } go to a runoff.
+outcome-led-to-runoff = { $options } went to the runoff.
 outcome-repeat-election = Nobody is elected: repeat elections are held.
-outcome-leads = { $options-plural ->
-    [one] Most votes: { $options }. No rule is stated, so nobody is elected.
-   *[other] Equal, with the most votes: { $options }. No rule is stated, so nobody is elected.
-}
+outcome-leads = { $options } { $options-plural ->
+    [one] has
+   *[other] are tied with
+} the most votes. No rule is stated, so nobody is elected.
 outcome-figures = These figures cover only a part of the election and decide nothing by themselves.
 outcome-not-elected = Nobody is elected.
-outcome-seats = Seats: { $list }.
-outcome-seats-vacant = Seats: { $list }; vacant seats: { $vacant }.
+outcome-seats = The seats go to { $list }.
+outcome-seats-vacant = The seats go to { $list }; { $vacant } { $vacant-plural ->
+    [one] stays
+   *[other] stay
+} vacant.
 outcome-not-distributed = No list cleared the threshold: the seats are not distributed.
 outcome-not-valid = The vote is not valid.
 outcome-not-valid-for = No quorum: { $reason }.
@@ -32,7 +54,10 @@ outcome-not-adopted = The decision is not adopted.
 outcome-not-adopted-for = The decision is not adopted: { $reason }.
 reason-regions = a majority in { $part } of { $whole } regions, { $least } needed
 reason-votes = { $part } of { $whole } voted for, { $least } needed
-reason-took-part = { $part } of { $whole } voters took part, { $least } needed
+reason-took-part = { $part } of { $whole } { $whole-plural ->
+    [one] voter
+   *[other] voters
+} took part, { $least } needed
 reason-electors = { $part } of { $whole } electors voted, { $least } needed
 reason-of-present = { $part } of the { $whole } present voted, { $least } needed
 reason-present = { $part } of { $whole } electors were present, { $least } needed
@@ -43,26 +68,62 @@ question-winner = who is elected ({ $choose } of { $among })
 question-seat = which list takes the seat ({ $choose } of { $among })
 question-admission = which list is admitted ({ $choose } of { $among })
 question-reading = two readings of the law lead to different outcomes ({ $among })
-question-missing-figure = something the law needs is not stated: { $among }
+question-missing-figure = the law needs { $among }, which nobody has stated
 
-registration-missing = Equal remainders, { $remainder }: { $options }. Seats left for them: { $choose }. The list registered earlier takes a seat, and the order of registration is missing for: { $missing }.
+registration-missing = { $options } have equal remainders ({ $remainder }), and { $choose } { $choose-plural ->
+    [one] seat is
+   *[other] seats are
+} left for them. The list registered earlier takes a seat, but the order of registration is not stated for { $missing }.
 
 bar-more-than = more than { $bar }
 bar-not-less-than = not less than { $bar }
-comparison-met = threshold: { $bar }, cleared
-comparison-missed = threshold: { $bar }, not cleared
+comparison-met = { $bar }: reached
+comparison-missed = { $bar }: not reached
 
 severity-blocking = blocking
+severity-error = error
 severity-warning = warning
 severity-note = note
 
-text-edition = Law applied: the “{ $name }” edition, in force from { $date }.
-text-option = { $name }: { $votes } ({ $share })
+text-edition = Decided by the law in force from { $date }.
+text-edition-in-part = Decided by the law in force from { $date }, which Saylau has only in part.
 text-seats = { $seats } { $seats-plural ->
     [one] seat
    *[other] seats
 }
-text-findings = Findings: blocking { $blocking } (accepted { $accepted }), warnings { $warnings }, notes { $notes }. Rows not counted: { $rows }.
+text-findings = Found { $found }.
+text-rows-not-counted = { $rows } { $rows-plural ->
+    [one] row is
+   *[other] rows are
+} not counted.
+text-assumed = Assumed: { $assumed }
+text-assumed-both = { $first }, and { $last }
+text-assumed-paper = no candidate is missing
+text-assumed-stations = { $stations-any ->
+    [no] all votes are in
+   *[yes] there are only { $stations } stations
+}
+text-spoilt = Spoilt
+text-ballots = Ballots
+text-votes = Votes
+text-voters = Voters
+text-electors = Electors
+text-others = { $options } more
+text-first-round-needed = A first-round win needed { $least } { $least-plural ->
+    [one] vote
+   *[other] votes
+}.
+text-runoff-base = Runoff percentages are of { $base } valid { $base-plural ->
+    [one] vote
+   *[other] votes
+}.
+text-elected = { $option } is elected with { $votes } { $votes-plural ->
+    [one] vote
+   *[other] votes
+}
+text-runoff = Runoff: { $options }
+text-no-quorum = No quorum
+text-needed = { $said } ({ $least } needed)
 rule-count = votes are only counted
 rule-plurality = { $seats-plural ->
     [one] the most votes win the seat
@@ -70,8 +131,14 @@ rule-plurality = { $seats-plural ->
 }
 rule-majority = { $bar } of { $base } wins
 rule-majority-runoff = { $bar } of { $base } wins; otherwise there is a runoff
-rule-party-list = party lists share { $seats } seats by { $method }
-rule-party-list-bar = party lists with { $bar } of { $base } share { $seats } seats by { $method }
+rule-party-list = party lists share { $seats } { $seats-plural ->
+    [one] seat
+   *[other] seats
+} by { $method }
+rule-party-list-bar = party lists with { $bar } of { $base } share { $seats } { $seats-plural ->
+    [one] seat
+   *[other] seats
+} by { $method }
 rule-question = { $bar } of { $base } adopts
 rule-question-quorum = { $bar } of { $base } adopts, if { $quorum } of those entitled take part
 rule-base-valid = the valid ballots
@@ -79,35 +146,36 @@ rule-base-ballots = all ballots
 rule-by-largest-remainders = largest remainders
 rule-by-d-hondt = D’Hondt
 rule-by-sainte-lague = Sainte-Laguë
-text-findings-none = No problems found{ $notes-any ->
-    [yes] ; notes: { $notes }
-   *[no] {""}
-}.
-text-rule = Rule, as stated for this count: { $rule }.
-text-rules = Each contest is decided by the rule stated for it.
-text-record = SHA-256 of record.json
-text-steps = To see every step, add --steps or open the report.
+text-rule = Rule: { $rule }.
+text-rules = Each vote is decided by the rule stated for it.
 text-protocol = To print and sign: { $command }
 
-text-other-edition = Decided by another edition of the law than the one in force on the day of voting, “{ $name }”.
+text-other-edition = That is not the law in force on the day of voting, which is that of “{ $name }”.
 
-refusal = This result cannot be certified.
+refusal = Not certified.
+refusal-again = Correct the files and run this again.
 refusal-correct = Correct the files: accepting that figures are missing does not make the count complete.
-refusal-missing = Stations without figures: { $stations }. The count is complete with their protocols, whatever was accepted.
-refusal-accept = Correct the files, or record that the commission accepts a finding, in election.toml:
+refusal-missing = { $stations } { $stations-plural ->
+    [one] station has
+   *[other] stations have
+} no figures. The count needs { $stations-plural ->
+    [one] its protocol
+   *[other] their protocols
+}, whatever was accepted.
+refusal-accept = Correct the files, or write in election.toml that the commission accepts this:
 refusal-accept-all = without this line, for all stations
-refusal-most = { $code } is found in most stations, so election.toml may name the wrong columns. saylau inspect shows which columns add up.
-refusal-findings-first = Settle the findings above first: with other figures the question may change or go away.
+refusal-most = { $code } is found in most stations, so the columns may be misread. saylau inspect shows which of them add up.
+refusal-findings-first = Correct the errors above first: with other figures the question may change or go away.
 refusal-decide = Record the answer in election.toml:
 refusal-chosen = { $choose } of them
 refusal-registered = No lot decides this: the law asks for the order of registration. State registered = 1, 2, … for the lists in election.toml.
 refusal-figure = No decision can stand in for a missing figure: complete the files.
-refusal-figure-regions = Give the figures of the regions. Where only their number was announced, record it in the contest, with who announced it:
-refusal-figure-by = Say in the contest how its seats are filled:
-refusal-more = and { $code }: { $findings } more
+refusal-figure-regions = Give the figures of the regions. If only their number was announced, add it to [[contest]] in election.toml, with who announced it:
+refusal-figure-by = Say in [[contest]] of election.toml how its seats are filled:
+refusal-more = and { $findings } more of { $code }
 refusal-all = All of them are in findings.csv, which --provisional writes, and in the lines of --message-format json.
-refusal-provisional = With --provisional the result is written anyway, marked as not certified.
-warnings-left = Warnings: { $warnings }
+refusal-provisional = To see the count anyway, add --provisional.
+at-station = station { $station }
 warnings-all = All of them are in findings.csv of the result.
 
 export-election = Election

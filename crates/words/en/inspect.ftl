@@ -83,8 +83,8 @@ tally-read = { $file }: { $rows } { $rows-plural ->
     [one] row
    *[other] rows
 } counted{ $aside-any ->
-    [yes] , { $aside } not counted
-   *[no] {""}
+    [no] {""}
+   *[yes] , { $aside } not counted
 }
 tally-aside = { $message } Its row is not counted: correct it and run the command again.
 tally-more = and { $more } more; saylau inspect shows the files

@@ -12,7 +12,7 @@ kind-referendum = Republican referendum
 kind-majilis = Election of the Majilis
 kind-several = Elections
 round-first = first round
-rounds-days = { $first } and { $second }
+list-and = { $first } and { $last }
 constituency-number = Constituency { $number }
 quorum-turnout = Turnout against the quorum
 round-second = second round
@@ -21,26 +21,45 @@ section-votes = Votes
 section-how = How it was decided
 section-flags = Please note
 section-assumed = Assumed
-section-warnings = Warnings
 section-waiting = Waiting for a runoff
 findings-no-warnings = No warnings about the figures.
 section-ballots = Ballots
 section-regions = By region
 section-constituencies = By constituency
-section-findings = Findings
+section-findings = Warnings and notes
 section-decisions = Recorded decisions
-section-acceptances = Accepted findings
+section-acceptances = Accepted by the commission
 section-law = The law
 section-inputs = Inputs
 section-verify = Check it yourself
 section-parameters = Parameters
 page-contents = On this page
 
-reason-findings = Problems to solve before the result can be certified: { $findings }.
+reason-findings = { $findings } { $findings-plural ->
+    [one] error
+   *[other] errors
+} must be corrected before the result can be certified.
 
-base-of = Shares are taken of { $base }.
-bar-line = { $bar } ({ $least } votes)
-bar-here = threshold
+base-of-votes = Percentages are of { $base } valid { $base-plural ->
+    [one] vote
+   *[other] votes
+}.
+base-of-ballots = Percentages are of { $base } { $base-plural ->
+    [one] ballot
+   *[other] ballots
+}, spoilt ones included.
+needed-by-lists = The threshold is { $bar } ({ $least } { $least-plural ->
+    [one] vote
+   *[other] votes
+})
+needed-to-win = { $least } { $least-plural ->
+    [one] vote
+   *[other] votes
+} needed to win ({ $bar })
+needed-to-adopt = { $least } { $least-plural ->
+    [one] vote
+   *[other] votes
+} needed to adopt it ({ $bar })
 
 column-option = On the ballot paper
 column-votes = Votes
@@ -67,7 +86,7 @@ column-constituency = Constituency
 column-leader = Most votes
 column-outcome = Outcome
 column-severity = Severity
-column-finding = Finding
+column-finding = What was found
 column-found = Found
 column-accepted = Accepted
 column-place = Place
@@ -92,17 +111,23 @@ column-read-from = Read from
 
 mark-elected = elected
 mark-vacant = { $vacant } vacant
+mark-short = { $votes } { $votes-plural ->
+    [one] vote
+   *[other] votes
+} short
 mark-runoff = runoff
 mark-open = to be decided
 mark-yes = yes
 mark-no = no
 
 caption-bar = Threshold: { $bar }
+caption-regions = Each region needs { $bar }
 caption-quotas = Votes divided by the quota
 caption-averages = Seats by highest averages
 
-accounts-turnout = Turnout: voters who received ballots, of those on the lists
+accounts-turnout = Turnout
 account-on_list = Voters on the lists
+account-electors = Electors on the lists
 account-present = Electors present
 account-received = Ballots received by the commissions
 account-issued = Ballots issued to voters
@@ -117,9 +142,46 @@ account-blank = of them without a mark
 account-overvoted = of them with too many marks
 account-valid = Valid ballots
 account-not_counted = Valid ballots that are not counted
-account-partial = reported by { $reported } of { $stations } stations
+account-partial = reported by { $reported } of { $stations } { $stations-plural ->
+    [one] station
+   *[other] stations
+}
+fact-stations = { $figure } { $figure-plural ->
+    [one] station
+   *[other] stations
+}
+fact-voters = { $figure } { $figure-plural ->
+    [one] voter
+   *[other] voters
+}
+fact-electors = { $figure } { $figure-plural ->
+    [one] elector
+   *[other] electors
+}
+fact-ballots = { $figure } { $figure-plural ->
+    [one] ballot
+   *[other] ballots
+}
+fact-spoilt = { $figure } spoilt
+fact-turnout = { $figure } turnout
+fact-assumptions = { $figure } { $figure-plural ->
+    [one] assumption
+   *[other] assumptions
+}
+fact-warnings = { $figure } { $figure-plural ->
+    [one] warning
+   *[other] warnings
+}
+outcome-in-constituencies = { $outcome } in { $places } { $places-plural ->
+    [one] constituency
+   *[other] constituencies
+}
+outcome-in-regions = { $outcome } in { $places } { $places-plural ->
+    [one] region
+   *[other] regions
+}
 
-regions-shortened = The { $columns } with the most votes; results.csv has all of them.
+regions-shortened = Only the { $columns } with the most votes are shown; results.csv has all of them.
 section-map = The regions on a map
 map-colour = The colour shows
 map-tie = equal votes
@@ -155,18 +217,34 @@ meaning-version = Version of the protocol
 meaning-votes = Number
 
 findings-none = Nothing was found.
-findings-listed = The most important findings
-findings-unlisted = Shown: { $listed } of { $found }. All of them are in findings.csv.
-rows-set-aside = Rows that are not counted: { $rows }. They are in rejected.csv, each with the reason.
+findings-listed = The most important ones
+findings-unlisted = Showing { $listed } of { $found }. All of them are in findings.csv.
+found-blocking = { $found } { $found-plural ->
+    [one] error
+   *[other] errors
+}
+found-warning = { $found } { $found-plural ->
+    [one] warning
+   *[other] warnings
+}
+found-note = { $found } { $found-plural ->
+    [one] note
+   *[other] notes
+}
+found-accepted = { $found } accepted
+rows-set-aside = { $rows } { $rows-plural ->
+    [one] row is not counted. It is in rejected.csv, with the reason
+   *[other] rows are not counted. They are in rejected.csv, each with the reason
+}.
 decision-lot = lot
 decision-ruling = ruling
 edition-digest = SHA-256 of the parameters
 
-verify-record = This is the digest of record.json, which stands for the whole result. Compare it with the published or signed one:
+verify-record = This is the SHA-256 checksum of record.json, which stands for the whole result. Compare it with the published or signed one:
 verify-outputs = To check that no file of the result was changed, run in its folder:
 verify-inputs = To check that the input files are unchanged, run in their folder:
 verify-again = To check that the input files give this result, run:
-verify-note = record.json has the sums, the edition of the law and every step, so any other program can check the result, too.
+verify-note = record.json has the sums, the law that was applied and every step, so any other program can check the result, too.
 verify-second = checks this result in a browser, without a network: a second program, written independently of the first.
 verify-made = Made by { $program }.
 
@@ -183,7 +261,7 @@ parameter-assembly-seats = Deputies elected by the Assembly of the People
 parameter-senators-per-region = Senators elected in each region
 parameter-appointed-senators = Senators appointed by the President
 parameter-senate-quorum = Quorum of an election of a senator
-parameter-base = What shares are taken of
+parameter-base = Percentages are of
 parameter-against-all = Against all on the ballot paper
 parameter-parliament-majority = Where the majority is laid down
 parameter-second-round-tie = Equal votes in a runoff
@@ -202,24 +280,73 @@ headline-leading = { $option } is leading.
 headline-equal = Equal votes so far.
 headline-no-votes = No votes yet.
 headline-counting = The count is under way.
-headline-tie = It is a tie.
 headline-open = Not decided yet.
-headline-seats = { $option } wins { $seats } of the { $all } seats.
-headline-no-first = Tied for first: { $seats } of the { $all } seats each.
+headline-seats = { $option } wins { $all-plural ->
+    [one] the only seat
+   *[other] { $seats } of the { $all } seats
+}.
+headline-no-first = The largest parties have { $seats } { $seats-plural ->
+    [one] seat
+   *[other] seats
+} each, of { $all }.
 headline-majority = { $party } has a majority: { $seats } of the { $all } seats.
 headline-most-seats = { $party } has the most seats: { $seats } of { $all }.
-headline-filled = { $seats } of the { $all } seats are filled.
-headline-all-filled = All { $all } seats are filled.
-headline-senators = Senators are elected in { $decided } of { $all } regions.
-headline-deputies = Deputies are elected in { $decided } of { $all } constituencies.
-headline-constituencies = Decided: { $decided } of { $all } constituencies.
-headline-all-constituencies = Decided in all { $all } constituencies.
-headline-contests = Decided: { $decided } of { $all } contests.
-headline-questions = Adopted: { $adopted } of { $all } questions.
-headline-seats-decided = { $seats } seats in { $contests } contests are decided.
+headline-filled = { $seats } of the { $all } seats { $seats-plural ->
+    [one] is
+   *[other] are
+} filled.
+headline-all-filled = { $all-plural ->
+    [one] The seat is
+   *[other] All { $all } seats are
+} filled.
+headline-deputies-elected = { $seats-any ->
+    [no] No deputy is
+   *[yes] { $seats } { $seats-plural ->
+        [one] deputy is
+       *[other] deputies are
+    }
+} elected.
+headline-senator = { $option } is elected senator for { $region }.
+headline-senators = { $decided-any ->
+    [no] No senator is elected
+   *[yes] Senators are elected in { $decided } of { $all } regions
+}.
+headline-deputies = { $decided-any ->
+    [no] No deputy is elected
+   *[yes] { $decided-plural ->
+        [one] A deputy is
+       *[other] Deputies are
+    } elected in { $decided } of { $all } constituencies
+}.
+headline-constituencies = { $decided } of { $all } constituencies { $decided-plural ->
+    [one] is
+   *[other] are
+} decided.
+headline-all-constituencies = All { $all } constituencies are decided.
+headline-contests = { $decided } of { $all } votes { $decided-plural ->
+    [one] is
+   *[other] are
+} decided.
+headline-questions = { $adopted } of { $all } questions { $adopted-plural ->
+    [one] is
+   *[other] are
+} adopted.
+headline-seats-decided = { $seats } { $seats-plural ->
+    [one] seat is
+   *[other] seats are
+} filled.
+headline-office = { $options } { $options-plural ->
+    [one] is
+   *[other] are
+} elected ({ $title }).
+headline-answer = The answer to “{ $title }” is “{ $option }”.
+headline-question-adopted = “{ $title }” is adopted.
+headline-question-not-adopted = “{ $title }” is not adopted.
 headline-president = { $option } is elected President.
+headline-president-by-lot = { $option } is elected President by lot.
 headline-elected = { $option } is elected.
-headline-runoff = Runoff: { $options }.
+headline-elected-by-lot = { $option } is elected by lot.
+headline-runoff = { $options } go to a runoff.
 headline-adopted = The decision is adopted.
 headline-no-quorum = No quorum: the vote is not valid.
 then-exactly = has exactly as many votes as needed.
@@ -239,18 +366,33 @@ then-short-of-half = is { $votes } { $votes-plural ->
     [one] vote
    *[other] votes
 } short of a majority.
-then-over-so-far = is { $votes } { $votes-plural ->
+then-over-so-far = has { $votes } { $votes-plural ->
     [one] vote
    *[other] votes
-} over the threshold so far.
+} more than needed so far.
 then-short-so-far = is { $votes } { $votes-plural ->
     [one] vote
    *[other] votes
-} short of the threshold.
+} short so far.
 stand-counting = Nobody is elected yet.
-stand-seats-open = Seats still open: { $seats }.
-stand-runoffs = Waiting for a runoff: { $runoffs }.
-stand-no-quorum = No quorum: { $list }.
+stand-seats-open = { $seats } { $seats-plural ->
+    [one] seat is
+   *[other] seats are
+} still open.
+stand-runoffs = { $runoffs } { $runoffs-plural ->
+    [one] seat goes
+   *[other] seats go
+} to a runoff.
+stand-runoffs-in = { $places } { $places-plural ->
+    [one] goes
+   *[other] go
+} to a runoff.
+stand-no-quorum = { $list } { $list-plural ->
+    [one] has
+   *[other] have
+} no quorum.
+stand-lot = A lot settled the tie between { $options }.
+stand-ruling = A ruling settled the tie between { $options }.
 stand-others = Other seats: { $list }.
 stand-vacant = Left vacant, as the list is too short: { $list }.
 stand-below = { $lists } { $lists-plural ->
@@ -258,14 +400,17 @@ stand-below = { $lists } { $lists-plural ->
    *[other] lists
 } missed the threshold.
 
-seats-of-constituencies = constituencies { $seats }
-seats-of-lists = lists { $seats }
+seats-of-constituencies = { $seats } from { $seats-plural ->
+    [one] a constituency
+   *[other] constituencies
+}
+seats-of-lists = { $seats } from the list
 seats-no-party = Party not stated
 seats-open = Not filled yet
 chamber-of = of { $all }
-chamber-majority = majority:
+chamber-majority = { $seats } for a majority
 chamber-key = Filled: from a constituency. Hollow: from a list.
-lens-note = Magnified scale. The line is the threshold.
+lens-note = Magnified scale. The line marks the share that is needed.
 close-more = What else was close
 certain-note = “Certain” holds whatever the missing stations report. The shaded part is where a share can still end up, the mark is where it is now.
 section-since = What changed
@@ -283,7 +428,7 @@ verify-fingerprint = The result’s fingerprint
 
 stations-note = Every protocol, as it stands.
 stations-need-script = Turn on scripts in your browser to see the list of stations ({ $stations }).
-stations-without-script = The browser opens the list of stations: { $stations }. Without scripts they are in results.csv.
+stations-without-script = The browser opens the list of { $stations } stations. Without scripts they are in results.csv.
 stations-not-open = This browser cannot open the list of stations. All of them are in results.csv.
 stations-contest = Vote
 stations-search = Station
@@ -292,12 +437,11 @@ stations-by-number = by number
 stations-by-share = by share
 stations-by-turnout = by turnout
 stations-everywhere = all
-stations-found = Stations found: { $found }. Shown: { $shown }.
+stations-found = Showing { $shown } of { $found }.
 stations-more = Show more
 stations-missing = no protocol
 stations-without-protocol = There is no protocol of this station.
 stations-merged = This row stands for several small stations:
-stations-voters = voters on the list:
+stations-voters = { $voters } on the list
 stations-prove = Proof that these figures are in the total:
-the-bar = Threshold:
 stand-as-they-are = By the figures as they are: { $said }

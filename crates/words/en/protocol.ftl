@@ -6,7 +6,14 @@ protocol-day = Day of voting
 protocol-office = Office
 protocol-question = Question
 protocol-constituency = Constituency
-protocol-constituencies = Constituencies
+protocol-constituencies = { $constituencies } { $constituencies-plural ->
+    [one] constituency
+   *[other] constituencies
+}
+protocol-regions = { $constituencies } { $constituencies-plural ->
+    [one] region
+   *[other] regions
+}
 protocol-nation = the whole Republic
 office-president = President of the Republic of Kazakhstan
 office-majilis = deputies of the Majilis
@@ -14,17 +21,19 @@ office-kurultai = deputies of the Kurultai
 office-senate = deputies of the Senate
 office-maslikhat = deputies of the maslikhat
 protocol-figures = The commission established
+protocol-decision = Decision
 protocol-words = in words
 protocol-constituency-number = No.
-protocol-turnout-note = Turnout is for information only.
 protocol-annex = Annex { $number }
 protocol-annex-regions = Votes by region
 protocol-annex-constituencies = Figures and outcomes by constituency
 protocol-in-annex = The figures of every constituency are in annex { $number }.
 protocol-regions-in-annex = The votes in each region are in annex { $number }.
 protocol-signatures = Signatures of the commission
-protocol-must-sign = Members of the commission: { $members }. The record is sufficiently signed when { $must } of them have signed.
-protocol-no-commission = The record names no commission; the members sign below.
+protocol-must-sign = The commission has { $members } { $members-plural ->
+    [one] member
+   *[other] members
+}, of whom { $must } must sign.
 protocol-signature = Signature
 protocol-member-name = Name
 protocol-seal = Seal
@@ -33,10 +42,16 @@ protocol-place = at
 protocol-digital = Digital signature
 protocol-digital-yes = valid
 protocol-digital-no = none
-protocol-digital-sufficient = Valid digital signatures: { $signed }; needed: { $needed }. Sufficient.
-protocol-digital-short = Valid digital signatures: { $signed }; needed: { $needed }.
-protocol-dissent = Dissenting opinion of { $name }: signatures/{ $file } beside the record.
+protocol-digital-sufficient = { $signed } { $signed-plural ->
+    [one] member has
+   *[other] members have
+} signed digitally; { $needed } would be enough.
+protocol-digital-short = { $signed } { $signed-plural ->
+    [one] member has
+   *[other] members have
+} signed digitally, of the { $needed } needed.
+protocol-dissent = The dissenting opinion of { $name } is attached (signatures/{ $file }).
 protocol-ink = Sign in ink of one colour. Nothing may be altered by hand.
-protocol-source = This sheet repeats the record with the SHA-256 digest below. If the two differ, the record is valid.
+protocol-source = The SHA-256 checksum on every sheet identifies the electronic copy of these results.
 protocol-page = Page { $page } of { $pages }
-protocol-record = SHA-256 of record.json
+protocol-record = SHA-256

@@ -1,28 +1,58 @@
 # What a result is called, and what is said of a count that is not complete.
 
-state-counting = { $counted } of { $stations } stations
-state-counting-unknown = Stations counted: { $counted }; others are missing
-state-other-edition = By the edition “{ $name }”, not the law of the day
+state-counting = { $counted } of { $stations } { $stations-plural ->
+    [one] station
+   *[other] stations
+}
+state-counting-unknown = { $counted } { $counted-plural ->
+    [one] station
+   *[other] stations
+} counted; others are missing
+state-other-edition = By the law of “{ $name }”, not the law of the day
 state-open = Not decided
 state-certified = Certified: signed by { $signed } of { $members }
 state-unofficial = Unofficial count
 state-counted = Final count, not signed
 state-counted-with-commission = Final count; the signatures beside it show who signed
 
-expected-not-stated = The files do not say how many polling stations there are, so they are taken to be complete.
+expected-not-stated = { $stations-any ->
+    [no] All votes are in
+   *[yes] There are only { $stations } polling stations
+}.
 expected-part = Only the stations of this part are counted: { $part }.
-expected-all-in = All stations are in: { $stations }.
+expected-all-in = { $stations-plural ->
+    [one] The one station is
+   *[other] All { $stations } stations are
+} in.
 
-decided-without = { $counted } of { $stations } stations are counted. By decision of the commission the result is without { $list }.
-decided-without-some = { $counted } of { $stations } stations are counted; by decision of the commission the result is without the others.
-decided-station = { $station } ({ $voters } voters)
+decided-without = { $counted } of { $stations } stations { $counted-plural ->
+    [one] is
+   *[other] are
+} counted. By decision of the commission the result is without { $list }.
+decided-without-some = { $counted } of { $stations } stations { $counted-plural ->
+    [one] is
+   *[other] are
+} counted; by decision of the commission the result is without the others.
+decided-station = { $station } ({ $voters } { $voters-plural ->
+    [one] voter
+   *[other] voters
+})
 decided-could-turn = The voters of the missing stations could have changed an outcome.
 decided-accepted = The commission accepted: { $list }.
-decided-replaces = This result replaces an earlier one, whose record begins with { $former }.
+decided-replaces = This result replaces an earlier one, whose SHA-256 begins with { $former }.
 
-leads = { $leader } leads with { $votes } votes, { $ahead } ahead of { $second }.
-leads-alone = { $leader } has { $votes } votes.
-leads-equal = Equal votes so far, { $votes } each: { $options }.
+leads = { $leader } leads with { $votes } { $votes-plural ->
+    [one] vote
+   *[other] votes
+}, { $ahead } ahead of { $second }.
+leads-alone = { $leader } has { $votes } { $votes-plural ->
+    [one] vote
+   *[other] votes
+}.
+leads-equal = { $options } are level so far, with { $votes } { $votes-plural ->
+    [one] vote
+   *[other] votes
+} each.
 leads-nobody = No votes so far.
 leads-not-reported = Not counted yet: no station has reported.
 mark-leads = leads
@@ -69,11 +99,12 @@ close-ballots = { $ballots } { $ballots-plural ->
 would-tie = caused a tie
 would-open = left the outcome open
 would-elect = elected { $options }
+would-answer = made the answer “{ $options }”
 would-elect-nobody = elected nobody
-would-runoff = led to a runoff: { $options }
+would-runoff = led to a runoff between { $options }
 would-repeat = led to repeat elections
 would-move-seat = moved a seat from { $from } to { $to }
-would-seats = changed the seats: { $list }
+would-seats = given the seats to { $list }
 would-no-list = left no list over the threshold
 would-not-valid = made the vote invalid
 would-adopt = been enough to adopt the decision
@@ -82,6 +113,8 @@ would-change = changed the outcome
 close-line = { $lead }; { $then }.
 change-below-bar = { $option } does not clear the threshold
 change-over-bar = { $option } clears the threshold
+change-too-few = { $option } has too few votes to win
+change-enough = { $option } has enough votes to win
 change-place = { $to } overtakes { $from }
 change-seat = a seat goes from { $from } to { $to }
 change-regions = enough regions vote otherwise
@@ -91,14 +124,26 @@ change-nobody = nobody has a valid vote
 section-certain = Certain yet?
 certain-whole = Certain, whatever the missing stations hold: { $outcome }
 certain-question-open = Open: the missing stations can still turn it.
-certain-voters = Voters of the missing stations: { $voters }.
-certain-elected = { $option }: elected, whatever the missing stations hold
-certain-admitted = { $option }: clears the threshold, whatever the missing stations hold
-certain-goes-on = { $option }: elected or in the runoff, whatever the missing stations hold
-certain-open = { $option }: open
-certain-short = { $option }: open, { $short } votes short of the threshold
-certain-out-of-reach = { $option }: out of reach
-certain-seats = seats from { $from } to { $to }
-certain-seats-exactly = seats: { $from }
+certain-voters = The missing stations have { $voters } { $voters-plural ->
+    [one] voter
+   *[other] voters
+}.
+certain-elected = { $option } is elected, whatever the missing stations hold
+certain-admitted = { $option } clears the threshold, whatever the missing stations hold
+certain-goes-on = { $option } is elected or in the runoff, whatever the missing stations hold
+certain-open = { $option } is still in the race
+certain-short = { $option } is still in the race, { $short } { $short-plural ->
+    [one] vote
+   *[other] votes
+} short of the threshold
+certain-out-of-reach = { $option } can no longer win
+certain-seats = { $from } to { $to } { $to-plural ->
+    [one] seat
+   *[other] seats
+}
+certain-seats-exactly = { $from } { $from-plural ->
+    [one] seat
+   *[other] seats
+}
 certain-one-station = One of these stations alone could still turn the outcome: { $stations }.
 certain-stations = No single station can turn the outcome any more; together at least { $stations } would have to.

@@ -79,13 +79,13 @@ init-open-stations = барлығы қанша учаске бар және қа
 init-open-answers = қай нұсқалар «иә» және «жоқ» жауаптары екені (role)
 init-copy = Сандар { $file } файлына көшірілді, осы көшірме саналады: оны түпнұсқамен салыстырыңыз. Түпнұсқаның өзін санау үшін оны сипаттаңыз (docs/guides/describing.md).
 init-then = Содан кейін: { $command }
-tally-read = { $file }: есепке алынған жол – { $rows }{ $aside-any ->
-    [yes] , алынбағаны – { $aside }
-   *[no] {""}
+tally-read = { $file }: { $rows } жол есепке алынды{ $aside-any ->
+    [no] {""}
+   *[yes] , { $aside } жол алынбады
 }
 tally-aside = { $message } Жол есепке алынбады: оны түзетіп, команданы қайта орындаңыз.
 tally-more = тағы { $more }; файлдарды saylau inspect көрсетеді
 tally-blank = Белгі қойылмаған бюллетеньдер
 tally-overvoted = Артық белгі қойылған бюллетеньдер
 tally-equal = { $first } және { $second }: дауыстары тең
-tally-stations = Учаске саны: { $stations }
+tally-stations = { $stations } учаске

@@ -9,21 +9,47 @@ act-constitutional-council = Закон о Конституционном Сов
 act-custom = заданное правило
 
 outcome-elected = { $options-plural ->
-    [one] Считается избранным кандидат: { $options }.
-   *[other] Считаются избранными кандидаты: { $options }.
-}
-outcome-runoff = Пока никто не избран. Второй тур голосования: { $options }.
-outcome-led-to-runoff = Первый тур привёл ко второму: { $options }.
-outcome-led-to-runoff-on = Первый тур ({ $first }) привёл ко второму ({ $second }): { $options }.
+    [one] Считается избранным кандидат
+   *[other] Считаются избранными кандидаты
+} { $options }.
+outcome-elected-by-lot = { $options-plural ->
+    [one] По жребию избран кандидат
+   *[other] По жребию избраны кандидаты
+} { $options }.
+outcome-answer = Ответ – «{ $options }».
+outcome-tied = { $options } набирают поровну, по { $votes } { $votes-plural ->
+    [one] голосу
+    [few] голоса
+   *[many] голосов
+}.
+outcome-tied-for-seats = { $options } набирают по { $votes } { $votes-plural ->
+    [one] голосу
+    [few] голоса
+   *[many] голосов
+} и претендуют на { $choose } { $choose-plural ->
+    [one] оставшийся мандат
+    [few] оставшихся мандата
+   *[many] оставшихся мандатов
+}.
+outcome-tied-for-runoff = { $options } набирают по { $votes } { $votes-plural ->
+    [one] голосу
+    [few] голоса
+   *[many] голосов
+} и делят место во втором туре.
+outcome-runoff = Пока никто не избран: { $options } выходят во второй тур.
+outcome-led-to-runoff = { $options } выходят во второй тур.
 outcome-repeat-election = Никто не избран: проводятся повторные выборы.
-outcome-leads = { $options-plural ->
-    [one] Больше всего голосов: { $options }. Правило не указано, поэтому никто не избран.
-   *[other] Голосов поровну и больше, чем у других: { $options }. Правило не указано, поэтому никто не избран.
-}
+outcome-leads = { $options } { $options-plural ->
+    [one] набирает больше всех голосов
+   *[other] набирают поровну и больше других
+}. Правило не указано, поэтому никто не избран.
 outcome-figures = Это данные только части выборов, сами по себе они ничего не решают.
 outcome-not-elected = Никто не избран.
-outcome-seats = Мандаты: { $list }.
-outcome-seats-vacant = Мандаты: { $list }; вакантных: { $vacant }.
+outcome-seats = Мандаты получают { $list }.
+outcome-seats-vacant = Мандаты получают { $list }; { $vacant } { $vacant-plural ->
+    [one] остаётся вакантным
+   *[other] остаются вакантными
+}.
 outcome-not-distributed = Ни один партийный список не преодолел барьер: мандаты не распределяются.
 outcome-not-valid = Голосование признаётся несостоявшимся.
 outcome-not-valid-for = Нет кворума: { $reason }.
@@ -43,9 +69,16 @@ question-winner = кто избран ({ $choose } из: { $among })
 question-seat = какому списку достаётся мандат ({ $choose } из: { $among })
 question-admission = какой список допускается ({ $choose } из: { $among })
 question-reading = два толкования закона ведут к разным исходам ({ $among })
-question-missing-figure = не указано то, без чего закон не применить: { $among }
+question-missing-figure = не указано то, без чего закон не применить ({ $among })
 
-registration-missing = Остатки равны, { $remainder }: { $options }. Осталось для них мандатов: { $choose }. Мандат получает список, зарегистрированный раньше, но очерёдность регистрации не указана: { $missing }.
+registration-missing = { $options } имеют равные остатки ({ $remainder }), а на них { $choose-plural ->
+    [one] остаётся
+   *[other] остаются
+} { $choose } { $choose-plural ->
+    [one] мандат
+    [few] мандата
+   *[many] мандатов
+}. Мандат получает список, зарегистрированный раньше, но очерёдность регистрации не указана ({ $missing }).
 
 bar-more-than = больше { $bar }
 bar-not-less-than = не менее { $bar }
@@ -53,17 +86,56 @@ comparison-met = требуется { $bar }: набрано
 comparison-missed = требуется { $bar }: не набрано
 
 severity-blocking = препятствует утверждению
+severity-error = ошибка
 severity-warning = предупреждение
 severity-note = к сведению
 
-text-edition = По редакции закона «{ $name }», действующей с { $date }.
-text-option = { $name }: { $votes } ({ $share })
+text-edition = Применён закон в редакции, действующей с { $date }.
+text-edition-in-part = Применён закон в редакции, действующей с { $date }; Saylau знает его лишь частично.
 text-seats = { $seats } { $seats-plural ->
     [one] мандат
     [few] мандата
    *[many] мандатов
 }
-text-findings = Замечания: препятствующих { $blocking } (принято { $accepted }), предупреждений { $warnings }, к сведению { $notes }. Не учтено строк: { $rows }.
+text-findings = Найдено: { $found }.
+text-rows-not-counted = { $rows } { $rows-plural ->
+    [one] строка не учтена
+    [few] строки не учтены
+   *[many] строк не учтено
+}.
+text-assumed = Допущение: { $assumed }
+text-assumed-both = { $first }, и { $last }
+text-assumed-paper = в бюллетене нет других кандидатов
+text-assumed-stations = { $stations-any ->
+    [no] поступили все голоса
+   *[yes] участков всего { $stations }
+}
+text-spoilt = Недействительных
+text-ballots = Бюллетеней
+text-votes = Голосов
+text-voters = Избирателей
+text-electors = Выборщиков
+text-others = ещё { $options }
+text-first-round-needed = Для победы в первом туре { $least-plural ->
+    [one] был нужен
+   *[other] было нужно
+} { $least } { $least-plural ->
+    [one] голос
+    [few] голоса
+   *[many] голосов
+}.
+text-runoff-base = Проценты второго тура – от { $base } { $base-plural ->
+    [one] действительного голоса
+   *[other] действительных голосов
+}.
+text-elected = { $option } побеждает, { $votes } { $votes-plural ->
+    [one] голос
+    [few] голоса
+   *[many] голосов
+}
+text-runoff = Второй тур: { $options }
+text-no-quorum = Нет кворума
+text-needed = { $said } (нужно { $least })
 rule-count = голоса только подсчитываются
 rule-plurality = побеждают набравшие больше всех голосов ({ $seats } { $seats-plural ->
     [one] мандат
@@ -72,8 +144,16 @@ rule-plurality = побеждают набравшие больше всех г�
 })
 rule-majority = для избрания нужно { $bar } { $base }
 rule-majority-runoff = для избрания нужно { $bar } { $base }, иначе – второй тур
-rule-party-list = мандаты между партийными списками распределяются { $method }, всего { $seats }
-rule-party-list-bar = мандаты между партийными списками распределяются { $method }, всего { $seats }; барьер – { $bar } { $base }
+rule-party-list = партийные списки делят { $seats } { $seats-plural ->
+    [one] мандат
+    [few] мандата
+   *[many] мандатов
+} { $method }
+rule-party-list-bar = партийные списки делят { $seats } { $seats-plural ->
+    [one] мандат
+    [few] мандата
+   *[many] мандатов
+} { $method }; барьер – { $bar } { $base }
 rule-question = для принятия нужно { $bar } { $base }
 rule-question-quorum = для принятия нужно { $bar } { $base } и участие { $quorum } имеющих право голоса
 rule-base-valid = действительных бюллетеней
@@ -81,35 +161,33 @@ rule-base-ballots = всех бюллетеней
 rule-by-largest-remainders = по наибольшим остаткам
 rule-by-d-hondt = по методу Д’Ондта
 rule-by-sainte-lague = по методу Сент-Лагю
-text-findings-none = Замечаний нет{ $notes-any ->
-    [yes] ; к сведению: { $notes }
-   *[no] {""}
-}.
-text-rule = Правило, заданное для этого подсчёта: { $rule }.
+text-rule = Правило: { $rule }.
 text-rules = Каждое голосование решено по заданному для него правилу.
-text-record = SHA-256 файла record.json
-text-steps = Каждый шаг покажут --steps или страница.
 text-protocol = Напечатать и подписать: { $command }
 
-text-other-edition = Решено по другой редакции закона, чем действовавшая в день голосования: «{ $name }».
+text-other-edition = В день голосования действовала другая редакция – «{ $name }».
 
-refusal = Утвердить результат нельзя.
+refusal = Результат не утверждён.
+refusal-again = Исправьте файлы и повторите команду.
 refusal-correct = Исправьте файлы: если принять, что чисел нет, подсчёт полным не станет.
-refusal-missing = Участков без чисел: { $stations }. Подсчёт станет полным с их протоколами, что бы ни было принято.
+refusal-missing = Нет данных { $stations } { $stations-plural ->
+    [one] участка
+   *[other] участков
+}. Без протоколов подсчёт неполон, что бы ни было принято.
 refusal-accept = Исправьте файлы или запишите в election.toml, что комиссия принимает замечание:
 refusal-accept-all = без этой строки – для всех участков
-refusal-most = { $code } найдено на большинстве участков: вероятнее, что неверны не протоколы, а столбцы, указанные в election.toml. Какие столбцы сходятся, покажет saylau inspect.
+refusal-most = { $code } найдено на большинстве участков: вероятнее, что неверно прочитаны столбцы. Какие из них сходятся, покажет saylau inspect.
 refusal-findings-first = Сначала разберите замечания выше: при других числах вопрос может стать другим или отпасть.
 refusal-decide = Запишите ответ в election.toml:
 refusal-chosen = из них: { $choose }
 refusal-registered = Жребий этого не решает: закон обращается к очерёдности регистрации. Укажите для списков registered = 1, 2, … в election.toml.
 refusal-figure = Решение не заменит недостающего числа: дополните файлы.
-refusal-figure-regions = Дайте числа по регионам. Если объявлено только их количество, запишите его в голосование вместе с тем, кто объявил:
-refusal-figure-by = Укажите в голосовании, как замещаются его мандаты:
-refusal-more = и ещё { $code }: { $findings }
+refusal-figure-regions = Дайте числа по регионам. Если объявлено только их количество, запишите его в [[contest]] файла election.toml вместе с тем, кто объявил:
+refusal-figure-by = Укажите в [[contest]] файла election.toml, как замещаются мандаты:
+refusal-more = и ещё { $findings } с кодом { $code }
 refusal-all = Все они – в файле findings.csv, который пишет --provisional, и в строках --message-format json.
-refusal-provisional = С ключом --provisional результат будет записан с пометкой, что он не утверждён.
-warnings-left = Предупреждений: { $warnings }
+refusal-provisional = Чтобы всё же увидеть подсчёт, добавьте --provisional.
+at-station = участок { $station }
 warnings-all = Все они – в файле findings.csv результата.
 
 export-election = Выборы

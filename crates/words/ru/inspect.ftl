@@ -79,13 +79,24 @@ init-open-stations = сколько всего участков и скольк�
 init-open-answers = какие варианты – ответы «за» и «против» (role)
 init-copy = Числа скопированы в { $file }, и считается эта копия: сверьте её с оригиналом. Чтобы считать сам оригинал, опишите его (docs/guides/describing.md).
 init-then = Затем: { $command }
-tally-read = { $file }: учтено строк – { $rows }{ $aside-any ->
-    [yes] , не учтено – { $aside }
-   *[no] {""}
+tally-read = { $file }: { $rows-plural ->
+    [one] учтена
+   *[other] учтено
+} { $rows } { $rows-plural ->
+    [one] строка
+    [few] строки
+   *[many] строк
+}{ $aside-any ->
+    [no] {""}
+   *[yes] , не учтено { $aside }
 }
 tally-aside = { $message } Строка не учтена: исправьте её и повторите команду.
 tally-more = и ещё { $more }; файлы покажет saylau inspect
 tally-blank = Бюллетени без отметок
 tally-overvoted = Бюллетени с лишними отметками
 tally-equal = { $first } и { $second }: голосов поровну
-tally-stations = Участков: { $stations }
+tally-stations = { $stations } { $stations-plural ->
+    [one] участок
+    [few] участка
+   *[many] участков
+}

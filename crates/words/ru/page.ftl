@@ -12,7 +12,7 @@ kind-referendum = Республиканский референдум
 kind-majilis = Выборы депутатов Мажилиса
 kind-several = Выборы
 round-first = первый тур
-rounds-days = { $first } и { $second }
+list-and = { $first } и { $last }
 constituency-number = Округ № { $number }
 quorum-turnout = Явка и кворум
 round-second = второй тур
@@ -21,7 +21,6 @@ section-votes = Голоса
 section-how = Как определён результат
 section-flags = Обратите внимание
 section-assumed = Допущения
-section-warnings = Предупреждения
 section-waiting = Ожидают второго тура
 findings-no-warnings = Предупреждений о цифрах нет.
 section-ballots = Бюллетени
@@ -36,11 +35,41 @@ section-verify = Проверьте сами
 section-parameters = Параметры
 page-contents = На этой странице
 
-reason-findings = Нужно решить, прежде чем утвердить результат: { $findings }.
+reason-findings = Чтобы утвердить результат, нужно устранить { $findings } { $findings-plural ->
+    [one] ошибку
+    [few] ошибки
+   *[many] ошибок
+}.
 
-base-of = Доли считаются от { $base }.
-bar-line = { $bar } (голосов: { $least })
-bar-here = барьер
+base-of-votes = Проценты – от { $base } { $base-plural ->
+    [one] действительного голоса
+   *[other] действительных голосов
+}.
+base-of-ballots = Проценты – от { $base } { $base-plural ->
+    [one] бюллетеня
+   *[other] бюллетеней
+}, включая недействительные.
+needed-by-lists = Барьер – { $bar } ({ $least } { $least-plural ->
+    [one] голос
+    [few] голоса
+   *[many] голосов
+})
+needed-to-win = Для победы { $least-plural ->
+    [one] нужен
+   *[other] нужно
+} { $least } { $least-plural ->
+    [one] голос
+    [few] голоса
+   *[many] голосов
+} ({ $bar })
+needed-to-adopt = Для принятия { $least-plural ->
+    [one] нужен
+   *[other] нужно
+} { $least } { $least-plural ->
+    [one] голос
+    [few] голоса
+   *[many] голосов
+} ({ $bar })
 
 column-option = В бюллетене
 column-votes = Голоса
@@ -91,18 +120,27 @@ column-bytes = Байтов
 column-read-from = Откуда взято
 
 mark-elected = избран
-mark-vacant = вакантно: { $vacant }
+mark-vacant = { $vacant } { $vacant-plural ->
+    [one] вакантный
+   *[other] вакантных
+}
+mark-short = не хватает { $votes } { $votes-plural ->
+    [one] голоса
+   *[other] голосов
+}
 mark-runoff = второй тур
 mark-open = решить
 mark-yes = да
 mark-no = нет
 
-caption-bar = Требуется: { $bar }
+caption-bar = Барьер: { $bar }
+caption-regions = В каждом регионе нужно { $bar }
 caption-quotas = Голоса, делённые на квоту
 caption-averages = Мандаты по наибольшим средним
 
-accounts-turnout = Явка: избиратели, получившие бюллетени, от числа избирателей в списках
+accounts-turnout = Явка
 account-on_list = Избиратели в списках
+account-electors = Выборщики в списках
 account-present = Присутствующие выборщики
 account-received = Бюллетени, полученные комиссиями
 account-issued = Бюллетени, выданные избирателям
@@ -117,9 +155,55 @@ account-blank = из них без отметок
 account-overvoted = из них с лишними отметками
 account-valid = Действительные бюллетени
 account-not_counted = Действительные, но не учитываемые бюллетени
-account-partial = указали участки: { $reported } из { $stations }
+account-partial = по данным { $reported } из { $stations } { $stations-plural ->
+    [one] участка
+   *[other] участков
+}
+fact-stations = { $figure } { $figure-plural ->
+    [one] участок
+    [few] участка
+   *[many] участков
+}
+fact-voters = { $figure } { $figure-plural ->
+    [one] избиратель
+    [few] избирателя
+   *[many] избирателей
+}
+fact-electors = { $figure } { $figure-plural ->
+    [one] выборщик
+    [few] выборщика
+   *[many] выборщиков
+}
+fact-ballots = { $figure } { $figure-plural ->
+    [one] бюллетень
+    [few] бюллетеня
+   *[many] бюллетеней
+}
+fact-spoilt = { $figure } { $figure-plural ->
+    [one] недействительный
+   *[other] недействительных
+}
+fact-turnout = явка { $figure }
+fact-assumptions = { $figure } { $figure-plural ->
+    [one] допущение
+    [few] допущения
+   *[many] допущений
+}
+fact-warnings = { $figure } { $figure-plural ->
+    [one] предупреждение
+    [few] предупреждения
+   *[many] предупреждений
+}
+outcome-in-constituencies = { $outcome } – в { $places } { $places-plural ->
+    [one] округе
+   *[other] округах
+}
+outcome-in-regions = { $outcome } – в { $places } { $places-plural ->
+    [one] регионе
+   *[other] регионах
+}
 
-regions-shortened = Показаны первые по числу голосов: { $columns }; все — в results.csv.
+regions-shortened = Показаны только первые { $columns } по числу голосов; все — в results.csv.
 section-map = Карта регионов
 map-colour = Цвет показывает
 map-tie = голосов поровну
@@ -157,7 +241,27 @@ meaning-votes = Число
 findings-none = Замечаний нет.
 findings-listed = Самые важные замечания
 findings-unlisted = Показано { $listed } из { $found }. Все замечания — в findings.csv.
-rows-set-aside = Не учтено строк: { $rows }. Они в файле rejected.csv, у каждой указана причина.
+found-blocking = { $found } { $found-plural ->
+    [one] ошибка
+    [few] ошибки
+   *[many] ошибок
+}
+found-warning = { $found } { $found-plural ->
+    [one] предупреждение
+    [few] предупреждения
+   *[many] предупреждений
+}
+found-note = { $found } { $found-plural ->
+    [one] примечание
+    [few] примечания
+   *[many] примечаний
+}
+found-accepted = принято { $found }
+rows-set-aside = { $rows } { $rows-plural ->
+    [one] строка не учтена
+    [few] строки не учтены
+   *[many] строк не учтено
+}. Причины указаны в файле rejected.csv.
 decision-lot = жребий
 decision-ruling = решение
 edition-digest = SHA-256 параметров
@@ -183,7 +287,7 @@ parameter-assembly-seats = Депутаты, избираемые Ассамбл
 parameter-senators-per-region = Депутаты Сената от каждого региона
 parameter-appointed-senators = Депутаты Сената, назначаемые Президентом
 parameter-senate-quorum = Кворум выборов депутата Сената
-parameter-base = От чего считаются доли
+parameter-base = От чего считаются проценты
 parameter-against-all = «Против всех» в бюллетене
 parameter-parliament-majority = Где установлено большинство
 parameter-second-round-tie = Равенство голосов во втором туре
@@ -198,38 +302,98 @@ parameter-law-on-elections = Текст Закона о выборах о тур
 
 # Первые слова страницы. Предложение «then-» следует за именем.
 
-headline-leading = Впереди: { $option }.
+headline-leading = { $option } лидирует.
 headline-equal = Пока голосов поровну.
 headline-no-votes = Голосов пока нет.
 headline-counting = Идёт подсчёт.
-headline-tie = Голоса разделились поровну.
 headline-open = Пока не решено.
 headline-seats = { $option } получает { $seats } { $seats-plural ->
     [one] мандат
     [few] мандата
    *[many] мандатов
 } из { $all }.
-headline-no-first = Единоличного лидера нет: по { $seats } из { $all } мандатов.
+headline-no-first = Единоличного лидера нет: по { $seats } { $seats-plural ->
+    [one] мандату
+    [few] мандата
+   *[many] мандатов
+} из { $all }.
 headline-majority = { $party } получает большинство: { $seats } из { $all } мандатов.
 headline-most-seats = { $party } получает больше всех мандатов: { $seats } из { $all }.
-headline-filled = Распределено мандатов: { $seats } из { $all }.
-headline-all-filled = Распределены все мандаты: { $all }.
-headline-senators = Сенаторы избраны в { $decided } из { $all } { $all-plural ->
-    [one] региона
-   *[other] регионов
+headline-filled = { $seats-plural ->
+    [one] Распределён
+   *[other] Распределено
+} { $seats } { $seats-plural ->
+    [one] мандат
+    [few] мандата
+   *[many] мандатов
+} из { $all }.
+headline-all-filled = { $all-plural ->
+    [one] Распределён
+   *[other] Распределены все
+} { $all } { $all-plural ->
+    [one] мандат
+    [few] мандата
+   *[many] мандатов
 }.
-headline-deputies = Депутаты избраны в { $decided } из { $all } { $all-plural ->
+headline-deputies-elected = { $seats-any ->
+    [no] Ни один депутат не избран
+   *[yes] { $seats-plural ->
+        [one] Избран
+       *[other] Избрано
+    } { $seats } { $seats-plural ->
+        [one] депутат
+        [few] депутата
+       *[many] депутатов
+    }
+}.
+headline-senator = { $option } становится депутатом Сената ({ $region }).
+headline-senators = { $decided-any ->
+    [no] Ни один сенатор не избран
+   *[yes] Сенаторы избраны в { $decided } из { $all } { $all-plural ->
+        [one] региона
+       *[other] регионов
+    }
+}.
+headline-deputies = { $decided-any ->
+    [no] Ни один депутат не избран
+   *[yes] Депутаты избраны в { $decided } из { $all } { $all-plural ->
+        [one] округа
+       *[other] округов
+    }
+}.
+headline-constituencies = Исход ясен в { $decided } из { $all } { $all-plural ->
     [one] округа
    *[other] округов
 }.
-headline-constituencies = Исход ясен в { $decided } из { $all } округов.
-headline-all-constituencies = Исход ясен во всех округах: { $all }.
-headline-contests = Голосований с известным исходом: { $decided } из { $all }.
-headline-questions = Принято решений: { $adopted }, вопросов: { $all }.
-headline-seats-decided = Мандаты распределены: { $seats }, голосований: { $contests }.
+headline-all-constituencies = Исход ясен во всех округах ({ $all }).
+headline-contests = Исход ясен в { $decided } из { $all } { $all-plural ->
+    [one] голосования
+   *[other] голосований
+}.
+headline-questions = Решение принято по { $adopted } из { $all } { $all-plural ->
+    [one] вопроса
+   *[other] вопросов
+}.
+headline-seats-decided = { $seats-plural ->
+    [one] Распределён
+   *[other] Распределено
+} { $seats } { $seats-plural ->
+    [one] мандат
+    [few] мандата
+   *[many] мандатов
+}.
+headline-office = { $options } { $options-plural ->
+    [one] побеждает
+   *[other] побеждают
+} ({ $title }).
+headline-answer = Ответ на вопрос «{ $title }» – «{ $option }».
+headline-question-adopted = Решение по вопросу «{ $title }» принято.
+headline-question-not-adopted = Решение по вопросу «{ $title }» не принято.
 headline-president = Президентом избран кандидат { $option }.
+headline-president-by-lot = Президентом по жребию избран кандидат { $option }.
 headline-elected = Избран кандидат { $option }.
-headline-runoff = Второй тур: { $options }.
+headline-elected-by-lot = { $option } побеждает по жребию.
+headline-runoff = { $options } выходят во второй тур.
 headline-adopted = Решение принято.
 headline-no-quorum = Нет кворума: голосование не состоялось.
 then-exactly = набирает ровно столько голосов, сколько нужно.
@@ -238,44 +402,58 @@ then-in = проходит с запасом в { $votes } { $votes-plural ->
     [few] голоса
    *[many] голосов
 }.
-then-out = не проходит: до барьера не хватило { $votes } { $votes-plural ->
+then-out = не добирает { $votes } { $votes-plural ->
     [one] голоса
-   *[many] голосов
-}.
+   *[other] голосов
+} до барьера.
 then-over-half = имеет на { $votes } { $votes-plural ->
     [one] голос
     [few] голоса
    *[many] голосов
 } больше, чем нужно.
-then-short-of-half = не имеет большинства: не хватило { $votes } { $votes-plural ->
+then-short-of-half = не добирает { $votes } { $votes-plural ->
     [one] голоса
-   *[many] голосов
-}.
-then-over-so-far = пока выше барьера на { $votes } { $votes-plural ->
+   *[other] голосов
+} до большинства.
+then-over-so-far = пока имеет на { $votes } { $votes-plural ->
     [one] голос
     [few] голоса
    *[many] голосов
-}.
-then-short-so-far = пока ниже барьера: не хватает { $votes } { $votes-plural ->
+} больше, чем нужно.
+then-short-so-far = пока не добирает { $votes } { $votes-plural ->
     [one] голоса
-   *[many] голосов
+   *[other] голосов
 }.
 stand-counting = Пока никто не избран.
-stand-seats-open = Пока не распределено мандатов: { $seats }.
-stand-runoffs = Ожидают второго тура: { $runoffs }.
-stand-no-quorum = Нет кворума: { $list }.
+stand-seats-open = { $seats } { $seats-plural ->
+    [one] мандат пока не распределён
+    [few] мандата пока не распределены
+   *[many] мандатов пока не распределено
+}.
+stand-runoffs = Судьбу { $runoffs } { $runoffs-plural ->
+    [one] мандата
+   *[other] мандатов
+} решит второй тур.
+stand-runoffs-in = { $places }: предстоит второй тур.
+stand-no-quorum = { $list }: кворума нет.
+stand-lot = { $options } набрали поровну голосов; решил жребий.
+stand-ruling = { $options } набрали поровну голосов; исход определён решением.
 stand-others = Остальные мандаты: { $list }.
 stand-vacant = Вакантны, так как список короче: { $list }.
-stand-below = Списков ниже барьера: { $lists }.
+stand-below = { $lists } { $lists-plural ->
+    [one] список не преодолел
+    [few] списка не преодолели
+   *[many] списков не преодолели
+} барьер.
 
-seats-of-constituencies = округа { $seats }
-seats-of-lists = списки { $seats }
+seats-of-constituencies = { $seats } по округам
+seats-of-lists = { $seats } по списку
 seats-no-party = Партия не указана
 seats-open = Пока не распределено
 chamber-of = из { $all }
-chamber-majority = большинство:
+chamber-majority = большинство – { $seats }
 chamber-key = Закрашено: от округа. Пустой круг: от списка.
-lens-note = Увеличенная шкала. Черта – барьер.
+lens-note = Увеличенная шкала. Черта – необходимая доля.
 close-more = Другие возможные исходы
 certain-note = «Ясно» – значит при любых данных недостающих участков. Закрашен возможный диапазон доли; отметка – её текущее значение.
 section-since = Что изменилось
@@ -293,7 +471,10 @@ verify-fingerprint = Цифровой отпечаток результата
 
 stations-note = Каждый протокол как есть.
 stations-need-script = Чтобы увидеть список участков ({ $stations }), включите в браузере скрипты.
-stations-without-script = Браузер открывает список участков: { $stations }. Без скриптов они есть в results.csv.
+stations-without-script = Браузер открывает список из { $stations } { $stations-plural ->
+    [one] участка
+   *[other] участков
+}. Без скриптов они есть в results.csv.
 stations-not-open = Этот браузер не может открыть список участков. Все они есть в results.csv.
 stations-contest = Голосование
 stations-search = Участок
@@ -302,12 +483,11 @@ stations-by-number = по номеру
 stations-by-share = по доле
 stations-by-turnout = по явке
 stations-everywhere = все
-stations-found = Найдено участков: { $found }. Показано: { $shown }.
+stations-found = Показано { $shown } из { $found }.
 stations-more = Показать ещё
 stations-missing = нет протокола
 stations-without-protocol = Протокола этого участка нет.
 stations-merged = Эта строка – несколько малых участков:
-stations-voters = избирателей в списке:
+stations-voters = { $voters } в списке
 stations-prove = Доказательство, что эти цифры вошли в итог:
-the-bar = Барьер:
 stand-as-they-are = По нынешним цифрам: { $said }

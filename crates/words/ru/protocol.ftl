@@ -6,7 +6,16 @@ protocol-day = День голосования
 protocol-office = Выборная должность
 protocol-question = Вопрос
 protocol-constituency = Избирательный округ
-protocol-constituencies = Избирательных округов
+protocol-constituencies = { $constituencies } { $constituencies-plural ->
+    [one] избирательный округ
+    [few] избирательных округа
+   *[many] избирательных округов
+}
+protocol-regions = { $constituencies } { $constituencies-plural ->
+    [one] регион
+    [few] региона
+   *[many] регионов
+}
 protocol-nation = вся республика
 office-president = Президент Республики Казахстан
 office-majilis = депутаты Мажилиса
@@ -14,17 +23,23 @@ office-kurultai = депутаты Курултая
 office-senate = депутаты Сената
 office-maslikhat = депутаты маслихата
 protocol-figures = Комиссия установила
+protocol-decision = Решение
 protocol-words = прописью
 protocol-constituency-number = №
-protocol-turnout-note = Явка указана для сведения.
 protocol-annex = Приложение { $number }
 protocol-annex-regions = Голоса по регионам
 protocol-annex-constituencies = Данные и исход по округам
 protocol-in-annex = Данные каждого округа — в приложении { $number }.
 protocol-regions-in-annex = Голоса по каждому региону — в приложении { $number }.
 protocol-signatures = Подписи членов комиссии
-protocol-must-sign = Членов комиссии: { $members }. Подписей, достаточных для записи: { $must }.
-protocol-no-commission = В записи не названа комиссия; члены комиссии подписываются ниже.
+protocol-must-sign = В комиссии { $members } { $members-plural ->
+    [one] член
+    [few] члена
+   *[many] членов
+}; нужно не менее { $must } { $must-plural ->
+    [one] подписи
+   *[other] подписей
+}.
 protocol-signature = Подпись
 protocol-member-name = Фамилия, инициалы
 protocol-seal = М. П.
@@ -33,10 +48,24 @@ protocol-place = место
 protocol-digital = Электронная подпись
 protocol-digital-yes = действительна
 protocol-digital-no = нет
-protocol-digital-sufficient = Действительных электронных подписей: { $signed }, нужно: { $needed }. Достаточно.
-protocol-digital-short = Действительных электронных подписей: { $signed }, нужно: { $needed }.
-protocol-dissent = Особое мнение ({ $name }): signatures/{ $file } при записи.
+protocol-digital-sufficient = Электронную подпись { $signed-plural ->
+    [one] поставил
+   *[other] поставили
+} { $signed } { $signed-plural ->
+    [one] член
+    [few] члена
+   *[many] членов
+} комиссии; достаточно { $needed }.
+protocol-digital-short = Электронную подпись { $signed-plural ->
+    [one] поставил
+   *[other] поставили
+} { $signed } { $signed-plural ->
+    [one] член
+    [few] члена
+   *[many] членов
+} комиссии; нужно { $needed }.
+protocol-dissent = { $name } прилагает особое мнение (signatures/{ $file }).
 protocol-ink = Подписывать чернилами одного цвета. Исправления от руки не допускаются.
-protocol-source = Этот лист повторяет запись, контрольная сумма SHA-256 которой указана ниже. При расхождении действительна запись.
+protocol-source = Контрольная сумма SHA-256 на каждом листе указывает на электронный экземпляр этих итогов.
 protocol-page = Страница { $page } из { $pages }
-protocol-record = SHA-256 файла record.json
+protocol-record = SHA-256

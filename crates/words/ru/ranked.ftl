@@ -1,15 +1,29 @@
 # Ranked ballots: their rules, their questions and their rounds.
 
 rule-instant-runoff = мгновенный второй тур
-rule-stv-scotland = единый передаваемый голос по шотландскому методу, мандатов: { $seats }
-rule-stv-portland = единый передаваемый голос по портлендскому методу, мандатов: { $seats }
+rule-stv-scotland = единый передаваемый голос по шотландскому методу, { $seats } { $seats-plural ->
+    [one] мандат
+    [few] мандата
+   *[many] мандатов
+}
+rule-stv-portland = единый передаваемый голос по портлендскому методу, { $seats } { $seats-plural ->
+    [one] мандат
+    [few] мандата
+   *[many] мандатов
+}
 rule-ranked-batch = те, кто не может догнать остальных, выбывают вместе
 rule-ranked-until-two = подсчёт идёт, пока не останутся двое
 rule-ranked-lot = при равенстве решает жребий
 rule-ranked-earlier-rounds = при равенстве решают прежние раунды, а затем жребий
 rule-ranked-overvote-ends = несколько отметок на одном месте обрывают бюллетень
 rule-ranked-overvote-ignored = место с несколькими отметками пропускается
-rule-ranked-skipped = допустимо пустых мест подряд: { $ranks }
+rule-ranked-skipped = { $ranks-any ->
+    [no] пустое место обрывает бюллетень
+   *[yes] пропускается не более { $ranks } { $ranks-plural ->
+        [one] пустого места
+       *[other] пустых мест
+    } подряд
+}
 rule-ranked-skipped-any = пустые места пропускаются
 rule-ranked-repeated-ends = повтор имени обрывает бюллетень
 
@@ -22,17 +36,42 @@ ranked-first-preferences = Первые предпочтения
 ranked-first-only = Это первые предпочтения; кто избран, решают раунды.
 ranked-rounds = Раунды
 ranked-round = Раунд { $round }
-ranked-in-round = { $option } в раунде { $round }
-ranked-led = Больше всего первых предпочтений: { $options } ({ $votes }).
-ranked-elected = Мандат получает: { $list }.
-ranked-elected-without-quota = Мандат без квоты получает: { $list }.
-ranked-eliminated = Выбывает: { $list }.
-ranked-surplus = Излишек кандидата { $option }: { $votes }.
+ranked-in-round = { $option } получает мандат в раунде { $round }.
+ranked-led = { $options } { $options-plural ->
+    [one] лидирует
+   *[other] лидируют
+} по первым предпочтениям ({ $votes }).
+ranked-elected = { $list } { $list-plural ->
+    [one] получает мандат
+   *[other] получают мандаты
+}.
+ranked-elected-without-quota = { $list } { $list-plural ->
+    [one] получает мандат
+   *[other] получают мандаты
+}, не набрав квоты.
+ranked-eliminated = { $list } { $list-plural ->
+    [one] выбывает
+   *[other] выбывают
+}.
+ranked-surplus = { $option } передаёт излишек ({ $votes }).
 ranked-transfers = Передано: { $list }.
 ranked-nobody = никому
-ranked-mark-elected = мандат в раунде { $round }
-ranked-mark-eliminated = выбывает в раунде { $round }
-ranked-legend = Первые предпочтения показаны тёмным, переданные голоса — светлым. Линия — квота последнего раунда: { $quota }. Числа взяты из раунда, в котором кандидат избран или выбыл, иначе из последнего; доли — от действующих голосов этого раунда.
+ranked-mark-elected = мандат в раунде { $round }, { $votes } { $votes-plural ->
+    [one] голос
+    [few] голоса
+   *[many] голосов
+}
+ranked-mark-eliminated = выбывает в раунде { $round }, { $votes } { $votes-plural ->
+    [one] голос
+    [few] голоса
+   *[many] голосов
+}
+ranked-mark-last = { $votes } { $votes-plural ->
+    [one] голос
+    [few] голоса
+   *[many] голосов
+} в последнем раунде
+ranked-legend = Числа и тёмные полосы – первые предпочтения, светлая часть – переданные голоса. Линия – квота последнего раунда ({ $quota }).
 ranked-no-margin = Запас победы не указан: разрыв в последнем раунде не говорит, сколько бюллетеней изменили бы исход.
 ranked-active = Действующие голоса
 ranked-quota = Квота

@@ -1,7 +1,17 @@
 # Как называется результат и что говорится о неполном подсчёте.
 
-state-counting = Участков: { $counted } из { $stations }
-state-counting-unknown = Подсчитано участков: { $counted }; по остальным данных нет
+state-counting = { $counted } из { $stations } { $stations-plural ->
+    [one] участка
+   *[other] участков
+}
+state-counting-unknown = { $counted-plural ->
+    [one] Подсчитан
+   *[other] Подсчитано
+} { $counted } { $counted-plural ->
+    [one] участок
+    [few] участка
+   *[many] участков
+}; по остальным данных нет
 state-other-edition = По редакции «{ $name }», а не по закону того дня
 state-open = Не решено
 state-certified = Утверждено: подписали { $signed } из { $members }
@@ -9,20 +19,55 @@ state-unofficial = Неофициальный подсчёт
 state-counted = Окончательный подсчёт, не подписан
 state-counted-with-commission = Окончательный подсчёт; кто его подписал, показывают подписи рядом с ним
 
-expected-not-stated = В файлах не сказано, сколько всего участков; считаем, что данные полные.
+expected-not-stated = { $stations-any ->
+    [no] Поступили все голоса
+   *[yes] Всего { $stations } { $stations-plural ->
+        [one] участок
+        [few] участка
+       *[many] участков
+    }, других нет
+}.
 expected-part = Учтены только участки этой части: { $part }.
-expected-all-in = Поступили данные всех участков: { $stations }.
+expected-all-in = Поступили данные всех участков ({ $stations }).
 
-decided-without = Учтено участков: { $counted } из { $stations }. По решению комиссии итоги подведены без участков: { $list }.
-decided-without-some = Учтено участков: { $counted } из { $stations }; без остальных итоги подведены по решению комиссии.
-decided-station = { $station } (избирателей: { $voters })
+decided-without = { $counted-plural ->
+    [one] Учтён
+   *[other] Учтено
+} { $counted } из { $stations } { $stations-plural ->
+    [one] участка
+   *[other] участков
+}. По решению комиссии итоги подведены без следующих: { $list }.
+decided-without-some = { $counted-plural ->
+    [one] Учтён
+   *[other] Учтено
+} { $counted } из { $stations } { $stations-plural ->
+    [one] участка
+   *[other] участков
+}; без остальных итоги подведены по решению комиссии.
+decided-station = { $station } ({ $voters } { $voters-plural ->
+    [one] избиратель
+    [few] избирателя
+   *[many] избирателей
+})
 decided-could-turn = Голоса избирателей недостающих участков могли изменить исход.
 decided-accepted = Комиссия приняла как есть: { $list }.
-decided-replaces = Эти итоги заменяют прежние, запись которых начинается с { $former }.
+decided-replaces = Эти итоги заменяют прежние, SHA-256 которых начинается с { $former }.
 
-leads = Впереди { $leader }, голосов: { $votes }; отрыв от следующего ({ $second }): { $ahead }.
-leads-alone = { $leader }, голосов: { $votes }.
-leads-equal = Пока голосов поровну, по { $votes }: { $options }.
+leads = { $leader } лидирует: { $votes } { $votes-plural ->
+    [one] голос
+    [few] голоса
+   *[many] голосов
+}, на { $ahead } больше, чем набирает { $second }.
+leads-alone = { $leader } набирает { $votes } { $votes-plural ->
+    [one] голос
+    [few] голоса
+   *[many] голосов
+}.
+leads-equal = { $options } пока набирают по { $votes } { $votes-plural ->
+    [one] голосу
+    [few] голоса
+   *[many] голосов
+}.
 leads-nobody = Голосов пока нет.
 leads-not-reported = Ещё не подсчитано: ни один участок не передал данных.
 mark-leads = впереди
@@ -36,24 +81,28 @@ close-ahead = { $first } впереди на { $votes } { $votes-plural ->
     [few] голоса
    *[many] голосов
 }, ближайший соперник – { $second }
-close-last-seat = Последний мандат: { $first }, отрыв – { $votes } { $votes-plural ->
+close-last-seat = { $first } получает последний мандат с отрывом в { $votes } { $votes-plural ->
     [one] голос
     [few] голоса
    *[many] голосов
 }, ближайший соперник – { $second }
-close-over-bar = { $option }: голосов { $votes-any ->
-    [no] ровно столько, сколько нужно
-   *[yes] на { $votes } больше, чем нужно
+close-over-bar = { $option } набирает { $votes-any ->
+    [no] ровно столько голосов, сколько нужно
+   *[yes] на { $votes } { $votes-plural ->
+        [one] голос
+        [few] голоса
+       *[many] голосов
+    } больше, чем нужно
 }
-close-below-bar = { $option }: не хватило { $votes } { $votes-plural ->
+close-below-bar = { $option } не добирает { $votes } { $votes-plural ->
     [one] голоса
-   *[many] голосов
+   *[other] голосов
 }
-close-would = Если бы { $ballots } { $ballots-plural ->
-    [one] бюллетень был заполнен
-    [few] бюллетеня были заполнены
-   *[many] бюллетеней были заполнены
-} иначе, { $change }
+close-would = Если иначе заполнить { $ballots } { $ballots-plural ->
+    [one] бюллетень
+    [few] бюллетеня
+   *[many] бюллетеней
+}, { $change }
 close-after = Если иначе заполнить не менее { $ballots } { $ballots-plural ->
     [one] бюллетеня
    *[many] бюллетеней
@@ -68,24 +117,30 @@ close-ballots = { $ballots } { $ballots-plural ->
     [few] бюллетеня
    *[many] бюллетеней
 }
-would-tie = голосов было бы поровну
-would-open = исход остался бы открытым
-would-elect = избрали бы: { $options }
-would-elect-nobody = никого бы не избрали
-would-runoff = был бы второй тур: { $options }
-would-repeat = прошли бы повторные выборы
-would-move-seat = один мандат перешёл бы: { $from } → { $to }
-would-seats = мандаты распределились бы так: { $list }
-would-no-list = барьер не преодолел бы никто
-would-not-valid = голосование не состоялось бы
-would-adopt = решение было бы принято
-would-reject = решение не было бы принято
-would-change = исход был бы другим
+would-tie = голосов становится поровну
+would-open = исход остаётся открытым
+would-elect = { $options } { $options-plural ->
+    [one] побеждает
+   *[other] побеждают
+}
+would-answer = побеждает ответ «{ $options }»
+would-elect-nobody = не побеждает никто
+would-runoff = { $options } выходят во второй тур
+would-repeat = назначаются повторные выборы
+would-move-seat = { $from } теряет мандат, а { $to } его получает
+would-seats = мандаты получают { $list }
+would-no-list = барьер не преодолевает никто
+would-not-valid = голосование признаётся несостоявшимся
+would-adopt = решение принимается
+would-reject = решение не принимается
+would-change = исход меняется
 close-line = { $lead }. { $then }.
 change-below-bar = { $option } не преодолевает барьер
 change-over-bar = { $option } преодолевает барьер
+change-too-few = { $option } не набирает нужного для победы числа голосов
+change-enough = { $option } набирает достаточно голосов для победы
 change-place = { $to } обгоняет соперника ({ $from })
-change-seat = мандат переходит: { $from } → { $to }
+change-seat = { $from } теряет мандат, а { $to } его получает
 change-regions = иначе голосует достаточно регионов
 change-quorum = меняется кворум
 change-nobody = действительных голосов нет ни у кого
@@ -93,14 +148,28 @@ change-nobody = действительных голосов нет ни у ко�
 section-certain = Что уже ясно
 certain-whole = Оставшиеся участки этого уже не изменят: { $outcome }
 certain-question-open = Пока неясно: недостающие участки ещё могут изменить исход.
-certain-voters = Избирателей на недостающих участках: { $voters }.
-certain-elected = { $option }: избрание обеспечено при любых данных недостающих участков
-certain-admitted = { $option }: барьер преодолён при любых данных недостающих участков
-certain-goes-on = { $option }: избрание или второй тур обеспечены при любых данных недостающих участков
-certain-open = { $option }: открыто
-certain-short = { $option }: открыто, до барьера не хватает голосов: { $short }
-certain-out-of-reach = { $option }: шансов уже нет
-certain-seats = мандатов от { $from } до { $to }
-certain-seats-exactly = мандатов: { $from }
+certain-voters = На недостающих участках { $voters } { $voters-plural ->
+    [one] избиратель
+    [few] избирателя
+   *[many] избирателей
+}.
+certain-elected = { $option } побеждает при любых данных недостающих участков
+certain-admitted = { $option } преодолевает барьер при любых данных недостающих участков
+certain-goes-on = { $option } побеждает или выходит во второй тур при любых данных недостающих участков
+certain-open = { $option } ещё сохраняет шансы
+certain-short = { $option } ещё сохраняет шансы, но не добирает { $short } { $short-plural ->
+    [one] голоса
+   *[other] голосов
+} до барьера
+certain-out-of-reach = { $option } уже не имеет шансов
+certain-seats = от { $from } до { $to } { $to-plural ->
+    [one] мандата
+   *[other] мандатов
+}
+certain-seats-exactly = { $from } { $from-plural ->
+    [one] мандат
+    [few] мандата
+   *[many] мандатов
+}
 certain-one-station = Исход ещё может изменить один из этих участков: { $stations }.
 certain-stations = Ни один участок в одиночку уже не изменит исход; вместе их нужно не менее { $stations }.

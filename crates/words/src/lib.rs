@@ -209,18 +209,25 @@ impl Values {
         self
     }
 
+    /// The same values with some names as a sentence lists them, and the plural form of their verb.
+    #[doc(hidden)]
+    pub fn names(self, name: &str, names: impl IntoIterator<Item = String>, words: &Words) -> Self {
+        let mut names: Vec<String> = names.into_iter().collect();
+        let last = names.pop().unwrap_or_default();
+        if names.is_empty() {
+            return self.text(name, last).text(&format!("{name}-plural"), "one");
+        }
+        let both = Self::default().text("first", listed(names.into_iter())).text("last", last);
+        self.text(name, words.say("list-and", &both)).text(&format!("{name}-plural"), "other")
+    }
+
     /// The values of a step or a finding; `name` gives the name of an option.
     pub fn of(values: &BTreeMap<String, Value>, words: &Words, name: impl Fn(&Id) -> String) -> Self {
         values.iter().fold(Self::default(), |all, (key, value)| match value {
             Value::Number(number) => all.number(key, *number, words),
             Value::Option(option) => all.text(key, name(option)),
-            Value::Options(options) => {
-                let count = u64::try_from(options.len()).unwrap_or(u64::MAX);
-                let plural = numbers::plural(count, words.language);
-                let text = listed(options.iter().map(&name));
-                let text = if text.is_empty() { "–".to_owned() } else { text };
-                all.text(key, text).text(&format!("{key}-plural"), plural)
-            }
+            Value::Options(options) if options.is_empty() => all.names(key, ["–".to_owned()], words),
+            Value::Options(options) => all.names(key, options.iter().map(&name), words),
             Value::Fraction(numerator, denominator) => {
                 all.text(key, numbers::fraction(*numerator, *denominator, words.language))
             }

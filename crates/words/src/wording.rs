@@ -1,7 +1,7 @@
 //! Outcomes, steps and comparisons in words: the sentences that the page and the terminal share.
 
-use saylau_tally::election::{Constituency, Contest, ContestKind, Election};
-use saylau_tally::law::Act;
+use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Election};
+use saylau_tally::law::{Act, Parameter};
 use saylau_tally::outcome::{Comparison, Determination, ListSeats, Outcome, Question, QuestionKind, Step, Value};
 use saylau_tally::rules::ranked::{Reading, SkippedRanks, Slip, StvMethod, Ties};
 use saylau_tally::rules::{Base, Method, Rule};
@@ -9,6 +9,7 @@ use saylau_tally::share::Bar;
 use saylau_tally::text::Id;
 
 use crate::answers::chambers::moment;
+use crate::answers::law;
 use crate::numbers;
 use crate::{Values, Words, listed};
 
@@ -57,7 +58,43 @@ impl<'a> Names<'a> {
     }
 }
 
+/// What a ballot paper has that asks a question, in small letters.
+const ANSWERS: [&str; 18] = [
+    "yes",
+    "no",
+    "for",
+    "against",
+    "abstain",
+    "abstention",
+    "да",
+    "нет",
+    "за",
+    "против",
+    "воздержался",
+    "воздержалась",
+    "воздерживаюсь",
+    "иә",
+    "жоқ",
+    "жақтаймын",
+    "қарсы",
+    "қалыс",
+];
+
 impl Names<'_> {
+    /// Whether the ballot paper has only answers such as yes and no. Under a rule for candidates one of them wins, but nobody is elected.
+    #[doc(hidden)]
+    pub fn are_answers(&self) -> bool {
+        let is_answer =
+            |option: &BallotOption| ANSWERS.contains(&option.name.get(self.words.language()).to_lowercase().as_str());
+        self.constituency.is_some_and(|constituency| constituency.options.iter().all(is_answer))
+    }
+
+    /// Some options as the value `options` of a sentence.
+    #[doc(hidden)]
+    pub fn several(&self, ids: &[Id]) -> Values {
+        Values::default().names("options", ids.iter().map(|id| self.option(id)), self.words)
+    }
+
     /// The names of several choices: options, or readings of the law and missing figures, which are on no ballot and have words of their own.
     pub fn choices(&self, ids: &[Id]) -> String {
         let name = |id: &Id| {
@@ -72,7 +109,13 @@ impl Names<'_> {
 
 /// The outcome of a constituency in one sentence.
 pub fn outcome(determination: &Determination, names: &Names, words: &Words) -> String {
-    let key = match determination.outcome {
+    if let Some(tied) = tie(determination, names, words) {
+        return tied;
+    }
+    let key = match &determination.outcome {
+        Outcome::Elected { elected } if is_won_by_lot(determination) && !names.are_answers() => {
+            return words.say("outcome-elected-by-lot", &names.several(elected));
+        }
         Outcome::NotValid => "outcome-not-valid-for",
         Outcome::NotAdopted => "outcome-not-adopted-for",
         _ => return outcome_of(&determination.outcome, names, words),
@@ -83,6 +126,50 @@ pub fn outcome(determination: &Determination, names: &Names, words: &Words) -> S
         Some(reason) => words.say(key, &Values::default().text("reason", reason)),
         None => outcome_of(&determination.outcome, names, words),
     }
+}
+
+/// Who is tied, and with how many votes, where that is what leaves the outcome open.
+#[doc(hidden)]
+pub fn tie(determination: &Determination, names: &Names, words: &Words) -> Option<String> {
+    let Outcome::Unresolved { question } = &determination.outcome else { return None };
+    let has = |key: &str| determination.steps.iter().any(|step| step.key == key);
+    let key = match question.kind {
+        QuestionKind::Winner if has("most-votes-elected") || question.choose > 1 => "outcome-tied-for-seats",
+        QuestionKind::Winner => "outcome-tied",
+        QuestionKind::RunoffPair => "outcome-tied-for-runoff",
+        _ => return None,
+    };
+    let tied = determination.steps.iter().rev().find(|step| TIES.contains(&step.key.as_str()))?;
+    let (Value::Number(votes), Value::Options(options)) = (tied.values.get("votes")?, tied.values.get("options")?)
+    else {
+        return None;
+    };
+    let is_asked = options.len() == question.among.len() && options.iter().all(|id| question.among.contains(id));
+    let values = names.several(options).number("votes", *votes, words).number("choose", question.choose, words);
+    is_asked.then(|| words.say(key, &values))
+}
+
+/// The steps that find equal votes.
+const TIES: [&str; 3] = ["equal-votes-for-seats", "runoff-pair-tied", "second-round-tied"];
+
+/// Whether a lot chose all who are elected; in a ranked count, whether it chose between the last two.
+#[doc(hidden)]
+pub fn is_won_by_lot(determination: &Determination) -> bool {
+    let Outcome::Elected { elected } = &determination.outcome else { return false };
+    let mut steps = determination.steps.iter().rev();
+    let Some(lot) = steps.find(|step| step.key == "decided-by-lot") else { return false };
+    let Some(Value::Options(chosen)) = lot.values.get("chosen") else { return false };
+    if determination.rounds.is_empty() {
+        return steps.any(|step| TIES.contains(&step.key.as_str())) && elected.iter().all(|id| chosen.contains(id));
+    }
+    let mut rounds = determination.rounds.iter();
+    elected.len() == 1 && rounds.any(|round| round.votes.len() == 2 && round.eliminated == *chosen)
+}
+
+/// The value of a parameter of the law in words.
+#[doc(hidden)]
+pub fn parameter(parameter: &Parameter, words: &Words) -> String {
+    law::value(parameter, words)
 }
 
 /// What a step holds against a quorum or the bar of a question, and how many are needed; nothing for other steps.
@@ -106,11 +193,12 @@ pub fn figures(step: &Step, names: &Names, words: &Words) -> Option<String> {
 pub fn outcome_of(outcome: &Outcome, names: &Names, words: &Words) -> String {
     let plain = |key: &str| words.plain(key);
     match outcome {
-        Outcome::Elected { elected } => words.say("outcome-elected", &several(elected, names, words)),
-        Outcome::Runoff { between } => words.say("outcome-runoff", &several(between, names, words)),
+        Outcome::Elected { elected } if names.are_answers() => words.say("outcome-answer", &names.several(elected)),
+        Outcome::Elected { elected } => words.say("outcome-elected", &names.several(elected)),
+        Outcome::Runoff { between } => words.say("outcome-runoff", &names.several(between)),
         Outcome::RepeatElection => plain("outcome-repeat-election"),
         Outcome::Leads { leading } if leading.is_empty() => plain("outcome-not-elected"),
-        Outcome::Leads { leading } => words.say("outcome-leads", &several(leading, names, words)),
+        Outcome::Leads { leading } => words.say("outcome-leads", &names.several(leading)),
         Outcome::Figures => plain("outcome-figures"),
         Outcome::NotElected => plain("outcome-not-elected"),
         Outcome::Seats { seats, vacant } => {
@@ -128,18 +216,12 @@ pub fn outcome_of(outcome: &Outcome, names: &Names, words: &Words) -> String {
     }
 }
 
-/// The lists with a seat, each with how many it takes.
+/// The lists with a seat, the largest first, each with how many it takes.
 pub fn seats(seats: &[ListSeats], names: &Names) -> String {
-    let won = seats.iter().filter(|list| list.seats > 0);
-    won.map(|list| format!("{}\u{a0}—\u{a0}{}", names.option(&list.option), list.taken()))
-        .collect::<Vec<_>>()
-        .join("; ")
-}
-
-fn several(ids: &[Id], names: &Names, words: &Words) -> Values {
-    let count = u64::try_from(ids.len()).unwrap_or(u64::MAX);
-    let plural = numbers::plural(count, words.language());
-    Values::default().text("options", names.options(ids)).text("options-plural", plural)
+    let mut won: Vec<&ListSeats> = seats.iter().filter(|list| list.seats > 0).collect();
+    won.sort_by_key(|list| std::cmp::Reverse(list.taken()));
+    let won = won.into_iter().map(|list| format!("{}\u{a0}({})", names.option(&list.option), list.taken()));
+    Values::default().names("list", won, names.words).take("list")
 }
 
 /// What a question asks.

@@ -11,7 +11,7 @@ use saylau_record::staging::Staging;
 use saylau_report::Documents;
 use saylau_tally::message::say;
 use saylau_tally::text::Language;
-use saylau_words::Phrases;
+use saylau_words::{Phrases, numbers};
 use serde_json::{Value, json};
 
 use super::measure::{Rounds, quotient, seconds, whole};
@@ -140,8 +140,14 @@ impl Job {
         for (_, words, rounds) in self.parts(*end) {
             writeln!(out, "{:>10} s  {words}", seconds(rounds.median()))?;
         }
-        let (read, rate) = (self.read.median(), quotient(u128::from(size.rows) * 1000, all));
-        writeln!(out, "That is {rate} million {} a second. Threads: {}.", size.unit(), self.threads)?;
+        let (read, rate) = (self.read.median(), u128::from(size.rows) * 1_000_000_000 / all.max(1));
+        let rate = if rate < 1_000_000 {
+            numbers::whole(rate, Language::English)
+        } else {
+            format!("{} million", quotient(rate, 1_000_000))
+        };
+        let threads = if self.threads == 1 { "1 thread".to_owned() } else { format!("{} threads", self.threads) };
+        writeln!(out, "That is {rate} {} a second, on {threads}.", size.unit())?;
         let megabytes = quotient(u128::from(size.bytes), 1_000_000);
         writeln!(out, "Only reading the {megabytes} MB takes {} seconds: no count can be faster.", seconds(read))
     }

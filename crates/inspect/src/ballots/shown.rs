@@ -13,6 +13,7 @@ use super::{Read, joined, some};
 use crate::Role;
 use crate::describe::questions::UNTITLED;
 use crate::draft::options::visible;
+use crate::in_short::Uses;
 use crate::shown::{EXAMPLES, Shown, ShownColumn, cut};
 
 /// Longer headers are not aligned with the others.
@@ -110,13 +111,11 @@ impl Read {
             ));
         }
         lines.extend(are_many.then(|| say!("      not counted: {}", unused.join(", "))));
+        let of_columns = lines.len();
         for (column, name) in
             [(table.file(), say!("the name of the file")), (table.file() + 1, say!("the name of its folder"))]
         {
             lines.extend(said(column).map(|said| say!("      {name}: {}", said)));
-        }
-        if !self.finds_repeats() {
-            lines.push(say!("No column numbers the ballots or names the voter, so repeated ones cannot be found."));
         }
         let column = |(at, header): (usize, &String)| {
             let role = roles_of(at).first().map(|(role, _)| *role);
@@ -125,7 +124,21 @@ impl Read {
             let examples = values.iter().flat_map(|column| &column.values).take(EXAMPLES).cloned().collect();
             ShownColumn { file: files.called.clone(), position: at + 1, header: header.clone(), role, examples }
         };
-        Shown { lines, columns: files.headers.iter().enumerate().map(column).collect(), loose_ends: Vec::new() }
+        let mut shown =
+            Shown { lines, columns: files.headers.iter().enumerate().map(column).collect(), ..Shown::default() };
+        let roles = files.headers.iter().enumerate().map(|(at, header)| (header.as_str(), roles_of(at)));
+        // Ranks and marks keep their lines, which say whose they are.
+        let is_plain =
+            shown.columns.iter().all(|column| !matches!(column.role, Some(Role::Rank | Role::Option | Role::Score)));
+        let uses = Uses::of(roles, |role| role == Role::Choice).filter(|_| is_plain);
+        shown.shorten(of_columns, visible(&files.called), uses);
+        if !self.finds_repeats() {
+            // A result says it among its assumptions.
+            shown.add_detail(say!(
+                "No column numbers the ballots or names the voter, so repeated ones cannot be found."
+            ));
+        }
+        shown
     }
 
     /// All that a column of this table, which is the one at a place, is used for.

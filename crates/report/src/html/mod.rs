@@ -17,7 +17,6 @@ use askama::Template;
 
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::{Contest, ContestKind};
-use saylau_tally::finding::Severity;
 use saylau_tally::text::{Id, Language};
 
 use crate::terminal::summary;
@@ -26,7 +25,7 @@ use crate::view::closeness::{self, Certain, Near};
 use crate::view::commission::CommissionView;
 use crate::view::contest::{self, ContestView, Decided};
 use crate::view::corrections::CorrectionsView;
-use crate::view::decided::LeftOut;
+use crate::view::facts::{self, Fact};
 use crate::view::headline::Headline;
 use crate::view::inputs::InputsView;
 use crate::view::near_bar::Lens;
@@ -80,9 +79,9 @@ struct Part<'a> {
     state: String,
     state_class: &'static str,
     /// What readers look for first: how many stations, the turnout.
-    facts: Vec<(String, String)>,
+    facts: Vec<Fact>,
     /// How many assumptions and warnings there are, which lead to their section.
-    doubts: Vec<(String, String)>,
+    doubts: Vec<Fact>,
     /// How many of the stations are in, in thousandths, and what is known of the voters of the others.
     progress: Option<(u64, String)>,
     chamber: Option<Chamber>,
@@ -308,32 +307,16 @@ fn part(
         state => (status::label(record, &state, words), if state.is_final() { "final" } else { "now" }),
     };
     let first = contests.first();
-    let counted = first
-        .filter(|_| progress.is_none())
-        .and_then(|first| first.stations.clone())
-        .map(|stations| match lead.and_then(|first| LeftOut::of(record, first)) {
-            Some(left_out) => format!("{stations} / {}", numbers::whole(left_out.stations, language)),
-            None => stations,
-        })
-        .map(|stations| (words.plain("column-stations"), stations));
-    let turnout = first.and_then(|first| first.turnout.clone()).map(|share| (words.plain("column-turnout"), share));
+    let facts = lead.zip(first).map(|(lead, view)| facts::of_contest(record, lead, view.turnout.clone(), words));
     let note = if alone { "stations-need-script" } else { "stations-without-script" };
     let note = || words.say(note, &Values::default().number("stations", stations, words));
     let (title, inputs) = (titles::election(&record.election, words), InputsView::of(record, words));
-    let doubts = [
-        ("section-assumed", number(inputs.assumed.len())),
-        ("section-warnings", record.findings.of_severity(Severity::Warning).0),
-    ];
-    let doubts = doubts
-        .into_iter()
-        .filter(|(_, found)| *found > 0)
-        .map(|(key, found)| (words.plain(key), numbers::whole(found, language)));
     let part = Part {
         code: language.code(),
         caption: lead.zip(first).and_then(|(lead, view)| caption(lead, view, contests.len(), &title)),
         title,
         date: rounds::days(record, words),
-        doubts: doubts.collect(),
+        doubts: facts::doubts(record, inputs.assumed.len(), words),
         has_lead: record.election.contests.iter().filter(|contest| contest.first_round().is_none()).count() == 1,
         places: if lead.is_some_and(|lead| lead.kind == ContestKind::Senate) {
             "section-regions"
@@ -343,7 +326,7 @@ fn part(
         headline,
         state,
         state_class,
-        facts: counted.into_iter().chain(turnout).collect(),
+        facts: facts.unwrap_or_default(),
         progress,
         chamber,
         nearest: closeness::nearest(record, NEAREST, words),
@@ -354,7 +337,7 @@ fn part(
         corrections: record.corrections.as_ref().map(|corrections| CorrectionsView::of(corrections, record, words)),
         inputs,
         record_sha256,
-        law: summary::law(record, words),
+        law: summary::law(record, false, words),
         by_edition: !record.is_all_custom(),
         stations: status::stations(record, words),
         made: words.say("verify-made", &Values::default().text("program", &record.program)),

@@ -272,7 +272,7 @@ fn shown(record: &Record, contest: &Contest, determinations: &[Determination]) -
 fn words(language: Language, contests: &[ContestNames]) -> BTreeMap<String, String> {
     let words = Words::of(language);
     let mut values = Values::default();
-    for name in ["found", "shown", "option", "stations"] {
+    for name in ["found", "shown", "option", "voters"] {
         values = values.text(name, format!("{{{name}}}"));
     }
     let accounts: BTreeSet<_> = contests.iter().flat_map(|contest| &contest.accounts).collect();

@@ -11,9 +11,8 @@ use saylau_tally::outcome::Determination;
 use saylau_tally::text::Id;
 
 use crate::protocol::Figure;
-use crate::view::contest::{
-    ContestView, Decided, accounts, ballot_order, bar, in_all, is_question, region_name, seats_of, share, stations,
-};
+use crate::view::accounts::{self, AccountRow, stations};
+use crate::view::contest::{ContestView, Decided, ballot_order, bar, is_question, region_name, seats_of, share};
 use crate::view::ranked::Ranked;
 use crate::view::regions::{all_ballots, base};
 use crate::view::steps::Block;
@@ -26,6 +25,8 @@ use saylau_words::{Values, Words};
 #[derive(Serialize)]
 pub(crate) struct ContestPart {
     pub(super) title: String,
+    /// Whether the title says more than that of the election.
+    pub(super) is_titled: bool,
     /// The office, the constituency and the day, a line each.
     pub(super) about: Vec<String>,
     pub(super) stations: Option<Figure>,
@@ -35,7 +36,7 @@ pub(crate) struct ContestPart {
     /// The one constituency of a contest of the nation.
     pub(super) only: Option<DecidedPart>,
     /// How many constituencies have which outcome.
-    pub(super) tally: Vec<(String, String)>,
+    pub(super) tally: String,
     /// The annex with every constituency.
     pub(super) constituencies: Option<Annex<DecidedPart>>,
     /// The annex with every region.
@@ -67,8 +68,12 @@ pub(crate) struct DecidedPart {
     pub(super) name: String,
     pub(super) region: String,
     pub(super) outcome: String,
+    /// Whether the vote has no effect; then the outcome gives the reason.
+    pub(super) is_void: bool,
     /// Whether it is the first of those that wait for a second round, which stand last.
     pub(super) begins_waiting: bool,
+    /// The name of the turnout and the share.
+    pub(super) turnout: Option<(String, String)>,
     /// The turnout against its quorum, unless the outcome says it.
     pub(super) quorum: Option<String>,
     pub(super) base: Option<String>,
@@ -92,6 +97,9 @@ pub(crate) struct OptionLine {
     pub(super) votes: Figure,
     pub(super) share: String,
     pub(super) seats: Option<Figure>,
+    /// The same with their noun; empty for a list without any.
+    #[serde(skip)]
+    pub(super) seats_won: String,
     pub(super) mark: String,
     pub(super) won: bool,
 }
@@ -117,11 +125,11 @@ impl ContestPart {
         let mut view = ContestView::of(record, (number, contest, result), words)?;
         let about = about(record, contest, &view, words);
         let sums = record.sums.iter().find(|sums| sums.contest == contest.id)?;
-        let nation = in_all(sums);
+        let nation = accounts::in_all(record, contest);
         view.constituencies.sort_by_key(|decided| decided.waiting);
         let settled = view.constituencies.partition_point(|decided| !decided.waiting);
         let decided = view.constituencies.into_iter();
-        let mut parts: Vec<_> = decided.filter_map(|decided| part(decided, contest, sums, result, words)).collect();
+        let mut parts: Vec<_> = decided.filter_map(|decided| part(record, decided, contest, result, words)).collect();
         if let Some(first) = parts.get_mut(settled).filter(|_| !view.tally.is_empty()) {
             first.begins_waiting = true;
         }
@@ -132,11 +140,17 @@ impl ContestPart {
             _ => Vec::new(),
         };
         Some(Self {
+            is_titled: record.results.len() > 1 || is_office(record, contest, &view.title, words),
             title: view.title,
             about,
-            stations: stations(&nation).map(|stations| Figure::of(stations, words)),
-            accounts: lines(&nation, words),
-            turnout: view.turnout.map(|share| (words.plain("accounts-turnout"), share)),
+            stations: stations(&nation)
+                .filter(|_| contest.kind != ContestKind::Senate)
+                .map(|stations| Figure::of(stations, words)),
+            accounts: lines(contest, &nation, words),
+            turnout: match &only {
+                Some(only) => only.turnout.clone(),
+                None => view.turnout.map(|share| (words.plain("accounts-turnout"), share)),
+            },
             only,
             tally: view.tally,
             constituencies,
@@ -161,6 +175,31 @@ impl<Part> Annex<Part> {
     }
 }
 
+/// Headers that say where the votes are, and not what they are for.
+const NO_OFFICE: [&str; 12] = [
+    "choice",
+    "vote",
+    "votes",
+    "candidate",
+    "name",
+    "rank",
+    "ranking",
+    "preference",
+    "выбор",
+    "кандидат",
+    "голос",
+    "таңдау",
+];
+
+/// Whether the title of a contest by a rule of its own names what is elected.
+fn is_office(record: &Record, contest: &Contest, title: &str, words: &Words) -> bool {
+    matches!(contest.kind, ContestKind::Custom(_))
+        && !is_question(contest)
+        && titles::has_title(contest)
+        && title != titles::election(&record.election, words)
+        && !NO_OFFICE.contains(&title.to_lowercase().as_str())
+}
+
 /// Who is elected or what is asked, where, and on which day if there are two.
 fn about(record: &Record, contest: &Contest, view: &ContestView, words: &Words) -> Vec<String> {
     let office = |key: &str| Some(("protocol-office", words.plain(key)));
@@ -174,7 +213,7 @@ fn about(record: &Record, contest: &Contest, view: &ContestView, words: &Words) 
         _ if is_question(contest) => {
             own("protocol-question").filter(|(_, title)| *title != titles::election(&record.election, words))
         }
-        _ => own("protocol-office").filter(|_| view.day.is_none()),
+        _ => None,
     };
     let is_by_law = !matches!(contest.kind, ContestKind::Custom(_));
     let place = match &view.constituencies[..] {
@@ -182,39 +221,46 @@ fn about(record: &Record, contest: &Contest, view: &ContestView, words: &Words) 
             is_by_law.then(|| ("protocol-constituency", words.plain("protocol-nation")))
         }
         [only] => Some(("protocol-constituency", only.name.clone())),
-        many => Some(("protocol-constituencies", numbers::whole(many.len() as u64, words.language()))),
+        _ => None,
     };
+    let many = Values::default().number("constituencies", view.constituencies.len() as u64, words);
+    let places = if contest.kind == ContestKind::Senate { "protocol-regions" } else { "protocol-constituencies" };
+    let many = (view.constituencies.len() > 1).then(|| words.say(places, &many));
     let day = view.day.clone().map(|day| ("protocol-day", day));
     let lines = [office, place, day].into_iter().flatten().map(|(key, text)| format!("{}: {text}", words.plain(key)));
-    lines.chain(view.kind.clone().filter(|_| !is_by_law && record.results.len() > 1)).collect()
+    lines.chain(many).chain(view.kind.clone().filter(|_| !is_by_law && record.results.len() > 1)).collect()
 }
 
 fn part(
+    record: &Record,
     decided: Decided,
     contest: &Contest,
-    sums: &ContestSums,
     result: &ContestResult,
     words: &Words,
 ) -> Option<DecidedPart> {
     let determination = result.determinations.iter().find(|one| one.constituency.as_str() == decided.id)?;
     let constituency = contest.constituency(&determination.constituency)?;
-    let empty = Count::empty(constituency.options.len());
-    let count = sums.constituencies.get(&constituency.id).unwrap_or(&empty);
+    let count = accounts::with_voters(record, contest, constituency);
+    let count = &count.unwrap_or_else(|| Count::empty(constituency.options.len()));
+    let turnout = decided.quorum.as_ref().map(|quorum| quorum.share.clone());
+    let turnout = turnout.or_else(|| accounts::turnout(contest, count, words));
     Some(DecidedPart {
         options: options(&decided, constituency, count, determination, words),
         name: decided.name,
         region: decided.region,
         outcome: decided.outcome,
+        is_void: decided.void,
         begins_waiting: false,
+        turnout: turnout.map(|share| (words.plain("accounts-turnout"), share)),
         quorum: decided.quorum.filter(|quorum| quorum.met).map(|quorum| quorum.said),
         base: decided.base,
-        bar: decided.bar.map(|(bar, _)| words.say("caption-bar", &Values::default().text("bar", bar))),
+        bar: decided.bar.map(|(bar, _)| words.say("sentence", &Values::default().text("text", bar))),
         seats: decided.seats,
-        ranked: decided.ranked.map(Ranked::on_paper),
+        ranked: decided.ranked,
         steps: decided.steps,
         flags: decided.flags,
         stations: stations(count).map(|stations| Figure::of(stations, words)),
-        accounts: lines(count, words),
+        accounts: lines(contest, count, words),
     })
 }
 
@@ -234,6 +280,10 @@ fn options(
         seats: seats_of(&determination.outcome, &constituency.options[index].id)
             .filter(|_| decided.seats)
             .map(|list| Figure::of(list.taken(), words)),
+        seats_won: seats_of(&determination.outcome, &constituency.options[index].id)
+            .filter(|list| decided.seats && list.seats > 0)
+            .map(|list| words.say("text-seats", &Values::default().number("seats", list.taken(), words)))
+            .unwrap_or_default(),
         mark: row.mark.clone(),
         won: row.won,
     });
@@ -241,14 +291,9 @@ fn options(
 }
 
 /// The accounts of a count with their sums in words.
-fn lines(count: &Count, words: &Words) -> Vec<Line> {
-    let rows = accounts(count, words).into_iter().zip(count.accounts.values());
-    let line = |(row, figure): (crate::view::contest::AccountRow, &saylau_tally::count::Figure)| Line {
-        name: row.name,
-        figure: Figure::of(figure.sum, words),
-        partial: row.partial,
-    };
-    rows.map(line).collect()
+fn lines(contest: &Contest, count: &Count, words: &Words) -> Vec<Line> {
+    let line = |row: AccountRow| Line { name: row.name, figure: Figure::of(row.number, words), partial: row.partial };
+    accounts::rows(contest, count, words).into_iter().map(line).collect()
 }
 
 /// Every region with every option (Law on Elections, Art. 44(5)), in the order of the election.
@@ -276,7 +321,7 @@ fn regions(
         RegionPart {
             name: region_name(&record.election, id, words),
             stations: stations(count).map(|stations| numbers::whole(stations, language)),
-            accounts: accounts(count, words).into_iter().map(|row| (row.name, row.sum)).collect(),
+            accounts: accounts::rows(contest, count, words).into_iter().map(|row| (row.name, row.sum)).collect(),
             options: ballot_order(constituency, count).into_iter().map(option).collect(),
         }
     };

@@ -78,6 +78,7 @@ const LABELS: &[&str] = &[
     "protocol-annex-constituencies",
     "protocol-annex-regions",
     "protocol-constituency-number",
+    "protocol-decision",
     "protocol-figures",
     "protocol-heading",
     "protocol-record",
@@ -111,8 +112,8 @@ pub(crate) struct Protocol {
     chamber: Vec<(String, Figure, String)>,
     /// By which law the result is decided.
     law: Vec<String>,
-    /// What the result is called.
-    status: String,
+    /// What the result is called, unless it only waits for the signatures on this sheet.
+    status: Option<String>,
     /// What stands across every page of a result that is not final.
     watermark: Option<String>,
     /// What is open about the result.
@@ -122,8 +123,6 @@ pub(crate) struct Protocol {
     acceptances: Vec<AcceptanceRow>,
     assumed: Vec<String>,
     findings: Vec<FindingRow>,
-    /// Said where there are none.
-    no_findings: String,
     rows_set_aside: Option<String>,
     corrections: Option<CorrectionsView>,
     signing: Signing,
@@ -162,6 +161,7 @@ impl Protocol {
         let chamber = Chamber::of(record, words);
         let Headline { first, stand, .. } = Headline::of(record, chamber.as_ref(), words);
         let rows = chamber.iter().filter(|chamber| chamber.is_of_many).flat_map(Chamber::rows);
+        let assumed = inputs.assumed.into_iter().filter(|line| !stand.contains(line)).collect();
         let pages = Values::default().text("page", "{page}").text("pages", "{pages}");
         Self {
             language: language.code(),
@@ -172,16 +172,15 @@ impl Protocol {
             outcome: first,
             beside: stand,
             chamber: rows.map(|row| (row.name.clone(), Figure::of(row.seats, words), row.from.clone())).collect(),
-            law: summary::law(record, words).into_iter().chain(status::stations(record, words)).collect(),
+            law: summary::law(record, false, words).into_iter().chain(status::stations(record, words)).collect(),
             watermark: (!state.is_final()).then(|| status.clone()),
-            status,
+            status: (!matches!(state, State::Counted | State::OwnRule)).then_some(status),
             reasons: if state.is_final() { Vec::new() } else { reasons(record, words) },
             contests: contests.collect(),
             decisions: inputs.decisions,
             acceptances: inputs.acceptances,
-            assumed: inputs.assumed,
+            assumed,
             findings: inputs.counts,
-            no_findings: inputs.none,
             rows_set_aside: inputs.rows_set_aside,
             corrections: record.corrections.as_ref().map(|made| CorrectionsView::of(made, record, words)),
             signing: Signing::of(record.commission.as_ref(), signatures, words),

@@ -27,6 +27,12 @@ impl ProtocolPage<'_> {
     fn label(&self, key: &str) -> &str {
         self.protocol.labels.get(key).map_or("", String::as_str)
     }
+
+    /// The number of the page as a style sheet prints it.
+    fn page_number(&self) -> String {
+        let number = self.protocol.page.replace("{page}", "\" counter(page) \"");
+        format!("\"{}\"", number.replace("{pages}", "\" counter(pages) \""))
+    }
 }
 
 impl Protocol {

@@ -30,10 +30,10 @@ const UNNAMED: [Role; 7] =
 /// The end of the sheet.
 #[derive(Serialize)]
 pub(crate) struct Signing {
-    /// How many must sign, or that nobody is named.
-    pub(super) note: String,
+    /// How many must sign, where the members are named.
+    pub(super) note: Option<String>,
     pub(super) members: Vec<Signer>,
-    /// Whether the digital signatures suffice; nothing where no commission is named.
+    /// Whether the digital signatures suffice; nothing where there are none.
     pub(super) digital: Option<String>,
     /// The opinions of members who dissent.
     pub(super) dissents: Vec<String>,
@@ -57,8 +57,7 @@ impl Signing {
                 role: words.plain(&format!("role-{}", role.name())),
                 digital: None,
             });
-            let note = words.plain("protocol-no-commission");
-            return Self { note, members: unnamed.into(), digital: None, dissents: Vec::new() };
+            return Self { note: None, members: unnamed.into(), digital: None, dissents: Vec::new() };
         };
         let signed = signatures.signed();
         let holds = |holds: bool| words.plain(if holds { "protocol-digital-yes" } else { "protocol-digital-no" });
@@ -73,9 +72,9 @@ impl Signing {
         let count = u64::try_from(signed.len()).unwrap_or(u64::MAX);
         let counted = Values::default().number("signed", count, words).number("needed", commission.must_sign, words);
         Self {
-            note: words.say("protocol-must-sign", &must),
+            note: Some(words.say("protocol-must-sign", &must)),
             members: members.collect(),
-            digital: Some(words.say(enough, &counted)),
+            digital: (count > 0).then(|| words.say(enough, &counted)),
             dissents: dissents(commission, signatures, words),
         }
     }

@@ -9,7 +9,7 @@ use saylau_tally::text::Language;
 
 use super::*;
 use crate::documents::Documents;
-use crate::view::contest::stations;
+use crate::view::accounts::stations;
 use saylau_record::signatures::{Signatures, Standing};
 
 #[path = "../../tests/samples.rs"]

@@ -9,6 +9,7 @@ use saylau_audit::record::{Audit, Difference, FILE};
 use saylau_record::record::Record;
 use saylau_tally::comparisons::Change;
 use saylau_tally::count::{Account, Overflow};
+use saylau_tally::election::Contest;
 use saylau_tally::law::Assertion;
 use saylau_tally::share::Ratio;
 use saylau_tally::text::{Id, Language, visible};
@@ -236,7 +237,12 @@ impl<'a> Shown<'a> {
             let option = constituency.and_then(|constituency| constituency.option(id));
             option.map_or_else(|| id.to_string(), |option| visible(option.name.get(self.language)).into_owned())
         };
+        let of_lists = contest.is_some_and(Contest::is_of_lists);
         let change = match &assertion.comparison.change {
+            Change::BelowBar { option } if !of_lists => {
+                self.phrases.say("change-too-few", &[("option", &name(option))])
+            }
+            Change::OverBar { option } if !of_lists => self.phrases.say("change-enough", &[("option", &name(option))]),
             Change::BelowBar { option } => self.phrases.say("change-below-bar", &[("option", &name(option))]),
             Change::OverBar { option } => self.phrases.say("change-over-bar", &[("option", &name(option))]),
             Change::Place { from, to } => self.phrases.say("change-place", &[("from", &name(from)), ("to", &name(to))]),

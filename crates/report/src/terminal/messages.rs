@@ -7,8 +7,8 @@ use saylau_tally::text::{Id, Language};
 
 use crate::findings_csv;
 use saylau_record::certification::Certification;
-use saylau_words::Words;
 use saylau_words::wording::{self, Names};
+use saylau_words::{Values, Words};
 
 /// A finding in words.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,6 +23,19 @@ pub struct FindingMessage<'a> {
     pub expected: String,
     /// What to do about it.
     pub help: String,
+}
+
+impl FindingMessage<'_> {
+    /// What it says, with its station unless it names that itself.
+    #[doc(hidden)]
+    pub fn with_station(&self, language: Language) -> String {
+        let Some(station) = &self.finding.station else { return self.message.clone() };
+        let at = Words::of(language).say("at-station", &Values::default().text("station", station.as_str()));
+        if self.message.to_lowercase().contains(&at.to_lowercase()) {
+            return self.message.clone();
+        }
+        format!("{} ({at})", self.message)
+    }
 }
 
 /// A question that stands against a certification.

@@ -2,10 +2,15 @@
 
 pub(crate) mod audit;
 pub(crate) mod comparison;
+mod constituencies;
 pub(crate) mod eligibility;
 pub(crate) mod messages;
+mod notes;
 pub(crate) mod proof;
 pub(crate) mod refusal;
 pub(crate) mod signatures;
+mod steps;
 pub(crate) mod summary;
+mod table;
 pub(crate) mod verification;
+mod votes;

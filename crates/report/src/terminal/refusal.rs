@@ -3,12 +3,13 @@
 use std::fmt::Write as _;
 
 use saylau_tally::finding::{Finding, Severity};
-use saylau_tally::outcome::{Outcome, Question, QuestionKind};
+use saylau_tally::outcome::{Outcome, Question, QuestionKind, Step};
 use saylau_tally::relations;
 use saylau_tally::text::{Id, Language};
 
 use crate::findings_csv;
 use crate::terminal::messages::{FindingMessage, message};
+use crate::view::titles;
 use saylau_record::certification::Certification;
 use saylau_words::wording::{self, Names};
 use saylau_words::{Values, Words};
@@ -44,58 +45,131 @@ pub type Picture<'p> = &'p dyn Fn(&FindingMessage, bool) -> Option<String>;
 
 /// The same with a picture of the line that each finding is about.
 pub fn render_refusal_with(certification: &Certification, language: Language, picture: Picture) -> String {
-    let words = Words::of(language);
-    if certification.can_be_certified() {
-        return String::new();
-    }
-    let mut text = format!("{}\n", words.plain("refusal"));
-    findings(&mut text, certification, &words, picture);
-    questions(&mut text, certification, &words);
-    let _ = writeln!(text, "\n{}", words.plain("refusal-provisional"));
-    text
+    Refusal { certification, picture, is_drafted: false, next: None }.text(language)
 }
 
 /// The blocking findings alone: why an election that could not even be decided may have come to that. Empty where there are none.
 pub fn render_doubts(certification: &Certification, language: Language, picture: Picture) -> String {
-    let mut text = String::new();
-    findings(&mut text, certification, &Words::of(language), picture);
-    text
+    let (mut text, words) = (String::from("\n"), Words::of(language));
+    findings(&mut text, certification, &words, picture);
+    let refusal = Refusal { certification, picture, is_drafted: false, next: None };
+    text += &refusal.about_findings(&words).unwrap_or_default();
+    if text.trim().is_empty() { String::new() } else { text }
 }
 
+/// A refusal, and the way on from it.
+#[doc(hidden)]
+pub struct Refusal<'a> {
+    /// What cannot be certified.
+    pub certification: &'a Certification<'a>,
+    /// Shows a finding with its line.
+    pub picture: Picture<'a>,
+    /// Whether the election was drafted from files, so that its user answers with options and has written no `election.toml`.
+    pub is_drafted: bool,
+    /// The command that takes it further.
+    pub next: Option<&'a str>,
+}
+
+impl Refusal<'_> {
+    /// Every reason, then what to do. Empty where the election can be certified.
+    pub fn text(&self, language: Language) -> String {
+        let (mut text, words) = (String::new(), &Words::of(language));
+        if self.certification.can_be_certified() {
+            return text;
+        }
+        findings(&mut text, self.certification, words, self.picture);
+        self.questions(&mut text, words);
+        text += &words.plain("refusal");
+        text += &self.about_findings(words).map_or_else(|| "\n".to_owned(), |advice| format!(" {advice}"));
+        text.extend(self.next.map(|next| format!("{next}\n")));
+        text + &words.plain("refusal-provisional") + "\n"
+    }
+
+    /// What to do about the open findings, in whole lines.
+    fn about_findings(&self, words: &Words) -> Option<String> {
+        let certification = self.certification;
+        let open: Vec<&Finding> = certification.open_findings().collect();
+        if open.is_empty() {
+            let values = Values::default().number("stations", number(certification.missing_stations()), words);
+            return (certification.missing_stations() > 0).then(|| words.say("refusal-missing", &values) + "\n");
+        }
+        let Some(first) = open.iter().filter(|finding| !finding.lacks_figures()).min_by(|a, b| order(a, b)) else {
+            return Some(words.plain("refusal-correct") + "\n");
+        };
+        if self.is_drafted {
+            return Some(words.plain("refusal-again") + "\n");
+        }
+        let mut text =
+            format!("{}\n    [[acceptance]]\n    code = \"{}\"\n", words.plain("refusal-accept"), first.code);
+        if let Some(contest) = &first.contest {
+            let _ = writeln!(text, "    contest = {}", quoted(contest.as_str()));
+        }
+        if let Some(station) = &first.station {
+            let others = open.iter().filter(|other| other.code == first.code).count() > 1;
+            let all = if others { format!("  # {}", words.plain("refusal-accept-all")) } else { String::new() };
+            let _ = writeln!(text, "    station = {}{all}", quoted(station.as_str()));
+        }
+        Some(text + "    author = \"…\"\n    date = …\n    reason = \"…\"\n")
+    }
+
+    /// A paragraph for each question that the law leaves open.
+    fn questions(&self, text: &mut String, words: &Words) {
+        let Certification { election, results, .. } = self.certification;
+        let is_alone = results.iter().flat_map(|result| &result.determinations).count() == 1;
+        for result in *results {
+            let Some(contest) = election.contest(&result.contest) else { continue };
+            for determination in &result.determinations {
+                let Outcome::Unresolved { question } = &determination.outcome else { continue };
+                let names = Names::of(election, &contest.id, &determination.constituency, words);
+                if !is_alone {
+                    let _ = write!(text, "{}: ", titles::place(election, contest, &determination.constituency, words));
+                }
+                let _ = writeln!(text, "{}", wording::outcome(determination, &names, words));
+                // A tie and a missing figure are said already.
+                let is_said = wording::tie(determination, &names, words).is_some();
+                let is_said =
+                    |step: &&Step| step.key == "figure-missing" || (is_said && step.values.contains_key("votes"));
+                if let Some(step) = determination.steps.last().filter(|step| !is_said(step)) {
+                    let _ = writeln!(text, "  {}", wording::step(step, &names, words));
+                }
+                // The figures may still change, and the question with them: nobody should draw a lot before they stand.
+                let concerns = |finding: &Finding| finding.contest.as_ref().is_none_or(|id| *id == contest.id);
+                let lacks_order =
+                    determination.steps.last().is_some_and(|step| !wording::unregistered(step, &names).is_empty());
+                if self.certification.open_findings().any(concerns) {
+                    let _ = writeln!(text, "{}", words.plain("refusal-findings-first"));
+                } else if self.is_drafted && has_option(question) {
+                    // `next`, or the question of the library, has the answer.
+                } else if lacks_order && question.kind == QuestionKind::Seat {
+                    let _ = writeln!(text, "{}", words.plain("refusal-registered"));
+                } else {
+                    let by_lot = wording::by_lot(question, &determination.steps);
+                    answer(text, (&contest.id, &determination.constituency), question, by_lot, words);
+                }
+                text.push('\n');
+            }
+        }
+    }
+}
+
+/// Whether an option answers a question.
+fn has_option(question: &Question) -> bool {
+    question.kind != QuestionKind::MissingFigure
+        || question.among.iter().all(|missing| ["on_list", "present"].contains(&missing.as_str()))
+}
+
+/// Says the open findings, each with its place.
 fn findings(text: &mut String, certification: &Certification, words: &Words, picture: Picture) {
     let open: Vec<&Finding> = certification.open_findings().collect();
-    if open.is_empty() {
-        if certification.missing_stations() > 0 {
-            let values = Values::default().number("stations", number(certification.missing_stations()), words);
-            let _ = writeln!(text, "\n{}", words.say("refusal-missing", &values));
-        }
-        return;
-    }
-    let acceptable = open.iter().filter(|finding| !finding.lacks_figures());
-    let first = acceptable.min_by(|a, b| order(a, b)).copied();
-    let values = Values::default().number("findings", number(open.len()), words);
-    let _ = writeln!(text, "\n{}", words.say("reason-findings", &values));
     let by_code = say_by_code(text, open, certification, words, picture, "refusal-all");
     for same in &by_code {
         if most_stations(certification, same) {
             let _ = writeln!(text, "{}", words.say("refusal-most", &Values::default().text("code", &same[0].code)));
         }
     }
-    let Some(first) = first else {
-        let _ = writeln!(text, "{}", words.plain("refusal-correct"));
-        return;
-    };
-    let _ = writeln!(text, "{}", words.plain("refusal-accept"));
-    let _ = writeln!(text, "    [[acceptance]]\n    code = \"{}\"", first.code);
-    if let Some(contest) = &first.contest {
-        let _ = writeln!(text, "    contest = {}", quoted(contest.as_str()));
+    if !text.is_empty() && !text.ends_with("\n\n") {
+        text.push('\n');
     }
-    if let Some(station) = &first.station {
-        let others = by_code.iter().any(|same| same.len() > 1 && same[0].code == first.code);
-        let all = if others { format!("  # {}", words.plain("refusal-accept-all")) } else { String::new() };
-        let _ = writeln!(text, "    station = {}{all}", quoted(station.as_str()));
-    }
-    let _ = writeln!(text, "    author = \"…\"\n    date = …\n    reason = \"…\"");
 }
 
 /// The warnings that a certified result leaves, each with its place and what to do. Empty where there are none.
@@ -106,11 +180,9 @@ pub fn render_warnings(certification: &Certification, language: Language, pictur
     if warnings.is_empty() {
         return String::new();
     }
-    let values = Values::default().number("warnings", number(warnings.len()), &words);
-    let mut text = format!("{}\n", words.say("warnings-left", &values));
+    let mut text = String::new();
     say_by_code(&mut text, warnings, certification, &words, picture, "warnings-all");
-    text.push('\n');
-    text
+    format!("{}\n\n", text.trim_end())
 }
 
 fn number(count: usize) -> u64 {
@@ -143,9 +215,10 @@ fn say_by_code<'f>(
             let _ = writeln!(text, "{picture}\n");
             continue;
         }
-        let station = finding.station.as_ref().map(|id| format!(" [{id}]")).unwrap_or_default();
         let place = finding.place.as_ref().map(|place| format!("{}: ", findings_csv::place(place))).unwrap_or_default();
-        let _ = writeln!(text, "  {place}{}{station}: {}", finding.code, message.message);
+        let severity =
+            words.plain(if finding.severity == Severity::Blocking { "severity-error" } else { "severity-warning" });
+        let _ = writeln!(text, "{severity}[{}]: {place}{}", finding.code, message.with_station(words.language()));
         if first_of_code && !message.help.is_empty() {
             let _ = writeln!(text, "  → {}", message.help);
         }
@@ -168,36 +241,6 @@ fn most_stations(certification: &Certification, same: &[&Finding]) -> bool {
     let count = certification.counts.iter().find(|count| count.contest == *contest);
     let stations = count.map_or(0, |count| count.stations.len());
     relations::CODES.iter().any(|code| same[0].code == *code) && stations >= 3 && same.len() * 2 > stations
-}
-
-fn questions(text: &mut String, certification: &Certification, words: &Words) {
-    for result in certification.results {
-        for determination in &result.determinations {
-            let Outcome::Unresolved { question } = &determination.outcome else { continue };
-            let names = Names::of(certification.election, &result.contest, &determination.constituency, words);
-            let outcome = wording::outcome(determination, &names, words);
-            let _ = writeln!(text, "\n{} / {}: {outcome}", result.contest, determination.constituency);
-            // What is missing the question has named.
-            if let Some(step) = determination.steps.last().filter(|step| step.key != "figure-missing") {
-                let _ = writeln!(text, "  {}", wording::step(step, &names, words));
-            }
-            // The figures may still change, and the question with them: nobody should draw a lot before they stand.
-            let concerns =
-                |finding: &Finding| finding.contest.as_ref().is_none_or(|contest| *contest == result.contest);
-            if certification.open_findings().any(concerns) {
-                let _ = writeln!(text, "{}", words.plain("refusal-findings-first"));
-                continue;
-            }
-            let missing =
-                determination.steps.last().is_some_and(|step| !wording::unregistered(step, &names).is_empty());
-            if missing && question.kind == QuestionKind::Seat {
-                let _ = writeln!(text, "{}", words.plain("refusal-registered"));
-                continue;
-            }
-            let by_lot = wording::by_lot(question, &determination.steps);
-            answer(text, (&result.contest, &determination.constituency), question, by_lot, words);
-        }
-    }
 }
 
 /// How the question is answered in the election's file.

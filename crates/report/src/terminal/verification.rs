@@ -11,30 +11,26 @@ use crate::verify::{Check, CheckKind, Status, Verification};
 use crate::view::titles;
 use saylau_words::{Values, Words, numbers};
 
-/// The verification in words: who won, where nothing differs; a line a check, with the first difference of each that failed; and on the last line the
-/// verdict with what the result is, where it is not certified.
+/// The verification in words: the verdict, with what the result is where it is not certified; the checks that failed, each with its first
+/// difference; who won, where nothing differs; and who signed.
 pub fn render_verification(verification: &Verification, language: Language) -> String {
     let words = Words::of(language);
-    let mut text = String::new();
-    // Nobody needs to open a page to know it, and what a record says that does not hold is not repeated.
-    if verification.passed() && !verification.outcome.is_empty() {
-        let outcome = verification.outcome.iter().map(|line| visible(line.get(language))).collect::<Vec<_>>();
-        let _ = writeln!(text, "{}\n", outcome.join("\n"));
-    }
-    let other_release = verification.other_release.as_ref();
+    let mut text = verdict(verification, &words).join("\n") + "\n";
     for check in &verification.checks {
-        let what = match check.kind {
-            CheckKind::Outcomes if other_release.is_some() => words.plain("check-same-outcomes"),
-            CheckKind::Inputs if other_release.is_some() => words.plain("check-same-figures"),
-            kind => words.plain(&format!("check-{}", kind.name())),
-        };
-        let _ = match check.status {
-            Status::Passed => writeln!(text, "✓ {what}: {}", words.plain("check-passed")),
-            Status::NotChecked => writeln!(text, "– {what}: {}", words.plain("check-not-checked")),
+        match check.status {
             Status::Failed => {
-                writeln!(text, "✗ {}: {}", words.plain("check-failed"), words.plain(&failure(check, verification)))
+                let _ =
+                    writeln!(text, "✗ {}: {}", words.plain("check-failed"), words.plain(&failure(check, verification)));
             }
-        };
+            // The verdict speaks of the inputs and the page.
+            Status::NotChecked
+                if verification.passed() && !matches!(check.kind, CheckKind::Inputs | CheckKind::Page) =>
+            {
+                let what = words.plain(&format!("check-{}", check.kind.name()));
+                let _ = writeln!(text, "– {what}: {}", words.plain("check-not-checked"));
+            }
+            Status::Passed | Status::NotChecked => {}
+        }
         if let Some(difference) = &check.difference {
             // What was found may be anybody's text, and whoever wrote it may want to steer this terminal.
             let said = |message: &Message| visible(message.get(words.language())).into_owned();
@@ -45,17 +41,36 @@ pub fn render_verification(verification: &Verification, language: Language) -> S
             let _ = writeln!(text, "    {}", words.say("check-difference", &values));
         }
     }
+    text.push('\n');
+    // Nobody needs to open a page to know it, and what a record says that does not hold is not repeated.
+    for line in verification.outcome.iter().filter(|_| verification.passed()) {
+        let _ = writeln!(text, "{}", visible(line.get(language)));
+    }
+    if let Some(election) = &verification.election {
+        // Who signed one election may have signed others, too.
+        let (title, date) = (titles::election(election, &words), numbers::date(election.date, language));
+        let _ = writeln!(text, "{title}, {date} ({})", election.id);
+    }
+    if let Some(sha256) = &verification.record_sha256 {
+        let _ = writeln!(text, "SHA-256 {}  {sha256}", verification.record_file);
+    }
     if let Some(signatures) = &verification.signatures {
         text.push('\n');
         signatures::put(&mut text, signatures, &words);
         text.push_str(&signatures::worth(signatures, verification.backing, &words));
     }
+    format!("{}\n", text.trim_end())
+}
+
+/// The verdict. That all checks passed says nothing of what the result is, so the first line says that too.
+fn verdict(verification: &Verification, words: &Words) -> Vec<String> {
+    let other_release = verification.other_release.as_ref();
     let failed = verification.checks.iter().filter(|check| check.status == Status::Failed).count();
     let unmade = verification.checks.iter().filter(|check| check.status == Status::NotChecked);
     let (pages, unmade): (Vec<_>, Vec<_>) =
         unmade.partition(|check| check.kind == CheckKind::Page && other_release.is_some());
     let number = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
-    let values = Values::default().number("failed", number(failed), &words);
+    let values = Values::default().number("failed", number(failed), words);
     let is_audit = verification.record_file == FILE;
     let verdict = match (failed, unmade.len()) {
         (0, _) if is_audit => "audit-holds",
@@ -68,36 +83,19 @@ pub fn render_verification(verification: &Verification, language: Language) -> S
         }
         _ => "verdict-failed",
     };
-    text.push('\n');
-    if let Some(election) = &verification.election {
-        // Who signed one election may have signed others, too.
-        let (title, date) = (titles::election(election, &words), numbers::date(election.date, language));
-        let _ = writeln!(text, "{title}, {date} ({})", election.id);
-    }
-    if let Some(sha256) = &verification.record_sha256 {
-        let _ = writeln!(text, "SHA-256 {}  {sha256}", verification.record_file);
-    }
-    // That all checks passed says nothing of what the result is, and the last line is the one that is read.
-    let mut last = words.say(verdict, &values);
-    if let (Some(program), 0, false) = (other_release, failed, pages.is_empty()) {
-        let _ =
-            write!(last, " {}", words.say("standing-page-not-compared", &Values::default().text("program", program)));
-    }
-    if verification.provisional {
-        let _ = write!(last, " {}", words.plain("standing-provisional"));
-    }
-    if let Some(edition) = &verification.other_edition {
-        let _ = write!(last, " {}", words.say("standing-what-if", &Values::default().text("name", visible(edition))));
-    }
-    if let Some(replaced) = &verification.replaces {
-        let _ = write!(last, " {}", words.say("standing-replaces", &Values::default().text("sha256", replaced)));
-    }
+    let mut first = vec![words.say(verdict, &values)];
+    first.extend(verification.provisional.then(|| words.plain("standing-provisional")));
+    let what_if = |edition| words.say("standing-what-if", &Values::default().text("name", visible(edition)));
+    first.extend(verification.other_edition.as_deref().map(what_if));
     if !verification.own_rules.is_empty() {
-        let contests = verification.own_rules.iter().map(|title| title.get(language)).collect::<Vec<_>>().join("; ");
-        let _ = write!(last, " {}", words.say("standing-own-rule", &Values::default().text("contests", contests)));
+        let contests: Vec<&str> = verification.own_rules.iter().map(|title| title.get(words.language())).collect();
+        first.push(words.say("standing-own-rule", &Values::default().text("contests", contests.join("; "))));
     }
-    let _ = writeln!(text, "{last}");
-    text
+    let program = other_release.filter(|_| failed == 0 && !pages.is_empty());
+    let page =
+        program.map(|program| words.say("standing-page-not-compared", &Values::default().text("program", program)));
+    let replaces = |sha256: &String| words.say("standing-replaces", &Values::default().text("sha256", sha256));
+    [first.join(" ")].into_iter().chain(page).chain(verification.replaces.as_ref().map(replaces)).collect()
 }
 
 const TOO_FEW: &str = "failed-too-few";

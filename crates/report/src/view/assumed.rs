@@ -3,10 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_record::record::{ALWAYS_LISTED, Record};
+use saylau_tally::count::ContestSums;
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::{Id, Language};
-use saylau_words::Words;
+use saylau_words::{Values, Words};
 
 use crate::findings_csv;
 use crate::view::{status, titles};
@@ -25,8 +26,35 @@ pub(crate) fn is_told(code: &str, severity: Severity) -> bool {
     severity == Severity::Note && ALWAYS_LISTED.iter().any(|always| always.name() == code)
 }
 
+/// How many of the notes of a code, of which so many were `found`, are told among the assumptions.
+pub(crate) fn told(code: &str, found: u64) -> u64 {
+    match FIRST_FEW.iter().any(|few| few.name() == code) {
+        _ if is_told(code, Severity::Note) => found,
+        true => found.min(FEW as u64),
+        false => 0,
+    }
+}
+
 /// A sentence for each assumption. One that holds of a single contest among several names it.
 pub(crate) fn lines(record: &Record, words: &Words) -> Vec<String> {
+    let stations = stations(record)
+        .map(|stations| words.say("expected-not-stated", &Values::default().number("stations", stations, words)));
+    by_code(record, words).into_iter().map(|(_, line)| line).chain(stations).collect()
+}
+
+/// The number of stations that pass for all of them because nobody states another; 0 where the files name none. Of a form, or any other vote by a
+/// rule of its own that has no stations, there is nothing to say.
+pub(crate) fn stations(record: &Record) -> Option<u64> {
+    let in_stations = |sums: &ContestSums| {
+        let stations = sums.constituencies.values().fold(0_u64, |all, count| all.saturating_add(count.stations));
+        (stations > sums.constituencies.len() as u64).then_some(stations)
+    };
+    let stations = record.sums.iter().filter_map(in_stations).max();
+    stations.or((!record.is_all_custom()).then_some(0)).filter(|_| status::is_taken_for_complete(record))
+}
+
+/// The assumptions that are findings, each with its code.
+pub(crate) fn by_code<'r>(record: &'r Record, words: &Words) -> Vec<(&'r str, String)> {
     let election = &record.election;
     let of_code = |code: Code| {
         record.findings.listed.iter().map(|listed| &listed.finding).filter(move |finding| finding.code == code)
@@ -48,9 +76,11 @@ pub(crate) fn lines(record: &Record, words: &Words) -> Vec<String> {
         let contest = finding.contest.as_ref().filter(|_| alone).and_then(|id| election.contest(id));
         let place = finding.place.as_ref().filter(|_| finding.code == Code::EmptyTakenForZero).map(findings_csv::place);
         let about = place.or_else(|| Some(titles::contest(election, contest?, words)));
-        Some(about.map_or_else(|| said.clone(), |about| format!("{about}: {said}")))
+        // That sentence names the constituencies itself.
+        let about = about.filter(|_| finding.code != Code::ConstituenciesNotAll);
+        Some((finding.code.as_str(), about.map_or_else(|| said.clone(), |about| format!("{about}: {said}"))))
     });
-    once.chain(status::is_taken_for_complete(record).then(|| words.plain("expected-not-stated"))).collect()
+    once.collect()
 }
 
 /// The assumptions on which the outcome itself depends, such as which rows make one contest. They stand right below it.
@@ -61,12 +91,14 @@ pub(crate) fn conditions(record: &Record, words: &Words) -> Vec<String> {
     };
     let findings = record.findings.listed.iter().map(|listed| &listed.finding);
     let conditions = findings.filter(|finding| finding.code == Code::ReadingAssumed).filter(is_condition);
-    conditions.take(FEW).map(|finding| findings_csv::message(finding, Some(&record.election), words)).collect()
+    let said = |finding| findings_csv::message(finding, Some(&record.election), words);
+    not_covered(record).chain(conditions.take(FEW)).map(said).collect()
 }
 
-/// Whether there is nothing to warn of in the figures.
-pub(crate) fn has_no_warnings(record: &Record) -> bool {
-    record.findings.counts.iter().all(|count| count.severity == Severity::Note) && record.findings.rows_set_aside == 0
+/// The findings that the files have only some of the constituencies of the law.
+pub(crate) fn not_covered(record: &Record) -> impl Iterator<Item = &Finding> {
+    let findings = record.findings.listed.iter().map(|listed| &listed.finding);
+    findings.filter(|finding| finding.code == Code::ConstituenciesNotAll && finding.severity == Severity::Note)
 }
 
 /// Whether the law leaves a doubt about any outcome.

@@ -9,8 +9,8 @@ use saylau_tally::text::{Id, Text};
 
 use crate::view::contest::{colour_of, is_waiting};
 use crate::view::hemicycle::{self, Hemicycle};
-use crate::view::rounds;
-use crate::view::titles::is_of_majilis;
+use crate::view::titles::{self, is_of_majilis};
+use crate::view::{assumed, rounds};
 use saylau_record::record::Record;
 use saylau_record::state::State;
 use saylau_words::numbers;
@@ -26,6 +26,7 @@ const IN_A_ROW: u64 = 20;
 const OPEN: &str = "vacant";
 
 /// The seats of one body.
+#[expect(clippy::struct_excessive_bools, reason = "templates ask each of them by itself")]
 pub(crate) struct Chamber {
     /// The parties with a seat, the largest first; none while anything is open.
     pub(crate) parties: Vec<PartySeats>,
@@ -35,8 +36,10 @@ pub(crate) struct Chamber {
     pub(crate) all: u64,
     /// Those that somebody has.
     pub(crate) filled: u64,
-    /// Those that wait for a second round.
-    pub(crate) runoffs: u64,
+    /// The constituencies that wait for a second round.
+    pub(crate) runoffs: Vec<String>,
+    /// What its first contest elects.
+    pub(crate) kind: ContestKind,
     pub(crate) drawing: Option<Drawing>,
     /// The parties with their seats, for those who do not see the drawing.
     pub(crate) label: String,
@@ -46,6 +49,8 @@ pub(crate) struct Chamber {
     pub(crate) is_of_many: bool,
     /// Whether the parties can be ranked: not where candidates were elected and nothing states the party of any.
     pub(crate) is_by_parties: bool,
+    /// Whether the files have all its constituencies, so that a majority of these seats is one of the body.
+    pub(crate) is_whole: bool,
 }
 
 /// The seats of a party.
@@ -150,18 +155,20 @@ impl Chamber {
         };
         let is_by_parties =
             not_stated.is_none() || candidates().flat_map(|one| &one.options).any(|option| option.party.is_some());
-        let waiting = settled.iter().filter(|(contest, one)| is_waiting(record, contest, one)).count();
+        let waiting = settled.iter().filter(|(contest, one)| is_waiting(record, contest, one));
         let chamber = Self {
             parties: Vec::new(),
             others: Vec::new(),
             all: filled + open,
             filled,
-            runoffs: waiting as u64,
+            runoffs: titles::constituencies(waiting, words),
+            kind: first.kind.clone(),
             drawing: None,
             label: String::new(),
             mixed: false,
             is_of_many: contests > 1 || first.constituencies.len() > 1,
             is_by_parties,
+            is_whole: assumed::not_covered(record).next().is_none(),
         };
         if won.is_empty() {
             (contests > 1).then_some(chamber)
@@ -197,8 +204,8 @@ impl Chamber {
             || PartySeats { name: words.plain("seats-open"), class: OPEN.to_owned(), seats: open, from: String::new() };
         parties.extend((open > 0 && self.is_of_many).then(vacant));
         let label: Vec<_> = parties.iter().map(|party| format!("{} {}", party.name, whole(party.seats))).collect();
-        let middle = if self.is_by_parties && (open == 0 || !self.is_of_many) {
-            (won[0].seats(), format!("{} {}", words.plain("chamber-majority"), whole(self.all / 2 + 1)))
+        let middle = if self.is_by_parties && self.is_whole && (open == 0 || !self.is_of_many) {
+            (won[0].seats(), words.say("chamber-majority", &Values::default().number("seats", self.all / 2 + 1, words)))
         } else {
             (self.filled, words.say("chamber-of", &Values::default().number("all", self.all, words)))
         };
@@ -235,7 +242,7 @@ fn seats(
         let count = record
             .count_of(&contest.id, &constituency.id)
             .filter(|_| record.progress_in(&contest.id, &constituency.id).is_none());
-        let ballot = |id: &Id| Some((constituency.option(id)?, colour_of(record, constituency, count?, id)));
+        let ballot = |id: &Id| Some((constituency.option(id)?, colour_of(record, contest, constituency, count?, id)));
         match &determination.outcome {
             Outcome::Seats { seats, vacant } if count.is_some() => {
                 open += vacant;

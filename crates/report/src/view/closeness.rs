@@ -74,12 +74,15 @@ impl Found<'_> {
                 let (between, said) = closest(constituency, count, determination, margin, &names, words);
                 let ballots =
                     || words.say("close-ballots", &Values::default().number("ballots", margin.ballots, words));
-                (between.map_or_else(ballots, votes), said)
+                (between.filter(|votes| *votes > 0).map_or_else(ballots, votes), said)
             }
             Self::Margin(_, margin, false) => {
                 let values = Values::default().number("ballots", margin.ballots, words);
                 let figure = format!("≥ {}", words.say("close-ballots", &values));
-                (figure, words.say("close-after", &values.text("change", change(&margin.change, &names, words))))
+                (
+                    figure,
+                    words.say("close-after", &values.text("change", change(contest, &margin.change, &names, words))),
+                )
             }
         };
         let place = if outcomes > 1 { titles::place(&record.election, contest, id, words) } else { String::new() };
@@ -94,12 +97,14 @@ impl Near {
     }
 }
 
-fn change(change: &Change, names: &Names, words: &Words) -> String {
+fn change(contest: &Contest, change: &Change, names: &Names, words: &Words) -> String {
     let of = |option: &Id| Values::default().text("option", names.option(option));
     let between = |from: &Id, to: &Id| Values::default().text("from", names.option(from)).text("to", names.option(to));
     match change {
-        Change::BelowBar { option } => words.say("change-below-bar", &of(option)),
-        Change::OverBar { option } => words.say("change-over-bar", &of(option)),
+        Change::BelowBar { option } if contest.is_of_lists() => words.say("change-below-bar", &of(option)),
+        Change::OverBar { option } if contest.is_of_lists() => words.say("change-over-bar", &of(option)),
+        Change::BelowBar { option } => words.say("change-too-few", &of(option)),
+        Change::OverBar { option } => words.say("change-enough", &of(option)),
         Change::Place { from, to } => words.say("change-place", &between(from, to)),
         Change::Seat { from, to } => words.say("change-seat", &between(from, to)),
         Change::Regions => words.plain("change-regions"),
@@ -153,13 +158,14 @@ pub(crate) fn certain(record: &Record, contest: &Id, determination: &Determinati
     if certainty.options.is_empty() {
         notes.push(words.plain("certain-question-open"));
     }
-    let constituency = record.election.contest(contest)?.constituency(&determination.constituency);
-    let count = record.count_of(contest, &determination.constituency);
+    let contest = record.election.contest(contest)?;
+    let constituency = contest.constituency(&determination.constituency);
+    let count = record.count_of(&contest.id, &determination.constituency);
     let view = |option: &OptionStanding| OptionView {
         said: standing(option, determination, &names, words),
         colour: constituency
             .zip(count)
-            .map_or(0, |(paper, count)| contest::colour_of(record, paper, count, &option.option)),
+            .map_or(0, |(paper, count)| contest::colour_of(record, contest, paper, count, &option.option)),
         class: match option.standing {
             Standing::Certain | Standing::GoesOn => "sure",
             Standing::Open => "open",

@@ -1,19 +1,21 @@
 //! One contest on the page: its outcome, its votes, and the way from the one to the other.
 
-use saylau_tally::count::{Account, ContestSums, Count};
-use saylau_tally::election::{BallotOption, Constituency, Contest, Election, Role, Round};
+use saylau_tally::count::{ContestSums, Count};
+use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Election, Role, Round};
 use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{Comparison, Determination, ListSeats, Outcome};
+use saylau_tally::share::Bar;
 use saylau_tally::text::Id;
 
 use crate::terminal::summary;
+use crate::view::accounts::{self, AccountRow};
 use crate::view::closeness::{self, Certain};
 use crate::view::map::MapView;
 use crate::view::near_bar::{Lens, NearBar};
 use crate::view::palette;
 use crate::view::quorum::Quorum;
 use crate::view::ranked::Ranked;
-use crate::view::regions::RegionTable;
+use crate::view::regions::{RegionTable, all_ballots};
 use crate::view::standing;
 use crate::view::steps::{self, Block};
 use crate::view::{rounds, titles};
@@ -37,10 +39,8 @@ pub(crate) struct ContestView {
     /// The constituencies: one for a contest of the nation.
     pub(crate) constituencies: Vec<Decided>,
     /// How many constituencies have which outcome; empty for a contest of the nation.
-    pub(crate) tally: Vec<(String, String)>,
+    pub(crate) tally: String,
     pub(crate) accounts: Vec<AccountRow>,
-    /// The number of stations in the count, where it is known.
-    pub(crate) stations: Option<String>,
     pub(crate) turnout: Option<String>,
     pub(crate) regions: Option<RegionTable>,
     pub(crate) map: Option<MapView>,
@@ -59,8 +59,7 @@ pub(crate) struct Decided {
     pub(crate) place: String,
     pub(crate) region: String,
     pub(crate) outcome: String,
-    /// The outcome's kind, and the same in a word or two.
-    pub(crate) kind: &'static str,
+    /// The outcome in a word or two.
     pub(crate) short: String,
     /// Whether the outcome is an open question.
     pub(crate) open: bool,
@@ -106,16 +105,6 @@ pub(crate) struct OptionRow {
     pub(crate) won: bool,
 }
 
-/// One line of the accounts of the ballots.
-pub(crate) struct AccountRow {
-    pub(crate) name: String,
-    pub(crate) sum: String,
-    /// What part of the voters on the lists that is, in thousandths and in words; empty where they are not known.
-    pub(crate) of_voters: Option<(u64, String)>,
-    /// Said where not every station reported it.
-    pub(crate) partial: Option<String>,
-}
-
 impl ContestView {
     pub(crate) fn of(
         record: &Record,
@@ -131,17 +120,14 @@ impl ContestView {
                 Decided::of(record, contest, sums, determination, anchor, words)
             })
             .collect();
-        let nation = in_all(sums);
+        let nation = accounts::in_all(record, contest);
         let only = match result.determinations.as_slice() {
             [only] => Some(only),
             _ => None,
         };
         let regions = only.and_then(|only| RegionTable::of(record, contest, sums, only, words));
-        let tally = if is_in_constituencies(&record.election, contest) {
-            tally(&constituencies.iter().map(|decided| decided.kind).collect::<Vec<_>>(), words)
-        } else {
-            Vec::new()
-        };
+        let in_constituencies = is_in_constituencies(&record.election, contest);
+        let tally = if in_constituencies { tally(record, contest, result, words) } else { String::new() };
         let title = titles::contest(&record.election, contest, words);
         // A turnout of its own beside that of the quorum would be a second figure of the same name.
         let has_quorum = matches!(&constituencies[..], [only] if only.quorum.is_some());
@@ -152,9 +138,8 @@ impl ContestView {
             title,
             day: rounds::day(record, contest, words),
             tally,
-            accounts: accounts(&nation, words),
-            stations: stations(&nation).map(|stations| numbers::whole(stations, words.language())),
-            turnout: turnout(&nation, words).filter(|_| !has_quorum),
+            accounts: accounts::rows(contest, &nation, words),
+            turnout: accounts::turnout(contest, &nation, words).filter(|_| !has_quorum),
             constituencies,
             regions,
             map: MapView::of(record, contest, sums, only, words),
@@ -220,30 +205,22 @@ impl Decided {
             base: base_number,
             bar,
             near: near.as_ref().map(|near| &near.option),
-            of_lists: contest.is_of_lists(),
+            are_answers: names.are_answers(),
         };
-        let options = if reported { options(record, constituency, count, &standing, words) } else { Vec::new() };
+        let options =
+            if reported { options(record, contest, constituency, count, &standing, words) } else { Vec::new() };
         let lens = near.as_ref().filter(|_| reported).and_then(|near| {
-            let colour = colour_of(record, constituency, count, &near.option);
+            let colour = colour_of(record, contest, constituency, count, &near.option);
             Some((names.short().option(&near.option), colour, near.lens(words)?))
         });
         let region = constituency.region.as_ref().map(|id| region_name(election, id, words)).unwrap_or_default();
         // A second round has no bar, and may take its shares of another whole than the first one beside it.
         let base = stated
             .or((contest.round != Round::First && reported).then_some(base_number))
-            .map(|base| words.say("base-of", &Values::default().number("base", base, words)));
+            .map(|base| base_line(determination, base, words));
         let base = contest.ranked_reading().map(|_| words.plain("ranked-first-only")).or(base);
-        let bar = bar.map(|comparison| {
-            let text = wording::bar(comparison.bar, words);
-            let least = comparison.bar.least(comparison.whole);
-            let text = match least {
-                Some(least) => {
-                    words.say("bar-line", &Values::default().text("bar", text).number("least", least, words))
-                }
-                None => text,
-            };
-            (text, numbers::permille(bar_point(comparison), comparison.whole))
-        });
+        let point = bar.map(|comparison| numbers::permille(bar_point(comparison), comparison.whole));
+        let bar = needed(contest, determination, words).zip(point);
         let (steps, flags) =
             if counting { Default::default() } else { (&determination.steps[..], &determination.flags[..]) };
         let kind = kind_of(record, contest, determination);
@@ -255,7 +232,6 @@ impl Decided {
             place: titles::place(election, contest, &constituency.id, words),
             region,
             outcome: said,
-            kind,
             short: words.plain(&format!("word-outcome-{kind}")),
             open: !counting && is_open(determination),
             waiting: is_waiting(record, contest, determination),
@@ -330,15 +306,34 @@ pub(crate) fn kind_of(record: &Record, contest: &Contest, determination: &Determ
     if counting { "counting" } else { determination.outcome.name() }
 }
 
-/// How many constituencies have which outcome, each with its name in a word or two.
-pub(crate) fn tally(kinds: &[&'static str], words: &Words) -> Vec<(String, String)> {
-    let count = |kind: &&'static str| {
-        let same = kinds.iter().filter(|other| *other == kind);
-        let count = u64::try_from(same.count()).unwrap_or(u64::MAX);
-        let short = words.plain(&format!("word-outcome-{kind}"));
-        (count > 0).then(|| (short, numbers::whole(count, words.language())))
+/// How many constituencies have which outcome, in one line.
+pub(crate) fn tally(record: &Record, contest: &Contest, result: &ContestResult, words: &Words) -> String {
+    let kinds: Vec<&str> = result.determinations.iter().map(|one| kind_of(record, contest, one)).collect();
+    let key = if contest.kind == ContestKind::Senate { "outcome-in-regions" } else { "outcome-in-constituencies" };
+    let count = |kind: &&str| {
+        let places = kinds.iter().filter(|other| *other == kind).count() as u64;
+        let values = Values::default().text("outcome", words.plain(&format!("word-outcome-{kind}")));
+        (places > 0).then(|| words.say(key, &values.number("places", places, words)))
     };
-    KINDS.iter().filter_map(count).collect()
+    wording::capital(&KINDS.iter().filter_map(count).collect::<Vec<_>>().join(" · "))
+}
+
+/// Of how many ballots or votes the percentages are.
+pub(crate) fn base_line(determination: &Determination, base: u64, words: &Words) -> String {
+    let key = if all_ballots(determination) { "base-of-ballots" } else { "base-of-votes" };
+    words.say(key, &Values::default().number("base", base, words))
+}
+
+/// How many votes a list, a candidate or a question needs, as a sentence without its full stop.
+pub(crate) fn needed(contest: &Contest, determination: &Determination, words: &Words) -> Option<String> {
+    let Comparison { bar, whole, .. } = bar(determination)?;
+    let (key, share) = match bar {
+        Bar::NotLessThan(_) if contest.is_of_lists() => ("needed-by-lists", numbers::bar(bar, words.language())),
+        _ if contest.is_of_lists() => ("needed-by-lists", wording::bar(bar, words)),
+        _ if is_question(contest) => ("needed-to-adopt", wording::bar(bar, words)),
+        _ => ("needed-to-win", wording::bar(bar, words)),
+    };
+    Some(words.say(key, &Values::default().text("bar", share).number("least", bar.least(whole)?, words)))
 }
 
 /// The comparison of an option's votes with a bar: what the line through the bars stands for.
@@ -369,12 +364,13 @@ struct Standing<'a> {
     bar: Option<Comparison>,
     /// The option nearest to the bar.
     near: Option<&'a Id>,
-    /// Whether parties stand on the ballot paper, and not persons.
-    of_lists: bool,
+    /// Whether yes and no stand on the ballot paper as if they were candidates.
+    are_answers: bool,
 }
 
 fn options(
     record: &Record,
+    contest: &Contest,
     constituency: &Constituency,
     count: &Count,
     standing: &Standing,
@@ -392,11 +388,13 @@ fn options(
         let (option, votes) = (&constituency.options[index], count.votes[index]);
         let seats = standing.outcome.and_then(|outcome| seats_of(outcome, &option.id));
         let (mark, won) = match standing.outcome {
+            Some(Outcome::Elected { elected }) if standing.are_answers => (String::new(), elected.contains(&option.id)),
             Some(outcome) => mark(outcome, option, words),
             None if votes == most && votes > 0 => (words.plain("mark-leads"), false),
             None => (String::new(), false),
         };
         let coloured = won
+            || contest.first_round().is_some()
             || matches!(option.role, Role::Yes | Role::No)
             || (votes == most && votes > 0)
             || standing.near == Some(&option.id)
@@ -405,7 +403,7 @@ fn options(
         let own = option.name.get(language);
         // A list is known by its party; a person has a name of their own.
         let (name, beside) = match party {
-            Some(party) if standing.of_lists => (party, own),
+            Some(party) if contest.is_of_lists() => (party, own),
             Some(party) => (own, party),
             None => (own, ""),
         };
@@ -417,7 +415,7 @@ fn options(
             // The track behind it is the whole that the share is taken of.
             fill: numbers::permille(votes, standing.base),
             colour: if coloured && !standing.outcome.is_some_and(is_void) {
-                palette::colour(&record.election, option, place)
+                colour_of(record, contest, constituency, count, &option.id)
             } else {
                 0
             },
@@ -430,11 +428,16 @@ fn options(
     order.into_iter().enumerate().map(row).collect()
 }
 
-/// The colour of an option by its place among the votes.
-pub(crate) fn colour_of(record: &Record, constituency: &Constituency, count: &Count, id: &Id) -> usize {
-    let order = ballot_order(constituency, count);
-    let place = order.iter().position(|index| constituency.options[*index].id == *id);
-    place.map_or(0, |place| palette::colour(&record.election, &constituency.options[order[place]], place))
+/// The colour of an option by its place among the votes. In a runoff a candidate keeps that of the first round.
+pub(crate) fn colour_of(record: &Record, contest: &Contest, paper: &Constituency, count: &Count, id: &Id) -> usize {
+    let first = contest.first_round().and_then(|first| {
+        let of_first = record.election.contest(first)?.constituency(&paper.id)?;
+        Some((of_first, record.count_of(first, &paper.id)?))
+    });
+    let (paper, count) = first.filter(|(first, _)| first.option(id).is_some()).unwrap_or((paper, count));
+    let order = ballot_order(paper, count);
+    let place = order.iter().position(|index| paper.options[*index].id == *id);
+    place.map_or(0, |place| palette::colour(&record.election, &paper.options[order[place]], place))
 }
 
 /// The options in the order in which they are shown, which also gives them their colours: by votes, and of a question yes before no.
@@ -478,47 +481,4 @@ fn mark(outcome: &Outcome, option: &BallotOption, words: &Words) -> (String, boo
         Outcome::NotAdopted => (String::new(), option.role == Role::No),
         _ => (String::new(), false),
     }
-}
-
-/// The accounts of all constituencies together; a sum that does not fit is left out.
-pub(crate) fn in_all(sums: &ContestSums) -> Count {
-    together(sums.constituencies.values())
-}
-
-/// The accounts of several counts together; a sum that does not fit is left out.
-pub(crate) fn together<'a>(counts: impl Iterator<Item = &'a Count>) -> Count {
-    let mut all = Count::empty(0);
-    for count in counts {
-        // On overflow the sum so far stays: it lacks stations, so that no account is taken for a complete one.
-        let _ = all.add(&Count { votes: Vec::new(), ..count.clone() });
-    }
-    all
-}
-
-/// The accounts of a count, in the order of a protocol.
-pub(crate) fn accounts(nation: &Count, words: &Words) -> Vec<AccountRow> {
-    let language = words.language();
-    let on_list = nation.account(Account::OnList).filter(|voters| *voters > 0);
-    let row = |(account, figure): (&Account, &saylau_tally::count::Figure)| AccountRow {
-        of_voters: on_list
-            .map(|voters| (numbers::permille(figure.sum, voters), numbers::percent(figure.sum, voters, language))),
-        name: words.plain(&format!("account-{}", account.name())),
-        sum: numbers::whole(figure.sum, language),
-        partial: (figure.stations < nation.stations).then(|| {
-            let values = Values::default().number("reported", figure.stations, words);
-            words.say("account-partial", &values.number("stations", nation.stations, words))
-        }),
-    };
-    nation.accounts.iter().map(row).collect()
-}
-
-/// How many stations a count holds. One row may be the sum of all of them, as published results have it, so one is no number to tell.
-pub(crate) fn stations(count: &Count) -> Option<u64> {
-    (count.stations > 1).then_some(count.stations)
-}
-
-/// The voters who received ballots, of those on the lists, where all stations report both.
-fn turnout(nation: &Count, words: &Words) -> Option<String> {
-    let (issued, on_list) = (nation.account(Account::Issued)?, nation.account(Account::OnList)?);
-    Some(numbers::percent(issued, on_list, words.language()))
 }

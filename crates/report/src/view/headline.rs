@@ -5,7 +5,7 @@
 
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::law::ContestResult;
-use saylau_tally::outcome::{Determination, ListSeats, Outcome, QuestionKind};
+use saylau_tally::outcome::{DecisionKind, Determination, ListSeats, Outcome, QuestionKind, RecordedDecision};
 
 use crate::view::chamber::Chamber;
 use crate::view::contest::{colour_of, is_open};
@@ -32,6 +32,7 @@ impl Headline {
     /// The headline of an election, of the body it fills, else of all its contests; and what the commission decided for it.
     pub(crate) fn of(record: &Record, chamber: Option<&Chamber>, words: &Words) -> Self {
         let mut said = Self::of_result(record, chamber, words);
+        said.stand.extend(settled_ties(record, &said.first, words));
         said.stand.extend(behind_against_all(record, words));
         said.stand.extend(assumed::conditions(record, words));
         said.stand.extend(decided::lines(record, words));
@@ -46,15 +47,16 @@ impl Headline {
         let Some(&(contest, _)) = contests.first() else {
             return Self::default();
         };
-        let body = chamber.filter(|chamber| chamber.is_of_many);
+        // An election renews a part of the Senate, so no party wins a majority of it.
+        let body = chamber.filter(|chamber| chamber.is_of_many && chamber.kind != ContestKind::Senate);
         let last: Vec<_> =
             contests.iter().flat_map(|(contest, result)| last_rounds(record, contest, result, &seconds)).collect();
         let said = match (body, &last[..]) {
             (Some(chamber), _) => of_chamber(record, chamber, words),
-            _ if contests.len() > 1 => of_contests(record, &last, contests.len(), words),
+            _ if contests.len() > 1 => of_contests(record, &last, words),
             (_, [(contest, determination)]) => of_one(record, contest, determination, words),
             _ if last.iter().any(|(contest, _)| record.progress(&contest.id).is_some()) => counting(words),
-            (_, many) => of_constituencies(contest, many, words),
+            (_, many) => of_constituencies(record, contest, many, words),
         };
         // Where a finding is open, the figures may change, and with them who is elected.
         let decided = !last.iter().any(|(_, determination)| is_open(determination));
@@ -70,8 +72,31 @@ impl Headline {
     }
 }
 
-/// So many winners with fewer votes than were cast against all are named beside the headline; each is with its constituency too.
-const BEHIND: usize = 5;
+/// So many remarks of one kind stand beside the headline; each is with its constituency too.
+const REMARKS: usize = 5;
+
+/// Up to so many constituencies or contests are named in the headline, and more are counted.
+const NAMED: usize = 3;
+
+/// A sentence for each tie that a lot or a ruling settled, unless the `first` words say so.
+fn settled_ties(record: &Record, first: &str, words: &Words) -> Vec<String> {
+    let outcomes = record.results.iter().flat_map(|result| &result.determinations).count();
+    let by_lot = ["headline-elected-by-lot", "headline-president-by-lot"];
+    let remark = |decision: &RecordedDecision| {
+        let contest = record.election.contest(&decision.contest)?;
+        let names = Names::of(&record.election, &contest.id, &decision.constituency, words).short();
+        let says_it =
+            |id| by_lot.iter().any(|key| first == words.say(key, &Values::default().text("option", names.option(id))));
+        if decision.question == QuestionKind::Reading || decision.among.iter().any(says_it) {
+            return None;
+        }
+        let key = if decision.by == DecisionKind::Lot { "stand-lot" } else { "stand-ruling" };
+        let said = words.say(key, &names.several(&decision.among));
+        let place = titles::place(&record.election, contest, &decision.constituency, words);
+        Some(if outcomes > 1 { format!("{place}: {said}") } else { said })
+    };
+    record.decisions.iter().filter_map(remark).take(REMARKS).collect()
+}
 
 /// A sentence for each who is elected though more voted against all.
 fn behind_against_all(record: &Record, words: &Words) -> Vec<String> {
@@ -90,7 +115,7 @@ fn behind_against_all(record: &Record, words: &Words) -> Vec<String> {
             said
         })
     };
-    all.iter().filter_map(remark).take(BEHIND).collect()
+    all.iter().filter_map(remark).take(REMARKS).collect()
 }
 
 /// What stands last of each constituency of a first round: its second round, once anything of that is counted.
@@ -110,15 +135,22 @@ fn last_rounds<'r>(
     result.determinations.iter().map(|one| second_of(&one.constituency).unwrap_or((first, one))).collect()
 }
 
-/// A chamber by its seats. While some are open, or nothing says whose they are, no party is called the first but one with a majority of all.
+/// A chamber by its seats. While some are open, or nothing says whose they are, no party is called the first but one with a majority of all; and
+/// none where constituencies are missing.
 fn of_chamber(record: &Record, chamber: &Chamber, words: &Words) -> Headline {
     let values = |seats: u64| Values::default().number("seats", seats, words).number("all", chamber.all, words);
     let open = chamber.all - chamber.filled;
-    let filled = words.say(if open == 0 { "headline-all-filled" } else { "headline-filled" }, &values(chamber.filled));
+    let filled = match chamber.kind {
+        _ if open == 0 && chamber.is_whole => "headline-all-filled",
+        ContestKind::Custom(_) => "headline-filled",
+        _ => "headline-deputies-elected",
+    };
+    let filled = words.say(filled, &values(chamber.filled));
     if matches!(State::of(record, None), State::Counting(_)) {
         return if chamber.filled == 0 { counting(words) } else { Headline { stand: vec![filled], ..counting(words) } };
     }
     let first = match chamber.parties.as_slice() {
+        _ if !chamber.is_whole => filled,
         [first, ..] if first.seats * 2 > chamber.all => {
             words.say("headline-majority", &values(first.seats).text("party", &first.name))
         }
@@ -127,17 +159,38 @@ fn of_chamber(record: &Record, chamber: &Chamber, words: &Words) -> Headline {
         [first, ..] => words.say("headline-most-seats", &values(first.seats).text("party", &first.name)),
         [] => filled,
     };
-    let others = open.saturating_sub(chamber.runoffs);
+    let others = open.saturating_sub(chamber.runoffs.len() as u64);
     let others = (others > 0).then(|| words.say("stand-seats-open", &Values::default().number("seats", others, words)));
-    Headline { first, then: None, stand: runoffs(chamber.runoffs, words).into_iter().chain(others).collect() }
+    Headline { first, then: None, stand: runoffs(&chamber.runoffs, words).into_iter().chain(others).collect() }
 }
 
-fn runoffs(number: u64, words: &Words) -> Option<String> {
-    (number > 0).then(|| words.say("stand-runoffs", &Values::default().number("runoffs", number, words)))
+/// Where a second round is still to be held.
+fn runoffs(places: &[String], words: &Words) -> Option<String> {
+    match places.len() {
+        0 => None,
+        1..=NAMED => Some(words.say("stand-runoffs-in", &Values::default().names("places", places.to_vec(), words))),
+        many => Some(words.say("stand-runoffs", &Values::default().number("runoffs", many as u64, words))),
+    }
 }
 
-/// Several contests, each for itself: how many seats and questions are decided.
-fn of_contests(record: &Record, last: &[(&Contest, &Determination)], contests: usize, words: &Words) -> Headline {
+/// What came of one contest among a few, with its title; nothing unless it is settled.
+fn of_contest(record: &Record, contest: &Contest, determination: &Determination, words: &Words) -> Option<String> {
+    let names = Names::of(&record.election, &contest.id, &determination.constituency, words);
+    let (key, values) = match &determination.outcome {
+        Outcome::Elected { elected } if names.are_answers() => {
+            ("headline-answer", Values::default().text("option", names.options(elected)))
+        }
+        Outcome::Elected { elected } => ("headline-office", names.several(elected)),
+        Outcome::Adopted => ("headline-question-adopted", Values::default()),
+        Outcome::NotAdopted => ("headline-question-not-adopted", Values::default()),
+        _ => return None,
+    };
+    let title = titles::place(&record.election, contest, &determination.constituency, words);
+    Some(words.say(key, &values.text("title", title)))
+}
+
+/// Several contests, each for itself: what came of a few, else how many seats and questions are decided.
+fn of_contests(record: &Record, last: &[(&Contest, &Determination)], words: &Words) -> Headline {
     let number = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
     let seats = |(_, one): &(&Contest, &Determination)| match &one.outcome {
         Outcome::Elected { elected } => Some(number(elected.len())),
@@ -150,12 +203,19 @@ fn of_contests(record: &Record, last: &[(&Contest, &Determination)], contests: u
     let adopted = last.iter().filter(|(_, one)| one.outcome == Outcome::Adopted).count();
     let counted = last.iter().filter(|(contest, _)| record.progress(&contest.id).is_none());
     let decided = counted.filter(|one| seats(one).is_some() || is_question(one)).count();
-    let values = Values::default().number("contests", number(contests), words).number("all", number(last.len()), words);
+    let values = Values::default().number("all", number(last.len()), words);
     if last.iter().any(|(contest, _)| record.progress(&contest.id).is_some()) {
         let so_far = vec![words.say("headline-contests", &values.number("decided", number(decided), words))];
         return if decided == 0 { counting(words) } else { Headline { stand: so_far, ..counting(words) } };
     }
-    let first = if let Some(seats) = last.iter().map(seats).sum::<Option<u64>>() {
+    let each =
+        last.iter().map(|(contest, one)| of_contest(record, contest, one, words).filter(|_| last.len() <= NAMED));
+    let asks = |(contest, one): &(&Contest, &Determination)| {
+        Names::of(&record.election, &contest.id, &one.constituency, words).are_answers()
+    };
+    let first = if let Some(each) = each.collect::<Option<Vec<String>>>() {
+        each.join(" ")
+    } else if let Some(seats) = last.iter().map(|one| seats(one).filter(|_| !asks(one))).sum::<Option<u64>>() {
         words.say("headline-seats-decided", &values.number("seats", seats, words))
     } else if last.iter().filter(is_question).count() == last.len() {
         words.say("headline-questions", &values.number("adopted", number(adopted), words))
@@ -170,7 +230,7 @@ fn counting(words: &Words) -> Headline {
 }
 
 /// Constituencies whose parties nobody states: how many have a winner.
-fn of_constituencies(first: &Contest, last: &[(&Contest, &Determination)], words: &Words) -> Headline {
+fn of_constituencies(record: &Record, first: &Contest, last: &[(&Contest, &Determination)], words: &Words) -> Headline {
     let number = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
     let decided = |(_, one): &&(&Contest, &Determination)| {
         matches!(
@@ -186,18 +246,26 @@ fn of_constituencies(first: &Contest, last: &[(&Contest, &Determination)], words
         _ if of_them == last.len() => "headline-all-constituencies",
         _ => "headline-constituencies",
     };
-    let waiting = last.iter().filter(|(_, one)| matches!(one.outcome, Outcome::Runoff { .. })).count();
-    let void = last.iter().filter(|(_, one)| one.outcome == Outcome::NotValid);
-    let void: Vec<String> = void
-        .filter_map(|(contest, one)| Some(titles::constituency(contest.constituency(&one.constituency)?, words)))
-        .collect();
-    let void =
-        (!void.is_empty()).then(|| words.say("stand-no-quorum", &Values::default().text("list", void.join(", "))));
+    let with = |is: fn(&Outcome) -> bool| last.iter().filter(move |(_, one)| is(&one.outcome));
+    let waiting = titles::constituencies(with(|outcome| matches!(outcome, Outcome::Runoff { .. })), words);
+    let void = titles::constituencies(with(|outcome| *outcome == Outcome::NotValid), words);
+    let void = (!void.is_empty()).then(|| words.say("stand-no-quorum", &Values::default().names("list", void, words)));
+    let only = last.iter().find(decided).filter(|_| of_them == 1);
+    let senator = only.and_then(|(contest, one)| senator(record, contest, one, words));
     Headline {
-        first: words.say(key, &values),
+        first: senator.unwrap_or_else(|| words.say(key, &values)),
         then: None,
-        stand: void.into_iter().chain(runoffs(number(waiting), words)).collect(),
+        stand: void.into_iter().chain(runoffs(&waiting, words)).collect(),
     }
+}
+
+/// Who is elected to the Senate for a region.
+fn senator(record: &Record, contest: &Contest, determination: &Determination, words: &Words) -> Option<String> {
+    let Outcome::Elected { elected } = &determination.outcome else { return None };
+    let region = contest.constituency(&determination.constituency).filter(|_| contest.kind == ContestKind::Senate)?;
+    let names = Names::of(&record.election, &contest.id, &region.id, words);
+    let values = Values::default().text("option", names.options(elected));
+    Some(words.say("headline-senator", &values.text("region", titles::constituency(region, words))))
 }
 
 /// One ballot paper for all voters.
@@ -215,7 +283,8 @@ fn of_one(record: &Record, contest: &Contest, determination: &Determination, wor
                 _ => out_key,
             };
             let colour = constituency.zip(count);
-            let colour = colour.map_or(0, |(constituency, count)| colour_of(record, constituency, count, &near.option));
+            let colour =
+                colour.map_or(0, |(constituency, count)| colour_of(record, contest, constituency, count, &near.option));
             (colour, names.option(&near.option), words.say(key, &values))
         })
     };
@@ -240,9 +309,7 @@ fn of_one(record: &Record, contest: &Contest, determination: &Determination, wor
     }
     let said = || wording::outcome(determination, &names, words);
     match &determination.outcome {
-        Outcome::Unresolved { question } if question.kind == QuestionKind::Winner => {
-            Headline { first: words.plain("headline-tie"), then: None, stand: vec![said()] }
-        }
+        _ if wording::tie(determination, &names, words).is_some() => Headline { first: said(), ..Headline::default() },
         _ if is_open(determination) => {
             Headline { first: words.plain("headline-open"), then: None, stand: vec![said()] }
         }
@@ -275,17 +342,20 @@ fn of_one(record: &Record, contest: &Contest, determination: &Determination, wor
             }
         }
         Outcome::Elected { elected } => {
-            let first = match (elected.as_slice(), &contest.kind) {
-                ([one], ContestKind::President) => {
-                    words.say("headline-president", &Values::default().text("option", names.option(one)))
-                }
-                ([one], _) => words.say("headline-elected", &Values::default().text("option", names.option(one))),
+            let key = match (contest.kind == ContestKind::President, wording::is_won_by_lot(determination)) {
+                (true, false) => "headline-president",
+                (true, true) => "headline-president-by-lot",
+                (false, false) => "headline-elected",
+                (false, true) => "headline-elected-by-lot",
+            };
+            let first = match elected.as_slice() {
+                [one] if !names.are_answers() => words.say(key, &Values::default().text("option", names.option(one))),
                 _ => said(),
             };
             Headline { first, then: then("then-over-half", "then-short-of-half"), stand: Vec::new() }
         }
         Outcome::Runoff { between } => {
-            let first = words.say("headline-runoff", &Values::default().text("options", names.options(between)));
+            let first = words.say("headline-runoff", &names.several(between));
             Headline { first, then: then("then-over-half", "then-short-of-half"), stand: Vec::new() }
         }
         Outcome::Adopted => Headline { first: words.plain("headline-adopted"), ..Headline::default() },

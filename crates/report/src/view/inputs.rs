@@ -13,7 +13,7 @@ use crate::view::mappings::MappingsView;
 use crate::view::titles::place;
 use saylau_record::record::{FindingsRecord, Record};
 use saylau_words::numbers;
-use saylau_words::wording::Names;
+use saylau_words::wording::{self, Names};
 use saylau_words::{Values, Words};
 
 /// What the page says about its sources.
@@ -45,6 +45,8 @@ pub(crate) struct FindingRow {
     pub(crate) code: String,
     pub(crate) found: String,
     pub(crate) accepted: String,
+    /// The same in a few words: `3 problems · 2 accepted`.
+    pub(crate) said: String,
 }
 
 /// One finding in full.
@@ -167,7 +169,10 @@ fn severity(severity: Severity, words: &Words) -> (String, &'static str) {
 fn counts(findings: &FindingsRecord, words: &Words) -> Vec<FindingRow> {
     let row = |count: &saylau_record::record::FindingCount| {
         let (severity, class) = severity(count.severity, words);
+        let say = |key: &str, found: u64| words.say(key, &Values::default().number("found", found, words));
+        let accepted = (count.accepted > 0).then(|| format!(" · {}", say("found-accepted", count.accepted)));
         FindingRow {
+            said: say(&format!("found-{class}"), count.found) + &accepted.unwrap_or_default(),
             severity,
             class,
             heading: words.heading(&format!("finding-{}", count.code)),
@@ -232,7 +237,7 @@ fn decided(election: &Election, decision: &RecordedDecision, words: &Words) -> D
 fn parameters(record: &Record, words: &Words) -> Vec<ParameterRow> {
     let row = |parameter: &saylau_tally::law::Parameter| ParameterRow {
         name: words.plain(&format!("parameter-{}", parameter.key)),
-        value: parameter.value.clone(),
+        value: wording::parameter(parameter, words),
         from: numbers::date(parameter.from, words.language()),
         source: parameter.source.clone(),
     };

@@ -3,12 +3,13 @@
 //!
 //! Every class is found with whole numbers, so a region with exactly 70 % is in the class that begins at 70 %.
 
+use crate::view::accounts::together;
 use saylau_tally::count::{Account, ContestSums, Count};
 use saylau_tally::election::{Contest, Role};
 use saylau_tally::outcome::{Comparison, Determination, Outcome};
 use saylau_tally::text::Id;
 
-use crate::view::contest::{self, ballot_order, colour_of, together};
+use crate::view::contest::{self, ballot_order, colour_of};
 use crate::view::near_bar::NearBar;
 use crate::view::regions::{all_ballots, base};
 use crate::view::standing;
@@ -166,7 +167,7 @@ fn of_votes(
         let [leader] = leading.as_slice() else {
             return (None, TileView { beside: words.plain("map-tie"), ..empty });
         };
-        let colour = colour_of(record, constituency, nation, &constituency.options[*leader].id);
+        let colour = colour_of(record, contest, constituency, nation, &constituency.options[*leader].id);
         let base = base(count, all).unwrap_or(0);
         let tile = TileView {
             class: format!("tint p{colour}"),

@@ -96,12 +96,15 @@ fn from_bar(determination: &Determination, votes: u64) -> Option<(bool, u64)> {
 
 /// What the law makes of the votes then, as the end of a sentence that begins with the ballots.
 fn would(before: &Outcome, margin: &Margin, names: &Names, words: &Words) -> String {
-    let options = |key: &str, ids: &[Id]| words.say(key, &Values::default().text("options", names.options(ids)));
+    let options = |key: &str, ids: &[Id]| words.say(key, &names.several(ids));
     match &margin.outcome {
         Outcome::Elected { elected } => {
             let already = if let Outcome::Elected { elected } = before { &elected[..] } else { &[] };
             let new: Vec<Id> = elected.iter().filter(|one| !already.contains(one)).cloned().collect();
-            options("would-elect", if new.is_empty() { elected } else { &new })
+            options(
+                if names.are_answers() { "would-answer" } else { "would-elect" },
+                if new.is_empty() { elected } else { &new },
+            )
         }
         Outcome::Runoff { between } => options("would-runoff", between),
         Outcome::RepeatElection => words.plain("would-repeat"),

@@ -2,6 +2,7 @@
 //!
 //! The page and the documents on paper are made from these views alone. No format knows the law, and no view knows a format.
 
+pub(crate) mod accounts;
 pub(crate) mod assumed;
 pub(crate) mod chamber;
 pub(crate) mod closeness;
@@ -9,6 +10,7 @@ pub(crate) mod commission;
 pub(crate) mod contest;
 pub(crate) mod corrections;
 pub(crate) mod decided;
+pub(crate) mod facts;
 pub(crate) mod headline;
 pub(crate) mod hemicycle;
 pub(crate) mod inputs;

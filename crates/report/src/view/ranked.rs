@@ -15,8 +15,8 @@ use saylau_words::{Values, Words, numbers};
 
 use crate::view::palette;
 
-/// So many rounds fit across a sheet of paper.
-const ON_A_SHEET: usize = 5;
+/// So many rounds fit across a sheet of paper or a screen.
+const SIDE_BY_SIDE: usize = 5;
 
 /// A ranked count.
 #[derive(Serialize)]
@@ -31,15 +31,18 @@ pub(crate) struct Ranked {
     /// How the bars are read.
     #[serde(skip)]
     pub(crate) legend: String,
-    /// One table of all rounds, or on paper several of a few each.
+    /// The rounds, a few to a table.
     pub(crate) tables: Vec<Table>,
     /// What happened, a round each.
+    #[serde(skip)]
     pub(crate) story: Vec<String>,
 }
 
-/// A candidate in the round of their election or elimination, or else in the last.
+/// A candidate with their first preferences.
 pub(crate) struct Bar {
+    pub(crate) id: Id,
     pub(crate) name: String,
+    /// The round of their election or elimination, with their votes in it.
     pub(crate) mark: String,
     pub(crate) won: bool,
     pub(crate) colour: usize,
@@ -90,18 +93,27 @@ impl Ranked {
         let length = longest.saturating_add(longest / 20);
         let bar = |(place, id): (usize, &&Id)| {
             let (at, votes) = telling.fate(id);
-            let (round, number) = (&of.rounds[at], Values::default().number("round", at as u64 + 1, words));
+            let (round, firsts) = (&of.rounds[at], votes_of(first, id));
             let won = round.elected.contains(id);
-            let mark = [(won, "ranked-mark-elected"), (round.eliminated.contains(id), "ranked-mark-eliminated")];
+            let mark = match (won, round.eliminated.contains(id)) {
+                (true, _) => Some("ranked-mark-elected"),
+                (false, true) => Some("ranked-mark-eliminated"),
+                (false, false) => (at > 0).then_some("ranked-mark-last"),
+            };
+            // A fraction takes the plural of two.
+            let whole = if votes.is_multiple_of(method.one()) { votes / method.one() } else { 2 };
+            let values = Values::default().number("round", at as u64 + 1, words).number("votes", whole, words);
+            let values = values.text("votes", telling.votes(votes));
             let option = constituency.option(id).filter(|_| won);
             Bar {
                 name: names.option(id),
-                mark: mark.iter().find(|(is, _)| *is).map(|(_, key)| words.say(key, &number)).unwrap_or_default(),
+                id: (*id).clone(),
+                mark: mark.map(|key| words.say(key, &values)).unwrap_or_default(),
                 won,
                 colour: option.map_or(0, |option| palette::colour(&record.election, option, place)),
-                votes: telling.votes(votes),
-                share: numbers::percent(votes, active(round), words.language()),
-                first: numbers::permille(votes_of(first, id), length),
+                votes: telling.votes(firsts),
+                share: numbers::percent(firsts, active(first), words.language()),
+                first: numbers::permille(firsts, length),
                 all: numbers::permille(votes, length),
             }
         };
@@ -110,24 +122,23 @@ impl Ranked {
             bars: order.iter().enumerate().map(bar).collect(),
             line: numbers::permille(last.quota, length),
             legend: words.say("ranked-legend", &Values::default().text("quota", telling.votes(last.quota))),
-            tables: vec![telling.table(&order)],
+            tables: telling.table(&order).split(),
             story: of.rounds.iter().zip(1..).map(|(round, number)| telling.story(round, number, &order)).collect(),
         })
     }
+}
 
-    /// The same with tables that fit across a sheet, each without those who are out.
-    pub(crate) fn on_paper(self) -> Self {
-        let sheet = |table: &Table, from: usize| {
-            let rounds = from..table.head.len().min(from + ON_A_SHEET);
+impl Table {
+    /// Tables of about as many rounds each that fit side by side, each without those who are out.
+    fn split(&self) -> Vec<Self> {
+        let width = self.head.len().div_ceil(self.head.len().div_ceil(SIDE_BY_SIDE));
+        let part = |from: usize| {
+            let rounds = from..self.head.len().min(from + width);
             let row = |row: &Row| Row { name: row.name.clone(), cells: row.cells[rounds.clone()].to_vec(), ..*row };
-            let rows = table.rows.iter().map(row).filter(|row| row.cells.iter().any(|cell| !cell.votes.is_empty()));
-            Table { head: table.head[rounds.clone()].to_vec(), rows: rows.collect() }
+            let rows = self.rows.iter().map(row).filter(|row| row.cells.iter().any(|cell| !cell.votes.is_empty()));
+            Self { head: self.head[rounds.clone()].to_vec(), rows: rows.collect() }
         };
-        let sheets = self
-            .tables
-            .iter()
-            .flat_map(|table| (0..table.head.len()).step_by(ON_A_SHEET).map(|from| sheet(table, from)));
-        Self { tables: sheets.collect(), ..self }
+        (0..self.head.len()).step_by(width).map(part).collect()
     }
 }
 
@@ -182,15 +193,14 @@ impl Telling<'_> {
         let words = self.words;
         let most = first.votes.values().copied().max().unwrap_or(0);
         let leaders: Vec<Id> = order.iter().filter(|id| votes_of(first, id) == most).map(|id| (*id).clone()).collect();
-        let led = Values::default().text("options", self.names.options(&leaders)).text("votes", self.votes(most));
+        let led = self.names.several(&leaders).text("votes", self.votes(most));
         let led = words.say("ranked-led", &led);
         let Outcome::Elected { elected } = &self.of.outcome else { return led };
         let in_round = |id: &Id| {
             let values = Values::default().text("option", self.names.option(id));
             words.say("ranked-in-round", &values.number("round", self.fate(id).0 as u64 + 1, words))
         };
-        let list = elected.iter().map(in_round).collect::<Vec<_>>().join("; ");
-        format!("{} {led}", words.say("ranked-elected", &Values::default().text("list", list)))
+        elected.iter().map(in_round).chain([led]).collect::<Vec<_>>().join(" ")
     }
 
     fn table(&self, order: &[&Id]) -> Table {
@@ -232,8 +242,8 @@ impl Telling<'_> {
         let words = self.words;
         let with_votes = |id: &Id| format!("{} ({})", self.names.option(id), self.votes(votes_of(round, id)));
         let of = |key: &str, ids: &[Id]| {
-            let list = ids.iter().map(with_votes).collect::<Vec<_>>().join("; ");
-            (!ids.is_empty()).then(|| words.say(key, &Values::default().text("list", list)))
+            (!ids.is_empty())
+                .then(|| words.say(key, &Values::default().names("list", ids.iter().map(with_votes), words)))
         };
         let (with_quota, left): (Vec<Id>, Vec<Id>) =
             round.elected.iter().cloned().partition(|id| votes_of(round, id) >= round.quota);

@@ -51,7 +51,7 @@ pub(crate) fn days(record: &Record, words: &Words) -> String {
     match seconds.filter_map(|second| day_of(record, second)).max().filter(|day| *day != record.election.date) {
         Some(second) => {
             let second = numbers::date(second, words.language());
-            words.say("rounds-days", &Values::default().text("first", first).text("second", second))
+            words.say("list-and", &Values::default().text("first", first).text("last", second))
         }
         None => first,
     }

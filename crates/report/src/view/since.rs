@@ -78,7 +78,7 @@ fn of_contest(record: &Record, previous: &Previous, then: &PreviousContest, word
         let now = share(votes, seats, cast);
         SinceRow {
             name: names.option(id),
-            colour: colour_of(record, constituency, count, id),
+            colour: colour_of(record, contest, constituency, count, id),
             // Who has another name or identifier now may be the same: a dash says no more than that nothing is known.
             said: match before {
                 Some(before) => format!("{} → {now}", share(before.votes, before.seats, then.votes)),

@@ -47,14 +47,8 @@ fn led_to_second(
     words: &Words,
 ) -> Option<String> {
     let Outcome::Runoff { between } = &determination.outcome else { return None };
-    let second = rounds::held_after(record, first, &determination.constituency)?;
-    let values = Values::default().text("options", names.options(between));
-    Some(match rounds::day(record, first, words).zip(rounds::day(record, second, words)) {
-        Some((first, second)) => {
-            words.say("outcome-led-to-runoff-on", &values.text("first", first).text("second", second))
-        }
-        None => words.say("outcome-led-to-runoff", &values),
-    })
+    rounds::held_after(record, first, &determination.constituency)?;
+    Some(words.say("outcome-led-to-runoff", &names.several(between)))
 }
 
 /// Those who can win with the most votes so far.
@@ -81,7 +75,7 @@ pub(crate) fn lead(constituency: &Constituency, count: &Count, words: &Words) ->
     let equal: Vec<String> = ranked.iter().filter(|(_, votes)| *votes == most).map(|(id, _)| name(id)).collect();
     match ranked.get(1) {
         None => words.say("leads-alone", &values.text("leader", name(first))),
-        Some((_, votes)) if *votes == most => words.say("leads-equal", &values.text("options", equal.join(", "))),
+        Some((_, votes)) if *votes == most => words.say("leads-equal", &values.names("options", equal, words)),
         Some((second, votes)) => {
             let values = values.text("leader", name(first)).text("second", name(second));
             words.say("leads", &values.number("ahead", most - votes, words))

@@ -156,9 +156,9 @@ fn comparisons(run: &[Step], names: &Names, words: &Words) -> Table<ComparisonRo
         })
     });
     let bar = run.iter().find_map(|step| step.comparison).map(|comparison| wording::bar(comparison.bar, words));
-    let caption = bar.map(|bar| words.say("caption-bar", &Values::default().text("bar", bar))).unwrap_or_default();
     let regions = run.iter().any(|step| step.values.contains_key("region"));
-    let of = if regions { "column-region" } else { "column-list" };
+    let (of, caption) = if regions { ("column-region", "caption-regions") } else { ("column-list", "caption-bar") };
+    let caption = bar.map(|bar| words.say(caption, &Values::default().text("bar", bar))).unwrap_or_default();
     Table { citation: cited(run, words), of, caption, rows: rows.collect() }
 }
 

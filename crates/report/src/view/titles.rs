@@ -4,6 +4,7 @@
 
 use saylau_tally::election::{Constituency, Contest, ContestKind, Election, Round};
 use saylau_tally::law::Edition;
+use saylau_tally::outcome::Determination;
 use saylau_tally::text::{Id, Language, Text};
 use saylau_words::{Values, Words, wording};
 
@@ -101,6 +102,14 @@ pub(crate) fn constituency(constituency: &Constituency, words: &Words) -> String
         return words.say("constituency-number", &Values::default().text("number", name));
     }
     name.to_owned()
+}
+
+/// The names of the constituencies of some outcomes.
+pub(crate) fn constituencies<'r>(
+    outcomes: impl Iterator<Item = &'r (&'r Contest, &'r Determination)>,
+    words: &Words,
+) -> Vec<String> {
+    outcomes.filter_map(|(contest, one)| Some(constituency(contest.constituency(&one.constituency)?, words))).collect()
 }
 
 /// Where an outcome is: its constituency, with as much of its contest as tells it from others.

@@ -97,7 +97,7 @@ fn list(text: &mut String, heading: &str, lines: &[String]) {
 }
 
 /// The value of a parameter in words; numbers and fractions stay as they are.
-fn value(parameter: &Parameter, words: &Words) -> String {
+pub(crate) fn value(parameter: &Parameter, words: &Words) -> String {
     if parameter.value.starts_with(|first: char| first.is_ascii_digit()) {
         return parameter.value.clone();
     }

@@ -1,0 +1,94 @@
+//! How files are read, in two sentences for each table: where the votes are, and what the other columns are used for.
+
+use saylau_tally::message::{Message, say};
+
+use crate::shown::{Shown, cut, joined};
+use crate::{Role, told};
+
+/// A table with more columns of votes, or more that are not used, keeps a line for each.
+const MOST: usize = 6;
+
+/// The columns of a table, by their use.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Uses {
+    votes: Vec<Message>,
+    others: Vec<Message>,
+    unused: Vec<Message>,
+}
+
+impl Uses {
+    /// Each column comes with its header, and its roles in words. Nothing where a sentence could not name them all.
+    pub(crate) fn of<'h>(
+        columns: impl Iterator<Item = (&'h str, Vec<(Role, Message)>)>,
+        holds_votes: impl Fn(Role) -> bool,
+    ) -> Option<Self> {
+        let mut uses = Self { votes: Vec::new(), others: Vec::new(), unused: Vec::new() };
+        for (header, roles) in columns {
+            if header.is_empty() {
+                return None;
+            }
+            let quoted = say!("“{}”", cut(header));
+            match &roles[..] {
+                [] => uses.unused.push(quoted),
+                [(role, _)] if holds_votes(*role) => uses.votes.push(quoted),
+                // A documented header says its role itself.
+                [(role, _)] if *role != Role::Voter && header.eq_ignore_ascii_case(told::name(*role)) => {
+                    uses.others.push(Message::same(header));
+                }
+                _ => uses.others.push(say!("{quoted} ({})", joined(roles.into_iter().map(|(_, said)| said), ", "))),
+            }
+        }
+        ((1..=MOST).contains(&uses.votes.len()) && uses.unused.len() <= MOST).then_some(uses)
+    }
+
+    fn lines(&self, files: &[Message]) -> impl Iterator<Item = Message> {
+        let others = (!self.others.is_empty()).then(|| say!("Also used: {}.", joined(self.others.clone(), ", ")));
+        let (names, count) = (and(&self.unused), self.unused.len());
+        let unused = (count > 0).then(|| say!("{names} {count|is|are} not used."));
+        let rest: Vec<Message> = others.into_iter().chain(unused).collect();
+        let read = say!("Read {}: votes in {}.", and(files), and(&self.votes));
+        [read].into_iter().chain((!rest.is_empty()).then(|| joined(rest, " ")))
+    }
+}
+
+fn and(all: &[Message]) -> Message {
+    match all {
+        [first @ .., last] if !first.is_empty() => say!("{} and {}", joined(first.to_vec(), ", "), last),
+        _ => joined(all.to_vec(), ""),
+    }
+}
+
+impl Shown {
+    /// Lets the first `lines`, which show the columns of these `files`, be said in short.
+    pub(crate) fn shorten(&mut self, lines: usize, files: String, uses: Option<Uses>) {
+        if let Some(uses) = uses {
+            self.details.extend(0..lines);
+            self.tables.insert(0, (files, uses));
+        }
+    }
+
+    /// Adds a line that is left out in short.
+    pub(crate) fn add_detail(&mut self, line: Message) {
+        self.details.insert(self.lines.len());
+        self.lines.push(line);
+    }
+
+    /// The lines in short. Tables that are read alike share their sentences, unless a remark stands between them.
+    pub fn in_short(&self) -> Vec<Message> {
+        let mut said = Vec::new();
+        let mut alike: Option<(Vec<Message>, &Uses)> = None;
+        let ended = |alike: Option<(Vec<Message>, &Uses)>| {
+            alike.into_iter().flat_map(|(files, uses)| uses.lines(&files).collect::<Vec<_>>()).collect::<Vec<_>>()
+        };
+        for (at, line) in self.lines.iter().enumerate() {
+            match (self.tables.get(&at), &mut alike) {
+                (Some((file, uses)), Some((files, same))) if uses == *same => files.push(Message::same(file)),
+                (Some((file, uses)), _) => said.extend(ended(alike.replace((vec![Message::same(file)], uses)))),
+                (None, _) if self.details.contains(&at) => {}
+                (None, _) => said.extend(ended(alike.take()).into_iter().chain([line.clone()])),
+            }
+        }
+        said.extend(ended(alike));
+        said
+    }
+}

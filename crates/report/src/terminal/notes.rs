@@ -1,0 +1,91 @@
+//! What stands below a result in a terminal: the doubts of the law, what was assumed and found, and which law was applied.
+
+use saylau_record::record::Record;
+use saylau_tally::finding::{Code, Severity};
+use saylau_words::wording::{self, Names};
+use saylau_words::{Values, Words, citation};
+
+use crate::terminal::summary::law;
+use crate::view::{assumed, rounds, status, titles};
+
+/// So many places are named beside one doubt of the law.
+const PLACES: usize = 5;
+
+/// The notes, without those that `headline` has said.
+pub(super) fn lines(record: &Record, headline: &[String], words: &Words) -> Vec<String> {
+    let mut assumed = assumed::by_code(record, words);
+    let mut take = |code: Code| assumed.extract_if(.., |(other, _)| code.name() == *other).count() > 0;
+    let (paper, law_in_part) = (take(Code::BallotPaperAssumed), take(Code::LawNotAvailable));
+    let stations = assumed::stations(record)
+        .map(|stations| words.say("text-assumed-stations", &Values::default().number("stations", stations, words)));
+    let usual = paper.then(|| words.plain("text-assumed-paper")).into_iter().chain(stations);
+    let usual = usual.reduce(|first, last| {
+        words.say("text-assumed-both", &Values::default().text("first", first).text("last", last))
+    });
+    let usual = usual.map(|text| words.say("sentence", &Values::default().text("text", text)));
+    let others =
+        assumed.into_iter().map(|(_, line)| line).filter(|line| !headline.iter().any(|said| line.ends_with(said)));
+    let others: Vec<String> = others.map(|line| format!("  {line}")).collect();
+
+    let mut lines = flags(record, headline, words);
+    if usual.is_some() || !others.is_empty() {
+        let first = words.say("text-assumed", &Values::default().text("assumed", usual.unwrap_or_default()));
+        lines.push(first.trim_end().to_owned());
+    }
+    lines.extend(others);
+    lines.extend(found(record, words));
+    lines.extend(status::stations(record, words));
+    lines.extend(law(record, law_in_part, words));
+    lines
+}
+
+/// Each doubt of the law once, with its places where the election has several.
+fn flags(record: &Record, headline: &[String], words: &Words) -> Vec<String> {
+    let mut flags: Vec<(String, Vec<String>)> = Vec::new();
+    let is_alone = record.results.iter().flat_map(|result| &result.determinations).count() == 1;
+    for (_, contest, result) in rounds::in_order(record) {
+        let decided = result.determinations.iter();
+        for one in decided.filter(|one| record.progress_in(&contest.id, &one.constituency).is_none()) {
+            let names = Names::of(&record.election, &contest.id, &one.constituency, words);
+            for flag in &one.flags {
+                let said = wording::step(flag, &names, words);
+                if is_alone && headline.contains(&said) {
+                    continue;
+                }
+                let said = format!("{said} [{}]", citation::say(&flag.citation, words));
+                let place = titles::place(&record.election, contest, &one.constituency, words);
+                match flags.iter_mut().find(|(known, _)| *known == said) {
+                    Some((_, places)) => places.push(place),
+                    None => flags.push((said, vec![place])),
+                }
+            }
+        }
+    }
+    let line = |(said, places): (String, Vec<String>)| match places.get(..PLACES).unwrap_or(&places).join("; ") {
+        _ if is_alone => format!("! {said}"),
+        named if places.len() > PLACES => format!("! {named}; …: {said}"),
+        named => format!("! {named}: {said}"),
+    };
+    flags.into_iter().map(line).collect()
+}
+
+/// How many problems, warnings and notes there are, and how many rows are not counted; nothing where there are none.
+fn found(record: &Record, words: &Words) -> Option<String> {
+    let say =
+        |key: &str, found: u64| (found > 0).then(|| words.say(key, &Values::default().number("found", found, words)));
+    let (blocking, accepted) = record.findings.of_severity(Severity::Blocking);
+    let notes = record.findings.counts.iter().filter(|count| count.severity == Severity::Note);
+    let notes = notes.map(|count| count.found - assumed::told(&count.code, count.found)).fold(0, u64::saturating_add);
+    let accepted = say("found-accepted", accepted).map(|accepted| format!(" ({accepted})")).unwrap_or_default();
+    let found = [
+        say("found-blocking", blocking).map(|problems| problems + &accepted),
+        say("found-warning", record.findings.of_severity(Severity::Warning).0),
+        say("found-note", notes),
+    ];
+    let found: Vec<String> = found.into_iter().flatten().collect();
+    let found =
+        (!found.is_empty()).then(|| words.say("text-findings", &Values::default().names("found", found, words)));
+    let rows = record.findings.rows_set_aside;
+    let rows = (rows > 0).then(|| words.say("text-rows-not-counted", &Values::default().number("rows", rows, words)));
+    found.into_iter().chain(rows).reduce(|found, rows| format!("{found} {rows}"))
+}

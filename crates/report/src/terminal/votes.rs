@@ -1,0 +1,219 @@
+//! One ballot paper as a table: the votes, the ballots and the turnout, with a runoff beside its first round.
+
+use saylau_record::record::Record;
+use saylau_tally::count::{Account, Count};
+use saylau_tally::election::{Constituency, Contest, ContestKind};
+use saylau_tally::outcome::{Determination, Outcome};
+use saylau_tally::text::Id;
+use saylau_words::wording::{self, Names};
+use saylau_words::{Values, Words, numbers};
+
+use crate::terminal::summary::base;
+use crate::terminal::table::{self, Align};
+use crate::view::quorum::Quorum;
+use crate::view::ranked::Ranked;
+use crate::view::{accounts, contest, rounds};
+
+/// How many options of a ballot paper are listed without the steps, unless more have won.
+const LISTED: usize = 10;
+
+/// One round in one constituency, of which anything is counted.
+pub(super) struct Round<'r> {
+    record: &'r Record,
+    words: &'r Words,
+    pub(super) contest: &'r Contest,
+    pub(super) paper: &'r Constituency,
+    pub(super) of: &'r Determination,
+    pub(super) count: Count,
+    pub(super) names: Names<'r>,
+    /// Whether all its stations are in, so that the law has decided.
+    pub(super) is_whole: bool,
+}
+
+impl<'r> Round<'r> {
+    pub(super) fn new(
+        record: &'r Record,
+        contest: &'r Contest,
+        of: &'r Determination,
+        words: &'r Words,
+    ) -> Option<Self> {
+        let paper = contest.constituency(&of.constituency)?;
+        Some(Self {
+            count: accounts::with_voters(record, contest, paper)?,
+            names: Names::of(&record.election, &contest.id, &paper.id, words).short(),
+            is_whole: record.progress_in(&contest.id, &paper.id).is_none(),
+            record,
+            words,
+            contest,
+            paper,
+            of,
+        })
+    }
+
+    pub(super) fn votes(&self, id: &Id) -> Option<u64> {
+        let place = self.paper.options.iter().position(|option| option.id == *id)?;
+        self.count.votes.get(place).copied()
+    }
+
+    pub(super) fn ballots(&self) -> Option<u64> {
+        accounts::ballots(self.contest, &self.count)
+    }
+
+    fn quorum(&self) -> Option<Quorum> {
+        Quorum::of(self.of, &self.names, self.words).filter(|_| self.is_whole)
+    }
+
+    /// Where there is a quorum, the share that is held against it.
+    pub(super) fn turnout(&self) -> Option<String> {
+        self.quorum().map(|quorum| quorum.share).or_else(|| accounts::turnout(self.contest, &self.count, self.words))
+    }
+
+    /// How many votes it takes to win or to clear the threshold.
+    pub(super) fn least(&self) -> Option<u64> {
+        contest::bar(self.of).and_then(|comparison| comparison.bar.least(comparison.whole))
+    }
+
+    /// What the percentages are of.
+    fn whole(&self) -> u64 {
+        base(self.of).unwrap_or_else(|| self.count.votes_cast().unwrap_or(0))
+    }
+
+    fn number(&self, number: Option<u64>) -> String {
+        number.map(|number| numbers::whole(number, self.words.language())).unwrap_or_default()
+    }
+
+    fn share(&self, votes: Option<u64>) -> String {
+        votes.map(|votes| contest::share(votes, self.whole(), contest::bar(self.of), self.words)).unwrap_or_default()
+    }
+
+    fn order(&self) -> impl Iterator<Item = &'r Id> {
+        contest::ballot_order(self.paper, &self.count).into_iter().map(|index| &self.paper.options[index].id)
+    }
+
+    /// The figures below the votes, each with its key: a number, a share, or both.
+    fn accounts(&self) -> [(&'static str, [String; 2]); 5] {
+        let (ballots, spoilt) = (self.ballots(), self.count.account(Account::Invalid));
+        let votes = self.count.votes_cast().ok().filter(|_| ballots.is_none());
+        let of_all = spoilt.filter(|spoilt| *spoilt > 0 && ballots == Some(self.whole()));
+        let voters = if self.contest.kind == ContestKind::Senate { "text-electors" } else { "text-voters" };
+        [
+            ("text-votes", [self.number(votes), String::new()]),
+            ("text-spoilt", [self.number(spoilt), self.share(of_all)]),
+            ("text-ballots", [self.number(ballots), String::new()]),
+            (voters, [self.number(self.count.account(Account::OnList)), String::new()]),
+            ("column-turnout", [String::new(), self.turnout().unwrap_or_default()]),
+        ]
+    }
+
+    /// What became of an option. Who alone has won is said by the headline, unless there are other contests.
+    fn mark(&self, id: &Id, is_alone: bool) -> String {
+        let words = self.words;
+        match &self.of.outcome {
+            _ if !self.is_whole || self.names.are_answers() => String::new(),
+            Outcome::Elected { elected }
+                if elected.contains(id) && (elected.len() > 1 || !is_alone || wording::is_won_by_lot(self.of)) =>
+            {
+                words.plain("mark-elected")
+            }
+            Outcome::Runoff { between } if between.contains(id) && !is_alone => words.plain("mark-runoff"),
+            outcome @ Outcome::Seats { .. } => match contest::seats_of(outcome, id).filter(|list| list.seats > 0) {
+                Some(list) => {
+                    let seats = words.say("text-seats", &Values::default().number("seats", list.taken(), words));
+                    if list.vacant > 0 { format!("{seats}, {}", contest::vacant(list, words)) } else { seats }
+                }
+                None => {
+                    let lacks = self.least().zip(self.votes(id)).and_then(|(least, votes)| least.checked_sub(votes));
+                    let near = lacks.filter(|lacks| (1..=self.whole() / 100).contains(lacks));
+                    near.map(|votes| words.say("mark-short", &Values::default().number("votes", votes, words)))
+                        .unwrap_or_default()
+                }
+            },
+            _ => String::new(),
+        }
+    }
+
+    /// What the table needs said: the quorum, the votes that it takes, and what the percentages are of where that is not the last row.
+    fn sentences(&self, has_other_round: bool) -> Vec<String> {
+        let words = self.words;
+        let needed = match self.least() {
+            _ if !self.is_whole => None,
+            Some(least) if has_other_round && self.contest.first_round().is_none() => {
+                Some(words.say("text-first-round-needed", &Values::default().number("least", least, words)))
+            }
+            _ => contest::needed(self.contest, self.of, words)
+                .map(|needed| words.say("sentence", &Values::default().text("text", needed))),
+        };
+        let base = self.ballots().filter(|ballots| *ballots != self.whole()).map(|_| {
+            if has_other_round && self.contest.first_round().is_some() {
+                words.say("text-runoff-base", &Values::default().number("base", self.whole(), words))
+            } else {
+                contest::base_line(self.of, self.whole(), words)
+            }
+        });
+        self.quorum().map(|quorum| quorum.said).into_iter().chain(needed).chain(base).collect()
+    }
+
+    /// The name of the round, with its day.
+    fn heading(&self) -> String {
+        let round = self.words.plain(if self.contest.first_round().is_some() { "mark-runoff" } else { "round-first" });
+        let day = rounds::day(self.record, self.contest, self.words).map(|day| format!(", {day}"));
+        wording::capital(&round) + &day.unwrap_or_default()
+    }
+}
+
+/// The table of a ballot paper and the sentences below it; `rounds` has the deciding one first. With `all`, no option is left out.
+pub(super) fn lines(rounds: &[Round], is_alone: bool, all: bool) -> Vec<String> {
+    let Some(last @ Round { words, .. }) = rounds.first() else { return Vec::new() };
+    let ranked = Ranked::of(last.record, last.contest, last.of, words);
+    let mut options: Vec<&Id> = ranked.iter().flat_map(|ranked| &ranked.bars).map(|bar| &bar.id).collect();
+    for id in rounds.iter().flat_map(Round::order) {
+        if !options.contains(&id) {
+            options.push(id);
+        }
+    }
+    let mark = |id: &Id| match &ranked {
+        Some(ranked) => ranked.bars.iter().find(|bar| bar.id == *id).map(|bar| bar.mark.clone()).unwrap_or_default(),
+        None => last.mark(id, is_alone),
+    };
+    let winners = options.iter().rposition(|id| !last.mark(id, false).is_empty()).map_or(0, |place| place + 1);
+    let listed = winners.max(LISTED);
+    // One option takes no more room than the line that counts it.
+    let others = options.split_off(if all || options.len() <= listed + 1 { options.len() } else { listed });
+
+    let mut labels: Vec<(String, String)> = Vec::new();
+    let mut figures: Vec<Vec<Vec<String>>> = vec![Vec::new(); rounds.len()];
+    let mut add = |label: String, mark: String, cells: &dyn Fn(&Round) -> [String; 2]| {
+        if rounds.iter().any(|round| cells(round).iter().any(|cell| !cell.is_empty())) {
+            labels.push((label, mark));
+            figures.iter_mut().zip(rounds).for_each(|(rows, round)| rows.push(cells(round).into()));
+        }
+    };
+    for id in &options {
+        let named = rounds.iter().find(|round| round.paper.option(id).is_some()).unwrap_or(last);
+        add(named.names.option(id), mark(id), &|round| [round.number(round.votes(id)), round.share(round.votes(id))]);
+    }
+    let more = words.say("text-others", &Values::default().number("options", others.len() as u64, words));
+    add(more, String::new(), &|round| {
+        let votes = others.iter().filter_map(|id| round.votes(id)).reduce(u64::saturating_add);
+        [round.number(votes), round.share(votes)]
+    });
+    for (at, (key, _)) in last.accounts().iter().enumerate() {
+        add(words.plain(key), String::new(), &|round| round.accounts()[at].1.clone());
+    }
+
+    let headings: Vec<String> = match rounds {
+        [_] if last.contest.ranked_reading().is_some() => vec![words.plain("ranked-first-preferences")],
+        [_] => Vec::new(),
+        _ => rounds.iter().map(Round::heading).collect(),
+    };
+    let blocks: Vec<Vec<String>> = figures.iter().map(|rows| table::lines(rows, &[Align::Right; 2])).collect();
+    let head = (!headings.is_empty()).then(|| [String::new()].into_iter().chain(headings).collect());
+    let rows = labels.into_iter().enumerate().map(|(at, (label, mark))| {
+        [format!("  {label}")].into_iter().chain(blocks.iter().map(|block| block[at].clone())).chain([mark]).collect()
+    });
+    let mut lines =
+        table::lines(&head.into_iter().chain(rows).collect::<Vec<_>>(), &vec![Align::Left; rounds.len() + 2]);
+    let sentences: Vec<String> = rounds.iter().rev().flat_map(|round| round.sentences(rounds.len() > 1)).collect();
+    lines.extend((!sentences.is_empty()).then(|| sentences.join(" ")));
+    lines
+}
