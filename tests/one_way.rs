@@ -147,21 +147,45 @@ fn the_reading_says_what_it_rests_on() {
     for line in [
         "   3  registered    voters on the list     1900; 1990; 1500",
         "   8  Farmers       votes for this choice  140; 137; 150",
-        "Figures checked: the votes add up to the ballots in 4 of 4 places.",
-        "Contests assumed: 2, told apart by “constituency”, added up over “station” (4: 101, 102, 201, …).",
+        "The votes add up to the ballots in 4 of 4 places.",
+        "Assumed: 2 results, one for each “constituency”, added up over “station” (101, 102, 201 and 1 more).",
         "  All have the same choices. One result for all: --column place=constituency",
     ] {
         assert!(wide.lines().any(|shown| shown == line), "{line}\n{wide}");
     }
     let long = on("councils.csv", COUNCILS, "tally", &[]).stderr;
     for line in [
-        "      not counted: 4 seats",
-        "Figures assumed: no totals or percentages in the file confirm them.",
-        "Contests assumed: one, added up over “town” (3: Ashby, Brook, Carwell).",
+        "      column 4 “seats” is not counted",
+        "No totals or percentages in the file confirm the votes.",
+        "Assumed: one result, added up over “town” (Ashby, Brook, Carwell).",
         "  A result for each “town”: --column contest=town",
     ] {
         assert!(long.lines().any(|shown| shown == line), "{line}\n{long}");
     }
+}
+
+#[test]
+fn a_column_that_is_used_is_shown_with_its_role_and_its_position() {
+    let ranked = "Rank 1,Rank 2,Count\nAsh,Birch,8\nBirch,Ash,6\nCedar,Birch,3\n";
+    let read = json(&on("r.csv", ranked, "tally", &["--json"]));
+    let column = &read["reading"]["columns"][0];
+    assert_eq!(
+        (&column["header"], &column["position"], &column["role"]),
+        (&"Count".into(), &3.into(), &"weight".into())
+    );
+    let shown = on("r.csv", ranked, "inspect", &[]).stdout;
+    assert!(shown.contains("   3  Count  how many ballots") && !shown.contains("not counted"), "{shown}");
+}
+
+#[test]
+fn a_question_about_a_column_has_its_answers_and_one_line_of_advice() {
+    let asked = on("abc.csv", "a,b,c\n1,Ann,Red\n2,Ann,Blue\n3,Ben,Blue\n4,Ann,Red\n5,Ann,Blue\n", "tally", &[]).stderr;
+    let wanted = "abc.csv: Which column holds the votes? [several-readings]
+  --reading 1    “b”: Ann 4, Ben 1
+  --reading 2    “c”: Blue 3, Red 2
+Add one of these, or name another column with --column choice=N.
+";
+    assert!(asked.ends_with(wanted), "{asked}");
 }
 
 #[test]
@@ -171,7 +195,7 @@ fn the_options_that_are_shown_give_the_same_count_and_leave_nothing_assumed() {
         let options = guessed.stderr.lines().find_map(|line| line.strip_prefix("As options: ")).unwrap();
         let told = on("t.csv", text, "tally", &[&["--json"], &options.split(' ').collect::<Vec<_>>()[..]].concat());
         assert_eq!(json(&told)["contests"], json(&guessed)["contests"], "{options}");
-        assert!(told.stderr.contains("\nContests: ") && !told.stderr.contains("holds if"), "{}", told.stderr);
+        assert!(told.stderr.contains("\nThis gives ") && !told.stderr.contains("holds if"), "{}", told.stderr);
     }
 }
 
@@ -187,7 +211,7 @@ fn a_choice_that_a_person_names_is_never_taken_for_the_sum_of_the_others() {
 fn an_assumption_about_contests_stays_beside_the_outcome() {
     let scratch = tempfile::tempdir().unwrap();
     let page = scratch.path().join("result.html");
-    let said = "This outcome holds if the 3 places in “town” are one contest";
+    let said = "This outcome holds if the 3 places in “town” vote together";
     let run = on("councils.csv", COUNCILS, "tally", &[&RULE[..], &["--page", page.to_str().unwrap()]].concat());
     assert!(run.stdout.contains(&format!("Labour is elected.\n{said}")), "{}", run.stdout);
     assert!(fs::read_to_string(page).unwrap().contains(&format!("<p class=\"stand\">{said}")));

@@ -188,6 +188,45 @@ fn flat_json_lines_are_a_table() {
 }
 
 #[test]
+fn a_mistake_in_json_lines_is_reported_in_its_own_line() {
+    let ballot = |(number, name)| format!("{{\"ballot\": {number}, \"choice\": \"{name}\"}}\n");
+    let ballots = [(1, "Ash"), (2, "Ash"), (1, "Elm"), (4, "Elm"), (5, "Ash")].map(ballot).concat();
+    let said = Election::of(&MAJORITY, &ballots).certify(&[]).run;
+    let said = said.stdout + &said.stderr;
+    assert!(said.contains("a.csv:3") && said.contains("the first time is at a.csv:1."), "{said}");
+
+    let row = |(station, ash)| format!("{{\"station\": {station}, \"Ash\": {ash}, \"Elm\": 3}}\n");
+    let totals = [(1, "5"), (2, "7"), (3, "\"x7\""), (4, "6"), (5, "9")].map(row).concat();
+    let said = Election::of(&MAJORITY, &totals).certify(&[]).run;
+    let said = said.stdout + &said.stderr;
+    assert!(said.contains("a.csv:3") && !said.contains("a.csv:4") && !said.contains("figures.csv"), "{said}");
+}
+
+#[test]
+fn a_mistake_in_an_option_names_the_option() {
+    let table = "station,Ash,Elm,Fir\n1,10,9,8\n2,7,6,5\n";
+    let ballots = "ballot,choice\n1,Ash\n2,Ash\n3,Elm\n";
+    let runoff =
+        |first| Election::of(&PRESIDENT, first).and("--second-round=b.csv", "station,Ash,Elm\n1,14,9\n2,9,8\n");
+    let listed = Election::of(&LISTS, ballots).and("--candidates=c.csv", "name,registered\nAsh,0\nElm,1\n");
+    for (election, options, text) in [
+        (runoff(table), &["--second-date=1998-12-01"][..], "--second-date 1998-12-01 is before --date 1999-01-10"),
+        (runoff("station,Ash,Elm\n1,10,2\n2,7,1\n"), &["--second-date=1999-01-24"], "leave out --second-round"),
+        (Election::of(&SHARES, table), &["--threshold=120"], "`--threshold 120`: a share cannot be more"),
+        (Election::of(&MAJORITY, ballots), &["--threshold=half"], "`--threshold half`: "),
+        (Election::of(&[LISTS[0], "--date=2027-01-10"], ballots), &[], "set --kind kurultai-list, or"),
+        (Election::of(&SENATE, ballots), &["--voters=10", "--present=12"], "`--present 12`: 12 electors are present"),
+        (Election::of(&PRESIDENT, ballots), &["--title= "], "`--title "),
+        (Election::of(&PRESIDENT, ballots), &["--id="], "`--id "),
+        (Election::of(&PRESIDENT, ballots), &["--same=Ash=Elm", "--same=Elm=Ash"], "`--same "),
+        (listed, &[], "c.csv: the places of registration"),
+    ] {
+        let said = election.asks(options, text);
+        assert!(!said.contains("election.toml"), "{said}");
+    }
+}
+
+#[test]
 fn no_more_people_vote_than_may() {
     let table =
         "station,registered,Ash,Elm,invalid\n11,840,301,352,6\n12,910,322,371,4\n13,415,512,88,3\n14,770,280,333,7\n";

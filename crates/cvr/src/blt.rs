@@ -113,7 +113,7 @@ fn contest(lines: &[Line], candidates: usize) -> Result<Contest, Why> {
     }
     let own: BTreeSet<&String> = names.iter().take(candidates).filter(|name| !name.is_empty()).collect();
     if own.len() < candidates || candidates == 0 {
-        let what = say!("the file has {candidates} candidates, and not as many different names");
+        let what = say!("the file has {candidates} {candidates|candidate|candidates}, and not as many different names");
         return Err((
             what,
             say!("after this line, write each name in a line of its own, in the order of their numbers"),

@@ -31,6 +31,11 @@ fn is(header: &str, word: &str) -> bool {
     header.trim().eq_ignore_ascii_case(word)
 }
 
+/// Whether the column with this header says how many ballots a row stands for.
+pub(crate) fn is_count(header: &str) -> bool {
+    is(header, COUNT)
+}
+
 /// Whether a text is such a table: by the name of its first column, or by its ranks, or by what stands for no choice in its `rows`.
 pub(crate) fn is_one(beginning: &[Vec<String>], rows: impl Fn() -> Vec<Vec<String>>) -> bool {
     let Some(header) = beginning.first() else { return false };
@@ -161,7 +166,7 @@ pub(crate) fn read(header: &[Vec<String>], mut sheet: Sheet, rest: Rows, take: &
     for ((contest, cells), met) in contests.iter_mut().zip(&mut cells).zip(met) {
         cells.meet(contest, met);
     }
-    let count = header.iter().position(|header| is(header, COUNT));
+    let count = header.iter().position(|header| is_count(header));
     take.begin(&sheet, &members)?;
     let mut papers = Papers::new(of_contests.iter().copied());
     rest.read(&mut sheet, (papers.columns(), count.as_slice()), take, |row: &Row, take: &mut dyn Take| {

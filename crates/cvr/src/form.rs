@@ -116,7 +116,8 @@ impl<'f> Reader<'f> {
         let own = form.voter.iter().chain(form.weight.iter().map(|weight| &weight.column)).map(|column| column.0);
         let last = form.questions.iter().flat_map(Question::positions).chain(own).max().unwrap_or(0);
         if last >= names.len() {
-            let message = say!("the form is read from column {}, and the file has {} columns", last + 1, names.len());
+            let message =
+                say!("the form is read from column {}, and the file has {} {1|column|columns}", last + 1, names.len());
             return Err(Error::new(ErrorKind::ColumnMissing, bytes.path.as_str(), message));
         }
         let meanings = |question: &'f Question| {

@@ -89,6 +89,12 @@ pub enum System {
 }
 
 impl System {
+    /// Whether a column with this header says how many ballots a row stands for.
+    #[doc(hidden)]
+    pub fn counts_ballots_in(self, header: &str) -> bool {
+        self == Self::Ess && ess::is_count(header)
+    }
+
     /// Its name for people.
     pub fn name(self) -> &'static str {
         match self {

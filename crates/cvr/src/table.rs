@@ -153,7 +153,7 @@ fn every_title_is_whole(path: &str, rows: &[Vec<String>]) -> Result<(), Error> {
     if named <= most {
         return Ok(());
     }
-    let message = say!("the header has {named} cells, and no row has more than {most}");
+    let message = say!("the header has {named} {named|cell|cells}, and no row has more than {most}");
     Err(Error::new(ErrorKind::Setting, path, message)
         .help(say!("a title with a comma in it belongs in quotes: \"Levy, 2 mills\"")))
 }

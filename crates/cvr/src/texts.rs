@@ -1,9 +1,9 @@
 //! What this crate says of mistakes: in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
-    "the header has {named} cells, and no row has more than {most}"
+    "the header has {named} {named|cell|cells}, and no row has more than {most}"
         "тақырып жолында {named} ұяшық бар, ал бірде-бір жолда {most} ұяшықтан артық жоқ"
-        "в заголовке {named} ячеек, а ни в одной строке нет больше {most}"
+        "в заголовке {named} {named|ячейка|ячейки|ячеек}, а ни в одной строке нет больше {most}"
     "a title with a comma in it belongs in quotes: \"Levy, 2 mills\""
         "үтірі бар атау тырнақшаға алынуы керек: \"Levy, 2 mills\""
         "название с запятой нужно взять в кавычки: \"Levy, 2 mills\""
@@ -34,9 +34,9 @@ saylau_tally::message::texts! {
     "the ballots have no end"
         "бюллетеньдердің соңы жоқ"
         "у бюллетеней нет конца"
-    "the file has {candidates} candidates, and not as many different names"
+    "the file has {candidates} {candidates|candidate|candidates}, and not as many different names"
         "файлда {candidates} кандидат бар, ал әртүрлі есім одан аз"
-        "кандидатов в файле {candidates}, а разных имён меньше"
+        "в файле {candidates} {candidates|кандидат|кандидата|кандидатов}, а разных имён меньше"
     "after this line, write each name in a line of its own, in the order of their numbers"
         "осы жолдан кейін әр есімді нөмір ретімен жеке жолға жазыңыз"
         "после этой строки запишите каждое имя в отдельной строке, по порядку номеров"
@@ -91,7 +91,7 @@ saylau_tally::message::texts! {
     "the entity `&{name};` is not known"
         "`&{name};` мәні белгісіз"
         "сущность `&{name};` неизвестна"
-    "the form is read from column {}, and the file has {} columns"
+    "the form is read from column {}, and the file has {} {1|column|columns}"
         "сауалнама {}-бағаннан оқылады, ал файлда {} баған бар"
-        "форма читается из столбца {}, а столбцов в файле {}"
+        "форма читается из столбца {}, а в файле {} {1|столбец|столбца|столбцов}"
 }

@@ -49,7 +49,7 @@ pub(super) fn read(file: &ElectionFile, format: &Spanned<CommissionFormat>) -> R
         None => majority,
         Some(number) if (majority..=all).contains(number.get_ref()) => *number.get_ref(),
         Some(number) => {
-            let message = say!("`must_sign` cannot be {} of {all} members", number.get_ref());
+            let message = say!("`must_sign` cannot be {} of {all} {all|member|members}", number.get_ref());
             let help = say!(
                 "write a number from {majority} to {all}: a decision takes a majority of all members (Law on Elections, Art. 20)"
             );
@@ -60,7 +60,7 @@ pub(super) fn read(file: &ElectionFile, format: &Spanned<CommissionFormat>) -> R
     // A commission that has no keys at all is only named; one that has some, but too few, is a mistake that would be found too late.
     if keys > 0 && u64::try_from(keys).unwrap_or(u64::MAX) < must_sign {
         let span = format.must_sign.as_ref().map_or(at, Spanned::span);
-        let message = say!("{must_sign} members must sign, and only {keys} of {all} have a key");
+        let message = say!("{must_sign} members must sign, and only {keys} of {all} {keys|has|have} a key");
         return Err(file.complain(span, message).help(say!("add the keys of the other members")));
     }
     Ok(Commission { name, members, must_sign })

@@ -197,7 +197,9 @@ fn announced_regions(file: &ElectionFile, format: &ContestFormat) -> Result<Opti
     let Some(announced) = &format.announced_regions else { return Ok(None) };
     let AnnouncedRegionsFormat { with_majority, of, source } = announced.get_ref();
     if with_majority.get_ref() > of {
-        return Err(file.complain(with_majority.span(), say!("of {of} regions not so many can have a majority")));
+        return Err(
+            file.complain(with_majority.span(), say!("of {of} {of|region|regions} not so many can have a majority"))
+        );
     }
     let source = file.statement(&say!("source"), source)?;
     Ok(Some(AnnouncedRegions { with_majority: *with_majority.get_ref(), of: *of, source }))

@@ -390,15 +390,18 @@ impl ElectionFile {
             return Ok(Some(*stated.get_ref()));
         }
         if of_regions.len() < format.region.len() {
-            let message =
-                say!("{} of {} regions say how many stations they have", of_regions.len(), format.region.len());
+            let message = say!(
+                "{} of {} regions {0|says how many stations it has|say how many stations they have}",
+                of_regions.len(),
+                format.region.len()
+            );
             return complain(message, say!("say it of every region, or of all together before the first region"));
         }
         let sum = of_regions.iter().try_fold(0_u64, |sum, stations| sum.checked_add(*stations.get_ref()));
         match (sum, &format.stations) {
             (None, _) => complain(say!("the stations of the regions have no sum"), say!("correct the numbers")),
             (Some(sum), Some(stated)) if sum != *stated.get_ref() => complain(
-                say!("the regions have {sum} stations together, not {}", stated.get_ref()),
+                say!("the regions have {sum} {sum|station|stations} together, not {}", stated.get_ref()),
                 say!("correct the number that is wrong"),
             ),
             (Some(sum), _) => Ok(Some(sum)),
@@ -411,7 +414,7 @@ impl ElectionFile {
         match stations {
             Some(stations) if *reported.get_ref() <= stations => Ok(Some(*reported.get_ref())),
             Some(stations) => {
-                let message = say!("{} stations cannot have reported of {stations}", reported.get_ref());
+                let message = say!("{} {0|station|stations} cannot have reported of {stations}", reported.get_ref());
                 Err(self.complain(reported.span(), message).help(say!("correct the numbers")))
             }
             None => Err(self

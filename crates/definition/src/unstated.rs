@@ -32,7 +32,7 @@ pub(super) fn read(file: &ElectionFile, contest: &ContestFormat) -> Result<Unsta
         }
         if let Some(entitled) = constituency.entitled.filter(|entitled| *entitled < present) {
             return Err(file
-                .complain(written.span(), say!("more electors are present than there are: {present} of {entitled}"))
+                .complain(written.span(), say!("{present} {present|elector is|electors are} present, but there {entitled|is|are} only {entitled}"))
                 .help(say!("correct the number that is wrong")));
         }
         unstated.present.push((file.id(&constituency.id)?, present, written.span()));

@@ -29,7 +29,7 @@ pub(crate) fn present(scope: &Scope, assembled: &mut Assembled) -> Result<(), Er
             }
             let stated = sitting.count.count.accounts.get_or_insert(Account::Present, of_station(*present)).sum;
             if stated != *present {
-                let message = say!("the files state another number of electors present: {stated}");
+                let message = say!("the files say that {stated} {stated|elector was|electors were} present");
                 return Err(scope.file.complain(span.clone(), message).help(say!("correct the number that is wrong")));
             }
         }

@@ -153,6 +153,11 @@ impl Export {
         self.parts.iter().flat_map(|part| part.paths.iter().cloned())
     }
 
+    /// Where a member stands among all columns of its file. Both positions begin with 1.
+    pub(crate) fn position_in_file(&self, member: usize) -> usize {
+        self.parts[0].sums.members.get(member - 1).map_or(member, |at| at + 1)
+    }
+
     /// Whether it lists ballots without their votes, as voting systems do beside their records.
     pub(crate) fn lacks_votes(&self) -> bool {
         let mut reader = ReaderBuilder::new().from_reader(&self.members[0].1[..]);
@@ -212,7 +217,10 @@ impl Export {
         for told in choices.told() {
             let name = told.columns.trim();
             let is_contest = self.contests.iter().any(|contest| contest.name == name);
-            match (told.role, told.find(&names)) {
+            // A position is that in the file, as it is shown.
+            let member = |at: &usize| self.parts[0].sums.members.iter().position(|member| member == at);
+            let in_file = told.find(&sheet).ok().and_then(|columns| columns.iter().map(member).collect());
+            match (told.role, in_file.map_or_else(|| told.find(&names), Ok)) {
                 (Role::Choice, _) if is_contest => picked.push(name),
                 (Role::Beside, _) if is_contest => self.contests.retain(|contest| contest.name != name),
                 // A status may stand among the contests.

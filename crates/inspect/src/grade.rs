@@ -17,9 +17,6 @@ use crate::shown::{self, column_word, joined, plain};
 use crate::taken::Taken;
 use crate::{DraftChoices, DraftKind, Role};
 
-/// So many places of an assumption are named.
-const NAMED: usize = 3;
-
 /// Whether the file's own sums confirm the votes.
 pub(crate) fn figures(taken: &Taken, counted: Option<&Loaded>) -> Message {
     let stations = || counted.into_iter().flat_map(|loaded| &loaded.counts).flat_map(|count| &count.stations);
@@ -30,17 +27,17 @@ pub(crate) fn figures(taken: &Taken, counted: Option<&Loaded>) -> Message {
     let misfit = taken.reading.misfit.is_some() || taken.contests().any(|contest| contest.misfit().is_some());
     // One station in fifty may be wrong, and is reported.
     if all > 0 && 50 * confirmed >= 49 * all {
-        say!("Figures checked: the votes add up to the ballots in {confirmed} of {all} places.")
+        say!("The votes add up to the ballots in {confirmed} of {all} {all|place|places}.")
     } else if misfit {
-        say!("Figures assumed: a total in the file is not the sum of its rows.")
+        say!("A total in the file is not the sum of its rows.")
     } else if !taken.kept().totals.is_empty() || taken.contests().all(has_total) {
-        say!("Figures checked: the votes add up to the totals in the file.")
+        say!("The votes add up to the totals in the file.")
     } else if let Some(shares) = taken.reading.percentages(taken.table) {
-        plain(&say!("Figures checked: the votes give the percentages in “{}”.", shares.name))
+        plain(&say!("The votes agree with the percentages in “{}”.", shares.name))
     } else if confirmed > 0 {
-        say!("Figures assumed: the votes add up to the ballots in only {confirmed} of {all} places.")
+        say!("The votes add up to the ballots in only {confirmed} of {all} places.")
     } else {
-        say!("Figures assumed: no totals or percentages in the file confirm them.")
+        say!("No totals or percentages in the file confirm the votes.")
     }
 }
 
@@ -116,28 +113,29 @@ fn places<'t>(taken: &Taken, column: &'t Column) -> Vec<&'t str> {
 pub(crate) fn contests(taken: &Taken, choices: &DraftChoices) -> Vec<Message> {
     let contests = Contests::of(taken, choices);
     let Contests { count, apart, over, is_said } = &contests;
+    if *count == 1 && over.is_empty() {
+        return Vec::new();
+    }
     let over_one = |column: &&Column| {
         let places = places(taken, column);
-        let named: Vec<&str> =
-            places.iter().copied().take(NAMED).chain((places.len() > NAMED).then_some("…")).collect();
-        say!("{} ({}: {})", headed(&[column]), places.len(), named.join(", "))
+        say!("{} ({})", headed(&[column]), shown::first_few(&places))
     };
     let how_many = match (count, apart.is_empty()) {
-        (1, _) => say!("one"),
-        (_, true) => say!("{count}, side by side"),
-        _ => say!("{count}, told apart by {}", headed(apart)),
+        (1, _) => say!("one result"),
+        (_, true) => say!("{count} {count|result|results} side by side"),
+        _ => say!("{count} {count|result|results}, one for each {}", headed(apart)),
     };
     let by_law = choices.kind.in_constituencies()
         && *count == 1
         && over.first().is_some_and(|first| first.header == Some(Header::Contest));
     let (how_many, over) =
-        if by_law { (say!("one for each {}", over_one(&over[0])), &over[1..]) } else { (how_many, &over[..]) };
+        if by_law { (say!("a result for each {}", over_one(&over[0])), &over[1..]) } else { (how_many, &over[..]) };
     let added = (!over.is_empty()).then(|| say!("added up over {}", joined(over.iter().map(over_one), ", ")));
     let what = joined([how_many].into_iter().chain(added), ", ");
     if *is_said {
-        return vec![plain(&say!("Contests: {what}."))];
+        return vec![plain(&say!("This gives {what}."))];
     }
-    let mut lines = vec![say!("Contests assumed: {what}.")];
+    let mut lines = vec![say!("Assumed: {what}.")];
     lines.extend(strangers(taken, over).map(|warning| say!("  {warning}")));
     lines.extend(contests.each(taken).map(|option| say!("  A result for each {}: {option}", headed(&over[..1]))));
     let papers: BTreeSet<Vec<u32>> =
@@ -172,8 +170,12 @@ fn strangers(taken: &Taken, over: &[&Column]) -> Option<Message> {
             (held, all) = (held + if stands { u128::from(*votes) } else { 0 }, all + u128::from(*votes));
         }
     }
-    (4 * held < 3 * all)
-        .then(|| say!("Only {everywhere} of the {choices} choices have votes in nearly every {}.", headed(&[column])))
+    (4 * held < 3 * all).then(|| {
+        say!(
+            "Only {everywhere} of the {choices} choices {everywhere|has|have} votes in nearly every {}.",
+            headed(&[column])
+        )
+    })
 }
 
 /// What stays beside the outcome, where nobody said how the rows make contests. The report knows such a condition by its first words.
@@ -184,19 +186,19 @@ pub(crate) fn assumed_contests(taken: &Taken, choices: &DraftChoices) -> Option<
         _ if *is_said => return None,
         (Some(first), Some(option)) if *count == 1 => {
             say!(
-                "this outcome holds if the {} places in {} are one contest; for a result in each, add {option}",
+                "this outcome holds if the {} places in {} vote together; for a result in each, add {option}",
                 places(taken, first).len(),
                 headed(&[first])
             )
         }
         (Some(first), Some(option)) => {
             say!(
-                "these outcomes hold if each contest is added up over {}; for a result in each place, add {option}",
+                "these outcomes hold if votes are added up over {}; for a result in each place, add {option}",
                 headed(&[first])
             )
         }
         _ if *count > 1 && !apart.is_empty() => {
-            say!("these outcomes hold if {} tells {count} contests apart", headed(apart))
+            say!("these outcomes hold if {} names {count} separate votes", headed(apart))
         }
         _ => return None,
     };

@@ -269,7 +269,12 @@ fn of_markup(path: &InputPath) -> Inspected {
 
 fn of_export(export: Export) -> Inspected {
     let ((columns, matrix), paths) = (export.columns(), export.paths().collect::<Vec<_>>());
-    let (roles, Export { system, contests, mut files, .. }) = (export::roles(&export, &columns), export);
+    let (mut roles, Export { system, contests, mut files, .. }) = (export::roles(&export, &columns), export);
+    for (column, (role, _)) in columns.iter().zip(&mut roles.columns) {
+        if system.counts_ballots_in(&column.header) {
+            *role = Role::Weight;
+        }
+    }
     for (file, path) in files.iter_mut().zip(&paths).filter(|(file, _)| file.sha256.is_none()) {
         file.sha256 = path.sha256().ok();
     }

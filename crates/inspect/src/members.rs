@@ -54,7 +54,7 @@ impl Members {
         let (members, keys) = (all.len() as u64, all.iter().filter(|member| !member.key.is_empty()).count() as u64);
         let must_sign = Commission::majority(members);
         if (1..must_sign).contains(&keys) {
-            let why = say!("{must_sign} members must sign, and only {keys} of {members} have a key");
+            let why = say!("{must_sign} members must sign, and only {keys} of {members} {keys|has|have} a key");
             return Err(list.wrong(why, say!("add the keys of other members, or leave all keys out and sign on paper")));
         }
         Ok(Self { title: list.title, all })

@@ -46,7 +46,7 @@ pub(crate) fn answered<'t>(
             let others = (2_usize..)
                 .zip(&readings[1..])
                 .map(|(number, other)| say!(" ({}: {})", format!("--reading {number}"), other.says));
-            let taken = (readings.len() > 1).then(|| say!(" Taken: {}", readings[0].says));
+            let taken = (readings.len() > 1).then(|| say!(" Counted so: {}", readings[0].says));
             let doubt = joined([text].into_iter().chain(taken).chain(others), "");
             let mut reading = readings.swap_remove(0);
             reading.notes.insert(0, doubt);
@@ -129,7 +129,7 @@ fn of_contest<'t>(verdict: Verdict<'t>, name: &str) -> Result<Verdict<'t>, Draft
     })
 }
 
-/// The question with the name of its `check`, its readings, the likeliest of them in full, and the way out.
+/// The question with the name of its `check`, its readings, and the way out.
 pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices: &DraftChoices) -> DraftError {
     let table = &open.table;
     let has = |kind: Kind| table.columns.iter().any(|column| column.kind == kind && !column.coded());
@@ -152,16 +152,25 @@ pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices
     // The numbers stay as they are, for scripts have them.
     let offered: Vec<(usize, Reading)> =
         (1..).zip(question.readings).filter(|(_, reading)| holds(open, reading)).collect();
+    // The answers differ in the column alone, so its name says all.
+    let are_columns = check == SEVERAL_READINGS && offered.iter().all(|(_, reading)| reading.facts.ballots);
+    let says = |reading: &Reading| match table.at(&reading.roles.choices)[..] {
+        [column] if are_columns => say!("“{}”", column.name),
+        _ => reading.says.clone(),
+    };
     let mut lines: Vec<Message> = offered
         .iter()
         .map(|(number, reading)| {
-            say!("  --reading {number}    {}: {}", plain(&reading.says), plain(&reading.leaders()))
+            say!("  --reading {number}    {}: {}", plain(&says(reading)), plain(&reading.leaders()))
         })
         .collect();
     lines.extend(crate::totals::joined::way_out(open));
-    lines.push(Message::default());
-    match offered.into_iter().next() {
-        Some((number, reading)) => lines.extend(shown::offered(&Taken::new(open, reading, false), number, choices)),
+    // The columns matter where a single answer is to be confirmed, or none is offered.
+    let is_choice = offered.len() > 1;
+    lines.extend((!is_choice).then(Message::default));
+    match offered.into_iter().next().map(|(number, reading)| (number, Taken::new(open, reading, false))) {
+        Some((_, taken)) if is_choice => lines.push(shown::advice(&taken, choices)),
+        Some((number, taken)) => lines.extend(shown::offered(&taken, number, choices)),
         None if table.columns.iter().all(|column| column.kind != Kind::Figure) => {
             lines.extend(shown::bare(open));
             lines.push(say!("If each row is a ballot, add --column choice=N. Otherwise no option can settle this: no column holds whole numbers of votes."));
@@ -245,9 +254,9 @@ fn another_table(taken: &Taken) -> Option<DraftError> {
     let ((file, line), text) = (taken.table.place(line), row.text.trim().chars().take(SHOWN).collect::<String>());
     Some(DraftError::Unclear {
         file: taken.open.files[file].name.clone(),
-        question: plain(&say!("Another table begins at line {line}: “{text}”. Are its votes of another contest?")),
+        question: plain(&say!("Another table begins at line {line}: “{text}”. Are its votes for another election?")),
         readings: say!(
-            "\n  No option can settle this. Save each table as a file of its own, and count them one at a time, or together if they are of one contest."
+            "\n  No option can settle this. Save each table as a file of its own, and count them one at a time, or together if they are of one election."
         ),
     })
 }

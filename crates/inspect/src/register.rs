@@ -64,7 +64,7 @@ impl Register {
         let counted = Groups::by(&results.table.at(&results.station), results.table.rows()).count();
         let stations = self.stations;
         (self.constituency.is_none() && counted < stations && results.contests().count() > 1 && results.shares_no_station())
-            .then(|| say!("only {counted} of the register's {stations} stations have figures; the others are taken to be of other constituencies"))
+            .then(|| say!("only {counted} of the register's {stations} stations {counted|has|have} figures; the others are of other constituencies"))
     }
 
     pub(crate) fn roles(&self, width: usize) -> Roles {

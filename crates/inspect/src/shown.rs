@@ -110,18 +110,31 @@ pub(crate) fn counted(taken: &Taken, counted: Option<&Loaded>, choices: &DraftCh
 
 /// The reading of this `number` among those of a question.
 pub(crate) fn offered(taken: &Taken, number: usize, choices: &DraftChoices) -> Vec<Message> {
-    let mut lines = vec![say!("Reading {number} in full:")];
+    let mut lines = vec![say!("With --reading {number} the columns are:")];
     lines.extend(columns(&of_table(taken.open, Some(&taken.roles()))));
     lines.extend(grade::contests(taken, choices));
     lines.push(match options(taken, choices) {
         Some(options) => {
-            say!("As options: {options}\nIf no reading is right, change these options and add them to the command.")
+            say!("As options: {options}\nIf that is wrong, change these options and add them to the command.")
         }
         None => say!(
-            "If no reading is right, name the columns with --column, or describe the file as docs/guides/describing.md shows."
+            "If no answer is right, name the columns with --column, or describe the file as docs/guides/describing.md shows."
         ),
     });
     lines
+}
+
+/// What to do about a question whose answers say enough. `taken` is the likeliest of them.
+pub(crate) fn advice(taken: &Taken, choices: &DraftChoices) -> Message {
+    match options(taken, choices) {
+        _ if taken.reading.facts.ballots => say!("Add one of these, or name another column with --column choice=N."),
+        Some(options) => {
+            say!("Add one of these, or name the columns yourself; the first answer reads them as {options}")
+        }
+        None => say!(
+            "If no answer is right, name the columns with --column, or describe the file as docs/guides/describing.md shows."
+        ),
+    }
 }
 
 /// The columns of a table that has no reading.
@@ -134,7 +147,8 @@ pub(crate) fn register(open: &OpenTable, register: &Register) -> Shown {
     Shown::of_columns(first, of_table(open, Some(&register.roles(open.headers.len()))))
 }
 
-pub(crate) fn export(export: &Export, members: &Members) -> Shown {
+/// `used_as` gives the role of a column, 0 for the first, that the count uses although the export does not.
+pub(crate) fn export(export: &Export, members: &Members, used_as: &dyn Fn(usize) -> Option<Role>) -> Shown {
     let file = visible(&export.parts[0].paths[0].file_name().unwrap_or_default().to_string_lossy());
     let names: Vec<String> =
         export.contests.iter().take(LINES).map(|contest| format!("“{}”", cut(&contest.name))).collect();
@@ -142,18 +156,22 @@ pub(crate) fn export(export: &Export, members: &Members) -> Shown {
     if export.system == saylau_cvr::System::Blt {
         return Shown::of_columns(say!("{file}: ranked ballots (BLT) of {}{more}.", names.join(", ")), Vec::new());
     }
-    let shown = |(column, (role, _)): (&crate::Column, &(Role, _))| ShownColumn {
-        file: file.clone(),
-        position: column.position,
-        header: column.header.clone(),
-        role: Some(*role),
-        examples: Vec::new(),
+    let shown = |(column, (role, _)): (&crate::Column, &(Role, _))| {
+        let position = export.position_in_file(column.position);
+        let role = match role {
+            Role::Beside if export.system.counts_ballots_in(&column.header) => Role::Weight,
+            Role::Beside => used_as(position - 1).unwrap_or(Role::Beside),
+            role => *role,
+        };
+        ShownColumn {
+            file: file.clone(),
+            position,
+            header: column.header.clone(),
+            role: Some(role),
+            examples: Vec::new(),
+        }
     };
-    let heading = say!(
-        "{file}: each row is a ballot ({}). Its contests: {}{more}. Its other columns:",
-        export.system.name(),
-        names.join(", ")
-    );
+    let heading = say!("{file}: ballots ({}) with votes for {}{more}.", export.system.name(), names.join(", "));
     Shown::of_columns(heading, members.columns.iter().zip(&members.roles.columns).map(shown).collect())
 }
 
@@ -173,7 +191,7 @@ pub(crate) fn by_profile(name: &str, loaded: &Loaded) -> Shown {
             },
         ))
     });
-    let heading = say!("The profile {} gives the columns these roles, and says what the contests are:", visible(name));
+    let heading = say!("The profile {} says what is voted on, and gives the columns these roles:", visible(name));
     Shown::of_columns(heading, used.collect::<BTreeMap<_, _>>().into_values().collect())
 }
 
@@ -232,24 +250,26 @@ fn columns(all: &[ShownColumn]) -> Vec<Message> {
         })
     };
     let named = |columns: &[ShownColumn], most: usize| {
-        let names = columns
-            .iter()
-            .take(most)
-            .map(|column| format!("{} {}", column.position, cut(&column.header)).trim_end().to_owned());
-        names.chain((columns.len() > most).then(|| "…".to_owned())).collect::<Vec<_>>().join(", ")
+        let names = columns.iter().take(most).map(|column| numbered(column.position, &cut(&column.header)));
+        names.chain((columns.len() > most).then(|| "…".to_owned())).collect::<Vec<_>>()
     };
     let mut lines: Vec<Message> = used.iter().map(line).collect();
-    lines
-        .extend((!listed.is_empty() && is_bare).then(|| Message::same(format!("      {}", named(&listed, 4 * LINES)))));
-    lines.extend((!listed.is_empty() && !is_bare).then(|| say!("      votes for: {}", named(&listed, usize::MAX))));
+    lines.extend(
+        (!listed.is_empty() && is_bare)
+            .then(|| Message::same(format!("      {}", named(&listed, 4 * LINES).join(", ")))),
+    );
+    lines.extend(
+        (!listed.is_empty() && !is_bare)
+            .then(|| say!("      votes in columns {}", named(&listed, usize::MAX).join(", "))),
+    );
     let unused: Vec<ShownColumn> =
         unused.into_iter().filter(|column| column.role != Some(Role::Empty) || !column.header.is_empty()).collect();
-    lines.extend((!unused.is_empty()).then(|| say!("      not counted: {}", named(&unused, 2 * LINES))));
+    lines.extend((!unused.is_empty()).then(|| not_counted(&named(&unused, 2 * LINES))));
     lines
 }
 
-/// The rows that are not counted, by their kinds.
-fn other_rows(taken: &Taken) -> Option<Message> {
+/// The rows that are not counted: a line for each kind of them.
+fn other_rows(taken: &Taken) -> Vec<Message> {
     let mut kinds: Vec<(Message, Vec<u64>)> = Vec::new();
     for (line, class) in taken.reading.classes.iter().chain(&taken.table.others) {
         let kind = match class {
@@ -259,22 +279,46 @@ fn other_rows(taken: &Taken) -> Option<Message> {
             Class::OtherCount => say!("other counts of the same votes"),
             Class::Shares => say!("percentages"),
             Class::Note | Class::Signature => say!("titles and notes"),
-            Class::SetAside(_) => say!("rows that do not fit"),
+            Class::SetAside(_) => say!("not like the other rows"),
         };
         match kinds.iter_mut().find(|(known, _)| *known == kind) {
             Some((_, lines)) => lines.push(*line),
             None => kinds.push((kind, vec![*line])),
         }
     }
-    let listed = |(kind, mut lines): (Message, Vec<u64>)| {
+    let said = |(kind, mut lines): (Message, Vec<u64>)| {
+        lines.sort_unstable();
         lines.dedup();
-        let first = lines.iter().take(EXAMPLES).map(|line| taken.table.place(*line).1.to_string());
-        let first = first.chain((lines.len() > EXAMPLES).then(|| format!("… ({})", lines.len())));
-        say!("{kind}: {}", first.collect::<Vec<_>>().join(", "))
+        let numbers: Vec<String> = lines.iter().map(|line| taken.table.place(*line).1.to_string()).collect();
+        // No number stands before the noun, so 21 lines are as plural as two.
+        let (listed, count) = (first_few(&numbers), numbers.len().min(2));
+        if taken.table.turned {
+            say!("{count|Column|Columns} {listed} {count|is|are} not counted ({kind}).")
+        } else {
+            say!("{count|Line|Lines} {listed} {count|is|are} not counted ({kind}).")
+        }
     };
-    let listed =
-        Some(kinds).filter(|kinds| !kinds.is_empty()).map(|kinds| joined(kinds.into_iter().map(listed), "; "))?;
-    Some(if taken.table.turned { say!("Columns not counted: {listed}.") } else { say!("Lines not counted: {listed}.") })
+    kinds.into_iter().map(said).collect()
+}
+
+/// The first of some names, and how many more there are.
+pub(crate) fn first_few(all: &[impl AsRef<str>]) -> Message {
+    let first = all.iter().take(EXAMPLES).map(AsRef::as_ref).collect::<Vec<_>>().join(", ");
+    match all.len().saturating_sub(EXAMPLES) {
+        0 => Message::same(first),
+        more => say!("{first} and {more} more"),
+    }
+}
+
+/// The line for columns that are not counted, each of which is `named` by its position and its header.
+pub(crate) fn not_counted(named: &[String]) -> Message {
+    let count = named.len().min(2);
+    say!("      {count|column|columns} {} {count|is|are} not counted", named.join(", "))
+}
+
+/// A column by its position and its header.
+pub(crate) fn numbered(position: usize, header: &str) -> String {
+    if header.is_empty() { position.to_string() } else { format!("{position} “{header}”") }
 }
 
 /// The options that give every column its role, so that nothing is guessed. Nothing where none can say how the table is read.
@@ -343,6 +387,8 @@ fn role(role: Role) -> Message {
         Role::Party => say!("party of the candidate"),
         Role::Votes => say!("votes"),
         Role::Option => say!("votes for this choice"),
+        Role::Weight => say!("how many ballots the row stands for"),
+        Role::Status => say!("which rows count"),
         Role::Account(one) | Role::Part(one) => account(one),
         _ => say!("not used"),
     }

@@ -328,7 +328,7 @@ fn counted(sorted: Sorted, exports: &[Export], request: &Request) -> Result<Plan
     let are_places = totals::sheets::are_places(&results, choices);
     let assumed = |left_out: &[Message], together: bool| -> Vec<Assumed> {
         let apart = match () {
-            () if are_places => Some(say!("each sheet is taken for a place, and the sheets are added up")),
+            () if are_places => Some(say!("each sheet counts as a place, and the sheets are added up")),
             () if together || !have_same_choices(&results) => None,
             () => Some(say!(
                 "the same choices stand in several tables; each is counted by itself, and they are not added up"

@@ -166,9 +166,9 @@ impl<'t> Taken<'t> {
             Some(say!("the votes are in {votes}, and the names in {names}"))
         } else if let [first, .., last] = roles.choices[..] {
             let (first, last, columns) = (headed(&[first]), headed(&[last]), roles.choices.len());
-            Some(say!("each row is a place, and the {columns} columns from {first} to {last} are the choices"))
+            Some(say!("each row is a place, and the {columns} columns from {first} to {last} hold the votes"))
         } else {
-            Some(say!("each row is a place, and {names} is the only choice"))
+            Some(say!("each row is a place, and all votes are for {names}"))
         };
         let notes = self.reading.notes.iter().map(plain);
         first.into_iter().chain(notes).chain(self.unchecked_row()).chain(self.blank_apart()).collect()

@@ -166,7 +166,9 @@ pub(crate) fn votes_each(file: &str, loaded: &Loaded, choices: &DraftChoices) ->
     let most = choices.likely_votes(most);
     Some(DraftError::Unclear {
         file: file.to_owned(),
-        question: say!("{several} of {all} ballots have more than one mark. How many votes does a voter have?"),
+        question: say!(
+            "{several} of {all} {all|ballot|ballots} {several|has|have} more than one mark. How many votes does a voter have?"
+        ),
         readings: say!(
             "\n  --votes-each {most}    every mark counts; give a smaller number if there is a limit\n  --votes-each 1    these ballots are invalid\n  --column none=…   a column with marks is no candidate"
         ),

@@ -9,8 +9,9 @@ use saylau_record::reading::PROGRAM;
 use saylau_sheets::input::InputPath;
 use saylau_tally::count::{ContestCount, ContestSums};
 use saylau_tally::election::{ContestKind, Election};
-use saylau_tally::law::{ContestResult, Edition, decide_election, keep_paths};
+use saylau_tally::law::{self, ContestResult, Edition, decide_election, keep_paths};
 use saylau_tally::message::{Message, say};
+use saylau_tally::text::Id;
 use saylau_words::render_law_error;
 
 use crate::Error;
@@ -47,6 +48,17 @@ impl Decided {
         let kept = keep_paths(election, &mut decided.sums, rankings, decisions);
         match kept.and_then(|()| decide_election(election, &decided.sums, decisions, edition)) {
             Ok(results) => decided.results = results,
+            // Without a folder there are only files and options, and the contests have no names that anybody knows.
+            Err(law::Error::SecondRoundNotCalled { constituency, .. }) if folder.as_os_str().is_empty() => {
+                let message = if constituency == Id::nation() {
+                    say!("the first round leads to no runoff; leave out --second-round and --second-date")
+                } else {
+                    say!(
+                        "the first round leads to no runoff in “{constituency}”; take its rows out of the second round"
+                    )
+                };
+                return Err(Error::from(message).after(decided, folder));
+            }
             Err(error) => {
                 let place = folder.join("election.toml").display().to_string();
                 let message = Message::in_each_language(|language| render_law_error(&error, &place, language));
@@ -109,17 +121,13 @@ fn in_force(election: &Election) -> Option<&'static Edition> {
 fn no_edition(election: &Election) -> Error {
     let first = Edition::all().first().map_or("", Edition::name);
     let date = election.date;
-    say!("no edition of the law known here was in force on {date}; name one with --law, such as --law {first}").into()
+    say!("Saylau has no law that was in force on {date}; name one with --law, such as --law {first}").into()
 }
 
 /// The edition a person names, or an error that lists those there are.
 pub fn edition_named(name: &str) -> Result<&'static Edition, Error> {
     Edition::named(name).ok_or_else(|| {
         let known: Vec<&str> = Edition::all().iter().map(Edition::name).collect();
-        say!(
-            "there is no edition of the law called `{name}`; name one of {}, or a date such as 2004-09-19",
-            known.join(", ")
-        )
-        .into()
+        say!("Saylau has no law called `{name}`; name one of {}, or a date such as 2004-09-19", known.join(", ")).into()
     })
 }

@@ -96,13 +96,18 @@ impl Error {
         self
     }
 
+    /// The same, only where it points at a line of the draft.
+    pub(crate) fn without_its_draft(self) -> Self {
+        let is_in_draft = self.cause().downcast_ref::<InputError>().is_some_and(|error| error.file() == TOML);
+        if is_in_draft { self.of_a_draft() } else { self }
+    }
+
     /// The same error of an election that was drafted and not kept, so that nobody is sent to an `election.toml` that is not there.
     pub(crate) fn of_a_draft(mut self) -> Self {
         if !self.text(Language::English).contains(TOML) {
             return self;
         }
-        let advice =
-            say!("no election.toml was written: `saylau init` makes one of the same files, to edit and to certify");
+        let advice = say!("`saylau init` writes an election.toml for the same files, to edit and to certify");
         let advised = |text: &dyn Fn(Language) -> Option<String>| {
             Message::in_each_language(|language| {
                 text(language).into_iter().chain([advice.get(language).to_owned()]).collect::<Vec<_>>().join("; ")

@@ -26,7 +26,7 @@ pub(crate) fn fit_together(given: &Given) -> Result<(), Error> {
         ("--commission-name", "--commission", settings.commission_name.is_some() && given.members.is_none()),
     ];
     if let Some((option, other, _)) = lacking.into_iter().find(|(.., lacks)| *lacks) {
-        return Err(say!("{option} is used only together with: {other}").into());
+        return Err(say!("{option} is used only together with {other}").into());
     }
     if hints.is_runoff && has_second {
         return Err(say!("--round 2 is for a runoff without its first round; leave it out").into());
@@ -149,7 +149,7 @@ pub fn is_complete(draft: &Draft) -> Result<(), Error> {
             open.collect::<Vec<_>>().join("; ")
         });
         return Err(say!(
-            "the outcome cannot be decided without knowing: {open}; `saylau init` writes a file where you can fill this in"
+            "the outcome cannot be decided without knowing {open}; `saylau init` writes a file where you can fill this in"
         )
         .into());
     }

@@ -19,6 +19,7 @@ mod finding;
 #[doc(hidden)]
 pub mod guards;
 mod input;
+mod of_options;
 mod open_question;
 mod outcome;
 #[doc(hidden)]

@@ -150,7 +150,7 @@ impl Given<'_> {
         if self.files.is_empty() {
             return Err(say!("the election has no votes; give it a file of ballots or totals").into());
         }
-        self.planned(purpose, digests, plan)
+        self.planned(purpose, digests, plan).map_err(Error::without_its_draft)
     }
 
     /// Adds what is said to the election in a folder, and counts it.
@@ -185,8 +185,11 @@ impl Given<'_> {
             commission,
             ..request
         }) {
-            Ok(plan) => Ok(Planned { plan, store: self.store.clone() }),
-            Err(TallyError::File(error)) => Err((*error).into()),
+            Ok(mut plan) => {
+                plan.count = plan.count.map_err(|error| self.blamed(error));
+                Ok(Planned { plan, store: self.store.clone() })
+            }
+            Err(TallyError::File(error)) => Err(self.blamed(*error).into()),
             Err(TallyError::Draft(error @ DraftError::NothingToCount)) if self.files.len() == 1 => {
                 Err(say!("{}: {}", self.files[0].display(), error.to_message()).into())
             }

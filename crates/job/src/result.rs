@@ -153,8 +153,7 @@ impl ElectionResult {
             )
         };
         say!(
-            "from the result in {out} and this one together everybody could tell how station `{stations}` voted: nothing was written; {way_out}; where that \
-             result was never published, move it away"
+            "the result in {out} and this one together would tell how station `{stations}` voted, so nothing was written; {way_out}; if that result was never published, move it away"
         )
         .into()
     }

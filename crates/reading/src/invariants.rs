@@ -286,7 +286,7 @@ impl Judged<'_> {
                 // A slip comes once or twice; the names of many are those of others elsewhere.
                 if again.len() > FEW {
                     let question = say!(
-                        "{} rows have the place of an earlier row and other figures. Are they other places?",
+                        "{} {0|row has|rows have} the place of an earlier row and other figures. Are they other places?",
                         again.len()
                     );
                     let answers = vec![(say!("no"), Change::None), (say!("yes"), Change::OtherPlaces(gone))];
@@ -313,7 +313,7 @@ impl Judged<'_> {
         let gone = self.leave(class, |_| repeated.next() == Some(true));
         let (first, again) = (first + 1, again + 1);
         if are_copies {
-            self.notes.push(say!("{copies} figures appear twice, first in rows {first} and {again}; they count once"));
+            self.notes.push(say!("{copies} {copies|figure appears|figures appear} twice, first in rows {first} and {again}; each counts once"));
         } else if !poll {
             let question = say!("Rows {first} and {again} have the same figure. Does it count only once?");
             self.doubts.push(Doubt {
@@ -344,7 +344,10 @@ impl Judged<'_> {
         if ratio(votes(true), votes(false)) > TRACE {
             let mut repeated = repeated.into_iter();
             let gone = self.leave(Class::Copy, |_| repeated.next() == Some(true));
-            let question = say!("{} figures repeat earlier ones, row after row. Do they count only once?", gone.len());
+            let question = say!(
+                "{} {0|figure repeats an earlier one|figures repeat earlier ones}, row after row. Do they count only once?",
+                gone.len()
+            );
             self.doubts.push(Doubt {
                 question,
                 answers: vec![(say!("yes"), Change::None), (say!("no"), Change::OtherPlaces(gone))],

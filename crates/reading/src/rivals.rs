@@ -137,7 +137,7 @@ pub(crate) fn lines_apart(table: &Table, Proposal { judged, .. }: &Proposal) -> 
     let names = lines.clone().map(|rows| table.said(rows[0])).collect();
     let rows = lines.zip(0..).flat_map(|(rows, line)| rows.iter().map(move |_| line)).collect();
     Some(Doubt {
-        question: say!("Is every row a contest of its own?"),
+        question: say!("Does every row have a result of its own?"),
         answers: vec![(say!("yes"), Change::RowsApart(rows, names)), (say!("no"), Change::None)],
     })
 }
@@ -160,7 +160,7 @@ pub(crate) fn one_title(table: &Table, Proposal { judged, roles, .. }: &Proposal
     let first = first.filter(|_| 20 * runs().count() < 21 * judged.contests.len())?;
     Some(Doubt {
         question: say!(
-            "“{}” appears again in line {}, with other candidates. Is it another contest?",
+            "“{}” appears again in line {}, with other candidates. Is it another election?",
             judged.facts.contests[first.contest as usize].text,
             table.said(table.lines[first.row as usize])
         ),
@@ -225,7 +225,7 @@ pub(crate) fn all_alone(table: &Table, Proposal { judged, roles, .. }: &Proposal
 /// The question whether a column names contests, with what each answer changes.
 fn names_contests(column: &Column, no: Change, yes: Change) -> Doubt {
     Doubt {
-        question: say!("Does “{}” name several contests?", column.name),
+        question: say!("Does “{}” name several elections?", column.name),
         answers: vec![(say!("no"), no), (say!("yes"), yes)],
     }
 }

@@ -88,7 +88,10 @@ pub fn checked(table: &Table) -> Checked<'_> {
         }
     }
     if rivals.len() > 1 {
-        return ask(table, say!("How should this table be read?"), rivals);
+        let are_ballots = rivals.iter().all(|rival| rival.judged.facts.ballots);
+        let question =
+            if are_ballots { say!("Which column holds the votes?") } else { say!("How should this table be read?") };
+        return ask(table, question, rivals);
     }
     rivals.pop().map_or_else(|| ask(table, open(table), Vec::new()), |only| examine(table, only))
 }
@@ -175,7 +178,7 @@ fn open(table: &Table) -> Message {
     let broken = table.columns.iter().find(|one| one.kind == Kind::Share && one.header == Some(Header::Votes));
     if let Some(column) = broken {
         return say!(
-            "“{}” holds no whole numbers: {}. Votes are counted one by one. Which column holds them?",
+            "“{}” holds no whole numbers ({}). Votes are counted one by one. Which column holds them?",
             column.name,
             example(column)
         );
@@ -196,7 +199,7 @@ fn open(table: &Table) -> Message {
     let columns = some.map(|column| format!("“{}” ({})", column.name, example(column))).collect::<Vec<_>>().join(", ");
     match table.head_line.map(|line| table.said(line)) {
         Some(line) => say!(
-            "Which column names the choices, and which holds their votes? The header is taken to be line {line}. The columns, with an example each: {columns}"
+            "Which column names the choices, and which holds their votes? Line {line} is read as the header. The columns, with an example each: {columns}"
         ),
         None => say!(
             "Which column names the choices, and which holds their votes? There is no header. The columns, with an example each: {columns}"

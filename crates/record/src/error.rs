@@ -19,7 +19,7 @@ pub enum Error {
         source: io::Error,
     },
     /// A file that should be a record is something else, or is damaged.
-    #[error("{} is not a record of a result: {}; `saylau verify` tells more", path.display(), format_args!("{source}"))]
+    #[error("{} is not a result ({}); `saylau verify` tells more", path.display(), format_args!("{source}"))]
     NotARecord {
         /// The file.
         path: PathBuf,
@@ -121,9 +121,7 @@ pub enum Error {
         second: String,
     },
     /// A number above the largest that every JSON reader keeps exactly, 2^53 - 1.
-    #[error(
-        "{at} is {number}, larger than 9007199254740991, the largest number a record can hold; check the protocols"
-    )]
+    #[error("{at} is {number}, and a result can hold no number above 9007199254740991; check the protocols")]
     NumberTooLarge {
         /// The figure in words, or its place inside the record, such as `election.contests[0].constituencies[0].seats`.
         at: Message,

@@ -179,7 +179,7 @@ fn sums(record: &Record) -> Option<Difference> {
             };
             if constituency.options.len() != count.votes.len() {
                 let (expected, found) = (constituency.options.len(), count.votes.len());
-                return wrong(id, say!("votes of {expected} options"), say!("of {found}"));
+                return wrong(id, say!("votes of {expected} {expected|option|options}"), say!("of {found}"));
             }
         }
         let is_ranked = |id: &Id| contest.ranked_reading().is_some() && sums.constituencies.contains_key(id);

@@ -62,7 +62,7 @@ impl Previous {
         }
         let contests: Vec<_> = election.contests.iter().filter_map(|contest| beside(contest, &record)).collect();
         if contests.is_empty() {
-            return Err(say!("it has no contest of the same kind with anybody who stands again"));
+            return Err(say!("nobody who stands now stood for the same office in it"));
         }
         let (title, date) = (record.election.title.clone(), record.election.date);
         Ok(Self { title, date, sha256: digest::sha256(bytes), contests })

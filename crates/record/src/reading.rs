@@ -41,10 +41,10 @@ pub trait Stored: Serialize + DeserializeOwned {
 #[derive(Debug, ToMessage, thiserror::Error)]
 pub enum Unread {
     /// It has another form.
-    #[error("this is no record of a result: {}", format_args!("{_0}"))]
+    #[error("this is not a result ({})", format_args!("{_0}"))]
     Form(serde_json::Error),
     /// It contradicts itself.
-    #[error("the record contradicts itself: {0}")]
+    #[error("the result contradicts itself: {0}")]
     Misfit(Difference),
     /// A later release wrote it: the program, or the form that this one does not know.
     #[error("it was written by {0}, and this is {PROGRAM}; use the later version")]

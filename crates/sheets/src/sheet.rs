@@ -147,7 +147,7 @@ impl ToMessage for Malformed {
     fn to_message(&self) -> Message {
         match self {
             Self::QuoteUnclosed => say!("a quote is never closed"),
-            Self::Length { cells, expected } => say!("the row has {cells} cells instead of {expected}"),
+            Self::Length { cells, expected } => say!("the row has {cells} {cells|cell|cells} instead of {expected}"),
             Self::NotUtf8 => say!("the row is not UTF-8 text"),
         }
     }
@@ -442,6 +442,13 @@ impl<'a> Sheet<'a> {
         memchr::memchr_iter(b'\n', self.content).count() + 1
     }
 
+    /// Whether the first row shares its line with the second, as the header of JSON lines does.
+    #[doc(hidden)]
+    pub fn shares_first_line(&self) -> bool {
+        let end = memchr::memchr2(b'\r', b'\n', self.content).map(|at| &self.content[at..]);
+        matches!(end, Some([b'\r', next, ..]) if *next != b'\n')
+    }
+
     #[inline]
     fn malformed(&self, place: RowPlace) -> Option<Malformed> {
         let raw = &self.content[place.start..place.end];
@@ -548,7 +555,7 @@ impl<'a> Sheet<'a> {
             ColumnName::File(cell) => self.of_the_name(cell, column.span(), file),
             ColumnName::Position(position) => match self.width {
                 Some(width) if *position > width => {
-                    let message = say!("`{}` has {width} columns", self.path);
+                    let message = say!("`{}` has {width} {width|column|columns}", self.path);
                     Err(Error::new(ErrorKind::ColumnMissing, file.name(), message).spot(file.spot(column.span())))
                 }
                 _ => Ok(position - 1),

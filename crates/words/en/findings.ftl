@@ -1,52 +1,97 @@
 # What each finding says; the attribute is its heading in a summary.
 
-finding-valid-not-votes = There are { $valid } valid ballots, but the votes add up to { $votes }.
+finding-valid-not-votes = There { $valid-plural ->
+    [one] is
+   *[other] are
+} { $valid } valid { $valid-plural ->
+    [one] ballot
+   *[other] ballots
+}, but the votes add up to { $votes }.
     .heading = Valid ballots are not the sum of the votes
     .expected = expected the sum of the votes
     .help = Compare the row with the signed protocol and correct the figure that was copied wrongly.
-finding-votes-not-of-ballots = { $valid } valid ballots cannot give { $votes } votes: each has at least one and at most { $votes_each }.
+finding-votes-not-of-ballots = { $valid } valid { $valid-plural ->
+    [one] ballot
+   *[other] ballots
+} cannot give { $votes } { $votes-plural ->
+    [one] vote
+   *[other] votes
+}, as each has at least one and at most { $votes_each }.
     .heading = Votes that the valid ballots cannot have
     .expected = expected from one vote a ballot to as many as a voter has
     .help = Compare the row with the signed protocol; where a voter has another number of votes, correct votes_each in the contest.
-finding-more-votes-than-ballots = There are { $votes } votes, more than the { $in_boxes } ballots in the boxes can give.
+finding-more-votes-than-ballots = { $in_boxes } { $in_boxes-plural ->
+    [one] ballot
+   *[other] ballots
+} in the box cannot give { $votes } { $votes-plural ->
+    [one] vote
+   *[other] votes
+}.
     .heading = More votes than the ballots can have
     .expected = expected no more votes than the ballots have
     .help = Compare the row with the signed protocol; where a voter has several votes, write how many as votes_each in the contest, and where the columns are those of several contests, give each its own.
-finding-boxes-not-accounted = The boxes held { $in_boxes } ballots; { $not_counted-any ->
-        [yes] valid { $votes }, invalid { $invalid } and not counted { $not_counted }
-       *[no] valid { $votes } and invalid { $invalid }
-    } differ from that by { $difference }.
+finding-boxes-not-accounted = The box held { $in_boxes } { $in_boxes-plural ->
+    [one] ballot
+   *[other] ballots
+}, but { $not_counted-any ->
+    [yes] { $votes } valid, { $invalid } spoilt and { $not_counted } not counted
+   *[no] { $votes } valid and { $invalid } spoilt
+} make { $accounted }.
     .heading = Ballots in the boxes are not accounted for
     .expected = expected the sum of { $not_counted-any ->
             [yes] valid, invalid and not counted
            *[no] valid and invalid
         } ballots
     .help = Compare the row with the signed protocol; where the protocol itself does not add up, the commission counts again or records that it accepts it.
-finding-received-not-accounted = Ballots received { $received } and unaccounted { $unaccounted } do not equal issued { $issued }, unused { $unused } and lost { $lost }.
+finding-received-not-accounted = { $received } { $received-plural ->
+    [one] ballot
+   *[other] ballots
+} received and { $unaccounted } unaccounted do not match { $issued } issued, { $unused } unused and { $lost } lost.
     .heading = Ballots received are not accounted for
     .expected = expected as many as were issued, cancelled and lost
     .help = Compare the lines on received, issued, unused and lost ballots with the protocol; ask the commission where ballots are missing.
-finding-more-in-boxes-than-issued = The boxes held { $in_boxes } ballots, more than the { $issued } issued.
+finding-more-in-boxes-than-issued = The box held { $in_boxes } { $in_boxes-plural ->
+    [one] ballot
+   *[other] ballots
+}, more than the { $issued } issued.
     .heading = More ballots in the boxes than issued
     .expected = expected no more than were issued
     .help = Ask the commission of the station for an explanation; the figures stand.
-finding-more-issued-than-on-list = { $issued } ballots were issued, more than the { $on_list } voters on the list.
+finding-more-issued-than-on-list = { $issued } { $issued-plural ->
+    [one] ballot was
+   *[other] ballots were
+} issued, more than the { $on_list } { $on_list-plural ->
+    [one] voter
+   *[other] voters
+} on the list.
     .heading = More ballots issued than voters on the list
     .expected = expected no more than voters on the list
     .help = Check whether voters were added to the list on the day, and whether the list of the row is the final one.
-finding-more-in-boxes-than-on-list = The boxes held { $in_boxes } ballots, more than the { $on_list } voters on the list.
+finding-more-in-boxes-than-on-list = The box held { $in_boxes } { $in_boxes-plural ->
+    [one] ballot
+   *[other] ballots
+}, more than the { $on_list } { $on_list-plural ->
+    [one] voter
+   *[other] voters
+} on the list.
     .heading = More ballots in the boxes than voters on the list
     .expected = expected no more than voters on the list
     .help = Check whether voters were added to the list on the day, and whether the list of the row is the final one.
-finding-more-issued-than-received = { $issued } ballots were issued, more than the { $received } received.
+finding-more-issued-than-received = { $issued } { $issued-plural ->
+    [one] ballot was
+   *[other] ballots were
+} issued, more than the { $received } received.
     .heading = More ballots issued than received
     .expected = expected no more than were received
     .help = Check whether the station got more ballots during the day, and whether they were entered on receipt.
-finding-more-in-mobile-boxes-than-issued-outside = The mobile boxes held { $in_mobile_boxes } ballots, more than the { $issued_outside } issued outside the premises: all ballots of such a box are invalid, and the commission has to draw up an act.
+finding-more-in-mobile-boxes-than-issued-outside = The mobile boxes held { $in_mobile_boxes } { $in_mobile_boxes-plural ->
+    [one] ballot
+   *[other] ballots
+}, more than the { $issued_outside } issued outside the premises. All ballots of such a box are invalid, and the commission has to draw up an act.
     .heading = More ballots in mobile boxes than issued outside
     .expected = expected no more than were issued outside
-    .help = The commission draws up the act on the box and corrects the protocol, or records that it accepts the finding.
-finding-more-blank-and-overvoted-than-invalid = { $blank } blank and { $overvoted } overvoted ballots are more than the { $invalid } invalid ones.
+    .help = The commission draws up the act on the box and corrects the protocol, or records that it accepts the figures.
+finding-more-blank-and-overvoted-than-invalid = The blank ballots ({ $blank }) and the overvoted ones ({ $overvoted }) are more than all invalid ones ({ $invalid }).
     .heading = More blank and overvoted ballots than invalid ones
     .expected = expected no fewer than the blank and overvoted ones
     .help = Compare the row with the protocol; blank and overvoted ballots belong to the invalid ones.
@@ -95,12 +140,15 @@ finding-votes-too-large = { $cell } is too large: no figure and no sum may be la
     .heading = Number too large
     .expected = expected a smaller number
     .help = Compare the cell with the signed protocol; two figures may have run into one.
-finding-row-length = The row has { $cells } cells instead of { $expected }.
+finding-row-length = The row has { $cells } { $cells-plural ->
+    [one] cell
+   *[other] cells
+} instead of { $expected }.
     .heading = Wrong number of cells in the row
     .help = Look for a separator inside a cell that is not in quotes, or for a missing cell.
 finding-row-not-utf8 = The row is not UTF-8 text.
     .heading = Row is not UTF-8 text
-    .help = Save the file again as UTF-8, or name its encoding in election.toml: encoding = "windows-1251".
+    .help = Save the file again as UTF-8, or name its encoding: --encoding windows-1251 beside the files, or encoding = "windows-1251" in election.toml.
 finding-cell-empty = The cell of column { $column } is empty.
     .heading = Cell empty
     .expected = expected a value
@@ -114,7 +162,7 @@ finding-figure-repeated = The figure of { $option } is given again; the first ti
     .help = If both are parts of the figure, name the column in which they differ: parts = "…". Otherwise keep the row of the signed protocol.
 finding-ballot-repeated = Ballot { $ballot } is listed again; the first time is at { $first }.
     .heading = Ballot repeated
-    .help = Find out whether a ballot was scanned or entered twice; the first row counts. If each file numbers its own ballots, take the column ballot out of [source.columns].
+    .help = Find out whether a ballot was scanned or entered twice; the first row counts. If each file numbers its own ballots, leave the numbers out: --column none=N beside the files, or no ballot in [source.columns] of election.toml.
 finding-voter-repeated = This voter has answered before, at { $counted }.
     .heading = A voter answered more than once
     .help = Say which answer counts: keep = "first", "last" or "every" in the source.
@@ -124,7 +172,7 @@ finding-answer-not-counted = This answer is not counted: the same voter's answer
 finding-choice-unknown = { $choice } is not on the ballot paper.
     .heading = Choice unknown
     .expected = expected a name on the ballot paper
-    .help = Correct the spelling, or map it to a candidate or list in [source.choices].
+    .help = Correct the spelling, or say whose name it is: with --same beside the files, or in [source.choices] of election.toml.
 finding-option-not-on-ballot = { $option } is not on the ballot paper of constituency { $constituency }.
     .heading = Name not on this ballot paper
     .expected = expected no votes
@@ -149,24 +197,48 @@ finding-region-without-stations = Region { $region } has no station.
 finding-one-candidate = Only one candidate is on the ballot paper: { $option }. Since April 2004 the Law on Elections has had such an election put off by up to two months, with new nominations.
     .heading = One candidate on the ballot paper
     .help = Check [[contest.option]]. Where the vote was held all the same, accept this and say by whose decision.
-finding-regions-not-listed = The files name { $found } regions; on that day there were { $regions }. The question needs a majority in two thirds of all regions.
+finding-regions-not-listed = The files name only { $found } of the { $regions } regions of that day. The question needs a majority in two thirds of all regions.
     .heading = Not all regions are known
     .help = List every region of the country in election.toml with [[region]]; those without protocols are named then.
 within-constituency = Constituency { $name }. { $said }
 within-region = Region { $name }. { $said }
-finding-more-ballots-than-voters = There are more ballots than voters: { $ballots } against { $voters }.
+finding-more-ballots-than-voters = There { $ballots-plural ->
+    [one] is
+   *[other] are
+} { $ballots } { $ballots-plural ->
+    [one] ballot
+   *[other] ballots
+} but only { $voters } { $voters-plural ->
+    [one] voter
+   *[other] voters
+}.
     .heading = More ballots than voters
     .help = Correct the number of voters, or look for ballots that are counted twice or belong elsewhere. If both figures are right, record that the commission accepts them, and why.
-finding-more-ballots-than-present = There are more ballots than electors present: { $ballots } against { $present }.
+finding-more-ballots-than-present = There { $ballots-plural ->
+    [one] is
+   *[other] are
+} { $ballots } { $ballots-plural ->
+    [one] ballot
+   *[other] ballots
+} but only { $present } { $present-plural ->
+    [one] elector
+   *[other] electors
+} present.
     .heading = More ballots than electors present
     .help = Compare both figures with the minutes of the sitting, and correct the one that is wrong.
-finding-more-present-than-electors = More electors are present than there are: { $present } of { $electors }.
+finding-more-present-than-electors = { $present } { $present-plural ->
+    [one] elector is
+   *[other] electors are
+} present, but there { $electors-plural ->
+    [one] is
+   *[other] are
+} only { $electors }.
     .heading = More electors present than there are
     .help = Compare both figures with the minutes of the sitting, and correct the one that is wrong.
-finding-too-many-regions = Regions in the files: { $found }; on that day the Republic had only { $regions }. The question needs a majority in two thirds of the regions, so one too many can change the outcome. The files name: { $names }.
+finding-too-many-regions = The files name { $found } regions, but on that day the Republic had only { $regions }. The question needs a majority in two thirds of the regions, so one too many can change the outcome. The files name { $names }.
     .heading = More regions than the Republic had
     .help = Look for a name that is no region, such as the ballots cast abroad, or for two spellings of one region. Give these ballots the region that they are counted in, or list the regions in election.toml with [[region]].
-finding-too-many-constituencies = Constituencies in the files: { $found }; the law has only { $all }.
+finding-too-many-constituencies = The files name { $found } constituencies, but the law has only { $all }.
     .heading = More constituencies than the law has
     .help = Look for a name that is no constituency, or for two spellings of one, and give these ballots the constituency that they are counted in.
 finding-runoff-lacks-station = Station { $station } has figures in the first round and none in the runoff.
@@ -175,14 +247,23 @@ finding-runoff-lacks-station = Station { $station } has figures in the first rou
 finding-runoff-lacks-region = It has figures in the first round and none in the runoff.
     .heading = Region missing from the runoff
     .help = Get its ballots or its protocols of the runoff, or correct its name where the two rounds spell it differently. If it took no part, record that the commission accepts this.
-finding-stations-not-as-stated = Stations counted: { $counted }; election.toml says there are { $stations }.
+finding-stations-not-as-stated = { $counted } { $counted-plural ->
+    [one] station is
+   *[other] stations are
+} counted, but election.toml says there { $stations-plural ->
+    [one] is
+   *[other] are
+} { $stations }.
     .heading = Another number of stations than stated
     .help = Get the protocols that are missing, or correct `stations` in election.toml.
 finding-protocol-without-figures = The protocol of station { $station } has no figures yet.
     .heading = Protocol without figures
     .expected = expected the figures of the count
     .help = Get the protocol of the station; where nobody voted, its protocol says 0.
-finding-total-not-of-rows = The file states a total of { $stated } votes for { $option }; its rows add up to { $counted }.
+finding-total-not-of-rows = The file states a total of { $stated } { $stated-plural ->
+    [one] vote
+   *[other] votes
+} for { $option }; its rows add up to { $counted }.
     .heading = Total other than the sum of its rows
     .help = Compare the rows and the total with the signed protocols, and correct the one that is wrong; or record that the commission accepts the total as it stands.
 finding-station-sum-of-others = The figures of { $station } are the sum of { $stations } other stations.
@@ -194,7 +275,7 @@ finding-protocols-alike = Stations { $station } and { $other } have exactly the 
 finding-option-without-votes = Nobody voted for { $option }.
     .heading = Candidate or list without votes
     .help = Check whether the name is spelt differently in the files. If it is not, nothing needs to be done.
-finding-contest-without-rows = The files hold nothing about this contest.
+finding-contest-without-rows = The files hold nothing about this vote.
     .heading = Contest without rows
     .help = Fill in the tables of the contest. If it has none, add a source for it, or remove the contest from election.toml.
 finding-check-differs = { $line }: counted { $counted }, the file to check with says { $checked }.
@@ -203,19 +284,25 @@ finding-check-differs = { $line }: counted { $counted }, the file to check with 
 finding-check-missing = The file to check with does not have station { $station }.
     .heading = Station missing from the file to check with
     .help = Get the row for comparison; nothing checks this station until then.
-finding-stations-without-region = The election has regions; stations that name none: { $stations }.
+finding-stations-without-region = The election has regions, but { $stations } { $stations-plural ->
+    [one] station names
+   *[other] stations name
+} none.
     .heading = Stations without a region
     .help = Name the column of the region in the source or in the register.
 finding-votes-unchecked = The files give votes and no number of ballots that they could be checked against.
     .heading = Votes that cannot be cross-checked
     .help = If the file has columns for in_boxes, invalid or valid, name them in [source.figures], or in [source.accounts] if the source has a layout.
-finding-ballot-paper-assumed = The ballot paper is assumed: it has the names that were found on the ballots.
+finding-ballot-paper-assumed = No candidate or list is missing from the names found on the ballots.
     .heading = Ballot paper taken from the ballots
     .help = Compare the names with the printed ballot paper. Then give them with --candidates, or take "ballot-paper" out of assumed in election.toml.
-finding-ballots-not-numbered = No column numbers the ballots, so repeated ballots could not be looked for.
+finding-ballots-not-numbered = The ballots have no numbers, so repeated ones cannot be found.
     .heading = Ballots without numbers
     .help = If a column has the numbers, name it: --column ballot=1, with its position.
-finding-constituencies-not-all = Constituencies in the files: { $found }; the law has { $all }.
+finding-constituencies-not-all = { $all-any ->
+    [yes] The files cover only { $found } of { $all } constituencies.
+   *[no] The law of that day has no constituencies, but the files have { $found }.
+}
     .heading = Not the number of constituencies that the law has
     .help = The result holds for the constituencies in the files. If it is meant for the whole country, check that all files were given.
 finding-second-round-day = The runoff was held on { $date }.
@@ -227,27 +314,39 @@ finding-stations-not-stated = { expected-not-stated }
     .help = Write their number as stations = N at the top of election.toml, or list them with --voters.
 
 finding-reading-assumed = { $text }
-    .heading = Assumed in reading the files
+    .heading = Assumed about the files
     .help = Check it against the files. If it stands in election.toml as an [[assumption]] or a [[warning]], take it out then.
 
-finding-empty-taken-for-zero = The cell for { $option } is empty and counts as no votes. Stations where that is so: { $stations }.
+finding-empty-taken-for-zero = An empty cell for { $option } counts as no votes at { $stations } { $stations-plural ->
+    [one] station
+   *[other] stations
+}.
     .heading = Empty cell counted as no votes
     .help = Write the figure from the protocol into the cell, even if it is 0.
 
-finding-law-not-available = The Law on Elections of that day is available to the program only in part; the outcome follows the articles that its steps name.
+finding-law-not-available = Saylau has the Law on Elections of that day only in part.
     .heading = Law on Elections not available in full
     .help = Compare the steps with the wording that was in force on the day of voting.
 
-finding-rule-not-available = The program lacks the wording of Art. { $article } of the Law on Elections for that day. The rule that elects is inferred from other wordings.
+finding-rule-not-available = Saylau lacks Art. { $article } of the Law on Elections of that day and infers the rule.
     .heading = Text of the rule not available
     .help = Before signing, compare the steps with the wording that was in force on the day of voting.
-finding-columns-unused = Columns with numbers that are not counted: { $columns } (files: { $files }).
+finding-columns-unused = The numbers under { $columns } are not counted, in { $files } { $files-plural ->
+    [one] file
+   *[other] files
+}.
     .heading = Columns of numbers not used
     .help = Check whether one of them is a candidate, a list or a line of the protocol; saylau inspect shows what they hold.
-finding-columns-may-be-votes = Not counted: { $columns }. If they are choices: --column option={ $choices }; if they are not votes: --column "none={ $positions }", or not_votes = [{ $positions }] in the source in election.toml.
+finding-columns-may-be-votes = Nothing under { $columns } is counted. If these are choices, add --column option={ $choices }; if they are not votes, add --column "none={ $positions }", or not_votes = [{ $positions }] to the source in election.toml.
     .heading = Numbers that nobody counts
     .help = If they are choices, run saylau init again with --column, or name them in [source.figures] (with a layout: [source.options]).
-finding-rows-skipped = Rows skipped, as election.toml says: { $rows }; lines { $lines }.
+finding-rows-skipped = { $rows } { $rows-plural ->
+    [one] row is
+   *[other] rows are
+} skipped, as election.toml says ({ $rows-plural ->
+    [one] line
+   *[other] lines
+} { $lines }).
     .heading = Rows passed over
     .help = Look at the lines: none of them may be the row of a station.
 finding-date-lawful = { $matter } (Constitution, Art. { $article }): { $date } is a lawful day; the last one is { $last }.
@@ -260,7 +359,10 @@ finding-date-not-established = { $matter } (Constitution, Art. { $article }): wh
     .heading = Whether the day of the election is lawful cannot be established
     .help = Give the dates it depends on in [calendar.given].
 
-finding-version-not-counted = Version { $version } of station { $station } is not counted: version { $counted } at { $place } is; the two differ by { $difference } votes.
+finding-version-not-counted = Version { $version } of station { $station } is not counted: version { $counted } at { $place } is; the two differ by { $difference } { $difference-plural ->
+    [one] vote
+   *[other] votes
+}.
     .heading = Another version of the protocol is counted
     .help = Check that the right version counts; the order of versions is set in [source.versions].
 finding-version-missing = Station { $station } has version { $version }, and not the version that is to be counted.
@@ -274,10 +376,16 @@ finding-station-in-two-regions = Station { $station } is in region { $region } h
     .heading = Station in two regions
     .expected = expected one region for the station
     .help = Find out in which region the station lies, and correct the other row; if station numbers start again in every region, name the region too: station = ["region", "station"].
-finding-rows-of-no-source = Rows of the file that belong to no source in election.toml: { $rows }.
+finding-rows-of-no-source = { $rows } { $rows-plural ->
+    [one] row of the file belongs
+   *[other] rows of the file belong
+} to no source in election.toml.
     .heading = Rows that no source takes
     .help = Look whether these rows belong to a contest of the election; if they do, add a source for them.
-finding-contests-passed-over = Contests in the file that are not in election.toml: { $number }. They are skipped: { $contests }.
+finding-contests-passed-over = The file has { $number } other { $number-plural ->
+    [one] election, which is
+   *[other] elections, which are
+} skipped: { $contests }.
     .heading = Contests passed over
     .help = If one of them belongs to the election, add it to election.toml, or name it in [source.contests].
 finding-first-preferences = The ballots are ranked, and only first preferences are counted.
@@ -286,10 +394,10 @@ finding-first-preferences = The ballots are ranked, and only first preferences a
 finding-names-alike = Two names can hardly be told apart: { $names }. If they mean one and the same, correct the file or the settings.
     .heading = Names that look alike
     .help = Look at both names letter by letter: a Latin letter may stand for a Cyrillic one.
-finding-contest-not-in-record = The record of ballot { $ballot } says nothing of the contest: whether the ballot was blank or had no such contest is not known.
+finding-contest-not-in-record = The export does not say whether ballot { $ballot } was blank here or did not have this vote.
     .heading = Contest not in the record of a ballot
     .help = Say in the source what such a record means, or get the records again.
-finding-not-adjudicated = The record of ballot { $ballot } waits for a person to decide what the marks mean.
+finding-not-adjudicated = Ballot { $ballot } waits for a person to decide what its marks mean.
     .heading = Marks not yet decided on
     .help = Let those who decide on marks look at the ballot, and export the records again.
 finding-check-contradicts-itself = The protocol to check with contradicts itself ({ $relation }): { $figures }.
@@ -305,32 +413,53 @@ finding-few-ballots = The row has { $ballots } { $ballots-plural ->
 finding-bound-too-high = min_ballots is { $bound } and counts as { $highest }: a higher bound would hide stations that tell nobody's vote.
     .heading = A bound that counts as a lower one
     .help = Write 100 or fewer as min_ballots, such as 10.
-finding-rare-paths = Paths that fewer than { $bound } ballots took: { $paths }. The record shows for whom such a ballot counted, in order.
+finding-rare-paths = { $paths } { $paths-plural ->
+    [one] path was
+   *[other] paths were
+} taken by fewer than { $bound } ballots. record.json shows for whom such a ballot counted, in order.
     .heading = Rare paths of ranked ballots
     .help = Somebody who dictated a rare ranking may recognise it. Weigh that before you publish record.json; the page shows no paths.
-finding-one-choice = All { $votes } { $votes-plural ->
-    [one] vote is
-   *[other] votes are
+finding-one-choice = { $votes-plural ->
+    [one] The only vote is
+   *[other] All { $votes } votes are
 } for { $option } and no ballot is invalid: the row tells how everybody voted.
     .heading = All ballots for one choice
     .help = Certify with --merge-small to publish the station together with a neighbour.
 figures-withheld = The station is published in the row { $row } together with others; its figures are withheld.
-finding-ranks-skipped = Ballots whose first rank in { $name } is empty: { $ballots }. Their second rank holds the first preference, and where that is empty too the ballot is blank.
+finding-ranks-skipped = { $ballots } { $ballots-plural ->
+    [one] ballot leaves
+   *[other] ballots leave
+} the first rank in { $name } empty. The second rank then holds the first preference; if that is empty too, the ballot is blank.
     .heading = Ranks skipped
     .help = Where the rules of the election say otherwise, count these ballots by them.
-finding-marks-undecided = Ballots of { $name } with marks on which nobody has decided: { $ballots }. They are counted as they were scanned, for the file has no decision on any mark.
+finding-marks-undecided = { $ballots } { $ballots-plural ->
+    [one] ballot
+   *[other] ballots
+} of { $name } { $ballots-plural ->
+    [one] has
+   *[other] have
+} marks on which nobody has decided. These are counted as they were scanned, for the file has no decision on any mark.
     .heading = Marks counted as they were scanned
     .help = Ask whoever exported the records whether people still have to look at marks; if so, get the records again afterwards.
-finding-votes-each-assumed = Nothing says how many votes a voter has in { $name }. One was assumed, and ballots with more marks are overvoted: { $ballots }. If a voter has more, write votes_each in the contest of election.toml, which saylau init makes.
+finding-votes-each-assumed = A voter has one vote in { $name }, so { $ballots } { $ballots-plural ->
+    [one] ballot with more marks is
+   *[other] ballots with more marks are
+} spoilt.
     .heading = Number of votes for each voter assumed
-    .help = Write votes_each in the contest: how many votes a voter has, and 1 where ballots with more marks are invalid.
-finding-ballots-merged = The row stands for { $ballots } ballots of which only the sum is told. They are missing from the count of { $name }, with these votes: { $votes }.
+    .help = Say how many votes a voter has: --votes-each N beside the files, or votes_each in election.toml; 1 where ballots with more marks are invalid.
+finding-ballots-merged = The row stands for { $ballots } { $ballots-plural ->
+    [one] ballot
+   *[other] ballots
+} of which only the sum is told. They are missing from the count of { $name }, with their votes ({ $votes }).
     .heading = Only the sum of several ballots given
     .help = Ask whoever published the file for the result of these ballots, and add it as that of a station of its own.
 finding-snapshot-missing = Ballot { $ballot } has no snapshot { $snapshot }, or more than one, and so none that is current.
     .heading = Current snapshot missing
     .help = Export the records again, so that every ballot has exactly one current snapshot.
-finding-lines-unused = Rows with numbers that are not counted: { $columns } (files: { $files }).
+finding-lines-unused = The numbers in the rows { $columns } are not counted, in { $files } { $files-plural ->
+    [one] file
+   *[other] files
+}.
     .heading = Rows of numbers not used
     .help = Check whether one of them is a candidate, a list or a line of the protocol, and name it in the source.
 finding-below-altered = The result { $result } is not what its commission signed: { $difference }.
@@ -345,10 +474,22 @@ finding-below-other-election = The result { $result } was made by another defini
 finding-below-other-commission = The result { $result } names another commission, or other keys, than those known here: { $difference }.
     .heading = Result of another commission
     .help = Compare the digest with the one that the commission published before the vote; never take it from the result itself.
-finding-below-unsigned = Nobody of the commission signed the result { $result }; { $must_sign } must sign. Signatures with other keys: { $foreign }.
+finding-below-unsigned = Nobody of the commission signed the result { $result }; { $must_sign } must sign.{ $foreign-any ->
+    [yes] {" "}It has { $foreign } { $foreign-plural ->
+    [one] signature
+   *[other] signatures
+} made with other keys.
+   *[no] {""}
+}
     .heading = Result of a lower commission not signed
     .help = Ask the commission for the folder with its signatures.
-finding-below-too-few-signatures = { $signed } of the commission signed the result { $result }; { $must_sign } must sign. Signatures with other keys: { $foreign }.
+finding-below-too-few-signatures = { $signed } of the commission signed the result { $result }; { $must_sign } must sign.{ $foreign-any ->
+    [yes] {" "}It has { $foreign } { $foreign-plural ->
+    [one] signature
+   *[other] signatures
+} made with other keys.
+   *[no] {""}
+}
     .heading = Too few signatures under the result of a lower commission
     .help = Ask the commission for the signatures that are missing.
 finding-below-not-final = The result { $result } is not final: stations are missing in it, or a question is open.

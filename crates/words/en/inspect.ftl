@@ -1,10 +1,37 @@
 # What `saylau inspect` and `saylau init` say of files nobody has described.
 
-inspect-file = { $file }: { $bytes } bytes of text, { $rows } rows
-inspect-file-part = { $file }: the first { $bytes } bytes of text, { $rows } rows; the rest was not looked at
-inspect-files-more = and { $files } more files with the same columns, { $rows } rows
-inspect-unread = not looked at, because the first files were enough: { $files } more files with the same columns
-inspect-table = cells separated by { $delimiter }; rows before the data: { $header }; rows: { $rows }; columns: { $columns }
+inspect-file = { $file }: { $bytes } { $bytes-plural ->
+    [one] byte
+   *[other] bytes
+} of text, { $rows } { $rows-plural ->
+    [one] row
+   *[other] rows
+}
+inspect-file-part = { $file }: the first { $bytes } bytes of text, { $rows } { $rows-plural ->
+    [one] row
+   *[other] rows
+}; the rest was not looked at
+inspect-files-more = and { $files } more { $files-plural ->
+    [one] file
+   *[other] files
+} with the same columns, { $rows } { $rows-plural ->
+    [one] row
+   *[other] rows
+}
+inspect-unread = { $files } more { $files-plural ->
+    [one] file with the same columns was
+   *[other] files with the same columns were
+} not looked at, because the first were enough
+inspect-table = { $rows } { $rows-plural ->
+    [one] row
+   *[other] rows
+} and { $columns } { $columns-plural ->
+    [one] column
+   *[other] columns
+}, separated by { $delimiter }; { $header } { $header-plural ->
+    [one] row
+   *[other] rows
+} before the data
 inspect-separator-comma = commas
 inspect-separator-semicolon = semicolons
 inspect-separator-tab = tabs
@@ -17,31 +44,55 @@ inspect-layout-columns = A column seems to be the protocol of a station. Below, 
 inspect-layout-cvr = A row seems to be a ballot with all of its contests, as { $system } exports them.
 inspect-contest = Contest of the ballots: { $contest }; choices: { $choices }.
 inspect-contest-ranked = Its ballots are ranked.
-inspect-contest-votes = A voter has several votes in it: { $votes }.
+inspect-contest-votes = A voter has { $votes } votes in it.
 inspect-layout-register = A row seems to be a station of the register.
 inspect-layout-unknown = It is not clear what a row stands for.
 inspect-station = A station is named by the columns: { $columns }.
 inspect-notes-above = A note above the header, line { $line }: { $text }
 inspect-notes-below = A note below the data, line { $line }: { $text }
-inspect-totals = Rows of totals: { $rows }. They are not data; the first, line { $line }: { $text }
-inspect-headers-again = Rows that repeat the header: { $rows }; the first, line { $line }: { $text }
-inspect-sections = Rows that name the place of the rows below them: { $rows }; the first, line { $line }: { $text }
+inspect-totals = { $rows } { $rows-plural ->
+    [one] row has
+   *[other] rows have
+} totals and no data, the first in line { $line }: { $text }
+inspect-headers-again = { $rows } { $rows-plural ->
+    [one] row repeats
+   *[other] rows repeat
+} the header, the first in line { $line }: { $text }
+inspect-sections = { $rows } { $rows-plural ->
+    [one] row names
+   *[other] rows name
+} the place of the rows below, the first in line { $line }: { $text }
 inspect-last-sum = The last row is the sum of the rows above, although nothing says so.
-inspect-ragged = Rows with a different number of cells: { $rows }; the first, line { $line }: { $text }
-inspect-broken = Rows that are not UTF-8 text: { $rows }; the first, line { $line }: { $text }
+inspect-ragged = { $rows } { $rows-plural ->
+    [one] row has
+   *[other] rows have
+} a different number of cells, the first in line { $line }: { $text }
+inspect-broken = { $rows } { $rows-plural ->
+    [one] row is
+   *[other] rows are
+} not UTF-8 text, the first in line { $line }: { $text }
 inspect-strange = not a whole number, line { $line }: { $cell }
 inspect-columns = Columns
-inspect-relations = Sums that are right (rows compared: { $rows })
+inspect-relations = Sums that are right ({ $rows } { $rows-plural ->
+    [one] row
+   *[other] rows
+} compared)
 inspect-relations-none = No column is the sum of others.
-inspect-holds-everywhere = in all { $rows } rows
-inspect-holds-but = in all but { $exceptions } of { $rows } rows; the first: { $place }
+inspect-holds-everywhere = { $rows-plural ->
+    [one] in the only row
+   *[other] in all { $rows } rows
+}
+inspect-holds-but = in all but { $exceptions } of { $rows } rows, the first at { $place }
 inspect-contradictions = Checks, if the columns mean what they seem to
-inspect-contradiction = { $rows } rows, the first { $place }: { $heading }
+inspect-contradiction = { $heading } in { $rows } { $rows-plural ->
+    [one] row
+   *[other] rows
+}, the first at { $place }
 inspect-no-contradictions = no row contradicts itself
 inspect-toml = An election.toml to start from; saylau init writes it into a folder
-inspect-blank = blank: { $cells }
-inspect-different = different: { $values }
-inspect-different-more = different: more than { $values }
+inspect-blank = { $cells } blank
+inspect-different = { $values } different
+inspect-different-more = more than { $values } different
 inspect-type-empty = empty
 inspect-type-numbers = numbers
 inspect-type-marks = marks
@@ -61,6 +112,7 @@ inspect-role-votes = votes
 inspect-role-part = part of { $account }
 inspect-role-option = candidate or list
 inspect-role-later-preference = later preference
+inspect-role-weight = how many ballots
 inspect-role-row-number = number of the row
 inspect-role-beside = not counted
 inspect-role-empty = –

@@ -1,10 +1,50 @@
 # Что `saylau inspect` и `saylau init` говорят о файлах, которые никто не описал.
 
-inspect-file = { $file }: байтов текста: { $bytes }, строк: { $rows }
-inspect-file-part = { $file }: первые байты текста: { $bytes }, строк: { $rows }; остальное не просмотрено
-inspect-files-more = и ещё файлов с теми же столбцами: { $files }, строк: { $rows }
-inspect-unread = не просмотрены, потому что хватило первых, ещё файлы с теми же столбцами: { $files }
-inspect-table = разделитель ячеек: { $delimiter }; строк до данных: { $header }; строк: { $rows }; столбцов: { $columns }
+inspect-file = { $file }: { $bytes } { $bytes-plural ->
+    [one] байт
+    [few] байта
+   *[many] байт
+} текста, { $rows } { $rows-plural ->
+    [one] строка
+    [few] строки
+   *[many] строк
+}
+inspect-file-part = { $file }: первые { $bytes } { $bytes-plural ->
+    [one] байт
+    [few] байта
+   *[many] байт
+} текста, { $rows } { $rows-plural ->
+    [one] строка
+    [few] строки
+   *[many] строк
+}; остальное не просмотрено
+inspect-files-more = и ещё { $files } { $files-plural ->
+    [one] файл
+    [few] файла
+   *[many] файлов
+} с теми же столбцами, { $rows } { $rows-plural ->
+    [one] строка
+    [few] строки
+   *[many] строк
+}
+inspect-unread = ещё { $files } { $files-plural ->
+    [one] файл с теми же столбцами не просмотрен
+    [few] файла с теми же столбцами не просмотрены
+   *[many] файлов с теми же столбцами не просмотрены
+}, потому что хватило первых
+inspect-table = { $rows } { $rows-plural ->
+    [one] строка
+    [few] строки
+   *[many] строк
+} и { $columns } { $columns-plural ->
+    [one] столбец
+    [few] столбца
+   *[many] столбцов
+}, разделитель — { $delimiter }; до данных { $header } { $header-plural ->
+    [one] строка
+    [few] строки
+   *[many] строк
+}
 inspect-separator-comma = запятая
 inspect-separator-semicolon = точка с запятой
 inspect-separator-tab = табуляция
@@ -17,31 +57,79 @@ inspect-layout-columns = Столбец похож на протокол уча�
 inspect-layout-cvr = Строка похожа на бюллетень со всеми голосованиями, как их выгружает { $system }.
 inspect-contest = Голосование в бюллетенях: { $contest }; варианты: { $choices }.
 inspect-contest-ranked = Кандидаты в нём ранжируются.
-inspect-contest-votes = У избирателя в нём несколько голосов: { $votes }.
+inspect-contest-votes = У избирателя в нём { $votes } { $votes-plural ->
+    [one] голос
+    [few] голоса
+   *[many] голосов
+}.
 inspect-layout-register = Строка похожа на участок из реестра.
 inspect-layout-unknown = Непонятно, что означает строка.
 inspect-station = Участок указан в столбцах: { $columns }.
 inspect-notes-above = Примечание над заголовком, строка { $line }: { $text }
 inspect-notes-below = Примечание под данными, строка { $line }: { $text }
-inspect-totals = Строк с итогами: { $rows }. Это не данные; первая, строка { $line }: { $text }
-inspect-headers-again = Строк, повторяющих шапку: { $rows }; первая, строка { $line }: { $text }
-inspect-sections = Строк, в которых указано место строк под ними: { $rows }; первая, строка { $line }: { $text }
+inspect-totals = В { $rows } { $rows-plural ->
+    [one] строке
+    [few] строках
+   *[many] строках
+} итоги, а не данные, впервые в строке { $line }: { $text }
+inspect-headers-again = Шапка повторяется в { $rows } { $rows-plural ->
+    [one] строке
+    [few] строках
+   *[many] строках
+}, впервые в строке { $line }: { $text }
+inspect-sections = В { $rows } { $rows-plural ->
+    [one] строке
+    [few] строках
+   *[many] строках
+} указано место для строк ниже, впервые в строке { $line }: { $text }
 inspect-last-sum = Последняя строка – сумма строк над ней, хотя так она не названа.
-inspect-ragged = Строк с другим числом ячеек: { $rows }; первая, строка { $line }: { $text }
-inspect-broken = Строк, которые не являются текстом UTF-8: { $rows }; первая, строка { $line }: { $text }
+inspect-ragged = В { $rows } { $rows-plural ->
+    [one] строке
+    [few] строках
+   *[many] строках
+} другое число ячеек, впервые в строке { $line }: { $text }
+inspect-broken = В { $rows } { $rows-plural ->
+    [one] строке
+    [few] строках
+   *[many] строках
+} текст не в UTF-8, впервые в строке { $line }: { $text }
 inspect-strange = не целое число, строка { $line }: { $cell }
 inspect-columns = Столбцы
-inspect-relations = Какие суммы сходятся (сравнено строк: { $rows })
+inspect-relations = Какие суммы сходятся (по { $rows } { $rows-plural ->
+    [one] строке
+    [few] строкам
+   *[many] строкам
+})
 inspect-relations-none = Ни один столбец не равен сумме других.
-inspect-holds-everywhere = во всех строках: { $rows }
-inspect-holds-but = во всех строках, кроме { $exceptions } из { $rows }; первая: { $place }
+inspect-holds-everywhere = в { $rows } { $rows-plural ->
+    [one] строке
+    [few] строках
+   *[many] строках
+} из { $rows }
+inspect-holds-but = во всех строках, кроме { $exceptions } из { $rows }, впервые в { $place }
 inspect-contradictions = Проверка, если столбцы поняты верно
-inspect-contradiction = строк: { $rows }, первая { $place }: { $heading }
+inspect-contradiction = { $heading } — в { $rows } { $rows-plural ->
+    [one] строке
+    [few] строках
+   *[many] строках
+}, впервые в { $place }
 inspect-no-contradictions = ни одна строка не противоречит себе
 inspect-toml = Начало election.toml; saylau init запишет его в папку
-inspect-blank = пустых: { $cells }
-inspect-different = разных: { $values }
-inspect-different-more = разных: более { $values }
+inspect-blank = { $cells } { $cells-plural ->
+    [one] пустая
+    [few] пустые
+   *[many] пустых
+}
+inspect-different = { $values } { $values-plural ->
+    [one] значение
+    [few] значения
+   *[many] значений
+}
+inspect-different-more = более { $values } { $values-plural ->
+    [one] значения
+    [few] значений
+   *[many] значений
+}
 inspect-type-empty = пусто
 inspect-type-numbers = числа
 inspect-type-marks = отметки
@@ -61,6 +149,7 @@ inspect-role-votes = голоса
 inspect-role-part = часть { $account }
 inspect-role-option = вариант
 inspect-role-later-preference = следующее предпочтение
+inspect-role-weight = сколько бюллетеней
 inspect-role-row-number = номер строки
 inspect-role-beside = не считается
 inspect-role-empty = –

@@ -223,7 +223,7 @@ impl Values {
 
     /// The values of a step or a finding; `name` gives the name of an option.
     pub fn of(values: &BTreeMap<String, Value>, words: &Words, name: impl Fn(&Id) -> String) -> Self {
-        values.iter().fold(Self::default(), |all, (key, value)| match value {
+        values.iter().fold(Self::accounted(values, words), |all, (key, value)| match value {
             Value::Number(number) => all.number(key, *number, words),
             Value::Option(option) => all.text(key, name(option)),
             Value::Options(options) if options.is_empty() => all.names(key, ["–".to_owned()], words),
@@ -235,6 +235,18 @@ impl Values {
             Value::Word(word) => all.text(key, words.plain(&format!("word-{word}"))),
             Value::Text(text) => all.text(key, text.clone()),
         })
+    }
+
+    /// The ballots that a protocol accounts for. Results store only the parts of this sum.
+    fn accounted(values: &BTreeMap<String, Value>, words: &Words) -> Self {
+        let number = |name: &str| if let Some(Value::Number(number)) = values.get(name) { Some(*number) } else { None };
+        match ["in_boxes", "votes", "invalid", "not_counted"].map(number) {
+            [Some(_), Some(votes), Some(invalid), rest] => {
+                let sum = votes.saturating_add(invalid).saturating_add(rest.unwrap_or(0));
+                Self::default().number("accounted", sum, words)
+            }
+            _ => Self::default(),
+        }
     }
 
     /// One of the values; empty where there is none of that name.

@@ -17,7 +17,12 @@ impl Phrases {
 
     /// A sentence with the texts it speaks of, by name. A key without words is shown as it is.
     pub fn say(&self, key: &str, values: &[(&str, &str)]) -> String {
-        self.0.say(key, &values.iter().fold(Values::default(), |all, (name, value)| all.text(name, *value)))
+        let with = |all: Values, (name, value): &(&str, &str)| {
+            // A number that is written out already still chooses a plural form.
+            let number = value.replace(|letter: char| letter == ',' || letter.is_whitespace(), "").parse();
+            number.into_iter().fold(all, |all, number| all.number(name, number, &self.0)).text(name, *value)
+        };
+        self.0.say(key, &values.iter().fold(Values::default(), with))
     }
 
     /// A sentence that speaks of nothing.

@@ -186,7 +186,12 @@ impl<'a> Table<'a> {
             place_in_file(self.reshaped, RowPlace { start: before + at.start, end: before + at.end, ..at })
         };
         let (mut figures, last_of_place) = (Vec::new(), columns.place.last());
-        let lines = description.lines.map_or(description.header.last + 1..=u64::MAX, |lines| lines.first..=lines.last);
+        let mut first = description.header.last + 1;
+        if before == 0 && description.header.last == 1 && sheet.shares_first_line() {
+            sheet.next_row()?;
+            first = 1;
+        }
+        let lines = description.lines.map_or(first..=u64::MAX, |lines| lines.first..=lines.last);
         let (mut name, mut above, mut place_is_known) = (String::new(), Place::default(), false);
         while let Some(row) = sheet.next_row()? {
             // Where rows are sorted, most are of the same place as the one above.

@@ -48,9 +48,9 @@ fn headers(mut sheet: Sheet, description: &Description) -> Result<Vec<String>, E
     let lines = description.header;
     let as_found = description.figures.iter().any(|(name, _)| name.get_ref() == "*");
     let mut rows: Vec<Vec<String>> = Vec::new();
-    let path = sheet.path();
+    let (path, is_one_row) = (sheet.path(), lines.last == 1 && sheet.shares_first_line());
     while let Some(row) = sheet.next_row()? {
-        if row.place.line > lines.last {
+        if row.place.line > lines.last || (is_one_row && !rows.is_empty()) {
             break;
         }
         if row.place.line >= lines.first {

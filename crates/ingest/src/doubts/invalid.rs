@@ -48,11 +48,11 @@ fn note(stations: &[&StationCount], all: usize) -> Message {
     let beyond = if has_some { say!(" but the blank and overvoted ones") } else { Message::default() };
     match stations.len() {
         some if some == all => {
-            say!("The tables do not state the invalid ballots, and are counted as having none{beyond}.")
+            say!("The tables state no invalid ballots, so none are counted{beyond}.")
         }
-        some => say!(
-            "Stations that do not state their invalid ballots, and are counted as having none{beyond}: {some} of {all}."
-        ),
+        some => {
+            say!("{some} of {all} stations {some|states|state} no invalid ballots, so none are counted there{beyond}.")
+        }
     }
 }
 
@@ -106,9 +106,7 @@ fn warning(election: &Election, contest: &Contest, constituency: &Constituency, 
         (true, false) => say!(" in “{title}”"),
         (true, true) => say!(" in constituency {name} of “{title}”"),
     };
-    say!(
-        "This outcome holds if the number of unstated invalid ballots{place} is below {fewest}: that many would change it."
-    )
+    say!("This outcome holds if no invalid ballots were left out{place}; {fewest} would change it.")
 }
 
 /// One constituency, to be decided again with more invalid ballots at some of its stations.

@@ -100,7 +100,10 @@ fn lines_in(mut reader: impl BufRead, lines: &BTreeSet<u64>) -> Option<Vec<(u64,
         }
         if lines.contains(&number) {
             let text = String::from_utf8_lossy(&line);
-            found.push((number, text.trim_start_matches('\u{feff}').trim_end_matches(['\r', '\n']).to_owned()));
+            let text = text.trim_start_matches('\u{feff}').trim_end_matches(['\r', '\n']);
+            // The header of JSON lines stands before the row of their first line.
+            let row = text.split_once('\r').filter(|_| number == 1).map_or(text, |(_, row)| row);
+            found.push((number, row.to_owned()));
         }
     }
     Some(found)

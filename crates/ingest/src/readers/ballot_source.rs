@@ -361,7 +361,7 @@ impl ScanPlan {
         let spot = Spot { line, text: first.row.clone(), span: 0..first.row.len(), cell: None };
         Error::new(ErrorKind::Setting, file, message)
             .spot(spot)
-            .label(say!("the first of them: {}", first.reason.code()))
+            .label(say!("the first of them is at {}", first.reason.code()))
             .help(say!("the columns and spellings in election.toml are probably not those of this file"))
     }
 
@@ -481,7 +481,7 @@ pub fn cannot_count(error: saylau_ballots::Error) -> Error {
         error @ saylau_ballots::Error::TooManyGroups { .. } => Error::new(ErrorKind::Setting, "", error.to_message())
             .help(say!("leave that column out, as in --column none=3")),
         error @ saylau_ballots::Error::TooManyPicked { .. } => Error::new(ErrorKind::Setting, "", error.to_message())
-            .help(say!("see whether the same ballots were given twice, or a column was taken for another")),
+            .help(say!("see whether the same ballots were given twice, or two columns were mixed up")),
         error @ saylau_ballots::Error::Overflow => Error::new(ErrorKind::Overflow, "", error.to_message()),
         error => Error::internal(error.to_string()),
     }

@@ -120,7 +120,7 @@ impl Election<'_> {
             });
             if (chosen.len() as u64) < question.choose {
                 let tied = some(question.among.iter().map(|id| called(id, election)));
-                let why = say!("{} of {tied} are to be chosen; give the option once for each", question.choose);
+                let why = say!("{} of {tied} {0|is|are} to be chosen; give the option once for each", question.choose);
                 return Err(answer.refused(why).into());
             }
             let (contest, constituency, among) = (contest.clone(), constituency.clone(), question.among.clone());
@@ -162,9 +162,7 @@ impl Election<'_> {
             });
         let day = decisions.day.or(of_runoff).unwrap_or(self.loaded.election.date);
         if decisions.day.is_none() && self.request.purpose != Purpose::Outcome {
-            self.assume(say!(
-                "the commission is taken to have decided on the day of voting, as --decided-on is not given"
-            ))?;
+            self.assume(say!("the commission decided on the day of voting; --decided-on names another day"))?;
         }
         let loaded = &self.loaded;
         let unnamed = say!("Election commission");
@@ -182,7 +180,7 @@ impl Election<'_> {
                 continue;
             }
             if loaded.findings.iter().all(|finding| finding.code != *code) {
-                let why = say!("this election has no such finding; leave the option out");
+                let why = say!("nothing of this kind was found in this election; leave the option out");
                 return Err(refused(&format!("--accept {}", shell_word(code)), why).into());
             }
             let (author, date) = self.author_and_day(None)?;

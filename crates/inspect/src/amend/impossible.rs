@@ -50,7 +50,7 @@ pub(super) fn ballots(count: &Count, contest: &Contest) -> u64 {
 /// Places that have more ballots than voters, each with both numbers.
 pub(super) fn above_voters(places: &[(&str, u64, u64)]) -> Message {
     let named = places.iter().take(NAMED).map(|(place, ballots, voters)| {
-        say!("{}: ballots {}, voters {}", format!("“{}”", visible(place)), *ballots, *voters)
+        say!("{} has {} {1|ballot|ballots} and {} {2|voter|voters}", format!("“{}”", visible(place)), *ballots, *voters)
     });
     let places =
         joined(named.chain((places.len() > NAMED).then(|| Message::same(format!("… ({})", places.len())))), "; ");

@@ -82,7 +82,7 @@ impl Election<'_> {
         for contest in &loaded.election.contests {
             let first = followed(contest, &firsts, loaded.election.contests.len()).ok_or_else(|| {
                 let why = say!(
-                    "no contest of the first round has the candidates of this one; name the contests as that does"
+                    "these candidates stood together nowhere in the first round; name what is elected as its files do"
                 );
                 DraftError::Unclear { file: file.clone(), question: why, readings: Message::default() }
             })?;

@@ -146,10 +146,12 @@ impl Election<'_> {
                     let (place, ballots) = (visible(id.as_str()), cast);
                     let why = if contest.constituencies.len() > 1 {
                         say!(
-                            "“{place}” has more ballots ({ballots}) than voters ({voters}); correct the one that is wrong"
+                            "“{place}” has {ballots} {ballots|ballot|ballots} but only {voters} {voters|voter|voters}; correct the number that is wrong"
                         )
                     } else {
-                        say!("there are more ballots ({ballots}) than voters ({voters}); correct the one that is wrong")
+                        say!(
+                            "there {ballots|is|are} {ballots} {ballots|ballot|ballots} but only {voters} {voters|voter|voters}; correct the number that is wrong"
+                        )
                     };
                     return Err(refused(option, why).into());
                 }
@@ -161,7 +163,7 @@ impl Election<'_> {
             table.extend(keys.into_iter().filter_map(|(key, figure)| Some((key, number(figure?)))));
         }
         if self.plan.weight_decimals.is_some() {
-            self.assume(say!("--voters is taken for the weights of all who may vote, added up"))?;
+            self.assume(say!("--voters is the sum of the weights of all who may vote"))?;
         }
         Ok(())
     }

@@ -282,7 +282,7 @@ fn wanted(mut cells: Vec<Cell>, asking: &Asking) -> Result<Vec<Cell>, Stop> {
         let both = matches!(kind, DraftKind::MajilisList | DraftKind::MajilisConstituency)
             .then(|| say!("--kind majilis    the lists and the constituencies"));
         return Err(asking.ask(
-            say!("the ballots are of several contests: {}. Which is meant?", some(names.iter().map(String::as_str))),
+            say!("the ballots are of several votes ({}). Which is meant?", some(names.iter().map(String::as_str))),
             lines(both.into_iter().chain(each)),
         ));
     }
@@ -407,7 +407,7 @@ fn has_every_vote(
             (say!("Constituencies"), "majilis-constituency")
         };
         return Err(asking.ask(
-            say!("a Majilis is elected by lists and in constituencies, and only one of these votes was found: {found}. Where is the other?"),
+            say!("a Majilis is elected by lists and in constituencies, and only one of these votes was found ({found}). Where is the other?"),
             say!("\n  --column choice=N,N    in two columns, at these positions\n  --column contest=N     in rows of its own, which this column names\n  --kind {kind}    nowhere: certify this vote alone"),
         ));
     }
@@ -501,7 +501,7 @@ fn obeys(election: &Election, all: &[Read], asking: &Asking) -> Result<(), Stop>
 fn places_assumed(election: &Election, all: &[Read], asking: &Asking) -> Option<Assumed> {
     let is_one = |contest: &Contest| contest.in_constituencies && contest.parts.iter().all(|part| part.area.is_none());
     if election.contests.iter().any(is_one) {
-        return Some(say!("no column names a constituency, so all ballots are taken to be of one").into());
+        return Some(say!("all ballots are of one constituency, as no column names any").into());
     }
     let is_district = |column: &&super::table::Column| column.hint == Some(Role::Constituency) && column.varies();
     let added_up = asking.choices.splits() && election.contests.iter().all(|contest| !contest.in_constituencies);

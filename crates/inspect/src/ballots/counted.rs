@@ -78,8 +78,10 @@ fn answered_again(loaded: &Loaded, draft: &Draft, all: &[Read], asking: &Asking)
     let Some(first) = again.first() else { return Ok(()) };
     let path = draft.files.iter().find(|(_, name)| *name == first.file).map(|(path, _)| path.display().to_string());
     let file = format!("{}:{}", path.unwrap_or_else(|| first.file.clone()), first.line);
-    let question =
-        say!("This voter has answered before. Rows that repeat a voter: {}. Which answer counts?", again.len());
+    let question = say!(
+        "This voter has answered before, and {} {0|row repeats|rows repeat} a voter. Which answer counts?",
+        again.len()
+    );
     let ways = [
         say!("--keep first    the first of each voter"),
         say!("--keep last     the last of each voter"),

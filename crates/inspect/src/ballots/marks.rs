@@ -64,7 +64,7 @@ pub(super) fn as_choices(table: &mut Table, two_votes: bool, asking: &Asking) ->
         }
         if several > (total / 10).max(2) && asking.choices.votes_each.is_none() {
             let question = say!(
-                "{several} of {all} ballots have more than one mark. How many votes does a voter have?",
+                "{several} of {all} {all|ballot|ballots} {several|has|have} more than one mark. How many votes does a voter have?",
                 all = total
             );
             return Err(asking.unclear(question, say!(

@@ -313,7 +313,7 @@ impl Names<'_> {
                 && let Some(is_yes) = words::truth(name).filter(|_| words::answer(name).is_none())
             {
                 let answer = if is_yes { "Yes" } else { "No" };
-                assumed.push(say!("“{}” is taken to be “{}”", name.as_str(), answer).into());
+                assumed.push(say!("“{}” counts as “{}”", name.as_str(), answer).into());
                 answer.clone_into(name);
             }
         }
@@ -368,8 +368,9 @@ impl Names<'_> {
             return Err(Stop::NoBallots);
         }
         if several > all / 10 && choices.kind == DraftKind::Custom && choices.votes_each.is_none() {
-            let question =
-                say!("{several} of {all} ballots have more than one mark. How many votes does a voter have?");
+            let question = say!(
+                "{several} of {all} {all|ballot|ballots} {several|has|have} more than one mark. How many votes does a voter have?"
+            );
             return Err(self.asking.unclear(question, say!(
                 "\n  --votes-each {most}    every mark counts; give a smaller number if there is a limit\n  --votes-each 1    these ballots are invalid\n  --column none=…   a column with marks is no candidate",
                 most = choices.likely_votes(self.meanings.keys().map(|value| value.split(BETWEEN).count()).max().unwrap_or(2))
@@ -480,7 +481,7 @@ impl Names<'_> {
             }
         }
         self.count();
-        same.iter().map(|(name, usual)| say!("“{}” is taken to be “{}”", name, usual).into()).collect()
+        same.iter().map(|(name, usual)| say!("“{}” counts as “{}”", name, usual).into()).collect()
     }
 
     /// The ballot paper of each constituency that has ballots: in the order of the list of candidates, else in that of the alphabet.

@@ -79,8 +79,8 @@ pub(super) fn assumed(spellings: &Spellings) -> impl Iterator<Item = Assumed> {
     let named = spellings
         .iter()
         .take(NAMED)
-        .map(|(spelling, usual)| say!("“{}” is taken to be “{}”", visible(spelling), visible(usual)));
-    let more = (spellings.len() > NAMED)
-        .then(|| say!("election.toml lists further spellings of places that are taken for one"));
+        .map(|(spelling, usual)| say!("“{}” counts as “{}”", visible(spelling), visible(usual)));
+    let more =
+        (spellings.len() > NAMED).then(|| say!("election.toml lists further spellings that count as the same place"));
     named.chain(more).map(Assumed::from)
 }

@@ -166,7 +166,7 @@ impl Roles {
                 if self.is_large(table) && free.iter().any(|at| !is_fixed(at) && table.columns[*at].hint.is_none()) =>
             {
                 let question = say!(
-                    "“{}” is headed as the choice, but it is the same on all ballots of a station. Which column holds the choice?",
+                    "“{}” is headed as the choice, but it is the same on all ballots of a station. Which column holds the votes?",
                     table.columns[fixed].called()
                 );
                 Err(asking.unclear(question, options(table, "choice", free)))
@@ -274,7 +274,7 @@ impl Roles {
                 if offered.is_empty() {
                     Stop::NoBallots
                 } else {
-                    asking.unclear(say!("Which column holds the choice?"), options(table, "choice", offered))
+                    asking.unclear(say!("Which column holds the votes?"), options(table, "choice", offered))
                 }
             })?;
         }
@@ -334,7 +334,7 @@ impl Roles {
             let odd = || say!("“{}” is headed as the round, and does not hold 1 and 2. What is it?", column.called());
             let way_out = || {
                 say!(
-                    "\n  --column contest={at}    each value is a contest of its own\n  --column none={at}    nothing to count by",
+                    "\n  --column contest={at}    each value has a result of its own\n  --column none={at}    nothing to count by",
                     at = column.option()
                 )
             };
@@ -389,7 +389,7 @@ impl Roles {
                 let finest = found.iter().copied().find(|one| found.iter().all(|other| table.fixes(*one, *other)));
                 Some(finest.ok_or_else(|| {
                     asking.unclear(
-                        say!("Which column says which contest a ballot is of?"),
+                        say!("Which column says what a ballot was cast for?"),
                         options(table, "contest", &found),
                     )
                 })?)
@@ -400,7 +400,7 @@ impl Roles {
         if asking.choices.answers() {
             if let Some(at) = open.find(|at| !column(at).is_coded() || self.is_balanced(table, **at)) {
                 let question = say!("Does “{}” say which question a ballot answers?", column(at).called());
-                return Err(asking.unclear(question, say!("\n  --column contest={at}    each value is a contest of its own\n  --column none={at}    nothing to count by", at = column(at).option())));
+                return Err(asking.unclear(question, say!("\n  --column contest={at}    each value has a result of its own\n  --column none={at}    nothing to count by", at = column(at).option())));
             }
         } else if self.stations.is_some() || !asking.has_constituencies() {
             self.paper =
@@ -462,7 +462,7 @@ fn doubt_headers(table: &mut Table, free: &[usize], asking: &Asking) -> Result<(
         } else if !rivals.is_empty() && column.values.iter().all(|value| value.len() > 2) {
             // Candidates are numbered from 1.
             return Err(asking.unclear(
-                say!("Which column holds the choice?"),
+                say!("Which column holds the votes?"),
                 options(table, "choice", &[&[at], &rivals[..]].concat()),
             ));
         }

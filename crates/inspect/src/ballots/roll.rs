@@ -37,7 +37,7 @@ pub(super) fn has_all_who_voted(list: &List, all: &[Read], ledger: &mut Ledger) 
                 .map(|voter| RowFilter::skip(&(own + 1).to_string(), voter).option())
                 .collect();
             let question = say!(
-                "Not all who voted are on the roll: {} of {} are not. Do their ballots count?",
+                "{} of the {} who voted {0|is|are} not on the roll. Do their ballots count?",
                 strangers.len(),
                 voters.len()
             );

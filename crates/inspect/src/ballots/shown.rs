@@ -14,7 +14,7 @@ use crate::Role;
 use crate::describe::questions::UNTITLED;
 use crate::draft::options::visible;
 use crate::in_short::Uses;
-use crate::shown::{EXAMPLES, Shown, ShownColumn, cut};
+use crate::shown::{EXAMPLES, Shown, ShownColumn, cut, not_counted, numbered};
 
 /// Longer headers are not aligned with the others.
 const WIDEST: usize = 24;
@@ -27,7 +27,10 @@ pub(super) fn reading(election: &Election, all: &[Read], within: &[Vec<usize>]) 
     let mut shown = Shown::default();
     for (at, read) in all.iter().enumerate() {
         shown.append(match &read.survey {
-            Some(Survey { export, members: Some(members) }) => crate::shown::export(export, members),
+            Some(Survey { export, members: Some(members) }) => crate::shown::export(export, members, &|column| {
+                let roles = read.roles_of(column, at, election, &within[at]);
+                roles.first().map(|(role, _)| *role)
+            }),
             _ => read.columns(&|column| read.roles_of(column, at, election, &within[at])),
         });
         shown.lines.extend(read.files.form.iter().flat_map(|guess| cells(&guess.form)));
@@ -100,7 +103,7 @@ impl Read {
         let are_many = columns.iter().filter(|(.., said)| said.is_none()).count() > UNUSED;
         let unused: Vec<String> = columns
             .extract_if(.., |(.., said)| are_many && said.is_none())
-            .map(|(at, header, _)| format!("{at} {header}"))
+            .map(|(at, header, _)| numbered(at, &header))
             .collect();
         let width = columns.iter().map(|(_, header, _)| header.chars().count()).max().unwrap_or(0).min(WIDEST);
         let mut lines = vec![say!("{}: each row is a ballot. Its columns:", visible(&files.called))];
@@ -110,7 +113,7 @@ impl Read {
                 "  ",
             ));
         }
-        lines.extend(are_many.then(|| say!("      not counted: {}", unused.join(", "))));
+        lines.extend(are_many.then(|| not_counted(&unused)));
         let of_columns = lines.len();
         for (column, name) in
             [(table.file(), say!("the name of the file")), (table.file() + 1, say!("the name of its folder"))]

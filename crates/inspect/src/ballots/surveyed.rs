@@ -121,7 +121,7 @@ impl Read {
     fn surveyed(mut files: Files, mut survey: Survey, request: &Request) -> Self {
         survey.export.contests.retain(|contest| !contest.choices.is_empty());
         if survey.export.system == System::List {
-            let taken = say!("each row is taken for a ballot, and each column of choices or answers for a contest");
+            let taken = say!("each row is a ballot, and each column of choices or answers is a vote of its own");
             files.voters.assumed.push(taken);
         }
         if request.choices.answers() {

@@ -368,5 +368,5 @@ fn no_question(sample: &Sample, asked: &Asked) -> DraftError {
         ))
     });
     let others = say!("If each candidate has a column, add --column option=N-N for marks, rank=N-N or score=N-N.");
-    asked.ask(say!("Which column holds the choice?"), ways.chain([others]))
+    asked.ask(say!("Which column holds the votes?"), ways.chain([others]))
 }

@@ -190,7 +190,7 @@ pub enum DraftError {
         profiles: String,
     },
     /// Another reading was chosen than there is.
-    #[error("`--reading {0}`: the file has no such reading; without the option they are listed")]
+    #[error("`--reading {0}`: the question about this file has no such answer; leave the option out to see them")]
     NoReading(usize),
     /// Rows say who stands and give no numbers of votes.
     #[error(
@@ -240,7 +240,7 @@ pub enum DraftError {
         contests: String,
     },
     /// A contest was named, and the one in the files has no name.
-    #[error("`--contest {0}`: the files hold one contest, and it has no name; leave out --contest")]
+    #[error("`--contest {0}`: the files hold only one vote, and it has no name; leave out --contest")]
     UnnamedContest(String),
     /// A file could not be read again.
     #[error("{0}")]

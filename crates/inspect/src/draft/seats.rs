@@ -19,10 +19,10 @@ pub(super) fn of<'t>(titles: impl IntoIterator<Item = &'t str>, told: Option<u64
             (Some(told), Some(say!("the title gives another number of seats: “{title}”")))
         }
         (Some(said), told) => {
-            (Some(said), (told != Some(said)).then(|| say!("the number of seats is taken from the title “{title}”")))
+            (Some(said), (told != Some(said)).then(|| say!("the number of seats comes from the title “{title}”")))
         }
         (None, told) => {
-            (told, told.filter(|_| several).map(|seats| say!("every contest has the same number of seats: {seats}")))
+            (told, told.filter(|_| several).map(|seats| say!("each vote fills {seats} {seats|seat|seats}")))
         }
     };
     Seats { number, check }

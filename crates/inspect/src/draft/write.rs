@@ -218,7 +218,7 @@ impl Writer {
                 // The name of a file is no constituency, and neither is a column taken at random.
                 self.check(
                     "constituency = [{ id = \"1\" }]",
-                    say!("no column names a constituency, so all ballots are taken to be of one"),
+                    say!("all ballots are of one constituency, as no column names any"),
                 );
             }
         }
@@ -295,7 +295,7 @@ impl Writer {
             if choices.encoding.is_some() || encoding.starts_with("utf-") {
                 self.line(&encoded);
             } else {
-                self.check(&encoded, say!("its letters are read as {encoding}: look at the names"));
+                self.check(&encoded, say!("the letters are read as {encoding}; check the names"));
             }
         }
         for (key, value) in [("member", &choices.member), ("sheet", &choices.sheet)] {

@@ -49,8 +49,10 @@ impl Ledger {
         let is_by_law = request.choices.kind != DraftKind::Custom;
         if !void.is_empty() && void.len() < column.values.len() {
             let rows: u64 = void.iter().map(|(_, rows)| rows).sum();
-            let question =
-                say!("Under “{header}”, some rows have {}. Do they count? They are {rows} of {all}.", counted(&void));
+            let question = say!(
+                "Under “{header}”, {rows} of {all} {all|row|rows} {rows|has|have} {}. Do such rows count?",
+                counted(&void)
+            );
             self.ask(column.file, question, column.ways(&void));
         } else if column.tells_maslikhats_apart(request.choices.kind) {
             let question = say!("“{header}” has {values}. Each maslikhat is elected by itself. Which is meant?");

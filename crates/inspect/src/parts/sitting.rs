@@ -64,13 +64,13 @@ impl Sitting {
             let empty = came.iter().filter(|row| chosen(row) == Some("")).count();
             warning = (empty > 0 && !is_filtered(at)).then(|| {
                 say!(
-                    "electors who were present and have no choice ({empty}) are counted as blank ballots; if they did not vote, say {}",
+                    "{empty} {empty|elector|electors} present made no choice, which counts as a blank ballot; if they did not vote, say {}",
                     RowFilter::skip(&(at + 1).to_string(), "").option()
                 )
             });
         }
         let assumed = say!(
-            "each row is an elector, and “{}” says that {} of {} were present",
+            "each row is an elector, and “{}” says that {} of {} {1|was|were} present",
             visible(&header[presence]),
             came.len(),
             rows.len()

@@ -135,11 +135,11 @@ pub(super) fn one_contest(results: &[Taken], together: bool, choices: &DraftChoi
     let apart: Vec<String> =
         results[0].reading.roles.contests.iter().map(|at| crate::shown::column_word(results[0].open, *at)).collect();
     ways.push(if together && !apart.is_empty() {
-        say!("{}    they are places of one contest", crate::shown::option("place", &apart.join(",")))
+        say!("{}    they are places of one election", crate::shown::option("place", &apart.join(",")))
     } else {
         say!("To add tables up, save each as a file, with the same candidates under the same names.")
     });
-    let question = say!("The tables hold {} contests, and this election is one. Which is meant?", titles.len());
+    let question = say!("The tables hold {} separate votes, and this election has one. Which is meant?", titles.len());
     ledger.ask(&results[0].open.called(), question, ways.iter().map(plain));
 }
 

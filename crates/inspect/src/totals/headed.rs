@@ -190,6 +190,6 @@ pub(crate) fn blank_ballots(table: &mut Table, choices: &DraftChoices) {
     if choices.kind != DraftKind::Custom && (1..=votes.whole() / FEW_BLANK).contains(&blank) {
         let at = name.at;
         table.columns[at].spoil_nameless();
-        table.notes.push(say!("The rows without a name are taken to count blank ballots ({blank})."));
+        table.notes.push(say!("Rows without a name count as {blank} blank {blank|ballot|ballots}."));
     }
 }

@@ -88,6 +88,7 @@ fn ask(paper: &Paper, at: usize, listed: &[&Candidate], ledger: &mut Ledger) {
     };
     let out = without(paper, at).map(|option| say!("{option}    no votes of its own"));
     let ways = [same, say!("{}    a spoilt ballot", invalid_option(name))].into_iter().chain(out);
-    let question = say!("What is “{name}”? Votes for it: {}; it is not in the list of candidates.", paper.votes[at]);
+    let question =
+        say!("What is “{name}”? It has {} {0|vote|votes}, and is not in the list of candidates.", paper.votes[at]);
     ledger.ask(&paper.file(), plain(&question), ways.map(|way| plain(&way)));
 }

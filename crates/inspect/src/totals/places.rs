@@ -71,10 +71,14 @@ fn above_voters(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     };
     let above: Vec<&Place> = paper.places.iter().filter(is_above).collect();
     let Some(first) = above.first().filter(|_| choices.decides()) else { return };
-    let named = above
-        .iter()
-        .take(NAMED)
-        .map(|place| say!("{}: ballots {}, voters {}", place.called(), cast(place), place.on_list.unwrap_or(0)));
+    let named = above.iter().take(NAMED).map(|place| {
+        say!(
+            "{} has {} {1|ballot|ballots} and {} {2|voter|voters}",
+            place.called(),
+            cast(place),
+            place.on_list.unwrap_or(0)
+        )
+    });
     let places =
         joined(named.chain((above.len() > NAMED).then(|| Message::same(format!("… ({})", above.len())))), "; ");
     // Voters who are added to the list on the day explain one station, and no whole constituency.

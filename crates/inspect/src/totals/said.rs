@@ -190,8 +190,8 @@ fn left_out(table: &Table, filters: &[&RowFilter], rows: &[usize]) -> Message {
     let options: Vec<String> = filters.iter().map(|filter| filter.option()).collect();
     let (options, lines, rows, all) = (options.join(" "), lines.join(", "), rows.len(), table.rows());
     crate::shown::plain(&if table.turned {
-        say!("Columns left out by {options}: {rows} of {all} ({lines}).")
+        say!("{options} leaves out {rows} of {all} {all|column|columns} ({lines}).")
     } else {
-        say!("Rows left out by {options}: {rows} of {all} (lines {lines}).")
+        say!("{options} leaves out {rows} of {all} {all|row|rows} ({rows|line|lines} {lines}).")
     })
 }

@@ -77,7 +77,7 @@ pub(crate) fn without_summary(results: &mut Vec<Taken>, choices: &DraftChoices) 
     Err(DraftError::Unclear {
         file: results[at].open.called(),
         question: plain(&say!(
-            "The sheet “{label}” gives “{name}” {} votes, and the other sheets together {}. Which is right?",
+            "The sheet “{label}” gives “{name}” {} {0|vote|votes}, and the other sheets together {}. Which is right?",
             of(&all[at], name),
             of(&others, name)
         )),

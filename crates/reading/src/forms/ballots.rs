@@ -149,7 +149,7 @@ fn take_apart(facts: &mut Facts, ranked: bool) -> Option<Message> {
         names.iter().copied().chain(own).map(move |choice| Fact { choice, ..fact })
     };
     *list = list.iter().flat_map(votes).collect();
-    Some(say!("{ballots} ballots name several choices, and each name counts as a vote"))
+    Some(say!("{ballots} {ballots|ballot names|ballots name} several choices, and each name counts as a vote"))
 }
 
 /// What is said where a few ballots differ from an earlier one in their choice at most.
@@ -159,7 +159,7 @@ fn numbers_again(table: &Table, choice: &Column) -> Option<Message> {
     let others: Vec<&Column> = table.columns.iter().filter(|column| column.at != choice.at).collect();
     let again = rows - Groups::by(&others, rows).count();
     (again > 0 && ratio(again, rows) <= FEW)
-        .then(|| say!("ballots with the number of an earlier one: {again}; all are counted"))
+        .then(|| say!("{again} {again|ballot has|ballots have} the number of an earlier one; all are counted"))
 }
 
 fn ballots<'t>(

@@ -469,7 +469,7 @@ pub(super) fn read<'t>(table: &'t Table, figures: &[&'t Column], kinds: &[Is], s
     }
     let columns: Vec<&Column> = groups.iter().flat_map(|group| group.columns.iter().copied()).collect();
     let (first, last) = (&columns[0].name, &columns[columns.len() - 1].name);
-    let says = say!("a row is a place, and {} columns are choices: “{first}” to “{last}”", columns.len());
+    let says = say!("a row is a place, and the {} columns from “{first}” to “{last}” hold the votes", columns.len());
     let roles = Roles {
         choices: positions(&columns),
         votes: Vec::new(),

@@ -128,7 +128,7 @@ impl Judged<'_> {
         })?;
         let name = &choices[*choice as usize].text;
         if offices {
-            self.notes.push(say!("“{name}” stands for several parties, and is taken to be one person"));
+            self.notes.push(say!("“{name}” stands for several parties, and counts as one person"));
             return None;
         }
         Some(Doubt {
@@ -330,9 +330,11 @@ fn contest(facts: &Facts, group: &[Choice], all: u128, usual: bool) -> (Sums, Ve
     if votes > 0 && votes != named && ratio(votes, named) > TRACE && 1000 * votes > all {
         let contest = &title.text;
         let question = if contest.is_empty() {
-            say!("Whose are the {votes} votes without a name, beside {named} with one?")
+            say!("{votes} {votes|vote has|votes have} no name, beside {named} with one. Whose are they?")
         } else {
-            say!("Whose are the {votes} votes for “{contest}” without a name, beside {named} with one?")
+            say!(
+                "{votes} {votes|vote|votes} for “{contest}” {votes|has|have} no name, beside {named} with one. Whose are they?"
+            )
         };
         doubts.push(Doubt {
             question,

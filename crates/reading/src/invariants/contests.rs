@@ -54,7 +54,7 @@ impl Judged<'_> {
         contest.options.iter().filter(|(choice, _)| home(*choice) == home(leader)).nth(1)?;
         let [leader, other] = [leader, other].map(|choice| &facts.choices[choice as usize].text);
         Some(Doubt {
-            question: say!("“{leader}” and “{other}” never appear in the same place. Are there several contests?"),
+            question: say!("“{leader}” and “{other}” never appear in the same place. Are there several elections?"),
             answers: vec![(say!("no"), Change::None), (say!("yes"), Change::PlacesApart(groups))],
         })
     }

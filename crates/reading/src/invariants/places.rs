@@ -231,7 +231,7 @@ impl Judged<'_> {
             && sizes.iter().map(|size| u128::from(*size)).sum::<u128>() != all
         {
             self.open = Some(say!(
-                "{} places are sums of others, and {} has more votes than any of these. Is it a sum as well?",
+                "{} {0|place is a sum|places are sums} of others, and {} has more votes than any sum. Is it a sum as well?",
                 sums.len(),
                 self.quoted(larger[0])
             ));
@@ -269,7 +269,7 @@ impl Judged<'_> {
         let name = |place: &u32| format!("“{}”", self.facts.places.name(*place));
         let mut names = places.iter().take(3).map(name).collect::<Vec<_>>().join(", ");
         names += if places.len() > 3 { ", …" } else { "" };
-        self.notes.push(say!("sums of other places are not added ({}): {names}", places.len()));
+        self.notes.push(say!("{} {0|sum|sums} of other places {0|is|are} not added ({names})", places.len()));
         self.leave(Class::Total, |fact| places.contains(&fact.place))
     }
 

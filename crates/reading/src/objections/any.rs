@@ -27,7 +27,7 @@ pub(crate) fn no_header(table: &Table, proposal: &Proposal) -> Option<Message> {
 /// Votes that are mostly missing. Where places or years stand side by side, not everybody stands in each.
 pub(crate) fn mostly_empty(table: &Table, proposal: &Proposal) -> Option<Message> {
     (proposal.roles.votes.len() == 1 && ratio(proposal.missing.0, table.rows()) > HALF)
-        .then(|| say!("{} of {} rows hold no number.", proposal.missing.0, table.rows()))
+        .then(|| say!("{} of {} {1|row|rows} {0|holds|hold} no number.", proposal.missing.0, table.rows()))
 }
 
 /// Half votes are no slips where there are many.
@@ -41,7 +41,7 @@ pub(crate) fn fractions(table: &Table, Proposal { judged, .. }: &Proposal) -> Op
     let parts: Vec<(u32, &Column)> = judged.classes.iter().filter_map(part).collect();
     let (row, column) = parts.first().filter(|_| parts.len() > (table.rows() / 100).max(2))?;
     let (line, cell) = (table.said(table.lines[*row as usize]), column.text(*row as usize));
-    Some(say!("{} rows hold no whole numbers, the first in line {}: “{}”.", parts.len(), line, cell))
+    Some(say!("{} {0|row holds|rows hold} no whole number; line {} has “{}”.", parts.len(), line, cell))
 }
 
 /// What is set aside is the exception, unless all of it stands below the data.
@@ -61,7 +61,7 @@ pub(crate) fn many_set_aside(table: &Table, proposal: &Proposal) -> Option<Messa
         let (line, class) = aside.iter().min_by_key(|(line, _)| *line)?;
         let line = table.said(*line);
         return Some(say!(
-            "{} rows don't fit the others, the first in line {line}: {}.",
+            "{} {0|row does|rows do} not fit the others, the first in line {line} ({}).",
             aside.len(),
             because(table, *class)
         ));
@@ -92,7 +92,7 @@ pub(crate) fn crowd(table: &Table, proposal: &Proposal) -> Option<Message> {
     });
     crowd.map(|contest| {
         say!(
-            "One contest would have {} candidates, none with a tenth of the votes. The file may hold several contests.",
+            "There would be {} candidates, none with a tenth of the votes. The file may hold several elections.",
             contest.options.len()
         )
     })

@@ -91,7 +91,7 @@ fn left_out(table: &Table, proposal: &Proposal) -> Option<Message> {
     others.retain(is_rival);
     let [first, .., last] = others[..] else { return None };
     (!table.told.says_votes() && ratio(others.whole(), all) > RARE && contested(&others)).then(|| {
-        say!("{} more columns, from “{}” to “{}”, are not counted; if they hold the votes of another contest, name them with --column option=…", others.len(), first.name, last.name)
+        say!("{} more columns, from “{}” to “{}”, are not counted; if they hold the votes of another election, name them with --column option=…", others.len(), first.name, last.name)
     })
 }
 
@@ -105,5 +105,5 @@ fn without_votes(table: &Table, proposal: &Proposal) -> Option<Message> {
     let mut sums: Vec<u64> = contest.options.iter().map(|(_, sum)| *sum).collect();
     sums.sort_unstable();
     let [.., second, first] = sums[..] else { return None };
-    (voters >= first - second).then(|| say!("places with {voters} voters have no votes, the first in line {line}; if they have not reported yet, the lead may change"))
+    (voters >= first - second).then(|| say!("places with {voters} {voters|voter|voters} have no votes, the first in line {line}; if they have not reported yet, the lead may change"))
 }

@@ -127,7 +127,7 @@ pub(crate) fn unopposed(table: &Table, proposal: &Proposal) -> Option<Message> {
     let of_all = column(&proposal.roles.votes[0]).account.is_some() && !unexplained(table, proposal).is_empty();
     (((doubtful && alone.len() > 10) || (of_all && alone.len() > 2))
         && ratio(alone.iter().sum::<u128>(), all) > THREE_QUARTERS)
-        .then(|| say!("In {} contests there would be only one choice.", alone.len()))
+        .then(|| say!("In {} {0|election|elections} there would be only one choice.", alone.len()))
 }
 
 /// Two columns of names under one header belong to two tables that are printed side by side.
@@ -155,7 +155,7 @@ pub(crate) fn interleaved(table: &Table, proposal: &Proposal) -> Option<Message>
     };
     let name = &columns.iter().find(describes)?.name;
     Some(say!(
-        "“{name}” may describe the candidates and not name their contest. If so, leave it out with --column \"none={name}\"."
+        "“{name}” may describe the candidates and not say what they stand for. If so, leave it out with --column \"none={name}\"."
     ))
 }
 
@@ -177,6 +177,6 @@ pub(crate) fn other_totals(table: &Table, Proposal { judged, roles, .. }: &Propo
         .peekable();
     let name = &all.peek()?.name;
     all.all(|shares| shares::of_other_totals(&judged.facts.list, shares)).then(|| {
-        say!("The shares in “{}” are of different totals, so the rows may belong to different contests.", name)
+        say!("The shares in “{}” are of different totals, so the rows may belong to different elections.", name)
     })
 }

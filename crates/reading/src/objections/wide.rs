@@ -220,7 +220,7 @@ pub(crate) fn no_whole_numbers(table: &Table, proposal: &Proposal) -> Option<Mes
     let (column, cell) =
         others.find_map(|column| Some((column, column.texts.iter().map(AsRef::as_ref).find(is_rounded)?)))?;
     Some(say!(
-        "“{}” holds no whole numbers: {}. Votes are counted one by one. Which column holds them?",
+        "“{}” holds no whole numbers ({}). Votes are counted one by one. Which column holds them?",
         column.name,
         cell
     ))

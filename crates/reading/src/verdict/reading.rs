@@ -167,7 +167,7 @@ impl<'t> Reading<'t> {
         let text = leaders.collect::<Vec<_>>().join("; ");
         match filled().count().saturating_sub(SHOWN) {
             0 => Message::same(text),
-            more => say!("{text}; and {more} more contests"),
+            more => say!("{text}; and {more} more {more|result|results}"),
         }
     }
 }

@@ -186,9 +186,9 @@ impl Encoding {
             (asked, None) if !asked.is_unicode() && multibyte(head) >= 2 && is_utf8(head) => Self::Utf8,
             (asked, _) => return Ok(asked),
         };
-        let message = say!("the file is {} text, and `encoding` says {}", shown.name(), self.name());
+        let message = say!("the file is {} text, not {}", shown.name(), self.name());
         Err(Error::new(ErrorKind::NotUtf8, name, message)
-            .help(say!("correct `encoding`, or leave it out: the file would be read as {}", shown.name())))
+            .help(say!("correct the encoding that you named, or name none, and the file is read as {}", shown.name())))
     }
 }
 

@@ -58,7 +58,8 @@ pub(super) fn keys(head: &[u8]) -> Option<Vec<String>> {
     Some(keys)
 }
 
-/// The text of the table: its header, then a line for each line of the file.
+/// The text of the table: a line for each line of the file. Its header has no line in the file, so it ends with a carriage return, which ends
+/// a row and no line.
 pub(super) struct Table<R> {
     lines: BufReader<R>,
     keys: Vec<String>,
@@ -70,7 +71,7 @@ pub(super) struct Table<R> {
 impl<R: Read> Table<R> {
     pub(super) fn new(lines: R, keys: Vec<String>, delimiter: u8) -> Self {
         let delimiter = char::from(delimiter);
-        let row = row(&keys, delimiter);
+        let row = row(&keys, delimiter, '\r');
         Self { lines: BufReader::new(lines), keys, delimiter, line: Vec::new(), row }
     }
 
@@ -100,7 +101,7 @@ impl<R: Read> Table<R> {
     }
 }
 
-fn row(cells: &[String], delimiter: char) -> Cursor<Vec<u8>> {
+fn row(cells: &[String], delimiter: char, end: char) -> Cursor<Vec<u8>> {
     let written = |cell: &String| {
         let cell = cell.replace(['\r', '\n'], " ");
         if cell.contains([delimiter, '"']) { format!("\"{}\"", cell.replace('"', "\"\"")) } else { cell }
@@ -108,7 +109,7 @@ fn row(cells: &[String], delimiter: char) -> Cursor<Vec<u8>> {
     let cells: Vec<String> = cells.iter().map(written).collect();
     // The only cell of a row would be an empty line, which is no row.
     let text = if cells == [""] { "\"\"".to_owned() } else { cells.join(&delimiter.to_string()) };
-    Cursor::new((text + "\n").into_bytes())
+    Cursor::new(format!("{text}{end}").into_bytes())
 }
 
 impl<R: Read> Read for Table<R> {
@@ -118,7 +119,7 @@ impl<R: Read> Read for Table<R> {
             if (&mut self.lines).take(LONGEST_HEADER as u64).read_until(b'\n', &mut self.line)? == 0 {
                 return Ok(0);
             }
-            self.row = row(&self.cells(), self.delimiter);
+            self.row = row(&self.cells(), self.delimiter, '\n');
         }
         self.row.read(buffer)
     }
@@ -135,7 +136,7 @@ mod tests {
     #[test]
     fn every_key_is_a_column_and_a_broken_line_fits_none() {
         let text = "{\"n\":1,\"for\":\"Ash, A\"}\n{\"for\":null,\"n\":2,\"test\":true}\n\n{\"n\":3";
-        let rows = "n,for,test\n1,\"Ash, A\",\n2,,true\n\n\"{\"\"n\"\":3\",,,\"{\"\"n\"\":3\"\n";
+        let rows = "n,for,test\r1,\"Ash, A\",\n2,,true\n\n\"{\"\"n\"\":3\",,,\"{\"\"n\"\":3\"\n";
         assert_eq!(table(text).as_deref(), Some(rows));
     }
 

@@ -329,10 +329,8 @@ fn most_of(length: u64, wanted: &Wanted) -> u64 {
 /// Refuses a member or sheet that is asked for where the file has no parts.
 fn refuse_part(name: &str, wanted: &Wanted) -> Result<(), Error> {
     let (message, help) = match (&wanted.member, &wanted.sheet) {
-        (Some(member), _) => {
-            (say!("there is no member `{member}`: the file is no archive"), say!("leave out `member`"))
-        }
-        (_, Some(sheet)) => (say!("there is no sheet `{sheet}`: the file is no workbook"), say!("leave out `sheet`")),
+        (Some(member), _) => (say!("there is no member `{member}`: the file is no archive"), say!("name no member")),
+        (_, Some(sheet)) => (say!("there is no sheet `{sheet}`: the file is no workbook"), say!("name no sheet")),
         _ => return Ok(()),
     };
     Err(Error::new(ErrorKind::Setting, name, message).help(help))

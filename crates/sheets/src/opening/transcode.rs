@@ -132,7 +132,7 @@ impl<R: Read> Transcoder<R> {
         let name = self.encoding.name();
         Failure::new(ErrorKind::NotUtf8, say!("this is not {name} text: {wrong}"))
             .at(Spot { line, text, span, cell: None })
-            .help(say!("the file was taken for {name}; if it is not, say what it is: `encoding = \"…\"` in election.toml, or --encoding"))
+            .help(say!("the file was read as {name}; if it is not, name its encoding with --encoding, or as `encoding = \"…\"` in its source"))
     }
 }
 

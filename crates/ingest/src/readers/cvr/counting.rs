@@ -554,8 +554,11 @@ impl Take for Counting<'_> {
             // Of ranked choices some files say how many there are.
             let ranked = contest.ranked || self.readings[0].ranked.contains(&known.contest);
             if let Some(votes) = contest.votes_each.filter(|votes| !ranked && *votes != ours.votes_each) {
-                let message =
-                    say!("in the contest `{}` a voter has {votes} votes, not {}", contest.name, ours.votes_each);
+                let message = say!(
+                    "in the contest `{}` a voter has {votes} {votes|vote|votes}, not {}",
+                    contest.name,
+                    ours.votes_each
+                );
                 return Err(Error::new(ErrorKind::Setting, self.files[0], message)
                     .help(say!("write `votes_each = {votes}` in the contest `{}`", ours.id)));
             }

@@ -35,7 +35,7 @@ impl Loose<'_> {
             {
                 if let Some((role, _)) = read.roles_of(at, table, self.election, &self.within[table]).first() {
                     ledger.guess(say!(
-                        "--column {}={name}    the name of a file is taken for a place",
+                        "--column {}={name}    the name of a file counts as a place",
                         crate::told::name(*role)
                     ));
                 }
@@ -59,7 +59,7 @@ impl Loose<'_> {
         if let Some((seats, marks)) =
             seats.zip(found.map(|contest| contest.votes_each).max()).filter(|(seats, marks)| marks > seats)
         {
-            ledger.warn(say!("ballots with up to {marks} marks count, although there are only {seats} seats; --votes-each {seats} makes them invalid"));
+            ledger.warn(say!("ballots with up to {marks} marks count, although there {seats|is|are} only {seats} {seats|seat|seats}; --votes-each {seats} makes them invalid"));
         }
         let is_found = |cell: &str| {
             let cells = self.election.contests.iter().flat_map(|contest| contest.meanings.keys().map(String::as_str));
@@ -121,7 +121,7 @@ pub(super) fn left_out(all: &[Read], request: &Request) -> Result<Vec<Assumed>, 
             let values: Vec<(&str, u64)> = cells.iter().map(|((_, cell), rows)| (cell.as_str(), **rows)).collect();
             let rows: u64 = values.iter().map(|(_, rows)| rows).sum();
             assumed.push(Assumed::from(if column.hint == Some(Role::Voter) {
-                say!("as was asked, the ballots of some voters are left out ({rows})")
+                say!("as was asked, {rows} {rows|ballot|ballots} of certain voters {rows|is|are} left out")
             } else {
                 say!(
                     "as was asked, the rows with {values} under “{}” are left out",

@@ -107,9 +107,9 @@ impl Names<'_> {
                 say!("If so, remove it from the file: no option can settle this. Otherwise put the name on one line.");
             return Err(Asking { file, ..self.asking.clone() }.ask(question, lines(vec![way])));
         }
-        let mut asked = doubts
-            .iter()
-            .map(|Doubt { name, why, .. }| say!("What is “{name}”? Ballots with it: {}; {why}.", self.ballots(name)));
+        let mut asked = doubts.iter().map(|Doubt { name, why, .. }| {
+            say!("What is “{name}”? It is on {} {0|ballot|ballots}, and {why}.", self.ballots(name))
+        });
         let question = asked.next().unwrap_or_default();
         let ways = doubts.iter().map(|doubt| self.ways(doubt));
         let more = asked.map(Some).chain([None]);

@@ -75,7 +75,7 @@ impl Writer {
         }
         if source.unnumbered > 0 {
             let why = say!(
-                "ballots without a number are counted, and nothing shows whether they are repeated: {}",
+                "{} {0|ballot|ballots} without a number {0|is|are} counted, and cannot be checked for repeats",
                 source.unnumbered
             );
             self.check("number_optional = true", why);

@@ -174,7 +174,7 @@ impl Writer {
                 Some(each) if choices.votes_each.is_none() && in_file.is_some_and(|in_file| in_file.votes_found) => {
                     self.check(
                         &format!("votes_each = {each}"),
-                        say!("no ballot has more than {each} marks; if more are allowed, say --votes-each"),
+                        say!("no ballot has more than {each} {each|mark|marks}; if more are allowed, say --votes-each"),
                     );
                 }
                 Some(each) => self.key("votes_each", &each.to_string()),
@@ -189,7 +189,7 @@ impl Writer {
         if contest.in_file.as_ref().is_some_and(|in_file| in_file.ranked) && !choices.counts_rounds() {
             self.check(
                 "# ranks = \"first\"",
-                say!("the ballots are ranked, and only first preferences are counted; --rule instant-runoff or stv counts the others too"),
+                say!("only first preferences are counted; --rule instant-runoff or stv counts the later ones"),
             );
         }
     }
@@ -198,7 +198,7 @@ impl Writer {
     fn with_seats_of_the_file(&mut self, seats: Option<u64>, choices: &DraftChoices) -> DraftChoices {
         let told = if choices.rule == Some(DraftRule::InstantRunoff) { Some(1) } else { choices.seats };
         if let Some((said, told)) = seats.zip(told).filter(|(said, told)| said != told) {
-            self.check("", say!("the file is for {said} seats, and this count fills {told}"));
+            self.check("", say!("the file is for {said} {said|seat|seats}, and this count fills {told}"));
         }
         DraftChoices { seats: choices.seats.or(seats), ..choices.clone() }
     }
@@ -260,7 +260,7 @@ impl Writer {
             self.key("skip_rows", &lie.titles.to_string());
         }
         if !lie.has_header {
-            self.check("header_rows = 0", say!("the first row is taken for data, as it is like the rows below it"));
+            self.check("header_rows = 0", say!("the first row is counted too, as it is like the rows below it"));
         }
     }
 }

@@ -57,7 +57,7 @@ pub(crate) fn of_copy(copy: &Figures, assumed: &[Assumed], choices: &DraftChoice
     let encodings =
         copy.files.iter().filter_map(|file| file.encoding()).filter(|encoding| !encoding.starts_with("utf-"));
     for encoding in encodings.filter(|_| choices.encoding.is_none()).collect::<std::collections::BTreeSet<_>>() {
-        writer.check("", say!("its letters are read as {encoding}: look at the names"));
+        writer.check("", say!("the letters are read as {encoding}; check the names"));
     }
     copy.files.iter().flat_map(|file| file.unseen().remarks()).for_each(|remark| writer.check("", remark));
     if !copy.mistaken.is_empty() {
@@ -147,7 +147,7 @@ fn uncounted(originals: &Originals, contest: &Contest, is_question: bool) -> imp
             contest.id.clone(),
             place.clone(),
             "?".to_owned(),
-            format!("“{}” ({place}; correct it there and run `saylau init` again)", visible(row)),
+            format!("“{}” ({place}; correct it there and start again from that file)", visible(row)),
         ]
     })
 }

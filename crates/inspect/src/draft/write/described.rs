@@ -31,7 +31,7 @@ impl Writer {
         } else if described.empty_is_zero {
             // A protocol has every figure.
             let why = say!(
-                "blank cells of votes: {blank}; if they mean 0, write empty_votes = \"zero\", else their rows are not counted",
+                "{blank} {blank|cell|cells} of votes {blank|is|are} empty; if that means 0, write empty_votes = \"zero\", else such rows are not counted",
                 blank = described.blank
             );
             self.check("# empty_votes = \"zero\"", why);

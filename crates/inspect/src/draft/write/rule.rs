@@ -59,7 +59,7 @@ impl Writer {
                 Some(base) => self.key("base", &text(base)),
                 None => self.check(
                     "base = \"valid\"",
-                    say!("shares are taken of the valid ballots; with --base ballots, of all ballots"),
+                    say!("percentages are of the valid ballots; with --base ballots, of all ballots"),
                 ),
             }
         }

@@ -95,11 +95,12 @@ pub(super) fn open_again(
 fn refuse_settings(name: &str, wanted: &Wanted) -> Result<(), Error> {
     if let Some(member) = &wanted.member {
         let message = say!("there is no member `{member}`: the file is a workbook");
-        return Err(Error::new(ErrorKind::Setting, name, message).help(say!("name its sheet by `sheet = \"…\"`")));
+        return Err(Error::new(ErrorKind::Setting, name, message)
+            .help(say!("name its sheet instead, with --sheet or `sheet = \"…\"`")));
     }
     if wanted.encoding.is_some() {
         return Err(Error::new(ErrorKind::Setting, name, say!("a workbook says itself what encoding it has"))
-            .help(say!("leave out `encoding`")));
+            .help(say!("name no encoding")));
     }
     Ok(())
 }
