@@ -269,7 +269,7 @@ fn each_ward_has_the_seats_that_its_title_says() {
     assert!(said.stdout.contains("Ian King is elected."), "{}", said.stdout);
     assert!(said.stdout.contains("Ian King is 14 votes ahead of Jo Lane; 7 ballots"), "{}", said.stdout);
     assert!(fs::read_to_string(&page).unwrap().contains("<title>5 seats in 3 contests are decided. Town Council"));
-    assert!(said.stdout.contains("The number of seats is taken from the title “Ward 3 (1 seat)”"), "{}", said.stdout);
+    assert!(said.stdout.contains("The number of seats comes from the title “Ward 3 (1 seat)”"), "{}", said.stdout);
     assert!(run(&["--seats", "2"]).stderr.contains("add the day of voting"));
 }
 
@@ -477,7 +477,7 @@ fn whoever_names_the_wrong_thing_is_told_the_right_one() {
     };
     told("council.csv", "`saylau tally council.csv`");
     told("tally councli.csv", "did you mean `council.csv`?");
-    told("tally council.csv --contest Mayor", "the files hold one contest, and it has no name; leave out --contest");
+    told("tally council.csv --contest Mayor", "the files hold only one vote, and it has no name; leave out --contest");
     told("certify nowhere --out there", "there is no such folder");
     fs::write(scratch.path().join("~$council.csv"), "Ann").unwrap();
     told("tally ~$council.csv", "name the workbook: council.csv");
@@ -514,7 +514,7 @@ fn a_column_that_nobody_counts_is_named_with_the_option_that_counts_it() {
     let out = scratch.path().join("out");
     let run = saylau([Path::new("certify"), &folder, Path::new("--out"), &out]);
     assert_eq!(run.code, Some(3), "{}", run.stdout);
-    assert!(run.stderr.contains("Not counted: Centre, Left."), "{}", run.stderr);
+    assert!(run.stderr.contains("Nothing under Centre, Left is counted."), "{}", run.stderr);
     let advice = run.stderr.split_once("--column ").unwrap().1.split(';').next().unwrap();
     let town = folder.join("town.csv");
     let counted = saylau(["tally", town.to_str().unwrap(), "--column", advice]);

@@ -187,7 +187,7 @@ fn files_of_one_constituency_elect_once() {
             .chain([folder.as_os_str()]),
     );
     assert_eq!(run.code, Some(0), "{}", run.stderr);
-    assert!(run.stdout.contains("all ballots are taken to be of one"), "{}", run.stdout);
+    assert!(run.stdout.contains("ballots are of one constituency"), "{}", run.stdout);
     let run = certify(&folder, &scratch.path().join("out"), &[]);
     assert_eq!(run.code, Some(0), "{}", run.stderr);
     assert!(run.stdout.contains("Ann is elected") && run.stdout.contains("Ann: 5"), "{}", run.stdout);

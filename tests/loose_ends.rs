@@ -179,10 +179,10 @@ fn a_place_in_other_letters_is_the_same_and_a_table_of_voters_is_used_whole() {
     let table =
         |more: &str| Given::new(&[("b.csv", &rows), ("v.csv", &format!("region,electors\nMangystau,8\n{more}"))]);
     let senate = ["b.csv --voters v.csv --kind=senate --date=1999-09-17"];
-    table("Kostanay,10\n").ends(0, &senate, &["Ash is elected", "“KOSTANAY” is taken to be “Kostanay”", "No warnings"]);
+    table("Kostanay,10\n").ends(0, &senate, &["Ash is elected", "“KOSTANAY” counts as “Kostanay”", "No warnings"]);
     table("Kostanay,10\nPavlodar,9\n").asks(&senate, &["voters and no ballots for “Pavlodar”"]);
     table("Kostanay,10\nkostanay,10\n").asks(&senate, &["two rows for"]);
-    table("Kostanay,6\n").asks(&senate, &["more ballots (7) than voters (6)"]);
+    table("Kostanay,6\n").asks(&senate, &["7 ballots but only 6 voters"]);
 }
 
 #[test]
@@ -333,7 +333,7 @@ fn votes_of_those_who_did_not_come_are_asked_about() {
     let given =
         Given::one(&ballots("Присутствие,Голос", &[(4, "в зале,за"), (5, "в зале,против"), (3, "не явился,за")]));
     let words = ["b.csv --rule=question --date=2024-06-09"];
-    assert_eq!(given.asks(&words, &["Do they count?"])[0], "--skip 'Присутствие=не явился'");
+    assert_eq!(given.asks(&words, &["Do such rows count?"])[0], "--skip 'Присутствие=не явился'");
 }
 
 #[test]

@@ -167,14 +167,10 @@ fn the_reading_says_what_it_rests_on() {
 #[test]
 fn a_column_that_is_used_is_shown_with_its_role_and_its_position() {
     let ranked = "Rank 1,Rank 2,Count\nAsh,Birch,8\nBirch,Ash,6\nCedar,Birch,3\n";
-    let read = json(&on("r.csv", ranked, "tally", &["--json"]));
-    let column = &read["reading"]["columns"][0];
-    assert_eq!(
-        (&column["header"], &column["position"], &column["role"]),
-        (&"Count".into(), &3.into(), &"weight".into())
-    );
+    let read = on("r.csv", ranked, "tally", &[]).stderr;
+    assert!(read.contains("   3  Count  how many ballots") && !read.contains("is not counted"), "{read}");
     let shown = on("r.csv", ranked, "inspect", &[]).stdout;
-    assert!(shown.contains("   3  Count  how many ballots") && !shown.contains("not counted"), "{shown}");
+    assert!(shown.contains("how many ballots") && !shown.contains("not counted"), "{shown}");
 }
 
 #[test]

@@ -77,7 +77,7 @@ fn the_record_has_paths_and_no_preference_that_never_counted() {
     assert_eq!(record["sums"][0]["paths"], json!({ "nation": paths }));
     assert!(record.get("closeness").is_none());
     let findings = fs::read_to_string(place.0.path().join("result/findings.csv")).unwrap();
-    assert!(findings.contains("Paths that fewer than 2 ballots took: 5."), "{findings}");
+    assert!(findings.contains("5 paths were taken by fewer than 2 ballots."), "{findings}");
     // A former export is replaced, with its summaries.
     for _ in 0..2 {
         place.printed("export @result --out @export");

@@ -230,16 +230,16 @@ fn a_mistake_in_an_option_names_the_option() {
 fn no_more_people_vote_than_may() {
     let table =
         "station,registered,Ash,Elm,invalid\n11,840,301,352,6\n12,910,322,371,4\n13,415,512,88,3\n14,770,280,333,7\n";
-    Election::of(&PRESIDENT, table).asks(&[], "“13”: ballots 603, voters 415");
-    Election::of(&MAJORITY, table).finds(&[], "“13” (a.csv:4): ballots 603, voters 415");
+    Election::of(&PRESIDENT, table).asks(&[], "“13” has 603 ballots and 415 voters");
+    Election::of(&MAJORITY, table).finds(&[], "“13” (a.csv:4) has 603 ballots and 415 voters");
     let table =
         "region,electors,candidate,votes\nNorth,24,Ash,61\nNorth,24,Elm,32\nSouth,190,Fir,99\nSouth,190,Oak,50\n";
-    Election::of(&SENATE, table).asks(&[], "ballots 93, voters 24");
+    Election::of(&SENATE, table).asks(&[], "93 ballots and 24 voters");
     let table =
         "station,candidate,votes\n1,registered,720\n1,Ash,2410\n1,Elm,260\n2,registered,680\n2,Ash,255\n2,Elm,281\n";
     Election::of(&PRESIDENT, table).asks(&[], "the number of voters");
     let table = "station,registered,Ash,Elm,invalid\n21,720,2410,260,8\n22,680,255,281,5\n23,750,270,302,9\n";
-    Election::of(&PRESIDENT, table).asks(&["--reading=1"], "ballots 2678, voters 720");
+    Election::of(&PRESIDENT, table).asks(&["--reading=1"], "2678 ballots and 720 voters");
 }
 
 #[test]
@@ -341,10 +341,10 @@ fn one_presidency_has_one_first_round() {
 #[test]
 fn rows_that_are_left_out_are_counted_and_listed() {
     let election = Election::of(&MAJORITY, "station,status,Ash,Elm\n1,final,310,335\n2,test,900,1\n3,final,301,327\n");
-    assert_eq!(election.answered("Do they count?", &["--skip", "status=test"]), "Ash 611, Elm 662");
-    assert_eq!(election.answered("Do they count?", &["--column", "none=2"]), "Ash 1511, Elm 663");
+    assert_eq!(election.answered("Do such rows count?", &["--skip", "status=test"]), "Ash 611, Elm 662");
+    assert_eq!(election.answered("Do such rows count?", &["--column", "none=2"]), "Ash 1511, Elm 663");
     let flagged = Election::of(&MAJORITY, "station,is_test,Ash,Elm\n1,0,310,335\n2,1,900,1\n3,0,301,327\n");
-    assert_eq!(flagged.answered("Do they count?", &["--skip", "is_test=1"]), "Ash 611, Elm 662");
+    assert_eq!(flagged.answered("Do such rows count?", &["--skip", "is_test=1"]), "Ash 611, Elm 662");
     election.finds(&["--only=status=FINAL"], "rows-skipped");
     election.asks(&["--skip=status=tset"], "no row has this value");
     election.asks(&["--skip=state=test"], "no such column");

@@ -143,7 +143,7 @@ fn a_title_that_is_only_an_identifier_gives_way_to_what_is_elected() {
 fn what_was_assumed_stands_in_the_result_until_it_is_taken_out() {
     let desk = Desk::new();
     desk.save("votes.csv", "Polling place,Ann Alder,Ben Birch\nTown hall,,950\nSchool,1240,1130\nLibrary,1402,777\n");
-    let said = ["The cell for Ann Alder is empty", "Each row is a place", "taken to be complete"];
+    let said = ["An empty cell for Ann Alder", "Each row is a place", "taken to be complete"];
     for text in desk.shown("votes.csv --rule plurality --seats 1 --date 2024-06-09") {
         in_this_order(&text, &said);
         assert!(!text.contains("No problems found") && !text.contains("Nothing was found"), "{text}");
@@ -176,7 +176,7 @@ fn a_hundred_warnings_hide_neither_an_assumption_nor_the_day_of_the_second_round
         .save("second.csv", round(["Akhmetov", "Berikova", "Berikova"]));
     let line = "first.csv --kind president --date 1999-01-10 --second-round second.csv --second-date 1999-01-24";
     for text in desk.shown(&format!("{line} --column station=station --column choice=choice")) {
-        in_this_order(&text, &["led to a runoff on 24 January 1999", "The ballot paper is assumed"]);
+        in_this_order(&text, &["led to a runoff on 24 January 1999", "No candidate or list is missing"]);
     }
     assert!(desk.read("out/findings.csv").lines().count() > 300);
     desk.said("verify out --inputs out-election");

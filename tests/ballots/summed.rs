@@ -193,12 +193,12 @@ fn what_cannot_be_is_not_certified() {
     let regions = "region,candidate,votes\nAkmola,Ash,70\nAkmola,Elm,30\nAktobe,Ash,20\nAktobe,Elm,45\n";
     let lists = "region,party,votes\nAkmola,Altyn,70\nAkmola,Dala,30\nAktobe,Altyn,20\nAktobe,Dala,45\n";
     for (first, second, line, said) in [
-        (regions, "", format!("{president} --voters 100"), "more ballots (165) than voters (100)"),
+        (regions, "", format!("{president} --voters 100"), "165 ballots but only 100 voters"),
         (
             regions,
             "region,voters\nAkmola,90\nAktobe,900\n",
             format!("{president} --voters b.csv"),
-            "“Akmola”: ballots 100, voters 90",
+            "“Akmola” has 100 ballots and 90 voters",
         ),
         (
             regions,

@@ -232,7 +232,7 @@ try {
       for (const reader of [typist, second]) {
         await reader.type(station, { in_boxes: 97 });
         await reader.picture("does-not-add-up");
-        expect((await reader.text()).includes("Из урн извлечено бюллетеней 97"), "the reader is told that it does not add up");
+        expect((await reader.text()).includes("В урне 97 бюллетеней"), "the reader is told that it does not add up");
         await reader.go();
       }
       await secretary.board();

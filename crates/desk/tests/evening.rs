@@ -116,7 +116,7 @@ fn sent_back(chair: &mut Browser, secretary: &mut Browser, typist: &mut Browser,
         let mut typed = figures(&page, 80);
         typed[4].1 = "102".into();
         let asked = send(reader, &page, &typed);
-        assert!(asked.body.contains("The boxes held 102 ballots"), "{}", asked.body);
+        assert!(asked.body.contains("The box held 102 ballots"), "{}", asked.body);
         assert_eq!(send(reader, &asked, &typed).status, 303);
     }
     let query = format!("station={station}&contest=maslikhat");
@@ -124,7 +124,7 @@ fn sent_back(chair: &mut Browser, secretary: &mut Browser, typist: &mut Browser,
     let page = secretary.get(&format!("/sheet?{query}"));
     let back = secretary.send(&page, "/send-back", &[("reason", "count the ballots in the box again")]);
     let slip = secretary.get(back.header("Location")).body;
-    assert!(slip.contains("The boxes held 102 ballots") && slip.contains("count the ballots in the box again"));
+    assert!(slip.contains("The box held 102 ballots") && slip.contains("count the ballots in the box again"));
     receives(secretary, station);
     reads(secretary, station, 80);
     reads(chair, station, 80);

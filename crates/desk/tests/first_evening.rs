@@ -157,9 +157,9 @@ fn what_was_put_right_is_saved_at_once_and_another_mistake_is_asked_about() {
     receives(&mut secretary, "1");
     let page = chair.get("/type?station=1");
     let asked = types(&mut chair, &page, &with(&[("invalid", "2")]));
-    assert!(asked.status == 422 && asked.body.contains("differ from that by 1."), "{}", asked.body);
+    assert!(asked.status == 422 && asked.body.contains("make 101."), "{}", asked.body);
     let again = types(&mut chair, &asked, &with(&[("A", "160")]));
-    assert!(again.status == 422 && again.body.contains("differ from that by 100."), "{}", again.body);
+    assert!(again.status == 422 && again.body.contains("make 200."), "{}", again.body);
     assert_eq!(types(&mut chair, &again, &SOUND).status, 303);
 
     // An empty line beside the votes leaves nothing to hold them against.

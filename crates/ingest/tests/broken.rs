@@ -415,7 +415,7 @@ fn a_register_that_cannot_be_right_stops_everything() {
     for (rows, line, column, message) in [
         ("1,700\n2,7OO\n", 3, 3, "`7OO` is not a whole number"),
         ("1,700\n1,700\n", 3, 1, "the station `1` is in line 2 already"),
-        ("1\n", 2, 1, "the row has 1 cells instead of 2"),
+        ("1\n", 2, 1, "the row has 1 cell instead of 2"),
         (",7\n", 2, 1, "the station has no name"),
     ] {
         let register = format!("station,voters\n{rows}");

@@ -51,10 +51,7 @@ fn accounts(loaded: &Loaded, account: Account) -> Vec<Option<u64>> {
 fn only_stations_that_state_nothing_are_counted_without_invalid_ballots() {
     let all = zero("1999-01-10", "president", PAIR, "station,a,b\n1,900,100\n");
     assert_eq!(accounts(&all, Account::Invalid), [Some(0)]);
-    assert_eq!(
-        said(&all, Severity::Note),
-        ["The tables do not state the invalid ballots, and are counted as having none."]
-    );
+    assert_eq!(said(&all, Severity::Note), ["The tables state no invalid ballots, so none are counted."]);
     assert_eq!(fewest(&all), [0; 0]);
 
     let some = zero("1999-01-10", "president", PAIR, "station,a,b,invalid,blank\n1,90,10,4,\n2,80,10,,\n3,70,10,,2\n");
@@ -96,7 +93,7 @@ fn a_majority_of_all_ballots_hangs_on_the_invalid_ones_until_2004() {
 fn the_warning_names_its_constituency() {
     let table = "constituency,station,a,b\n1,1,900,100\n2,2,51,49\n";
     let loaded = zero("1999-10-10", "majilis-constituency", &format!("constituencies = \"as-found\"\n{PAIR}"), table);
-    let warning = "This outcome holds if the number of unstated invalid ballots in constituency 2 is below 2: that many would change it.";
+    let warning = "This outcome holds if no invalid ballots were left out in constituency 2; 2 would change it.";
     assert_eq!(said(&loaded, Severity::Warning), [warning]);
 }
 

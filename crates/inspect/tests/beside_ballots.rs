@@ -105,5 +105,5 @@ fn a_number_that_comes_again_is_told_where_every_name_counts() {
     let rows = (1..=40).map(|at: usize| format!("{},{}", at.min(39), ["Ash|Beech", "Beech", "Ash"][at % 3]));
     let tally =
         count(&[("ballots.csv", &format!("Ballot,Choice\n{}\n", rows.collect::<Vec<_>>().join("\n")))]).unwrap();
-    assert!(tally.draft.toml.contains("the number of an earlier one: 1"), "{}", tally.draft.toml);
+    assert!(tally.draft.toml.contains("1 ballot has the number of an earlier one"), "{}", tally.draft.toml);
 }

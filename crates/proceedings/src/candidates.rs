@@ -334,7 +334,7 @@ mod tests {
 
     #[test]
     fn a_broken_row_or_header_is_an_error_with_its_place() {
-        assert_eq!(error("name,birth\nA\n"), (2, 1, "the row has 1 cells instead of 2".to_owned()));
+        assert_eq!(error("name,birth\nA\n"), (2, 1, "the row has 1 cell instead of 2".to_owned()));
         assert_eq!(error("name,birth\n\"A,1980-01-01\n"), (2, 1, "a quote is never closed".to_owned()));
         assert_eq!(error("name,birth,birth\n"), (1, 12, "more than one column is named `birth`".to_owned()));
         assert_eq!(error("name,birht,citizen\n"), (1, 6, "there is no field `birht`".to_owned()));

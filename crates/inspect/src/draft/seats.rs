@@ -57,9 +57,9 @@ mod tests {
         };
         assert_eq!(
             of("Ward 3 (1 seat)", 2, true),
-            (Some(1), "the number of seats is taken from the title “Ward 3 (1 seat)”".to_owned())
+            (Some(1), "the number of seats comes from the title “Ward 3 (1 seat)”".to_owned())
         );
-        assert_eq!(of("Ward 3", 2, true), (Some(2), "every contest has the same number of seats: 2".to_owned()));
+        assert_eq!(of("Ward 3", 2, true), (Some(2), "each vote fills 2 seats".to_owned()));
         assert_eq!(of("Ward 3", 2, false), (Some(2), String::new()));
         assert_eq!(of("Council (2 seats)", 3, false).0, Some(3), "of one contest a person knows it");
     }

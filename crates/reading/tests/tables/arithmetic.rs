@@ -33,7 +33,7 @@ fn a_column_that_may_name_offices_is_asked_about() {
             90 + 7 * at
         )
     };
-    asks(&table("precinct,candidate,votes,xq", 6, rows), "Does “xq” name several contests?");
+    asks(&table("precinct,candidate,votes,xq", 6, rows), "Does “xq” name several elections?");
 }
 
 #[test]

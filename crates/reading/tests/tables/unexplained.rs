@@ -434,7 +434,7 @@ fn two_elections_of_one_year_are_asked_about() {
         let (year, month) = days[usize::try_from(at / 7).unwrap_or(0)];
         format!("{year},{month},{},{}", name(at % 7), votes(90_000, at))
     };
-    asks(&table("Year,Zumor,Party,Votes", 42, row), "Does “Zumor” name several contests?");
+    asks(&table("Year,Zumor,Party,Votes", 42, row), "Does “Zumor” name several elections?");
 }
 
 #[test]

@@ -14,7 +14,7 @@ fn the_same_voters_in_two_rows_are_not_added_up() {
         let (alder, birch) = (about(900, town, 1) + swing, about(800, town, 2) - swing);
         format!("{},{body},{alder},{birch},{}", name(town), alder + birch)
     };
-    asks(&table("Town,Body,Alder,Birch,Valid votes", 330, row), "Does “Body” name several contests?");
+    asks(&table("Town,Body,Alder,Birch,Valid votes", 330, row), "Does “Body” name several elections?");
 }
 
 /// Two groups of two people in each of twenty towns. The second group has so many tenths of the first one's votes.
@@ -32,7 +32,7 @@ fn groups(tenths: impl Fn(u64) -> u64, order: [u64; 4]) -> String {
 
 #[test]
 fn groups_with_about_as_many_votes_may_be_offices_in_any_order() {
-    asks(&groups(|_| 10, [0, 2, 1, 3]), "Does “Xq” name several contests?");
+    asks(&groups(|_| 10, [0, 2, 1, 3]), "Does “Xq” name several elections?");
 }
 
 #[test]
@@ -44,7 +44,7 @@ fn groups_whose_votes_differ_may_be_alliances() {
         let called = if party % 3 == 2 { "Independent".to_owned() } else { name(100 + party) };
         format!("{},{},{called},{votes}", name(town), name(200 + party / 3))
     };
-    asks(&table("Town,Xq,Party,Votes", 180, row), "Does “Xq” name several contests?");
+    asks(&table("Town,Xq,Party,Votes", 180, row), "Does “Xq” name several elections?");
 }
 
 #[test]
@@ -56,7 +56,7 @@ fn people_side_by_side_who_never_meet_are_of_several_contests() {
 #[test]
 fn hundreds_of_candidates_of_a_year_are_not_compared() {
     let row = |at: u64| format!("{},{},{}", 2015 + at / 200 * 4, name(at), about(900, at, 1));
-    asks(&table("Year,Candidate,Votes", 400, row), "The file may hold several contests");
+    asks(&table("Year,Candidate,Votes", 400, row), "The file may hold several elections");
 }
 
 #[test]
