@@ -61,7 +61,7 @@ const TWICE: &str = "Timestamp,Email,Chair,Clerk\n\
 
 #[test]
 fn a_voter_who_answers_again_stops_the_count_until_it_is_said_which_answer_counts() {
-    asks(TWICE, PLURALITY, &["answers.csv:5: This voter has answered before", "voter: 2", "--keep last"]);
+    asks(TWICE, PLURALITY, &["answers.csv:5: This voter has answered before", "2 rows repeat a voter", "--keep last"]);
     assert_eq!(votes(TWICE, &["--keep=first"]), ["Ash 2; Beech 1", "Cole 1; Dale 2"]);
     assert_eq!(votes(TWICE, &["--keep=last"]), ["Ash 0; Beech 2", "Cole 0; Dale 3"]);
     assert_eq!(votes(TWICE, &["--keep=every"]), ["Ash 2; Beech 2", "Cole 1; Dale 4"]);
@@ -201,7 +201,7 @@ fn a_roll_call_with_a_row_for_each_member_and_motion_has_no_second_answers() {
     let text =
         "Deputy,Vote,Link\nAsh,For,p1\nBeech,Against,p1\nCole,For,p1\nAsh,Against,p2\nBeech,Against,p2\nCole,For,p2\n";
     assert_eq!(votes(text, &[]), ["Against 1; For 2", "Against 2; For 1"]);
-    asks(&format!("{text}Ash,For,p2\n").replace("Link", "Motion"), &[], &["answers.csv:8", "voter: 1"]);
+    asks(&format!("{text}Ash,For,p2\n").replace("Link", "Motion"), &[], &["answers.csv:8", "1 row repeats a voter"]);
 }
 
 #[test]

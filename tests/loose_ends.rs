@@ -252,7 +252,7 @@ fn a_roll_gives_the_number_of_voters_and_shows_who_may_not_vote() {
         ("roll.csv", "voter_id\n11\n12\n13\n14\n15\n"),
     ]);
     let referendum = "b.csv --voters roll.csv --kind=referendum --date=2003-06-01";
-    let answers = given.asks(&[referendum], &["2 of 5 are not"]);
+    let answers = given.asks(&[referendum], &["2 of the 5 who voted are not"]);
     given.ends(0, &[referendum, &answers[0]], &["is not adopted", "3 of 5"]);
     assert!(!given.read("o/report.html").contains("“77”"));
 }

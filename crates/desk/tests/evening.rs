@@ -225,7 +225,7 @@ fn correct(chair: &mut Browser, secretary: &mut Browser) {
         let mut done = secretary.send(&page, "/correct", &fields);
         if new == "50" {
             // One vote fewer, and the boxes are not accounted for; the second correction puts that right.
-            assert!(done.status == 422 && done.body.contains("differ from that by 1."), "{}", done.body);
+            assert!(done.status == 422 && done.body.contains("make 63."), "{}", done.body);
             done = secretary.send(&done, "/correct", &fields);
         }
         assert_eq!(done.status, 303, "{}", done.body);

@@ -1,5 +1,6 @@
 //! Mistakes that show in a drafted `election.toml`, said of the option or the file that the line was made of: nobody wrote that text.
 
+use saylau_inspect::DraftKind;
 use saylau_sheets::error::Error as InputError;
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::{Language, shell_word};
@@ -41,7 +42,7 @@ impl Given<'_> {
         }
         let (option, value) = match key {
             "date" => ("--second-date", hints.second_date?.to_string()),
-            "kind" => ("--kind", choices.kind.name().to_owned()),
+            "kind" if choices.kind != DraftKind::Custom => ("--kind", choices.kind.name().to_owned()),
             "bar" => return Some(("--threshold", choices.bar.clone()?)),
             "present" => ("--present", hints.present?.to_string()),
             "id" => ("--id", choices.id.clone()?),
@@ -51,8 +52,9 @@ impl Given<'_> {
             "name" => ("--commission-name", settings.commission_name.clone()?),
             _ => return None,
         };
-        // The same key stands in other tables too.
-        (written.trim_matches(['"', ' ']) == value.trim() || key == "kind").then_some((option, value))
+        // The same key stands in other tables too, and `--kind majilis` writes two kinds that begin with its name.
+        let written = written.trim_matches(['"', ' ']);
+        (written == value.trim() || (key == "kind" && written.starts_with(&value))).then_some((option, value))
     }
 }
 
