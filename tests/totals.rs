@@ -334,7 +334,7 @@ fn a_lost_row_a_cut_line_and_a_file_without_rows_are_noticed() {
 fn one_presidency_has_one_first_round() {
     let table = "round,candidate,votes\n1,Ash,310\n1,Elm,335\n1,Fir,100\n1,invalid,7\n2,Ash,401\n2,Elm,327\n";
     let election = Election::of(&PRESIDENT, table);
-    election.asks(&["--reading=1"], "2 contests");
+    election.asks(&["--reading=1"], "2 separate votes");
     assert_eq!(election.votes(&["--only=round=1"]), "Ash 310, Elm 335, Fir 100");
 }
 

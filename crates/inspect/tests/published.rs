@@ -509,7 +509,7 @@ fn the_answer_no_has_its_role_and_stations_may_lie_in_one_constituency() {
     assert_eq!(drafted("marks.csv", question).open, [Open::Answers]);
     let seat = DraftChoices { kind: DraftKind::MajilisConstituency, ..DraftChoices::default() };
     let seat = drafted("marks.csv", seat);
-    assert!(seat.open.is_empty() && seat.toml.contains("taken to be of one"), "{}", seat.toml);
+    assert!(seat.open.is_empty() && seat.toml.contains("are of one constituency"), "{}", seat.toml);
     let loaded = load_files(&seat.toml, &seat.files, &Options::default());
     assert_eq!(loaded.unwrap().election.contests[0].constituencies.len(), 1);
 }
@@ -582,7 +582,13 @@ fn a_mark_alone_in_its_row_is_a_ballot() {
 #[test]
 fn it_is_said_that_a_list_is_taken_for_ballots() {
     let counted = count(&[("list.csv", "Name,Fees paid\nRowan Ash,yes\nLily Beech,yes\nTom Cedar,no\n")]).unwrap();
-    assert!(counted.draft.assumed.iter().any(|assumed| assumed.why.to_string().contains("taken for a ballot")));
+    assert!(
+        counted
+            .draft
+            .assumed
+            .iter()
+            .any(|assumed| assumed.why.to_string().contains("each row is a ballot, and each column"))
+    );
 }
 
 #[test]

@@ -82,7 +82,7 @@ fn an_earlier_election_is_a_contest_of_its_own() {
 
 #[test]
 fn candidates_do_not_each_win_the_office_they_hold() {
-    asks("Кандидат;Должность;Голосов\nАхметов;аким района;51\nКим;директор школы;40\nЛи;врач;7\n", "several contests");
+    asks("Кандидат;Должность;Голосов\nАхметов;аким района;51\nКим;директор школы;40\nЛи;врач;7\n", "several elections");
 }
 
 #[test]
