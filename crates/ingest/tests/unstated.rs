@@ -39,7 +39,7 @@ fn said(loaded: &Loaded, severity: Severity) -> Vec<&str> {
 
 /// How many invalid ballots each warning says would change an outcome.
 fn fewest(loaded: &Loaded) -> Vec<u64> {
-    let number = |text: &str| text.split(" is below ").nth(1).unwrap().split(':').next().unwrap().parse().unwrap();
+    let number = |text: &str| text.rsplit("; ").next().unwrap().split(' ').next().unwrap().parse().unwrap();
     said(loaded, Severity::Warning).into_iter().map(number).collect()
 }
 
@@ -56,7 +56,8 @@ fn only_stations_that_state_nothing_are_counted_without_invalid_ballots() {
 
     let some = zero("1999-01-10", "president", PAIR, "station,a,b,invalid,blank\n1,90,10,4,\n2,80,10,,\n3,70,10,,2\n");
     assert_eq!(accounts(&some, Account::Invalid), [Some(4), Some(0), Some(2)]);
-    assert!(said(&some, Severity::Note)[0].ends_with("none but the blank and overvoted ones: 2 of 3."));
+    let note = "2 of 3 stations state no invalid ballots, so none are counted there but the blank and overvoted ones.";
+    assert_eq!(said(&some, Severity::Note)[0], note);
 
     let boxes = zero("1999-01-10", "president", PAIR, "station,a,b,in_boxes\n1,90,10,104\n2,80,10,\n");
     assert_eq!(accounts(&boxes, Account::InBoxes), [Some(104), Some(90)]);
@@ -126,7 +127,7 @@ fn a_correction_may_call_the_old_figure_empty_or_zero() {
     let loaded =
         loaded(&[("election.toml", &toml("1999-01-10", &contest, table)), ("p.csv", table), ("c.csv", &corrections)]);
     assert_eq!(accounts(&loaded, Account::Invalid), [3, 4, 0, 0, 0].map(Some));
-    assert!(said(&loaded, Severity::Note)[0].ends_with("2 of 5."));
+    assert!(said(&loaded, Severity::Note)[0].starts_with("2 of 5 stations"));
     assert_eq!(loaded.corrections.unwrap().iter().map(|one| one.old).collect::<Vec<_>>(), [Some(0), Some(0), None]);
 }
 
@@ -139,9 +140,9 @@ fn the_electors_present_are_those_of_one_sitting() {
     assert_eq!(accounts(&read("2014-10-01", &college("senate", 30), one), Account::Present), [Some(30)]);
     for (contest, table, fragment) in [
         (college("maslikhat", 30), one, "only the Senate"),
-        (college("senate", 41), one, "41 of 40"),
+        (college("senate", 41), one, "41 electors are present, but there are only 40"),
         (college("senate", 30), "station,a,b\n1,10,5\n2,9,1\n", "several stations"),
-        (college("senate", 30), "station,a,b,present\n1,20,5,29\n", "present: 29"),
+        (college("senate", 30), "station,a,b,present\n1,20,5,29\n", "29 electors were present"),
     ] {
         let said = error(&[("election.toml", &toml("2014-10-01", &contest, table)), ("p.csv", table)]).to_string();
         assert!(said.contains(fragment), "{said}");

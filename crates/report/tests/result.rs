@@ -550,7 +550,7 @@ fn a_number_no_record_can_hold_is_refused_before_anything_is_written() {
         error.starts_with("the sum of votes for `otan` in contest `lists`, constituency `nation`, is 90071992"),
         "{error}"
     );
-    assert!(error.contains("larger than 9007199254740991"), "{error}");
+    assert!(error.contains("no number above 9007199254740991"), "{error}");
     assert!(!out.exists());
     let mut sample = majilis_2004();
     sample.counts[0].stations[3].count = Count::of_station(vec![0; 10], [(Account::Invalid, u64::MAX / 2)]);
