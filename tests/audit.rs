@@ -240,7 +240,7 @@ fn one_sample_serves_all_contests() {
     let two = Certified::of("oddities/two-clear-questions", "200");
     let plans = |more: &[&str]| -> u64 {
         let plan = two.done(&[&["audit", "plan", "result"], more].concat());
-        plan.split_once("found, ").and_then(|(_, rest)| rest.split_once(" draws")).unwrap().0.parse().unwrap()
+        plan.split_once("after draw ").and_then(|(_, rest)| rest.split_once(':')).unwrap().0.parse().unwrap()
     };
     let (first, second) = (plans(&["--contest", "language"]), plans(&["--contest", "symbols"]));
     let together = plans(&[]);

@@ -69,7 +69,11 @@ fn what_is_printed_can_be_less_in_colour_or_for_programs() {
     let majilis = majilis_2004().into_os_string().into_string().unwrap();
     let run = saylau(["certify", &majilis, "-o", &out, "--color", "always"]);
     assert!(run.stdout.contains("\n\u{1b}[1mOtan wins 7 of the 10 seats."), "{}", run.stdout);
-    assert_eq!(saylau(["certify", &majilis, "-o", &out, "--quiet"]).stdout, "");
+    let quiet = saylau(["certify", &majilis, "-o", &out, "--quiet"]).stdout;
+    assert!(
+        quiet.starts_with("Otan wins 7 of the 10 seats.") && quiet.ends_with("6 lists missed the threshold.\n"),
+        "{quiet}"
+    );
     let printed = saylau(["certify", &majilis, "-o", &out, "--json"]).stdout;
     assert_eq!(printed.trim_end(), fs::read_to_string(Path::new(&out).join("record.json")).unwrap().trim_end());
     let verified = |more: &str| saylau(["verify", &out, more]);
@@ -194,7 +198,7 @@ fn one_command_decides_by_the_law_and_by_party_lists() {
     let lists = run("--rule party-list --seats 7 --method d-hondt --date 2024-06-09");
     assert!(lists.contains("Red wins 4 of the 7 seats."), "{lists}");
     let law = run("--kind majilis-list --date 2004-09-19");
-    assert!(law.contains("Law applied: the “2004” edition"), "{law}");
+    assert!(law.contains("Decided by the law in force from 14 April 2004."), "{law}");
 }
 
 #[test]
@@ -237,11 +241,11 @@ fn sums_are_told_in_the_language_of_the_user() {
     };
     let russian = run(&[]);
     assert!(
-        russian.stdout.ends_with("Иванов И.И. впереди на 14 голосов, ближайший соперник – Петрова А.А.\nУчастков: 3\n"),
+        russian.stdout.ends_with("Иванов И.И. впереди на 14 голосов, ближайший соперник – Петрова А.А. Проценты – от 1\u{202f}996 действительных голосов.\n3 участка\n"),
         "{}",
         russian.stdout
     );
-    assert!(russian.stderr.contains("учтено строк – 3"), "{}", russian.stderr);
+    assert!(russian.stderr.contains("учтено 3 строки"), "{}", russian.stderr);
     assert!(run(&["--lang", "kk"]).stdout.contains("14 дауысқа алда"));
     assert_eq!(run(&["--format", "csv"]).stdout, run(&["--format", "csv", "--lang", "en"]).stdout);
 }
@@ -264,11 +268,17 @@ fn each_ward_has_the_seats_that_its_title_says() {
         let given = ["tally", file.to_str().unwrap(), "--rule", "plurality", "--page", page.to_str().unwrap()];
         saylau(given.iter().chain(more))
     };
-    let said = run(&["--seats", "2", "--date", "2024-06-09"]);
-    assert!(said.stdout.contains("\n5 seats in 3 contests are decided.\n"), "{}{}", said.stdout, said.stderr);
+    let said = run(&["--seats", "2", "--date", "2024-06-09", "--steps"]);
+    let first =
+        "Ward 1 (2 seats): Alice Hart and Ben Cole are elected. Ward 2 (2 seats): Dan Booth and Eve Stone are elected.";
+    assert!(said.stdout.starts_with(first), "{}{}", said.stdout, said.stderr);
     assert!(said.stdout.contains("Ian King is elected."), "{}", said.stdout);
     assert!(said.stdout.contains("Ian King is 14 votes ahead of Jo Lane; 7 ballots"), "{}", said.stdout);
-    assert!(fs::read_to_string(&page).unwrap().contains("<title>5 seats in 3 contests are decided. Town Council"));
+    assert!(
+        fs::read_to_string(&page)
+            .unwrap()
+            .contains(&format!("<title>{first} Ward 3 (1 seat): Ian King is elected. Town Council"))
+    );
     assert!(said.stdout.contains("The number of seats comes from the title “Ward 3 (1 seat)”"), "{}", said.stdout);
     assert!(run(&["--seats", "2"]).stderr.contains("add the day of voting"));
 }
@@ -288,12 +298,7 @@ fn a_council_with_a_table_for_each_ward_is_decided_in_one_command() {
     let rule = ["--rule", "plurality", "--seats", "1", "--date", "2024-11-05", "--lang", "en", "--page", page];
     let said = saylau(["tally", file].iter().chain(&rule));
     assert_eq!(said.code, Some(0), "{}", said.stderr);
-    for elected in [
-        "4 seats in 3 contests",
-        "Jane Doe is elected.",
-        "Elected: Maria Gonzalez, Robert Kline.",
-        "Ann Lee is elected.",
-    ] {
+    for elected in ["Jane Doe is elected.", "Maria Gonzalez and Robert Kline are elected.", "Ann Lee is elected."] {
         assert!(said.stdout.contains(elected), "{}", said.stdout);
     }
     let counting =
@@ -356,7 +361,7 @@ fn a_file_says_itself_how_many_stations_have_reported() {
     assert!(run(12, &["--lang", "en"]).ends_with("\n12 stations\n"), "{}", run(12, &["--lang", "en"]));
     assert!(run(9, &["--lang", "en"]).ends_with("\n9 of 12 stations\n"), "{}", run(9, &["--lang", "en"]));
     let (all, some) = (run(12, &rule), run(9, &rule));
-    assert!(all.contains("Jane Doe is elected.") && all.contains("All stations are in: 12."), "{all}");
+    assert!(all.contains("Jane Doe is elected.") && all.contains("All 12 stations are in."), "{all}");
     assert!(!some.contains("elected.") && some.contains("9 of 12 stations"), "{some}");
 }
 
@@ -369,7 +374,7 @@ fn one_command_says_who_is_elected_and_writes_a_page() {
     let run = |page: &Path| saylau([&[Path::new("tally"), &file], &rule[..], &[page]].concat());
     let said = run(&page);
     assert_eq!(said.code, Some(0), "{}", said.stderr);
-    assert!(said.stdout.contains("Ellen Park is 14 votes ahead of Thomas Wright; 7 ballots"), "{}", said.stdout);
+    assert!(fs::read_to_string(&page).unwrap().contains("Ellen Park is 14 votes ahead of Thomas Wright; 7 ballots"));
     assert!(said.stdout.contains("Ellen Park is elected."), "{}", said.stdout);
     assert!(fs::read_to_string(&page).unwrap().contains("<title>Ellen Park is elected."));
     let object = saylau([&[Path::new("tally"), &file, Path::new("--json")], &rule[..], &[&page]].concat());
@@ -387,7 +392,9 @@ fn a_day_that_stands_in_the_title_is_said_once() {
     let file = scratch.path().join("vote.csv");
     fs::write(&file, "Referendum of 6 October 2024,,\nRegion,Yes,No\nNorth,4100,3200\nSouth,2900,3120\n").unwrap();
     let rule = ["--rule", "question", "--date", "6.10.2024", "--lang", "en"].map(Path::new);
-    let run = saylau([&[Path::new("tally"), &file], &rule[..]].concat());
+    let (folder, out) = (scratch.path().join("election"), scratch.path().join("out"));
+    saylau([&[Path::new("init"), &file, Path::new("--out"), &folder], &rule[..]].concat());
+    let run = saylau([Path::new("certify"), &folder, Path::new("--out"), &out]);
     assert!(run.stdout.starts_with("Referendum of 6 October 2024\n"), "{}{}", run.stdout, run.stderr);
 }
 
@@ -400,7 +407,7 @@ fn a_what_if_is_nowhere_called_final() {
     assert!(!run.stdout.contains("saylau protocol"), "{}", run.stdout);
     let run = saylau([Path::new("diff"), &out, &what_if]);
     let standings: Vec<&str> = run.stdout.lines().filter(|line| line.contains("; version")).collect();
-    let what_if = "    By the edition “1998”, not the law of the day; version “1998” of the law";
+    let what_if = "    By the law of “1998”, not the law of the day; version “1998” of the law";
     assert_eq!(standings, ["    Final count, not signed; version “2004” of the law", what_if], "{}", run.stdout);
 }
 

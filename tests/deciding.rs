@@ -17,7 +17,7 @@ fn tally(text: impl AsRef<[u8]>, more: &[&str]) -> Run {
 }
 
 fn says(run: &Run, expected: &[&str]) {
-    let said = format!("{}{}", run.stderr, run.stdout);
+    let said = run.said();
     assert!(expected.iter().all(|one| said.contains(one)), "{said}");
 }
 
@@ -76,8 +76,8 @@ fn a_count_that_is_not_complete_says_so() {
 fn abstentions_are_neither_yes_nor_no() {
     let votes = "Вариант;Голосов\nЗа;50\nПротив;30\nВоздержался;20\n";
     let by = |base| tally(votes, &["--date=2024-06-09", "--rule=question", base]);
-    says(&by("--base=valid"), &["is adopted", "За: 50 (62.50%)", "counts as a blank ballot"]);
-    says(&by("--base=ballots"), &["not adopted", "За: 50 (50.00%)"]);
+    says(&by("--base=valid"), &["is adopted", "За 50 62.50%", "counts as a blank ballot"]);
+    says(&by("--base=ballots"), &["not adopted", "За 50 50.00%"]);
 }
 
 #[test]
@@ -159,7 +159,7 @@ fn certified(table: &str, by: &[&str], change: impl Fn(String) -> String) -> Run
 #[test]
 fn a_lot_settles_a_tie_among_options_as_found_and_votes_against_all_elect_nobody() {
     let by = &[PLURALITY, &["--reading=1"]].concat();
-    says(&tally(AGAINST_ALL, by), &["It is a tie.", "1 of Ann, Ben"]);
+    says(&tally(AGAINST_ALL, by), &["Ann and Ben are tied, with 375 votes each."]);
     let lot = "[[decision]]\ncontest = 'contest'\nquestion = 'winner'\namong = ['Ann', 'Ben']\nchosen = ['Ben']\n\
         by = 'lot'\nauthor = 'The commission'\ndate = 2024-06-10\n";
     let with_lot = |toml: String| {
@@ -185,7 +185,7 @@ fn constituencies_with_people_of_their_own_are_decided_from_the_file_itself() {
     let table = "constituency,station,candidate,votes\nNorth,1,Ann,120\nNorth,1,Ben,90\nNorth,2,Ann,70\nNorth,2,Ben,85\n\
         South,1,Cy,60\nSouth,1,Di,190\nSouth,2,Cy,75\nSouth,2,Di,41\n";
     let run = certified(table, &["--date=2024-06-09", "--kind=maslikhat"], |toml| toml);
-    says(&run, &["North: Ann is elected", "South: Di is elected"]);
+    says(&run, &["North 365 0 Ann is elected", "South 366 0 Di is elected"]);
 }
 
 #[test]
@@ -196,7 +196,7 @@ fn what_is_assumed_is_said_in_words() {
     assert!(!run.stderr.contains(" = "), "{}", run.stderr);
     says(&tally(table, &["--rule=first-past-the-post"]), &["plurality: the most votes win"]);
     let by_law = tally(table, &["--date=2022-11-20", "--kind=president"]);
-    says(&by_law, &["the votes of Write-in are not counted", "Ann: 1,130"]);
+    says(&by_law, &["the votes of Write-in are not counted", "Ann 1,130 "]);
 }
 
 #[test]
@@ -261,7 +261,7 @@ fn lists_share_their_seats_once_and_votes_against_all_get_none() {
     let lists = &["--date=2023-03-19", "--kind=majilis-list"];
     let table = "Округ;Партия;Голоса\n1;A;400\n1;B;300\n2;A;100\n2;B;250\n2;C;90\n2;Барлығына қарсы;150\n";
     // 69 × 550, 500 and 90 of 1,140 are 33.3, 30.3 and 5.4.
-    says(&tally(table, lists), &["B wins 33 of the 69 seats", "(38.76%), 30 seats", "(6.98%), 6 seats"]);
+    says(&tally(table, lists), &["B wins 33 of the 69 seats", "38.76% 30 seats", "6.98% 6 seats"]);
 }
 
 #[test]
@@ -301,7 +301,7 @@ fn a_contest_or_a_named_station_without_figures_is_awaited() {
     for by in [PLURALITY, MASLIKHAT] {
         assert_eq!(certified(table, by, |toml| toml).code, Some(3));
     }
-    says(&tally(table, PLURALITY), &["The count is under way.\nDecided: 2 of 3 contests."]);
+    says(&tally(table, PLURALITY), &["The count is under way.\n2 of 3 votes are decided."]);
     says(&tally(table.replace(";\n", ";unopposed\n"), PLURALITY), &["without a poll", "Ахметов is elected"]);
     let table = "Polling place;Hart;Cole;Dunn\nHall;;;\nSchool;445;488;90\nLibrary;494;283;89\n";
     says(&tally(table, PRESIDENT), &["2 of 3 stations", "Nobody is elected yet"]);
@@ -330,7 +330,10 @@ fn one_letter_shows_an_old_encoding() {
 #[test]
 fn a_name_above_marks_is_only_a_name() {
     let text = "#;Freie Wähler;Deine Stimme;Carlos Mesa\n1;;x;\n2;x;;\n3;;;x\n4;x;;\n5;;;x\n6;x;;\n";
-    says(&tally(text, PLURALITY), &["Freie Wähler is elected", "1 vote ahead of Carlos Mesa"]);
+    says(
+        &tally(text, &[PLURALITY, &["--steps"]].concat()),
+        &["Freie Wähler is elected", "1 vote ahead of Carlos Mesa"],
+    );
 }
 
 #[test]

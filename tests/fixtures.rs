@@ -124,7 +124,7 @@ fn check(folder: &Path) -> Result<(), String> {
     let scratch = tempfile::tempdir().map_err(|error| error.to_string())?;
     let out = scratch.path().join("out");
 
-    let mut run = certify(folder, &out, &expected, &["--threads", "1"]);
+    let mut run = certify(folder, &out, &expected, &["--threads", "1", "--steps"]);
     same("exit code", &Some(expected.exit), &run.code).map_err(|message| format!("{message}\n{}", run.stderr))?;
     if let Some(error) = &expected.error {
         error_is_as_expected(error, &run.stderr)?;

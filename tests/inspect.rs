@@ -132,7 +132,7 @@ fn a_party_whose_name_holds_a_word_of_elections_is_elected() {
     assert_eq!(run.code, Some(0), "{}", run.stderr);
     let run = certify(&folder, &out, &[]);
     assert_eq!(run.code, Some(0), "{}", run.stderr);
-    assert!(run.stdout.contains("Freie Wähler: 1,221"), "{}", run.stdout);
+    assert!(run.said().contains("Freie Wähler 1,221 "), "{}", run.stdout);
     let record: Value = serde_json::from_str(&fs::read_to_string(out.join("record.json")).unwrap()).unwrap();
     assert_eq!(record["sums"][0]["constituencies"]["nation"]["votes"], serde_json::json!([841, 510, 1221, 107]));
 }
@@ -190,7 +190,7 @@ fn files_of_one_constituency_elect_once() {
     assert!(run.stdout.contains("ballots are of one constituency"), "{}", run.stdout);
     let run = certify(&folder, &scratch.path().join("out"), &[]);
     assert_eq!(run.code, Some(0), "{}", run.stderr);
-    assert!(run.stdout.contains("Ann is elected") && run.stdout.contains("Ann: 5"), "{}", run.stdout);
+    assert!(run.stdout.contains("Ann is elected") && run.said().contains("Ann 5 "), "{}", run.stdout);
 }
 
 #[test]

@@ -35,9 +35,16 @@ impl Given {
     #[track_caller]
     fn ends(&self, code: i32, words: &[&str], expected: &[&str]) -> String {
         let run = self.certify(words);
-        let said = run.stderr + &run.stdout;
+        let said = run.said();
         assert!(run.code == Some(code) && expected.iter().all(|one| said.contains(one)), "{:?}: {said}", run.code);
-        said
+        run.stderr + &run.stdout
+    }
+
+    /// Certifies, and warns of nothing.
+    #[track_caller]
+    fn ends_without_warning(&self, words: &[&str], expected: &[&str]) {
+        let said = self.ends(0, words, expected);
+        assert!(!said.contains("warning"), "{said}");
     }
 
     /// Asks a question, and gives the options that it offers.
@@ -104,7 +111,7 @@ fn an_unknown_column_on_which_the_outcome_depends_is_a_warning_in_every_document
 #[test]
 fn a_column_that_changes_nothing_is_a_line_with_its_values() {
     let given = Given::one(&ballots("choice,scanner", &[(4, "Ash,S1"), (2, "Beech,S1"), (3, "Beech,S2")]));
-    given.ends(0, &["b.csv", PRESIDENT], &["“S1” (6), “S2” (3)", "No warnings"]);
+    given.ends_without_warning(&["b.csv", PRESIDENT], &["“S1” (6), “S2” (3)"]);
 }
 
 #[test]
@@ -123,7 +130,7 @@ fn a_day_that_contradicts_the_day_of_voting_is_a_question() {
     let answers = given.asks(&["b.csv", PRESIDENT], &["1999-10-24"]);
     given.ends(0, &["b.csv", PRESIDENT, &answers[0]], &["Ash is elected"]);
     let early = Given::one(&ballots("date,choice", &[(4, "10.01.1999,Ash"), (3, "05.01.1999,Beech")]));
-    early.ends(0, &["b.csv", PRESIDENT], &["Ash is elected", "No warnings"]);
+    early.ends_without_warning(&["b.csv", PRESIDENT], &["Ash is elected"]);
 }
 
 #[test]
@@ -157,11 +164,11 @@ fn codes_are_joined_to_their_names_and_two_codes_are_two_people() {
     given.ends(0, &["b.csv --candidates c.csv", PLURALITY], &["Ben Beech is elected", "Ann Ash (1)", "Ann Ash (2)"]);
     let given =
         Given::one(&ballots("candidate_id,candidate", &[(3, "41,Ann Ash"), (2, "42,Ann Ash"), (4, "43,Ben Beech")]));
-    given.ends(0, &["b.csv", PRESIDENT], &["Runoff: Ben Beech, Ann Ash (41)"]);
+    given.ends(0, &["b.csv", PRESIDENT], &["Ben Beech and Ann Ash (41) go to a runoff."]);
     let given =
         Given::one(&ballots("candidate_id,candidate", &[(1, "41,Ann Ash"), (1, "42,Ann Ash"), (30, "43,Ben Beech")]));
     let answers = given.asks(&["b.csv", PRESIDENT], &["two codes"]);
-    given.ends(0, &["b.csv", PRESIDENT, &answers[0]], &["Ann Ash (42): 1"]);
+    given.ends(0, &["b.csv", PRESIDENT, &answers[0]], &["Ann Ash (42) 1 "]);
 }
 
 #[test]
@@ -179,7 +186,7 @@ fn a_place_in_other_letters_is_the_same_and_a_table_of_voters_is_used_whole() {
     let table =
         |more: &str| Given::new(&[("b.csv", &rows), ("v.csv", &format!("region,electors\nMangystau,8\n{more}"))]);
     let senate = ["b.csv --voters v.csv --kind=senate --date=1999-09-17"];
-    table("Kostanay,10\n").ends(0, &senate, &["Ash is elected", "“KOSTANAY” counts as “Kostanay”", "No warnings"]);
+    table("Kostanay,10\n").ends_without_warning(&senate, &["Ash is elected", "“KOSTANAY” counts as “Kostanay”"]);
     table("Kostanay,10\nPavlodar,9\n").asks(&senate, &["voters and no ballots for “Pavlodar”"]);
     table("Kostanay,10\nkostanay,10\n").asks(&senate, &["two rows for"]);
     table("Kostanay,6\n").asks(&senate, &["7 ballots but only 6 voters"]);
@@ -275,7 +282,7 @@ fn ballots_of_exports_that_overlap_count_once_when_that_is_said() {
 #[test]
 fn a_name_typed_on_two_keyboards_is_one_and_a_name_that_is_cut_off_a_question() {
     let given = Given::one(&ballots("choice", &[(3, "Семёнов"), (2, "Cемёнов"), (2, "Семенов"), (5, "Ахметов")]));
-    given.ends(0, &["b.csv", PRESIDENT], &["Семёнов: 7"]);
+    given.ends(0, &["b.csv", PRESIDENT], &["Семёнов 7 "]);
     Given::one(ballots("choice", &[(4, "Sarsenbayev"), (4, "Tarasova"), (1, "Sars")]).trim_end())
         .asks(&["b.csv", PRESIDENT], &["“Sars”"]);
 }
@@ -301,13 +308,13 @@ fn all_columns_that_say_which_rows_count_are_asked_about_at_once() {
         .collect();
     let given = Given::one(&ballots("choice,is_test,deleted_at", &rows));
     let answers = given.asks(&["b.csv", PRESIDENT], &["is_test", "deleted_at"]);
-    given.ends(0, &["b.csv", PRESIDENT, &answers[0], &answers[2]], &["Ash: 4", "Beech: 3"]);
+    given.ends(0, &["b.csv", PRESIDENT, &answers[0], &answers[2]], &["Ash 4 ", "Beech 3 "]);
 }
 
 #[test]
 fn an_answer_in_two_languages_is_one_answer() {
     let given = Given::one(&ballots("answer", &[(2, "Да"), (1, "Иә"), (3, "Иә / Да"), (4, "Нет")]));
-    given.ends(0, &["b.csv --kind=referendum --date=2003-06-01 --voters=12"], &["is adopted", ": 6 (60.00%)"]);
+    given.ends(0, &["b.csv --kind=referendum --date=2003-06-01 --voters=12"], &["is adopted", " 6 60.00%"]);
 }
 
 #[test]
@@ -324,8 +331,8 @@ fn more_marks_than_seats_are_a_warning() {
 fn a_ruling_on_each_ballot_is_no_contest() {
     let rows = [(5, "Accepted,Ash"), (4, "Accepted,Beech"), (3, "Rejected - no stamp,Beech")];
     let said =
-        Given::one(&ballots("Board ruling,choice", &rows)).ends(0, &["b.csv", PLURALITY], &["Ash: 5", "Beech: 4"]);
-    assert!(!said.contains("Accepted: "), "{said}");
+        Given::one(&ballots("Board ruling,choice", &rows)).ends(0, &["b.csv", PLURALITY], &["Ash 5 ", "Beech 4 "]);
+    assert!(!said.contains("Accepted  "), "{said}");
 }
 
 #[test]
@@ -340,7 +347,7 @@ fn votes_of_those_who_did_not_come_are_asked_about() {
 fn comments_are_in_no_warning() {
     let rows = [(3, "Ash,"), (2, "Beech,"), (2, "Ash,Call me after six")];
     let given = Given::one(&ballots("choice,Your feedback", &rows));
-    given.ends(0, &["b.csv", PLURALITY], &["Ash: 5"]);
+    given.ends(0, &["b.csv", PLURALITY], &["Ash 5 "]);
     assert!(!given.read("o/report.html").contains("Call me"));
 }
 
@@ -348,14 +355,14 @@ fn comments_are_in_no_warning() {
 fn a_number_of_ballots_is_no_ballot_number() {
     let text = "Бума №,Кандидат,Бумадағы бюллетень саны\n1,Ash,5\n2,Ash,7\n3,Beech,50\n4,Ash,9\n5,Cole,8\n";
     let run = Given::one(text).certify(&["b.csv", PLURALITY]);
-    assert!(run.code == Some(2) || run.stdout.contains("Beech: 50"), "{}", run.stdout);
+    assert!(run.code == Some(2) || run.said().contains("Beech 50 "), "{}", run.stdout);
 }
 
 #[test]
 fn a_name_with_two_parties_has_a_warning() {
     let rows = [(6, "Ким,Исток"), (4, "Ким,самовыдвижение"), (8, "Оралова,Нива")];
     let given = Given::one(&ballots("Кандидат,Кем выдвинут", &rows));
-    given.ends(0, &["b.csv", PLURALITY], &["Ким: 10", "“Ким” is counted as one candidate"]);
+    given.ends(0, &["b.csv", PLURALITY], &["Ким 10 ", "“Ким” is counted as one candidate"]);
 }
 
 #[test]

@@ -75,7 +75,9 @@ fn tally_inspect_and_certify_show_the_same_roles_votes_and_accounts() {
         let (scratch, file) = (tempfile::tempdir().unwrap(), table.to_str().unwrap());
         let out = scratch.path().join("result");
         let (tally, inspect) = (saylau(["tally", file, "--json"]), saylau(["inspect", file, "--json"]));
-        let certify = saylau([&["certify", file, "--provisional", "--out", out.to_str().unwrap()], &RULE[..]].concat());
+        let certify = saylau(
+            [&["certify", file, "--provisional", "--steps", "--out", out.to_str().unwrap()], &RULE[..]].concat(),
+        );
         if tally.code != Some(0) {
             assert_eq!((certify.code, &certify.stderr), (tally.code, &tally.stderr), "{file}");
             let question = (inspect.code == Some(0)).then(|| json(&inspect)[0]["question"].as_str().map(str::to_owned));

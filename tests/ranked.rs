@@ -84,9 +84,13 @@ fn the_record_has_paths_and_no_preference_that_never_counted() {
     }
     assert_eq!(place.json("export/rctab-1.json")["results"][4]["tally"], json!({ "Ash": "8", "Birch": "13" }));
     place.printed("protocol @result --lang en --out @protocol.html");
-    for page in ["result/report.html", "protocol.html"] {
+    let lots = [
+        ("result/report.html", "Round 3. Cedar and Dogwood are tied in round 3. Lot drawn on"),
+        ("protocol.html", "A lot settled the tie between Cedar and Dogwood."),
+    ];
+    for (page, lot) in lots {
         let page = fs::read_to_string(place.0.path().join(page)).unwrap();
-        assert!(page.contains("Round 3. Cedar, Dogwood are tied in round 3. Lot drawn on"));
+        assert!(page.contains(lot), "{lot}");
     }
 }
 

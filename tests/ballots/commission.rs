@@ -103,7 +103,11 @@ fn too_few_signatures_are_called_too_few() {
         "{}",
         run.stdout
     );
-    assert!(run.stdout.ends_with("too few members have signed: the result is NOT certified.\n"), "{}", run.stdout);
+    assert!(
+        run.stdout.lines().next().unwrap().ends_with("too few members have signed: the result is NOT certified."),
+        "{}",
+        run.stdout
+    );
     assert!(!run.stdout.contains("valid signature"), "{}", run.stdout);
 }
 
@@ -119,7 +123,7 @@ fn what_a_file_manager_leaves_is_named_and_stands_in_nobodys_way() {
     desk.save("out/.DS_Store", [0]).save("out/signatures/._member-1.sig", [0]);
     let verified = desk.said("verify out --inputs out-election");
     assert!(
-        verified.starts_with("Left behind by a file manager, and not read: .DS_Store, signatures/._member-1.sig\n"),
+        verified.ends_with("Left behind by a file manager, and not read: .DS_Store, signatures/._member-1.sig\n"),
         "{verified}"
     );
     desk.said("sign out --key bolat");

@@ -4,6 +4,7 @@ mod as_saved;
 mod commission;
 mod folders;
 mod made_up;
+mod plain_words;
 mod questions;
 mod reports;
 mod summed;

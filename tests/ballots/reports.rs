@@ -25,12 +25,14 @@ fn the_deciding_round_comes_first_and_the_first_says_what_it_led_to() {
     let desk = Desk::new();
     desk.said("example president");
     let rounds = "--second-round president/second.csv --second-date 1999-01-24";
-    for text in desk.shown(&format!("president/ballots.csv --kind president --date 1999-01-10 {rounds}")) {
-        let led = "The first round, on 10 January 1999, led to a runoff on 24 January 1999: Akhmetov, Berikova.";
-        in_this_order(
-            &text,
-            &["Election of the President", "Berikova is elected President.", "Second round", "First round", led],
-        );
+    let [terminal, page, protocol] =
+        desk.shown(&format!("president/ballots.csv --kind president --date 1999-01-10 {rounds}"));
+    let (title, won) = ("Election of the President", "Berikova is elected President.");
+    let led = "Akhmetov and Berikova went to the runoff.";
+    in_this_order(&terminal, &[won, "Runoff, 24 January 1999", "First round, 10 January 1999"]);
+    in_this_order(&page, &[title, won, "Second round", "24 January 1999", "First round", "10 January 1999", led]);
+    in_this_order(&protocol, &[title, "Second round", "24 January 1999", "First round", "10 January 1999", led, won]);
+    for text in [terminal, page, protocol] {
         assert!(!text.contains("Nobody is elected yet"), "{text}");
     }
     in_this_order(
@@ -63,18 +65,16 @@ fn the_majilis_is_told_in_seats_then_lists_then_constituencies_with_those_that_w
     majilis(&desk);
     // 45 constituencies elect; the lists have 536 and 134 votes, so 8 and 2 seats.
     let [terminal, page, protocol] = desk.shown("ballots.csv --kind majilis --date 1999-10-10");
+    let (seats, contests) =
+        (["55 deputies are elected.", "Unity", "Steppe", "Party not stated"], ["Party lists", "Constituencies"]);
+    in_this_order(&page, &[&seats[..], &contests].concat());
+    in_this_order(&protocol, &[&contests[..], &seats].concat());
     for text in [&terminal, &page, &protocol] {
-        in_this_order(
-            text,
-            &["55 of the 77 seats are filled.", "Unity", "Steppe", "Party not stated", "Party lists", "Constituencies"],
-        );
         assert!(!text.contains("68 contests"), "{text}");
     }
-    in_this_order(
-        &terminal,
-        &["Unity: 8", "Steppe: 2", "Party not stated: 45", "Not filled yet: 22", "runoff: 3, 6, 9,"],
-    );
-    in_this_order(&page, &["Constituency 67</small>", "Waiting for a runoff: 22</h3>", "Constituency 3</small>"]);
+    let told = [seats[0], "22 seats go to a runoff.", contests[0], "8 seats", "2 seats", contests[1]];
+    in_this_order(&terminal, &[&told[..], &["Elected in 45 constituencies", "runoff: 3, 6, 9,"]].concat());
+    in_this_order(&page, &["Constituency 67</small>", "Waiting for a runoff</h3>", "Constituency 3</small>"]);
     in_this_order(
         &protocol,
         &["Constituency 67</h2>", "Kim C.P.", "Waiting for a runoff</h2>", "Constituency 66</h2>", "Kim C.O."],
@@ -87,16 +87,14 @@ fn nobody_looks_elected_in_a_region_without_a_quorum() {
     desk.said("example senate");
     let [terminal, page, protocol] =
         desk.shown("senate/ballots.csv --kind senate --date 1999-09-17 --voters senate/electors.csv");
-    for text in [&terminal, &page, &protocol] {
-        in_this_order(
-            text,
-            &[
-                "of 3 regions.",
-                "Akmola",
-                "of 150 electors voted, 76 needed",
-                "No quorum: 100 of 200 electors voted, 101 needed.",
-            ],
-        );
+    in_this_order(
+        &terminal,
+        &["Abenov is elected senator for Akmola.", "Aktobe has no quorum.", "No quorum (101 needed)"],
+    );
+    for text in [&page, &protocol] {
+        assert!(text.contains("Abenov is elected senator for Akmola."), "{text}");
+        let void = "No quorum: 100 of 200 electors voted, 101 needed.";
+        in_this_order(text, &["Akmola", "of 150 electors voted, 76 needed", void]);
     }
     let region = page.split("data-constituency=\"Aktobe\"").nth(1).unwrap().split("</table>").next().unwrap();
     let (row, opened) = region.split_once("</summary>").unwrap();
@@ -107,14 +105,13 @@ fn nobody_looks_elected_in_a_region_without_a_quorum() {
 fn a_referendum_has_its_turnout_before_its_answers_and_no_share_is_rounded_onto_a_threshold() {
     let desk = Desk::new();
     desk.save("ballots.csv", numbered("ballot,answer", &[("yes", 5_001), ("no", 5_000)]));
-    for text in desk.shown("ballots.csv --kind referendum --date 2004-09-19 --voters 20001") {
-        in_this_order(
-            &text,
-            &["The decision is adopted.", "10,001 of 20,001 voters took part, 10,001 needed.", "50.005%"],
-        );
-    }
+    let [terminal, page, protocol] = desk.shown("ballots.csv --kind referendum --date 2004-09-19 --voters 20001");
+    let (adopted, quorum) = ("The decision is adopted.", "10,001 of 20,001 voters took part, 10,001 needed.");
+    in_this_order(&terminal, &[adopted, "50.005%", quorum]);
+    in_this_order(&page, &[adopted, quorum, "50.005%"]);
+    in_this_order(&protocol, &[quorum, "50.005%", adopted]);
     let void = desk.said("tally ballots.csv --kind referendum --date 2004-09-19 --voters 20003");
-    in_this_order(&void, &["No quorum", "Turnout 49.998%. 10,001 of 20,003 voters took part, 10,002 needed."]);
+    in_this_order(&void, &["No quorum", "Turnout", "49.998%", "10,001 of 20,003 voters took part, 10,002 needed."]);
 }
 
 #[test]
@@ -122,7 +119,8 @@ fn a_list_with_just_the_votes_it_needs_has_none_to_spare_and_one_a_vote_short_is
     let desk = Desk::new();
     desk.save("akmola.csv", "station,Otan,Asar,Auyl\n1,43000,3500,3499\n2,43001,3500,3500\n");
     for text in desk.shown("akmola.csv --kind majilis-list --date 2004-09-19") {
-        in_this_order(&text, &["Election of the Majilis by party lists", "7.00%", "6.999%"]);
+        in_this_order(&text, &["7.00%", "6.999%"]);
+        assert_eq!(text.contains("Election of the Majilis by party lists"), text.contains('<'), "{text}");
         assert!(!text.contains(" 0 votes") && !text.contains(">akmola<") && !text.contains(">contest<"), "{text}");
     }
 }
@@ -133,29 +131,34 @@ fn a_title_that_is_only_an_identifier_gives_way_to_what_is_elected() {
     desk.save("votes.csv", "station,Akhmetov,Berikova\n1,60,40\n2,50,45\n");
     desk.said("init votes.csv --kind president --date 2005-12-04 --id akmola --title akmola --out election");
     assert!(desk.said("certify election --out out").starts_with("Election of the President, 4 December 2005\n"));
-    assert!(
-        desk.said("tally votes.csv --rule plurality --seats 1 --date 2024-06-09")
-            .starts_with("Election, 9 June 2024\n")
-    );
+    desk.said("init votes.csv --rule plurality --seats 1 --date 2024-06-09 --out own");
+    assert!(desk.said("certify own --out own-out").starts_with("Election, 9 June 2024\n"));
 }
 
 #[test]
 fn what_was_assumed_stands_in_the_result_until_it_is_taken_out() {
     let desk = Desk::new();
     desk.save("votes.csv", "Polling place,Ann Alder,Ben Birch\nTown hall,,950\nSchool,1240,1130\nLibrary,1402,777\n");
-    let said = ["An empty cell for Ann Alder", "Each row is a place", "taken to be complete"];
+    let said = ["An empty cell for Ann Alder", "Each row is a place", "are only 3 "];
     for text in desk.shown("votes.csv --rule plurality --seats 1 --date 2024-06-09") {
-        in_this_order(&text, &said);
+        assert!(said.iter().all(|part| text.contains(part)), "{text}");
         assert!(!text.contains("No problems found") && !text.contains("Nothing was found"), "{text}");
     }
     let findings = desk.read("out/findings.csv");
-    in_this_order(&findings, &["empty-taken-for-zero,warning,no,votes.csv,2,", said[0], said[1], said[2]]);
+    in_this_order(
+        &findings,
+        &["empty-taken-for-zero,warning,no,votes.csv,2,", said[0], said[1], "stations-not-stated"],
+    );
     assert!(desk.read("out/report.html").contains("Каждая строка"));
 
     let toml = desk.read("out-election/election.toml");
     desk.save("out-election/election.toml", format!("stations = 3\n{}", toml.split("[[assumption]]").next().unwrap()));
     desk.save("out-election/votes.csv", desk.read("votes.csv").replace(",,", ",0,"));
-    assert!(desk.said("certify out-election --out checked").contains("No problems found"));
+    let checked = desk.said("certify out-election --out checked");
+    assert!(
+        !checked.contains("Assumed") && !checked.contains("Found") && checked.contains("All 3 stations are in."),
+        "{checked}"
+    );
 }
 
 #[test]
@@ -176,7 +179,7 @@ fn a_hundred_warnings_hide_neither_an_assumption_nor_the_day_of_the_second_round
         .save("second.csv", round(["Akhmetov", "Berikova", "Berikova"]));
     let line = "first.csv --kind president --date 1999-01-10 --second-round second.csv --second-date 1999-01-24";
     for text in desk.shown(&format!("{line} --column station=station --column choice=choice")) {
-        in_this_order(&text, &["led to a runoff on 24 January 1999", "No candidate or list is missing"]);
+        in_this_order(&text, &["24 January 1999", "o candidate ", "is missing"]);
     }
     assert!(desk.read("out/findings.csv").lines().count() > 300);
     desk.said("verify out --inputs out-election");

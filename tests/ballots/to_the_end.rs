@@ -23,7 +23,7 @@ impl Desk {
 
 #[track_caller]
 fn ends(run: &Run, code: i32, said: &str) {
-    let all = format!("{}{}", run.stderr, run.stdout);
+    let all = run.said();
     assert!(run.code == Some(code) && all.contains(said), "{:?}: {all}", run.code);
 }
 
@@ -43,13 +43,13 @@ fn a_tie_a_correction_and_a_runoff_lead_to_a_signed_result() {
     let tie = desk.run(&format!("certify a.csv {PRESIDENT} --commission members.csv"), &[]);
     ends(&tie, 3, "Draw a lot for who goes to the runoff: Elm; Fir.");
     let drawn = desk.follow(&tie, &[("NAME", "Fir")], &["--decided-on", "2005-12-06"]);
-    ends(&drawn, 0, "Runoff: Ash, Fir.");
+    ends(&drawn, 0, "Ash and Fir go to a runoff.\nA lot settled the tie between Elm and Fir.");
     desk.save(
         "c.csv",
         "date,author,reason,contest,station,figure,old,new\n2005-12-07,Commission,recount,contest,11,Ash,25,27\n",
     );
     let corrected = desk.run("certify a-election --corrections c.csv", &[]);
-    ends(&corrected, 0, "Ash: 42");
+    ends(&corrected, 0, "Ash 42 ");
     let before = desk.read("a-election/election.toml");
     ends(&desk.follow(&corrected, &[("FILE", "a.csv"), ("DAY", "2005-12-18")], &[]), 2, "not the files of this runoff");
     assert_eq!(desk.read("a-election/election.toml"), before);
@@ -125,7 +125,7 @@ fn one_candidate_is_voted_for_and_against_once_the_commission_accepts_it() {
         desk.save("a.csv", table).save("list.csv", "name\nAsh\n");
         let alone = desk.run(&format!("certify a.csv --kind president --date 1999-01-10 --out out {option}"), &[]);
         ends(&alone, 3, "--accept one-candidate");
-        ends(&desk.follow(&alone, &[("TEXT", "held")], &[]), 0, "Ash: 40");
+        ends(&desk.follow(&alone, &[("TEXT", "held")], &[]), 0, "Ash 40 ");
         assert!(desk.read("out/record.json").contains("\"kind\":\"not-elected\""));
     }
 }

@@ -116,12 +116,12 @@ const GROUPS = {
       }],
       // Unity wins the odd constituencies that elect, 23, and Steppe the even ones, 22; the lists get 5, 3, 1 and 1 seats.
       majilis: [[file("majilis.csv", "constituency,station,candidate,party list", ballots), "--date", "1999-10-10", "--candidates", join(work, "candidates.csv")], {
-        en: ["Election of the Majilis", "55 of the 77 seats are filled.", "Waiting for a runoff: 22.", "28 Unity", "25 Steppe"],
-        ru: ["Выборы депутатов Мажилиса", "55 из 77", "Ожидают второго тура: 22.", "28 Unity", "25 Steppe"],
+        en: ["Election of the Majilis", "55 deputies are elected.", "22 seats go to a runoff.", "28 Unity", "25 Steppe"],
+        ru: ["Выборы депутатов Мажилиса", "Избрано 55 депутатов.", "Судьбу 22 мандатов решит второй тур.", "28 Unity", "25 Steppe"],
       }],
       senate: [[`${examples}/senate/ballots.csv`, "--date", "1999-09-17", "--voters", `${examples}/senate/electors.csv`], {
-        en: ["Election of the Senate", "of 3 regions.", "No quorum: Aktobe."],
-        ru: ["Выборы депутатов Сената", "из 3 регионов.", "Нет кворума: Aktobe."],
+        en: ["Election of the Senate", "Abenov is elected senator for Akmola.", "No quorum: Aktobe."],
+        ru: ["Выборы депутатов Сената", "Abenov становится депутатом Сената", "Нет кворума: Aktobe."],
       }],
       referendum: [[file("referendum.csv", "answer", [["yes", 420], ["no", 180]]), "--date", "2004-09-19", "--voters", "1000"], {
         en: ["Referendum", "The decision is adopted.", "60.00%", "600 of 1,000 voters took part, 501 needed.", "yes", "70.00%", "no", "30.00%"],

@@ -24,6 +24,9 @@ pub(crate) struct Wanted {
     /// Also write a web page with the result, in Kazakh, Russian and English
     #[arg(long, value_name = "FILE")]
     pub page: Option<PathBuf>,
+    /// Print every step to the outcome with its arithmetic, and the margins
+    #[arg(long)]
+    pub steps: bool,
     #[command(flatten)]
     pub drafting: Drafting,
 }
@@ -33,7 +36,7 @@ impl Wanted {
     pub(crate) fn asks(&self) -> bool {
         let Drafting { by: By { kind, rule, seats, bar, base, method }, date, title, .. } = &self.drafting;
         let of_rule = bar.is_some() || base.is_some() || method.is_some() || self.drafting.decisions.is_said();
-        let of_page = date.is_some() || title.is_some() || self.page.is_some();
+        let of_page = date.is_some() || title.is_some() || self.page.is_some() || self.steps;
         *kind != DraftKind::Custom || rule.is_some() || seats.is_some() || of_rule || of_page
     }
 
@@ -66,7 +69,7 @@ impl Wanted {
     ) -> io::Result<()> {
         let page = self.page.iter().map(|page| say!("Wrote {}.", page.display()));
         let last = page.chain(next).map(|line| line.get(lang.into()).to_owned()).collect();
-        write!(out, "{}", result_text(Summary::of(documents.record(), None, lang.into(), false), last))
+        write!(out, "{}", result_text(Summary::of(documents.record(), None, lang.into(), self.steps), last))
     }
 }
 

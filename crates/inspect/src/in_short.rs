@@ -41,13 +41,16 @@ impl Uses {
         ((1..=MOST).contains(&uses.votes.len()) && uses.unused.len() <= MOST).then_some(uses)
     }
 
-    fn lines(&self, files: &[Message]) -> impl Iterator<Item = Message> {
+    /// A column that one of the `loose_ends` begins with is named there.
+    fn lines(&self, files: &[Message], loose_ends: &[Message]) -> Vec<Message> {
+        let is_told = |name: &Message| loose_ends.iter().any(|line| line.to_string().starts_with(&name.to_string()));
+        let unused: Vec<Message> = self.unused.iter().filter(|name| !is_told(name)).cloned().collect();
         let others = (!self.others.is_empty()).then(|| say!("Also used: {}.", joined(self.others.clone(), ", ")));
-        let (names, count) = (and(&self.unused), self.unused.len());
+        let (names, count) = (and(&unused), unused.len());
         let unused = (count > 0).then(|| say!("{names} {count|is|are} not used."));
         let rest: Vec<Message> = others.into_iter().chain(unused).collect();
         let read = say!("Read {}: votes in {}.", and(files), and(&self.votes));
-        [read].into_iter().chain((!rest.is_empty()).then(|| joined(rest, " ")))
+        [read].into_iter().chain((!rest.is_empty()).then(|| joined(rest, " "))).collect()
     }
 }
 
@@ -78,7 +81,7 @@ impl Shown {
         let mut said = Vec::new();
         let mut alike: Option<(Vec<Message>, &Uses)> = None;
         let ended = |alike: Option<(Vec<Message>, &Uses)>| {
-            alike.into_iter().flat_map(|(files, uses)| uses.lines(&files).collect::<Vec<_>>()).collect::<Vec<_>>()
+            alike.map(|(files, uses)| uses.lines(&files, &self.loose_ends)).unwrap_or_default()
         };
         for (at, line) in self.lines.iter().enumerate() {
             match (self.tables.get(&at), &mut alike) {

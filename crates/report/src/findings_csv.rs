@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use csv::{Terminator, WriterBuilder};
 
 use saylau_tally::count::Account;
-use saylau_tally::election::Election;
+use saylau_tally::election::{ContestKind, Election};
 use saylau_tally::finding::{Acceptance, Code, Finding, LaterCode, Place, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::{Id, Language};
@@ -146,6 +146,9 @@ pub(crate) fn message(finding: &Finding, election: Option<&Election>, words: &Wo
         Some(Value::Text(text)) => values.text("text", text),
         _ => values,
     };
+    let contest = election.zip(finding.contest.as_ref()).and_then(|(election, id)| election.contest(id));
+    let is_of_senate = contest.is_some_and(|contest| contest.kind == ContestKind::Senate);
+    let values = values.text("places", if is_of_senate { "regions" } else { "constituencies" });
     let said = words.say(&format!("finding-{}", finding.code), &values);
     // These sentences hold of the nation as they are, and of a part of it behind its name.
     let is_placed = LaterCode::ALL.iter().any(|code| finding.code == code.name());

@@ -180,13 +180,13 @@ fn a_finding_that_no_protocol_raises_and_one_made_lighter_are_found() {
 }
 
 #[test]
-fn without_the_inputs_the_last_line_says_what_only_they_can_show() {
+fn without_the_inputs_the_first_line_says_what_only_they_can_show() {
     let folder = tempfile::tempdir().unwrap();
     let out = folder.path().join("result");
     write(&out, &majilis_2004().certification()).unwrap();
     let text = render_verification(&verify(&out, None).unwrap(), Language::English);
-    let last = text.lines().last().unwrap();
-    assert!(last.contains("only these files can show: name their folder with --inputs"), "{last}");
+    let first = text.lines().next().unwrap();
+    assert!(first.contains("only these files can show: name their folder with --inputs"), "{first}");
 }
 
 #[test]
@@ -240,10 +240,8 @@ fn the_summary_says_who_gets_how_many_seats_and_by_which_sum() {
     let documents = Documents::of(&sample.certification()).unwrap();
     let record = documents.record();
     let text = render_text(record, Language::English, true);
-    assert!(
-        text.contains("Seats: Otan\u{a0}—\u{a0}7; Ak Zhol\u{a0}—\u{a0}1; Asar\u{a0}—\u{a0}1; AIST bloc\u{a0}—\u{a0}1."),
-        "{text}"
-    );
+    assert!(text.contains("Otan wins 7 of the 10 seats."), "{text}");
+    assert!(text.contains("Other seats: Ak Zhol\u{a0}— 1, Asar\u{a0}— 1, AIST bloc\u{a0}— 1."), "{text}");
     assert!(text.contains("336,177 × 100 = 33,617,700 > 7 × 4,757,773 = 33,304,411"), "{text}");
     assert!(text.contains("Law on Elections, Art. 97-1"), "{text}");
     assert!(render_text(record, Language::Russian, true).contains("Закон о выборах, ст. 43, п. 5"));
@@ -299,9 +297,12 @@ fn a_result_that_could_not_be_certified_does_not_pass_as_certified() {
 fn a_refusal_names_every_open_finding_and_how_to_accept_one() {
     let sample = provisional();
     let text = render_refusal(&sample.certification(), Language::English);
-    assert!(text.contains("protocols.csv:5: boxes-not-accounted [ALA-1]"), "{text}");
-    assert!(text.contains("protocols.csv:50:1: station-unknown"), "{text}");
-    assert!(!text.contains("[AKM-1]"), "an accepted finding is no reason: {text}");
+    assert!(
+        text.contains("error[boxes-not-accounted]: protocols.csv:5: ") && text.contains("(station ALA-1)"),
+        "{text}"
+    );
+    assert!(text.contains("error[station-unknown]: protocols.csv:50:1: "), "{text}");
+    assert!(!text.contains("AKM-1"), "an accepted finding is no reason: {text}");
     assert!(
         text.contains(
             "[[acceptance]]\n    code = \"boxes-not-accounted\"\n    contest = \"lists\"\n    station = \"ALA-1\""
@@ -318,8 +319,8 @@ fn a_refusal_counts_the_findings_it_has_no_room_for() {
     sample.acceptances.clear();
     sample.findings = (0..150).map(|number| one.clone().station(&id(&format!("S-{number:03}")))).collect();
     let text = render_refusal(&sample.certification(), Language::English);
-    assert_eq!(text.matches("[S-").count(), 20, "{text}");
-    assert!(text.contains("boxes-not-accounted: 130 more"), "{text}");
+    assert_eq!(text.matches("(station S-").count(), 20, "{text}");
+    assert!(text.contains("and 130 more of boxes-not-accounted"), "{text}");
 }
 
 #[test]
@@ -365,7 +366,7 @@ fn a_question_is_not_to_be_answered_before_the_findings_of_its_contest_are_settl
         sample.findings = vec![saylau_tally::finding::Finding { contest: about, ..finding.clone() }];
         let text = render_refusal(&sample.certification(), Language::English);
         assert_eq!(text.contains("[[decision]]"), offered, "{text}");
-        assert_ne!(text.contains("Settle the findings above first"), offered, "{text}");
+        assert_ne!(text.contains("Correct the errors above first"), offered, "{text}");
     }
 }
 
@@ -381,7 +382,7 @@ fn equal_remainders_without_the_order_of_registration_ask_for_it_and_for_no_lot(
         assert_eq!(text.contains("[[decision]]"), missing.is_none(), "{text}");
         assert_eq!(text.contains("State registered = 1, 2, … for the lists"), missing.is_some(), "{text}");
         match missing {
-            Some(missing) => assert!(text.contains(&format!("registration is missing for: {missing}.")), "{text}"),
+            Some(missing) => assert!(text.contains(&format!("registration is not stated for {missing}.")), "{text}"),
             None => assert!(text.contains("The order of registration does not decide it."), "{text}"),
         }
     }
@@ -412,9 +413,9 @@ fn a_result_by_another_edition_than_the_one_in_force_says_so() {
     let what_if = decided(sample.election, "1998", sample.counts);
     let documents = Documents::of(&what_if.certification()).unwrap();
     let text = render_text(documents.record(), Language::English, true);
-    assert!(text.contains("another edition of the law than the one in force on the day of voting, “2004”"), "{text}");
+    assert!(text.contains("not the law in force on the day of voting, which is that of “2004”"), "{text}");
     let page = String::from_utf8(documents.file("report.html").unwrap().to_vec()).unwrap();
-    assert!(page.contains("another edition of the law than the one in force"));
+    assert!(page.contains("not the law in force on the day of voting"));
 }
 
 #[test]
@@ -425,12 +426,12 @@ fn a_result_by_another_edition_does_not_look_final_anywhere() {
         what_if.provisional = provisional;
         let documents = Documents::of(&what_if.certification()).unwrap();
         let second_line = |language| render_text(documents.record(), language, true).lines().nth(1).unwrap().to_owned();
-        assert_eq!(second_line(Language::English), "By the edition “1998”, not the law of the day");
+        assert_eq!(second_line(Language::English), "By the law of “1998”, not the law of the day");
         assert_eq!(second_line(Language::Russian), "По редакции «1998», а не по закону того дня");
         assert_eq!(second_line(Language::Kazakh), "Сол күнгі заң бойынша емес, «1998» редакциясы бойынша");
         let page = std::str::from_utf8(documents.file("report.html").unwrap()).unwrap();
         assert!(!page.contains("state final") && !page.contains("state ok"));
-        assert_eq!(page.matches("<li class=\"state now\">By the edition “1998”").count(), 1);
+        assert_eq!(page.matches("<li class=\"state now\">By the law of “1998”").count(), 1);
         assert!(
             page.contains("content: \"Сол күнгі заң бойынша емес, «1998» редакциясы"),
             "every printed sheet says so"
@@ -439,21 +440,21 @@ fn a_result_by_another_edition_does_not_look_final_anywhere() {
         let out = folder.path().join("result");
         documents.write(&out).unwrap();
         let text = render_verification(&verify(&out, None).unwrap(), Language::English);
-        let last = text.lines().last().unwrap();
-        assert!(last.contains("a what-if under the version “1998” of the law"), "{last}");
-        assert_eq!(last.contains("provisional"), provisional, "{last}");
+        let first = text.lines().next().unwrap();
+        assert!(first.contains("a what-if under the version “1998” of the law"), "{first}");
+        assert_eq!(first.contains("provisional"), provisional, "{first}");
     }
 }
 
 #[test]
-fn a_verification_says_in_its_last_line_that_a_result_is_provisional() {
+fn a_verification_says_in_its_first_line_that_a_result_is_provisional() {
     let folder = tempfile::tempdir().unwrap();
     for (sample, says) in [(majilis_2004(), false), (provisional(), true)] {
         let out = folder.path().join("result");
         write(&out, &sample.certification()).unwrap();
         let verification = verify(&out, Some(&sample.certification())).unwrap();
         let text = render_verification(&verification, Language::English);
-        assert_eq!(text.lines().last().unwrap().contains("provisional, not certified"), says, "{text}");
+        assert_eq!(text.lines().next().unwrap().contains("provisional, not certified"), says, "{text}");
     }
 }
 
@@ -464,10 +465,7 @@ fn an_election_by_its_own_rule_names_no_edition_of_the_law() {
     let sample = decided(sample.election, "2004", sample.counts);
     let documents = Documents::of(&sample.certification()).unwrap();
     let text = render_text(documents.record(), Language::English, true);
-    assert!(
-        text.contains("Rule, as stated for this count: the most votes win the seat.") && !text.contains("edition"),
-        "{text}"
-    );
+    assert!(text.contains("Rule: the most votes win the seat.") && !text.contains("law in force"), "{text}");
 }
 
 #[test]

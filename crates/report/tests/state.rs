@@ -47,10 +47,13 @@ fn while_stations_are_missing_somebody_leads_and_nobody_has_a_seat() {
     assert_eq!(State::of(record, None), State::Counting(progress));
     let text = render_text(record, Language::English, true);
     assert!(text.lines().nth(1).unwrap().ends_with(&format!("{counted} of {} stations", counted + 2)), "{text}");
-    assert!(text.contains("Otan leads with 2,883,706 votes"), "{text}");
-    assert!(!text.contains("Seats:") && !text.contains("7 seats") && !text.contains("electoral quota"), "{text}");
+    assert!(text.contains("Otan is leading.") && text.contains("2,883,706"), "{text}");
+    assert!(
+        !text.contains("The seats go") && !text.contains("%  7 seats") && !text.contains("electoral quota"),
+        "{text}"
+    );
     // 200,000 ballots against AIST leave it at 6.78 per cent, and its seat to another.
-    assert!(text.contains("AIST bloc: open; seats from 0 to 2"), "{text}");
+    assert!(text.contains("AIST bloc is still in the race; 0 to 2 seats"), "{text}");
     assert!(text.contains("One of these stations alone could still turn the outcome: late, later."), "{text}");
     let page = std::str::from_utf8(documents.file("report.html").unwrap()).unwrap();
     assert!(
@@ -68,7 +71,11 @@ fn what_no_missing_station_can_turn_is_said_to_be_certain() {
         let documents = documents(&night(voters));
         assert_eq!(documents.record().certainty[0].certain, certain, "{voters}");
         let text = render_text(documents.record(), Language::English, true);
-        assert_eq!(text.contains("Certain, whatever the missing stations hold: Seats: Otan"), certain, "{text}");
+        assert_eq!(
+            text.contains("Certain, whatever the missing stations hold: The seats go to Otan"),
+            certain,
+            "{text}"
+        );
         let together = "No single station can turn the outcome any more; together at least 2 would have to.";
         assert_eq!(text.contains(together), !certain, "{text}");
     }
@@ -110,7 +117,7 @@ fn a_station_that_a_commission_decides_without_stands_beside_the_headline() {
             assert!(shown.contains(&format!("the result is without {said}")), "{shown}");
             assert_eq!(shown.contains("missing stations could have changed an outcome"), could_turn, "{shown}");
         }
-        assert!(!text.contains("All stations are in") && !page.contains("All stations are in"), "{text}");
+        assert!(!text.contains("stations are in.") && !page.contains("stations are in."), "{text}");
     }
 }
 
@@ -149,15 +156,15 @@ fn how_close_it_was_is_said_in_votes_in_every_language() {
             majilis_2004(),
             [
                 "AIST bloc has 3,132 votes more than needed; 3,133 ballots marked differently would have moved a seat from AIST bloc to Ak Zhol.",
-                "голосов на 3 132 больше, чем нужно. Если бы 3 133 бюллетеня были заполнены иначе, один мандат перешёл бы:",
-                "керегінен 3 132 артық; 3 133 бюллетень басқаша толтырылса, бір мандат ауысар еді:",
+                "набирает на 3 132 голоса больше, чем нужно. Если иначе заполнить 3 133 бюллетеня,",
+                "керегінен 3 132 дауыс артық алды; 3 133 бюллетень басқаша толтырылса,",
             ],
         ),
         (
             by_votes(1, 1),
             [
                 "Otan is 2,311,034 votes ahead of Ak Zhol; 1,155,517 ballots marked differently would have caused a tie.",
-                "впереди на 2 311 034 голоса, ближайший соперник – ДПК «Ақ жол». Если бы 1 155 517 бюллетеней были заполнены иначе, голосов было бы поровну.",
+                "впереди на 2 311 034 голоса, ближайший соперник – ДПК «Ақ жол». Если иначе заполнить 1 155 517 бюллетеней, голосов становится поровну.",
                 "; 1 155 517 бюллетень басқаша толтырылса, дауыс тең болар еді.",
             ],
         ),
@@ -165,20 +172,20 @@ fn how_close_it_was_is_said_in_votes_in_every_language() {
             by_votes(3, 1),
             [
                 "Asar took the last seat, 205,062 votes ahead of AIST bloc; 102,531 ballots marked differently would have caused a tie.",
-                "отрыв – 205 062 голоса, ближайший соперник –",
-                "айырмасы – 205 062 дауыс, ең жақын қарсыласы –",
+                "с отрывом в 205 062 голоса, ближайший соперник –",
+                "205 062 дауыс айырмамен алды, ең жақын қарсыласы –",
             ],
         ),
         // How many ballots it takes depends on what else is on them.
         (
             by_votes(3, 3),
-            ["Asar took the last seat, 205,062 votes ahead of AIST bloc.", "отрыв – 205 062", "205 062 дауыс"],
+            ["Asar took the last seat, 205,062 votes ahead of AIST bloc.", "с отрывом в 205 062", "205 062 дауыс"],
         ),
         (
             referendum_2022(),
             [
                 "ballots marked differently would have been enough to reject the decision.",
-                "заполнены иначе, решение не было бы принято.",
+                ", решение не принимается.",
                 "басқаша толтырылса, шешім қабылданбас еді.",
             ],
         ),
@@ -187,7 +194,7 @@ fn how_close_it_was_is_said_in_votes_in_every_language() {
         let documents = documents(&sample);
         let page = std::str::from_utf8(documents.file("report.html").unwrap()).unwrap().replace('\u{202f}', " ");
         for (language, said) in [Language::English, Language::Russian, Language::Kazakh].into_iter().zip(said) {
-            let text = render_text(documents.record(), language, false).replace('\u{202f}', " ");
+            let text = render_text(documents.record(), language, true).replace('\u{202f}', " ");
             assert!(text.contains(said), "{said}\n{text}");
             assert!(page.contains(said), "{said}");
         }
@@ -210,5 +217,9 @@ fn a_headline_covers_all_contests() {
     counts.push(counted);
     let text =
         render_text(documents(&decided(sample.election, "2004", sample.counts)).record(), Language::English, false);
-    assert!(text.contains("\n3 seats in 2 contests are decided.\n"), "{text}");
+    let headline = text.lines().nth(3).unwrap();
+    assert!(
+        headline.contains(": Otan and Ak Zhol are elected. ") && headline.ends_with(": Otan is elected."),
+        "{text}"
+    );
 }

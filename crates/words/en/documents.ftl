@@ -92,6 +92,7 @@ text-seats = { $seats } { $seats-plural ->
    *[other] seats
 }
 text-findings = Found { $found }.
+text-notes = Note: { $notes }.
 text-rows-not-counted = { $rows } { $rows-plural ->
     [one] row is
    *[other] rows are

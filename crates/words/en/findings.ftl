@@ -300,7 +300,10 @@ finding-ballots-not-numbered = The ballots have no numbers, so repeated ones can
     .heading = Ballots without numbers
     .help = If a column has the numbers, name it: --column ballot=1, with its position.
 finding-constituencies-not-all = { $all-any ->
-    [yes] The files cover only { $found } of { $all } constituencies.
+    [yes] The files cover only { $found } of { $all } { $places ->
+        [regions] regions
+       *[constituencies] constituencies
+    }.
    *[no] The law of that day has no constituencies, but the files have { $found }.
 }
     .heading = Not the number of constituencies that the law has
@@ -309,7 +312,7 @@ finding-second-round-day = The runoff was held on { $date }.
     .heading = Day of the runoff
     .help = Nothing has to be done.
 
-finding-stations-not-stated = { expected-not-stated }
+finding-stations-not-stated = No polling station is missing from the files.
     .heading = Number of stations not stated
     .help = Write their number as stations = N at the top of election.toml, or list them with --voters.
 

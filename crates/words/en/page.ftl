@@ -335,10 +335,10 @@ headline-seats-decided = { $seats } { $seats-plural ->
     [one] seat is
    *[other] seats are
 } filled.
-headline-office = { $options } { $options-plural ->
+headline-office = { $title }: { $options } { $options-plural ->
     [one] is
    *[other] are
-} elected ({ $title }).
+} elected.
 headline-answer = The answer to “{ $title }” is “{ $option }”.
 headline-question-adopted = “{ $title }” is adopted.
 headline-question-not-adopted = “{ $title }” is not adopted.

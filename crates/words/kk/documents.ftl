@@ -59,6 +59,7 @@ text-edition = Заңның { $date } күшіне енген редакцияс
 text-edition-in-part = Заңның { $date } күшіне енген редакциясы қолданылды; Saylau-да оның бір бөлігі ғана бар.
 text-seats = { $seats } мандат
 text-findings = Табылды: { $found }.
+text-notes = Мәлімет үшін: { $notes }.
 text-rows-not-counted = { $rows } жол есепке алынбады.
 text-assumed = Жорамал: { $assumed }
 text-assumed-both = { $first } және { $last }

@@ -216,7 +216,10 @@ finding-ballots-not-numbered = Бюллетеньдерде нөмір жоқ, �
     .heading = Нөмірсіз бюллетеньдер
     .help = Нөмірлері бар баған болса, оның орнын көрсетіңіз: --column ballot=1.
 finding-constituencies-not-all = { $all-any ->
-    [yes] Файлдар { $all } округтің ішінен тек { $found } округті қамтиды.
+    [yes] Файлдар { $places ->
+        [regions] { $all } өңірдің ішінен тек { $found } өңірді
+       *[constituencies] { $all } округтің ішінен тек { $found } округті
+    } қамтиды.
    *[no] Сол күнгі заңда округтер жоқ, ал файлдарда { $found } округ бар.
 }
     .heading = Округ саны заңдағыдан өзгеше
@@ -225,7 +228,7 @@ finding-second-round-day = Екінші тур өткен күн: { $date }.
     .heading = Екінші тур күні
     .help = Ештеңе істеудің қажеті жоқ.
 
-finding-stations-not-stated = { expected-not-stated }
+finding-stations-not-stated = Файлдарда барлық учаске бар.
     .heading = Учаскелер саны көрсетілмеген
     .help = Оны election.toml басына жазыңыз: stations = N, немесе учаскелерді --voters арқылы тізіп беріңіз.
 

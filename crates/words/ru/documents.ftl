@@ -98,6 +98,7 @@ text-seats = { $seats } { $seats-plural ->
    *[many] мандатов
 }
 text-findings = Найдено: { $found }.
+text-notes = К сведению: { $notes }.
 text-rows-not-counted = { $rows } { $rows-plural ->
     [one] строка не учтена
     [few] строки не учтены

@@ -324,11 +324,10 @@ finding-ballots-not-numbered = У бюллетеней нет номеров, п
     .heading = Бюллетени без номеров
     .help = Если столбец с номерами есть, укажите его позицию: --column ballot=1.
 finding-constituencies-not-all = { $all-any ->
-    [yes] Файлы охватывают только { $found } из { $all } { $all-plural ->
-    [one] округа
-    [few] округов
-   *[many] округов
-}.
+    [yes] Файлы охватывают только { $found } из { $all } { $places ->
+        [regions] регионов
+       *[constituencies] округов
+    }.
    *[no] По закону того дня округов нет, а в файлах их { $found }.
 }
     .heading = Число округов не то, что по закону
@@ -337,7 +336,7 @@ finding-second-round-day = День второго тура: { $date }.
     .heading = День второго тура
     .help = Делать ничего не нужно.
 
-finding-stations-not-stated = { expected-not-stated }
+finding-stations-not-stated = В файлах есть все участки.
     .heading = Число участков не указано
     .help = Укажите его в начале election.toml: stations = N, или перечислите участки в --voters.
 

@@ -382,10 +382,10 @@ headline-seats-decided = { $seats-plural ->
     [few] мандата
    *[many] мандатов
 }.
-headline-office = { $options } { $options-plural ->
+headline-office = { $title }: { $options-plural ->
     [one] побеждает
    *[other] побеждают
-} ({ $title }).
+} { $options }.
 headline-answer = Ответ на вопрос «{ $title }» – «{ $option }».
 headline-question-adopted = Решение по вопросу «{ $title }» принято.
 headline-question-not-adopted = Решение по вопросу «{ $title }» не принято.

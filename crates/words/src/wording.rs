@@ -152,18 +152,15 @@ pub fn tie(determination: &Determination, names: &Names, words: &Words) -> Optio
 /// The steps that find equal votes.
 const TIES: [&str; 3] = ["equal-votes-for-seats", "runoff-pair-tied", "second-round-tied"];
 
-/// Whether a lot chose all who are elected; in a ranked count, whether it chose between the last two.
+/// Whether a lot chose all who are elected. One for a place in the runoff elects nobody.
 #[doc(hidden)]
 pub fn is_won_by_lot(determination: &Determination) -> bool {
     let Outcome::Elected { elected } = &determination.outcome else { return false };
     let mut steps = determination.steps.iter().rev();
-    let Some(lot) = steps.find(|step| step.key == "decided-by-lot") else { return false };
-    let Some(Value::Options(chosen)) = lot.values.get("chosen") else { return false };
-    if determination.rounds.is_empty() {
-        return steps.any(|step| TIES.contains(&step.key.as_str())) && elected.iter().all(|id| chosen.contains(id));
-    }
-    let mut rounds = determination.rounds.iter();
-    elected.len() == 1 && rounds.any(|round| round.votes.len() == 2 && round.eliminated == *chosen)
+    let lot = steps.find(|step| step.key == "decided-by-lot");
+    let Some(Value::Options(chosen)) = lot.and_then(|lot| lot.values.get("chosen")) else { return false };
+    let tie = steps.find(|step| step.key == "ranked-tie" || TIES.contains(&step.key.as_str()));
+    tie.is_some_and(|tie| tie.key != "runoff-pair-tied") && elected.iter().all(|id| chosen.contains(id))
 }
 
 /// The value of a parameter of the law in words.

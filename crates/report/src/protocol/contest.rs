@@ -242,7 +242,7 @@ fn part(
     let constituency = contest.constituency(&determination.constituency)?;
     let count = accounts::with_voters(record, contest, constituency);
     let count = &count.unwrap_or_else(|| Count::empty(constituency.options.len()));
-    let turnout = decided.quorum.as_ref().map(|quorum| quorum.share.clone());
+    let turnout = decided.quorum.as_ref().filter(|quorum| quorum.is_turnout).map(|quorum| quorum.share.clone());
     let turnout = turnout.or_else(|| accounts::turnout(contest, count, words));
     Some(DecidedPart {
         options: options(&decided, constituency, count, determination, words),

@@ -109,7 +109,7 @@ fn a_result_that_is_not_final_says_so_across_every_page_and_why() {
     assert!(!sheet["reasons"].as_array().unwrap().is_empty());
     let certified = unsigned(&samples::majilis_2004(), Language::Russian);
     assert_eq!(certified["watermark"], Value::Null);
-    assert_eq!(certified["status"], "Окончательный подсчёт, не подписан");
+    assert_eq!(certified["status"], Value::Null, "nobody signs a sheet that says it is not signed");
 }
 
 #[test]
@@ -129,7 +129,7 @@ fn regions_and_constituencies_are_annexes_with_every_option_and_sums_as_in_the_r
     let with_constituencies = sheet["contests"].as_array().unwrap().iter().find(|contest| contest["only"].is_null());
     let contest = with_constituencies.unwrap();
     let parts = contest["constituencies"]["parts"].as_array().unwrap();
-    let counted: u64 = contest["tally"].as_array().unwrap().iter().map(|row| number(row[1].as_str().unwrap())).sum();
+    let counted: u64 = contest["tally"].as_str().unwrap().split(' ').filter_map(|word| word.parse::<u64>().ok()).sum();
     assert_eq!(u64::try_from(parts.len()).unwrap(), counted);
 }
 
@@ -150,11 +150,11 @@ fn each_member_has_a_line_and_it_is_said_whose_digital_signature_holds() {
     assert_eq!(members[0]["digital"], "valid");
     assert!(members[1..].iter().all(|member| member["digital"] == "none"));
     let needed = commission.must_sign;
-    let short = format!("Valid digital signatures: 1; needed: {needed}.");
+    let short = format!("1 member has signed digitally, of the {needed} needed.");
     assert_eq!(sheet["signing"]["digital"], short);
     let dissents = sheet["signing"]["dissents"].as_array().unwrap();
     assert_eq!(dissents.len(), 1);
-    assert!(dissents[0].as_str().unwrap().ends_with("signatures/b.txt beside the record."));
+    assert!(dissents[0].as_str().unwrap().ends_with("is attached (signatures/b.txt)."));
 }
 
 #[test]

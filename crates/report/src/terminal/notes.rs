@@ -33,6 +33,13 @@ pub(super) fn lines(record: &Record, headline: &[String], words: &Words) -> Vec<
         lines.push(first.trim_end().to_owned());
     }
     lines.extend(others);
+    let counts = record.findings.counts.iter();
+    let notes =
+        counts.filter(|count| count.severity == Severity::Note && !assumed::are_all_told(&count.code, count.found));
+    let notes: Vec<String> = notes.map(|count| words.heading(&format!("finding-{}", count.code))).collect();
+    lines.extend(
+        (!notes.is_empty()).then(|| words.say("text-notes", &Values::default().text("notes", notes.join("; ")))),
+    );
     lines.extend(found(record, words));
     lines.extend(status::stations(record, words));
     lines.extend(law(record, law_in_part, words));
@@ -69,18 +76,15 @@ fn flags(record: &Record, headline: &[String], words: &Words) -> Vec<String> {
     flags.into_iter().map(line).collect()
 }
 
-/// How many problems, warnings and notes there are, and how many rows are not counted; nothing where there are none.
+/// How many errors and warnings there are, and how many rows are not counted; nothing where there are none.
 fn found(record: &Record, words: &Words) -> Option<String> {
     let say =
         |key: &str, found: u64| (found > 0).then(|| words.say(key, &Values::default().number("found", found, words)));
     let (blocking, accepted) = record.findings.of_severity(Severity::Blocking);
-    let notes = record.findings.counts.iter().filter(|count| count.severity == Severity::Note);
-    let notes = notes.map(|count| count.found - assumed::told(&count.code, count.found)).fold(0, u64::saturating_add);
     let accepted = say("found-accepted", accepted).map(|accepted| format!(" ({accepted})")).unwrap_or_default();
     let found = [
         say("found-blocking", blocking).map(|problems| problems + &accepted),
         say("found-warning", record.findings.of_severity(Severity::Warning).0),
-        say("found-note", notes),
     ];
     let found: Vec<String> = found.into_iter().flatten().collect();
     let found =

@@ -65,7 +65,10 @@ impl<'r> Round<'r> {
 
     /// Where there is a quorum, the share that is held against it.
     pub(super) fn turnout(&self) -> Option<String> {
-        self.quorum().map(|quorum| quorum.share).or_else(|| accounts::turnout(self.contest, &self.count, self.words))
+        self.quorum()
+            .filter(|quorum| quorum.is_turnout)
+            .map(|quorum| quorum.share)
+            .or_else(|| accounts::turnout(self.contest, &self.count, self.words))
     }
 
     /// How many votes it takes to win or to clear the threshold.

@@ -26,13 +26,9 @@ pub(crate) fn is_told(code: &str, severity: Severity) -> bool {
     severity == Severity::Note && ALWAYS_LISTED.iter().any(|always| always.name() == code)
 }
 
-/// How many of the notes of a code, of which so many were `found`, are told among the assumptions.
-pub(crate) fn told(code: &str, found: u64) -> u64 {
-    match FIRST_FEW.iter().any(|few| few.name() == code) {
-        _ if is_told(code, Severity::Note) => found,
-        true => found.min(FEW as u64),
-        false => 0,
-    }
+/// Whether all notes of a code, of which so many were `found`, stand among the assumptions.
+pub(crate) fn are_all_told(code: &str, found: u64) -> bool {
+    is_told(code, Severity::Note) || (FIRST_FEW.iter().any(|few| few.name() == code) && found <= FEW as u64)
 }
 
 /// A sentence for each assumption. One that holds of a single contest among several names it.

@@ -185,7 +185,9 @@ fn of_contest(record: &Record, contest: &Contest, determination: &Determination,
         Outcome::NotAdopted => ("headline-question-not-adopted", Values::default()),
         _ => return None,
     };
-    let title = titles::place(&record.election, contest, &determination.constituency, words);
+    let place = contest.constituency(&determination.constituency).filter(|_| contest.constituencies.len() > 1);
+    let place = place.map(|place| format!(", {}", titles::constituency(place, words))).unwrap_or_default();
+    let title = titles::contest(&record.election, contest, words) + &place;
     Some(words.say(key, &values.text("title", title)))
 }
 

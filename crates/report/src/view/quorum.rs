@@ -15,6 +15,8 @@ pub(crate) struct Quorum {
     pub(crate) fill: u64,
     pub(crate) point: u64,
     pub(crate) met: bool,
+    /// Whether `share` is of those who voted, and not of those who came to a sitting.
+    pub(crate) is_turnout: bool,
 }
 
 impl Quorum {
@@ -30,6 +32,11 @@ impl Quorum {
             share: numbers::percent_beside(first.part, first.whole, first.bar, words.language()),
             fill: numbers::permille(first.part, first.whole),
             point: numbers::permille(bar_point(*first), first.whole),
+            is_turnout: determination
+                .steps
+                .iter()
+                .find(is_of_quorum)
+                .is_some_and(|step| step.key.starts_with("quorum-")),
             met: compared.iter().all(|comparison| comparison.met),
         })
     }

@@ -16,6 +16,11 @@ pub fn render_law_error(error: &Error, place: &str, language: Language) -> Strin
 fn message(error: &Error, words: &Words) -> String {
     let of = |contest: &Id| Values::default().text("contest", contest.as_str());
     let at = |contest: &Id, constituency: &Id| of(contest).text("constituency", constituency.as_str());
+    // The whole nation has one runoff, which needs no name.
+    let runoff = |contest: &Id, constituency: &Id| {
+        let place = (*constituency != Id::nation()).then(|| words.say("law-error-place", &at(contest, constituency)));
+        Values::default().text("place", place.map(|place| format!(" ({place})")).unwrap_or_default())
+    };
     let list = |ids: &[Id]| match ids {
         [] => words.plain("law-error-nobody"),
         ids => ids.iter().map(|id| format!("`{id}`")).collect::<Vec<_>>().join(", "),
@@ -37,7 +42,7 @@ fn message(error: &Error, words: &Words) -> String {
         }
         Error::SecondRoundNotCalled { contest, constituency } => ("second-round-not-called", at(contest, constituency)),
         Error::PairDiffers { contest, constituency, expected, found } => {
-            let values = at(contest, constituency).text("expected", list(expected)).text("found", list(found));
+            let values = runoff(contest, constituency).text("expected", list(expected)).text("found", list(found));
             match &expected.iter().filter(|id| !found.contains(id)).collect::<Vec<_>>()[..] {
                 [] => ("pair-differs", values),
                 lacking => (
@@ -47,7 +52,7 @@ fn message(error: &Error, words: &Words) -> String {
             }
         }
         Error::NoPair { contest, constituency, found } => {
-            ("no-pair", at(contest, constituency).text("found", list(found)))
+            ("no-pair", runoff(contest, constituency).text("found", list(found)))
         }
         Error::DropOutUnknown { contest, constituency, option } => {
             ("drop-out-unknown", at(contest, constituency).text("option", option.as_str()))

@@ -1,0 +1,215 @@
+//! The answer comes first, once, and in sentences that are true: in the terminal, on the page and on the protocol.
+
+use super::{Desk, numbered};
+
+const PRESIDENT: &str = "certify president/ballots.csv --kind president --date 1999-01-10 --second-round president/second.csv --second-date 1999-01-24 --out out";
+const MAJILIS: &str = "certify majilis/ballots.csv --kind majilis --date 1999-10-10 --out out";
+const SENATE: &str =
+    "certify senate/ballots.csv --kind senate --date 1999-09-17 --voters senate/electors.csv --out out";
+const OWN_RULE: &str = "--date 2024-06-09 --out out";
+
+fn with_example(name: &str) -> Desk {
+    let desk = Desk::new();
+    desk.said(&format!("example {name}"));
+    desk
+}
+
+/// Both streams of a command that must succeed, with one space where a table has several.
+fn printed(desk: &Desk, line: &str) -> Vec<String> {
+    let run = desk.run(line, &[]);
+    assert_eq!(run.code, Some(0), "{}", run.stderr);
+    run.said().lines().map(str::to_owned).collect()
+}
+
+/// Holds that each of `wanted` begins exactly one line, in this order.
+#[track_caller]
+fn has_once(lines: &[String], wanted: &[&str]) {
+    let places = wanted.iter().map(|start| {
+        let found: Vec<usize> = (0..lines.len()).filter(|at| lines[*at].starts_with(start)).collect();
+        assert_eq!(found.len(), 1, "{start}\n{}", lines.join("\n"));
+        found[0]
+    });
+    assert!(places.collect::<Vec<_>>().is_sorted(), "{}", lines.join("\n"));
+}
+
+/// The English part of the page.
+fn page(desk: &Desk) -> String {
+    let page = desk.read("out/report.html");
+    page.split("<article id=\"en\"").nth(1).unwrap().split("</article>").next().unwrap().to_owned()
+}
+
+#[test]
+fn a_president_in_two_rounds_fits_a_screen_with_ballots_and_turnout() {
+    let desk = with_example("president");
+    let lines = printed(&desk, &format!("{PRESIDENT} --voters 800"));
+    let wanted = [
+        "Read president/ballots.csv and president/second.csv: votes in “choice”.",
+        "Berikova is elected President.",
+        "Berikova 239 52.76% 177 35.40%",
+        "Valiev 86 17.20%",
+        "Spoilt 7 9 1.80%",
+        "Ballots 460 500",
+        "Turnout 57.50% 62.50%",
+        "A first-round win needed 251 votes. Runoff percentages are of 453 valid votes.",
+        "Assumed: no candidate is missing, and there are only 4 stations.",
+        "Decided by the law in force from 7 October 1998, which Saylau has only in part.",
+        "Wrote out/report.html and out-election/.",
+        "SHA-256 ",
+    ];
+    has_once(&lines, &wanted);
+    assert!(lines.len() <= 25, "{lines:#?}");
+    assert_eq!(printed(&desk, &format!("{PRESIDENT} -q")), ["Berikova is elected President."]);
+    let verified = printed(&desk, "verify out --inputs out-election");
+    assert!(verified[0].starts_with("The result is verified") && verified.len() <= 6, "{verified:#?}");
+}
+
+#[test]
+fn three_constituencies_are_not_called_the_whole_majilis() {
+    let desk = with_example("majilis");
+    let lines = printed(&desk, MAJILIS);
+    let wanted = [
+        "12 deputies are elected.",
+        "Constituency 2 goes to a runoff.",
+        "The files cover only 3 of 67 constituencies.",
+        "Labour Union 42 7.00% 1 seat",
+        "Green Steppe 41 6.83% 1 vote short",
+        "The threshold is 7% (42 votes).",
+        "Constituency 2 200 4 Runoff: Omarova 88, Petrenko 71 (101 needed)",
+    ];
+    has_once(&lines, &wanted);
+    assert!(lines.len() <= 30, "{lines:#?}");
+    let both = printed(&desk, &format!("{MAJILIS} -q --second-round majilis/second.csv --second-date 1999-10-24"));
+    assert_eq!(both, ["13 deputies are elected.", "The files cover only 3 of 67 constituencies."]);
+}
+
+#[test]
+fn every_region_of_the_senate_has_its_row_and_with_the_steps_its_arithmetic() {
+    let desk = with_example("senate");
+    let lines = printed(&desk, SENATE);
+    let wanted = [
+        "Abenov is elected senator for Akmola.",
+        "Akmola 150 120 1 80.00% Abenov is elected with 74 votes (61 needed)",
+        "Aktobe 200 100 0 50.00% No quorum (101 needed)",
+        "Atyrau 110 90 0 81.82% Runoff: Bekova 41, Ermekov 33 (46 needed)",
+    ];
+    has_once(&lines, &wanted);
+    assert!(lines.len() <= 25, "{lines:#?}");
+    let steps = printed(&desk, &format!("{SENATE} --steps"));
+    has_once(&steps, &["74 × 2 = 148 > 120", "100 × 2 = 200 = 200", "41 × 2 = 82 < 90", "How close"]);
+    assert!(!steps.concat().contains("threshold"), "a majority is no threshold: {steps:#?}");
+}
+
+#[test]
+fn quiet_does_not_hide_that_a_count_is_not_final() {
+    let desk = Desk::new();
+    desk.save("a.csv", numbered("ballot,choice", &[("Ann", 2), ("Ben", 2)]));
+    let lines = printed(&desk, &format!("certify a.csv --rule plurality --seats 1 {OWN_RULE} --provisional -q"));
+    assert_eq!(lines, ["Ann and Ben are tied, with 2 votes each.", "Not decided."]);
+}
+
+#[test]
+fn a_win_by_lot_says_so_and_a_tie_asks_for_no_toml() {
+    let desk = Desk::new();
+    desk.save("a.csv", numbered("ballot,choice", &[("Ann", 2), ("Ben", 2)]));
+    let refused = desk.refused("a.csv --rule plurality --seats 1 --date 2024-06-09", 3);
+    assert!(refused.contains("\nAnn and Ben are tied, with 2 votes each.\n") && !refused.contains("toml"), "{refused}");
+    let lines = printed(&desk, &format!("certify a.csv --rule plurality --seats 1 {OWN_RULE} --lot Ben -q"));
+    assert_eq!(lines, ["Ben is elected by lot."]);
+    assert!(page(&desk).contains("<h1><span>Ben is elected by lot.</span>"));
+}
+
+#[test]
+fn a_lot_is_named_that_only_helped_the_winner() {
+    let desk = Desk::new();
+    let rows = [("Ann,Ben", 4), ("Ben,Ann", 3), ("Cy,Ben", 3)];
+    desk.save("a.csv", numbered("ballot,Rank 1,Rank 2", &rows));
+    let lines = printed(&desk, &format!("certify a.csv --rule instant-runoff {OWN_RULE} --lot Cy -q"));
+    assert_eq!(lines, ["Ben is elected.", "A lot settled the tie between Ben and Cy."]);
+    desk.save("a.csv", numbered("ballot,Rank 1,Rank 2", &[("Ann,Ben", 3), ("Ben,Ann", 3)]));
+    let lines = printed(&desk, "certify a.csv --rule instant-runoff --date 2024-06-09 --out two --lot Ben -q");
+    assert_eq!(lines, ["Ben is elected by lot."]);
+}
+
+#[test]
+fn yes_is_an_answer_and_is_not_elected() {
+    let desk = Desk::new();
+    desk.save("a.csv", "Chair,Budget\nAnn,Yes\nAnn,Yes\nBob,No\n");
+    let lines = printed(&desk, &format!("certify a.csv --rule plurality --seats 1 {OWN_RULE} --steps"));
+    has_once(&lines, &["Chair: Ann is elected. The answer to “Budget” is “Yes”."]);
+    for text in [lines.join("\n"), page(&desk)] {
+        assert!(
+            !text.contains("Yes is elected") && !text.contains("elected No") && !text.contains("stations."),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn a_refusal_names_the_file_that_was_given() {
+    let desk = Desk::new();
+    desk.save("sum.csv", "station,in_boxes,invalid,Ash,Elm\n1,709,8,400,300\n");
+    let refused = desk.refused("sum.csv --kind president --date 1999-01-10", 3);
+    assert!(refused.contains("--> sum.csv:2") && !refused.contains("toml"), "{refused}");
+    desk.save("sum.csv", "station,in_boxes,invalid,Ash,Elm\n1,708,8,400,300\n");
+    desk.said("certify sum.csv --kind president --date 1999-01-10 --out out");
+}
+
+#[test]
+fn the_page_begins_with_ballots_and_turnout_and_a_candidate_keeps_a_colour() {
+    let desk = with_example("president");
+    desk.said(&format!("{PRESIDENT} --voters 800"));
+    let english = page(&desk);
+    let (first_screen, _) = english.split_once("</header>").unwrap();
+    for fact in ["<b>800</b> voters", "<b>460</b> ballots", "<b>7</b> spoilt", "<b>57.50%</b> turnout"] {
+        assert!(first_screen.contains(fact), "{fact}");
+    }
+    for (name, colour) in [("Akhmetov", 1), ("Berikova", 2)] {
+        let dot = format!("<i class=\"dot p{colour}\" aria-hidden=\"true\"></i>{name}");
+        assert_eq!(english.matches(&dot).count(), 2, "{name} in both rounds");
+    }
+    assert!(!desk.read("out/report.html").contains("<td>ballots</td>"), "the law is told in words");
+}
+
+#[test]
+fn the_shares_of_a_ranked_count_are_first_preferences() {
+    let desk = Desk::new();
+    desk.save("a.csv", numbered("ballot,Rank 1,Rank 2", &[("Ash,Birch", 9), ("Birch,Ash", 7), ("Cedar,Birch", 4)]));
+    desk.said(&format!("certify a.csv --rule instant-runoff {OWN_RULE}"));
+    let english = page(&desk);
+    let (bars, _) = english.split_once("</table>").unwrap();
+    let shares: Vec<&str> = bars.split("number share\">").skip(1).filter_map(|rest| rest.split('<').next()).collect();
+    assert_eq!(shares, ["35.00%", "45.00%", "20.00%"]);
+    assert!(bars.contains("elected in round 2 with 11 votes"), "{bars}");
+    desk.said("protocol out --lang en");
+    let protocol = desk.read("out-protocol.html");
+    assert!(!protocol.contains("Office") && !protocol.contains("Transferred"), "{protocol}");
+}
+
+#[test]
+fn the_protocol_has_voters_turnout_votes_and_decision_and_nothing_that_cannot_be_signed() {
+    let desk = with_example("president");
+    desk.said(&format!("{PRESIDENT} --voters 800"));
+    desk.said("protocol out --lang en");
+    let protocol = desk.read("out-protocol.html");
+    let parts = [
+        "Voters on the lists",
+        "57.50%",
+        "<b>239</b>",
+        "Berikova is elected President.",
+        "Signatures of the commission",
+    ];
+    assert!(parts.map(|part| protocol.find(part).expect(part)).is_sorted());
+    let (_, last) = protocol.rsplit_once("<section>").unwrap();
+    assert!(last.contains(parts[3]) && last.contains(parts[4]), "the signatures stand with the decision");
+    for unfit in ["not signed", "the record is valid", "without a mark"] {
+        assert!(!protocol.contains(unfit), "{unfit}");
+    }
+}
+
+#[test]
+fn the_short_help_of_certify_fits_a_screen_and_the_long_one_has_every_option() {
+    let desk = Desk::new();
+    let short = desk.said("certify -h");
+    assert!(short.lines().count() <= 40 && short.contains("--second-round"), "{short}");
+    assert!(desk.said("certify --help").contains("--merge-small"));
+}
