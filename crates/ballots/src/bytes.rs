@@ -109,6 +109,10 @@ impl Read for At<'_> {
         let read = std::os::unix::fs::FileExt::read_at(self.file, buffer, self.place)?;
         #[cfg(windows)]
         let read = std::os::windows::fs::FileExt::seek_read(self.file, buffer, self.place)?;
+        // What is neither has no threads, so nobody moves the file between these two calls.
+        #[cfg(not(any(unix, windows)))]
+        let read =
+            io::Seek::seek(&mut self.file, io::SeekFrom::Start(self.place)).and_then(|_| self.file.read(buffer))?;
         self.place += read as u64;
         Ok(read)
     }

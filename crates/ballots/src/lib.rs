@@ -165,6 +165,8 @@ pub fn count(inputs: Vec<Input>, plan: &Plan, progress: &(dyn Fn(u64) + Sync)) -
 fn scratch_file(settings: &Settings) -> Result<File, Error> {
     let file = match &settings.scratch {
         Some(directory) => tempfile::tempfile_in(directory),
+        // A browser has no folder for them, and asking for its name would panic.
+        None if cfg!(all(target_family = "wasm", target_os = "unknown")) => Err(std::io::ErrorKind::Unsupported.into()),
         None => tempfile::tempfile(),
     };
     file.map_err(Error::Scratch)

@@ -243,13 +243,26 @@ fn classify(word: &[u8; WORD], delimiter: u8) -> Masks {
     Masks { delimiter: find(word, delimiter), feed: find(word, b'\n'), ret: find(word, b'\r'), quote: find(word, b'"') }
 }
 
+/// Where a byte stands in a word, looked for sixteen bytes at a time.
+#[cfg(all(target_arch = "wasm32", target_feature = "simd128"))]
+fn find(word: &[u8; WORD], byte: u8) -> u64 {
+    use std::arch::wasm32::{u8x16_bitmask, u8x16_eq, u8x16_splat, u64x2};
+    let pairs = word.as_chunks::<8>().0.as_chunks::<2>().0.iter().enumerate();
+    pairs.fold(0, |found, (index, [low, high])| {
+        let bytes = u64x2(u64::from_le_bytes(*low), u64::from_le_bytes(*high));
+        found | u64::from(u8x16_bitmask(u8x16_eq(bytes, u8x16_splat(byte)))) << (index * 16)
+    })
+}
+
 /// Where a byte stands in a word, looked for eight bytes at a time.
+#[cfg(not(all(target_arch = "wasm32", target_feature = "simd128")))]
 fn find(word: &[u8; WORD], byte: u8) -> u64 {
     let chunks = word.as_chunks::<8>().0.iter().enumerate();
     chunks.fold(0, |found, (index, bytes)| found | equal(u64::from_le_bytes(*bytes), byte) << (index * 8))
 }
 
 /// Bit `i` of the result, 0 to 7, is set where byte `i` of `bytes` equals `byte`.
+#[cfg(not(all(target_arch = "wasm32", target_feature = "simd128")))]
 fn equal(bytes: u64, byte: u8) -> u64 {
     const LOW: u64 = 0x7f7f_7f7f_7f7f_7f7f;
     let difference = bytes ^ (u64::from(byte) * 0x0101_0101_0101_0101);

@@ -27,6 +27,7 @@ mod describe;
 mod draft;
 mod export;
 mod files;
+mod first_rows;
 mod forms;
 mod given;
 mod grade;
@@ -61,6 +62,8 @@ pub use self::amend::Decisions;
 pub use self::ballots::{Hints, Voters};
 pub use self::beginning::{Beginning, NewContest, NewMember, NewOption, NewStation, Signatories};
 pub use self::draft::{Assumed, Draft, DraftChoices, DraftError, DraftKind, DraftRule, Open};
+#[doc(hidden)]
+pub use self::first_rows::{FirstRows, first_rows};
 pub use self::forms::{Form, Turned};
 pub use self::inspected::inspect;
 #[doc(hidden)]
@@ -76,7 +79,7 @@ pub use self::shown::{Shown, ShownColumn};
 pub use self::tables::sheets_with_votes;
 pub use self::tally::{Proven, Settled, Tally, TallyError, draft, settled, tally};
 #[doc(hidden)]
-pub use self::told::RowFilter;
+pub use self::told::{RowFilter, role_names};
 pub use saylau_columns::cell::Written;
 pub use saylau_columns::column::{Column, ColumnType};
 pub use saylau_columns::relations::{Compared, Relation};

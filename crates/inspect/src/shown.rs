@@ -11,6 +11,7 @@ use saylau_tally::text::{is_control, shell_word};
 use crate::draft::Described;
 use crate::draft::options::visible;
 use crate::export::{Export, Members};
+use crate::first_rows::ROWS;
 use crate::in_short::Uses;
 use crate::ledger::Ledger;
 use crate::open::OpenTable;
@@ -76,6 +77,8 @@ pub struct ShownColumn {
     pub role: Option<Role>,
     /// Some of its values, unless they name voters.
     pub examples: Vec<String>,
+    /// Its first cells, where it is of a table of totals: that may be read in another shape than the file has.
+    pub first: Vec<String>,
 }
 
 impl ShownColumn {
@@ -169,6 +172,7 @@ pub(crate) fn export(export: &Export, members: &Members, used_as: &dyn Fn(usize)
             header: column.header.clone(),
             role: Some(role),
             examples: Vec::new(),
+            first: Vec::new(),
         }
     };
     let heading = say!("{file}: ballots ({}) with votes for {}{more}.", export.system.name(), names.join(", "));
@@ -188,6 +192,7 @@ pub(crate) fn by_profile(name: &str, loaded: &Loaded) -> Shown {
                 header: column.header.clone().unwrap_or_default(),
                 role: Some(role),
                 examples: Vec::new(),
+                first: Vec::new(),
             },
         ))
     });
@@ -224,6 +229,7 @@ fn of_table(open: &OpenTable, roles: Option<&Roles>) -> Vec<ShownColumn> {
         header: header.clone(),
         role: roles.map(|roles| roles.columns[at].0),
         examples: open.table.columns[at].texts.iter().skip(1).take(EXAMPLES).map(ToString::to_string).collect(),
+        first: (0..open.table.rows().min(ROWS)).map(|row| open.table.columns[at].text(row).to_owned()).collect(),
     };
     open.headers.iter().enumerate().map(shown).collect()
 }

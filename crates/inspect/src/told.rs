@@ -37,6 +37,11 @@ pub(crate) fn name(role: Role) -> &'static str {
     role.account().map_or_else(named, Account::name)
 }
 
+/// Every name that `--column` takes.
+pub fn role_names() -> impl Iterator<Item = &'static str> {
+    ROLES.iter().map(|(name, _)| *name).chain(Account::ALL.map(Account::name))
+}
+
 /// The role of this name.
 pub(crate) fn role(name: &str) -> Option<Role> {
     let known = ROLES.iter().find(|(other, _)| *other == name).map(|(_, role)| *role);
@@ -58,7 +63,7 @@ impl<'t> Told<'t> {
         let (name, columns) = text.split_once('=').unzip();
         let told = name.and_then(|name| role(name.trim())).zip(columns);
         told.map(|(role, columns)| Self { text, role, columns }).ok_or_else(|| {
-            let all: Vec<&str> = ROLES.iter().map(|(name, _)| *name).chain(Account::ALL.map(Account::name)).collect();
+            let all: Vec<&str> = role_names().collect();
             let meant = did_you_mean(name.unwrap_or(text).trim(), all.iter().copied());
             DraftError::NoRole { given: text.to_owned(), meant, roles: all.join(", ") }
         })

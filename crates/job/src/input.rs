@@ -36,9 +36,15 @@ impl Input {
 
     /// A folder in memory: a file for each station, say, or the folder of an election.
     pub fn folder(name: &str, files: Files) -> Self {
+        Self::folder_of_ranges(name, files.0)
+    }
+
+    /// A folder whose files are read piece by piece.
+    #[doc(hidden)]
+    pub fn folder_of_ranges(name: &str, files: impl IntoIterator<Item = (String, impl ReadAt + 'static)>) -> Self {
         let path = PathBuf::from(name);
-        let file = |(name, bytes): (String, Vec<u8>)| (path.join(name), Arc::new(bytes) as Arc<dyn ReadAt>);
-        Self { held: Some(files.0.into_iter().map(file).collect()), path }
+        let held = files.into_iter().map(|(name, source)| (path.join(name), Arc::new(source) as Arc<dyn ReadAt>));
+        Self { held: Some(held.collect()), path }
     }
 }
 

@@ -3,14 +3,15 @@
 use saylau_ingest::Options;
 use saylau_ingest::grouped::Digests;
 use saylau_inspect::{
-    ByProfile, Decisions, DraftChoices, DraftError, Hints, InspectOptions, Members, Plan, Profile, Purpose, Request,
-    TallyError, View, Voters, continued, plan, view,
+    ByProfile, Decisions, DraftChoices, DraftError, FirstRows, Hints, InspectOptions, Members, Plan, Profile, Purpose,
+    Request, TallyError, View, Voters, continued, first_rows, plan, view,
 };
 use saylau_sheets::input::{InputPath, Store};
 use saylau_tally::law::Edition;
 use saylau_tally::message::{ToMessage, say};
 
 use crate::election::Holds;
+use crate::election_folder::TOML;
 use crate::settings::Settings;
 use crate::{Election, Error, edition_named, guards, input};
 
@@ -80,6 +81,14 @@ impl Election {
         let profile = &given.profile(settings.choices != DraftChoices::default())?;
         let options = Options { progress: None, ..options };
         Ok(view(&Request { profile, ..Request::new(&given.files, &look, &settings.choices, &options) })?)
+    }
+
+    /// The first rows of the files with votes, but for those that an election's folder has already.
+    #[doc(hidden)]
+    pub fn first_rows(&self) -> Vec<FirstRows> {
+        let Ok(given) = self.given() else { return Vec::new() };
+        let files = given.files.iter().filter(|path| !path.join(TOML).exists()).chain(&given.hints.second_round);
+        first_rows(&files.cloned().collect::<Vec<_>>(), &given.look())
     }
 
     /// The lines that name the commission in `election.toml`.

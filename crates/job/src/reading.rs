@@ -52,6 +52,12 @@ impl Column {
     pub fn samples(&self) -> &[String] {
         &self.0.examples
     }
+
+    /// Its first cells, where it is of a table of totals.
+    #[doc(hidden)]
+    pub fn first_cells(&self) -> &[String] {
+        &self.0.first
+    }
 }
 
 impl Reading {

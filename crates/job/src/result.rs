@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use saylau_record::disclosure::Disclosed;
 use saylau_report::{Documents, SignWith, Signed, ToSign, who_won};
 use saylau_sheets::folder::{Folder, cannot_read};
+use saylau_sheets::input::{InputPath, Store};
 use saylau_tally::message::say;
 use saylau_tally::text::Language;
 use saylau_words::Words;
@@ -80,19 +81,25 @@ impl ElectionResult {
     ///
     /// They are as private as the inputs, and are all read into memory.
     pub fn election_files(&self) -> Result<Files, Error> {
-        let (inputs, toml) = match &self.counted.origin {
-            Origin::Continued(_, planned, _) | Origin::Drafted(_, planned, _) => {
-                (planned.inputs(), Some((TOML.to_owned(), planned.plan.draft.toml.clone().into_bytes())))
-            }
-            Origin::Stored(folder) => {
-                (Folder::at(folder)?.matching("**")?.into_iter().map(|name| (folder.join(&name), name)).collect(), None)
-            }
-        };
-        let read = inputs.into_iter().map(|(path, name)| match path.read() {
+        let read = |(path, name): (InputPath, String)| match path.read() {
             Ok(bytes) => Ok((name, bytes)),
             Err(error) => Err(cannot_read(&path.display().to_string(), &error).into()),
-        });
-        read.chain(toml.map(Ok)).collect()
+        };
+        self.election_paths()?.into_iter().map(read).collect()
+    }
+
+    /// The same files unread, each with its name in the folder.
+    #[doc(hidden)]
+    pub fn election_paths(&self) -> Result<Vec<(InputPath, String)>, Error> {
+        Ok(match &self.counted.origin {
+            Origin::Continued(_, planned, _) | Origin::Drafted(_, planned, _) => {
+                let toml = Store::new([], false).with(Path::new(TOML), planned.plan.draft.toml.clone().into_bytes());
+                planned.inputs().into_iter().chain([(toml.at(TOML), TOML.to_owned())]).collect()
+            }
+            Origin::Stored(folder) => {
+                Folder::at(folder)?.matching("**")?.into_iter().map(|name| (folder.join(&name), name)).collect()
+            }
+        })
     }
 
     /// Writes the result into a folder, whole or not at all, as `saylau certify --out` does.

@@ -125,7 +125,8 @@ impl Read {
             // A column that is not used may name the voters too.
             let values = table.columns.get(at).filter(|_| role.is_some_and(|role| role != Role::Voter));
             let examples = values.iter().flat_map(|column| &column.values).take(EXAMPLES).cloned().collect();
-            ShownColumn { file: files.called.clone(), position: at + 1, header: header.clone(), role, examples }
+            let (file, header) = (files.called.clone(), header.clone());
+            ShownColumn { file, position: at + 1, header, role, examples, first: Vec::new() }
         };
         let mut shown =
             Shown { lines, columns: files.headers.iter().enumerate().map(column).collect(), ..Shown::default() };

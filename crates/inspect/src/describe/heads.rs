@@ -139,7 +139,7 @@ impl Head {
     }
 
     /// The first rows as they stand, titles and header among them, with very long cells cut off.
-    pub(super) fn first_rows(&self, most: usize) -> Result<Vec<Vec<String>>, Error> {
+    pub(crate) fn first_rows(&self, most: usize) -> Result<Vec<Vec<String>>, Error> {
         let again = self.is_short().then(|| beginning(&self.path, &self.opening, SAMPLE)).transpose()?;
         let text = &again.as_ref().map_or(&self.text, |(text, _)| text).content;
         let cut =

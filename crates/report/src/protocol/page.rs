@@ -8,6 +8,7 @@ use saylau_tally::message::{Message, say};
 use saylau_tally::text::Language;
 
 use super::Protocol;
+use crate::documents::Documents;
 use crate::signing::first_failure;
 use crate::verify::verify;
 use crate::verify_vote::is_vote;
@@ -16,6 +17,7 @@ use saylau_record::error::Error;
 use saylau_record::reading;
 use saylau_record::record::Record;
 use saylau_record::result_file::result_file;
+use saylau_record::signatures::Signatures;
 
 #[derive(Template)]
 #[template(path = "protocol.html")]
@@ -58,6 +60,19 @@ impl Protocol {
 /// The protocol of the result in the folder `out`, to be printed and signed. A result that does not verify is not printed.
 pub fn protocol_page(out: &Path, language: Language) -> Result<Vec<u8>, Error> {
     let (_, protocol) = Protocol::in_folder(out, language)?;
-    let page = ProtocolPage { protocol: &protocol }.render();
+    page_of(&protocol)
+}
+
+impl Documents {
+    /// The protocol of a result that nobody has signed with a key yet.
+    #[doc(hidden)]
+    pub fn protocol_page(&self, language: Language) -> Result<Vec<u8>, Error> {
+        let signatures = Signatures { commission: self.record().commission.clone(), ..Signatures::default() };
+        page_of(&Protocol::of(self.record(), &self.record_sha256(), &signatures, language))
+    }
+}
+
+fn page_of(protocol: &Protocol) -> Result<Vec<u8>, Error> {
+    let page = ProtocolPage { protocol }.render();
     page.map(String::into_bytes).map_err(|error| Error::Document { file: "protocol.html", reason: error.to_string() })
 }

@@ -1,0 +1,61 @@
+// What a person drops or picks becomes items: files, folders, and the results and elections that lie in them.
+
+/** @param {FileSystemEntry} entry @returns {Promise<Member[]>} */
+async function below(entry) {
+  if (entry.isFile) {
+    const blob = await new Promise((resolve, reject) => /** @type {FileSystemFileEntry} */ (entry).file(resolve, reject));
+    return [{ name: entry.fullPath.replace(/^\//, ""), blob }];
+  }
+  const reader = /** @type {FileSystemDirectoryEntry} */ (entry).createReader();
+  /** @type {Member[][]} */
+  const all = [];
+  // A folder is listed a hundred entries at a time.
+  for (;;) {
+    /** @type {FileSystemEntry[]} */
+    const some = await new Promise((resolve, reject) => reader.readEntries(resolve, reject));
+    if (some.length === 0) return all.flat();
+    all.push(...await Promise.all(some.map(below)));
+  }
+}
+
+/** @param {DataTransfer} transfer @returns {Promise<Member[]>} */
+export async function ofDrop(transfer) {
+  const each = [...transfer.items].filter(item => item.kind === "file").map(item => {
+    const [entry, file] = [item.webkitGetAsEntry(), item.getAsFile()];
+    return entry?.isDirectory ? below(entry) : file ? [{ name: file.name, blob: file }] : [];
+  });
+  return (await Promise.all(each)).flat();
+}
+
+/** @param {FileList} files @returns {Member[]} */
+export const ofPicker = files => [...files].map(file => ({ name: file.webkitRelativePath || file.name, blob: file }));
+
+/** @param {Item} item @param {string} name */
+export const holds = (item, name) => item.isFolder && item.members.some(member => member.name === name);
+
+/** @param {Member[]} members @param {string} use @returns {Item[]} */
+export function itemsOf(members, use) {
+  const marked = members.flatMap(({ name }) => {
+    const [, folder, mark] = /^(.*\/)?(record\.json|audit\.json|election\.toml)$/.exec(name) ?? [];
+    return mark ? [{ folder: folder ?? "", isResult: mark !== "election.toml" }] : [];
+  }).sort((one, other) => other.folder.length - one.folder.length);
+  /** @type {Map<string, Item>} */
+  const folders = new Map();
+  /** @type {Item[]} */
+  const files = [];
+  for (const { name, blob } of members) {
+    // An archive that was made on a Mac has a shadow of every file there.
+    if (name.startsWith("__MACOSX/")) continue;
+    const own = marked.find(({ folder }) => name.startsWith(folder));
+    const folder = own?.folder ?? name.slice(0, name.indexOf("/") + 1);
+    if (!own && !folder) {
+      files.push({ name, isFolder: false, members: [{ name, blob }], use: name.endsWith(".pub") ? "key" : use });
+      continue;
+    }
+    const called = folder.split("/").at(-2) ?? (own?.isResult ? "result" : "election");
+    const item = folders.get(folder) ?? { name: called, isFolder: true, members: [], use: own?.isResult ? "result" : own ? "votes" : use };
+    item.members.push({ name: name.slice(folder.length), blob });
+    folders.set(folder, item);
+  }
+  return [...folders.values(), ...files];
+}

@@ -1,0 +1,114 @@
+// All that a person has said of an election, and the one command that says the same: the worker gets it, and the page shows it.
+import { holds } from "./dropped.js";
+
+export const election = {
+  /** @type {Item[]} */
+  items: [],
+  /** @type {Record<string, string>} The fields of the first step, by their options. */
+  fields: {},
+  /** @type {Choice[]} */
+  choices: [],
+};
+
+/** What a file can be used for. */
+export const USES = ["votes", "second-round", "voters", "candidates", "commission", "key", "corrections"];
+const ONE_FILE = ["voters", "candidates", "commission", "corrections"];
+
+/** The options that add up. The command takes any other once. */
+const REPEATED = ["column", "only", "skip", "invalid", "same", "withdrawn", "lot", "ruling", "accept", "second-round"];
+export const FLAGS = ["strict", "provisional", "merge-small", "batch", "until-two"];
+
+/** @param {string} use */
+export const used = use => election.items.filter(item => item.use === use);
+
+export const storedElection = () => used("votes").find(item => holds(item, "election.toml"));
+
+/** The fields that apply. Only these are shown, and only these reach the command, so that nothing unseen holds. */
+export function fieldNames() {
+  const { kind, rule } = election.fields;
+  const [isNew, isOwn] = [!storedElection(), !storedElection() && kind === "custom"];
+  const applies = {
+    kind: isNew,
+    date: isNew,
+    rule: isOwn,
+    seats: (isOwn && ["party-list", "plurality", "stv"].includes(rule)) || (isNew && kind === "maslikhat"),
+    threshold: isOwn && ["party-list", "majority", "question"].includes(rule),
+    method: isOwn && ["party-list", "stv"].includes(rule),
+    "second-date": used("second-round").length > 0,
+    voters: used("voters").length === 0,
+    present: kind === "senate" && used("voters").length === 0,
+    title: isNew,
+    "commission-name": used("commission").length > 0,
+  };
+  return Object.entries(applies).filter(([, does]) => does).map(([name]) => name);
+}
+
+/** The fields that a result cannot do without. */
+export const lackingFields = () => fieldNames().filter(name => ["kind", "date", "rule", "second-date"].includes(name) && !election.fields[name]);
+
+/** A use that several files have, where only one would be read. */
+export const contestedUse = () => ONE_FILE.find(use => used(use).length > 1);
+
+/** @param {string} name */
+export const chosenValue = name => election.choices.flatMap(({ options }) => options).findLast(([other]) => other === name)?.[1];
+
+/** What was answered about other files does not hold for these. @param {string[]} uses The uses whose files have changed. */
+export function forgetAnswers(uses) {
+  const isAcceptance = (/** @type {Choice} */ { options }) => options.some(([name]) => name === "accept");
+  const isDecision = (/** @type {Choice} */ { options }) => options.some(([name]) => name === "lot" || name === "ruling");
+  const before = election.choices.length;
+  const changesFigures = uses.includes("corrections");
+  if (uses.includes("votes")) election.choices = [];
+  else if (uses.some(use => !["result", "key", "commission"].includes(use))) {
+    election.choices = election.choices.filter(choice => !isAcceptance(choice) && !(changesFigures && isDecision(choice)));
+  }
+  return election.choices.length < before;
+}
+
+/** @type {WeakMap<Blob, number>} */
+const numbers = new WeakMap();
+let numbered = 0;
+
+/** The same file has the same number in every request, so the worker knows an election that it has counted. @param {Blob} blob */
+export function numberOf(blob) {
+  if (!numbers.has(blob)) numbers.set(blob, numbered += 1);
+  return /** @type {number} */ (numbers.get(blob));
+}
+
+/** @param {Member} member @returns {SentFile} */
+export const sentFile = ({ name, blob }) => ({ name, number: numberOf(blob), length: blob.size });
+
+/** @param {Item} item @returns {Sent} */
+export const sent = ({ name, isFolder, members }) => isFolder ? { name, files: members.map(sentFile) } : { ...sentFile(members[0]), name };
+
+/** @param {Member[]} members */
+export const filesOf = members => new Map(members.map(member => [numberOf(member.blob), member]));
+
+/** @returns {Command} */
+export function command() {
+  const attached = election.items.filter(({ use }) => use !== "votes" && use !== "result");
+  /** @type {Setting[]} */
+  const all = [
+    ...fieldNames().filter(name => election.fields[name]).map(name => /** @type {Setting} */ ([name, election.fields[name]])),
+    ...attached.filter(({ use }) => use !== "key").map(({ use, name }) => /** @type {Setting} */ ([use, name])),
+    ...election.choices.flatMap(({ options }) => options),
+  ];
+  const options = all.filter(([name], at) => REPEATED.includes(name) || all.findLastIndex(([other]) => other === name) === at);
+  return { votes: used("votes").map(sent), attached: attached.map(sent), options };
+}
+
+/** @param {string} text */
+function shellWord(text) {
+  if (/^[\p{L}\p{N}\-_./+,:@=]+$/u.test(text)) return text;
+  return navigator.userAgent.includes("Windows") ? `"${text.replaceAll('"', '""')}"` : `'${text.replaceAll("'", "'\\''")}'`;
+}
+
+/** @param {Setting} setting */
+export function typed([name, value]) {
+  if (FLAGS.includes(name)) return ["yes", "true"].includes(value) ? `--${name}` : "";
+  return `--${name}${value.startsWith("-") ? "=" : " "}${shellWord(value)}`;
+}
+
+/** @param {Command} command @param {string} out */
+export const commandLine = ({ votes, options }, out) =>
+  ["saylau certify", ...votes.map(({ name }) => shellWord(name.replace(/^-/, "./-"))), ...options.map(typed), typed(["out", out])].filter(Boolean).join(" ");

@@ -1,0 +1,73 @@
+// The first step: the files with what each is for, the election and its day.
+import { button, fill, h, heading, menu } from "./dom.js";
+import { holds, ofPicker } from "./dropped.js";
+import { USES, election, fieldNames, used } from "./election.js";
+import { EXAMPLES, addFiles, begin, setField, setUse, state } from "./state.js";
+import { labelOf, size, words } from "./words.js";
+
+/** Opens the browser's dialog. @param {string} use @param {boolean} isFolder */
+export function pick(use, isFolder = false) {
+  const input = h("input", { id: "picker", type: "file", multiple: true, webkitdirectory: isFolder, hidden: true });
+  input.addEventListener("change", () => input.files && addFiles(ofPicker(input.files), use));
+  // Some phones tell of the choice only while the input is in the page.
+  document.getElementById("picker")?.remove();
+  document.body.append(input);
+  input.click();
+}
+
+/** @param {Item} item @param {number} at */
+function itemRow(item, at) {
+  const w = words();
+  const bytes = size(item.members.reduce((sum, { blob }) => sum + blob.size, 0));
+  const fixed = item.use === "result" ? w.aResult : holds(item, "election.toml") && w.anElection;
+  return h("li", {},
+    h("span", {}, h("b", {}, item.name), h("small", {}, item.isFolder ? `${w.files(item.members.length)} · ${bytes}` : bytes)),
+    fixed ? h("span", { class: "fixed" }, fixed)
+      : menu(USES.map(use => [use, labelOf(w.uses, use)]), item.use, use => setUse(item, use), { id: `use-${at}`, "aria-label": w.useOf(item.name) }),
+    button("×", () => setUse(item), { id: `remove-${at}`, class: "remove", "aria-label": w.remove(item.name), title: w.remove(item.name) }));
+}
+
+/** @param {string} name */
+function control(name) {
+  const [w, value, id] = [words(), election.fields[name] ?? "", `field-${name}`];
+  const isStv = election.fields.rule === "stv";
+  /** @type {Record<string, [string[], Record<string, string>]>} */
+  const menus = {
+    kind: [state.lists.kinds, w.kinds],
+    rule: [state.lists.rules, w.rules],
+    method: [isStv ? ["scotland", "portland"] : ["largest-remainders", "d-hondt", "sainte-lague"], w.methods],
+  };
+  if (name in menus) {
+    const [values, labels] = menus[name];
+    return menu(["", ...values].map(one => [one, one ? labelOf(labels, one) : w.choose]), value, one => setField(name, one), { id });
+  }
+  const isDay = name.endsWith("date");
+  const isNumber = ["seats", "voters", "present"].includes(name);
+  const input = h("input", { id, value, type: isDay ? "date" : "text", max: isDay && "9999-12-31", inputmode: isNumber && "numeric", autocomplete: "off" });
+  // While its year is typed, a day goes through the years 1, 19 and 199.
+  input.addEventListener("change", () => setField(name, isDay && input.value.startsWith("0") ? "" : input.value.trim()));
+  return input;
+}
+
+export function showFiles() {
+  const w = words();
+  const [hasItems, isVerifying] = [election.items.length > 0, used("result").length > 0];
+  const additions = ["second-round", "voters", "candidates", "commission"].filter(use => use === "second-round" || used(use).length === 0);
+  fill("files",
+    heading("files", "1", w.filesTitle, w.filesAbout),
+    h("div", {},
+      h("div", { class: hasItems ? "zone small" : "zone" },
+        h("p", {}, h("b", {}, hasItems ? w.dropMore : w.drop), !hasItems && h("small", {}, w.dropAbout)),
+        h("p", { class: "row" },
+          button(w.pickFiles, () => pick("votes"), { id: "pick-files", class: !hasItems && "main" }),
+          button(w.pickFolder, () => pick("votes", true), { id: "pick-folder" }))),
+      !hasItems && h("p", { class: "row aside" }, h("span", {}, w.examples),
+        Object.keys(EXAMPLES).map(kind => button(labelOf(w.kinds, kind), () => begin(kind), { id: `example-${kind}`, class: "quiet" }))),
+      state.notices.map(notice => h("p", { class: "notice", role: "alert" }, notice())),
+      hasItems && h("ul", { class: "items" }, election.items.map(itemRow)),
+      hasItems && h("p", { class: "row aside" },
+        !isVerifying && additions.map(use => button(`+ ${labelOf(w.uses, use)}`, () => pick(use), { id: `add-${use}`, class: "quiet" })),
+        button(w.startOver, () => begin(), { id: "start-over", class: "quiet last" })),
+      hasItems && !isVerifying && h("div", { class: "fields" },
+        fieldNames().map(name => h("label", {}, h("span", {}, labelOf(w.fields, name)), control(name))))));
+}

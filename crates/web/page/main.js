@@ -1,0 +1,90 @@
+// Starts the page, and keeps its parts in step with what it knows.
+import { cancel } from "./counter.js";
+import { button, byId, fill, h } from "./dom.js";
+import { ofDrop } from "./dropped.js";
+import { election, used } from "./election.js";
+import { showFiles } from "./files.js";
+import { showReading } from "./reading.js";
+import { showResult } from "./result.js";
+import { addFiles, changes, couldNotList, recount, state } from "./state.js";
+import { showVerification, verdictOf } from "./verification.js";
+import { WORDS, language, words } from "./words.js";
+
+function showFrame() {
+  const w = words();
+  document.documentElement.lang = language();
+  document.title = `Saylau · ${w.title}`;
+  fill("top",
+    h("div", { class: "top" }, h("b", {}, "Saylau"), h("nav", { "aria-label": w.languages }, Object.entries(WORDS).map(([code, { name }]) =>
+      h("a", { id: `language-${code}`, href: `#${code}`, lang: code, "aria-current": code === language() && "true" }, name)))),
+    h("div", { class: "hero" }, h("h1", {}, w.title), h("p", {}, w.about)));
+  fill("bottom", `Saylau ${state.lists.version} · ${w.footer}`);
+}
+
+function showWork() {
+  const { work } = state;
+  document.body.dataset.work = work ?? "";
+  fill("work", work && work !== "starting" && [
+    h("label", { for: "progress" }, words().work[work]), h("progress", { id: "progress" }), button(words().cancel, cancel, { id: "cancel" }),
+  ]);
+}
+
+/** For those who do not see that a part of the page has changed. */
+function spoken() {
+  const { result, error, stop, verification } = state.reply ?? {};
+  if (stop) return words().stops[stop.why];
+  if (verification) return verdictOf(verification);
+  return (result?.headline ?? error?.questions[0]?.text ?? error?.text)?.[language()] ?? "";
+}
+
+function showReply() {
+  byId("reading").removeAttribute("aria-busy");
+  showReading();
+  showResult();
+  showVerification();
+  byId("spoken").textContent = spoken();
+}
+
+/** The former reading stays, dimmed, so that the page does not jump under a person who corrects it. */
+function showStale() {
+  if (byId("reading").querySelector(".table") && used("votes").length > 0 && used("result").length === 0) byId("reading").setAttribute("aria-busy", "true");
+  else showReading();
+  showResult();
+  showVerification();
+}
+
+function showAll() {
+  showFrame();
+  showFiles();
+  showReply();
+  showWork();
+}
+
+changes.addEventListener("files", () => {
+  document.body.classList.toggle("begun", election.items.length > 0);
+  showFrame();
+  showFiles();
+});
+changes.addEventListener("stale", showStale);
+changes.addEventListener("reply", showReply);
+changes.addEventListener("work", showWork);
+changes.addEventListener("progress", event => document.getElementById("progress")?.setAttribute("value", `${/** @type {CustomEvent<number>} */ (event).detail}`));
+
+addEventListener("hashchange", showAll);
+addEventListener("keydown", ({ key }) => key === "Escape" && state.work !== "starting" && cancel());
+addEventListener("dragover", event => {
+  if (!event.dataTransfer?.types.includes("Files")) return;
+  event.preventDefault();
+  document.body.classList.add("dragging");
+});
+addEventListener("dragleave", () => document.body.classList.remove("dragging"));
+addEventListener("drop", event => {
+  document.body.classList.remove("dragging");
+  if (!event.dataTransfer?.types.includes("Files")) return;
+  event.preventDefault();
+  byId("files").scrollIntoView({ block: "nearest" });
+  ofDrop(event.dataTransfer).then(members => addFiles(members, "votes"), couldNotList);
+});
+
+showAll();
+recount();

@@ -1,0 +1,108 @@
+// The third step: the report, the protocol, the downloads, and the command that gives the same.
+import { button, byId, fill, h, heading } from "./dom.js";
+import { command, commandLine, lackingFields, used } from "./election.js";
+import { messageView, stopView, warningsView } from "./reading.js";
+import { perform, state, unusedItems } from "./state.js";
+import { labelOf, language, words } from "./words.js";
+
+/** The browser has begun to save a file long before so many milliseconds are over. */
+const SAVING = 60_000;
+
+/** Makes the report or the protocol a part of this page, with one choice of language and one scroll bar. @param {HTMLIFrameElement} frame */
+function adopt(frame) {
+  const inner = /** @type {Window} */ (frame.contentWindow);
+  const root = inner.document.documentElement;
+  root.querySelectorAll(".top").forEach(top => /** @type {HTMLElement} */ (top).style.setProperty("display", "none"));
+  root.style.overflowY = "hidden";
+  root.dataset.language = language();
+  inner.dispatchEvent(new Event("hashchange"));
+  new ResizeObserver(() => requestAnimationFrame(() => { frame.style.height = `${root.offsetHeight}px`; })).observe(root);
+  // The frame has no address of its own, so its links would lead to this page. Files that it links to are in the download.
+  inner.addEventListener("click", event => {
+    const target = /** @type {Element} */ (event.target).closest("a")?.getAttribute("href");
+    if (!target || event.defaultPrevented) return;
+    event.preventDefault();
+    if (target.startsWith("#")) inner.location.hash = target;
+  });
+}
+
+/** The file that a request makes; else it is said why there is none. @param {Asked} asked @param {() => unknown} again */
+async function made(asked, again) {
+  fill("trouble");
+  const reply = await perform("packing", asked);
+  if (reply?.stop || reply?.error) fill("trouble", reply.stop && stopView(reply.stop, again), reply.error && messageView(reply.error));
+  return reply?.made[0];
+}
+
+/** @param {"pack-result" | "pack-election"} to @param {string} folder */
+async function download(to, folder) {
+  const archive = await made({ to, command: command(), folder }, () => download(to, folder));
+  if (!archive) return;
+  const href = URL.createObjectURL(new Blob([archive.blob], { type: "application/zip" }));
+  h("a", { href, download: archive.name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), SAVING);
+}
+
+/** @param {"report" | "protocol"} name @param {boolean} prints */
+async function showSheet(name, prints = false) {
+  const sheet = byId("sheet");
+  const page = name === "report" ? state.reply?.made[0] : await made({ to: "print", command: command(), language: language() }, () => showSheet(name, prints));
+  const srcdoc = await page?.blob.text();
+  // The election may have changed meanwhile.
+  if (!srcdoc || !sheet.isConnected) return;
+  for (const one of ["report", "protocol"]) byId(`show-${one}`).setAttribute("aria-pressed", `${one === name}`);
+  const frame = h("iframe", { id: "frame", title: words()[name], srcdoc });
+  frame.addEventListener("load", () => {
+    adopt(frame);
+    if (prints) frame.contentWindow?.print();
+  });
+  sheet.replaceChildren(frame);
+}
+
+export function unusedView() {
+  const unused = unusedItems();
+  return unused.length > 0 && h("div", { class: "card warn", id: "unused" }, h("p", {}, words().unused(unused.map(({ name }) => name).join(", "))));
+}
+
+/** @param {Result} result @param {Reading | null | undefined} reading */
+function resultBody(result, reading) {
+  const w = words();
+  const name = result.id.replace(/[^\p{L}\p{N}_-]+/gu, "-");
+  return [
+    h("div", {},
+      h("p", { class: "headline", id: "headline" }, result.headline[language()].split("\n")[0]),
+      result.provisional && h("div", { class: "card warn" }, h("p", {}, w.isProvisional)),
+      unusedView(),
+      warningsView(result.warnings, reading?.looseEnds ?? []),
+      h("p", { class: "row" },
+        button(w.saveResult, () => download("pack-result", `${name}-result`), { id: "save-result", class: "main" }),
+        button(w.saveElection, () => download("pack-election", `${name}-election`), { id: "save-election" }),
+        button(w.printProtocol, () => showSheet("protocol", true), { id: "print" })),
+      h("p", { class: "aside" }, w.savingAbout),
+      reading?.namesVoters && h("div", { class: "card warn", id: "private" }, h("p", {}, w.namesVoters)),
+      h("div", { id: "trouble", role: "alert", hidden: true }),
+      h("h3", {}, w.commandTitle),
+      h("pre", { id: "command" }, commandLine(command(), `${name}-result`)),
+      h("p", { class: "aside" }, "SHA-256 record.json ", h("code", { id: "sha256" }, result.sha256))),
+    h("div", { class: "viewer" },
+      h("p", { class: "tabs" }, button(w.report, () => showSheet("report"), { id: "show-report" }), button(w.protocol, () => showSheet("protocol"), { id: "show-protocol" })),
+      h("div", { id: "sheet" })),
+  ];
+}
+
+/** Why there is no result yet. */
+function awaited() {
+  const [w, lacking] = [words(), lackingFields()];
+  if (used("votes").length === 0) return w.resultWaits;
+  if (lacking.length > 0) return [`${w.fillIn} `, lacking.map(name => button(labelOf(w.fields, name), () => byId(`field-${name}`).focus(), { class: "quiet" }))];
+  return state.reply ? w.settleFirst : w.work.counting;
+}
+
+export function showResult() {
+  const { result, reading } = state.reply ?? {};
+  fill("result", used("result").length === 0 && [
+    heading("result", "3", words().resultTitle, words().resultAbout),
+    result ? resultBody(result, reading) : h("div", {}, h("p", { class: "waiting" }, awaited())),
+  ]);
+  if (result) showSheet("report");
+}

@@ -1,0 +1,165 @@
+// What the page knows, and every way in which that changes. Each change counts again, and takes the former result away at once.
+import { ask, embedded } from "./counter.js";
+import { holds, itemsOf } from "./dropped.js";
+import { USES, command, contestedUse, election, fieldNames, filesOf, forgetAnswers, lackingFields, numberOf, sent, sentFile, storedElection, used } from "./election.js";
+import { words } from "./words.js";
+
+/** @typedef {"starting" | "counting" | "verifying" | "packing" | "unpacking"} Work */
+
+export const state = {
+  /** @type {Lists} */
+  lists: { version: "", kinds: [], rules: [], roles: [] },
+  /** @type {Reply | undefined} The answer about the election as it is now. */
+  reply: undefined,
+  /** @type {Work | undefined} */
+  work: undefined,
+  /** @type {(() => string)[]} What happened to the files, worded when it is shown. */
+  notices: [],
+};
+
+/** Says which part of the page is out of date: `files`, `reply`, `stale` or `work`. A `progress` has its share. */
+export const changes = new EventTarget();
+
+/** @param {string} type @param {number} [detail] */
+const tell = (type, detail) => changes.dispatchEvent(new CustomEvent(type, { detail }));
+
+let turn = 0;
+
+/** The reply, unless a later request has taken the place of this one. @param {Work} work @param {Asked} asked @param {Member[]} members */
+export async function perform(work, asked, members = election.items.flatMap(item => item.members)) {
+  const own = turn += 1;
+  state.work = work;
+  tell("work");
+  const reply = await ask(asked, filesOf(members), share => tell("progress", share));
+  if (own !== turn) return undefined;
+  state.work = undefined;
+  tell("work");
+  return reply;
+}
+
+/** Only the results of elections are checked here. Those of votes and audits have no rows of stations. @param {Item} result */
+export const isOfAnotherKind = result => holds(result, "audit.json") || (holds(result, "votes.csv") && !holds(result, "results.csv"));
+
+/** @returns {[Work, Asked]} */
+function nextRequest() {
+  const [[result], stored] = [used("result"), storedElection()];
+  if (result && !isOfAnotherKind(result)) return ["verifying", { to: "verify", result: result.members.map(sentFile), election: stored ? sent(stored) : null }];
+  if (result || used("votes").length === 0 || contestedUse()) return ["starting", { to: "list" }];
+  return ["counting", { to: lackingFields().length > 0 ? "read" : "certify", command: command() }];
+}
+
+export async function recount() {
+  state.reply = undefined;
+  tell("stale");
+  const reply = await perform(...nextRequest());
+  if (!reply) return;
+  state.reply = reply;
+  if (reply.lists && !state.lists.version) {
+    state.lists = reply.lists;
+    tell("files");
+  }
+  tell("reply");
+}
+
+/** The items that played no part in a result or its verification. */
+export function unusedItems() {
+  const opened = new Set(state.reply?.opened);
+  return election.items.filter(({ members }) => !members.some(({ blob }) => opened.has(numberOf(blob))));
+}
+
+/** @param {string[]} uses */
+function filesChanged(uses) {
+  if (forgetAnswers(uses)) state.notices.push(() => words().answersForgotten);
+  tell("files");
+  return recount();
+}
+
+/** The result or the election that an archive holds, or else the file as it is. @param {Item} item */
+async function unpacked(item) {
+  if (item.isFolder || !/\.zip$/i.test(item.name)) return [item];
+  const reply = await perform("unpacking", { to: "unpack", archive: sentFile(item.members[0]) }, item.members);
+  if (reply && !reply.error && !reply.stop) return reply.made.length > 0 ? itemsOf(reply.made, item.use) : [item];
+  state.notices.push(() => words().notUnpacked(item.name));
+  return [];
+}
+
+/** @param {Member[]} members @param {string} use */
+export async function addFiles(members, use) {
+  state.notices = members.length === 0 ? [() => words().nothingDropped] : [];
+  /** @type {Item[]} */
+  const added = [];
+  for (const item of itemsOf(members, use)) added.push(...await unpacked(item));
+  const isReplaced = (/** @type {Item} */ old) => added.some(item => item.use === old.use && (item.name === old.name || item.use === "result"));
+  for (const { name } of election.items.filter(isReplaced)) state.notices.push(() => words().replaced(name));
+  election.items = election.items.filter(old => !isReplaced(old));
+  for (const item of added) {
+    // Both rounds often lie in files of one name, in two folders.
+    const { name } = item;
+    for (let folder = 2; election.items.some(other => other.name === item.name); folder += 1) item.name = `${folder}/${name}`;
+    election.items.push(item);
+  }
+  await filesChanged(added.map(item => item.use));
+}
+
+export function couldNotList() {
+  state.notices = [() => words().notListed];
+  tell("files");
+}
+
+/** @param {Item} item @param {string} [use] Without one the item is removed. */
+export function setUse(item, use) {
+  const uses = [item.use, use ?? item.use];
+  state.notices = [];
+  if (use) item.use = use;
+  else election.items = election.items.filter(other => other !== item);
+  return filesChanged(uses);
+}
+
+/** @param {string} name @param {string} value */
+export function setField(name, value) {
+  if ((election.fields[name] ?? "") === value) return;
+  const before = fieldNames().join();
+  election.fields[name] = value;
+  if (name === "rule") delete election.fields.method;
+  // A field that is filled anew would lose what is being typed into it.
+  if (name === "rule" || fieldNames().join() !== before) tell("files");
+  recount();
+}
+
+/** @param {Choice[]} added @param {(choice: Choice) => boolean} isDropped */
+export function choose(added, isDropped = () => false) {
+  election.choices = election.choices.filter(choice => !isDropped(choice));
+  for (const { options, meaning } of added) {
+    // The law and a rule of one's own exclude each other.
+    if (options.some(([name]) => name === "rule")) election.fields.kind = "custom";
+    /** @type {Setting[]} */
+    const rest = [];
+    for (const [name, value] of options) {
+      if (USES.includes(name) && election.items.some(item => item.name === value)) {
+        for (const item of election.items.filter(one => one.name === value)) item.use = name;
+      } else if (fieldNames().includes(name)) election.fields[name] = value;
+      else rest.push([name, value]);
+    }
+    if (rest.length > 0) election.choices.push({ options: rest, meaning });
+  }
+  tell("files");
+  return recount();
+}
+
+/** @type {Record<string, { fields: Record<string, string>, files: Record<string, string> }>} */
+export const EXAMPLES = {
+  president: { fields: { date: "1999-01-10", "second-date": "1999-01-24" }, files: { ballots: "votes", second: "second-round" } },
+  majilis: { fields: { date: "1999-10-10", "second-date": "1999-10-24" }, files: { ballots: "votes", second: "second-round" } },
+  senate: { fields: { date: "1999-09-17", "second-date": "1999-09-17" }, files: { ballots: "votes", second: "second-round", electors: "voters" } },
+};
+
+/** Begins anew, with nothing or with the files that `saylau example` writes. @param {string} [kind] */
+export async function begin(kind) {
+  const items = await Promise.all(Object.entries(kind ? EXAMPLES[kind].files : {}).map(async ([file, use]) => {
+    const name = `${kind}/${file}.csv`;
+    return { name, isFolder: false, members: [{ name, blob: new Blob([await embedded(name)]) }], use };
+  }));
+  Object.assign(election, { items, fields: kind ? { kind, ...EXAMPLES[kind].fields } : {}, choices: [] });
+  state.notices = [];
+  await filesChanged([]);
+}

@@ -1,0 +1,106 @@
+//! Answers the requests of one page.
+
+use std::io;
+use std::sync::Arc;
+
+use saylau_job::{ElectionResult, Error, Files, verify, verify_with_inputs};
+use saylau_sheets::folder::cannot_read;
+use saylau_sheets::input::{ReadAt, Store};
+use saylau_tally::message::Message;
+use serde_json::{Value, json};
+
+use crate::request::{self, Command, File, Given, Request};
+use crate::{Host, archive, reply};
+
+/// What lives as long as a worker does.
+pub struct Session {
+    host: Arc<dyn Host>,
+    /// The latest result, so that printing and saving it count nothing again.
+    latest: Option<(Command, ElectionResult)>,
+}
+
+impl Session {
+    /// A session with the files of this host.
+    pub fn new(host: Arc<dyn Host>) -> Self {
+        Self { host, latest: None }
+    }
+
+    /// The reply to a request, both as JSON. Whatever goes wrong is its `error`.
+    pub fn answer(&mut self, request: &[u8]) -> String {
+        let request = serde_json::from_slice(request).map_err(|error| Message::same(error.to_string()).into());
+        let reply = request.and_then(|request| self.serve(request));
+        reply.unwrap_or_else(|error| json!({ "error": reply::error(&error) })).to_string()
+    }
+
+    fn serve(&mut self, request: Request) -> Result<Value, Error> {
+        let host = Arc::clone(&self.host);
+        match request {
+            Request::List => return Ok(json!({ "lists": reply::lists() })),
+            Request::Read { command } => {
+                let read = command.election(&host).read().map(|reading| json!({ "reading": reply::reading(&reading) }));
+                return Ok(self.with_tables(&command, read));
+            }
+            Request::Certify { command } => {
+                let certified = self.result(&command).map(|result| {
+                    host.write(result.documents().file("report.html").unwrap_or_default());
+                    host.finish("report.html");
+                    json!({ "reading": reply::reading(result.reading()), "result": reply::result(result) })
+                });
+                return Ok(self.with_tables(&command, certified));
+            }
+            Request::Verify { result, election } => return self.verify(&result, election.as_ref()),
+            Request::Print { command, language } => {
+                host.write(&self.result(&command)?.documents().protocol_page(request::language(&language))?);
+                host.finish("protocol.html");
+            }
+            Request::PackResult { command, folder } => {
+                let files = self.result(&command)?.documents().files();
+                let held = files.iter().map(|(name, bytes)| (name.into(), Arc::new(bytes.clone()) as Arc<dyn ReadAt>));
+                let store = Store::new(held, false);
+                let files: Vec<_> = files.iter().map(|(name, _)| (store.at(name), (*name).to_owned())).collect();
+                archive::pack(&*host, &folder, &files, false).map_err(unreadable(&folder))?;
+            }
+            Request::PackElection { command, folder } => {
+                let result = self.result(&command)?;
+                let (files, is_private) = (result.election_paths()?, result.reading().names_voters());
+                archive::pack(&*host, &folder, &files, is_private).map_err(unreadable(&folder))?;
+            }
+            Request::Unpack { archive } => {
+                archive::unpack(&*host, &archive.path(&host)).map_err(unreadable(&archive.name))?;
+            }
+        }
+        Ok(json!({}))
+    }
+
+    fn result(&mut self, command: &Command) -> Result<&ElectionResult, Error> {
+        let kept = self.latest.take().filter(|(latest, _)| latest == command);
+        let latest = match kept {
+            Some(kept) => kept,
+            None => (command.clone(), command.election(&self.host).certify()?),
+        };
+        Ok(&self.latest.insert(latest).1)
+    }
+
+    /// An error has the first rows too, and as much of the reading as there is: a person corrects it there.
+    fn with_tables(&self, command: &Command, reply: Result<Value, Error>) -> Value {
+        let mut reply = reply.unwrap_or_else(
+            |error| json!({ "error": reply::error(&error), "reading": error.reading().map(reply::reading) }),
+        );
+        reply["tables"] = reply::tables(&command.election(&self.host).first_rows());
+        reply
+    }
+
+    fn verify(&self, result: &[File], election: Option<&Given>) -> Result<Value, Error> {
+        let read = |file: &File| Ok((file.name.clone(), file.path(&self.host).read().map_err(unreadable(&file.name))?));
+        let files = result.iter().map(read).collect::<Result<Files, Error>>()?;
+        let verification = match election {
+            Some(election) => verify_with_inputs(&files, &election.input(&self.host)),
+            None => verify(&files),
+        };
+        Ok(json!({ "verification": reply::verification(&verification?) }))
+    }
+}
+
+fn unreadable(name: &str) -> impl Fn(io::Error) -> Error {
+    move |error| cannot_read(name, &error).into()
+}

@@ -1,0 +1,299 @@
+// Holds saylau.html to the program: what it downloads verifies, and is what the command that it shows writes.
+//
+//   cargo build && crates/web/build && node tests/browser/web.mjs
+//
+// It needs Node 20, Chromium and unzip, and no package. SAYLAU names the program, PAGE the page and CHROMIUM the browser.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { appendFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import { tmpdir } from "node:os";
+import { dirname, join, resolve } from "node:path";
+import { after, afterEach, beforeEach, test } from "node:test";
+import { ROOT, eventually, openPage } from "./web-page.mjs";
+
+const SAYLAU = resolve(process.env.SAYLAU ?? join(ROOT, "target/debug/saylau"));
+const PRESIDENT = { kind: "president", date: "1999-01-10" };
+const BOX = "ballot,choice,status\n1,Ash,cast\n2,Beech,cancelled\n3,Ash,cast\n4,Beech,cancelled\n5,Beech,cast\n";
+
+const page = await openPage();
+const scratch = mkdtempSync(join(tmpdir(), "saylau-web-"));
+let work = "";
+
+beforeEach(async () => {
+  work = mkdtempSync(join(scratch, "test-"));
+  await page.begin();
+});
+afterEach(() => {
+  assert.deepEqual(page.heard.messages, []);
+  assert.deepEqual(page.heard.requests.filter(address => !/^(file|blob|data):/.test(address)), []);
+});
+after(async () => {
+  await page.browser.close();
+  rmSync(scratch, { recursive: true });
+});
+
+/** @param {string} line A command that begins with `saylau`. */
+const run = line => execFileSync("sh", ["-c", `saylau() { "$0" "$@"; }; ${line}`, SAYLAU], { cwd: work, encoding: "utf8", stdio: "pipe" });
+
+/** @param {string} name @param {string | Buffer} content */
+function file(name, content) {
+  mkdirSync(dirname(join(work, name)), { recursive: true });
+  writeFileSync(join(work, name), content);
+  return join(work, name);
+}
+
+/** @param {string} path @param {string} name */
+const fixture = (path, name) => file(name, readFileSync(join(ROOT, "fixtures", path)));
+
+/** @param {string} button */
+async function download(button) {
+  const downloadPath = mkdtempSync(join(work, "saved-"));
+  await page.browser.send("Browser.setDownloadBehavior", { behavior: "allow", downloadPath });
+  await page.click(button);
+  const archive = join(downloadPath, await eventually(() => readdirSync(downloadPath).find(name => name.endsWith(".zip")), "the download"));
+  execFileSync("unzip", ["-q", archive, "-d", downloadPath]);
+  return { archive, folder: archive.replace(/\.zip$/, "") };
+}
+
+/** Downloads both folders, verifies them, and compares the result with that of the command on the page. */
+async function sameAsTheCommand() {
+  const command = await page.text("#command");
+  const [result, election] = [await download("#save-result"), await download("#save-election")];
+  run(`saylau verify ${result.folder} --inputs ${election.folder}`);
+  run(command);
+  const written = join(work, command.split(" ").at(-1));
+  assert.deepEqual(readdirSync(result.folder), readdirSync(written));
+  for (const name of readdirSync(written)) assert.ok(readFileSync(join(result.folder, name)).equals(readFileSync(join(written, name))), `${name} differs`);
+  const record = JSON.parse(readFileSync(join(written, "record.json"), "utf8"));
+  const outcomes = record.results.flatMap(({ determinations }) => determinations.map(({ outcome }) => outcome));
+  return { result, election, written, command, record, outcomes };
+}
+
+/** @returns {Promise<string[]>} Each name on the ballot papers with its votes. */
+const votes = () => page.value("[...document.querySelectorAll('.paper tr')].map(row => `${row.cells[0].textContent} ${row.cells[2].textContent}`)");
+
+/** @param {string} option Clicks the answer that gives it. */
+async function answer(option) {
+  await page.value(`[...document.querySelectorAll('.answer')].find(button => button.querySelector('code').textContent.startsWith(${JSON.stringify(option)})).click()`);
+  await page.idle();
+}
+
+/** @param {string} expression Of `frame`, the document in the frame. */
+const inFrame = expression => page.value(`(frame => frame?.readyState === "complete" && ${expression})(document.querySelector('#frame')?.contentDocument)`);
+
+/** @param {number} count */
+function manyBallots(count) {
+  const rows = Array.from({ length: count }, (_, at) => `${at + 1},${100 + Math.floor(at / 5000)},${at % 5 < 3 ? "Ash" : "Elm"}\n`);
+  return file("many.csv", `ballot,station,choice\n${rows.join("")}`);
+}
+
+test("the page is under 8 MB, and its policy lets nothing out", async () => {
+  assert.ok(statSync(page.file).size < 8_000_000);
+  let reached = 0;
+  const server = createServer((_, response) => response.end(`${reached += 1}`));
+  await new Promise(listening => server.listen(0, "127.0.0.1", listening));
+  const online = await page.browser.page();
+  await online.go(`file://${page.file}`);
+  const outcome = await online.value(`fetch("http://127.0.0.1:${server.address().port}/", { mode: "no-cors" }).then(() => "sent", () => "refused")`);
+  server.close();
+  await online.ask("Page.close");
+  assert.deepEqual([outcome, reached], ["refused", 0]);
+  assert.ok(online.heard.messages.some(message => message.includes("Content Security Policy")));
+});
+
+test("a President in two rounds, with voters, candidates and a commission", async () => {
+  await page.add(fixture("examples/president/ballots.csv", "ballots.csv"));
+  assert.deepEqual(await votes(), ["Akhmetov 228", "Berikova 177", "Valiev 86"]);
+  assert.equal(await page.has("#save-result"), false);
+  await page.fill({ ...PRESIDENT, voters: "700" });
+  const added = {
+    "second-round": fixture("examples/president/second.csv", "second.csv"),
+    candidates: file("names.csv", "name\nValiev\nAkhmetov\nBerikova\n"),
+    commission: file("members.csv", "name,role\nFirst member,chairperson\nSecond member,secretary\nThird member,member\n"),
+  };
+  await page.ask("Page.setInterceptFileChooserDialog", { enabled: true });
+  for (const [use, path] of Object.entries(added)) {
+    await page.ask("Runtime.evaluate", { expression: `document.querySelector("#add-${use}").click()`, userGesture: true });
+    await page.choose("#picker", path);
+    await page.awaits(`.items option[value=${use}][selected]`);
+  }
+  await page.fill({ "second-date": "1999-01-24" });
+  const { outcomes, record, written } = await sameAsTheCommand();
+  assert.deepEqual(outcomes.map(({ kind }) => kind), ["runoff", "elected"]);
+  assert.match(outcomes[1].elected[0], /berikova/i);
+  assert.equal(record.commission.members.length, 3);
+  assert.equal((await votes())[0], "Valiev 86");
+  assert.equal(await page.has("#unused"), false);
+
+  await eventually(() => inFrame("frame.documentElement.classList.contains('script') && frame.body.innerText.includes('Berikova')"), "the report with its scripts");
+  run(`saylau protocol ${written} --lang en --out protocol.html`);
+  const printed = `new DOMParser().parseFromString(${JSON.stringify(readFileSync(join(work, "protocol.html"), "utf8"))}, "text/html")`;
+  await page.click("#show-protocol");
+  await eventually(() => inFrame(`frame.body.isEqualNode(${printed}.body)`), "the protocol that the program prints");
+});
+
+for (const [kind, expected] of [["majilis", "seats"], ["senate", "elected"]]) {
+  test(`the example of the ${kind}`, async () => {
+    run(`saylau example ${kind}`);
+    await page.click(`#example-${kind}`);
+    const { outcomes } = await sameAsTheCommand();
+    assert.ok([expected, "runoff"].every(wanted => outcomes.some(outcome => outcome.kind === wanted)));
+  });
+}
+
+test("a workbook of totals", async () => {
+  await page.add(fixture("inputs/a-workbook/protocols.xlsx", "protocols.xlsx"));
+  await page.fill(PRESIDENT);
+  await answer("--date 2004-09-19");
+  assert.equal(await page.value("document.querySelector('#field-date').value"), "2004-09-19");
+  assert.ok(await page.has(".scroll option[value=option][selected]") && await page.has(".scroll tbody td"));
+  assert.deepEqual(await votes(), ["a 540", "b 300", "c 160"]);
+  await sameAsTheCommand();
+});
+
+test("a status column is settled by a click, and the answer can be taken back", async () => {
+  await page.add(file("box.csv", BOX));
+  await page.fill(PRESIDENT);
+  assert.equal(await page.has("#save-result"), false);
+  assert.equal(await page.text(".scroll tbody tr:nth-child(2)"), "2Beechcancelled");
+  await answer("--skip status=cancelled");
+  assert.deepEqual(await votes(), ["Ash 2", "Beech 1"]);
+  assert.match((await sameAsTheCommand()).outcomes[0].elected[0], /ash/i);
+  await page.click(".choices button");
+  await page.awaits(".question");
+  assert.equal(await page.has("#save-result"), false);
+});
+
+test("the menu above a column, and the answer to a loose end, count again", async () => {
+  const rows = Array.from({ length: 100 }, (_, at) => `${at + 1},${at % 5 < 3 ? "Ash" : "Elm"},${"ab"[at % 2]}\n`);
+  await page.add(file("the box.csv", `ballot,choice,batch\n${rows.join("")}`));
+  await page.fill(PRESIDENT);
+  await answer("--column none=3");
+  assert.ok(await page.has(".choices li"));
+  await page.set("#role-0-3", "station");
+  const { command, written } = await sameAsTheCommand();
+  assert.match(command, /^saylau certify 'the box.csv' .* 1999-01-10 --column station=3 --out/);
+  assert.match(readFileSync(join(written, "results.csv"), "utf8"), /,b,/);
+});
+
+test("a tie waits for the lot, which does not hold for other files", async () => {
+  const tie = file("tie.csv", "candidate,votes\nAsh,40\nElm,30\nFir,30\n");
+  await page.add(tie);
+  await page.fill({ kind: "president", date: "2005-12-04" });
+  await page.value("{ const drawn = document.querySelectorAll('.question .answer')[1]; drawn.click(); drawn.click(); }");
+  const { outcomes, command } = await sameAsTheCommand();
+  assert.match(outcomes[0].between.join(), /^ash,fir$/i);
+  assert.equal(command.match(/--lot/g).length, 1);
+  await page.add(tie);
+  assert.ok(await page.has(".question") && await page.has(".notice"));
+});
+
+test("a folder is counted, and its downloaded election goes on with a runoff", async () => {
+  const [header, ...rows] = readFileSync(join(ROOT, "fixtures/examples/president/ballots.csv"), "utf8").trim().split("\n");
+  file("boxes/a.csv", [header, ...rows.slice(0, 250), ""].join("\n"));
+  file("boxes/b.csv", [header, ...rows.slice(250), ""].join("\n"));
+  await page.add(join(work, "boxes"));
+  await page.fill(PRESIDENT);
+  const { election } = await sameAsTheCommand();
+  await page.click("#start-over");
+  await page.awaits("#example-senate");
+  await page.add(election.archive);
+  await page.add(fixture("examples/president/second.csv", "second.csv"));
+  await page.set("#use-1", "second-round");
+  await page.fill({ "second-date": "1999-01-24" });
+  assert.equal((await sameAsTheCommand()).outcomes[1].kind, "elected");
+});
+
+test("a dropped result is verified, alone and with its election, and a forged one fails", async () => {
+  await page.click("#example-president");
+  const [result, election] = [await download("#save-result"), await download("#save-election")];
+  await page.begin();
+  await page.add(result.archive);
+  assert.ok(await page.has("#verdict.consistent"));
+  await page.add(election.folder);
+  assert.ok(await page.has("#verdict.verified"));
+  appendFileSync(join(election.folder, "ballots.csv"), "501,Akmola,101,Valiev\n");
+  await page.add(election.folder);
+  assert.ok(await page.has("#verdict.failed"));
+
+  cpSync(result.folder, join(work, "forged"), { recursive: true });
+  file("forged/record.json", readFileSync(join(result.folder, "record.json"), "utf8").replace("228,177,86", "228,86,177"));
+  await page.begin();
+  await page.add(join(work, "forged"));
+  assert.ok(await page.has("#verdict.failed"));
+});
+
+test("bad input gets the program's own message, in the reader's language", async () => {
+  await page.add(fixture("bad/a-workbook-cut-off/protocols.xlsx", "cut.xlsx"));
+  await page.fill(PRESIDENT);
+  const said = new Set();
+  for (const language of ["kk", "ru", "en"]) {
+    await page.click(`#language-${language}`);
+    await page.awaits(`html[lang=${language}]`);
+    const message = await page.text(".message");
+    assert.throws(() => run(`saylau certify cut.xlsx --kind president --date 1999-01-10 --lang ${language}`), ({ stderr }) => stderr.includes(message));
+    said.add(message);
+  }
+  assert.equal(said.size, 3);
+});
+
+test("a file that plays no part is named, and one that has changed is not counted", async () => {
+  await page.add(file("votes.csv", "candidate,votes\nAsh,210\nElm,130\n"), file("chair.pub", "ssh-ed25519 AAAA\n"));
+  await page.fill(PRESIDENT);
+  assert.match(await page.text("#unused"), /chair\.pub/);
+  rmSync(join(work, "votes.csv"));
+  await page.fill({ title: "Again" });
+  assert.match(await page.text(".stop"), /votes\.csv/);
+  assert.equal(await page.has("#save-result"), false);
+  page.heard.messages.length = 0;
+});
+
+test("a large file is read in pieces, and its count can be cancelled", async () => {
+  await page.add(manyBallots(1_500_000));
+  await page.fill({ kind: "president" });
+  await page.value(`new MutationObserver((_, observer) => {
+    if (!document.querySelector("#progress[value]")) return;
+    observer.disconnect();
+    document.querySelector("#cancel").click();
+  }).observe(document.querySelector("#work"), { subtree: true, attributes: true })`);
+  await page.fill({ date: PRESIDENT.date });
+  assert.equal(await page.has("#save-result"), false);
+  await page.click("#try-again");
+  await sameAsTheCommand();
+  assert.deepEqual(await votes(), ["Ash 900,000", "Elm 600,000"]);
+});
+
+test("a crash in the middle of a count is told, and the next count works", async () => {
+  // The worker is asked to count a file that it is not given.
+  await page.value(`Worker.prototype.postMessage = (post => function (message) {
+    Worker.prototype.postMessage = post;
+    post.call(this, { ...message, files: new Map() });
+  })(Worker.prototype.postMessage)`);
+  await page.click("#example-president");
+  await page.awaits(".stop.bad");
+  await page.click("#try-again");
+  assert.match(await page.text("#headline"), /Berikova/);
+});
+
+test("the keyboard alone leads to the result, on the screen of a phone", async () => {
+  await page.size(360, 740);
+  /** @param {string} selector */
+  const press = async selector => {
+    for (let presses = 0; !await page.has(`${selector}:focus`); presses += 1) {
+      assert.ok(presses < 60, `Tab does not reach ${selector}`);
+      await page.key("Tab", "Tab", { windowsVirtualKeyCode: 9 });
+    }
+    await page.key("Enter", "Enter", { windowsVirtualKeyCode: 13, text: "\r" });
+  };
+  await press("#example-majilis");
+  await page.awaits("#save-result");
+  await press("#show-protocol");
+  await page.awaits("#show-protocol[aria-pressed=true]");
+  for (const language of ["kk", "ru", "en"]) {
+    await page.click(`#language-${language}`);
+    await page.awaits(`html[lang=${language}]`);
+    assert.ok(await page.value("document.documentElement.scrollWidth <= innerWidth"), `the page in ${language} is wider than the screen`);
+  }
+  await page.size(1200, 900);
+});
