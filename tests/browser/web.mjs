@@ -127,6 +127,8 @@ test("a President in two rounds, with voters, candidates and a commission", asyn
   assert.equal(await page.has("#unused"), false);
 
   await eventually(() => inFrame("frame.documentElement.classList.contains('script') && frame.body.innerText.includes('Berikova')"), "the report with its scripts");
+  await inFrame("frame.querySelector('#en .contents a[href$=stations]').click()");
+  await eventually(() => inFrame("frame.querySelector('#en .explorer details') !== null"), "the stations that a link in the report leads to");
   run(`saylau protocol ${written} --lang en --out protocol.html`);
   const printed = `new DOMParser().parseFromString(${JSON.stringify(readFileSync(join(work, "protocol.html"), "utf8"))}, "text/html")`;
   await page.click("#show-protocol");
@@ -262,6 +264,16 @@ test("a large file is read in pieces, and its count can be cancelled", async () 
   await page.click("#try-again");
   await sameAsTheCommand();
   assert.deepEqual(await votes(), ["Ash 900,000", "Elm 600,000"]);
+});
+
+test("a browser whose WebAssembly cannot wait for a promise reads the same", async () => {
+  const { identifier } = await page.ask("Page.addScriptToEvaluateOnNewDocument", { source: `URL.createObjectURL = (create => blob => create(
+    blob.type === "text/javascript" ? new Blob(["delete WebAssembly.Suspending; delete WebAssembly.promising;", blob]) : blob))(URL.createObjectURL)` });
+  await page.begin();
+  await page.ask("Page.removeScriptToEvaluateOnNewDocument", { identifier });
+  await page.add(manyBallots(400_000));
+  await page.fill(PRESIDENT);
+  await sameAsTheCommand();
 });
 
 test("a crash in the middle of a count is told, and the next count works", async () => {

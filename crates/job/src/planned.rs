@@ -87,8 +87,8 @@ impl Election {
     #[doc(hidden)]
     pub fn first_rows(&self) -> Vec<FirstRows> {
         let Ok(given) = self.given() else { return Vec::new() };
-        let files = given.files.iter().filter(|path| !path.join(TOML).exists()).chain(&given.hints.second_round);
-        first_rows(&files.cloned().collect::<Vec<_>>(), &given.look())
+        let files: Vec<InputPath> = given.files.iter().filter(|path| !path.join(TOML).exists()).cloned().collect();
+        [&files, &given.hints.second_round].into_iter().flat_map(|round| first_rows(round, &given.look())).collect()
     }
 
     /// The lines that name the commission in `election.toml`.

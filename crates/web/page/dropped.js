@@ -18,11 +18,23 @@ async function below(entry) {
   }
 }
 
+/** @param {FileSystemHandle} handle @param {string} above @returns {Promise<Member[]>} */
+async function within(handle, above) {
+  const name = above + handle.name;
+  if (handle.kind === "file") return [{ name, blob: await /** @type {FileSystemFileHandle} */ (handle).getFile() }];
+  const inside = [];
+  for await (const one of /** @type {FileSystemDirectoryHandle} */ (handle).values()) inside.push(one);
+  return (await Promise.all(inside.map(one => within(one, `${name}/`)))).flat();
+}
+
 /** @param {DataTransfer} transfer @returns {Promise<Member[]>} */
 export async function ofDrop(transfer) {
-  const each = [...transfer.items].filter(item => item.kind === "file").map(item => {
+  const each = [...transfer.items].filter(item => item.kind === "file").map(async item => {
     const [entry, file] = [item.webkitGetAsEntry(), item.getAsFile()];
-    return entry?.isDirectory ? below(entry) : file ? [{ name: file.name, blob: file }] : [];
+    if (!entry?.isDirectory) return file ? [{ name: file.name, blob: file }] : [];
+    // On a page from a disk, Chromium lists a folder only by its handle. Firefox has no handles.
+    const handle = await /** @type {{ getAsFileSystemHandle?: () => Promise<FileSystemHandle | null> }} */ (item).getAsFileSystemHandle?.();
+    return handle ? within(handle, "") : below(entry);
   });
   return (await Promise.all(each)).flat();
 }

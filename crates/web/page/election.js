@@ -109,6 +109,6 @@ export function typed([name, value]) {
   return `--${name}${value.startsWith("-") ? "=" : " "}${shellWord(value)}`;
 }
 
-/** @param {Command} command @param {string} out */
+/** The command in the pieces between which a line may break. @param {Command} command @param {string} out */
 export const commandLine = ({ votes, options }, out) =>
-  ["saylau certify", ...votes.map(({ name }) => shellWord(name.replace(/^-/, "./-"))), ...options.map(typed), typed(["out", out])].filter(Boolean).join(" ");
+  ["saylau certify", ...votes.map(({ name }) => shellWord(name.replace(/^-/, "./-"))), ...options.map(typed), typed(["out", out])].filter(Boolean);

@@ -6,7 +6,7 @@ import { election, used } from "./election.js";
 import { showFiles } from "./files.js";
 import { showReading } from "./reading.js";
 import { showResult } from "./result.js";
-import { addFiles, changes, couldNotList, recount, state } from "./state.js";
+import { addDropped, changes, recount, state } from "./state.js";
 import { showVerification, verdictOf } from "./verification.js";
 import { WORDS, language, words } from "./words.js";
 
@@ -25,7 +25,7 @@ function showWork() {
   const { work } = state;
   document.body.dataset.work = work ?? "";
   fill("work", work && work !== "starting" && [
-    h("label", { for: "progress" }, words().work[work]), h("progress", { id: "progress" }), button(words().cancel, cancel, { id: "cancel" }),
+    h("label", { for: "progress" }, words().work[work]), h("progress", { id: "progress" }), work !== "listing" && button(words().cancel, cancel, { id: "cancel" }),
   ]);
 }
 
@@ -42,11 +42,13 @@ function showReply() {
   showReading();
   showResult();
   showVerification();
+  byId("steps").style.minHeight = "";
   byId("spoken").textContent = spoken();
 }
 
 /** The former reading stays, dimmed, so that the page does not jump under a person who corrects it. */
 function showStale() {
+  byId("steps").style.minHeight = `${byId("steps").offsetHeight}px`;
   if (byId("reading").querySelector(".table") && used("votes").length > 0 && used("result").length === 0) byId("reading").setAttribute("aria-busy", "true");
   else showReading();
   showResult();
@@ -83,7 +85,7 @@ addEventListener("drop", event => {
   if (!event.dataTransfer?.types.includes("Files")) return;
   event.preventDefault();
   byId("files").scrollIntoView({ block: "nearest" });
-  ofDrop(event.dataTransfer).then(members => addFiles(members, "votes"), couldNotList);
+  addDropped(ofDrop(event.dataTransfer));
 });
 
 showAll();

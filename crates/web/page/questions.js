@@ -69,7 +69,7 @@ export function questionView(question) {
   // The question of a figure has itself for its answer.
   const answers = question.answers.map(answer => answer.meaning[language()] === text ? { ...answer, meaning: { kk: "", ru: "", en: "" } } : answer);
   return h("div", { class: "card question", role: "group", "aria-label": text }, h("p", {}, text),
-    answers.length > 0 && h("div", { class: "answers" }, question.choose > 1 ? severalView(question) : answers.map(answerView)));
+    answers.length > 0 && h("div", { class: "answers" }, question.choose > 1 ? severalView(question) : answers.toSorted((one, other) => +other.complete - +one.complete).map(answerView)));
 }
 
 /** A finding names the options that settle it within its sentence. What stands in quotation marks is from the files. @param {Finding} finding @returns {Choice[]} */

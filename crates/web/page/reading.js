@@ -28,9 +28,9 @@ function refusalView(error) {
   const w = words();
   if (error.questions.length === 0 && !error.undecided) return [messageView(error), warningsView(error.warnings, [])];
   return [
-    error.questions.map(questionView),
+    error.questions.filter(({ text, answers }) => answers.length > 0 || !error.warnings.first.some(one => one.text.en === text.en)).map(questionView),
     warningsView(error.warnings, []),
-    h("details", { id: "whole-message", open: error.questions.every(({ answers }) => answers.length === 0) },
+    h("details", { id: "whole-message", open: error.warnings.count === 0 && error.questions.every(({ answers }) => answers.length === 0) },
       h("summary", {}, w.wholeMessage), h("pre", {}, error.text[language()].trim())),
     error.undecided && !chosenValue("provisional")
       && h("p", { class: "row aside" }, button(w.provisional, () => choose([{ options: [["provisional", "yes"]] }]), { id: "provisional" })),
@@ -41,15 +41,18 @@ function refusalView(error) {
 function paperView({ place, votes }, isNamed) {
   const rows = votes[language()];
   const most = rows.reduce((highest, [, count]) => Math.max(highest, count), 1);
-  return h("table", { class: "paper" }, h("caption", { class: !isNamed && "unseen" }, place[language()]), h("tbody", {}, rows.map(([name, count]) =>
+  const called = /^\d+$/.test(place.en) ? words().constituency(place.en) : place[language()];
+  return h("table", { class: "paper" }, h("caption", { class: !isNamed && "unseen" }, called), h("tbody", {}, rows.map(([name, count]) =>
     h("tr", {}, h("th", { scope: "row" }, name), h("td", { class: "bar" }, h("i", { style: `width: ${100 * count / most}%` })), h("td", {}, whole(count))))));
 }
 
 /** @param {Paper[]} papers */
 function papersView(papers) {
   const contests = [...new Set(papers.map(({ contest }) => contest))].map(contest => papers.filter(paper => paper.contest === contest));
+  // A runoff may be held in only one of them.
+  const constituencies = new Set(contests.filter(own => own.length > 1).flat().map(({ place }) => place.en));
   return h("div", { class: "contests" }, contests.map(own => {
-    const list = h("div", { class: "papers", tabindex: "-1" }, own.slice(0, PAPERS).map(paper => paperView(paper, own.length > 1)));
+    const list = h("div", { class: "papers", tabindex: "-1" }, own.slice(0, PAPERS).map(paper => paperView(paper, constituencies.has(paper.place.en))));
     const more = button(words().allPapers(own.length), () => {
       for (const paper of own.slice(PAPERS)) list.append(paperView(paper, true));
       list.focus({ preventScroll: true });

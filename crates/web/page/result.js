@@ -17,12 +17,13 @@ function adopt(frame) {
   root.dataset.language = language();
   inner.dispatchEvent(new Event("hashchange"));
   new ResizeObserver(() => requestAnimationFrame(() => { frame.style.height = `${root.offsetHeight}px`; })).observe(root);
-  // The frame has no address of its own, so its links would lead to this page. Files that it links to are in the download.
+  // The frame has no address of its own, so its links would lead to this page. The files that it names are in the download.
+  root.querySelectorAll("a[href]:not([href^='#'])").forEach(link => link.removeAttribute("href"));
   inner.addEventListener("click", event => {
     const target = /** @type {Element} */ (event.target).closest("a")?.getAttribute("href");
     if (!target || event.defaultPrevented) return;
     event.preventDefault();
-    if (target.startsWith("#")) inner.location.hash = target;
+    inner.location.hash = target;
   });
 }
 
@@ -82,7 +83,7 @@ function resultBody(result, reading) {
       reading?.namesVoters && h("div", { class: "card warn", id: "private" }, h("p", {}, w.namesVoters)),
       h("div", { id: "trouble", role: "alert", hidden: true }),
       h("h3", {}, w.commandTitle),
-      h("pre", { id: "command" }, commandLine(command(), `${name}-result`)),
+      h("pre", { id: "command" }, commandLine(command(), `${name}-result`).map((piece, at) => [at > 0 && " ", h("span", {}, piece)])),
       h("p", { class: "aside" }, "SHA-256 record.json ", h("code", { id: "sha256" }, result.sha256))),
     h("div", { class: "viewer" },
       h("p", { class: "tabs" }, button(w.report, () => showSheet("report"), { id: "show-report" }), button(w.protocol, () => showSheet("protocol"), { id: "show-protocol" })),

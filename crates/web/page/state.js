@@ -1,10 +1,10 @@
 // What the page knows, and every way in which that changes. Each change counts again, and takes the former result away at once.
-import { ask, embedded } from "./counter.js";
+import { ask, cancel, embedded } from "./counter.js";
 import { holds, itemsOf } from "./dropped.js";
 import { USES, command, contestedUse, election, fieldNames, filesOf, forgetAnswers, lackingFields, numberOf, sent, sentFile, storedElection, used } from "./election.js";
 import { words } from "./words.js";
 
-/** @typedef {"starting" | "counting" | "verifying" | "packing" | "unpacking"} Work */
+/** @typedef {"starting" | "listing" | "counting" | "verifying" | "packing" | "unpacking"} Work */
 
 export const state = {
   /** @type {Lists} */
@@ -101,9 +101,17 @@ export async function addFiles(members, use) {
   await filesChanged(added.map(item => item.use));
 }
 
-export function couldNotList() {
+/** Listing a large folder takes a while, and the former result must not be taken for the new one meanwhile. @param {Promise<Member[]>} listed */
+export async function addDropped(listed) {
+  turn += 1;
+  cancel();
+  Object.assign(state, { reply: undefined, work: "listing" });
+  tell("stale");
+  tell("work");
+  const members = await listed.catch(() => undefined);
+  if (members) return addFiles(members, "votes");
   state.notices = [() => words().notListed];
-  tell("files");
+  return filesChanged([]);
 }
 
 /** @param {Item} item @param {string} [use] Without one the item is removed. */

@@ -21,9 +21,12 @@ export function tablesOf({ reading, tables = [] }) {
     all[all.length - 1].columns.push(column);
   });
   return all.map(({ file, columns }) => {
-    const fitting = tables.filter(({ headers }) => columns.every(({ position, header }) => headers[position - 1] === header));
-    const rows = (fitting.find(table => table.file === file) ?? fitting[0] ?? tables.find(table => table.file === file))?.rows ?? [];
-    return { file, columns: columns.map(one => one.cells.length > 0 ? one : { ...one, cells: rows.map(row => row[one.position - 1] ?? "") }) };
+    // Several files are called by their range, and the export of a voting system without its folder.
+    const own = tables.filter(table => table.file === file || file.startsWith(`${table.file} … `) || table.file.endsWith(`/${file}`));
+    const alike = own.find(({ headers }) => columns.every(({ position, header }) => headers[position - 1] === header));
+    // A table that is read in another shape than its file has is shown as it is read.
+    const rows = (alike ?? (columns[0].cells.length > 0 ? undefined : own[0]))?.rows;
+    return { file, columns: columns.map(one => rows ? { ...one, cells: rows.map(row => row[one.position - 1] ?? "") } : one) };
   });
 }
 
@@ -48,7 +51,8 @@ function giveRole(table, column, role, isAlone) {
   // Once one column is named as a candidate's, only those that are named count.
   const others = table.columns.filter(other => role === "option" && other !== column && other.role === "option");
   const kept = others.filter(other => !election.choices.some(one => isAbout(one, other))).map(other => choice(other, "option"));
-  choose(role ? [...kept, choice(column, role)] : [], one => isAbout(one, column));
+  // The number of a reading means another one once a column has changed.
+  choose(role ? [...kept, choice(column, role)] : [], one => isAbout(one, column) || one.options.some(([name]) => name === "reading"));
 }
 
 /** @param {Table} table @param {number} number @param {Table[]} all @param {number} most @returns {HTMLElement} */
@@ -57,12 +61,17 @@ export function tableView(table, number, all, most = COLUMNS) {
   const columns = table.columns.slice(0, most);
   // `count` is another name of `votes`.
   const roles = ["", ...state.lists.roles.filter(role => role !== "count")];
+  const called = (/** @type {string} */ role) => role ? labelOf(w.roles, role) : w.automatic;
   /** @param {Table["columns"][0]} column */
   const roleMenu = column => {
     const given = election.choices.findLast(choice => isAbout(choice, column));
     const role = (given && roleGiven(given)?.role) || column.role;
-    return menu(roles.map(one => [one, one ? labelOf(w.roles, one) : w.automatic]), role, one => giveRole(table, column, one, all.length === 1),
-      { id: `role-${number}-${column.position}`, class: ["", "none"].includes(role) ? "idle" : "", "aria-label": w.roleOf(column.header || `${column.position}`) });
+    return menu(roles.map(one => [one, called(one)]), role, one => giveRole(table, column, one, all.length === 1), {
+      id: `role-${number}-${column.position}`,
+      class: ["", "none"].includes(role) ? "idle" : "",
+      style: `--letters: ${called(role).length}`,
+      "aria-label": w.roleOf(column.header || `${column.position}`),
+    });
   };
   const view = h("div", { class: "table" },
     h("h3", { id: `table-${number}` }, table.file),

@@ -6,8 +6,31 @@ const PIECE = 4 << 20;
 /** So many pieces are kept: a workbook is read at several places in turn. */
 const KEPT = 3;
 
+/** Small files are kept whole, up to so many bytes in all: a folder may have thousands, and each is read several times. */
+const SMALL = 48 << 20;
+
 /** Milliseconds between two reports of progress. */
 const PAUSE = 100;
+
+/**
+ * Where WebAssembly can wait for a promise, every piece is read into one of a few buffers. Elsewhere each takes new memory, which piles up
+ * to some hundred megabytes before the browser collects it.
+ * @type {{ Suspending?: new (call: Function) => Function, promising?: <Call>(call: Call) => Call }}
+ */
+const { Suspending, promising } = /** @type {object} */ (WebAssembly);
+
+/** @param {Blob} blob @param {ArrayBufferLike} buffer It is used up; the bytes that come back lie in its memory. */
+async function streamed(blob, buffer) {
+  const reader = blob.stream().getReader({ mode: "byob" });
+  let filled = 0;
+  while (filled < blob.size) {
+    const { value, done } = await reader.read(new Uint8Array(buffer, filled));
+    if (done) throw new Error("the file ends early");
+    [buffer, filled] = [value.buffer, filled + value.length];
+  }
+  await reader.cancel();
+  return new Uint8Array(buffer, 0, filled);
+}
 
 /** One request, with the files that it reads and makes. */
 class Job {
@@ -18,6 +41,9 @@ class Job {
     this.total = [...files.values()].reduce((sum, { blob }) => sum + blob.size, 0);
     /** @type {{ file: number, start: number, bytes: Uint8Array }[]} */
     this.pieces = [];
+    /** @type {Map<number, Uint8Array>} */
+    this.small = new Map();
+    this.room = SMALL;
     /** @type {Map<number, number>} How far each file is read. */
     this.reached = new Map();
     this.done = 0;
@@ -31,36 +57,49 @@ class Job {
     this.unreadable = "";
   }
 
-  /** @param {number} file @param {number} offset @param {Uint8Array} into */
+  /** How many bytes were read, or -1. @param {number} file @param {number} offset @param {Uint8Array} into @returns {number | Promise<number>} */
   read(file, offset, into) {
     const start = offset - offset % PIECE;
     const { name, blob } = /** @type {Member} */ (this.files.get(file));
-    try {
-      const piece = this.pieces.find(one => one.file === file && one.start === start) ?? this.load(file, blob, start);
-      const bytes = piece.bytes.subarray(offset - start, offset - start + into.length);
-      into.set(bytes);
-      return bytes.length;
-    } catch {
+    /** @param {Uint8Array} bytes */
+    const give = bytes => {
+      const wanted = bytes.subarray(offset - start, offset - start + into.length);
+      into.set(wanted);
+      return wanted.length;
+    };
+    const kept = this.small.get(file) ?? this.pieces.find(one => one.file === file && one.start === start)?.bytes;
+    if (kept) return give(kept);
+    const fail = () => {
       this.unreadable = name;
       return -1;
+    };
+    const slice = blob.slice(start, start + PIECE);
+    const isSmall = blob.size <= Math.min(PIECE, this.room);
+    /** @param {Uint8Array} bytes */
+    const keep = bytes => {
+      if (isSmall) this.small.set(file, bytes);
+      else this.pieces.push({ file, start, bytes });
+      this.advance(file, start + bytes.length);
+      return give(bytes);
+    };
+    if (isSmall) this.room -= blob.size;
+    const oldest = !isSmall && this.pieces.length === KEPT ? this.pieces.shift() : undefined;
+    if (Suspending && !isSmall) return streamed(slice, oldest?.bytes.buffer ?? new ArrayBuffer(PIECE)).then(keep, fail);
+    try {
+      return keep(new Uint8Array(new FileReaderSync().readAsArrayBuffer(slice)));
+    } catch {
+      return fail();
     }
   }
 
-  /** @param {number} file @param {Blob} blob @param {number} start */
-  load(file, blob, start) {
-    // Left to the garbage collector, the pieces of a large file would pile up to hundreds of megabytes.
-    /** @type {ArrayBufferLike & { transfer?: (length: number) => void } | undefined} */
-    const oldest = this.pieces.length === KEPT ? this.pieces.shift()?.bytes.buffer : undefined;
-    oldest?.transfer?.(0);
-    const piece = { file, start, bytes: new Uint8Array(new FileReaderSync().readAsArrayBuffer(blob.slice(start, start + PIECE))) };
-    this.pieces.push(piece);
-    this.done += start + piece.bytes.length - (this.reached.get(file) ?? 0);
-    this.reached.set(file, start + piece.bytes.length);
+  /** @param {number} file @param {number} end */
+  advance(file, end) {
+    this.done += end - (this.reached.get(file) ?? 0);
+    this.reached.set(file, end);
     if (performance.now() - this.toldAt > PAUSE) {
       this.toldAt = performance.now();
       postMessage({ progress: this.done / this.total });
     }
-    return piece;
   }
 }
 
@@ -89,7 +128,7 @@ const readFile = (file, offset, at, length) => job.read(file, Number(offset), by
 /** @param {WebAssembly.Module} module */
 async function instantiate(module) {
   /** @type {WebAssembly.Imports} */
-  const imports = { worker: { ...EXCHANGES, read_file: readFile } };
+  const imports = { worker: { ...EXCHANGES, read_file: Suspending ? new Suspending(readFile) : readFile } };
   // Libraries link to the clock and to chance. A count uses neither, and gets neither.
   for (const { module: from, name } of WebAssembly.Module.imports(module)) {
     (imports[from] ??= {})[name] ??= () => { throw new Error(`${name} is not provided`); };
@@ -103,7 +142,7 @@ onmessage = async (/** @type {MessageEvent<ToWorker>} */ { data }) => {
   let reply = { made: [], opened: [] };
   try {
     program ??= await instantiate(data.module);
-    program.serve(job.request.length);
+    await (promising?.(program.serve) ?? program.serve)(job.request.length);
     if (job.unreadable) reply.stop = { why: "unreadable", detail: job.unreadable };
     else reply = { ...JSON.parse(job.reply), made: job.made, opened: [...job.reached.keys()] };
   } catch (error) {

@@ -67,6 +67,7 @@ export const kk = {
   },
   allColumns: number => `Барлық ${kazakh(number, "бағанды")} көрсету`,
   paperTitle: "Бюллетень және дауыстар",
+  constituency: number => `№ ${number} округ`,
   allPapers: number => `Барлық ${kazakh(number, "округті")} көрсету`,
   looseEndsTitle: "Ескерілмегені",
   place: (file, line) => `${file}, ${line}-жол`,
@@ -118,7 +119,7 @@ export const kk = {
   compareDigest: "Тексеру нәтижені кім жасағанын көрсетпейді. Оның SHA-256 мәнін комиссия жариялаған мәнмен салыстырыңыз.",
   anotherKind: "Бұл — аудиттің немесе Парламенттегі дауыс берудің нәтижесі. Бет тек сайлауды тексереді; saylau verify пәрменін қолданыңыз.",
 
-  work: { starting: "Іске қосылуда…", counting: "Саналып жатыр…", verifying: "Тексеріліп жатыр…", packing: "Файл дайындалуда…", unpacking: "Мұрағат ашылуда…" },
+  work: { starting: "Іске қосылуда…", counting: "Саналып жатыр…", verifying: "Тексеріліп жатыр…", packing: "Файл дайындалуда…", listing: "Файлдар ашылуда…", unpacking: "Мұрағат ашылуда…" },
   cancel: "Тоқтату",
   tryAgain: "Қайталау",
   stops: {

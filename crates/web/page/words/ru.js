@@ -70,6 +70,7 @@ export const ru = {
   },
   allColumns: number => `Показать ${russian(number, "столбец", "столбца", "столбцов")}`,
   paperTitle: "Бюллетень и голоса",
+  constituency: number => `Округ № ${number}`,
   allPapers: number => `Показать ${russian(number, "округ", "округа", "округов")}`,
   looseEndsTitle: "Что не учтено",
   place: (file, line) => `${file}, строка ${line}`,
@@ -121,7 +122,7 @@ export const ru = {
   compareDigest: "Проверка не показывает, кто составил результат. Сравните его SHA-256 с тем, который опубликовала комиссия.",
   anotherKind: "Это результат аудита или голосования в Парламенте. Страница проверяет только выборы; воспользуйтесь командой saylau verify.",
 
-  work: { starting: "Запуск…", counting: "Идёт подсчёт…", verifying: "Идёт проверка…", packing: "Готовится файл…", unpacking: "Распаковка…" },
+  work: { starting: "Запуск…", counting: "Идёт подсчёт…", verifying: "Идёт проверка…", packing: "Готовится файл…", listing: "Открываются файлы…", unpacking: "Распаковка…" },
   cancel: "Прервать",
   tryAgain: "Повторить",
   stops: {
