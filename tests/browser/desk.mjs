@@ -330,7 +330,7 @@ try {
   says(await inTheHall("Итоги подведены"), "Считается избранным кандидат: Д. Досова", "Их избиратели (400) могли бы изменить исход.");
   expect(hall.heard.messages.length === 0, `the console of the hall says ${hall.heard.messages}`);
   let page = await result(chair);
-  for (const said of ["Учтено участков: 11 из 12", "без участков: 012 (избирателей: 400)", "А. Ахметов"]) expect(page.includes(said), `the public page says ${said}: ${page.slice(0, 2000)}`);
+  for (const said of ["Учтено 11 из 12 участков", "без следующих: 012 (400 избирателей)", "А. Ахметов"]) expect(page.includes(said), `the public page says ${said}: ${page.slice(0, 2000)}`);
   expect(!page.includes("всех участков"), "the public page does not say that all are in");
   // One signs in the browser with the file of her key, and one in a terminal.
   await chair.choose("#key-file", join(COMMISSION, "keys", "aigul"));
@@ -371,7 +371,7 @@ try {
   await chair.press("Завершение");
   await chair.press("Подвести итоги");
   page = await result(chair);
-  expect(page.includes("Эти итоги заменяют прежние") && page.includes("Учтено участков: 11 из 12"), "the second page says what it is");
+  expect(page.includes("Эти итоги заменяют прежние") && page.includes("Учтено 11 из 12 участков"), "the second page says what it is");
   await sign(chair, ["aigul", "elena"]);
   await chair.press("Протокол для подписи");
   await chair.picture("protocol");

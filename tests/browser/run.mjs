@@ -120,8 +120,8 @@ const GROUPS = {
         ru: ["Выборы депутатов Мажилиса", "Избрано 55 депутатов.", "Судьбу 22 мандатов решит второй тур.", "28 Unity", "25 Steppe"],
       }],
       senate: [[`${examples}/senate/ballots.csv`, "--date", "1999-09-17", "--voters", `${examples}/senate/electors.csv`], {
-        en: ["Election of the Senate", "Abenov is elected senator for Akmola.", "No quorum: Aktobe."],
-        ru: ["Выборы депутатов Сената", "Abenov становится депутатом Сената", "Нет кворума: Aktobe."],
+        en: ["Election of the Senate", "Abenov is elected senator for Akmola.", "Aktobe has no quorum."],
+        ru: ["Выборы депутатов Сената", "Abenov становится депутатом Сената", "Aktobe: кворума нет."],
       }],
       referendum: [[file("referendum.csv", "answer", [["yes", 420], ["no", 180]]), "--date", "2004-09-19", "--voters", "1000"], {
         en: ["Referendum", "The decision is adopted.", "60.00%", "600 of 1,000 voters took part, 501 needed.", "yes", "70.00%", "no", "30.00%"],
@@ -229,7 +229,7 @@ const GROUPS = {
     }
     // A tile leads to the stations of its region.
     const found = `${NOW}.querySelector('.explorer [role=status]').textContent`;
-    const said = (count, shown) => `Stations found: ${String(count).replace(/\B(?=(\d{3})+$)/g, ",")}. Shown: ${shown}.`;
+    const said = (count, shown) => `Showing ${shown} of ${String(count).replace(/\B(?=(\d{3})+$)/g, ",")}.`;
     await page.value(`${NOW}.querySelector('.tiles a[href$=KAR]').click()`);
     const inRegion = stations.filter(row => row.region === "KAR");
     expect(await until(page, `${NOW}.querySelector('.explorer [role=status]') && ${found} === ${JSON.stringify(said(inRegion.length, 8))}`), "the stations of a region");

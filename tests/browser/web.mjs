@@ -51,6 +51,8 @@ async function download(button) {
   const downloadPath = mkdtempSync(join(work, "saved-"));
   await page.browser.send("Browser.setDownloadBehavior", { behavior: "allow", downloadPath });
   await page.click(button);
+  await page.idle();
+  assert.equal(await page.text("#trouble"), "");
   const archive = join(downloadPath, await eventually(() => readdirSync(downloadPath).find(name => name.endsWith(".zip")), "the download"));
   execFileSync("unzip", ["-q", archive, "-d", downloadPath]);
   return { archive, folder: archive.replace(/\.zip$/, "") };
@@ -189,6 +191,18 @@ test("a tie waits for the lot, which does not hold for other files", async () =>
   assert.equal(command.match(/--lot/g).length, 1);
   await page.add(tie);
   assert.ok(await page.has(".question") && await page.has(".notice"));
+});
+
+test("a finding is accepted with a reason, beside a commission as the page shows it", async () => {
+  await page.add(file("off.csv", "station,in_boxes,invalid,Ash,Elm\n1,100,0,60,40\n2,100,0,70,30\n3,100,0,55,45\n4,101,0,52,48\n"));
+  await page.fill(PRESIDENT);
+  await page.add(file("members.csv", await page.text(".samples > :nth-child(3) pre")));
+  await page.set("#use-1", "commission");
+  await page.idle();
+  assert.equal(await page.has("#save-result"), false);
+  await page.set(".question input", "One ballot wasn't found");
+  await answer("--accept");
+  assert.equal((await sameAsTheCommand()).record.acceptances[0].reason, "One ballot wasn't found");
 });
 
 test("a folder is counted, and its downloaded election goes on with a runoff", async () => {

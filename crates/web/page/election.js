@@ -52,6 +52,11 @@ export const contestedUse = () => ONE_FILE.find(use => used(use).length > 1);
 /** @param {string} name */
 export const chosenValue = name => election.choices.flatMap(({ options }) => options).findLast(([other]) => other === name)?.[1];
 
+/** A later value of an option takes the place of the answer that gave it alone. @param {string} name */
+export function withdraw(name) {
+  if (!REPEATED.includes(name)) election.choices = election.choices.filter(({ options }) => options.length > 1 || options[0][0] !== name);
+}
+
 /** What was answered about other files does not hold for these. @param {string[]} uses The uses whose files have changed. */
 export function forgetAnswers(uses) {
   const isAcceptance = (/** @type {Choice} */ { options }) => options.some(([name]) => name === "accept");

@@ -5,6 +5,13 @@ import { USES, election, fieldNames, used } from "./election.js";
 import { EXAMPLES, addFiles, begin, setField, setUse, state } from "./state.js";
 import { labelOf, size, words } from "./words.js";
 
+/** The first lines of the tables that can be added. */
+const SHAPES = {
+  voters: "station,voters\n101,1900\n102,1750",
+  candidates: "name\nAkhmetov\nBerikova",
+  commission: "name,role\nA. Abenova,chairperson\nD. Dosanova,secretary\nE. Ermekov,member",
+};
+
 /** Opens the browser's dialog. @param {string} use @param {boolean} isFolder */
 export function pick(use, isFolder = false) {
   const input = h("input", { id: "picker", type: "file", multiple: true, webkitdirectory: isFolder, hidden: true });
@@ -68,6 +75,8 @@ export function showFiles() {
       hasItems && h("p", { class: "row aside" },
         !isVerifying && additions.map(use => button(`+ ${labelOf(w.uses, use)}`, () => pick(use), { id: `add-${use}`, class: "quiet" })),
         button(w.startOver, () => begin(), { id: "start-over", class: "quiet last" })),
+      hasItems && !isVerifying && h("details", { id: "samples" }, h("summary", {}, w.samplesTitle), h("div", { class: "samples" },
+        Object.entries(SHAPES).map(([use, rows]) => h("div", {}, h("h3", {}, labelOf(w.uses, use)), h("pre", {}, rows))))),
       hasItems && !isVerifying && h("div", { class: "fields" },
         fieldNames().map(name => h("label", {}, h("span", {}, labelOf(w.fields, name)), control(name))))));
 }

@@ -13,7 +13,6 @@ function adopt(frame) {
   const inner = /** @type {Window} */ (frame.contentWindow);
   const root = inner.document.documentElement;
   root.querySelectorAll(".top").forEach(top => /** @type {HTMLElement} */ (top).style.setProperty("display", "none"));
-  root.style.overflowY = "hidden";
   root.dataset.language = language();
   inner.dispatchEvent(new Event("hashchange"));
   new ResizeObserver(() => requestAnimationFrame(() => { frame.style.height = `${root.offsetHeight}px`; })).observe(root);
@@ -52,7 +51,7 @@ async function showSheet(name, prints = false) {
   // The election may have changed meanwhile.
   if (!srcdoc || !sheet.isConnected) return;
   for (const one of ["report", "protocol"]) byId(`show-${one}`).setAttribute("aria-pressed", `${one === name}`);
-  const frame = h("iframe", { id: "frame", title: words()[name], srcdoc });
+  const frame = h("iframe", { id: "frame", title: words()[name], scrolling: "no", srcdoc });
   frame.addEventListener("load", () => {
     adopt(frame);
     if (prints) frame.contentWindow?.print();

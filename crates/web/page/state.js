@@ -1,7 +1,7 @@
 // What the page knows, and every way in which that changes. Each change counts again, and takes the former result away at once.
 import { ask, cancel, embedded } from "./counter.js";
 import { holds, itemsOf } from "./dropped.js";
-import { USES, command, contestedUse, election, fieldNames, filesOf, forgetAnswers, lackingFields, numberOf, sent, sentFile, storedElection, used } from "./election.js";
+import { USES, command, contestedUse, election, fieldNames, filesOf, forgetAnswers, lackingFields, numberOf, sent, sentFile, storedElection, used, withdraw } from "./election.js";
 import { words } from "./words.js";
 
 /** @typedef {"starting" | "listing" | "counting" | "verifying" | "packing" | "unpacking"} Work */
@@ -128,6 +128,7 @@ export function setField(name, value) {
   if ((election.fields[name] ?? "") === value) return;
   const before = fieldNames().join();
   election.fields[name] = value;
+  withdraw(name);
   if (name === "rule") delete election.fields.method;
   // A field that is filled anew would lose what is being typed into it.
   if (name === "rule" || fieldNames().join() !== before) tell("files");
@@ -143,6 +144,7 @@ export function choose(added, isDropped = () => false) {
     /** @type {Setting[]} */
     const rest = [];
     for (const [name, value] of options) {
+      withdraw(name);
       if (USES.includes(name) && election.items.some(item => item.name === value)) {
         for (const item of election.items.filter(one => one.name === value)) item.use = name;
       } else if (fieldNames().includes(name)) election.fields[name] = value;

@@ -98,12 +98,12 @@ impl<'r> Round<'r> {
         let (ballots, spoilt) = (self.ballots(), self.count.account(Account::Invalid));
         let votes = self.count.votes_cast().ok().filter(|_| ballots.is_none());
         let of_all = spoilt.filter(|spoilt| *spoilt > 0 && ballots == Some(self.whole()));
-        let voters = if self.contest.kind == ContestKind::Senate { "text-electors" } else { "text-voters" };
+        let entitled = if self.contest.kind == ContestKind::Senate { "text-electors" } else { "text-voters" };
         [
             ("text-votes", [self.number(votes), String::new()]),
             ("text-spoilt", [self.number(spoilt), self.share(of_all)]),
             ("text-ballots", [self.number(ballots), String::new()]),
-            (voters, [self.number(self.count.account(Account::OnList)), String::new()]),
+            (entitled, [self.number(self.count.account(Account::OnList)), String::new()]),
             ("column-turnout", [String::new(), self.turnout().unwrap_or_default()]),
         ]
     }
@@ -119,20 +119,23 @@ impl<'r> Round<'r> {
                 words.plain("mark-elected")
             }
             Outcome::Runoff { between } if between.contains(id) && !is_alone => words.plain("mark-runoff"),
-            outcome @ Outcome::Seats { .. } => match contest::seats_of(outcome, id).filter(|list| list.seats > 0) {
-                Some(list) => {
-                    let seats = words.say("text-seats", &Values::default().number("seats", list.taken(), words));
-                    if list.vacant > 0 { format!("{seats}, {}", contest::vacant(list, words)) } else { seats }
-                }
-                None => {
-                    let lacks = self.least().zip(self.votes(id)).and_then(|(least, votes)| least.checked_sub(votes));
-                    let near = lacks.filter(|lacks| (1..=self.whole() / 100).contains(lacks));
-                    near.map(|votes| words.say("mark-short", &Values::default().number("votes", votes, words)))
-                        .unwrap_or_default()
-                }
-            },
+            Outcome::Seats { .. } => self.seats(id).or_else(|| self.just_below(id)).unwrap_or_default(),
             _ => String::new(),
         }
+    }
+
+    /// The seats of a list that has any.
+    fn seats(&self, id: &Id) -> Option<String> {
+        let list = contest::seats_of(&self.of.outcome, id).filter(|list| list.seats > 0)?;
+        let seats = self.words.say("text-seats", &Values::default().number("seats", list.taken(), self.words));
+        Some(if list.vacant > 0 { format!("{seats}, {}", contest::vacant(list, self.words)) } else { seats })
+    }
+
+    /// How many votes a list lacks that misses the threshold by at most one per cent of all.
+    fn just_below(&self, id: &Id) -> Option<String> {
+        let lacks =
+            self.least()?.checked_sub(self.votes(id)?).filter(|lacks| (1..=self.whole() / 100).contains(lacks))?;
+        Some(self.words.say("mark-short", &Values::default().number("votes", lacks, self.words)))
     }
 
     /// What the table needs said: the quorum, the votes that it takes, and what the percentages are of where that is not the last row.

@@ -19,6 +19,7 @@ export const en = {
   pickFiles: "Choose files",
   pickFolder: "Choose a folder",
   examples: "Or try a made-up election:",
+  samplesTitle: "What these tables look like",
   startOver: "Start over",
   files: (/** @type {number} */ number) => english(number, "file", "files"),
   aResult: "A result to verify",

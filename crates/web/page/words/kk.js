@@ -20,6 +20,7 @@ export const kk = {
   pickFiles: "Файл таңдау",
   pickFolder: "Қалта таңдау",
   examples: "Немесе оқу мысалын ашыңыз:",
+  samplesTitle: "Бұл кестелердің үлгісі",
   startOver: "Басынан бастау",
   files: number => kazakh(number, "файл"),
   aResult: "Тексерілетін нәтиже",

@@ -23,6 +23,7 @@ export const ru = {
   pickFiles: "Выбрать файлы",
   pickFolder: "Выбрать папку",
   examples: "Или откройте учебный пример:",
+  samplesTitle: "Как выглядят эти таблицы",
   startOver: "Начать заново",
   files: number => russian(number, "файл", "файла", "файлов"),
   aResult: "Результат для проверки",
