@@ -202,7 +202,7 @@ test("a finding is accepted with a reason, beside a commission as the page shows
   assert.equal(await page.has("#save-result"), false);
   await page.set(".question input", "One ballot wasn't found");
   await answer("--accept");
-  assert.equal((await sameAsTheCommand()).record.acceptances[0].reason, "One ballot wasn't found");
+  assert.equal((await sameAsTheCommand()).record.acceptances[0].reason.en, "One ballot wasn't found");
 });
 
 test("a folder is counted, and its downloaded election goes on with a runoff", async () => {

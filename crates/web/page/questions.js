@@ -27,7 +27,11 @@ function meaningOf([name, value]) {
 }
 
 /** @param {Choice} choice */
-const labelOfChoice = ({ options, meaning }) => meaning?.[language()] ? sentence(meaning[language()]) : options.map(meaningOf).join("; ");
+function labelOfChoice({ options, meaning }) {
+  // The program's words for this one lead into a command, and make no button.
+  if (options[0][0] === "accept") return words().accepts;
+  return meaning?.[language()] ? sentence(meaning[language()]) : options.map(meaningOf).join("; ");
+}
 
 /** @param {Choice} choice @param {() => unknown} [click] Without one it sends its form. */
 const answerButton = (choice, click) =>

@@ -80,6 +80,7 @@ export const en = {
   ignoresColumn: (/** @type {string} */ column) => `Ignore column ${column}`,
   skips: (/** @type {string} */ column, /** @type {string} */ value) => `Leave out rows with “${value}” under “${column}”`,
   keeps: (/** @type {string} */ column, /** @type {string} */ value) => `Count only rows with “${value}” under “${column}”`,
+  accepts: "The commission accepts all findings of this kind",
   choicesTitle: "Your answers",
   undo: "Undo",
   inWords: "The reading in words",

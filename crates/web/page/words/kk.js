@@ -43,7 +43,7 @@ export const kk = {
     "commission-name": "Комиссия атауы (міндетті емес)",
   },
   kinds: {
-    president: "Президент", majilis: "Мәжіліс", "majilis-list": "Мәжіліс: тек партиялық тізімдер", "kurultai-list": "Құрылтай",
+    president: "Президент", majilis: "Мәжіліс", "majilis-list": "Мәжіліс: тек тізімдер", "kurultai-list": "Құрылтай",
     "majilis-constituency": "Мәжіліс: тек округтер", senate: "Сенат", maslikhat: "Мәслихат", referendum: "Референдум", custom: "Басқа, өз ережеңізбен",
   },
   rules: {
@@ -81,6 +81,7 @@ export const kk = {
   ignoresColumn: column => `«${column}» бағанын ескермеу`,
   skips: (column, value) => `«${column}» бағанында «${value}» тұрған жолдарды санамау`,
   keeps: (column, value) => `Тек «${column}» бағанында «${value}» тұрған жолдарды санау`,
+  accepts: "Комиссия осы түрдегі барлық ескертпені қабылдайды",
   choicesTitle: "Сіздің жауаптарыңыз",
   undo: "Болдырмау",
   inWords: "Файлдардың қалай оқылғаны туралы толығырақ",

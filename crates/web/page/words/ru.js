@@ -46,7 +46,7 @@ export const ru = {
     "commission-name": "Название комиссии (необязательно)",
   },
   kinds: {
-    president: "Президент", majilis: "Мажилис", "majilis-list": "Мажилис: только партийные списки", "kurultai-list": "Курултай",
+    president: "Президент", majilis: "Мажилис", "majilis-list": "Мажилис: только списки", "kurultai-list": "Курултай",
     "majilis-constituency": "Мажилис: только округа", senate: "Сенат", maslikhat: "Маслихат", referendum: "Референдум", custom: "Другие, по своему правилу",
   },
   rules: {
@@ -84,6 +84,7 @@ export const ru = {
   ignoresColumn: column => `Не учитывать столбец ${column}`,
   skips: (column, value) => `Исключить строки, где в столбце «${column}» стоит «${value}»`,
   keeps: (column, value) => `Считать только строки, где в столбце «${column}» стоит «${value}»`,
+  accepts: "Комиссия принимает все замечания этого вида",
   choicesTitle: "Ваши ответы",
   undo: "Отменить",
   inWords: "Подробнее о том, как прочитаны файлы",
