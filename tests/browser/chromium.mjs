@@ -8,9 +8,9 @@ const FLAGS = ["--headless", ...(process.getuid?.() === 0 ? ["--no-sandbox"] : [
   "--disable-component-update", "--disable-sync", "--disable-extensions", "--hide-scrollbars", "--remote-debugging-pipe"];
 
 /** A browser; `page()` opens a page in it. */
-export async function open(program) {
+export async function open(program, flags = []) {
   const profile = mkdtempSync(join(tmpdir(), "saylau-browser-"));
-  const child = spawn(program, [...FLAGS, `--user-data-dir=${profile}`, "about:blank"], { stdio: ["ignore", "ignore", "ignore", "pipe", "pipe"] });
+  const child = spawn(program, [...FLAGS, ...flags, `--user-data-dir=${profile}`, "about:blank"], { stdio: ["ignore", "ignore", "ignore", "pipe", "pipe"] });
   const failed = new Promise((_, reject) => {
     child.on("error", error => reject(new Error(`${program} does not start (${error.message}); name another with CHROMIUM=...`)));
     child.on("exit", code => reject(new Error(`${program} ended with ${code}`)));

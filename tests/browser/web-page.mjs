@@ -8,7 +8,7 @@ export const ROOT = join(dirname(fileURLToPath(import.meta.url)), "../..");
 const PAGE = resolve(process.env.PAGE ?? join(ROOT, "target/web/saylau.html"));
 
 /** Milliseconds that anything may take on a busy machine. */
-const PATIENCE = 60_000;
+const PATIENCE = 120_000;
 
 /** @template T @param {() => T | Promise<T>} look @param {string} what @returns {Promise<T>} */
 export async function eventually(look, what) {
@@ -21,7 +21,7 @@ export async function eventually(look, what) {
 
 export async function openPage() {
   if (!existsSync(PAGE)) throw new Error(`there is no ${PAGE}: build it with crates/web/build, or name it with PAGE=...`);
-  const browser = await open(process.env.CHROMIUM ?? "chromium");
+  const browser = await open(process.env.CHROMIUM ?? "chromium", ["--js-flags=--expose-gc"]);
   const tab = await browser.page();
   await tab.ask("Network.emulateNetworkConditions", { offline: true, latency: 0, downloadThroughput: 0, uploadThroughput: 0 });
   await tab.size(1200, 900);

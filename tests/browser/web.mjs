@@ -280,15 +280,21 @@ test("a large file is read in pieces, and its count can be cancelled", async () 
   assert.deepEqual(await votes(), ["Ash 900,000", "Elm 600,000"]);
 });
 
-test("a browser whose WebAssembly cannot wait for a promise reads the same", async () => {
-  const { identifier } = await page.ask("Page.addScriptToEvaluateOnNewDocument", { source: `URL.createObjectURL = (create => blob => create(
-    blob.type === "text/javascript" ? new Blob(["delete WebAssembly.Suspending; delete WebAssembly.promising;", blob]) : blob))(URL.createObjectURL)` });
-  await page.begin();
-  await page.ask("Page.removeScriptToEvaluateOnNewDocument", { identifier });
-  await page.add(manyBallots(400_000));
-  await page.fill(PRESIDENT);
-  await sameAsTheCommand();
-});
+for (const [browser, prelude] of [
+  ["whose WebAssembly cannot wait for a promise", "delete WebAssembly.Suspending; delete WebAssembly.promising;"],
+  ["that collects garbage while a file is read", "setInterval(gc, 10);"],
+]) {
+  test(`a browser ${browser} counts the same`, async () => {
+    const source = `${prelude} URL.createObjectURL = (create => blob =>
+      create(blob.type === "text/javascript" ? new Blob([${JSON.stringify(prelude)}, blob]) : blob))(URL.createObjectURL)`;
+    const { identifier } = await page.ask("Page.addScriptToEvaluateOnNewDocument", { source });
+    await page.begin();
+    await page.ask("Page.removeScriptToEvaluateOnNewDocument", { identifier });
+    await page.add(manyBallots(400_000));
+    await page.fill(PRESIDENT);
+    await sameAsTheCommand();
+  });
+}
 
 test("a crash in the middle of a count is told, and the next count works", async () => {
   // The worker is asked to count a file that it is not given.

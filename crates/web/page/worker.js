@@ -19,9 +19,13 @@ const PAUSE = 100;
  */
 const { Suspending, promising } = /** @type {object} */ (WebAssembly);
 
+/** Chromium collects a stream that nothing refers to even while it is read, and then the read never ends. @type {Set<object>} */
+const inUse = new Set();
+
 /** @param {Blob} blob @param {ArrayBufferLike} buffer It is used up; the bytes that come back lie in its memory. */
 async function streamed(blob, buffer) {
   const reader = blob.stream().getReader({ mode: "byob" });
+  inUse.add(reader);
   let filled = 0;
   while (filled < blob.size) {
     const { value, done } = await reader.read(new Uint8Array(buffer, filled));
@@ -29,6 +33,7 @@ async function streamed(blob, buffer) {
     [buffer, filled] = [value.buffer, filled + value.length];
   }
   await reader.cancel();
+  inUse.delete(reader);
   return new Uint8Array(buffer, 0, filled);
 }
 
