@@ -193,6 +193,32 @@ test("a tie waits for the lot, which does not hold for other files", async () =>
   assert.ok(await page.has(".question") && await page.has(".notice"));
 });
 
+test("a rule of one's own, a spelling set right, a provisional count, and two names drawn at once", async () => {
+  await page.add(file("board.csv", "candidate,votes\nAsh,47\nOak,3\nElm,47\nPine,5\nFir,47\n"));
+  await page.fill({ kind: "custom", rule: "plurality", seats: "2", date: "2024-06-09" });
+  await page.set("#option-name", "same");
+  await page.set("#option-value", "Pine=Oak");
+  await page.click("#option-apply");
+  await page.click("#provisional");
+  assert.equal((await sameAsTheCommand()).record.provisional, true);
+  assert.ok((await votes()).includes("Oak 8"));
+  await page.click(".choices li:last-child button");
+  await page.idle();
+  for (const name of [3, 1]) await page.click(`.tick:nth-child(${name}) input`);
+  await page.click(".question .main");
+  const { record, outcomes } = await sameAsTheCommand();
+  assert.equal(record.provisional, false);
+  assert.match(outcomes[0].elected.toSorted().join(), /^ash,fir$/i);
+});
+
+test("of two tables of voters neither is taken", async () => {
+  await page.add(file("votes.csv", "candidate,votes\nAsh,210\nElm,130\n"), file("a.csv", "voters\n400\n"), file("b.csv", "voters\n900\n"));
+  await page.fill(PRESIDENT);
+  for (const row of [1, 2]) await page.set(`#use-${row}`, "voters");
+  await page.idle();
+  assert.deepEqual([await page.has("#reading .bad"), await page.has("#save-result")], [true, false]);
+});
+
 test("a finding is accepted with a reason, beside a commission as the page shows it", async () => {
   await page.add(file("off.csv", "station,in_boxes,invalid,Ash,Elm\n1,100,0,60,40\n2,100,0,70,30\n3,100,0,55,45\n4,101,0,52,48\n"));
   await page.fill(PRESIDENT);
