@@ -39,3 +39,11 @@ mod signatures;
 mod strangers;
 mod totals;
 mod vote_record;
+
+impl program::Run {
+    /// Both streams, with one space where a table has several.
+    fn said(&self) -> String {
+        let line = |line: &str| line.split(' ').filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
+        self.stderr.lines().chain(self.stdout.lines()).map(line).collect::<Vec<_>>().join("\n")
+    }
+}

@@ -22,14 +22,6 @@ pub fn saylau<A: AsRef<OsStr>>(arguments: impl IntoIterator<Item = A>) -> Run {
     Run::from(output)
 }
 
-impl Run {
-    /// Both streams, with one space where a table has several.
-    pub fn said(&self) -> String {
-        let line = |line: &str| line.split(' ').filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
-        self.stderr.lines().chain(self.stdout.lines()).map(line).collect::<Vec<_>>().join("\n")
-    }
-}
-
 impl From<Output> for Run {
     fn from(output: Output) -> Self {
         Self {
