@@ -96,8 +96,11 @@ fn two_results_of_an_election_are_compared() {
     assert!(same.stdout.ends_with("No differences.\n"), "{}", same.stdout);
     let run = saylau([Path::new("diff"), &before, &after]);
     assert_eq!(run.code, Some(1));
-    for line in ["- Seats: Party A — 6; Party B — 4.", "+ Seats: Party A — 5; Party B — 5.", "Party A: 190 → 158 (−32)"]
-    {
+    for line in [
+        "- The seats go to Party A (6) and Party B (4).",
+        "+ The seats go to Party A (5) and Party B (5).",
+        "Party A: 190 → 158 (−32)",
+    ] {
         assert!(run.stdout.replace('\u{a0}', " ").contains(line), "{line}: {}", run.stdout);
     }
     let json = saylau([Path::new("diff"), &before, &after, Path::new("--json")]);

@@ -182,7 +182,7 @@ fn a_result_of_a_later_version_is_told_from_one_that_was_altered() {
     // As long as it says nothing that this version does not know, all of it can be checked.
     change("saylau 0.1.0", "saylau 99.0.0");
     let run = verify(&result, &[]);
-    assert!(run.code == Some(0) && run.stdout.starts_with("Otan wins 7"), "{}{}", run.stdout, run.stderr);
+    assert!(run.code == Some(0) && run.stdout.contains("\nOtan wins 7"), "{}{}", run.stdout, run.stderr);
     change("\"provisional\":false", "\"provisional\":false,\"recounts\":[]");
     let result = result.to_str().unwrap();
     for arguments in [&["verify", result][..], &["diff", result, result], &["export", result, "--out", "export"]] {

@@ -207,6 +207,14 @@ fn the_protocol_has_voters_turnout_votes_and_decision_and_nothing_that_cannot_be
 }
 
 #[test]
+fn why_a_protocol_is_not_printed_is_said_in_one_language() {
+    let desk = with_example("president");
+    desk.said(PRESIDENT);
+    let refused = desk.save("out/notes.txt", "").run("protocol out --lang ru", &[]).stderr;
+    assert!(refused.contains("notes.txt") && !refused.contains("expected"), "{refused}");
+}
+
+#[test]
 fn the_short_help_of_certify_fits_a_screen_and_the_long_one_has_every_option() {
     let desk = Desk::new();
     let short = desk.said("certify -h");

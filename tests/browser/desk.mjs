@@ -275,10 +275,10 @@ try {
     expect(rest.includes(said), `no ${said}, or not in its place: ${text}`);
     return rest.slice(rest.indexOf(said) + said.length);
   }, text.replace(/\s+/g, " "));
-  const early = ["Округ № 3", "Подсчитано участков: 2 из 4", "Впереди Д. Досова, голосов: 139", "Не подсчитаны участки: 011, 012. Их избиратели (800) ещё могут изменить исход."];
+  const early = ["Округ № 3", "Подсчитано участков: 2 из 4", "Д. Досова лидирует: 139 голос", "Не подсчитаны участки: 011, 012. Их избиратели (800) ещё могут изменить исход."];
   await chair.press("Ход подсчёта");
   await chair.picture("count");
-  says(await chair.text(), "Округ № 1", "Подсчитано участков: 4 из 4", "А. Ахметов 250", "По нынешним числам: Считается избранным кандидат: А. Ахметов", ...early);
+  says(await chair.text(), "Округ № 1", "Подсчитано участков: 4 из 4", "А. Ахметов 250", "По нынешним числам: Считается избранным кандидат А. Ахметов", ...early);
   const hall = await chair.hall();
   /** What the hall shows, once it has come to say this by itself. */
   const inTheHall = async said => {
@@ -290,7 +290,7 @@ try {
     throw new Error(`the hall does not come to say ${said}: ${await hall.value("document.body.innerText")}`);
   };
   const nobodyIsElected = async () => expect(!/избран/i.test(await hall.value("document.body.innerText")), "nobody is elected in the hall before the result");
-  says(await inTheHall("Предварительные данные"), "Впереди А. Ахметов, голосов: 250", ...early);
+  says(await inTheHall("Предварительные данные"), "А. Ахметов лидирует: 250 голос", ...early);
   await nobodyIsElected();
   expect(await hall.value("document.querySelectorAll('a, button, input, summary').length") === 0, "the hall has nothing to click");
   expect(await hall.value("parseFloat(getComputedStyle(document.querySelector('td')).fontSize)") >= 32, "the figures in the hall are large");
@@ -305,7 +305,7 @@ try {
   await secretary.receive("11");
   await secretary.type("11");
   await typist.type("11");
-  const late = ["Округ № 3", "Подсчитано участков: 3 из 4", "Впереди Д. Досова, голосов: 210", "Не подсчитаны участки: 012. Их избиратели (400) ещё могут изменить исход."];
+  const late = ["Округ № 3", "Подсчитано участков: 3 из 4", "Д. Досова лидирует: 210 голос", "Не подсчитаны участки: 012. Их избиратели (400) ещё могут изменить исход."];
   await chair.until("3 из 4");
   says(await chair.text(), ...late);
   says(await inTheHall("3 из 4"), ...late);
@@ -327,7 +327,7 @@ try {
   await nobodyIsElected();
   await chair.press("Подвести итоги");
   await chair.picture("result");
-  says(await inTheHall("Итоги подведены"), "Считается избранным кандидат: Д. Досова", "Их избиратели (400) могли бы изменить исход.");
+  says(await inTheHall("Итоги подведены"), "Считается избранным кандидат Д. Досова", "Их избиратели (400) могли бы изменить исход.");
   expect(hall.heard.messages.length === 0, `the console of the hall says ${hall.heard.messages}`);
   let page = await result(chair);
   for (const said of ["Учтено 11 из 12 участков", "без следующих: 012 (400 избирателей)", "А. Ахметов"]) expect(page.includes(said), `the public page says ${said}: ${page.slice(0, 2000)}`);

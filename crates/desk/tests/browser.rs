@@ -86,14 +86,26 @@ impl Browser {
         write!(stream, "{head}Host: {host}\r\nCookie: {cookie}\r\nConnection: close\r\n\r\n{body}")?;
         let mut answer = Vec::new();
         stream.read_to_end(&mut answer)?;
-        let answer = String::from_utf8_lossy(&answer).into_owned();
-        let (head, body) = answer.split_once("\r\n\r\n").ok_or(io::ErrorKind::UnexpectedEof)?;
+        let end = answer.windows(4).position(|bytes| bytes == b"\r\n\r\n").ok_or(io::ErrorKind::UnexpectedEof)?;
+        let (head, body) = (String::from_utf8_lossy(&answer[..end]).into_owned(), &answer[end + 4..]);
+        let body = if head.contains("Transfer-Encoding: chunked") { without_chunks(body) } else { body.to_vec() };
         let status = head.split(' ').nth(1).unwrap().parse().unwrap();
-        let page = Page { status, head: head.to_owned(), body: body.to_owned() };
+        let page = Page { status, head, body: String::from_utf8_lossy(&body).into_owned() };
         let set = page.header("Set-Cookie").split(';').next().unwrap_or_default();
         if !set.is_empty() {
             self.cookie = format!("{}; {set}", self.cookie);
         }
         Ok(page)
     }
+}
+
+/// A long answer comes in chunks, each behind its length, and one may end in the middle of any word.
+fn without_chunks(mut rest: &[u8]) -> Vec<u8> {
+    let mut body = Vec::new();
+    while let Some(end) = rest.windows(2).position(|bytes| bytes == b"\r\n") {
+        let length = usize::from_str_radix(&String::from_utf8_lossy(&rest[..end]), 16).unwrap_or(0);
+        body.extend(rest.iter().skip(end + 2).take(length));
+        rest = rest.get(end + 2 + length + 2..).unwrap_or_default();
+    }
+    body
 }

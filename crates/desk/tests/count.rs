@@ -167,7 +167,7 @@ fn party_lists_of_a_maslikhat_and_several_seats_are_decided_beside_its_constitue
     counted(&mut both, "1", "maslikhat-2", &SOUND);
     counted(&mut both, "1", "custom", &[&with(&[("A", "50"), ("B", "9")])[..], &[("C", "40")]].concat());
     // The quota is 9.9 votes: A has 6 whole ones, B has 3 and the larger remainder.
-    says(&both[0].get("/count").body, &["Seats: A", "6", "B", "4", "Elected: A", "C"]);
+    says(&both[0].get("/count").body, &["The seats go to A", "6", "B", "4", "A and C are elected."]);
     let page = both[0].get("/stations");
     assert_eq!(both[0].send(&page, "/stations", &[("stations", "2; Club; 300; 1")]).status, 303);
     assert_eq!(both[0].get("/count").body.matches("Their voters (300) can still change").count(), 2);

@@ -80,11 +80,11 @@ fn a_missing_station_stands_beside_the_headline_and_many_are_decided_about_at_on
     assert!(unseen.body.contains("value=\"the bridge is gone\""), "the reason stays");
     assert_eq!(chair.send(&page, "/without", &[("all", "2"), ("reason", "the bridge is gone")]).status, 303);
     certifies(&mut chair);
-    let said = "1 of 3 stations are counted. By decision of the commission the result is without 002 (2,500 voters), 003 (900 voters).";
+    let said = "1 of 3 stations is counted. By decision of the commission the result is without 002 (2,500 voters), 003 (900 voters).";
     let result = chair.get("/result/report.html").body;
     let head = result.split("<article id=\"en\"").nth(1).unwrap().split("<nav class=\"contents\"").next().unwrap();
     assert!(head.contains(said) && head.contains("could have changed an outcome"), "{head}");
-    assert!(!result.contains("All stations are in"));
+    assert!(!result.contains("stations are in."));
     assert!(chair.get("/protocol").body.contains(said));
 }
 

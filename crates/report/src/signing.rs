@@ -11,7 +11,7 @@ use saylau_audit::record::Audit;
 use saylau_tally::commission::{Commission, Member};
 use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::public_key::{KeyError, PublicKey};
-use saylau_tally::text::Id;
+use saylau_tally::text::{Id, visible};
 
 use crate::documents::{self, Documents, ELECTION};
 use crate::html;
@@ -415,14 +415,15 @@ fn may_replace(folder: &Path, signatures: &Signatures, name: &str) -> Result<(),
 }
 
 /// What keeps a result from being signed. A signature made by plain `ssh-keygen` stands beside the record and waits to be added.
-pub(crate) fn first_failure(verification: &Verification, out: &Path) -> Option<String> {
+pub(crate) fn first_failure(verification: &Verification, out: &Path) -> Option<Message> {
     let failed = verification.checks.iter().filter(|check| check.status == Status::Failed);
     let waits = |file: &str| [&ELECTION, &AUDIT].map(waiting).contains(&file) && out.join(file).is_file();
     let mut failed = failed.filter(|check| {
         let file = check.difference.as_ref().map_or("", |difference| difference.file.as_str());
         !(check.kind == CheckKind::Signatures || check.kind == CheckKind::Files && waits(file))
     });
-    Some(failed.next()?.difference.as_ref().map(Difference::to_string).unwrap_or_default())
+    let said = failed.next()?.difference.as_ref().map(Difference::to_message).unwrap_or_default();
+    Some(Message::in_each_language(|language| visible(said.get(language)).into_owned()))
 }
 
 fn reason(flaw: &Flaw, namespace: &str, of: &Path) -> Message {

@@ -93,6 +93,7 @@ text-seats = { $seats } { $seats-plural ->
 }
 text-findings = Found { $found }.
 text-notes = Note: { $notes }.
+text-more-doubts = --steps shows { $more } more.
 text-rows-not-counted = { $rows } { $rows-plural ->
     [one] row is
    *[other] rows are

@@ -60,6 +60,7 @@ text-edition-in-part = Заңның { $date } күшіне енген редак
 text-seats = { $seats } мандат
 text-findings = Табылды: { $found }.
 text-notes = Мәлімет үшін: { $notes }.
+text-more-doubts = Қалған { $more } ескертпені --steps көрсетеді.
 text-rows-not-counted = { $rows } жол есепке алынбады.
 text-assumed = Жорамал: { $assumed }
 text-assumed-both = { $first } және { $last }

@@ -99,6 +99,7 @@ text-seats = { $seats } { $seats-plural ->
 }
 text-findings = Найдено: { $found }.
 text-notes = К сведению: { $notes }.
+text-more-doubts = Ещё { $more } покажет --steps.
 text-rows-not-counted = { $rows } { $rows-plural ->
     [one] строка не учтена
     [few] строки не учтены

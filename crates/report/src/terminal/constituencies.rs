@@ -14,6 +14,10 @@ use crate::view::{contest, standing, titles};
 /// More constituencies than this are counted by their outcomes, unless all are asked for. The Senate has no more regions.
 const LISTED: usize = 20;
 
+pub(super) fn are_listed(result: &ContestResult, all: bool) -> bool {
+    all || result.determinations.len() <= LISTED
+}
+
 /// The table, with `title` in its corner or, if that is too narrow, above it.
 pub(super) fn lines(
     record: &Record,
@@ -22,7 +26,7 @@ pub(super) fn lines(
     all: bool,
     words: &Words,
 ) -> Vec<String> {
-    if result.determinations.len() > LISTED && !all {
+    if !are_listed(result, all) {
         let counted = [format!("  {}", contest::tally(record, contest, result, words))];
         let waiting = result.determinations.iter().filter(|one| contest::is_waiting(record, contest, one));
         let waiting: Vec<&str> = waiting

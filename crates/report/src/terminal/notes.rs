@@ -1,5 +1,7 @@
 //! What stands below a result in a terminal: the doubts of the law, what was assumed and found, and which law was applied.
 
+use std::collections::BTreeMap;
+
 use saylau_record::record::Record;
 use saylau_tally::finding::{Code, Severity};
 use saylau_words::wording::{self, Names};
@@ -11,8 +13,11 @@ use crate::view::{assumed, rounds, status, titles};
 /// So many places are named beside one doubt of the law.
 const PLACES: usize = 5;
 
-/// The notes, without those that `headline` has said.
-pub(super) fn lines(record: &Record, headline: &[String], words: &Words) -> Vec<String> {
+/// So many different doubts are told, unless all are asked for.
+const FLAGS: usize = 10;
+
+/// The notes, without those that `headline` has said; with `all`, every doubt of the law.
+pub(super) fn lines(record: &Record, headline: &[String], all: bool, words: &Words) -> Vec<String> {
     let mut assumed = assumed::by_code(record, words);
     let mut take = |code: Code| assumed.extract_if(.., |(other, _)| code.name() == *other).count() > 0;
     let (paper, law_in_part) = (take(Code::BallotPaperAssumed), take(Code::LawNotAvailable));
@@ -28,6 +33,13 @@ pub(super) fn lines(record: &Record, headline: &[String], words: &Words) -> Vec<
     let others: Vec<String> = others.map(|line| format!("  {line}")).collect();
 
     let mut lines = flags(record, headline, words);
+    if let Some(more) = lines.len().checked_sub(FLAGS).filter(|more| *more > 1 && !all) {
+        lines.truncate(FLAGS);
+        lines.push(format!(
+            "! {}",
+            words.say("text-more-doubts", &Values::default().number("more", more as u64, words))
+        ));
+    }
     if usual.is_some() || !others.is_empty() {
         let first = words.say("text-assumed", &Values::default().text("assumed", usual.unwrap_or_default()));
         lines.push(first.trim_end().to_owned());
@@ -49,6 +61,7 @@ pub(super) fn lines(record: &Record, headline: &[String], words: &Words) -> Vec<
 /// Each doubt of the law once, with its places where the election has several.
 fn flags(record: &Record, headline: &[String], words: &Words) -> Vec<String> {
     let mut flags: Vec<(String, Vec<String>)> = Vec::new();
+    let mut known: BTreeMap<String, usize> = BTreeMap::new();
     let is_alone = record.results.iter().flat_map(|result| &result.determinations).count() == 1;
     for (_, contest, result) in rounds::in_order(record) {
         let decided = result.determinations.iter();
@@ -61,10 +74,11 @@ fn flags(record: &Record, headline: &[String], words: &Words) -> Vec<String> {
                 }
                 let said = format!("{said} [{}]", citation::say(&flag.citation, words));
                 let place = titles::place(&record.election, contest, &one.constituency, words);
-                match flags.iter_mut().find(|(known, _)| *known == said) {
-                    Some((_, places)) => places.push(place),
-                    None => flags.push((said, vec![place])),
-                }
+                let at = *known.entry(said.clone()).or_insert_with(|| {
+                    flags.push((said, Vec::new()));
+                    flags.len() - 1
+                });
+                flags[at].1.push(place);
             }
         }
     }

@@ -60,7 +60,7 @@ impl Summary {
             title: if title.contains(&date) { title } else { format!("{title}, {date}") },
             state: status::label(record, &state, words),
             is_final: state.is_final(),
-            notes: notes::lines(record, &headline, words),
+            notes: notes::lines(record, &headline, steps, words),
             headline,
             figures,
             lacks_voters: record.election.contests.iter().all(lacks_voters),
@@ -104,7 +104,8 @@ fn contests(record: &Record, all: bool, words: &Words) -> Vec<Vec<String>> {
             title += &rounds::day(record, contest, words).map(|day| format!(", {day}")).unwrap_or_default();
             let title = if in_order.len() > 1 { title } else { String::new() };
             let mut lines = constituencies::lines(record, (contest, result), title, all, words);
-            lines.extend(result.determinations.iter().flat_map(|one| certain(record, contest, one, true, words)));
+            let listed = result.determinations.iter().filter(|_| constituencies::are_listed(result, all));
+            lines.extend(listed.flat_map(|one| certain(record, contest, one, true, words)));
             paragraphs.push(lines);
         } else if contest.first_round().is_none() {
             let is_of_it = |(_, other, _): &&(_, &Contest, _)| rounds::first_of(election, other).id == contest.id;

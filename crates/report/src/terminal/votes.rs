@@ -1,5 +1,7 @@
 //! One ballot paper as a table: the votes, the ballots and the turnout, with a runoff beside its first round.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use saylau_record::record::Record;
 use saylau_tally::count::{Account, Count};
 use saylau_tally::election::{Constituency, Contest, ContestKind};
@@ -25,6 +27,7 @@ pub(super) struct Round<'r> {
     pub(super) paper: &'r Constituency,
     pub(super) of: &'r Determination,
     pub(super) count: Count,
+    by_option: BTreeMap<&'r Id, u64>,
     pub(super) names: Names<'r>,
     /// Whether all its stations are in, so that the law has decided.
     pub(super) is_whole: bool,
@@ -38,8 +41,10 @@ impl<'r> Round<'r> {
         words: &'r Words,
     ) -> Option<Self> {
         let paper = contest.constituency(&of.constituency)?;
+        let count = accounts::with_voters(record, contest, paper)?;
         Some(Self {
-            count: accounts::with_voters(record, contest, paper)?,
+            by_option: paper.options.iter().map(|option| &option.id).zip(count.votes.iter().copied()).collect(),
+            count,
             names: Names::of(&record.election, &contest.id, &paper.id, words).short(),
             is_whole: record.progress_in(&contest.id, &paper.id).is_none(),
             record,
@@ -51,8 +56,7 @@ impl<'r> Round<'r> {
     }
 
     pub(super) fn votes(&self, id: &Id) -> Option<u64> {
-        let place = self.paper.options.iter().position(|option| option.id == *id)?;
-        self.count.votes.get(place).copied()
+        self.by_option.get(id).copied()
     }
 
     pub(super) fn ballots(&self) -> Option<u64> {
@@ -171,12 +175,9 @@ impl<'r> Round<'r> {
 pub(super) fn lines(rounds: &[Round], is_alone: bool, all: bool) -> Vec<String> {
     let Some(last @ Round { words, .. }) = rounds.first() else { return Vec::new() };
     let ranked = Ranked::of(last.record, last.contest, last.of, words);
-    let mut options: Vec<&Id> = ranked.iter().flat_map(|ranked| &ranked.bars).map(|bar| &bar.id).collect();
-    for id in rounds.iter().flat_map(Round::order) {
-        if !options.contains(&id) {
-            options.push(id);
-        }
-    }
+    let (by_fate, mut seen) = (ranked.iter().flat_map(|ranked| &ranked.bars).map(|bar| &bar.id), BTreeSet::new());
+    let mut options: Vec<&Id> =
+        by_fate.chain(rounds.iter().flat_map(Round::order)).filter(|id| seen.insert(*id)).collect();
     let mark = |id: &Id| match &ranked {
         Some(ranked) => ranked.bars.iter().find(|bar| bar.id == *id).map(|bar| bar.mark.clone()).unwrap_or_default(),
         None => last.mark(id, is_alone),
