@@ -145,6 +145,14 @@ fn yes_is_an_answer_and_is_not_elected() {
 }
 
 #[test]
+fn each_of_a_few_questions_is_named_below_the_headline() {
+    let desk = Desk::new();
+    desk.save("a.csv", "Budget,Statute\nYes,No\nYes,No\nNo,Yes\n");
+    let lines = printed(&desk, &format!("certify a.csv --rule question {OWN_RULE} -q"));
+    assert_eq!(lines, ["Adopted: 1 of 2 questions.", "“Budget” is adopted.", "“Statute” is not adopted."]);
+}
+
+#[test]
 fn a_refusal_names_the_file_that_was_given() {
     let desk = Desk::new();
     desk.save("sum.csv", "station,in_boxes,invalid,Ash,Elm\n1,709,8,400,300\n");

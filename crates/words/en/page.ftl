@@ -327,10 +327,7 @@ headline-contests = { $decided } of { $all } votes { $decided-plural ->
     [one] is
    *[other] are
 } decided.
-headline-questions = { $adopted } of { $all } questions { $adopted-plural ->
-    [one] is
-   *[other] are
-} adopted.
+headline-questions = Adopted: { $adopted } of { $all } questions.
 headline-seats-decided = { $seats } { $seats-plural ->
     [one] seat is
    *[other] seats are

@@ -215,12 +215,15 @@ fn of_contests(record: &Record, last: &[(&Contest, &Determination)], words: &Wor
     let asks = |(contest, one): &(&Contest, &Determination)| {
         Names::of(&record.election, &contest.id, &one.constituency, words).are_answers()
     };
-    let first = if let Some(each) = each.collect::<Option<Vec<String>>>() {
+    let each: Option<Vec<String>> = each.collect();
+    if last.iter().filter(is_question).count() == last.len() {
+        let first = words.say("headline-questions", &values.number("adopted", number(adopted), words));
+        return Headline { first, then: None, stand: each.unwrap_or_default() };
+    }
+    let first = if let Some(each) = each {
         each.join(" ")
     } else if let Some(seats) = last.iter().map(|one| seats(one).filter(|_| !asks(one))).sum::<Option<u64>>() {
         words.say("headline-seats-decided", &values.number("seats", seats, words))
-    } else if last.iter().filter(is_question).count() == last.len() {
-        words.say("headline-questions", &values.number("adopted", number(adopted), words))
     } else {
         words.say("headline-contests", &values.number("decided", number(decided), words))
     };
