@@ -336,3 +336,92 @@ fn no_ballot_is_taken_for_a_sum_where_voters_and_choices_are_both_numbers() {
     let text: String = ["Voter ID,Candidate\n".to_owned()].into_iter().chain(rows).collect();
     assert_eq!(votes(&text, PLURALITY), ["4 6; 5 5"]);
 }
+
+/// An export of Qualtrics with these columns, their questions, and for each answer its status and its cells.
+fn qualtrics(columns: &str, questions: &str, answers: &[&str]) -> String {
+    let ids = vec![r#""{""ImportId"":""x""}""#; 3 + columns.split(',').count()].join(",");
+    let mut text =
+        format!("StartDate,ResponseId,Status,{columns}\nStart Date,Response ID,Response Type,{questions}\n{ids}\n");
+    for (at, answer) in answers.iter().enumerate() {
+        writeln!(text, "2024-06-08 09:{at:02}:00,R_{at},{answer}").unwrap();
+    }
+    text
+}
+
+#[test]
+fn the_codes_of_qualtrics_are_no_votes() {
+    let answers =
+        ["0,2", "0,2", "16,1", "8,1", "2,1", "1,1", "0,-99", "0,-99", "0,-99", "0,-99", "0,-99", "0,-99", "0,-99"];
+    assert_eq!(votes(&qualtrics("Q1", "Chair", &answers), &[]), ["1 1; 2 2"]);
+}
+
+#[test]
+fn other_is_the_name_that_is_written_in_and_is_never_elected() {
+    let answers = ["0,Ash,", "0,Ash,", "0,Beech,", "0,Other,Beech", "0,Other,Beech", "0,Other,Cole", "0,Other,"];
+    let text = qualtrics("Q1,Q1_3_TEXT", "Chair - Selected Choice,Chair - Other - Text", &answers);
+    assert_eq!(votes(&text, PLURALITY), ["Ash 2; Beech 3; Cole 1; Write-in 1"]);
+    let nameless = tally(&form("Chair", &["Other", "Other", "Other", "Ash", "Ash", "Beech"]), PLURALITY);
+    assert!(!nameless.said().contains("Other is elected") && !nameless.said().contains("Write-in is elected"));
+}
+
+#[test]
+fn the_sign_of_most_cells_separates_ticks_and_a_place_makes_no_ranks_of_them() {
+    for (typed, name) in [("no idea; sorry", "no idea; sorry 1"), ("a > b", "a > b 1")] {
+        let answers = [r#""Ash, Beech""#, r#""Ash, Beech""#, r#""Beech, Cole""#, "Ash", "Cole", "Beech", typed];
+        assert_eq!(votes(&form("Board", &answers), &[]), [format!("Ash 3; Beech 4; Cole 2; {name}")]);
+    }
+    let places = form("Which place should we meet at?", &["Hall;Park;", "Hall;Park;", "Cafe;Park;", "Hall;"]);
+    assert_eq!(votes(&places, &[]), ["Cafe 1; Hall 3; Park 3"]);
+}
+
+#[test]
+fn the_last_answer_is_the_latest_across_days() {
+    let text = "Start Date,Email,Chair\n06/01/2024 08:00 AM,one@mail.example,Beech\n05/31/2024 09:00 AM,two@mail.example,Beech\n\
+                05/30/2024 10:00 AM,one@mail.example,Ash\n";
+    assert_eq!(votes(text, &["--keep=last"]), ["Ash 0; Beech 2"]);
+}
+
+#[test]
+fn a_weight_is_not_applied_twice_and_may_have_a_point_for_thousands() {
+    let spread = "Voter,Ash,Beech,Voting power\na@mail.example,10,0,10\nb@mail.example,0,7,7\nc@mail.example,1,5,6\n";
+    assert_eq!(votes(spread, &[]), ["Ash 11; Beech 12"]);
+    assert_eq!(votes(spread, &["--column=weight=4"]), ["Ash 106; Beech 79"]);
+    asks(&spread.replace("1,5,6", "0,5,6"), &[], &["weighted already?", "--column none=4"]);
+    let shares = "Shareholder;Shares;Vote\nAl;1.200;For\nBo;950;Against\nCy;40;For\n";
+    assert_eq!(votes(shares, &[]), ["Against 950; For 1240"]);
+}
+
+#[test]
+fn what_a_platform_writes_into_every_row_is_no_contest_but_an_office_without_a_rival_is() {
+    let answers = ["Spring,1,1,Ash,Cole", "Spring,1,1,Beech,Cole", "Spring,1,1,Ash,Cole"];
+    let text = form("utm_campaign,retake,build,Chair,Snack buyer", &answers);
+    assert_eq!(votes(&text, &[]), ["Ash 2; Beech 1", "Cole 3"]);
+}
+
+#[test]
+fn two_columns_of_one_contest_in_an_export_are_one() {
+    let text = "Cast Vote Record,Precinct,Delegate 4 (027023),Delegate 4 1 (027023)\n1,A,Ash,Beech\n2,A,Beech,Cole\n3,A,Ash,undervote\n";
+    assert_eq!(votes(text, &[]), ["Ash 2; Beech 2; Cole 1"]);
+}
+
+#[test]
+fn cells_that_are_blacked_out_are_named_and_are_no_votes() {
+    let dominion = "Town,5.17,,\n,,Mayor (Vote For=1),Mayor (Vote For=1)\n,,Ash,Beech\nCvrNumber,BallotType,,\n1,A,1,0\n2,A,0,1\n3,A,1,0\n4,B,?,0\n5,B,?,?\n";
+    let ess = "Cast Vote Record,Precinct,Mayor 1st Choice,Mayor 2nd Choice\n1,A,Ash,Beech\n2,A,Beech,Ash\n3,A,Ash,undervote\n4,B,?,?\n5,B,?,?\n";
+    for (table, cell) in
+        [dominion, ess].into_iter().flat_map(|table| ["X", "***", "Redacted"].map(|cell| (table, cell)))
+    {
+        let text = table.replace('?', cell);
+        assert_eq!(votes(&text, &[])[0], "Ash 2; Beech 1", "{text}");
+        says(&tally(&text, PLURALITY), &[&format!("2 ballots have cells that are blacked out (“{cell}”)")]);
+    }
+    let plain = "ballot,station,choice\n1,A,Ash\n2,A,Beech\n3,A,Ash\n4,B,Redacted\n5,B,Redacted\n";
+    says(&tally(plain, PLURALITY), &["2 ballots have cells that are blacked out"]);
+}
+
+#[test]
+fn totals_with_a_rank_for_each_candidate_are_no_ballots() {
+    let text = "race_id,order,parish,party,candidate,votes\n7,1,North,DEM,Ash,52\n7,2,North,REP,Beech,41\n\
+                7,2,South,DEM,Ash,30\n7,1,South,REP,Beech,45\n7,1,West,DEM,Ash,20\n7,2,West,REP,Beech,10\n";
+    assert_eq!(votes(text, &[]), ["Ash 102; Beech 96"]);
+}

@@ -375,7 +375,7 @@ fn a_number_with_a_point_is_the_same_number() {
 
 #[test]
 fn a_weight_that_may_be_in_thousands_has_a_warning() {
-    let text = "Member;Shares;Vote\na@x.example;1.200;For\nb@x.example;800;Against\nc@x.example;40;For\n";
+    let text = "Member,Shares,Vote\na@x.example,1.200,For\nb@x.example,800,Against\nc@x.example,40,For\n";
     Given::one(text).ends(0, &["b.csv --rule=question --date=2024-06-09"], &["if it means 1200"]);
 }
 

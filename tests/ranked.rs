@@ -284,3 +284,183 @@ fn an_overvote_at_a_later_rank_of_a_form_is_no_empty_rank() {
     }
     is_counted_by_all_marks(&Place::with(&[("answers.csv", &table)]));
 }
+
+/// Ash has 8 first preferences, Birch 7 and Cedar 5. All of Cedar's go on to Birch, who has 12.
+const ELECTORATE: [(usize, &[usize]); 5] = [(5, &[0]), (3, &[0, 2, 1]), (7, &[1, 2]), (3, &[2, 1]), (2, &[2, 1, 0])];
+const NAMES: [&str; 3] = ["Ash", "Birch", "Cedar"];
+
+/// A table of that electorate, with the lines that `lines` makes of each ballot and its number.
+fn electorate(header: &str, lines: impl Fn(usize, &[usize]) -> Vec<String>) -> String {
+    let ballots = ELECTORATE.into_iter().flat_map(|(times, ranking)| std::iter::repeat_n(ranking, times));
+    let lines = ballots.enumerate().flat_map(|(number, ranking)| lines(number + 1, ranking));
+    lines.fold(format!("{header}\n"), |table, line| table + &line + "\n")
+}
+
+/// A row for each ballot, with three cells behind what stands `before` them.
+fn side_by_side(header: &str, before: impl Fn(usize) -> String, cell: impl Fn(usize, &[usize]) -> String) -> String {
+    electorate(header, |number, ranking| vec![before(number) + &[0, 1, 2].map(|at| cell(at, ranking)).join(",")])
+}
+
+fn name_at(rank: usize, ranking: &[usize]) -> String {
+    ranking.get(rank).map_or("", |who| NAMES[*who]).to_owned()
+}
+
+/// The rank of a candidate, counted from `first`, or what stands for `none`.
+fn rank_of(first: usize, none: &str) -> impl Fn(usize, &[usize]) -> String {
+    move |who, ranking| {
+        ranking.iter().position(|one| *one == who).map_or(none.to_owned(), |at| (at + first).to_string())
+    }
+}
+
+#[track_caller]
+fn elects_birch(text: &str, options: &str) {
+    let rounds = Place::with(&[("ballots.txt", text)]).summary(&format!("@ballots.txt {RUNOFF}{options}"));
+    let [first, second] = [0, 1].map(|round| &rounds["results"][round]["tally"]);
+    assert_eq!(first, &json!({ "Ash": "8", "Birch": "7", "Cedar": "5" }), "{text}");
+    assert_eq!(second, &json!({ "Ash": "8", "Birch": "12" }), "{text}");
+}
+
+#[track_caller]
+fn is_refused(text: &str, said: &str) {
+    Place::with(&[("ballots.txt", text)]).refuses(&format!("tally @ballots.txt {RUNOFF}"), 2, said);
+}
+
+/// The electorate as BLT, with what stands `before` each ranking and `behind` the ballots.
+fn blt(before: impl Fn(usize) -> String, behind: &str) -> String {
+    let line = |number, ranking: &[usize]| {
+        vec![ranking.iter().fold(before(number), |line, who| format!("{line} {}", who + 1)) + " 0"]
+    };
+    electorate("3 1", line) + "0\n" + behind
+}
+
+const QUOTED: &str = "\"Ash\"\n\"Birch\"\n\"Cedar\"\n\"Chair\"\n";
+
+#[test]
+fn a_blt_file_is_read_as_tokens() {
+    let plain = blt(|_| "1".to_owned(), QUOTED);
+    elects_birch(&plain.replace('\n', " ").replace(" \"C", "\n\"C"), "");
+    elects_birch(&plain.replace(" 0\n", " /* a remark */ 0 # another\n"), "");
+    elects_birch(&blt(|number| format!("(ballot {number})"), QUOTED), "");
+    elects_birch(&blt(|number| format!("(b{number}) 1"), QUOTED), "");
+    elects_birch(&blt(|_| "1".to_owned(), "\"Ash\" \"Birch\"\n\"Cedar\"\n\"Chair\"\n"), "");
+    let options =
+        "4 1\n[nick a b c d]\n[withdrawn d]\n8 a 0\n7 d b 0\n5 c b 0\n0\n\"Ash\" \"Birch\" \"Cedar\" \"Elm\" \"Chair\"";
+    elects_birch(options, "");
+    is_refused(&options.replace("withdrawn", "excluded"), "this option of a BLT file is not known");
+}
+
+#[test]
+fn nothing_in_a_blt_file_is_dropped_or_guessed() {
+    let plain = blt(|_| "1".to_owned(), QUOTED);
+    is_refused(&plain.repeat(2), "these ballots stand behind the end");
+    is_refused("2 1\n3 1 0\n0\n\"Ash\" \"Birch\"\n\"Chair\"\n\"Minutes\"\n", "a candidate or a party");
+    is_refused("3 1\n(a) 1 2 0\n(b) 1 3 0\n0\nAsh\nBirch\nCedar\nChair\n", "or the first preference");
+    for (text, said) in [
+        (plain.replace("\"Cedar\"\n", ""), "“Chair” is the title"),
+        (plain.replace("3 1\n", "3 1\n[tie 3 2 1]\n"), "`[tie 3 2 1]` is not used"),
+        (blt(|number| format!("(b{})", number % 19), QUOTED), "is listed again"),
+    ] {
+        let run = Place::with(&[("ward.blt", &text)]).run(&format!("tally @ward.blt {RUNOFF}"));
+        assert!(run.said().contains(said), "{}", run.said());
+    }
+}
+
+#[test]
+fn a_stored_election_keeps_its_reading_of_ids_and_of_gaps() {
+    // As 0.3.0 read it, Ash has 4 and Birch 3, and Cedar's 2 pass the gap.
+    let place = Place::with(&[("ward.blt", "3 1\n(a) 4 1 0\n(b) 3 2 0\n(c) 2 3 - 2 0\n0\nAsh\nBirch\nCedar\nChair\n")]);
+    let toml = "id = \"ward\"\ndate = 2024-06-09\ntitle = \"Ward\"\n[[contest]]\nid = \"chair\"\nkind = \"custom\"\n\
+        rule = { rule = \"stv\", method = \"scotland\", seats = 1 }\noption = [{ id = \"Ash\" }, { id = \"Birch\" }, { id = \"Cedar\" }]\n\
+        [[source]]\nkind = \"ballots\"\nlayout = \"cvr\"\ncontest = \"chair\"\nfiles = [\"ward.blt\"]\n[source.columns]\n";
+    fs::write(place.0.path().join("election.toml"), toml).unwrap();
+    assert!(place.printed("certify @ --out @result").contains("Birch is elected"));
+}
+
+#[test]
+fn a_scottish_paper_ends_at_a_gap() {
+    let place = Place::with(&[("ward.blt", "3 1\n4 1 0\n3 2 0\n2 3 - 2 0\n0\nAsh\nBirch\nCedar\nChair\n")]);
+    let tally = "tally @ward.blt --rule stv --method scotland --date 2024-06-09";
+    assert!(place.printed(tally).contains("Ash is elected"));
+    assert!(place.printed(&format!("{tally} --skipped-ranks 1")).contains("Birch is elected"));
+}
+
+#[test]
+fn a_name_is_one_candidate_at_every_rank() {
+    let numbered = |rank: usize, ranking: &[usize]| match (name_at(rank, ranking), rank) {
+        (name, 0) => format!("{name} (547{})", ranking[0]),
+        (name, _) => name,
+    };
+    let header = "Cast Vote Record,Precinct,Mayor 1st Choice,Mayor 2nd Choice,Mayor 3rd Choice";
+    elects_birch(&side_by_side(header, |number| format!("{number},North,"), numbered), "");
+    let typed = side_by_side("1st choice,2nd choice,3rd choice", |_| String::new(), name_at);
+    let typed = typed.replace(",Birch", ",Ben Birch");
+    is_refused(&typed, "--same 'Ben Birch=Birch'".replace('\'', if cfg!(windows) { "\"" } else { "'" }).as_str());
+}
+
+#[test]
+fn the_rows_of_a_ballot_are_put_together_by_whatever_they_share() {
+    let rows = |header: &str, first: usize, key: &dyn Fn(usize) -> String| {
+        electorate(header, |number, ranking| {
+            (first..).zip(ranking).map(|(rank, who)| format!("{}{rank},{}", key(number), NAMES[*who])).collect()
+        })
+    };
+    for first in [0, 1] {
+        elects_birch(&rows("ballot_id,rank,choice", first, &|number| format!("B-{number},")), "");
+        elects_birch(&rows("ballot_id,rank,choice", first, &|number| format!("000001-00-{number:04},")), "");
+        elects_birch(&rows("ref,preference,candidate", first, &|number| format!("k{number}z,")), "");
+        elects_birch(&rows("voter,rank,choice", first, &|number| format!("v{number}@club.example,")), "");
+        elects_birch(&rows("vote_id,position,name", first, &|number| format!("B-{number},")), "");
+        let anew = |number: usize| format!("P{},B-{},", number % 2, number / 2);
+        elects_birch(&rows("precinct,ballot,rank,choice", first, &anew), "");
+    }
+    let plain = rows("ballot_id,rank,choice", 1, &|number| format!("B-{number},"));
+    elects_birch(&plain.replace(",1,", ",1st,").replace(",2,", ",2nd,").replace(",3,", ",3rd,"), "");
+    is_refused(&rows("rank,choice", 1, &|_| String::new()), "Which column says whose ballot it is?");
+}
+
+#[test]
+fn ranks_stand_side_by_side_in_every_usual_form() {
+    let member = |number| format!("Member {number},");
+    for (first, none) in [(1, "*"), (1, "-1"), (1, "x"), (1, "0"), (0, "")] {
+        elects_birch(&side_by_side("Voter,Ash,Birch,Cedar", member, rank_of(first, none)), " --column rank=2-4");
+    }
+    elects_birch(&side_by_side("Voter,Ash,Birch,Cedar", member, rank_of(1, "*")), "");
+    for header in ["Voter,CHAIR[1],CHAIR[2],CHAIR[3]", "Voter,rank0,rank1,rank2"] {
+        elects_birch(&side_by_side(header, member, name_at), "");
+    }
+    let year = |number: usize| format!("5/6/2024 9:{number:02}:00,{},", ["Junior", "Senior"][number % 2]);
+    elects_birch(&side_by_side("Timestamp,Your year,1st choice,2nd choice,3rd choice", year, name_at), "");
+}
+
+#[test]
+fn a_number_under_a_rank_is_that_of_a_candidate() {
+    let number = |rank: usize, ranking: &[usize]| ranking.get(rank).map_or(0, |who| who + 1).to_string();
+    let names = " --same 1=Ash --same 2=Birch --same 3=Cedar";
+    elects_birch(&side_by_side("1st choice,2nd choice,3rd choice", |_| String::new(), number), names);
+    let unclear = side_by_side("Choice 1,Choice 2,Choice 3", |_| String::new(), number);
+    is_refused(&unclear, "--column preference=1-3");
+    elects_birch(&unclear, &format!(" --column preference=1-3{names}"));
+}
+
+#[test]
+fn a_table_with_a_column_for_each_voter_is_refused() {
+    for table in [
+        "Candidate,Al,Bo,Cy,Di\nAsh,1,2,1,3\nBirch,2,1,3,1\nCedar,3,3,2,2\n",
+        ",Al,Bo,Cy,Di\n1st choice,Ash,Birch,Ash,Birch\n2nd choice,Birch,Ash,Cedar,Cedar\n",
+    ] {
+        is_refused(table, "a column for each voter");
+    }
+}
+
+#[test]
+fn a_reading_that_spoils_many_ballots_is_a_question() {
+    let points = |who: usize, ranking: &[usize]| match ranking.iter().position(|one| *one == who) {
+        Some(0) => "3",
+        Some(1) if ranking[0] == 2 => "2",
+        _ => "1",
+    };
+    let table = side_by_side("Ash,Birch,Cedar", |_| String::new(), |who, ranking| points(who, ranking).to_owned());
+    is_refused(&table, "15 of 20 ballots have several first preferences");
+    is_refused(&table, "--same 3=1 --same 2=2 --same 1=3");
+    elects_birch(&table, " --same 3=1 --same 2=2 --same 1=3");
+}

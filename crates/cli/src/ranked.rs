@@ -19,7 +19,7 @@ pub(crate) struct Ranked {
     /// Whether a rank with several marks ends the ballot (the default) or is ignored
     #[arg(long, help_heading = HEADING, value_parser = ["ends", "ignored"])]
     overvote: Option<String>,
-    /// How many empty ranks in a row are passed over, or `any`; 1 by default
+    /// How many empty ranks in a row are passed over, or `any`; 1 by default, and 0 for --method scotland
     #[arg(long, help_heading = HEADING, value_name = "N", value_parser = number_or_any)]
     skipped_ranks: Option<String>,
     /// Whether a name that is marked again is ignored (the default) or ends the ballot

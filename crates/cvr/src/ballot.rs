@@ -4,6 +4,7 @@ use saylau_sheets::error::Error;
 use saylau_sheets::sheet::{Row, Sheet};
 
 use saylau_sheets::reason::Reason;
+use saylau_tally::message::Message;
 
 /// A contest as a file has it.
 #[derive(Clone, Debug, Default)]
@@ -145,6 +146,16 @@ pub trait Take {
     fn needs_digest(&self) -> bool {
         true
     }
+
+    /// Whether the second revision of the readers is wanted. An election that was stored before it keeps its figures.
+    #[doc(hidden)]
+    fn is_revised(&self) -> bool {
+        true
+    }
+
+    /// Something in the file that a person should know of before its election is drafted.
+    #[doc(hidden)]
+    fn doubt(&mut self, _: Message) {}
 
     /// After some rows of a table: their places refer to this sheet, whose text is gone afterwards.
     fn leave(&mut self, _: &Sheet) {}

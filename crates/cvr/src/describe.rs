@@ -11,6 +11,7 @@ use saylau_sheets::form::Form;
 use saylau_sheets::natural::natural;
 use saylau_sheets::opening::Wanted;
 use saylau_sheets::sheet::Sheet;
+use saylau_tally::message::Message;
 
 /// What an export holds.
 pub struct Described {
@@ -65,6 +66,8 @@ pub struct Survey {
     pub sums: Sums,
     /// The names of the contest and the choice for each choice of the sums. That of no choice is empty.
     pub names: Vec<(String, String)>,
+    /// What the reader has to warn of.
+    pub doubts: Vec<Message>,
 }
 
 /// The same as [`describe`], also of a form, with the sums of its ballots by the cells `beside` their marks. The digest of a table is left empty.
@@ -100,9 +103,10 @@ fn surveyed(
         contests: Vec::new(),
         beside,
         summing: Summing::default(),
+        doubts: Vec::new(),
     };
     let Some((system, read)) = read_by(form, files, wanted, None, &mut describing)? else { return Ok(None) };
-    let Describing { table, contests, met, ballots, summing: Summing { sums, .. }, .. } = describing;
+    let Describing { table, contests, met, ballots, doubts, summing: Summing { sums, .. }, .. } = describing;
     let members = table.into_inner().map_err(|_| Error::internal("a table cannot be written to memory"))?;
     let namesakes = |name: &str| contests.iter().filter(|contest| contest.name == name).count();
     // Systems list the contests of a whole state; who counts these ballots has nothing of those that are on none.
@@ -115,7 +119,7 @@ fn surveyed(
     };
     let names = sums.choices.iter().map(names).collect();
     let contests = on_ballots.map(|(_, contest)| of_file(system, contest, namesakes(&contest.name) == 1)).collect();
-    Ok(Some(Survey { described: Described { system, contests, members, read }, ballots, sums, names }))
+    Ok(Some(Survey { described: Described { system, contests, members, read }, ballots, sums, names, doubts }))
 }
 
 fn of_file(system: System, contest: &Contest, only: bool) -> FileContest {
@@ -160,6 +164,7 @@ struct Describing<'b> {
     contests: Vec<Contest>,
     beside: Beside<'b>,
     summing: Summing,
+    doubts: Vec<Message>,
 }
 
 impl Describing<'_> {
@@ -222,6 +227,10 @@ impl Take for Describing<'_> {
         self.ballots += 1;
         self.summing.again(place, paper);
         Ok(true)
+    }
+
+    fn doubt(&mut self, doubt: Message) {
+        self.doubts.push(doubt);
     }
 
     fn needs_digest(&self) -> bool {

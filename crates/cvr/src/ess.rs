@@ -8,6 +8,7 @@ use saylau_tally::finding::Code;
 use std::collections::BTreeSet;
 
 use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Verdict, Vote, folded};
+use super::blacked::{Blacked, Blacking};
 use super::ranks;
 use super::rows::{Papers, Rows};
 use super::table::is_header;
@@ -77,6 +78,18 @@ fn title(header: &[String], column: usize) -> String {
     folded(before.filter(|before| header[..column].iter().any(|other| other == before)).unwrap_or(title))
 }
 
+/// The header with one title for all columns of a contest. New York City counts them before the contest's number: `Delegate (027023)`, `Delegate 1 (027023)`.
+fn uncounted(header: &[String]) -> Vec<String> {
+    let first = |title: &String| {
+        let (counted, number) = title.strip_suffix(')')?.rsplit_once(" (")?;
+        let (name, place) = counted.trim_end().rsplit_once(' ')?;
+        let first = folded(&format!("{name} ({number})"));
+        let is_counted = place.parse::<u8>().is_ok() && number.parse::<u64>().is_ok() && rank_in(title).is_none();
+        header.iter().find(|other| is_counted && folded(other) == first)
+    };
+    header.iter().map(|title| first(title).unwrap_or(title).clone()).collect()
+}
+
 /// The contest and rank in a header: `Mayor 1st Choice`, `For Mayor Choice 1 (45)`, `DEM Mayor Choice 1 of 5 Citywide (026916)`, `Mayor [First]`.
 fn rank_in(header: &str) -> Option<(String, u64)> {
     if let Some((name, rank)) = header.strip_suffix(']').and_then(|header| header.rsplit_once(" [")) {
@@ -117,6 +130,8 @@ pub(crate) struct Cells {
     pub separator: Option<&'static str>,
     /// Whether their order is that of the voter's preferences.
     pub in_order: bool,
+    /// Which cells are blacked out.
+    blacking: Option<Blacking>,
     /// The most names in one cell.
     most: u64,
     /// The choices of each cell that gives several the same rank.
@@ -148,7 +163,11 @@ const MET: usize = 1000;
 pub(crate) fn read(header: &[Vec<String>], mut sheet: Sheet, rest: Rows, take: &mut dyn Take) -> Result<(), Error> {
     let header = header.first().map(Vec::as_slice).unwrap_or_default();
     let of_contests = contest_columns(header);
-    let (mut contests, mut cells) = contests(header, &of_contests);
+    let titles = if take.is_revised() { uncounted(header) } else { header.to_vec() };
+    let (mut contests, mut cells) = contests(&titles, &of_contests);
+    if take.is_revised() {
+        contests.iter_mut().zip(&mut cells).for_each(|(contest, cells)| cells.count_from_one(contest));
+    }
     let members: Vec<usize> = (0..header.len()).filter(|column| !of_contests.contains(column)).collect();
 
     let is_no_ballot =
@@ -163,7 +182,12 @@ pub(crate) fn read(header: &[Vec<String>], mut sheet: Sheet, rest: Rows, take: &
             met.extend(cells.positions().map(|column| text(row.cell(column)).to_owned()));
         }
     }
+    // Where others are called by one letter, so may somebody be called X.
+    let is_letter = |cell: &String| matches!(cell.as_bytes(), [b'A'..=b'W' | b'Y' | b'Z']);
+    let blacking = take.is_revised().then(|| Blacking { by_one_cross: !met.iter().flatten().any(is_letter) });
+    let mut blacked = Blacked::default();
     for ((contest, cells), met) in contests.iter_mut().zip(&mut cells).zip(met) {
+        cells.blacking = blacking;
         cells.meet(contest, met);
     }
     let count = header.iter().position(|header| is_count(header));
@@ -185,8 +209,9 @@ pub(crate) fn read(header: &[Vec<String>], mut sheet: Sheet, rest: Rows, take: &
         });
         let answers = times.map(|_| answers).ok_or_else(wrong);
         take.ballot(&contests, &Ballot { file: 0, row, column: None, times: times.unwrap_or(0), answers })?;
-        Ok(true)
+        Ok(!blacked.count(blacking, (row, times.unwrap_or(0)), &of_contests))
     })?;
+    blacked.tell(take);
     for (contest, cells) in contests.iter_mut().zip(&cells) {
         cells.count_votes(contest);
     }
@@ -222,6 +247,17 @@ impl Cells {
         self.columns.iter().map(|column| column.position)
     }
 
+    /// Makes the rank 0 the first, where the headers begin with it.
+    fn count_from_one(&mut self, contest: &mut Contest) {
+        if self.columns.iter().any(|column| column.rank == Some(0)) {
+            self.columns
+                .iter_mut()
+                .filter_map(|column| column.rank.as_mut())
+                .for_each(|rank| *rank = rank.saturating_add(1));
+            contest.ranked |= self.columns.len() > 1;
+        }
+    }
+
     /// A cell with this text names no choice.
     pub(crate) fn take_for_blank(&mut self, cell: &str) {
         self.known.insert(cell.as_bytes().to_vec(), Cell::NoChoice(NoChoice::Undervote));
@@ -248,6 +284,9 @@ impl Cells {
 
     /// What a cell says that was not seen before.
     fn read(&mut self, contest: &mut Contest, cell: &str) -> Cell {
+        if self.blacking.is_some_and(|blacking| blacking.hides(cell.as_bytes())) {
+            return Cell::NoChoice(NoChoice::Undervote);
+        }
         let names = |name: &str| contest.choices.iter().any(|choice| choice.name.eq_ignore_ascii_case(name));
         let Some(parts) = together(cell, names) else { return said(contest, cell) };
         let choices = parts.into_iter().filter_map(|part| match said(contest, part) {

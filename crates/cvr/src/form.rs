@@ -11,6 +11,7 @@ use saylau_tally::finding::Code;
 use saylau_tally::message::say;
 
 use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Verdict, Vote, folded};
+use super::describe::WRITE_IN;
 use super::lists::is_ballot_row;
 use super::rows::{Papers, Rows};
 use super::words::is_total;
@@ -161,7 +162,10 @@ impl<'f> Reader<'f> {
 
     /// The answers of a row. A question that it leaves empty may not have been put to the voter, unless it leaves all empty.
     fn answers(&mut self, row: &Row, answers: &mut Vec<Answer>) {
-        let is_empty = |question: &Question| question.columns.iter().all(|column| row.cell(column.0).is_empty());
+        let is_empty = |question: &Question| {
+            let mut columns = question.columns.iter().chain(question.written_in.iter().map(|other| &other.column));
+            columns.all(|column| row.cell(column.0).is_empty())
+        };
         let is_blank = self.form.questions.iter().all(is_empty);
         for (question, meanings) in self.form.questions.iter().zip(&self.meanings) {
             if row.malformed.is_some() || (is_empty(question) && !is_blank) {
@@ -260,11 +264,19 @@ impl Found {
             let number = said.parse::<u64>().ok().filter(|number| *number <= most);
             number.ok_or_else(|| Reason::at(Code::MarkUnknown, column).text("cell", text(row.cell(column))))
         };
-        let (mut marks, mut is_absent) = (Marks::default(), false);
+        let (mut marks, mut is_absent, zero) = (Marks::default(), false, u64::from(question.from_zero));
+        let written = question.written_in.as_ref().map(|other| match said(text(row.cell(other.column.0)).trim()) {
+            Said::Text(name) => (other.equals.as_str(), Some(name)),
+            _ => (other.equals.as_str(), None),
+        });
         for (at, (column, place)) in question.columns.iter().map(|column| column.0).zip(1..).enumerate() {
-            let cell = text(row.cell(column));
+            let cell = match (text(row.cell(column)), written) {
+                // SurveyMonkey leaves the choice empty beside a name that is written in.
+                ("", Some((other, Some(_)))) => other,
+                (cell, _) => cell,
+            };
             let first = match question.rank.map(|rank| (said(text(row.cell(rank.0))), rank.0)) {
-                Some((Said::Text(rank), column)) => number(rank, column, HIGHEST)?,
+                Some((Said::Text(rank), column)) => number(rank, column, HIGHEST)? + zero,
                 Some(_) => 0,
                 None if question.holds == Holds::Preferences => place,
                 None => 1,
@@ -277,9 +289,12 @@ impl Found {
                 }
                 let (choice, rank, number) = match (said(name), question.holds) {
                     (Said::Text(cell), Holds::Marks) => (at, 1, number(cell, column, 1)?),
-                    (Said::Text(cell), Holds::Ranks) => (at, number(cell, column, HIGHEST)?, 1),
+                    (Said::Text(cell), Holds::Ranks) => (at, number(cell, column, HIGHEST)? + zero, 1),
                     (Said::Text(cell), Holds::Scores) => (at, 1, number(cell, column, HIGHEST)?),
-                    (Said::Text(name), _) => (self.choice(contest, name), rank, 1),
+                    (Said::Text(name), _) => {
+                        let written = written.filter(|(other, _)| *other == name);
+                        (self.choice(contest, written.map_or(name, |(_, name)| name.unwrap_or(WRITE_IN))), rank, 1)
+                    }
                     // Where the first rank is empty, the second one decides what the ballot is.
                     (Said::Void(verdict), _) if rank == 1 || (rank == 2 && marks.votes.is_empty()) => {
                         marks.verdict = Some(verdict);

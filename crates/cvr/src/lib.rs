@@ -21,6 +21,7 @@
 
 mod alike;
 pub mod ballot;
+mod blacked;
 mod blt;
 pub mod boxes;
 mod clear_ballot;

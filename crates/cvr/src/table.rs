@@ -5,6 +5,7 @@ use std::ops::Range;
 use csv::{ByteRecord, ReaderBuilder};
 
 use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Vote};
+use super::blacked::{Blacked, Blacking};
 use super::dominion_csv::{self, Header};
 use super::export::Parts;
 use super::rows::{Papers, Rows};
@@ -231,7 +232,15 @@ pub(crate) fn read(
     let Some(columns) = columns else { return ess::read(table, sheet, rest, take) };
     take.begin(&sheet, &columns.members)?;
     let status = (system == System::ClearBallot).then(|| clear_ballot::Status::of(&names));
-    let mut papers = Papers::new(columns.marks.iter().flatten().map(|mark| mark.column));
+    let of_marks: Vec<usize> = columns.marks.iter().flatten().map(|mark| mark.column).collect();
+    let mut papers = Papers::new(of_marks.iter().copied());
+    let has_ones = || {
+        let is_one =
+            |row: &Vec<String>| of_marks.iter().any(|at| row.get(*at).is_some_and(|cell| cell.starts_with('1')));
+        beginning(&bytes.content, separator).iter().skip(header_rows).any(is_one)
+    };
+    let blacking = (take.is_revised() && system != System::Qualtrics).then(|| Blacking { by_one_cross: has_ones() });
+    let mut blacked = Blacked::default();
     let needed: Vec<usize> = status.iter().flat_map(clear_ballot::Status::columns).collect();
     rest.read(&mut sheet, (papers.columns(), &needed), take, |row: &Row, take: &mut dyn Take| {
         if columns.members.first().is_some_and(|&number| is_total(row.cell(number))) {
@@ -247,11 +256,19 @@ pub(crate) fn read(
             let sums: Vec<_> = all.filter_map(|(at, (contest, marks))| sum(at, contest, marks, row, ballots)).collect();
             return give(&sums).map(|()| false);
         }
+        let is_blacked = blacked.count(blacking, (row, 1), &of_marks);
+        let hides = |mark: &MarkColumn| blacking.is_some_and(|blacking| blacking.hides(row.cell(mark.column)));
         give(papers.answers(row, |found| {
-            found.extend(all.filter_map(|(at, (contest, marks))| answer(at, contest, marks, row)));
+            found.extend(all.filter_map(|(at, (contest, marks))| {
+                if is_blacked && marks.iter().any(hides) {
+                    return Some(Answer { contest: at, marks: Ok(Marks::default()) });
+                }
+                answer(at, contest, marks, row)
+            }));
         }))?;
-        Ok(true)
+        Ok(!is_blacked)
     })?;
+    blacked.tell(take);
     take.end(&sheet, &columns.contests)
 }
 

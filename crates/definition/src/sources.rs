@@ -107,6 +107,9 @@ pub struct BallotRules {
     pub blank: Vec<String>,
     #[doc(hidden)]
     pub invalid: Vec<String>,
+    /// The revision of the readers by which an export is read; the first where absent.
+    #[doc(hidden)]
+    pub revision: Option<u64>,
     /// What the columns hold, where the ballots are the answers of a form.
     #[doc(hidden)]
     pub form: Option<Form>,

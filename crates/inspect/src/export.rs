@@ -17,7 +17,7 @@ use saylau_sheets::error::Error;
 use saylau_sheets::form::Form;
 use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::Wanted;
-use saylau_tally::message::say;
+use saylau_tally::message::{Message, say};
 
 use crate::describe::words::{is_all, is_flag};
 use crate::told::Told;
@@ -72,6 +72,8 @@ pub(crate) struct Part {
     pub sums: Sums,
     /// The contest and the name of each choice of the sums.
     pub names: Vec<(String, String)>,
+    /// What its reader has to warn of.
+    pub doubts: Vec<Message>,
 }
 
 /// What the members of an export hold and mean.
@@ -117,7 +119,7 @@ impl Export {
     fn read(paths: &[&InputPath], wanted: &Wanted, form: Option<&Form>, beside: Beside) -> Result<Option<Self>, Error> {
         let file =
             |path: &&InputPath| ExportInput { name: path.display().to_string(), path: (*path).clone(), opened: None };
-        let Some(Survey { described: Described { system, mut contests, members, read }, ballots, sums, names }) =
+        let Some(Survey { described: Described { system, mut contests, members, read }, ballots, sums, names, doubts }) =
             survey(form, paths.iter().map(file).collect(), wanted, MEMBERS, beside)?
         else {
             return Ok(None);
@@ -144,7 +146,8 @@ impl Export {
             rows: if at == 0 { ballots } else { 0 },
             whole: true,
         });
-        let part = Part { paths: paths.iter().copied().cloned().collect(), wanted: wanted.clone(), sums, names };
+        let part =
+            Part { paths: paths.iter().copied().cloned().collect(), wanted: wanted.clone(), sums, names, doubts };
         let (files, members, parts) = (files.collect(), vec![(0, members)], vec![part.into()]);
         Ok(Some(Self { system, contests, files, members, parts }))
     }
@@ -310,6 +313,9 @@ pub(crate) fn roles(export: &Export, columns: &[Column]) -> Roles {
         is_headed && 3 * column.distinct > 2 * (column.filled + column.blank) && !export.begins_anew(column)
     };
     let ballot = ballot.or_else(|| Some(columns.iter().find(numbers)?.position));
+    // Nothing else stands beside the ballots of a BLT file.
+    let ballot =
+        ballot.or(columns.iter().find(|column| system == System::Blt && column.header == "id").map(|id| id.position));
     let station = filled(&STATION, &|_| true).or_else(|| called(Says::Station, &|_| true));
     let role = |column: &Column| match Some(column.position) {
         position if position == ballot => (Role::Ballot, Why::Header),

@@ -179,7 +179,7 @@ pub(crate) fn obeyed(all: &[Given], table: &Table, reading: &Reading) -> Result<
         Role::Party => !is_wide && !are_ballots,
         Role::Account(_) => !are_ballots && !roles.choices.contains(at) && !roles.votes.contains(at),
         Role::Beside | Role::Version | Role::Status | Role::Time => true,
-        Role::Voter | Role::Weight | Role::Round | Role::Rank | Role::Score => false,
+        Role::Voter | Role::Weight | Role::Round | Role::Rank | Role::Preference | Role::Score => false,
         _ if table.told.columns.contains(&(*at, Is::Header(Header::Contest))) => roles.contests.contains(at),
         _ => roles.places.contains(at) && !roles.contests.contains(at),
     };

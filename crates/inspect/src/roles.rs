@@ -102,6 +102,8 @@ pub enum Role {
     Empty,
     /// Not known.
     Unknown,
+    /// The candidate who has one rank, by name or by number.
+    Preference,
 }
 
 impl Role {
@@ -131,6 +133,7 @@ impl Role {
             Self::Round => "round",
             Self::Status => "status",
             Self::Rank => "rank",
+            Self::Preference => "preference",
             Self::Score => "score",
             Self::Time => "time",
             Self::RowNumber => "row-number",

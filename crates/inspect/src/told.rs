@@ -8,7 +8,7 @@ use saylau_tally::message::{Message, say};
 use crate::{DraftChoices, DraftError, Role};
 
 /// The roles that `--column` can give, beside the accounts. Of two names of a role the first is the one that is printed.
-const ROLES: [(&str, Role); 20] = [
+const ROLES: [(&str, Role); 21] = [
     ("station", Role::Station),
     ("region", Role::Region),
     ("place", Role::Place),
@@ -27,6 +27,7 @@ const ROLES: [(&str, Role); 20] = [
     ("weight", Role::Weight),
     ("option", Role::Option),
     ("rank", Role::Rank),
+    ("preference", Role::Preference),
     ("score", Role::Score),
     ("none", Role::Beside),
 ];

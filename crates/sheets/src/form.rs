@@ -149,6 +149,10 @@ pub struct Question {
     pub candidates: Vec<String>,
     /// The column with the rank of the name in its row.
     pub rank: Option<Position>,
+    /// Whether the first rank is 0, in that column or in those of the candidates.
+    pub from_zero: bool,
+    /// The choice, such as `Other`, that stands for the name in another column.
+    pub written_in: Option<Marker>,
     /// What stands between names in one cell that are chosen alike, and between those that follow each other in rank.
     pub separator: Option<String>,
     pub order: Option<String>,
@@ -171,7 +175,8 @@ impl Question {
 
     /// All columns that it is read from.
     pub fn positions(&self) -> impl Iterator<Item = usize> {
-        self.columns.iter().chain(&self.contest).chain(&self.rank).map(|position| position.0)
+        let written_in = self.written_in.iter().map(|other| &other.column);
+        self.columns.iter().chain(&self.contest).chain(&self.rank).chain(written_in).map(|position| position.0)
     }
 
     /// The names in a cell, each with the number of ranks that stand before it there.

@@ -131,6 +131,7 @@ layout! {
         #[serde(default)]
         choices: Spellings,
         without_contest: Option<WithoutContest>,
+        revision: Option<Spanned<u64>>,
         /// An earlier spelling of one line of `[source.contests]`.
         contest_in_file: Option<Spanned<String>>,
         /// An earlier spelling of the contest's `ranks`.
@@ -174,7 +175,11 @@ pub(super) fn cvr((reading, span): Within, mut format: Cvr) -> Result<SourceSett
         let message = say!("`header_rows`, `skip_rows`, `numbers` and `cells` have no meaning in this layout");
         return Err(reading.file.complain(format.layout.span(), message));
     }
+    if let Some(revision) = format.revision.as_ref().filter(|revision| !(1..=2).contains(revision.get_ref())) {
+        return Err(reading.file.complain(revision.span(), say!("this release knows the revisions 1 and 2")));
+    }
     let ballots = BallotRules {
+        revision: format.revision.map(Spanned::into_inner),
         number_optional: format.number_optional,
         within: many(format.columns.into_inner().ballot_within),
         places: format.places,

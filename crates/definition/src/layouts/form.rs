@@ -98,6 +98,7 @@ pub(super) fn form((reading, span): Within, mut format: Answers) -> Result<Sourc
         blank: format.marks.blank,
         invalid: format.marks.invalid,
         form: Some(form),
+        ..BallotRules::default()
     };
     Ok(SourceSettings { ballots, ..source })
 }

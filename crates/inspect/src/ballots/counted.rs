@@ -1,11 +1,15 @@
-//! Counts ballots by their draft, and asks about what only that count can show: a voter who votes again.
+//! Counts ballots by their draft, and asks about what only that count can show: a voter who votes again, or a reading that spoils many ballots.
+
+use std::collections::BTreeSet;
 
 use jiff::civil::date;
 use saylau_ingest::Loaded;
 use saylau_ingest::grouped::Grouped;
 use saylau_sheets::error::Error;
+use saylau_sheets::form::Holds;
 use saylau_tally::finding::Code;
 use saylau_tally::message::say;
+use saylau_tally::rules::ranked::{End, Path};
 
 use super::{Asking, Hints, Read, Stop, lines};
 use crate::attempt::is_countable;
@@ -64,9 +68,56 @@ pub(super) fn weigh_alike(all: &mut [Read], asking: &Asking) -> Result<(), Stop>
 /// The first question that a count raises.
 pub(super) fn doubts(loaded: &Loaded, draft: &Draft, all: &[Read], asking: &Asking) -> Result<(), Stop> {
     answered_again(loaded, draft, all, asking)?;
+    spoilt_by_reading(loaded, all, asking)?;
     let is_typed = all.iter().any(|read| read.files.form.is_some()) && asking.choices.votes_each.is_none();
     if let Some(question) = typed_lists::votes_each(&asking.file, loaded, asking.choices).filter(|_| is_typed) {
         return Err(question.into());
+    }
+    Ok(())
+}
+
+/// Asks where more than a third of the ranked ballots of a form count for nobody. Voters do not slip so often: the ranks mean something else.
+fn spoilt_by_reading(loaded: &Loaded, all: &[Read], asking: &Asking) -> Result<(), Stop> {
+    let forms = || all.iter().filter_map(|read| Some((&read.files.form.as_ref()?.form, &read.files.rows)));
+    let is_said = |wanted: &str| asking.choices.ranked.iter().any(|(key, _)| *key == wanted);
+    for papers in loaded.rankings.values().filter(|_| forms().next().is_some()) {
+        let ballots = |fits: &dyn Fn(&Path) -> bool| {
+            papers
+                .values()
+                .flatten()
+                .filter(|path| fits(path))
+                .fold(0, |sum: u64, path| sum.saturating_add(path.ballots))
+        };
+        let marked = ballots(&|path| path.end != End::Blank);
+        let spoilt = |end: End, key: &str| {
+            let spoilt = ballots(&|path| path.through.is_empty() && path.end == end);
+            Some(spoilt).filter(|spoilt| *spoilt > (marked / 3).max(2) && !is_said(key))
+        };
+        let (question, mut ways) = if let Some(spoilt) = spoilt(End::Overvote, "overvote") {
+            let question = say!(
+                "{spoilt} of {marked} {marked|ballot|ballots} {spoilt|has|have} several first preferences. Is 1 the best rank?"
+            );
+            (question, vec![say!("--overvote ends    yes, these ballots are invalid")])
+        } else if let Some(spoilt) = spoilt(End::Skipped, "skipped_ranks") {
+            let question = say!(
+                "{spoilt} of {marked} {marked|ballot|ballots} {spoilt|has|have} no first preference. Is 1 the best rank?"
+            );
+            let counted = say!("--skipped-ranks any    yes, and the best rank on a ballot counts");
+            (question, vec![counted, say!("--skipped-ranks 0    yes, and a ballot ends at an empty rank")])
+        } else {
+            continue;
+        };
+        let numbers = forms().flat_map(|(form, rows)| {
+            let columns = form.questions.iter().filter(|one| one.holds == Holds::Ranks).flat_map(|one| &one.columns);
+            columns.flat_map(move |at| rows.iter().filter_map(|row| row[at.0].parse::<u8>().ok()))
+        });
+        let numbers: BTreeSet<u8> = numbers.filter(|number| *number > 0).collect();
+        let reversed: Vec<String> =
+            numbers.iter().rev().zip(1..).map(|(number, rank)| format!("--same {number}={rank}")).collect();
+        if reversed.len() > 1 && asking.hints.same.is_empty() {
+            ways.insert(0, say!("{}    no, the highest number is the best", reversed.join(" ")));
+        }
+        return Err(asking.ask(question, lines(ways)));
     }
     Ok(())
 }

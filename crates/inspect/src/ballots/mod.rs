@@ -225,7 +225,7 @@ pub(crate) fn of_exports(
 
 /// Whether `--column` gives a role that no table of totals has.
 fn tells_of_ballots(choices: &DraftChoices) -> bool {
-    choices.tells(&[Role::Round, Role::Voter, Role::Weight, Role::Rank, Role::Score])
+    choices.tells(&[Role::Round, Role::Voter, Role::Weight, Role::Rank, Role::Preference, Role::Score])
         || (choices.tells(&[Role::Party]) && !choices.tells(&[Role::Votes]))
 }
 

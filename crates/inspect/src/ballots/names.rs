@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashMap;
 use saylau_columns::words::key;
-use saylau_cvr::words::{is_abstention, is_hidden};
+use saylau_cvr::words::{is_abstention, is_hidden, says_that_it_hides};
 use saylau_ingest::grouped::Grouped;
 use saylau_sheets::natural::natural;
 use saylau_tally::message::{Message, say};
@@ -168,6 +168,7 @@ pub(super) fn enter(
     names.count();
     assumed.extend(names.take_spellings(listed.is_some() || is_marked));
     names.ask(listed.as_deref(), is_marked, known, ledger)?;
+    names.warn_of_hidden(ledger);
     for name in names.votes.keys().filter(|name| names.is_written_in(name) && names.ballots(name) > 0) {
         assumed.push(say!("the law has no names written in: the votes of {name} are not counted, and you have to say what they are").into());
     }
@@ -430,6 +431,30 @@ impl Names<'_> {
         ones.is_disjoint(&others)
     }
 
+    /// Warns of ballots that count as blank because somebody has blacked out their choice.
+    fn warn_of_hidden(&self, ledger: &mut Ledger) {
+        let hides = |value: &str| says_that_it_hides(value) || value.starts_with(['*', '█']);
+        let is_blank = |value: &str| self.meanings[value] == Meaning::Spoilt(Spoilt::Blank);
+        let hidden = || self.values.iter().filter(|((value, _), _)| hides(value) && is_blank(value));
+        if let Some(((value, _), _)) = hidden().next() {
+            let (ballots, example) = (hidden().map(|(_, found)| found.ballots).sum::<u64>(), visible(value));
+            ledger.warn(say!(
+                "{ballots} {ballots|ballot has|ballots have} cells that are blacked out (“{example}”); they count as blank, and the votes in them could change the outcome"
+            ));
+        }
+    }
+
+    /// Whether all ballots come from a voting system.
+    fn is_exported(&self) -> bool {
+        self.contest.parts.iter().all(|part| self.all[part.table].is_export())
+    }
+
+    /// The names that are this one with something in brackets behind it.
+    fn bracketed(&self, bare: &str) -> impl Iterator<Item = &String> + use<'_> {
+        let bare = likeness(bare);
+        self.votes.keys().filter(move |name| in_brackets(name).is_some_and(|(own, _)| likeness(own) == bare))
+    }
+
     /// Makes one name of spellings that nobody can tell apart, and of two words for one answer.
     fn take_spellings(&mut self, is_closed: bool) -> Vec<Assumed> {
         let answers = self.asking.choices.answers();
@@ -467,11 +492,17 @@ impl Names<'_> {
             };
             // A party may stand behind the name in brackets.
             let bare = || {
-                usual(&likeness(name.strip_suffix(')')?.rsplit_once('(')?.0))
+                usual(&likeness(in_brackets(name)?.0))
                     .filter(|usual| self.stand_together(name, usual) && self.never_meet(name, usual))
             };
+            // ES&S writes a candidate's number behind the name, in some columns or files only. Two numbers are two people.
+            let numbered = || {
+                let (bare, number) = in_brackets(name).filter(|_| self.is_exported())?;
+                let usual = usual(&likeness(bare)).filter(|usual| self.stand_together(name, usual))?;
+                (number.parse::<u64>().is_ok() && self.bracketed(bare).count() == 1).then_some(usual)
+            };
             let usual = usual(&kind(name)).filter(|usual| *usual != name && (is_sure(usual) || is_slip(usual)));
-            same.extend(usual.or_else(bare).map(|usual| (name.clone(), usual.clone())));
+            same.extend(usual.or_else(bare).or_else(numbered).map(|usual| (name.clone(), usual.clone())));
         }
         for meaning in self.meanings.values_mut() {
             if let Meaning::Name(name) = meaning
@@ -577,6 +608,11 @@ impl Names<'_> {
             *role == "against-all" || (*role == "write-in" && self.asking.choices.kind == DraftKind::Custom)
         })
     }
+}
+
+/// A name, and what stands in brackets behind it.
+fn in_brackets(name: &str) -> Option<(&str, &str)> {
+    name.strip_suffix(')')?.rsplit_once('(').map(|(bare, inside)| (bare.trim_end(), inside))
 }
 
 /// Whether a word of a name has both Latin and Cyrillic letters, as only one has that was typed on the wrong keyboard.

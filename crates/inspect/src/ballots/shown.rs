@@ -71,7 +71,11 @@ fn of_question(form: &Form, column: usize) -> Option<(Role, Message)> {
     let is = |position: Option<Position>| position == Some(Position(column));
     let question = form.questions.iter().find(|question| question.positions().any(|at| at == column))?;
     let Some(place) = question.columns.iter().position(|at| at.0 == column) else {
-        return Some(if is(question.rank) { (Role::Rank, say!("rank")) } else { (Role::Contest, say!("contest")) });
+        return Some(match column {
+            _ if is(question.rank) => (Role::Rank, say!("rank")),
+            _ if is(question.contest) => (Role::Contest, say!("contest")),
+            _ => (Role::Choice, say!("names written in")),
+        });
     };
     let (role, said) = match question.holds {
         Holds::Names if question.order.is_some() => (Role::Choice, say!("choices in the order of preference")),

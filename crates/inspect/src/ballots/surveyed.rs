@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use saylau_cvr::ballot::folded;
 use saylau_cvr::describe::FileContest;
 use saylau_cvr::{System, votes_in};
-use saylau_sheets::form::{Form, Holds};
+use saylau_sheets::form::{Form, Holds, Keep};
 use saylau_tally::message::{Message, say};
 
 use super::Read;
@@ -59,12 +59,12 @@ impl Read {
             all.ok_or(TallyError::from(DraftError::NothingToCount))
         };
         let mut export = surveyed(&guess.form)?;
-        // Somebody may abstain only behind the rows that were looked at.
+        // Somebody may abstain or spoil a ballot only behind the rows that were looked at.
         let late = export
             .contests
             .iter()
             .flat_map(|contest| contest.choices.clone())
-            .filter(|name| cells::takes_no_side(name));
+            .filter(|name| cells::takes_no_side(name) || words::is_unanswered(name) || Spoilt::of(name).is_some());
         let late: Vec<String> = late.collect();
         if !late.is_empty() && (request.choices.decides() || files.rows.len() as u64 != export.files[0].rows) {
             for question in guess.form.questions.iter_mut().filter(|question| !question.holds.is_by_candidate()) {
@@ -120,12 +120,15 @@ impl Read {
 
     fn surveyed(mut files: Files, mut survey: Survey, request: &Request) -> Self {
         survey.export.contests.retain(|contest| !contest.choices.is_empty());
-        if survey.export.system == System::List {
+        if survey.export.system == System::List && files.voters.keep != Some(Keep::Together) {
             let taken = say!("each row is a ballot, and each column of choices or answers is a vote of its own");
             files.voters.assumed.push(taken);
         }
         if request.choices.answers() {
             files.voters.assumed.extend(keep_motions(&mut survey.export.contests));
+        }
+        if request.choices.counts_rounds() && request.choices.contest.is_none() {
+            files.voters.assumed.extend(keep_ranked(&mut survey.export.contests));
         }
         let mut table = table(&files, &survey.export, request);
         let of = |role: Role| {
@@ -236,6 +239,15 @@ fn keep_motions(contests: &mut Vec<FileContest>) -> Vec<Message> {
     let others = contests.extract_if(.., |contest| has_motions && !is_motion(contest));
     others
         .map(|other| say!("“{}” is not answered with yes or no; count it by another rule", visible(&other.name)))
+        .collect()
+}
+
+/// Keeps the contests in which voters rank, and says in which they do not.
+fn keep_ranked(contests: &mut Vec<FileContest>) -> Vec<Message> {
+    let has_ranks = contests.iter().any(|contest| contest.ranked);
+    let others = contests.extract_if(.., |contest| has_ranks && !contest.ranked);
+    others
+        .map(|other| say!("“{}” has no ranks, and is left out; count it by another rule", visible(&other.name)))
         .collect()
 }
 

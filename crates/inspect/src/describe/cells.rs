@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_columns::words::Word;
 use saylau_sheets::form::Question;
 
+use super::grids::is_sign;
 use crate::ballots::Hints;
 use crate::describe::words::{self, Spoilt, is_all};
 
@@ -28,13 +29,21 @@ pub(super) fn is_answer(cell: &str) -> bool {
     answer(cell).or_else(|| words::answer(cell)).is_some() || takes_no_side(cell)
 }
 
-/// Finds what stands between names in these cells. Where a voter has `several` votes, less shows it.
-pub(super) fn separate(question: &mut Question, cells: &BTreeSet<&str>, several: bool) {
-    let has = |sign: &str| cells.iter().any(|cell| cell.contains(sign));
-    if has(">") {
-        (question.order, question.separator) = (Some(">".to_owned()), has("=").then(|| "=".to_owned()));
+/// Finds what stands between names in these cells, each with how often it stands there. Where a voter has `several` votes, less shows it.
+pub(super) fn separate(question: &mut Question, times: &BTreeMap<&str, usize>, several: bool, counts_rounds: bool) {
+    let rows = |fits: &dyn Fn(&str) -> bool| times.iter().filter(|(cell, _)| fits(cell)).map(|(_, times)| times).sum();
+    let with = |sign: &str| -> usize { rows(&|cell| cell.contains(sign)) };
+    // A voter may type any sign into an answer of their own, so that of most cells decides.
+    let plain: BTreeSet<&str> = times.keys().copied().filter(|cell| !cell.contains(['>', ';', '|'])).collect();
+    let by_commas =
+        Question { separator: Some(",".to_owned()), whole: with_commas(&plain, several), ..Question::default() };
+    let most = rows(&|cell| plain.contains(cell) && by_commas.names(cell).len() > 1).max(with(";")).max(with("|"));
+    if with(">") >= most && 10 * with(">") > rows(&|_| true) {
+        (question.order, question.separator) = (Some(">".to_owned()), (with("=") > 0).then(|| "=".to_owned()));
         return;
     }
+    let has = |sign: &str| with(sign) >= most.max(1);
+    let cells: &BTreeSet<&str> = &times.keys().copied().collect();
     // These stand in names too, unless all that they join stand alone elsewhere.
     let joins = |sign: &str| {
         cells
@@ -52,7 +61,9 @@ pub(super) fn separate(question: &mut Question, cells: &BTreeSet<&str>, several:
         cells.iter().map(|cell| question.names(cell).into_iter().map(|(_, name)| name).collect()).collect();
     // A form lists the ticked boxes in the order of the form, and ranked names in that of the voter.
     let sets: BTreeSet<BTreeSet<&str>> = lists.iter().map(|list| list.iter().copied().collect()).collect();
-    let is_ranked = lists.len() > 1 && (sets.len() == 1 || words::has(&question.title, "ranking")) && !several;
+    let says_so = |word: &str| words::has(word, "ranking") && (counts_rounds || !words::has(word, "loosely-ranking"));
+    let is_titled = question.title.split_whitespace().any(says_so) && !words::has(&question.title, "ticks");
+    let is_ranked = lists.len() > 1 && (sets.len() == 1 || is_titled) && !several;
     if cells.iter().all(|cell| question.names(cell) == [(0, *cell)]) {
         (question.separator, question.whole) = (None, Vec::new());
     } else if is_ranked && !question.is_ranked() {
@@ -89,6 +100,9 @@ fn with_commas(cells: &BTreeSet<&str>, several: bool) -> Vec<String> {
 pub(crate) fn explain(question: &mut Question, names: &BTreeMap<&str, usize>, hints: &Hints, decided: bool) {
     let is_motion = 2 * names.iter().filter(|(name, _)| is_answer(name)).map(|(_, times)| times).sum::<usize>()
         > names.values().sum();
+    let is_ranked = question.is_ranked();
+    let is_no_rank =
+        |name: &str| is_ranked && (is_sign(name) || (is_all(name, "unranked") && !name.contains(char::is_uppercase)));
     let mut alike: BTreeMap<Result<bool, String>, Vec<(&str, usize)>> = BTreeMap::new();
     for (&name, &times) in names {
         let said = hints.same.iter().find(|(spelling, _)| spelling == name).map(|(_, meant)| meant.as_str());
@@ -96,7 +110,9 @@ pub(crate) fn explain(question: &mut Question, names: &BTreeMap<&str, usize>, hi
         let list = match Spoilt::of(name) {
             _ if hints.invalid.iter().any(|word| word == name) => &mut question.invalid,
             _ if said.is_none() && is_all(name, "absent") => &mut question.absent,
-            _ if said.is_none() && name == "?" => &mut question.blank,
+            _ if said.is_none() && (name == "?" || words::is_unanswered(name) || is_no_rank(name)) => {
+                &mut question.blank
+            }
             Some(Spoilt::Blank) if said.is_none() && (!abstains || decided || !is_motion) => &mut question.blank,
             Some(Spoilt::Invalid) if said.is_none() => &mut question.invalid,
             Some(Spoilt::Overvoted) if said.is_none() => &mut question.overvoted,
@@ -130,7 +146,7 @@ mod tests {
 
     fn names(cells: &[&str]) -> Vec<String> {
         let mut question = Question::default();
-        separate(&mut question, &cells.iter().copied().collect(), false);
+        separate(&mut question, &cells.iter().map(|cell| (*cell, 1)).collect(), false, false);
         let all = cells.iter().flat_map(|cell| question.names(cell)).map(|(_, name)| name.to_owned());
         all.collect::<BTreeSet<_>>().into_iter().collect()
     }

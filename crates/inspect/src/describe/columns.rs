@@ -9,7 +9,7 @@ use saylau_sheets::form::{self, Position};
 
 use super::header::{Header, Heading};
 use crate::Role;
-use crate::describe::words::{counts, has, is_address, is_all, is_flag};
+use crate::describe::words::{counts, has, is_address, is_all, is_flag, is_unanswered};
 
 /// A column of statuses has no more values.
 const STATES: usize = 6;
@@ -54,6 +54,8 @@ pub(super) struct Sample<'s> {
     pub rows: &'s [Vec<String>],
     pub columns: Vec<Column<'s>>,
     pub told: Vec<Told>,
+    /// The columns that the rows of one ballot share, where each rank has a row.
+    pub together: Vec<Position>,
 }
 
 pub(super) struct Column<'s> {
@@ -76,14 +78,14 @@ impl<'s> Sample<'s> {
             let column = Column { heading, filled: values.values().sum(), values, kind: Kind::Open, is_told: false };
             Column { kind: column.seems(rows.len()), ..column }
         };
-        let mut sample =
-            Self { header, rows, columns: header.headings.iter().enumerate().map(column).collect(), told: Vec::new() };
+        let columns = header.headings.iter().enumerate().map(column).collect();
+        let mut sample = Self { header, rows, columns, told: Vec::new(), together: Vec::new() };
         sample.doubt_voters();
         for Told { role, columns } in told {
             let kind = match role {
                 Role::Voter => Kind::Voter(Voter::Told),
                 Role::Votes => Kind::Is(Role::Weight),
-                Role::Choice | Role::Option | Role::Rank | Role::Score => Kind::Open,
+                Role::Choice | Role::Option | Role::Rank | Role::Preference | Role::Score => Kind::Open,
                 role => Kind::Is(*role),
             };
             let columns: Vec<usize> = columns.iter().copied().filter(|at| *at < header.headings.len()).collect();
@@ -161,7 +163,7 @@ impl Column<'_> {
     }
 
     pub(super) fn has_figures(&self) -> bool {
-        2 * self.share(is_figure) > self.filled
+        2 * self.share(|cell| is_figure(cell) && !is_unanswered(cell)) > self.filled - self.share(is_unanswered)
     }
 
     /// Whether its header says which rows count, as `is_test` does, or its cells, as `LIVE` and `TEST` do.
@@ -270,6 +272,7 @@ fn is_time(cell: &str) -> bool {
     let parts: Vec<&str> = cell.split(['-', '.', '/']).collect();
     let is_day = parts.len() == 3
         && parts.iter().all(|part| part.parse::<u16>().is_ok())
+        && parts.iter().filter(|part| part.len() < 3).count() == 2
         && parts.iter().any(|part| part.len() == 4);
     is_day || (has_clock && 2 * cell.matches(char::is_alphabetic).count() < cell.len())
 }

@@ -7,6 +7,7 @@ use saylau_cvr::System;
 use saylau_cvr::describe::Described;
 use saylau_cvr::words::list_ballots_alone;
 use saylau_sheets::error::Error;
+use saylau_sheets::form::{Keep, Position};
 use saylau_sheets::input::InputPath;
 use saylau_tally::message::say;
 
@@ -85,7 +86,8 @@ impl Files {
             _ => path(first),
         };
         let Asking { choices, hints, .. } = *asking;
-        let insists = hints.keep.is_some() || choices.tells(&[Role::Voter, Role::Weight, Role::Rank, Role::Score]);
+        let insists = hints.keep.is_some()
+            || choices.tells(&[Role::Voter, Role::Weight, Role::Rank, Role::Preference, Role::Score]);
         let asked = Asked { file: &called, delimiter: first.lie.delimiter, choices, hints, insists };
         if glance[0][0] == "META" && glance.iter().any(|row| row[0] == "PROJECTS") {
             let why = say!("This is a participatory budget. Saylau has no rule that spends a budget on projects.");
@@ -101,6 +103,11 @@ impl Files {
         // Finding the questions of a form takes their columns, and the groups need them all.
         let (sample, mut answers) = (Sample::of(&header, &rows, &told), Sample::of(&header, &rows, &told));
         keep_private(&sample, &asked)?;
+        if choices.counts_rounds() && !insists && sample.has_voters_in_columns() {
+            let question = say!("This table has a column for each voter, and ballots are read from rows.");
+            let way = say!("Copy it in a spreadsheet, paste it transposed into a new file, and count that one.");
+            return Err(asked.ask(question, [way]).into());
+        }
         let is_personal = !sample.compared().is_empty() || sample.first(Kind::Is(Role::Weight)).is_some();
         let is_exported = records.is_err() || (system == Some(System::Ess) && !is_personal);
         let may_be_form = is_narrow && !rows.is_empty() && (insists || header.is_survey || !is_exported);
@@ -163,6 +170,7 @@ impl Files {
         let numbers = |at: &usize| {
             let column = &sample.columns[*at];
             form.voter.is_empty()
+                || (form.keep == Some(Keep::Together) && form.voter.contains(&Position(*at)))
                 || column.is_told
                 || 3 * column.values.len() > column.filled
                 || sample.begins_anew(*at).is_some()
@@ -349,7 +357,7 @@ impl Grouping<'_> {
                 (Role::Option, [only]) if is_text(only) && !holds_marks(only) => Role::Choice,
                 (Role::Option, _) if !columns.iter().all(holds_marks) => return Ok(None),
                 (Role::Votes, _) if self.guess.is_some() => Role::Weight,
-                (Role::Votes | Role::Rank | Role::Score, _) => return Ok(None),
+                (Role::Votes | Role::Rank | Role::Preference | Role::Score, _) => return Ok(None),
                 _ => role,
             };
             for at in columns {

@@ -8,7 +8,7 @@ use saylau_tally::message::{Message, say};
 
 use super::cells::{is_answer, takes_no_side};
 use super::columns::{Kind, Sample, Voter};
-use super::grids::Grid;
+use super::grids::{self, Grid};
 use super::questions::{self, Unclear, is_voted_on};
 use super::voters::Voters;
 use crate::Role;
@@ -17,6 +17,9 @@ use crate::describe::words::{counts, has, is_all};
 use crate::draft::options::{role, visible};
 use crate::shown::option;
 use crate::{DraftChoices, DraftError};
+
+/// The statuses of Qualtrics for a preview, a test, spam, and their combinations, where it exports values in place of labels.
+const NO_ANSWERS: [&str; 6] = ["1", "2", "8", "9", "12", "17"];
 
 /// A form as its first answers show it.
 pub(crate) struct Guess {
@@ -31,7 +34,9 @@ pub(crate) struct Guess {
 impl Guess {
     /// Whether each row is a ballot with names or marks below one header, as the scanner can group them.
     pub(super) fn is_plain(&self) -> bool {
-        let is_plain = |question: &Question| !question.is_ranked() && question.holds != Holds::Scores;
+        let is_plain = |question: &Question| {
+            !question.is_ranked() && question.holds != Holds::Scores && question.written_in.is_none()
+        };
         self.form.header_rows < 2 && self.form.keep != Some(Keep::Together) && self.form.questions.iter().all(is_plain)
     }
 }
@@ -126,6 +131,7 @@ pub(super) fn of(sample: &mut Sample, asked: &Asked) -> Result<Option<Guess>, Dr
     if !weighed(sample, &questions, &around, asked)? {
         return Ok(None);
     }
+    let spread = spread(sample, &questions, asked)?;
     let figures: Vec<usize> = figures(sample).collect();
     let (voter, columns) = sample.voter().unzip();
     let (voters, rows) = columns.as_ref().map_or((0, 0), |columns| sample.voters(columns));
@@ -149,7 +155,14 @@ pub(super) fn of(sample: &mut Sample, asked: &Asked) -> Result<Option<Guess>, Dr
         Some(columns) if voter >= Some(Voter::Name) || sample.compared().is_empty() => columns,
         _ => sample.compared(),
     };
+    if let Some(at) = spread {
+        sample.columns[at].kind = Kind::Is(Role::Beside);
+    }
     let mut guess = described(sample, questions, columns, asked)?;
+    guess.assumed.extend(spread.map(|at| {
+        let name = visible(&sample.columns[at].heading.text);
+        say!("the numbers in each row add up to its “{name}”, so they are weighted already; if not, say --column weight={}", at + 1)
+    }));
     for at in figures.into_iter().filter(|at| sample.columns[*at].values.len() > 1 && guess.form.weight.is_none()) {
         let name = visible(&sample.columns[at].heading.text);
         guess.assumed.push(say!(
@@ -158,6 +171,38 @@ pub(super) fn of(sample: &mut Sample, asked: &Asked) -> Result<Option<Guess>, Dr
         ));
     }
     Ok(Some(guess))
+}
+
+/// The column of weights, where each voter has spread that weight over the candidates. Multiplied by it, the figures would be weighted twice.
+fn spread(sample: &Sample, questions: &[Question], asked: &Asked) -> Result<Option<usize>, DraftError> {
+    let Some(at) = sample.first(Kind::Is(Role::Weight)).filter(|at| !sample.columns[*at].is_told) else {
+        return Ok(None);
+    };
+    let Ok(weight) = grids::weight(sample, at, asked.delimiter) else { return Ok(None) };
+    let one = weight.of("1").unwrap_or(1);
+    for question in questions.iter().filter(|question| matches!(question.holds, Holds::Scores | Holds::Marks)) {
+        let of = |row: &Vec<String>| {
+            let sum: u64 = question.positions().filter_map(|at| weight.of(&row[at])).sum();
+            Some((sum, weight.of(&row[at])?)).filter(|(sum, own)| *sum > 0 && *own > one)
+        };
+        let rows: Vec<(u64, u64)> = sample.rows.iter().filter_map(of).collect();
+        // With cumulative voting a share has a vote for each seat.
+        let fitting = |times: u64| rows.iter().filter(|(sum, own)| *sum == times * own).count();
+        let most = (1..=question.columns.len() as u64).map(fitting).max().unwrap_or(0);
+        if question.holds == Holds::Scores && questions.len() == 1 && most == rows.len() && most > 1 {
+            return Ok(Some(at));
+        } else if 2 * most > rows.len() && Grid::of(sample, &question.positions().collect::<Vec<_>>()).highest() > 1 {
+            let (name, at) = (visible(&sample.columns[at].heading.text), at + 1);
+            return Err(asked.ask(
+                say!("Most rows have spread their “{name}” over the candidates. Are the numbers weighted already?"),
+                [
+                    say!("--column none={at}    yes, add them up as they are"),
+                    say!("--column weight={at}    no, multiply them by it"),
+                ],
+            ));
+        }
+    }
+    Ok(None)
 }
 
 /// The columns of numbers that have no role.
@@ -174,7 +219,7 @@ fn found(sample: &mut Sample, around: &Around, asked: &Asked) -> Result<Option<V
             let is_bare =
                 around.places.is_empty() && sample.rows.len() > 7 && sample.all(Kind::Open).count() == columns.len();
             let may_be = if around.is_form { is_small || around.places.is_empty() } else { is_small && is_bare };
-            let question = (may_be && !around.may_be_protocols)
+            let question = (asked.choices.counts_rounds() || (may_be && !around.may_be_protocols))
                 .then(|| ranks_or_scores(sample, &columns, around.named.is_some(), asked));
             return question.map_or(Ok(None), Err);
         }
@@ -246,28 +291,50 @@ fn described(
     asked: &Asked,
 ) -> Result<Guess, DraftError> {
     let is_ranked_by_rows = questions.iter().any(|question| question.rank.is_some());
-    if voter.is_empty() && is_ranked_by_rows {
+    let has_later_ranks = |question: &Question| question.rank.is_some_and(|at| sample.columns[at.0].values.len() > 1);
+    if is_ranked_by_rows && !sample.together.is_empty() {
+        voter.clone_from(&sample.together);
+    } else if asked.choices.counts_rounds() && questions.iter().any(has_later_ranks) {
+        let question = say!("Each row has one rank. Which column says whose ballot it is?");
+        return Err(asked.ask(question, [say!("--column voter=N    this one does")]));
+    } else if voter.is_empty() && is_ranked_by_rows {
         voter.extend(sample.first(Kind::Is(Role::Ballot)).map(Position));
     }
     let Voters { columns: voter, mut keep, weight, mut assumed } =
         Voters::of(sample, voter, sample.first(Kind::Is(Role::Weight)), asked)?;
     let previews = |(at, column): (usize, &super::columns::Column)| {
-        let cell = column.values.keys().filter(|cell| column.kind != Kind::Counted && is_all(cell, "preview"));
+        let is_code = |cell: &str| column.heading.own == "Status" && NO_ANSWERS.contains(&cell);
+        let cell = column
+            .values
+            .keys()
+            .filter(|cell| column.kind != Kind::Counted && (is_all(cell, "preview") || is_code(cell)));
         cell.map(|cell| Marker { column: Position(at), equals: (*cell).to_owned() }).collect::<Vec<_>>()
     };
     let not_ballots: Vec<Marker> =
         sample.columns.iter().enumerate().filter(|_| sample.header.is_survey).flat_map(previews).collect();
-    assumed.extend(
-        not_ballots.first().map(|marker| say!("rows with “{}” are no ballots, and are not counted", marker.equals)),
-    );
+    assumed.extend(not_ballots.iter().map(|Marker { equals, .. }| {
+        if NO_ANSWERS.contains(&equals.as_str()) {
+            say!("rows with the status {equals} are previews, tests or spam, and are not counted")
+        } else {
+            say!("rows with “{}” are no ballots, and are not counted", equals)
+        }
+    }));
     for question in &questions {
         let title = visible(&question.title);
         let is_told = sample.columns[question.columns[0].0].is_told;
         let columns = range(&question.positions().collect::<Vec<_>>());
+        if question.from_zero {
+            assumed.push(say!("every ballot has one rank 0, which is taken for the first preference; if it means no rank, say --same 0=0"));
+        }
+        if let Some(Marker { column, equals }) =
+            question.written_in.as_ref().filter(|other| sample.columns[other.column.0].filled > 0)
+        {
+            assumed.push(say!("“{}” counts for the name that is written in column {}", visible(equals), column.0 + 1));
+        }
         match question.holds {
-            Holds::Ranks if !is_told => assumed.push(say!("the numbers in columns {columns} are ranks, 1 for the first preference; if they are points, say --column score={columns}")),
+            Holds::Ranks if !is_told && !question.from_zero => assumed.push(say!("the numbers in columns {columns} are ranks, 1 for the first preference; if they are points, say --column score={columns}")),
             Holds::Scores => assumed.push(say!("the numbers in columns {columns} are points, and are added up as votes; if they are ranks, say --column rank={columns}")),
-            Holds::Names if sample.columns[question.columns[0].0].has_figures() => {
+            Holds::Names | Holds::Preferences if sample.columns[question.columns[0].0].has_figures() => {
                 assumed.push(say!("the choices of “{title}” are numbers; --same '1=NAME' gives one its name"));
             }
             _ => {}
@@ -310,7 +377,7 @@ fn may_join(sample: &Sample, question: &Question, voter: &[Position]) -> bool {
 /// How many votes a voter has in a question, where its columns show it. A form takes no more ticks than that, and whoever types crosses or ones copies
 /// spoilt ballots too.
 fn votes_each(sample: &Sample, question: &Question) -> Option<u64> {
-    let columns: Vec<usize> = question.positions().collect();
+    let columns: Vec<usize> = question.columns.iter().map(|at| at.0).collect();
     let is_typed = |mark: &String| mark.chars().count() == 1 && role(mark).is_none();
     match question.holds {
         Holds::Scores => Some(Grid::of(sample, &columns).highest() * columns.len() as u64),
@@ -330,9 +397,13 @@ fn range(columns: &[usize]) -> String {
 }
 
 fn ranks_or_scores(sample: &Sample, columns: &[usize], has_voters: bool, asked: &Asked) -> DraftError {
+    let are_numbered = questions::are_numbered(sample, columns);
     let (names, columns) =
         (crate::ballots::some(columns.iter().map(|at| sample.columns[*at].candidate())), range(columns));
     let ways = [
+        are_numbered.then(|| {
+            say!("{}    candidates: the first column has the first preference", option("preference", &columns))
+        }),
         Some(say!("{}    ranks: 1 is the first preference", option("rank", &columns))),
         Some(say!("{}    points, which are added up", option("score", &columns))),
         (!has_voters).then(|| say!("{}    votes: each row is a polling station", option("option", &columns))),

@@ -7,7 +7,7 @@ use saylau_sheets::form::{Holds, Position, Question, Weight};
 use super::columns::{Column, Sample};
 use super::header::Numbered;
 use crate::ballots::Hints;
-use crate::describe::words::{Spoilt, has, is_all, is_marked};
+use crate::describe::words::{Spoilt, has, is_all, is_marked, is_unanswered};
 
 /// Nobody gives a candidate more points.
 const HIGHEST: u64 = 100;
@@ -34,10 +34,11 @@ impl Cell {
         let is_nothing = ["unticked", "unranked", "abstains"].iter().any(|meaning| is_all(cell, meaning));
         match is_marked(cell) {
             Some(false) => Some(Self::Nothing),
-            _ if is_nothing || ["-99", "☐", "❌"].contains(&cell) => Some(Self::Nothing),
+            _ if is_nothing || is_unanswered(cell) || ["☐", "❌"].contains(&cell) => Some(Self::Nothing),
             is if is.is_some() || cell == name || is_all(cell, "ticked") || ["✅", "☑️"].contains(&cell) => {
                 Some(Self::Mark)
             }
+            _ if is_sign(cell) => None,
             _ => {
                 // `1 (most liked)`, `5 - best`.
                 let bare = cell
@@ -69,8 +70,15 @@ impl Column<'_> {
     }
 
     pub(super) fn may_be_a_candidates(&self) -> bool {
-        self.filled == 0 || self.mostly(|cell| Cell::of(cell, self.candidate()).is_some())
+        let has_numbers = self.values.keys().any(|cell| matches!(Cell::of(cell, ""), Some(Cell::Number(_))));
+        self.filled == 0
+            || self.mostly(|cell| Cell::of(cell, self.candidate()).is_some() || (has_numbers && is_sign(cell)))
     }
+}
+
+/// Whether a cell can be neither a name nor a rank: `*`, `-1`.
+pub(super) fn is_sign(cell: &str) -> bool {
+    cell == "-1" || (cell.is_ascii() && !cell.contains(char::is_alphanumeric))
 }
 
 /// The cells of some columns of candidates, as numbers.
@@ -78,6 +86,8 @@ pub(super) struct Grid {
     rows: Vec<Vec<u64>>,
     cells: Vec<Cell>,
     width: u64,
+    /// How many rows have the number 1.
+    ones: usize,
 }
 
 impl Grid {
@@ -95,7 +105,9 @@ impl Grid {
                 .collect()
         };
         let cells = said.iter().flat_map(|said| said.values().copied()).collect();
-        Self { rows: sample.rows.iter().map(numbers).collect(), cells, width: columns.len() as u64 }
+        let has = |row: &[String], number: &str| columns.iter().any(|at| row[*at] == number);
+        let ones = sample.rows.iter().filter(|row| has(row, "1")).count();
+        Self { rows: sample.rows.iter().map(numbers).collect(), cells, width: columns.len() as u64, ones }
     }
 
     pub(super) fn highest(&self) -> u64 {
@@ -124,6 +136,12 @@ impl Grid {
         100 * marked().filter(is_ranked).count() / marked().count().max(1)
     }
 
+    /// Of a hundred ballots, how many have the first rank once.
+    pub(super) fn with_one_first(&self) -> usize {
+        let has_one = |row: &&Vec<u64>| row.iter().filter(|rank| **rank == 1).count() == 1;
+        100 * self.rows.iter().filter(has_one).count() / self.rows.len().max(1)
+    }
+
     /// What the cells under a `title` are; nothing where they may be ranks as well as scores.
     pub(super) fn holds(&self, title: &str, has_zeros: bool) -> Option<Holds> {
         let filled = || self.rows.iter().flatten().filter(|number| **number > 0);
@@ -133,7 +151,8 @@ impl Grid {
             _ if is_worded => Some(Holds::Ranks),
             _ if has(title, "points") => Some(Holds::Scores),
             _ if has(title, "ranking") => Some(Holds::Ranks),
-            _ if self.cells.contains(&Cell::Mark)
+            // Beside a first rank on every ballot, a cross stands for no rank.
+            _ if (self.cells.contains(&Cell::Mark) && 100 * self.ones < 80 * self.rows.len())
                 || 10 * filled().filter(|number| **number > 1).count() < filled().count() =>
             {
                 Some(Holds::Marks)
@@ -152,13 +171,29 @@ pub(super) fn explain(question: &mut Question, sample: &Sample, hints: &Hints) {
     let columns: Vec<&Column> = question.columns.iter().map(|at| &sample.columns[at.0]).collect();
     question.candidates = columns.iter().map(|column| column.candidate().to_owned()).collect();
     let (mut blank, mut invalid) = (BTreeSet::new(), BTreeSet::new());
+    let times = |row: &[String], cell: &str| question.columns.iter().filter(|at| row[at.0] == cell).count();
+    // A cross alone on a ballot is its first preference. What many write beside a first rank stands for none.
+    let is_no_rank = |cell: &str| {
+        let rows = || sample.rows.iter().filter(|row| times(row, cell) > 0);
+        question.holds == Holds::Ranks
+            && !cell.contains(char::is_numeric)
+            && rows().count() > 1
+            && 2 * rows().filter(|row| times(row, "1") > 0).count() > rows().count()
+    };
+    let marked = || sample.rows.iter().filter(|row| question.columns.iter().any(|at| !row[at.0].is_empty()));
+    question.from_zero = question.holds == Holds::Ranks
+        && hints.same.iter().all(|(spelling, _)| spelling != "0")
+        && 10 * marked().filter(|row| times(row, "0") == 1).count() >= 9 * marked().count().max(1);
     for (column, &cell) in columns.iter().flat_map(|column| column.values.keys().map(move |cell| (column, cell))) {
         let said = hints.same.iter().find(|(spelling, _)| spelling == cell).map_or(cell, |(_, meant)| meant);
         match Cell::of(said, column.candidate()) {
+            _ if cell == "0" && said == cell => {}
             _ if hints.invalid.iter().any(|word| word == cell) || Spoilt::of(cell) == Some(Spoilt::Invalid) => {
                 invalid.extend([cell]);
             }
-            Some(Cell::Nothing) if cell != "0" => blank.extend([cell]),
+            Some(Cell::Nothing) => blank.extend([cell]),
+            None if question.holds != Holds::Marks && is_sign(said) => blank.extend([cell]),
+            None | Some(Cell::Mark) if said == cell && is_no_rank(cell) => blank.extend([cell]),
             Some(said) if said.number().to_string() != cell => {
                 question.same.extend([(cell.to_owned(), said.number().to_string())]);
             }
@@ -167,6 +202,11 @@ pub(super) fn explain(question: &mut Question, sample: &Sample, hints: &Hints) {
     }
     let owned = |cells: BTreeSet<&str>| cells.into_iter().map(str::to_owned).collect();
     (question.blank, question.invalid) = (owned(blank), owned(invalid));
+}
+
+/// Whether the point or comma in a number may stand before its thousands.
+pub(crate) fn is_grouped(cell: &str) -> bool {
+    cell.split_once(['.', ',']).is_some_and(|(one, other)| one.len() <= 3 && one != "0" && other.len() == 3)
 }
 
 /// How the weights of a column are written; else a cell that is none.
@@ -178,7 +218,12 @@ pub(super) fn weight<'s>(sample: &Sample<'s>, at: usize, delimiter: u8) -> Resul
             behind.len() != 3 || before == "0" || before.contains('.') || delimiter == b';'
         })
     };
-    let decimal_comma = cells().any(|(_, cell)| before_decimals(cell));
+    // A spreadsheet that writes semicolons between cells has the comma for decimals, and the point for thousands.
+    let pointed = || cells().map(|(_, cell)| cell).filter(|cell| cell.contains('.'));
+    let has_hundreds = cells().any(|(_, cell)| cell.len() > 2 && cell.bytes().all(|byte| byte.is_ascii_digit()));
+    let has_thousands = pointed().any(|cell| cell.matches('.').count() > 1)
+        || (delimiter == b';' && has_hundreds && pointed().next().is_some() && pointed().all(is_grouped));
+    let decimal_comma = has_thousands || cells().any(|(_, cell)| before_decimals(cell));
     let decimals = |cell: &str| {
         cell.split_once(if decimal_comma { ',' } else { '.' })
             .map_or(0, |(_, behind)| behind.trim_end_matches('0').len())

@@ -8,11 +8,13 @@ pub(crate) mod cells;
 mod columns;
 mod files;
 mod form;
-mod grids;
+pub(crate) mod grids;
 mod header;
 pub(crate) mod heads;
 pub(crate) mod questions;
+mod ranks;
 pub(crate) mod serial;
+mod times;
 mod voters;
 pub(crate) mod words;
 

@@ -4,17 +4,19 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::words::Word;
 use saylau_cvr::boxes::{Marked, of_candidates};
+use saylau_cvr::describe::WRITE_IN;
 use saylau_cvr::votes_in;
-use saylau_sheets::form::{Holds, Position, Question};
+use saylau_sheets::form::{Holds, Marker, Position, Question};
 
 use super::cells::{self, is_answer, takes_no_side};
 use super::columns::{Column, Kind, Sample, Voter};
 use super::grids::{self, Cell, Grid};
 use super::header::Numbered;
+use super::ranks::rank_in;
 use crate::DraftChoices;
 use crate::Role;
 use crate::ballots::Hints;
-use crate::describe::words::{counts, has, is, is_all, is_marked};
+use crate::describe::words::{counts, has, is, is_all, is_marked, is_unanswered};
 
 /// The title of a contest above which nothing stands.
 pub(crate) const UNTITLED: &str = "contest";
@@ -35,12 +37,23 @@ pub(super) fn of(sample: &mut Sample, choices: &DraftChoices, hints: &Hints) -> 
     let mut finder = Finder { sample, choices, hints, found: Vec::new() };
     finder.told();
     finder.motion();
+    let rank = finder.sample.rank_column(choices.counts_rounds());
+    let rank = rank.map(|rank| (rank, finder.sample.columns[rank].kind));
+    if let Some((rank, _)) = rank {
+        finder.put_together(rank);
+    }
     if finder.found.is_empty() {
         finder.numbered();
         finder.by_candidate()?;
         finder.alone();
+        finder.leave_constants();
     }
-    finder.rank();
+    if let Some((rank, kind)) =
+        rank.filter(|(rank, _)| finder.found.iter().flat_map(Question::positions).all(|at| at != *rank))
+    {
+        finder.sample.columns[rank].kind = kind;
+        finder.rank(rank);
+    }
     let Finder { sample, mut found, .. } = finder;
     found.sort_by_key(|question| question.columns.iter().min().copied());
     let contest = sample.first(Kind::Is(Role::Contest)).map(Position);
@@ -76,12 +89,22 @@ pub(super) fn is_voted_on(sample: &Sample, question: &Question) -> bool {
         || Word::Office.is_in(text)
 }
 
+/// Whether columns are headed as ranks may be, so that the numbers in them may be those of candidates: `Choice 1`, `Choice 2`.
+pub(super) fn are_numbered(sample: &Sample, columns: &[usize]) -> bool {
+    let is_rank = |(at, place): (&usize, u64)| {
+        Numbered::of(sample.columns[*at].candidate()).is_some_and(|rank| rank.title.is_empty() && rank.number == place)
+    };
+    columns.iter().zip(1..).all(is_rank)
+}
+
 impl Finder<'_, '_> {
     fn told(&mut self) {
         let told: Vec<(Role, Vec<usize>)> =
             self.sample.told.iter().map(|told| (told.role, told.columns.clone())).collect();
         for (role, columns) in told {
-            let are_candidates = columns.iter().all(|at| self.sample.columns[*at].may_be_a_candidates());
+            let are_candidates = role != Role::Preference
+                && (columns.iter().all(|at| self.sample.columns[*at].may_be_a_candidates())
+                    || (role == Role::Rank && self.hold_ranks(&columns)));
             let title = |at: usize| {
                 let heading = self.sample.columns[at].heading;
                 let numbered =
@@ -93,7 +116,7 @@ impl Finder<'_, '_> {
                 // The rank of the name beside it.
                 Role::Rank if columns.len() == 1 && are_candidates => {}
                 Role::Rank if are_candidates => self.add_candidates(title, &columns, Holds::Ranks),
-                Role::Rank => self.add_names(title, &columns, Holds::Preferences),
+                Role::Rank | Role::Preference => self.add_names(title, &columns, Holds::Preferences),
                 Role::Score => self.add_candidates(title, &columns, Holds::Scores),
                 Role::Option
                     if are_candidates
@@ -112,6 +135,13 @@ impl Finder<'_, '_> {
                 _ => {}
             }
         }
+    }
+
+    /// Whether these columns hold numbers, and beside them nothing but a word or two for no rank.
+    fn hold_ranks(&self, columns: &[usize]) -> bool {
+        let cells: BTreeSet<&str> =
+            columns.iter().flat_map(|at| self.sample.columns[*at].values.keys().copied()).collect();
+        cells.contains("1") && cells.iter().filter(|cell| Cell::of(cell, "").is_none()).count() < 3
     }
 
     /// Where voters come again and again, the column in which each has every value once says what is voted on.
@@ -162,11 +192,11 @@ impl Finder<'_, '_> {
             if !column.heading.text.is_empty() {
                 title = &column.heading.text;
             }
-            if matches!(column.kind, Kind::Open | Kind::Word)
-                && !column.is_told
-                && (column.filled == 0 || !column.may_be_a_candidates())
-                && !column.has_figures()
-            {
+            // Under `1st choice` a number is that of a candidate. Under `Rank these: 1` it may be a rank.
+            let is_rank = |rank: Numbered| rank.is_rank == Some(true) && !has(&rank.title, "ranking");
+            let holds_names = ((column.filled == 0 || !column.may_be_a_candidates()) && !column.has_figures())
+                || (self.choices.counts_rounds() && Numbered::of(title).is_some_and(is_rank));
+            if matches!(column.kind, Kind::Open | Kind::Word) && !column.is_told && holds_names {
                 let Numbered { title, number, is_rank } = Numbered::of(title).unwrap_or(Numbered {
                     title: title.to_owned(),
                     number: 0,
@@ -180,8 +210,11 @@ impl Finder<'_, '_> {
             numbered.sort_unstable();
             let columns: Vec<usize> = numbered.iter().map(|(_, at)| *at).collect();
             let first = &self.sample.columns[columns[0]];
-            let counts_up = numbered.len() > 1 && (1..).zip(&numbered).all(|(place, (number, _))| place == *number);
+            let counts_up = numbered.len() > 1
+                && (numbered[0].0.min(1)..).zip(&numbered).all(|(place, (number, _))| place == *number);
             let is_ranking = has(&title, "ranking") && self.are_one_vote(&columns);
+            // Where rounds are counted, `Chair[2]` and `Vote 2` can be nothing else.
+            let is_rank = is_rank.filter(|is_rank| *is_rank || !self.choices.counts_rounds());
             let is_rank = || is_rank.unwrap_or_else(|| !several && self.are_one_vote(&columns));
             if is_ranking || (counts_up && first.filled > 0 && !first.mostly(is_answer) && is_rank()) {
                 self.add_names(title, &columns, Holds::Preferences);
@@ -233,12 +266,20 @@ impl Finder<'_, '_> {
         let runs = all.chunk_by(|one, next| title(one) == title(next) && (one + 1 == *next || title(one).is_some()));
         let runs: Vec<(String, Vec<usize>)> =
             runs.map(|run| (title(&run[0]).cloned().unwrap_or_default(), self.without_words(run))).collect();
+        let is_alone = runs.iter().filter(|(_, run)| run.len() > 1).count() == 1;
         for (title, run) in runs {
             if run.len() < 2 || run.iter().all(|at| self.sample.columns[*at].filled == 0) {
                 continue;
             }
             let has_zeros = run.iter().any(|at| self.sample.columns[*at].values.contains_key("0"));
-            let holds = Grid::of(self.sample, &run).holds(&title, has_zeros).ok_or_else(|| Unclear(run.clone()))?;
+            let grid = Grid::of(self.sample, &run);
+            let is_doubtful = |holds: &Holds| {
+                let lacks_ranks =
+                    self.choices.counts_rounds() && is_alone && self.found.is_empty() && *holds != Holds::Ranks;
+                grid.highest() > 1 && (lacks_ranks || (*holds == Holds::Ranks && are_numbered(self.sample, &run)))
+            };
+            let holds = grid.holds(&title, has_zeros).filter(|holds| !is_doubtful(holds));
+            let holds = holds.ok_or_else(|| Unclear(run.clone()))?;
             self.add_candidates(title, &run, holds);
         }
         Ok(())
@@ -275,10 +316,12 @@ impl Finder<'_, '_> {
         let is_survey = self.sample.header.is_survey;
         for at in self.sample.all(Kind::Open).collect::<Vec<_>>() {
             let column = &self.sample.columns[at];
-            let is_headed =
-                names_the_choice(&column.heading.text) && Role::of_header(&column.heading.text) != Some(Role::Rank);
-            let is_coded =
-                column.values.len() <= 12 && column.mostly(|cell| cell.len() < 3) && (is_survey || is_headed);
+            let role = Role::of_header(&column.heading.text);
+            let is_headed = (names_the_choice(&column.heading.text) && role != Some(Role::Rank))
+                || (role == Some(Role::Choice) && !self.sample.together.is_empty());
+            let is_coded = column.values.len() <= 12
+                && column.mostly(|cell| cell.len() < 3 || is_unanswered(cell))
+                && (is_survey || is_headed);
             if column.is_told || column.filled == 0 || (column.has_figures() && !is_coded) {
                 continue;
             }
@@ -295,16 +338,93 @@ impl Finder<'_, '_> {
         }
     }
 
-    /// The column that has the rank of the only name in a row.
-    fn rank(&mut self) {
-        let is_rank = |at: &usize| {
-            let column = &self.sample.columns[*at];
-            column.has_figures() && (column.is_told || is_all(&column.heading.text, "ranking"))
+    /// Leaves out what a platform writes into every row. An office for which one person stands has one value too, and a title that somebody wrote.
+    fn leave_constants(&mut self) {
+        let sample = &*self.sample;
+        let stamped = sample.all(Kind::Is(Role::Time)).next();
+        let is_constant =
+            |at: usize| sample.columns[at].values.len() == 1 && sample.columns[at].filled == sample.rows.len();
+        let is_of_platform = |question: &Question| {
+            let (at, title) = (question.columns[0].0, &question.title);
+            let is_technical = is_all(title, "platform") || !title.contains(char::is_uppercase) || stamped > Some(at);
+            question.positions().all(is_constant)
+                && if question.columns.len() > 1 {
+                    title.is_empty()
+                } else {
+                    is_technical && !is_voted_on(sample, question)
+                }
         };
-        let rank = self.sample.all(Kind::Open).find(is_rank);
-        if let (Some(rank), [only @ Question { holds: Holds::Names, .. }]) = (rank, &mut self.found[..]) {
-            (only.rank, self.sample.columns[rank].kind) = (Some(Position(rank)), Kind::Counted);
+        if self.found.iter().all(is_of_platform) {
+            return;
         }
+        let left: Vec<Question> = self.found.extract_if(.., |question| is_of_platform(question)).collect();
+        let is_code = |at: &usize| {
+            let column = &sample.columns[*at];
+            stamped.is_some() && is_constant(*at) && column.has_figures() && !counts(&column.heading.text)
+        };
+        let codes: Vec<usize> = sample.all(Kind::Open).filter(is_code).collect();
+        for at in left.iter().flat_map(Question::positions).chain(codes) {
+            self.sample.columns[at].kind = Kind::Is(Role::Beside);
+        }
+    }
+
+    /// Finds what the rows of one ballot share, before that column or the `rank` is taken for a question.
+    fn put_together(&mut self, rank: usize) {
+        let sample = &mut *self.sample;
+        // Tables of results give each candidate of a place a rank too.
+        let has_votes = sample.columns.iter().any(|column| column.has_figures() && counts(&column.heading.text));
+        let is_of_ballots = |at: &Position| {
+            let column = &sample.columns[at.0];
+            matches!(column.kind, Kind::Voter(voter) if voter >= Voter::Member)
+                || Role::of_header(&column.heading.text) == Some(Role::Ballot)
+        };
+        let is_sure = self.choices.counts_rounds() || sample.columns[rank].is_told;
+        let key = sample.ballot_key(rank).filter(|key| is_sure || (!has_votes && key.iter().any(is_of_ballots)));
+        sample.together = key.unwrap_or_default();
+        let Some(&Position(at)) = sample.together.last() else { return };
+        if matches!(sample.columns[at].kind, Kind::Open | Kind::Word | Kind::Voter(Voter::Response | Voter::Unknown)) {
+            for other in sample.all(Kind::Is(Role::Ballot)).collect::<Vec<_>>() {
+                sample.columns[other].kind = Kind::Is(Role::Beside);
+            }
+            sample.columns[at].kind = Kind::Is(Role::Ballot);
+        }
+        if sample.voters(&sample.together).0 < sample.rows.len() {
+            sample.columns[rank].kind = Kind::Counted;
+            // A name that changes within a ballot is not the voter's.
+            let ballots = sample.voters(&sample.together).0;
+            let changes =
+                |name: &usize| sample.voters(&[&sample.together[..], &[Position(*name)]].concat()).0 > ballots;
+            for name in sample.all(Kind::Voter(Voter::Name)).filter(changes).collect::<Vec<_>>() {
+                sample.columns[name].kind = Kind::Open;
+            }
+        }
+    }
+
+    /// Gives the only name in a row the `rank` in that column. What is the same in all rows of a ballot is no such name.
+    fn rank(&mut self, rank: usize) {
+        let sample = &mut *self.sample;
+        let ballots = sample.voters(&sample.together).0;
+        let is_ranked = |question: &Question| {
+            self.found.len() == 1 || sample.voters(&[&sample.together[..], &question.columns].concat()).0 > ballots
+        };
+        let ranked: Vec<usize> = (0..self.found.len()).filter(|at| is_ranked(&self.found[*at])).collect();
+        let &[at] = &ranked[..] else { return };
+        if self.found[at].holds != Holds::Names {
+            return;
+        }
+        let mut question = self.found.swap_remove(at);
+        for other in self.found.drain(..) {
+            other.positions().for_each(|at| sample.columns[at].kind = Kind::Is(Role::Beside));
+        }
+        (question.rank, sample.columns[rank].kind) = (Some(Position(rank)), Kind::Counted);
+        question.from_zero = self.hints.same.iter().all(|(spelling, _)| spelling != "0")
+            && !sample.together.is_empty()
+            && sample.ranks_from_zero(&sample.together, rank);
+        let cells = sample.columns[rank].values.keys().filter(|cell| cell.parse::<u64>().is_err());
+        question.same.extend(cells.filter_map(|cell| Some(((*cell).to_owned(), rank_in(cell)?.to_string()))));
+        let no_ranks = sample.columns[rank].values.keys().filter(|cell| grids::is_sign(cell) || is_unanswered(cell));
+        question.blank.extend(no_ranks.map(|cell| (*cell).to_owned()));
+        self.found.push(question);
     }
 
     fn add_alone(&mut self, at: usize) {
@@ -312,18 +432,50 @@ impl Finder<'_, '_> {
         self.add_names(heading.text.clone(), &[at], Holds::Names);
     }
 
+    /// Takes `Other` for a name that is written in, which the next column may have. Those who tick it have not chosen the same person.
+    fn write_in(&self, question: &mut Question, names: &BTreeMap<&str, usize>) {
+        let is_free = |name: &&str| {
+            self.hints.same.iter().all(|(spelling, _)| spelling != name)
+                && !question.invalid.iter().any(|word| word == name)
+        };
+        let other = names.keys().copied().find(|name| is_all(name, "written-in"));
+        if self.choices.answers() || other.is_some_and(|other| !is_free(&other)) {
+            return;
+        }
+        let at = question.columns[0].0 + 1;
+        let is_text = |column: &&Column| {
+            let behind = column.heading.text.strip_prefix(&question.title).map(|text| text.replace("(other text)", ""));
+            question.columns.len() == 1 && !column.is_told && behind.is_some_and(|text| has(&text, "written-in"))
+        };
+        if let Some(column) = self.sample.columns.get(at).filter(is_text) {
+            // With values for labels, Qualtrics has the choice in `Q1_3_TEXT`.
+            let code = column.heading.own.rsplit('_').nth(1).filter(|code| names.contains_key(code));
+            let equals = other.or(code).unwrap_or("Other").to_owned();
+            question.written_in = Some(Marker { column: Position(at), equals });
+            let unanswered = column.values.keys().filter(|cell| is_unanswered(cell) && !names.contains_key(*cell));
+            question.blank.extend(unanswered.map(|cell| (*cell).to_owned()));
+        } else if let Some(other) = other.filter(|_| self.choices.decides()) {
+            question.same.values_mut().filter(|meant| *meant == other).for_each(|meant| WRITE_IN.clone_into(meant));
+            question.same.insert(other.to_owned(), WRITE_IN.to_owned());
+        }
+    }
+
     fn of_names(&self, title: String, columns: &[usize], holds: Holds) -> Question {
         let several = self.choices.votes_each.or_else(|| votes_in(&title)).is_some_and(|votes| votes > 1);
         let mut question =
             Question { title, columns: columns.iter().copied().map(Position).collect(), holds, ..Question::default() };
-        let cells = columns.iter().flat_map(|at| self.sample.columns[*at].values.keys().copied());
+        let mut cells: BTreeMap<&str, usize> = BTreeMap::new();
+        for (cell, times) in columns.iter().flat_map(|at| &self.sample.columns[*at].values) {
+            *cells.entry(cell).or_default() += times;
+        }
         // A name that a person gives is one.
         let is_given = |cell: &&str| {
             self.hints.same.iter().any(|(spelling, _)| spelling == cell)
                 || self.hints.invalid.iter().any(|word| word == cell)
         };
-        let (given, cells): (BTreeSet<&str>, BTreeSet<&str>) = cells.partition(is_given);
-        cells::separate(&mut question, &cells, several);
+        let given: BTreeSet<&str> = cells.keys().copied().filter(is_given).collect();
+        cells.retain(|cell, _| !given.contains(cell));
+        cells::separate(&mut question, &cells, several, self.choices.counts_rounds());
         if let Some(sign) = question.separator.clone().or_else(|| question.order.clone()) {
             let said = self.hints.same.iter().map(|(spelling, _)| spelling.as_str());
             question.whole.extend(
@@ -351,6 +503,14 @@ impl Finder<'_, '_> {
         let mut question = self.of_names(title, columns, holds);
         let (names, decided) = (self.names(&question), self.choices.decides());
         cells::explain(&mut question, &names, self.hints, decided);
+        self.write_in(&mut question, &names);
+        // Candidates are numbered from 1.
+        if holds == Holds::Preferences
+            && names.contains_key("0")
+            && self.hints.same.iter().all(|(spelling, _)| spelling != "0")
+        {
+            question.blank.push("0".to_owned());
+        }
         self.add(question);
     }
 
@@ -361,11 +521,17 @@ impl Finder<'_, '_> {
         if question.title.is_empty() {
             question.candidates = columns.iter().map(|at| self.sample.columns[*at].heading.text.clone()).collect();
         }
+        let is_other = |name: &&mut String| {
+            is_all(name, "written-in") && self.hints.same.iter().all(|(spelling, _)| spelling != *name)
+        };
+        if let Some(other) = question.candidates.iter_mut().find(is_other).filter(|_| self.choices.decides()) {
+            WRITE_IN.clone_into(other);
+        }
         self.add(question);
     }
 
     fn add(&mut self, question: Question) {
-        question.columns.iter().for_each(|at| self.sample.columns[at.0].kind = Kind::Counted);
+        question.positions().for_each(|at| self.sample.columns[at].kind = Kind::Counted);
         self.found.push(question);
     }
 }

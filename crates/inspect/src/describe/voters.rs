@@ -8,8 +8,8 @@ use saylau_tally::message::{Message, say};
 
 use super::columns::{Column, Kind, Sample, Voter};
 use super::form::Asked;
-use super::grids;
 use super::words::has;
+use super::{grids, times};
 use crate::draft::options::visible;
 use crate::ledger::documented;
 use crate::{DraftError, Role};
@@ -151,9 +151,15 @@ impl Sample<'_> {
     /// Whether the later answer of a voter stands above the earlier one. The count goes by the order of the rows, so that has to be the same for all voters.
     fn is_newest_first(&self, voter: &[Position], asked: &Asked) -> Result<bool, DraftError> {
         let Some(at) = self.first(Kind::Is(Role::Time)) else { return Ok(false) };
-        let moments: Vec<_> = self.rows.iter().map(|row| moment(&row[at])).collect();
-        let order =
-            |one: usize, next: usize| (moments[one].0 == moments[next].0).then(|| moments[one].1.cmp(&moments[next].1));
+        let moments = times::moments(&self.rows.iter().map(|row| row[at].as_str()).collect::<Vec<_>>());
+        let order = |one: usize, next: usize| Some(moments[one]?.cmp(&moments[next]?));
+        if 2 * moments.iter().flatten().count() < self.columns[at].filled {
+            let heading = visible(&self.columns[at].heading.text);
+            return Err(asked.ask(
+                say!("The times under “{heading}” cannot be put in order. Does the earliest answer stand first?"),
+                [say!("--column none={}    yes; otherwise sort the file so, and add this option too", at + 1)],
+            ));
+        }
         let mut last = BTreeMap::new();
         let voters = self.rows.iter().map(|row| form::voter(voter.iter().map(|at| row[at.0].as_str())));
         let again = voters
@@ -171,21 +177,4 @@ impl Sample<'_> {
             (is_newest_first, _) => Ok(is_newest_first),
         }
     }
-}
-
-/// What has to be the same in two times for their order to be known, and what gives that order.
-fn moment(cell: &str) -> (Vec<u32>, Vec<u32>) {
-    let (day, time) = cell.split_once([' ', 'T']).unwrap_or((cell, ""));
-    let parts = |text: &str| {
-        text.split(|c: char| !c.is_ascii_digit()).filter_map(|part| part.parse().ok()).collect::<Vec<u32>>()
-    };
-    let (mut date, mut clock) = (parts(day), parts(time));
-    if let Some(hour) = clock.first_mut().filter(|_| time.contains("AM") || time.contains("PM")) {
-        *hour = *hour % 12 + if time.contains("PM") { 12 } else { 0 };
-    }
-    // Between points the day comes first. Between slashes it may be the month.
-    if day.contains('.') && date.last().is_some_and(|year| *year > 31) {
-        date.reverse();
-    }
-    if date.first().is_some_and(|year| *year > 31) { (Vec::new(), [date, clock].concat()) } else { (date, clock) }
 }

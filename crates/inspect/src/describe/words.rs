@@ -192,6 +192,11 @@ pub(crate) fn is_marked(cell: &str) -> Option<bool> {
     if cell.is_empty() || is(cell, "unmarked") { Some(false) } else { is(cell, "marked").then_some(true) }
 }
 
+/// Whether a cell is a code that programs for surveys write for a question without an answer.
+pub(crate) fn is_unanswered(cell: &str) -> bool {
+    matches!(cell.strip_suffix(".0").unwrap_or(cell), "-9" | "-66" | "-77" | "-88" | "-98" | "-99" | "-999" | "-9999")
+}
+
 /// Whether a cell answers yes; nothing where it is no answer.
 pub(crate) fn answer(cell: &str) -> Option<bool> {
     match crate::draft::options::role(cell) {

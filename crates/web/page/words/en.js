@@ -60,7 +60,7 @@ export const en = {
   roles: {
     station: "Station", region: "Region", place: "Other place", constituency: "Constituency", contest: "Contest", round: "Round",
     version: "Protocol version", ballot: "Ballot number", voter: "Voter", status: "Status", time: "Time", choice: "Choice", party: "Party",
-    votes: "Number of votes", weight: "Weight", option: "Candidate’s votes", rank: "Rank", score: "Score", none: "Not used",
+    votes: "Number of votes", weight: "Weight", option: "Candidate’s votes", rank: "Rank", preference: "Candidate at a rank", score: "Score", none: "Not used",
     on_list: "Registered voters", present: "Electors present", received: "Ballots received", issued: "Ballots issued", issued_outside: "Issued off the premises",
     unused: "Unused ballots", lost: "Lost ballots", unaccounted: "Unrecorded ballots", in_boxes: "Ballots in the boxes", in_mobile_boxes: "In mobile boxes",
     invalid: "Spoilt ballots", blank: "Blank ballots", overvoted: "Too many marks", valid: "Valid ballots", not_counted: "Valid, not counted",

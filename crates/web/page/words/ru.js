@@ -64,7 +64,7 @@ export const ru = {
   roles: {
     station: "Участок", region: "Регион", place: "Другое место", constituency: "Округ", contest: "Голосование", round: "Тур",
     version: "Версия протокола", ballot: "Номер бюллетеня", voter: "Избиратель", status: "Статус", time: "Время", choice: "Выбор", party: "Партия",
-    votes: "Число голосов", weight: "Вес", option: "Голоса за кандидата", rank: "Предпочтение", score: "Баллы", none: "Не используется",
+    votes: "Число голосов", weight: "Вес", option: "Голоса за кандидата", rank: "Предпочтение", preference: "Кандидат на этом месте", score: "Баллы", none: "Не используется",
     on_list: "Избиратели в списках", present: "Явилось выборщиков", received: "Получено бюллетеней", issued: "Выдано бюллетеней", issued_outside: "Выдано вне помещения",
     unused: "Погашенные", lost: "Утраченные", unaccounted: "Неучтённые", in_boxes: "Бюллетени в урнах", in_mobile_boxes: "В переносных урнах",
     invalid: "Недействительные", blank: "Без отметки", overvoted: "С лишними отметками", valid: "Действительные", not_counted: "Не принятые к подсчёту",

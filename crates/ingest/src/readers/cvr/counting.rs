@@ -518,6 +518,10 @@ impl Take for Counting<'_> {
         Ok(true)
     }
 
+    fn is_revised(&self) -> bool {
+        self.source.ballots.revision > Some(1)
+    }
+
     fn needs_digest(&self) -> bool {
         self.digests == Digests::Wanted
     }

@@ -11,6 +11,7 @@ use crate::ballots::Read;
 use crate::ballots::contests::{Contest, Vote};
 use crate::ballots::names::Meaning;
 use crate::ballots::table::Column;
+use crate::describe::grids::is_grouped;
 use crate::describe::words::{self, Spoilt};
 use crate::ledger::{Ledger, LooseColumn, documented, standing};
 use crate::plan::Request;
@@ -197,17 +198,15 @@ impl Read {
             .collect()
     }
 
-    /// Warns of a weight such as `1.200` among whole ones in the hundreds: some write thousands so.
+    /// Warns of a weight such as `1.200` among whole ones: some write thousands so.
     pub(super) fn weights_in_thousands(&self, ledger: &mut Ledger) {
-        let Some(weight) = self.files.voters.weight.filter(|weight| weight.decimals > 0) else { return };
-        let cells = self.files.rows.iter().map(|row| row[weight.column.0].as_str());
-        let (whole, others): (Vec<&str>, Vec<&str>) = cells.partition(|cell| !cell.contains(['.', ',']));
-        let is_grouped = |cell: &&str| {
-            cell.split_once(['.', ',']).is_some_and(|(one, other)| one.len() <= 3 && one != "0" && other.len() == 3)
-        };
+        let Some(weight) = self.files.voters.weight else { return };
+        let point = if weight.decimal_comma { ',' } else { '.' };
+        let cells = self.files.rows.iter().map(|row| row[weight.column.0].as_str()).filter(|cell| !cell.is_empty());
+        let (others, whole): (Vec<&str>, Vec<&str>) = cells.partition(|cell| cell.contains(point));
         if let Some(cell) = others.first()
-            && others.iter().all(is_grouped)
-            && whole.iter().any(|cell| cell.len() >= 3)
+            && others.iter().all(|cell| is_grouped(cell))
+            && whole.iter().any(|cell| cell.len() > 1)
         {
             let plain = cell.replace(['.', ','], "");
             ledger.warn(say!("the weight {cell} is read as a decimal number; if it means {plain}, write it so"));

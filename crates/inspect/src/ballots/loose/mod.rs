@@ -45,6 +45,10 @@ impl Loose<'_> {
             read.times(self.request, ledger);
             read.numbers_written_twice(ledger);
             read.weights_in_thousands(ledger);
+            for part in read.survey.iter().flat_map(|survey| &survey.export.parts) {
+                let name = visible(&part.paths[0].file_name().unwrap_or_default().to_string_lossy());
+                part.doubts.iter().for_each(|doubt| ledger.warn(say!("in {name}, {doubt}")));
+            }
         }
         let choices = self.asking.choices;
         let seats = choices

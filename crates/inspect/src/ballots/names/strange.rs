@@ -58,6 +58,7 @@ impl Names<'_> {
         let constituencies = self.values.keys().map(|(_, constituency)| constituency).collect::<BTreeSet<_>>().len();
         let is_by_law = self.asking.choices.kind != DraftKind::Custom;
         let is_ranked = self.contest.in_file.as_ref().is_some_and(|contest| contest.ranked);
+        let firsts = is_ranked.then(|| self.with_first_preferences());
         let doubts = self.votes.keys().filter_map(|name| match listed {
             _ if role(name) == Some("write-in")
                 && self.contest.in_file.is_some()
@@ -84,11 +85,17 @@ impl Names<'_> {
                 is_slight: false,
             }),
             None if is_said(name) => None,
-            None if !is_marked => self.misspelt(name).or_else(|| self.unlike(name, constituencies)),
+            None if !is_marked => self
+                .split(name, firsts.as_ref())
+                .or_else(|| self.misspelt(name))
+                .or_else(|| self.unlike(name, constituencies)),
             _ => None,
         });
         let is_slight = |doubt: &Doubt| {
-            self.contest.in_file.is_some() && !is_by_law && doubt.may_stand && (doubt.is_slight || is_ranked)
+            self.contest.in_file.is_some()
+                && !is_by_law
+                && doubt.may_stand
+                && (doubt.is_slight || (is_ranked && self.split(doubt.name, firsts.as_ref()).is_none()))
         };
         let (mut slight, mut doubts): (Vec<Doubt>, Vec<Doubt>) = doubts.take(MOST_DOUBTS).partition(is_slight);
         slight.sort_by_key(|doubt| doubt.meant.is_none());
@@ -160,24 +167,54 @@ impl Names<'_> {
         Some(format!("{}:{}", grouped.files[row.input].path.display(), row.line))
     }
 
+    /// The names that stand at the first rank of some ballot.
+    fn with_first_preferences(&self) -> BTreeSet<&str> {
+        let cells = self.contest.parts.iter().flat_map(|part| {
+            let table = &self.all[part.table].table;
+            let choice = &table.columns[part.choice];
+            part.groups().filter(|group| table.votes[*group] > 0).map(|group| &choice.values[choice.code(group)])
+        });
+        let name = |cell: &String| {
+            if let Some(Meaning::Name(name)) = self.meanings.get(cell) { Some(name.as_str()) } else { None }
+        };
+        cells.filter_map(name).collect()
+    }
+
+    /// A name on ranked ballots that is another one with some words more or less: it stands at later ranks only, or the other has something in brackets.
+    /// As two candidates, the one would lack the transfers of the other. `firsts` stand at a first rank.
+    fn split<'d>(&'d self, name: &'d str, firsts: Option<&BTreeSet<&str>>) -> Option<Doubt<'d>> {
+        let firsts = firsts.filter(|_| self.votes.len() <= MOST_COMPARED)?;
+        let set = |name: &str| words_of(name).into_iter().collect::<BTreeSet<_>>();
+        let own = set(name);
+        let is_like = |other: &&String| {
+            let theirs = set(other);
+            let is_slip = !has_digit(name)
+                && name.chars().count() > 6
+                && own.iter().all(|word| word.chars().count() > 1)
+                && distance(&fold(name), &fold(other)) == 1;
+            let is_part = !own.is_empty() && !theirs.is_empty() && (own.is_subset(&theirs) || theirs.is_subset(&own));
+            firsts.contains(other.as_str()) && (is_part || is_slip)
+        };
+        let is_later = !firsts.contains(name) && self.ballots(name) > 1;
+        let later = self.votes.keys().filter(|_| is_later).find(is_like);
+        let meant = self.bracketed(name).chain(later).find(|other| self.stand_together(name, other))?;
+        Some(Doubt {
+            name, why: say!("it is nearly “{meant}”"), meant: Some(meant), may_stand: true, is_slight: false
+        })
+    }
+
     /// A name that is nearly that of a rival, and much rarer or never found in the same station.
     fn misspelt<'d>(&'d self, name: &'d str) -> Option<Doubt<'d>> {
         if self.votes.len() > MOST_COMPARED {
             return None;
         }
         let (own, folded) = (self.ballots(name), fold(name));
-        let words = |name: &str| {
-            name.split(|letter: char| !letter.is_alphanumeric())
-                .map(fold)
-                .filter(|word| !word.is_empty())
-                .collect::<Vec<_>>()
-        };
         let is_like = |other: &&String| {
             let most = self.ballots(other);
             if (most, other.as_str()) <= (own, name) || !self.stand_together(name, other) {
                 return false;
             }
-            let (mine, theirs) = (words(name), words(other));
+            let (mine, theirs) = (words_of(name), words_of(other));
             let only = |ones: &[String], others: &[String]| {
                 ones.iter().filter(|word| !others.contains(word)).cloned().collect::<Vec<_>>()
             };
@@ -214,8 +251,9 @@ impl Names<'_> {
                 || (own > 2 && times < 100 && self.never_meet(name, other))
         };
         let meant = self.votes.keys().filter(is_like).max_by_key(|other| self.ballots(other))?;
-        let is_slight =
-            distance(&folded, &fold(meant)) > 2 && !is_cut(name, meant) && words(name).len() != words(meant).len();
+        let is_slight = distance(&folded, &fold(meant)) > 2
+            && !is_cut(name, meant)
+            && words_of(name).len() != words_of(meant).len();
         Some(Doubt { name, why: say!("it is nearly “{meant}”"), meant: Some(meant), may_stand: true, is_slight })
     }
 
@@ -241,6 +279,9 @@ impl Names<'_> {
             None if words::has(name, "doubtful") && (is_by_law || words::is(name, "doubtful")) => {
                 say!("it sounds like a spoilt ballot")
             }
+            None if name.chars().all(|letter| letter == 'X') && most_are(&|other| other.chars().count() > 2) => {
+                say!("it looks like a cell that is blacked out")
+            }
             None if !has_letters(name)
                 && 2 * people().filter(|other| has_letters(other)).map(|other| self.ballots(other)).sum::<u64>()
                     > self.votes.keys().map(|other| self.ballots(other)).sum() =>
@@ -264,6 +305,11 @@ impl Names<'_> {
         };
         Some(Doubt { name, why, meant: None, may_stand: true, is_slight: !words::is(name, "doubtful") })
     }
+}
+
+/// The words of a name, as they are compared.
+fn words_of(name: &str) -> Vec<String> {
+    name.split(|letter: char| !letter.is_alphanumeric()).map(fold).filter(|word| !word.is_empty()).collect()
 }
 
 /// Whether a name is the beginning of another one, and ends within a word of it.

@@ -66,6 +66,8 @@ impl Writer {
         source.contest.iter().for_each(|contest| self.key("contest", &text(contest)));
         if source.layout() == "choice" {
             self.line("trim = true");
+        } else if source.layout() == "cvr" {
+            self.line("revision = 2");
         }
         if let Some(form) = form {
             self.form(form);

@@ -1,11 +1,15 @@
 //! Writes where the answers of a form stand, and what their cells mean.
 
-use saylau_sheets::form::{Form, Holds, Position, Question, Weight};
+use saylau_sheets::form::{Form, Holds, Marker, Position, Question, Weight};
 
 use super::{Writer, list, text};
 
 fn positions(columns: &[Position]) -> String {
     format!("[{}]", columns.iter().map(|column| (column.0 + 1).to_string()).collect::<Vec<_>>().join(", "))
+}
+
+fn marker(Marker { column, equals }: &Marker) -> String {
+    format!("{{ column = {}, equals = {} }}", column.0 + 1, text(equals))
 }
 
 impl Writer {
@@ -25,10 +29,7 @@ impl Writer {
             let comma = if decimal_comma { ", decimal_comma = true" } else { "" };
             self.key("weight", &format!("{{ column = {}, decimals = {decimals}{comma} }}", column.0 + 1));
         }
-        let markers = form
-            .not_ballots
-            .iter()
-            .map(|marker| format!("{{ column = {}, equals = {} }}", marker.column.0 + 1, text(&marker.equals)));
+        let markers = form.not_ballots.iter().map(marker);
         if !form.not_ballots.is_empty() {
             self.key("not_ballots", &format!("[{}]", markers.collect::<Vec<_>>().join(", ")));
         }
@@ -46,6 +47,10 @@ impl Writer {
                 self.key(key, &(column.0 + 1).to_string());
             }
         }
+        if question.from_zero {
+            self.line("from_zero = true");
+        }
+        question.written_in.iter().for_each(|other| self.key("written_in", &marker(other)));
         for (key, sign) in [("separator", &question.separator), ("order", &question.order)] {
             if let Some(sign) = sign {
                 self.key(key, &text(sign));

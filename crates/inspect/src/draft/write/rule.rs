@@ -37,6 +37,12 @@ impl Writer {
         if rule.is_ranked() {
             choices.method.iter().for_each(|method| self.key("method", &text(method)));
             choices.ranked.iter().for_each(|(key, value)| self.key(key, value));
+            // The Scottish Local Government Elections Order 2007 knows preferences in consecutive order only.
+            if choices.method.as_deref() == Some("scotland")
+                && choices.ranked.iter().all(|(key, _)| *key != "skipped_ranks")
+            {
+                self.key("skipped_ranks", "0");
+            }
             return;
         }
         if rule != DraftRule::Plurality {
