@@ -424,4 +424,5 @@ fn totals_with_a_rank_for_each_candidate_are_no_ballots() {
     let text = "race_id,order,parish,party,candidate,votes\n7,1,North,DEM,Ash,52\n7,2,North,REP,Beech,41\n\
                 7,2,South,DEM,Ash,30\n7,1,South,REP,Beech,45\n7,1,West,DEM,Ash,20\n7,2,West,REP,Beech,10\n";
     assert_eq!(votes(text, &[]), ["Ash 102; Beech 96"]);
+    assert!(!tally(text, &[]).said().contains("each row is a ballot"));
 }

@@ -23,9 +23,10 @@ impl Sample<'_> {
             let column = &self.columns[*at];
             column.has_figures() || (column.values.len() <= 100 && column.mostly(|cell| rank_in(cell).is_some()))
         };
-        // `Position` may be an office or a rank.
-        let kinds = [Kind::Open, Kind::Word, Kind::Is(Role::Contest)];
-        let all = || kinds.into_iter().flat_map(|kind| self.all(kind)).filter(holds_ranks);
+        // `Position` may be an office, and `Order` that of the rows.
+        let kinds =
+            [Kind::Open, Kind::Word, Kind::Is(Role::Contest)].into_iter().take(if counts_rounds { 3 } else { 1 });
+        let all = || kinds.clone().flat_map(|kind| self.all(kind)).filter(holds_ranks);
         let is_told = |at: &usize| self.told.iter().any(|told| told.role == Role::Rank && told.columns == [*at]);
         let is_headed = |at: &usize| is_all(&self.columns[*at].heading.text, "ranking");
         let counts_rows = |at: &usize| {
