@@ -1,40 +1,40 @@
-//! What a cell looks like: a whole number in one of the ways people write them, or something else.
+//! Classifies the text of a cell: a whole number in one of its usual formats, another number, a date or text.
 //!
-//! Nothing here is used for a count. A count takes digits alone; this says what a file would need to be told apart for that.
+//! This is for diagnosis only. The count itself accepts plain digits alone; this shows how a file departs from that.
 
 use saylau_sheets::sheet::whole_number;
 
-/// How a cell is written.
+/// The format of a cell's text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Written {
-    /// Nothing, or white space.
+    /// Empty, or white space only.
     Blank,
     /// A whole number in digits alone.
     Digits,
-    /// A whole number with a character between groups of three digits: a space of any kind, `,`, `.` or `'`.
+    /// A whole number with a thousands separator: a space of any kind, `,`, `.` or `'`.
     Grouped(char),
     /// A whole number with a fraction of zeros behind `.` or `,`, such as `12.0`.
     ZeroFraction(char),
     /// A number as the text of a formula, such as `="12"`.
     FormulaText,
-    /// A whole number below zero.
+    /// A negative whole number.
     Negative,
-    /// A number with a fraction, or one no 64-bit number holds.
+    /// A decimal, a percentage, or a number too large for 64 bits.
     OtherNumber,
-    /// A day, with or without an hour.
+    /// A date, with or without a time.
     Date,
     /// Anything else.
     Text,
 }
 
 impl Written {
-    /// Whether it is a whole number that is not below zero.
+    /// Whether the format is that of a non-negative whole number.
     pub fn is_whole(self) -> bool {
         matches!(self, Self::Digits | Self::Grouped(_) | Self::ZeroFraction(_) | Self::FormulaText)
     }
 }
 
-/// How a cell is written, and the whole number it stands for where it stands for one.
+/// Classifies a cell's format, and parses its value if it is a non-negative whole number.
 pub fn read(cell: &str) -> (Written, Option<u64>) {
     let cell = cell.trim_matches(is_space);
     if cell.is_empty() {
@@ -56,10 +56,11 @@ pub fn read(cell: &str) -> (Written, Option<u64>) {
         .unwrap_or((Written::Text, None))
 }
 
-/// What stands in the place of a number that is hidden or not known.
+/// Placeholders for a number that is redacted or unknown.
 const NOT_TOLD: [&str; 9] = ["*", "-", "–", "—", "redacted", "n/a", "н/д", "нет данных", "деректер жоқ"];
 
-/// Whether a text stands where a number does: with a footnote behind its digits, with a letter for one of them, or as a sign that it is not told.
+/// Whether a non-numeric cell was meant as a number: digits with a footnote mark, a letter mistyped for a digit
+/// (`12O`), or a placeholder such as `n/a`.
 pub fn stands_for_a_number(cell: &str) -> bool {
     let cell = cell.trim_matches(is_space).to_lowercase();
     let digits = cell.split(['*', '†', '‡', '¹', '²', '³', '(', '[']).next().unwrap_or_default();
@@ -68,7 +69,7 @@ pub fn stands_for_a_number(cell: &str) -> bool {
     NOT_TOLD.contains(&cell.as_str()) || (begins && read(&typed).1.is_some() && read(&cell).0 == Written::Text)
 }
 
-/// Spaces as publishers put them into numbers: the plain one, the one that does not break, the narrow one.
+/// Whether a character is white space, including the no-break, narrow and thin spaces used as thousands separators.
 pub fn is_space(c: char) -> bool {
     c.is_whitespace() || matches!(c, '\u{a0}' | '\u{202f}' | '\u{2009}')
 }
@@ -118,7 +119,7 @@ fn other_number(cell: &str) -> Option<(Written, Option<u64>)> {
     (digits && marks <= 1 && body.bytes().any(|byte| byte.is_ascii_digit())).then_some((Written::OtherNumber, None))
 }
 
-/// Digits in three groups, the first or the last of four, with one separator: `2011-12-04`, `04.12.2011`, perhaps an hour behind.
+/// Whether a cell is a date such as `2011-12-04` or `04.12.2011`, optionally followed by a time.
 fn is_date(cell: &str) -> bool {
     let day = cell.split(['T', ' ']).next().unwrap_or(cell);
     let Some(separator) = day.chars().find(|c| matches!(c, '-' | '.' | '/')) else { return false };

@@ -1,4 +1,4 @@
-//! What a column holds, found out cell by cell in bounded memory.
+//! Profiles a column (type, range, sum, distinct values) cell by cell in bounded memory.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, HashMap, HashSet};
@@ -7,38 +7,38 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use super::cell::{self, Written};
 use super::headers;
 
-/// Up to this many different values of a column are kept with how often each comes.
+/// The most distinct values of a column that are stored with their frequencies.
 pub const VALUES_KEPT: usize = 4096;
 
-/// Up to this many different values are counted; beyond, a column has "more than" so many.
+/// The most distinct values that are counted; beyond it, a column is reported to have "more than" this many.
 pub const DISTINCT_COUNTED: usize = 65_536;
 
-/// Up to so many different values may all be marks: `0`, `1`, `x`, `X` and the like.
+/// The most distinct values in a column of ballot marks (`0`, `1`, `x`, `X` and the like).
 const MARKS: usize = 4;
 
 /// How many characters of a value are kept and shown.
 const SHOWN: usize = 120;
 
-/// What kind of values a column holds.
+/// The type of the values in a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum ColumnType {
     /// No cell is filled.
     Empty,
-    /// Whole numbers, none below zero.
+    /// Non-negative whole numbers.
     Numbers,
-    /// Nothing but marks and their absence: `0` and `1`, `x` and nothing.
+    /// Only ballot marks and their absence: `0` and `1`, or `x` and blank.
     Marks,
-    /// Numbers with fractions, such as percentages, or below zero.
+    /// Decimals, percentages or negative numbers.
     OtherNumbers,
-    /// Days.
+    /// Dates.
     Dates,
-    /// Texts.
+    /// Free text.
     Text,
 }
 
 impl ColumnType {
-    /// The name used in files and words.
+    /// The type's name in files and messages.
     pub fn name(self) -> &'static str {
         match self {
             Self::Empty => "empty",
@@ -51,67 +51,68 @@ impl ColumnType {
     }
 }
 
-/// What a column of a file holds.
+/// The finished profile of a column: its header, its type and statistics of its values.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Column {
-    /// Its position, 1 for the first.
+    /// The column's position, counted from 1.
     pub position: usize,
-    /// Its header: the cells above the data from top to bottom, each once, with ` / ` between them; may be empty.
+    /// The full header: the header cells from top to bottom, each once, joined by ` / `; may be empty.
     pub header: String,
     /// The cell of the last header row alone, by which `election.toml` may name the column.
     pub name: String,
-    /// What a header cell merged over several columns says above it; empty where there is none.
+    /// The text of a merged header cell that spans this column and others; empty if there is none.
     pub heading: String,
-    /// The kind of its values.
+    /// The type of the column's values.
     pub kind: ColumnType,
-    /// Filled cells.
+    /// The number of non-blank cells.
     pub filled: u64,
-    /// Blank cells.
+    /// The number of blank cells.
     pub blank: u64,
-    /// Different values of filled cells.
+    /// The number of distinct non-blank values.
     pub distinct: u64,
-    /// Whether there are more different values than [`Column::distinct`] says.
+    /// Whether counting stopped at its limit, so that [`Column::distinct`] is a lower bound.
     pub more_distinct: bool,
-    /// The smallest and the largest number, where it holds numbers.
+    /// The minimum and maximum, if the column holds whole numbers.
     pub range: Option<(u64, u64)>,
-    /// The sum of its numbers.
+    /// The sum of the column's whole numbers.
     pub sum: u128,
-    /// Its values with how often each comes, the most frequent first; empty where they are more than are kept.
+    /// The distinct values with their frequencies, the most frequent first; empty if there are more than
+    /// [`VALUES_KEPT`].
     pub values: Vec<(String, u64)>,
-    /// The first different values.
+    /// The first few distinct values.
     pub examples: Vec<String>,
-    /// How its filled cells are written, with how many are so.
+    /// The number of non-blank cells in each format.
     pub written: BTreeMap<Written, u64>,
-    /// In a column of numbers, the first cell that is none, with its line.
+    /// The line and text of the first non-numeric cell in a column of numbers.
     pub strange: Option<(u64, String)>,
 }
 
-/// A column while it is looked at.
+/// Accumulates the statistics of a column while its cells are read.
 #[derive(Default)]
 pub struct Profile {
     written: BTreeMap<Written, u64>,
     blank: u64,
     range: Option<(u64, u64)>,
     sum: u128,
-    /// The different values, until they are too many.
+    /// The distinct values; emptied once there are more than `VALUES_KEPT`.
     values: HashMap<Box<str>, Value>,
     hashes: HashSet<u64>,
     examples: Vec<String>,
     first_of: BTreeMap<Written, (u64, String)>,
 }
 
-/// A value of a column.
+/// One distinct value of a column, parsed and counted.
 #[derive(Clone, Copy)]
 struct Value {
     written: Written,
     number: Option<u64>,
-    /// Its line, where it came first.
+    /// The line of its first occurrence.
     line: u64,
-    /// How often it comes.
+    /// The number of its occurrences.
     times: u64,
-    /// How many others came before it.
+    /// Its index in order of first occurrence.
     at: usize,
-    /// What stands for it in comparisons.
+    /// Its comparison key: the number, or a hash of the text.
     compared: u64,
 }
 
@@ -119,7 +120,7 @@ struct Value {
 const EXAMPLES: usize = 3;
 
 impl Profile {
-    /// Looks at a cell and gives what stands for it in comparisons: its number, or else a digest of its text.
+    /// Records a cell and returns its comparison key: its number, or else a hash of its text. `None` for a blank cell.
     pub fn look(&mut self, text: &str, line: u64) -> Option<u64> {
         let text = text.trim();
         if let Some(value) = self.values.get_mut(text) {
@@ -142,7 +143,7 @@ impl Profile {
                 self.values.insert(text.into(), value);
                 return Some(compared);
             }
-            // From here on only the number of different values is of interest.
+            // Too many distinct values to store: from here on, keep only their hashes to count them.
             self.hashes = self.take_values().iter().map(|(text, _)| self::digest(text)).collect();
         }
         if self.hashes.len() <= DISTINCT_COUNTED {
@@ -152,7 +153,7 @@ impl Profile {
         Some(compared)
     }
 
-    /// Adds a value to what is known of all.
+    /// Adds a value, with all its occurrences, to the format counts, the range and the sum.
     fn add(&mut self, text: &str, value: &Value) {
         *self.written.entry(value.written).or_default() += value.times;
         self.first_of.entry(value.written).or_insert_with(|| (value.line, shortened(text)));
@@ -163,7 +164,7 @@ impl Profile {
         }
     }
 
-    /// Takes the values that are kept, in the order in which they came.
+    /// Drains the stored values into the statistics and returns them in order of first occurrence.
     fn take_values(&mut self) -> Vec<(Box<str>, Value)> {
         let mut values: Vec<_> = self.values.drain().collect();
         values.sort_by_key(|(_, value)| value.at);
@@ -173,12 +174,12 @@ impl Profile {
         values
     }
 
-    /// What the column holds, with its whole header and the last cell of that.
+    /// Completes the profile, given the column's position, its full `header` and the last header cell (`name`).
     pub fn finish(mut self, position: usize, header: String, name: String) -> Column {
         let mut values = self.take_values();
         let filled = self.written.values().sum();
         let kind = self.kind(filled, &values, headers::counts_votes(&name));
-        // Those that come equally often stay in the order in which they came.
+        // The sort is stable: equally frequent values stay in order of first occurrence.
         values.sort_by_key(|(_, value)| Reverse(value.times));
         let counted = if self.hashes.is_empty() { values.len() } else { self.hashes.len().min(DISTINCT_COUNTED) };
         let strange = match kind {
@@ -215,7 +216,7 @@ impl Profile {
         };
         let whole = of(|written| written.is_whole());
         let other = of(|written| matches!(written, Written::OtherNumber | Written::Negative));
-        // Publishers hide small numbers and put footnotes behind large ones.
+        // Redacted small numbers and numbers with footnote marks count as numbers.
         let hidden = values.iter().filter(|(value, _)| cell::stands_for_a_number(value));
         let hidden: u64 = hidden.map(|(_, value)| value.times).sum();
         let whole = if whole > 0 && whole >= hidden { whole + hidden } else { whole };
@@ -224,7 +225,7 @@ impl Profile {
         } else if self.hashes.is_empty() && values.len() <= MARKS && values.iter().all(|(value, _)| is_mark(value)) {
             ColumnType::Marks
         } else if whole * 20 >= filled * 19 || (votes && whole * 4 >= filled * 3) {
-            // A letter `O` for a zero does not make a text of the votes.
+            // A few typos, such as a letter `O` for a zero, do not turn a votes column into text.
             ColumnType::Numbers
         } else if (whole + other) * 20 >= filled * 19 {
             ColumnType::OtherNumbers
@@ -236,8 +237,8 @@ impl Profile {
     }
 }
 
-/// A column beside figures most of whose cells are numbers is one of figures, however few rows there are: a strange cell in it is a mistake to be told, and
-/// does not make those texts who are voted for in it.
+/// Retypes a text column as numbers if most of its cells are numbers and it adjoins a numeric column. In a short table,
+/// a mistyped cell is then reported as an error instead of turning the column into candidate names.
 pub fn among_figures(columns: &mut [Column]) {
     let counts = |column: &Column| column.kind == ColumnType::Numbers && headers::may_be_figures(&column.header);
     for at in 0..columns.len() {
@@ -256,24 +257,24 @@ pub fn among_figures(columns: &mut [Column]) {
     }
 }
 
-/// What stands for a filled cell in comparisons.
+/// The comparison key of a non-blank cell: its number, or else a hash of its text.
 pub fn comparable(text: &str) -> u64 {
     compared_as(cell::read(text).1, digest(text))
 }
 
 fn compared_as(number: Option<u64>, digest: u64) -> u64 {
-    // The last value is kept for what is missing.
+    // `u64::MAX` is reserved for blank cells.
     number.unwrap_or(digest).min(u64::MAX - 1)
 }
 
 fn digest(text: &str) -> u64 {
-    // The hasher made without keys gives the same digest in every run.
+    // A hasher without random keys gives the same hash in every run.
     let mut hasher = DefaultHasher::new();
     text.hash(&mut hasher);
     hasher.finish()
 }
 
-/// A text as it is shown: of a very long one only the beginning.
+/// Truncates a long text for display, ending it with `…`.
 pub fn shortened(text: &str) -> String {
     match text.char_indices().nth(SHOWN) {
         Some((at, _)) => format!("{}…", &text[..at]),
@@ -281,7 +282,7 @@ pub fn shortened(text: &str) -> String {
     }
 }
 
-/// Whether a cell is a mark on a ballot, or says that there is none.
+/// Whether a cell is a ballot mark (`1`, `x`, `✓`, `+`) or the `0` of an unmarked box.
 pub fn is_mark(cell: &str) -> bool {
     matches!(cell, "0" | "1" | "x" | "X" | "х" | "Х" | "✓" | "✔" | "+")
 }

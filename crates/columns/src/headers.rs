@@ -1,6 +1,7 @@
-//! What a header says its column holds. The words are in `headers.txt`.
+//! Classifies a column by its header, using the rules in `headers.txt`.
 //!
-//! Headers of protocols are whole sentences, so they are looked at for the words that tell one line of a protocol from the others.
+//! The headers of a polling station's results protocol are whole sentences, so the rules look for the keywords that
+//! distinguish one protocol line from the others.
 
 use std::collections::HashMap;
 use std::sync::LazyLock;
@@ -10,12 +11,12 @@ use saylau_tally::count::Account;
 
 use crate::words::{self, Header, Word};
 
-/// What a header says.
+/// The meaning of a column according to its header.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Says {
     /// The column names the polling station.
     Station,
-    /// A region, the largest place a station lies in.
+    /// A region, the largest area that contains a station.
     Region,
     /// A place between region and station, such as a district or a territorial commission.
     Place,
@@ -23,23 +24,23 @@ pub enum Says {
     Constituency,
     /// The number of a ballot.
     Ballot,
-    /// The contest of a row.
+    /// The contest that a row belongs to.
     Contest,
-    /// The choice on a ballot, or the option that a number is of.
+    /// The choice marked on a ballot, or the candidate or option whose votes a row holds.
     Choice,
     /// The party of a candidate; the option itself where no column names candidates.
     Party,
     /// A number of votes.
     Votes,
-    /// A number of votes given in one of several ways, such as by post.
+    /// The votes cast by one voting method, such as by post.
     VotesInOneWay,
-    /// A line of the protocol.
+    /// A line of the results protocol, such as registered voters or invalid ballots.
     Account(Account),
-    /// One of several columns that make a line of the protocol together, such as the ballots in stationary boxes.
+    /// One of several columns that add up to a protocol line, such as the ballots in stationary boxes.
     Part(Account),
-    /// Ballots, without saying which.
+    /// A number of ballots of unspecified kind.
     Ballots,
-    /// The mark against everybody.
+    /// Votes for "against all".
     AgainstAll,
     /// The answer yes.
     Yes,
@@ -49,31 +50,31 @@ pub enum Says {
     RowNumber,
     /// A code or number of something that has a name as well.
     Code,
-    /// The day or year of an election.
+    /// The date or year of an election.
     Day,
-    /// Something that is counted and has nothing to do with ballots, such as absentee certificates or an hourly turnout.
+    /// A figure outside the ballot account, such as absentee certificates or hourly turnout.
     Beside,
 }
 
-/// The rules, as `headers.txt` has them and explains them.
+/// The parsed rules of `headers.txt`, which documents their syntax.
 static HEADERS: LazyLock<Headers> = LazyLock::new(|| Headers::new(include_str!("headers.txt")));
 
 #[derive(Default)]
 struct Headers {
-    /// What whole headers say.
+    /// The meanings of headers that match as a whole.
     whole: HashMap<&'static str, Says>,
     rules: Vec<Rule>,
-    /// Lists of words that are no rules, by their names.
+    /// Named word lists that are not rules, such as `surnames`.
     lists: HashMap<&'static str, Vec<&'static str>>,
 }
 
 struct Rule {
     says: Says,
-    /// Whether the words must end the header.
+    /// Whether the keywords must come at the end of the header.
     ends: bool,
-    /// One of each of these must be there. Words have the blanks around them that they need.
+    /// Groups of keywords; the header must contain one of each group. Spaces around a keyword mark word boundaries.
     all: Vec<Vec<Finder<'static>>>,
-    /// None of these may.
+    /// Keywords that the header must not contain.
     none: Vec<Finder<'static>>,
 }
 
@@ -114,7 +115,7 @@ impl Headers {
 }
 
 impl Says {
-    /// Whether it is about the name or the number of something, which nobody adds up.
+    /// Whether the column holds names or identifiers, which must not be summed.
     pub fn labels(self) -> bool {
         matches!(
             self,
@@ -122,7 +123,7 @@ impl Says {
         )
     }
 
-    /// What a rule is about, by its name.
+    /// Parses the name of a rule in `headers.txt`.
     fn named(name: &str) -> Option<Self> {
         Some(match name {
             "station" => Self::Station,
@@ -151,12 +152,12 @@ impl Says {
     }
 }
 
-/// Whether a header says nothing but that its column counts votes, in whatever words: beside the name of a choice, these are its votes.
+/// Whether a header just means "votes", in any known wording. Next to a candidate column, it holds their votes.
 pub fn counts_votes(header: &str) -> bool {
     words::header(header) == Some(Header::Votes) || read(header) == Some(Says::Votes)
 }
 
-/// Whether a column under this header may hold figures: its header does not say that it names or numbers something.
+/// Whether a column with this header may hold counts of votes or ballots: the header says so, or is unknown.
 pub fn may_be_figures(header: &str) -> bool {
     matches!(
         read(header),
@@ -173,7 +174,7 @@ pub fn may_be_figures(header: &str) -> bool {
     )
 }
 
-/// Whether a text is the name of a person whose surname is a word of results: `Joan Ward`, `BLANK, JOAN`.
+/// Whether a text is the name of a person whose surname is also an election term: `Joan Ward`, `BLANK, JOAN`.
 fn is_person(text: &str) -> bool {
     let name = |word: &&str| word.chars().next().is_some_and(char::is_uppercase);
     let words: Vec<String> = text.split_whitespace().filter(name).map(str::to_lowercase).collect();
@@ -188,7 +189,7 @@ fn is_person(text: &str) -> bool {
     all && is_one(&surname, "surnames") && others.iter().all(first)
 }
 
-/// What a header says; nothing where no rule fits.
+/// Classifies a header; `None` if no rule matches.
 pub fn read(header: &str) -> Option<Says> {
     if header.is_empty() || header.len() > words::LONGEST || is_person(header) {
         return None;
@@ -210,7 +211,7 @@ pub fn read(header: &str) -> Option<Says> {
         Header::Votes => Some(Says::Votes),
         _ => Word::Poll.is(header).then_some(Says::Station),
     };
-    // A header in two languages says the same twice, of which one may be known.
+    // A bilingual header says one thing twice, and one half may be recognised.
     let halves = || match header.split_once('/').map(|(one, other)| (read(one), read(other)))? {
         (Some(one), Some(other)) if one != other => None,
         (one, other) => one.or(other),
@@ -229,7 +230,7 @@ pub fn read(header: &str) -> Option<Says> {
         .or_else(other)
 }
 
-/// Whether a header begins with a number, as lists and candidates on a ballot paper do: `3. Party`, `12 - Party`.
+/// The ballot position that prefixes a candidate or list in a header: `3` for `3. Party`, `12` for `12 - Party`.
 pub fn ballot_number(header: &str) -> Option<&str> {
     let header = header.trim();
     let digits = header.len() - header.trim_start_matches(|c: char| c.is_ascii_digit()).len();
@@ -240,12 +241,13 @@ pub fn ballot_number(header: &str) -> Option<&str> {
     (1..=3).contains(&digits).then(|| &header[..digits]).filter(|_| marked && named)
 }
 
-/// In lower case, with one blank between words, before the first and behind the last. `TotalVotes` is two words.
+/// Normalises a header for keyword search: lower case, with one space between words and at each end. Camel case is
+/// split, so `TotalVotes` is two words.
 fn plain(header: &str) -> String {
     let mut apart = String::with_capacity(header.len() + 2);
     let mut letters = header.chars().peekable();
     while let Some(letter) = letters.next() {
-        // `VDNumber` is two as well.
+        // An acronym ends where a word begins: `VDNumber` is two words.
         let ends = |before: &str| before.ends_with(|last: char| last.is_ascii_uppercase());
         let begins = letters.peek().is_some_and(char::is_ascii_lowercase);
         if letter.is_uppercase() && (apart.ends_with(char::is_lowercase) || (begins && ends(&apart))) {

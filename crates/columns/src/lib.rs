@@ -1,9 +1,8 @@
-//! What the columns of a table hold, by their cells and by their headers, and which of them add up.
-//!
-//! In go the cells of a table, row by row. Out comes a [`Column`](column::Column) for each: numbers, marks, days or texts, how many are different, how they are written; and the
-//! [relations](mod@relations) between columns of numbers that hold in all rows, or in all but a few. [`words`] knows whole headers and cells in fifty languages, and [`headers::read`] tells the lines of a protocol apart. What it means for an election is not decided here.
-//!
-//! Begin with [`Rows`](rows::Rows), which has a [`Profile`](column::Profile) of each column, and a [`Matrix`](matrix::Matrix) of many rows for comparisons.
+//! Profiles the columns of a table by their cells and headers, and finds which columns add up to which. It reports
+//! types, statistics, [header meanings](headers::read) (from the fifty-language vocabulary in [`words`]) and arithmetic
+//! [relations](mod@relations), but does not decide what they mean for an election. Begin with [`Rows`](rows::Rows),
+//! which takes the rows one by one and returns a [`Column`](column::Column) profile for each column and a
+//! [`Matrix`](matrix::Matrix) of sampled rows for comparing them.
 //!
 //! ```
 //! use saylau_columns::column::ColumnType;

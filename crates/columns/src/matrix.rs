@@ -1,41 +1,41 @@
-//! The cells of many rows as numbers, column by column, for comparing columns with each other.
+//! An even sample of a table's rows, stored as numbers column by column, for comparing columns.
 
 use std::collections::HashSet;
 
-/// Stands for a blank cell.
+/// The sentinel for a blank cell.
 pub const MISSING: u64 = u64::MAX;
 
-/// Up to this many cells are held. Of more rows, every second, fourth, … is kept, spread evenly over the file.
+/// The most cells to keep in a matrix. Of a larger table, every second, fourth, … row is sampled.
 pub const CELLS_HELD: usize = 12_000_000;
 
-/// Where a row stands.
+/// The location of a row: file and line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct At {
-    /// Which of the files.
+    /// The index of the file.
     pub file: usize,
-    /// The line.
+    /// The line number in that file.
     pub line: u64,
 }
 
-/// Rows as numbers.
+/// An even sample of a table's rows, with every cell reduced to a number.
 pub struct Matrix {
-    /// One number a kept row for each column; [`MISSING`] where the cell is blank, a digest where it is a text.
+    /// For each column, one number per sampled row: [`MISSING`] for a blank cell, a hash for a text.
     pub columns: Vec<Vec<u64>>,
-    /// Where the kept rows stand.
+    /// The file and line of each sampled row.
     pub places: Vec<At>,
-    /// Of so many rows one is kept.
+    /// The sampling interval: one row in `step` is kept.
     pub step: u64,
     seen: u64,
     cells: usize,
 }
 
 impl Matrix {
-    /// Room for so many columns, and about so many cells.
+    /// An empty matrix with this many `columns` that keeps at most about `cells` cells.
     pub fn new(columns: usize, cells: usize) -> Self {
         Self { columns: vec![Vec::new(); columns], places: Vec::new(), step: 1, seen: 0, cells }
     }
 
-    /// Adds a row, if it is one of those kept.
+    /// Offers a row to the sample. When the matrix is full, every second row is dropped and the interval doubles.
     pub fn add(&mut self, row: &[u64], at: At) {
         let kept = self.seen.is_multiple_of(self.step);
         self.seen += 1;
@@ -67,23 +67,23 @@ impl Matrix {
         self.step *= 2;
     }
 
-    /// How many rows are kept.
+    /// The number of sampled rows.
     pub fn rows(&self) -> usize {
         self.places.len()
     }
 
-    /// How many different names some columns make together.
+    /// The number of distinct combinations of values in these columns.
     pub fn different(&self, columns: &[usize]) -> usize {
         (0..self.rows()).map(|row| self.name(columns, row)).collect::<HashSet<u64>>().len()
     }
 
-    /// What stands for the name that some columns make in a row.
+    /// A hash of a row's values in these columns, for use as a composite key.
     pub fn name(&self, columns: &[usize], row: usize) -> u64 {
         joined(columns.iter().map(|&column| self.columns[column][row]))
     }
 }
 
-/// What stands for several cells together.
+/// Combines the numbers of several cells into one hash.
 pub fn joined(cells: impl Iterator<Item = u64>) -> u64 {
     cells.fold(0, |name, cell| (name.rotate_left(17) ^ cell).wrapping_mul(0x9e37_79b9_7f4a_7c15))
 }

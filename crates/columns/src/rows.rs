@@ -1,11 +1,11 @@
-//! All columns of a table, looked at row by row.
+//! Profiles all columns of a table in one pass over its rows.
 
 use csv::ByteRecord;
 
 use crate::column::{Column, Profile};
 use crate::matrix::{At, MISSING, Matrix};
 
-/// A table while its rows are looked at.
+/// Accumulates a profile of each column, and a sample of the rows, while a table is read.
 pub struct Rows {
     profiles: Vec<Profile>,
     matrix: Matrix,
@@ -13,7 +13,7 @@ pub struct Rows {
 }
 
 impl Rows {
-    /// A table of so many columns. Of many rows about so many `cells` are kept for comparisons.
+    /// Starts a table with this many `columns`; at most about `cells` cells are sampled for comparisons.
     pub fn new(columns: usize, cells: usize) -> Self {
         Self {
             profiles: (0..columns).map(|_| Profile::default()).collect(),
@@ -22,7 +22,7 @@ impl Rows {
         }
     }
 
-    /// Looks at a row. Bytes that are not UTF-8 are taken for replacement characters.
+    /// Records a row. Invalid UTF-8 is read as replacement characters.
     pub fn add(&mut self, row: &ByteRecord, at: At) {
         self.numbers.clear();
         for (profile, cell) in self.profiles.iter_mut().zip(row) {
@@ -32,7 +32,8 @@ impl Rows {
         self.matrix.add(&self.numbers, at);
     }
 
-    /// What the columns hold. Each header comes whole, and with its last cell.
+    /// Returns the column profiles and the sampled rows. `headers` gives each column's full header and last header
+    /// cell.
     pub fn finish(self, headers: impl Iterator<Item = (String, String)>) -> (Vec<Column>, Matrix) {
         let headers = headers.chain(std::iter::repeat_with(Default::default));
         let columns = self.profiles.into_iter().zip(headers).enumerate();

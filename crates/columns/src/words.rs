@@ -1,4 +1,5 @@
-//! What whole headers and whole cells say, in the languages of `words.txt`. A part of a name says nothing.
+//! Looks up headers and cells in the multilingual vocabulary of `words.txt`. Most lookups match the whole text, because
+//! a candidate's or party's name may contain an election term.
 
 mod folding;
 mod vocabulary;
@@ -7,14 +8,14 @@ pub use self::folding::{key, norm};
 use self::vocabulary::WORDS;
 pub use self::vocabulary::Word;
 
-/// What a header says its column names or counts.
+/// The role of a column according to its header.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Header {
     /// A place, such as a polling station.
     Place,
-    /// What is decided: an office, a question, a constituency.
+    /// A contest: an office, a referendum question, a constituency.
     Contest,
-    /// Who or what is voted for.
+    /// A candidate or other option that is voted for.
     Choice,
     /// A party.
     Party,
@@ -22,51 +23,52 @@ pub enum Header {
     List,
     /// Numbers of votes.
     Votes,
-    /// A ballot or a row.
+    /// The number or identifier of a ballot or a row.
     Ballot,
 }
 
-/// What a text says of ballots that stand for nobody.
+/// A line of the ballot account: a figure of voters or ballots, as opposed to the votes for a choice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Account {
-    /// Those who may vote.
+    /// Registered voters.
     Electors,
-    /// All ballots or voters.
+    /// All ballots cast, or all who voted.
     Ballots,
-    /// Ballots without a valid vote.
+    /// Invalid, spoilt or blank ballots.
     Invalid,
     /// Valid ballots.
     Valid,
-    /// Ballots that are no votes yet or any more, or some of those that are: unused, lost, in mobile boxes.
+    /// Some other subset of ballots or voters: unused, lost, in mobile boxes.
     Part,
-    /// A sum, of whatever stands beside it.
+    /// A total of the neighbouring figures.
     Total,
-    /// Something else that nobody votes for.
+    /// Any other figure that is not a vote count, such as a share or a margin.
     Other,
 }
 
-/// The lines of a protocol are the longest headers. A text of more bytes is none, and looking for words in it would only cost time.
+/// The longest header in bytes, with room for the sentences of a protocol. Longer texts are skipped to save time.
 pub(crate) const LONGEST: usize = 4096;
 
-/// No two known words together have more bytes.
+/// The longest word, in bytes, that may be a compound of two known words.
 const TWO_WORDS: usize = 128;
 
-/// The words of a text without those that only say what kind of value it is, such as `name` or `number`.
+/// Normalises a text and drops generic words such as `name` or `number`: `Party name` becomes `party`.
 pub fn bare(text: &str) -> String {
     WORDS.bare(&norm(text))
 }
 
-/// What a whole cell says of ballots that stand for nobody: `spoilt`, `spoilt votes` and `bulletins nuls` are made of the same few words.
+/// The line of the ballot account that a whole cell names, such as [`Account::Invalid`] for `spoilt`, `spoilt votes` or
+/// `bulletins nuls`.
 pub fn account(text: &str) -> Option<Account> {
     if text.is_empty() || text.len() > 120 || text.bytes().all(|byte| byte.is_ascii_digit()) {
         return None;
     }
-    // A star has no letters to look up.
+    // A star would vanish in normalisation, so it cannot be looked up.
     if text == "*" {
         return Some(Account::Invalid);
     }
     let said = norm(text);
-    // `總　計`: blanks within words of two letters only fill the line.
+    // In `總　計`, the space between the two characters is only padding.
     let joined = || if said.is_ascii() { None } else { account_of(&said.replace(' ', "")) };
     let in_two_languages = || {
         let (one, other) = text.split_once('/')?;
@@ -84,11 +86,12 @@ fn account_of(said: &str) -> Option<Account> {
     words.accounts.get(&rest).copied().filter(|account| matches!(account, Account::Invalid | Account::Valid))
 }
 
-/// The texts that say what a whole header says: all of it, or either half where it is in two languages. A year says when, and not what.
+/// The normalised variants of a header to look up: the whole and each half of a bilingual one, each also without
+/// generic words and without years.
 fn halves(header: &str) -> impl Iterator<Item = String> {
-    // Programs that put two tables side by side write `Total.x` and `Total.y`.
+    // Joining two tables in a program such as R yields `Total.x` and `Total.y`.
     let header = header.strip_suffix(".x").or_else(|| header.strip_suffix(".y")).unwrap_or(header);
-    // A translation is not much shorter than the rest.
+    // A part counts as a translation only if it is not much shorter than the rest.
     let is_half = move |part: &&str| 6 * part.split_whitespace().count() > header.split_whitespace().count();
     let parts = header.split(['/', '|', '\\']).chain(header.split(" - ")).filter(is_half);
     let parts = std::iter::once(header).chain(parts).chain(in_two_scripts(header).into_iter().flatten());
@@ -96,27 +99,27 @@ fn halves(header: &str) -> impl Iterator<Item = String> {
     parts.flat_map(move |part| [norm(part), bare(part), undated(&norm(part))])
 }
 
-/// The halves of a header that goes on in Latin letters after those of another script: `所得票數 Votes obtained`.
+/// Splits a bilingual header where a non-Latin script gives way to Latin: `所得票數 Votes obtained`.
 fn in_two_scripts(header: &str) -> Option<[&str; 2]> {
     let is_other = |letter: char| letter.is_alphabetic() && letter > '\u{36f}';
     let (other, latin) = header.split_at(header.find(|letter: char| letter.is_ascii_alphabetic())?);
     let apart = other.contains(is_other) && other.ends_with(char::is_whitespace) && !latin.contains(is_other);
-    // A remark may say which language it is in.
+    // Drop a remark in parentheses, which may name the language.
     (apart && latin.len() > 3).then(|| [other, latin].map(|half| half.split('(').next().unwrap_or(half)))
 }
 
-/// What a text says that is made of known words alone, such as `votes for candidate`.
+/// The meaning of a phrase that consists of known words only, such as `votes for candidate`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Made {
     Votes,
     Account(Account),
 }
 
-/// What a single word says within a header.
+/// The meaning of a single word within a header.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Part {
     Votes,
-    /// Who or what is voted for.
+    /// A word for a candidate, party or list.
     Choice,
     Account(Account),
     Nothing,
@@ -145,7 +148,7 @@ fn part(word: &str) -> Option<Part> {
     }
 }
 
-/// What a header says all of whose words are known, even if some are written as one: `candidatevotes`.
+/// Classifies a normalised header whose words are all known, splitting compounds such as `candidatevotes`.
 fn made(said: &str) -> Option<Made> {
     let mut parts = Vec::new();
     for word in said.split(' ') {
@@ -164,7 +167,7 @@ fn made(said: &str) -> Option<Made> {
     }
     let accounts =
         parts.iter().filter_map(|part| if let Part::Account(account) = part { Some(*account) } else { None });
-    // Shares and men come before what they are of, and what is said of ballots before their sum.
+    // Precedence: shares and subsets (such as men) first, then kinds of ballots, then their sums.
     let order = [Account::Other, Account::Part, Account::Invalid, Account::Valid, Account::Electors, Account::Ballots];
     let accounts: Vec<Account> = accounts.collect();
     let votes = parts.contains(&Part::Votes);
@@ -183,7 +186,7 @@ fn made(said: &str) -> Option<Made> {
     (votes && parts.len() > 1).then_some(Made::Votes)
 }
 
-/// What a whole header says its column is.
+/// The role of a column, if its whole header is known.
 pub fn header(header: &str) -> Option<Header> {
     if header.is_empty() || header.len() > LONGEST {
         return None;
@@ -192,7 +195,7 @@ pub fn header(header: &str) -> Option<Header> {
     if let Some(found) = halves(header).find_map(|said| words.get(&said).copied()) {
         return Some(found);
     }
-    // `candidate or option`: words that mean the same.
+    // All words may have the same meaning: `candidate or option`.
     let said = bare(header);
     let mut each = said.split(' ').map(|word| words.get(word).copied());
     if let Some(first) = each.next().flatten()
@@ -203,19 +206,19 @@ pub fn header(header: &str) -> Option<Header> {
     if made(&norm(header)) == Some(Made::Votes) {
         return Some(Header::Votes);
     }
-    // `constituencyname` is one word of two.
+    // Strip a generic word from a compound: `constituencyname`.
     let kinds = || Word::Kind.all().filter(|kind| kind.len() > 3);
     let known = |word: &str| words.get(word).copied().filter(|_| word.len() > 3);
     let whole = || kinds().flat_map(|kind| [said.strip_suffix(kind), said.strip_prefix(kind)]).flatten();
     if said.contains(' ') { None } else { whole().find_map(known) }
 }
 
-/// What a whole header says of ballots that stand for nobody.
+/// The line of the ballot account that a whole header names, such as registered voters or invalid ballots.
 pub fn header_account(header: &str) -> Option<Account> {
     if header.len() > LONGEST {
         return None;
     }
-    // The lines of a protocol are numbered.
+    // Drop the number of a protocol line: `3. Ballots issued`.
     let header = header
         .split_once('.')
         .filter(|(number, rest)| number.parse::<u8>().is_ok() && rest.trim().contains(' '))
@@ -234,44 +237,44 @@ pub fn header_account(header: &str) -> Option<Account> {
     })
 }
 
-/// Whether all of a text is one of the words for headers, even above figures.
+/// Whether a whole text is a known header word that keeps its meaning above numbers, where others may be names.
 pub fn is_header(text: &str) -> bool {
     let said = norm(text);
     WORDS.headers.contains_key(&said) && !WORDS.names.contains(&said)
 }
 
-/// Whether a text is a way of voting, such as `mail`; words for votes may stand beside it.
+/// Whether a text names a voting method, such as `mail` or `mail votes`.
 pub fn is_way(text: &str) -> bool {
     if text.len() > LONGEST {
         return false;
     }
     let said = bare(text);
-    // `Advance in Person 2` is one more of them.
+    // Ignore numbers, as in `Advance in Person 2`.
     let around = |word: &&str| {
         !matches!(*word, "vote" | "votes" | "voting" | "total") && !word.bytes().all(|byte| byte.is_ascii_digit())
     };
     let said = said.split(' ').filter(around).collect::<Vec<_>>().join(" ");
     let is_known = |way: &str| Word::Way.has(way);
-    // `Advance in person`, too.
+    // Two methods may be combined: `Advance in person`.
     is_known(&said) || said.match_indices(' ').any(|(at, _)| is_known(&said[..at]) && is_known(&said[at + 1..]))
 }
 
-/// Whether a whole header counts those who did not vote.
+/// Whether a whole header means abstentions: registered voters who did not vote.
 pub fn is_away(header: &str) -> bool {
     halves(header).any(|said| Word::Away.has(&said))
 }
 
-/// Whether a header names constituencies, which are contests or, where the same people stand in all of them, places.
+/// Whether a header means constituency or district. Those are contests, or places if all have the same candidates.
 pub fn is_constituency(header: &str) -> bool {
     Word::District.heads(header) || Word::Constituency.heads(header)
 }
 
-/// Whether a word speaks of seats, alone or at its end: `totalseats`.
+/// Whether a word is, or ends in, a word for seats: `totalseats`.
 pub fn is_seats(word: &str) -> bool {
     Word::Seats.all().any(|seats| word.ends_with(seats))
 }
 
-/// The number of a count in which votes went on to others, such as `Count 2` and `2nd count`.
+/// The round number in a header of a transferable-vote count: 2 for `Count 2` or `2nd count`.
 pub fn count_number(header: &str) -> Option<usize> {
     let said = norm(header);
     let (one, other) = said.split_once(' ')?;
@@ -280,13 +283,13 @@ pub fn count_number(header: &str) -> Option<usize> {
     if is_count(one) { number(other) } else { number(one).filter(|_| is_count(other)) }
 }
 
-/// Whether a header ends in a word for votes, even if it is written as one: `obamavote`.
+/// Whether a header is something followed by a word for votes, with or without a space: `obamavote`.
 pub fn ends_in_votes(header: &str) -> bool {
     let said = norm(header);
     Word::Thing.all().any(|thing| thing.len() > 3 && said.len() > thing.len() && said.ends_with(thing))
 }
 
-/// Whether two headers hold the same word for somebody who is voted for, as `candidate_id` and `candidate_label` do.
+/// Whether two headers share a word for a candidate, as `candidate_id` and `candidate_label` do.
 pub fn name_one_choice(one: &str, other: &str) -> bool {
     let others = norm(other);
     norm(one)
@@ -294,7 +297,7 @@ pub fn name_one_choice(one: &str, other: &str) -> bool {
         .any(|word| WORDS.headers.get(word) == Some(&Header::Choice) && others.split(' ').any(|other| other == word))
 }
 
-/// The year that a header names.
+/// The first year that occurs as a word in a header.
 pub fn year_of(header: &str) -> Option<String> {
     norm(header).split(' ').find(|word| is_one_year(word)).map(str::to_owned)
 }
@@ -314,34 +317,35 @@ fn is_one_year(word: &str) -> bool {
         && ["18", "19", "20"].contains(&&word[..2])
 }
 
-/// Which of two versions is the later one, where their words say it.
+/// Ranks a version label: 1 for preliminary results, 2 for final ones, `None` if the label is unknown.
 pub fn finality(version: &str) -> Option<u64> {
     let said = norm(version);
     if Word::Late.has(&said) { Some(2) } else { Word::Early.has(&said).then_some(1) }
 }
 
-/// The same by how any of its words begins, for a column that is known to hold versions.
+/// Like [`finality`], but matches the beginning of any word; for a column that is known to hold version labels.
 pub fn hints_at_finality(version: &str) -> Option<u64> {
     let said = format!(" {}", norm(version));
     let hints = |stage: Word| stage.all().any(|word| said.contains(&format!(" {word:.6}")));
     if hints(Word::Early) { Some(1) } else { hints(Word::Late).then_some(2) }
 }
 
-/// Whether a cell begins with a word for a total and says of what it is one, such as `Total for the district`.
+/// Whether a cell labels a subtotal by its first word: `Total for the district`.
 pub fn begins_total(text: &str) -> bool {
     let said = norm(text);
     let first = said.split_once(' ').map(|(first, _)| first).filter(|first| !matches!(*first, "all" | "sum" | "tot"));
     first.is_some_and(|first| WORDS.accounts.get(first) == Some(&Account::Total))
 }
 
-/// The same at its end: `Ward 5 total`.
+/// Whether a cell labels a subtotal by its last word: `Ward 5 total`.
 pub fn ends_in_total(text: &str) -> bool {
     text.trim()
         .rsplit_once(' ')
         .is_some_and(|(_, last)| last.starts_with(char::is_alphabetic) && begins_total(&format!("{last} of")))
 }
 
-/// What a sentence counts that says it gives a number: `Number of voters on the lists`. Nobody is called so, but votes for somebody may be.
+/// The account line named by a phrase such as `Number of voters on the lists`. No candidate has such a name, but
+/// `Number of votes for …` may be a candidate's column and gives `None`.
 fn numbered(said: &str) -> Option<Account> {
     let words: Vec<&str> = said.split(' ').collect();
     let [first, .., last] = words[..] else { return None };
@@ -357,7 +361,7 @@ fn numbered(said: &str) -> Option<Account> {
     Some(nobody.or(accounts.into_iter().min()).unwrap_or(Account::Part))
 }
 
-/// Whether a header counts those who had voted by some hour: `votes by 12:00`.
+/// Whether a normalised header means the turnout at some hour: `votes by 12:00`.
 fn is_hourly(said: &str) -> bool {
     let words: Vec<&str> = said.split(' ').collect();
     let Some(end) = words.iter().rposition(|word| word.bytes().any(|byte| !byte.is_ascii_digit())) else {
@@ -368,13 +372,14 @@ fn is_hourly(said: &str) -> bool {
     hour.is_some_and(|hour| hour <= 24) && Word::Hour.has(words[end]) && end > 0 && words[..end].iter().all(about)
 }
 
-/// Whether one of the words of a header speaks of votes, and none of shares.
+/// Whether a header contains a word for votes and no word for a percentage.
 pub fn speaks_of_votes(header: &str) -> bool {
     let said = norm(header);
     said.split(' ').any(|word| part(word) == Some(Part::Votes)) && !said.split(' ').any(|word| Word::Share.has(word))
 }
 
-/// Whether no word of a header speaks of votes, ballots, people or places. `Party` and `list` are parts of many names.
+/// Whether a header may be a proper name: none of its words means votes, ballots, candidates or places. `Party` and
+/// `list` are allowed, since many names contain them.
 pub fn is_name(header: &str) -> bool {
     let headers = [Header::Place, Header::Contest, Header::Choice, Header::Ballot];
     let is_header =
@@ -383,70 +388,70 @@ pub fn is_name(header: &str) -> bool {
     !norm(header).split(' ').any(|word| known(word.trim_end_matches(|last: char| last.is_ascii_digit())))
 }
 
-/// Whether one of the words of a header is one for voters or for a sort of ballots.
+/// Whether a header contains a word for voters or for a kind of ballots.
 pub fn hints_at_account(header: &str) -> bool {
     let counts =
         |word: &str| word.len() > 4 && WORDS.accounts.get(word).is_some_and(|account| *account <= Account::Part);
     norm(header).split(' ').any(|word| counts(word) || Word::Hint.all().any(|hint| word.starts_with(hint)))
 }
 
-/// Whether one of the words of a header is one for a sum.
+/// Whether a header contains a word for a total.
 pub fn has_total(header: &str) -> bool {
     norm(header)
         .split(' ')
         .any(|word| WORDS.accounts.get(word) == Some(&Account::Total) && !Word::Unclear.has(word) || word == "total")
 }
 
-/// Whether one of the words of a header is one for who is voted for, and none for something else about them, such as their age.
+/// Whether a header contains a word for a candidate, party or list, and none for an attribute such as their age.
 pub fn names_choice(header: &str) -> bool {
     let parts: Vec<Part> = norm(header).split(' ').filter_map(part).collect();
     parts.contains(&Part::Choice) && !parts.iter().any(|part| matches!(part, Part::Account(_)))
 }
 
-/// Whether a cell begins the signatures below a protocol.
+/// Whether a cell starts the signature block below a protocol, by naming an official such as the chair.
 pub fn is_signature(cell: &str) -> bool {
     norm(cell).split(' ').take(3).any(|word| Word::Signer.has(word))
 }
 
-/// Whether a header speaks of men or of women.
+/// Whether a header contains a word for men or women.
 pub fn is_of_sex(header: &str) -> bool {
     norm(header).split(' ').any(|word| word.len() > 1 && Word::Sex.has(word))
 }
 
-/// What a header is called without the word by which it speaks of the election before: `cdu_last` is `cdu`.
+/// Strips the word for the previous election from a header: `cdu_last` gives `cdu`. `None` if there is no such word.
 pub fn now(header: &str) -> Option<String> {
     let said = norm(header);
     let now = said.split(' ').filter(|word| !Word::Before.has(word)).collect::<Vec<_>>().join(" ");
     (now != said && !now.is_empty()).then_some(now)
 }
 
-/// Whether a heading speaks of the election before.
+/// Whether a heading refers to the previous election.
 pub fn is_before(heading: &str) -> bool {
     norm(heading).split(' ').any(|word| Word::Before.has(word))
 }
 
-/// Whether a word speaks of what is counted at elections beside votes, such as voters and seats.
+/// Whether a word names an election figure other than votes, such as voters or seats.
 pub fn is_beside_votes(word: &str) -> bool {
     Word::Beside.has(word) || is_seats(word)
 }
 
-/// Whether a word speaks of codes, as no name does.
+/// Whether a word unambiguously means a code or identifier; `no` and `number` do not, as they occur in names.
 pub fn is_code(word: &str) -> bool {
     Word::Mark.has(word) && !matches!(word, "no" | "nr" | "num" | "number" | "nummer" | "numero")
 }
 
-/// Whether a text is an answer to a question.
+/// Whether a text is a referendum answer: yes, no or abstain.
 pub fn is_answer(text: &str) -> bool {
     let said = norm(text);
     [Word::Yes, Word::No, Word::Abstain].iter().any(|answer| answer.has(&said))
 }
 
-/// Whether a text only says that something is so, or isn't.
+/// Whether a text is a boolean value, such as `true` or `yes`, or another referendum answer.
 pub fn is_flag(text: &str) -> bool {
     is_answer(text) || Word::Flag.is(text)
 }
 
-/// Whether a cell holds nothing, however it says so.
+/// Whether a cell is empty or a placeholder for a missing value, such as `n/a`.
 pub fn is_nothing(cell: &str) -> bool {
     cell.is_empty() || (cell.len() < 24 && Word::Nothing.has(&cell.to_lowercase()))
 }

@@ -1,5 +1,6 @@
-//! Every check that can turn a reading into a question, by the name that the question gives. So anybody can count how often each prevents a wrong
-//! answer, and how often it asks in vain. A new check should come with files of three publishers; the habit of one belongs in a profile.
+//! The registry of checks that can turn a reading into a question. Each question carries the name of its check, so one
+//! can measure how often a check prevents a wrong answer and how often it asks in vain. A new check should come with
+//! files from three publishers; a quirk of one publisher belongs in a profile.
 
 use saylau_tally::message::Message;
 
@@ -10,31 +11,32 @@ use crate::objections::{any, long, registered, wide};
 use crate::table::Table;
 use crate::{files, rivals};
 
-/// A check of a reading.
+/// A named check of a proposed reading.
 struct Check {
     name: &'static str,
     run: Run,
 }
 
-/// What a check finds, and in which readings.
+/// The function behind a check, tagged with the readings it applies to.
 enum Run {
-    /// A reason why it may be wrong.
+    /// An objection that applies to every reading.
     Any(fn(&Table, &Proposal) -> Option<Message>),
-    /// The same where a row has the votes of one choice, or is a place. Whoever names the columns of the votes has answered these.
+    /// An objection to a long table (a row per choice); `Wide` is for a row per place. Both are skipped if the user
+    /// named the vote columns.
     Long(fn(&Table, &Proposal) -> Option<Message>),
     Wide(fn(&Table, &Proposal) -> Option<Message>),
-    /// A question whose answers give different results.
+    /// A doubt: a question with answers that may give different results.
     Open(fn(&Table, &Proposal) -> Option<Doubt>),
 }
 
-/// What is asked of a table without any reading.
+/// The check name reported when a table has no reading at all.
 pub(crate) const NO_READING: &str = "no-reading";
-/// What is asked of a table with several that are as good as each other.
+/// The check name reported when a table has several equally good readings.
 pub const SEVERAL_READINGS: &str = "several-readings";
-/// The doubts that arise while figures are gathered and judged.
+/// The check name reported for doubts that arise while figures are gathered and tested against the invariants.
 pub(crate) const INVARIANTS: &str = "invariants";
 
-/// Of the reasons, the first that is found is given.
+/// All checks in order of priority: only the first objection found is reported.
 const CHECKS: &[Check] = &[
     Check { name: "form", run: Any(|_, proposal| proposal.why.clone()) },
     Check { name: "lost-letters", run: Any(any::lost_letters) },
@@ -82,7 +84,7 @@ const CHECKS: &[Check] = &[
     Check { name: "held-twice", run: Open(rivals::held_twice) },
 ];
 
-/// The first reason to ask about a reading, with the name of its check.
+/// The first objection to a reading, with the name of the check that raised it.
 pub(crate) fn objection(table: &Table, proposal: &Proposal) -> Option<(&'static str, Message)> {
     let is_guessed = !table.told.says_votes() && !proposal.judged.facts.ballots;
     let is_wide = proposal.roles.votes.is_empty();
@@ -94,7 +96,7 @@ pub(crate) fn objection(table: &Table, proposal: &Proposal) -> Option<(&'static 
     })
 }
 
-/// The questions that a reading leaves open, each with the name of its check.
+/// Runs the `Open` checks on a reading and returns their doubts, each with the name of its check.
 pub(crate) fn doubts(table: &Table, proposal: &Proposal) -> Vec<(&'static str, Doubt)> {
     let doubt =
         |check: &Check| if let Open(run) = check.run { Some((check.name, run(table, proposal)?)) } else { None };

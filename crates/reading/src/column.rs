@@ -1,4 +1,4 @@
-//! What most cells of a column are. A single odd cell is odd in its own row and changes nothing else.
+//! A column of a table, typed by the majority of its cells. A single malformed cell affects only its own row.
 
 mod groups;
 mod written;
@@ -14,73 +14,73 @@ use crate::tolerance::{BULK, HALF, NEARLY_ALL, NEGLIGIBLE, THIRD, THREE_QUARTERS
 use crate::words::{self, Account, Header, Word};
 use crate::{ROWS, index};
 
-/// What a cell says where a figure is expected.
+/// A cell parsed as a count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Figure {
-    /// Nothing.
+    /// Empty, or a placeholder such as `n/a`.
     Nothing,
     /// A whole number.
     Whole(u64),
-    /// Something else.
+    /// Malformed: text, a fraction or a negative number.
     Odd,
 }
 
-/// What most cells of a column are.
+/// The type of a column, decided by the majority of its cells.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Nothing.
+    /// No cell has a value.
     Empty,
     /// Whole numbers.
     Figure,
-    /// Numbers with a fraction, percentages, numbers below zero.
+    /// Decimals, percentages or negative numbers.
     Share,
     /// Texts.
     Text,
 }
 
-/// A column of a table.
+/// A dictionary-encoded column of a table, with what its header and cells suggest about its role.
 #[derive(Clone, Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own")]
 pub struct Column {
-    /// Its position, 0 for the first.
+    /// The column's index, counted from 0.
     pub at: usize,
-    /// What stands above it, in the lowest row of the header.
+    /// The column's header, from the lowest header row.
     pub name: String,
-    /// What stands above its name.
+    /// The headings above `name` in a header of several rows; may be empty.
     pub above: String,
-    /// The text of each row, as its number among `texts`.
+    /// For each row, the index of its text in `texts`.
     pub cells: Vec<u32>,
-    /// The different texts; the first is the empty one.
+    /// The distinct texts; index 0 is the empty text.
     pub texts: Vec<Box<str>>,
-    /// Which texts are the same name, however they are written.
+    /// For each text, the index of the first text that is the same name in any spelling; 0 for a missing value.
     pub same: Vec<u32>,
-    /// The most frequent way to write each text.
+    /// For the first text of each name, the index of its most frequent spelling.
     spelling: Vec<u32>,
-    /// What each text says where a figure is expected.
+    /// Each of `texts` parsed as a count.
     figures: Vec<Figure>,
-    /// What most cells are.
+    /// The type of most cells.
     pub kind: Kind,
-    /// What its whole header says it is.
+    /// The column's role according to its header.
     pub header: Option<Header>,
-    /// What its whole header says of ballots that stand for nobody.
+    /// The line of the ballot account that the header names, such as invalid ballots.
     pub account: Option<Account>,
-    /// Whether its numbers only number things or tell time.
+    /// Whether the numbers are identifiers, serial numbers or dates rather than counts.
     pub numbering: bool,
-    /// Whether it holds days or years.
+    /// Whether the column holds dates or years.
     pub time: bool,
-    /// Whether its header begins or ends with an answer, and another one gives the other answer to the same: `prop1_yes` and `prop1_no`.
+    /// Whether this is one of a pair of columns for the answers to one question: `prop1_yes` and `prop1_no`.
     pub answers: bool,
-    /// How many different names it holds, empty cells left out.
+    /// The number of distinct names, not counting missing values.
     pub distinct: usize,
-    /// In how many rows it holds something.
+    /// The number of rows with a value.
     pub filled: usize,
     pub(crate) filled_down: bool,
-    /// The names that a person says to be ballots without a valid vote.
+    /// The name codes that the user declared to mean spoilt ballots.
     spoilt: Vec<u32>,
 }
 
 impl Column {
-    /// The column with these cells.
+    /// Builds a column from its dictionary-encoded cells, and infers its type and role from them and its header.
     pub fn new(at: usize, name: String, above: String, cells: Vec<u32>, texts: Vec<Box<str>>) -> Self {
         let mut times = vec![0_usize; texts.len()];
         for &cell in &cells {
@@ -96,7 +96,7 @@ impl Column {
         let mut whole = count(&|code| matches!(written[code], Written::Whole(_)));
         let dots = count(&|code| matches!(written[code], Written::Dotted(_)));
         let mut broken = count(&|code| written[code] == Written::Broken);
-        // `1.234` beside `987`, and nowhere `1234`.
+        // A dot is a thousands separator if there is `1.234` and `987`, but never `1234`.
         let long = |code: usize| texts[code].len() > 3 && texts[code].bytes().all(|byte| byte.is_ascii_digit());
         let dotted = dots > 0 && broken == 0 && count(&long) == 0;
         if dotted {
@@ -129,11 +129,11 @@ impl Column {
         let distinct = (0..texts.len()).filter(|code| same[*code] as usize == *code && there(code)).count();
         let used = || (0..texts.len()).filter(there).map(|code| &*texts[code]);
         let told = Word::Year.heads(&name) || matches!(words::norm(&name).as_str(), "date" | "election date");
-        // Where the header says it, an odd cell changes nothing.
+        // If the header says year or date, tolerate a few malformed cells.
         let time = if told {
             filled > 1 && ratio(count(&|code| is_time(&texts[code]) || holds_year(&texts[code])), filled) > NEARLY_ALL
         } else {
-            // Numbers of districts may look like years.
+            // District numbers may look like years.
             let hours = filled > 1 && used().all(|text| text.contains(':') && is_time(text));
             hours || (filled > 4 && words::header(&name) != Some(Header::Place) && used().all(is_time))
         };
@@ -184,7 +184,7 @@ impl Column {
         column
     }
 
-    /// Some headers mean something else above figures.
+    /// Revises the role of a numeric column, since some headers mean something else above numbers.
     fn head_figures(&mut self) {
         if self.header != Some(Header::Votes) && !words::is_header(&self.name) && !self.has_mark() {
             self.header = None; // `La Liste` is no list where it has figures.
@@ -193,22 +193,22 @@ impl Column {
             self.header = None; // `Ballots` counts them, `Ballot` numbers them; so with `Electorate`.
         }
         if Word::Number.is_in(&self.name) && Word::Stations.heads(&self.name) {
-            // `Number of polling stations` names none.
+            // `Number of polling stations` is a count, not a station's identifier.
             (self.header, self.account) = (None, Some(Account::Other));
         }
     }
 
-    /// How many rows have another name than the row before.
+    /// The number of rows whose name differs from that of the previous row.
     pub(crate) fn changes(&self) -> usize {
         (1..self.cells.len()).filter(|&row| self.name_code(row) != self.name_code(row - 1)).count()
     }
 
-    /// The same column with other cells.
+    /// A column with the same header and dictionary but other cells; its type is inferred anew.
     pub(crate) fn with_cells(&self, cells: Vec<u32>) -> Self {
         Self::new(self.at, self.name.clone(), self.above.clone(), cells, self.texts.clone())
     }
 
-    /// The same column with these rows alone, and with no text of the others.
+    /// A copy of the column with only these rows, and only their texts in its dictionary.
     pub(crate) fn of_rows(&self, rows: &[usize]) -> Self {
         let (mut codes, mut texts) = (vec![0; self.texts.len()], vec![self.texts[0].clone()]);
         let mut cells = Vec::with_capacity(rows.len());
@@ -224,14 +224,14 @@ impl Column {
         Self { filled_down: self.filled_down, header, ..column }
     }
 
-    /// Gives each text the name that it is `meant` to be. The cells stay as they are written.
+    /// Maps each text to the name that `meant` returns for it, if any. The cells keep their original text.
     #[doc(hidden)]
     pub fn rename(&mut self, meant: impl Fn(&str) -> Option<String>) {
         let names: Vec<Option<String>> =
             self.texts.iter().map(|text| meant(text).filter(|_| !text.is_empty())).collect();
         let mut codes: FxHashMap<String, u32> = FxHashMap::default();
         for (code, name) in names.into_iter().enumerate().filter_map(|(code, name)| Some((code, name?))) {
-            // A text of its own, for one that a cell has may itself be meant to be another.
+            // Give the name a new dictionary entry, since an existing one may itself be renamed.
             self.same[code] = *codes.entry(name).or_insert_with_key(|name| {
                 let own = index(self.texts.len());
                 self.texts.push(name.as_str().into());
@@ -247,42 +247,43 @@ impl Column {
         }
     }
 
-    /// Makes ballots without a valid vote of the texts that are `meant` so.
+    /// Declares the texts for which `meant` is true to be labels of spoilt ballots.
     #[doc(hidden)]
     pub fn spoil(&mut self, meant: impl Fn(&str) -> bool) {
         self.spoilt =
             self.texts.iter().zip(&self.same).filter(|(text, _)| meant(text)).map(|(_, name)| *name).collect();
     }
 
-    /// Makes such ballots of its empty cells too.
+    /// Declares the rows with an empty cell to be spoilt ballots too.
     #[doc(hidden)]
     pub fn spoil_nameless(&mut self) {
         self.spoilt.extend([0]);
     }
 
-    /// Whether a person says that a row counts ballots without a valid vote.
+    /// Whether the user declared this row's name to mean spoilt ballots.
     pub(crate) fn is_spoilt(&self, row: usize) -> bool {
         self.spoilt.contains(&self.name_code(row))
     }
 
-    /// Whether its empty cells were given the name above them, as merged cells mean it.
+    /// Whether empty cells were filled with the value above them, as for merged cells.
     #[doc(hidden)]
     pub fn is_filled_down(&self) -> bool {
         self.filled_down
     }
 
-    /// Whether half of its texts are offices.
+    /// Whether the column has a few distinct values, at least half of which are known offices, such as mayor.
     pub(crate) fn holds_offices(&self) -> bool {
         (2..20).contains(&self.distinct)
             && ratio(self.texts.iter().filter(|text| Word::Office.is(text)).count(), self.distinct) >= HALF
     }
 
-    /// Whether the header says that its numbers name something, such as `Precinct_name` or `Ward no.`.
+    /// Whether the header marks the numbers as identifiers, as `Precinct_name` and `Ward no.` do.
     fn has_mark(&self) -> bool {
         words::norm(&self.name).split(' ').any(|word| Word::Mark.has(word) || word == "name")
     }
 
-    /// Whether nothing but their equal length makes codes of its numbers: they go up and down and hardly come again, as votes do.
+    /// Whether a column taken for codes may hold votes after all: only the equal length of its numbers suggests codes,
+    /// and they rise and fall and hardly repeat.
     fn may_count(&self) -> bool {
         let rows = self.cells.len();
         let falls = || (1..rows).filter(|&row| self.number(row) < self.number(row - 1)).count();
@@ -295,12 +296,12 @@ impl Column {
             && self.texts[1..].iter().all(|text| !text.starts_with('0') && text.len() < 8)
     }
 
-    /// Whether it holds the same number everywhere, as nobody has votes.
+    /// Whether every row holds the same number, which votes never do.
     fn is_constant(&self) -> bool {
         self.distinct == 1 && self.filled > 5 && self.filled == self.cells.len() && self.number(0) > 2
     }
 
-    /// Whether its names differ by their numbers alone, as `ED 71` and `ED 72` do.
+    /// Whether the column's values differ only in their numbers, as `ED 71` and `ED 72` do.
     pub fn is_numbered(&self) -> bool {
         let words = |text: &str| text.chars().filter(|letter| !letter.is_ascii_digit()).collect::<String>();
         let names = || self.texts.iter().filter(|text| !words::is_nothing(text));
@@ -309,7 +310,7 @@ impl Column {
             && names().all(|text| text.ends_with(|last: char| last.is_ascii_digit()) && words(text) == first)
     }
 
-    /// Whether it holds addresses of pages or pictures.
+    /// Whether all values are URLs or image file names.
     pub(crate) fn holds_links(&self) -> bool {
         let is_link = |text: &str| {
             text.contains("://") || [".png", ".jpg", ".svg", ".gif"].iter().any(|ending| text.ends_with(ending))
@@ -317,19 +318,21 @@ impl Column {
         self.texts[1..].iter().all(|text| is_link(text))
     }
 
-    /// Whether it holds hours, so that rows of one place are versions.
+    /// Whether the column holds timestamps with a time of day, so that several rows of one place are successive
+    /// reports.
     pub fn hours(&self) -> bool {
         self.time && self.filled > 1 && self.texts.iter().all(|text| text.is_empty() || text.contains(':'))
     }
 
-    /// Whether most numbers are those above them: they name what several rows are of. Small ones come again by chance.
+    /// Whether most numbers repeat the one in the row above, as the identifier of a group of rows does. Small numbers
+    /// are ignored, since they repeat by chance.
     fn stays(&self) -> bool {
         let pairs = || (1..self.cells.len()).map(|row| (self.number(row - 1), self.number(row)));
         let same = pairs().filter(|(before, number)| before == number && *number > 7).count();
         self.distinct > 1 && self.cells.len() > 20 && ratio(same, self.cells.len()) > THREE_QUARTERS
     }
 
-    /// Whether nearly every number is one more than the one above it.
+    /// Whether the column is a serial number: most values are one more than the previous one.
     fn steps(&self) -> bool {
         let (mut before, mut pairs, mut steps) = (None, 0_usize, 0_usize);
         for row in 0..self.cells.len() {
@@ -341,47 +344,47 @@ impl Column {
                 before = Some(number);
             }
         }
-        // In a few rows votes may do so by chance.
+        // Votes may count up by chance over a few rows, so require more rows where the column may hold votes.
         pairs > if self.at < 2 || self.header.is_some() || self.number(0) < 2 { 1 } else { 4 }
             && ratio(steps, pairs) >= BULK
     }
 
-    /// The text of a row.
+    /// The text of the cell in a row.
     pub fn text(&self, row: usize) -> &str {
         &self.texts[self.cells[row] as usize]
     }
 
-    /// The name of a row as it is written most often, empty where it only says that there is none.
+    /// The name in a row, in its most frequent spelling; empty for a missing value.
     pub fn name_of(&self, row: usize) -> &str {
         &self.texts[self.spelling[self.name_code(row) as usize] as usize]
     }
 
-    /// What tells the name of a row from others; 0 where there is none.
+    /// The identifier of the name in a row, equal for all its spellings; 0 for a missing value.
     pub fn name_code(&self, row: usize) -> u32 {
         self.same[self.cells[row] as usize]
     }
 
-    /// The figure of a row.
+    /// The cell in a row, parsed as a count.
     pub fn figure(&self, row: usize) -> Figure {
         self.figures[self.cells[row] as usize]
     }
 
-    /// Whether some row may hold no whole number.
+    /// Whether some cell may be empty or malformed rather than a whole number.
     pub(crate) fn has_gaps(&self) -> bool {
         self.filled < self.cells.len() || self.figures.contains(&Figure::Odd)
     }
 
-    /// Whether a row holds a number that counts nothing, such as 12.5.
+    /// Whether the cell in a row is a number that cannot be a count: a fraction such as 12.5, a percentage, a negative.
     pub fn is_part(&self, row: usize) -> bool {
         written(self.text(row)) == Written::Broken
     }
 
-    /// The number of a row; 0 where there is none.
+    /// The whole number in a row; 0 if the cell is empty or malformed.
     pub fn number(&self, row: usize) -> u64 {
         if let Figure::Whole(number) = self.figure(row) { number } else { 0 }
     }
 
-    /// Whether its header speaks of votes, and of no account of ballots.
+    /// Whether the column holds numbers and its header mentions votes, but not voters, ballots or a total.
     pub(crate) fn may_hold_votes(&self) -> bool {
         (self.account.is_none() || words::norm(&self.name).split(' ').any(|word| Word::Winner.heads(word)))
             && words::speaks_of_votes(&self.name)
@@ -390,36 +393,37 @@ impl Column {
             && !words::has_total(&self.name)
     }
 
-    /// Whether it tells the votes of men and women apart: they are added up.
+    /// Whether the column's values are words for men and women. Rows that differ only in it are added up.
     pub fn by_sex(&self) -> bool {
         let others = self.texts[1..].iter().filter(|text| !Word::Sex.has(&words::norm(text))).count();
         self.distinct > 1 && others < 2 && others < self.distinct - 1
     }
 
-    /// Whether it holds nothing but ones and zeros in many rows.
+    /// Whether the column has many rows and holds only zeros, ones and blanks.
     pub(crate) fn is_flag(&self) -> bool {
         self.cells.len() > 10
             && self.figures.iter().all(|figure| matches!(figure, Figure::Nothing | Figure::Whole(0 | 1)))
     }
 
-    /// Whether it holds a few small numbers, as one does that numbers rounds.
+    /// Whether the column may number the rounds of an election: it has a few distinct one-digit numbers.
     pub fn is_round(&self) -> bool {
         let small = |row| self.number(row) < 10;
         self.kind == Kind::Figure && (2..6).contains(&self.distinct) && (0..self.cells.len()).all(small)
     }
 
-    /// For each row, whether its whole cell says that this is a total.
+    /// For each row, whether its cell is a word for a total.
     pub fn totals(&self) -> impl Iterator<Item = bool> {
         let is_total: Vec<bool> = self.texts.iter().map(|text| words::account(text) == Some(Account::Total)).collect();
         self.cells.iter().map(move |cell| is_total[*cell as usize])
     }
 
-    /// The sum of its figures.
+    /// The sum of the column over all rows.
     pub fn whole(&self) -> u128 {
         (0..self.cells.len()).into_par_iter().with_min_len(ROWS).map(|row| u128::from(self.number(row))).sum()
     }
 
-    /// Whether its numbers name something and count nothing, by their order or by a word of the header. `Ida Number` may be a person all the same.
+    /// Whether the numbers look like identifiers, by their pattern or by a header word such as `code`. This is a
+    /// heuristic: `Ida Number` may be a candidate.
     pub fn coded(&self) -> bool {
         if self.numbering || self.answers || self.header == Some(Header::Votes) {
             return self.numbering;
@@ -435,9 +439,11 @@ impl Column {
         }
     }
 
-    /// Whether its numbers only name something. Not known where only a word says it: numbers that never come again, without a name beside them.
+    /// Decides whether the numbers are identifiers rather than counts, given all columns of the table. It is
+    /// [`Code::Maybe`] if the evidence is weak, such as an ambiguous header word above unique numbers with no matching
+    /// name column.
     pub fn code(&self, others: &[Column]) -> Code {
-        // A candidate may be called Ward. Numbers of places are in their order or come again.
+        // A candidate may be called Ward. Real ward numbers are sorted or repeat.
         let is_surname = || {
             self.header == Some(Header::Place)
                 && !self.coded()
@@ -465,12 +471,12 @@ impl Column {
     }
 }
 
-/// What several columns make together.
+/// Sums over a slice of columns.
 pub trait Columns {
-    /// The sum of their numbers in a row.
+    /// The sum of the columns in one row.
     fn sum_in(&self, row: usize) -> u64;
 
-    /// The sum of all their figures.
+    /// The sum of the columns over all rows.
     fn whole(&self) -> u128;
 }
 
@@ -484,13 +490,13 @@ impl Columns for [&Column] {
     }
 }
 
-/// For each text the first one that is the same name; 0 where it says that there is none.
+/// For each text, the index of the first text that is the same name in any spelling; 0 for a missing value.
 fn same_names(texts: &[Box<str>], written: &[Written], nothing: &[bool]) -> Vec<u32> {
     let mut keys: FxHashMap<String, u32> = FxHashMap::default();
     let mut same: Vec<u32> = Vec::with_capacity(texts.len());
     for (code, text) in texts.iter().enumerate() {
         let number = index(code);
-        // Numbers are written in one way only.
+        // Plain digits have only one spelling.
         let plain = matches!(written[code], Written::Whole(_)) && text.bytes().all(|byte| byte.is_ascii_digit());
         let first = if plain || nothing[code] { number } else { *keys.entry(words::key(text)).or_insert(number) };
         same.push(if nothing[code] { 0 } else { first });
@@ -498,7 +504,7 @@ fn same_names(texts: &[Box<str>], written: &[Written], nothing: &[bool]) -> Vec<
     same
 }
 
-/// For the first text of each name the one that comes most often.
+/// For the first text of each name, the index of that name's most frequent spelling.
 fn usual(same: &[u32], times: &[usize]) -> Vec<u32> {
     let mut usual = same.to_vec();
     for (code, first) in same.iter().enumerate() {
@@ -510,18 +516,18 @@ fn usual(same: &[u32], times: &[usize]) -> Vec<u32> {
     usual
 }
 
-/// Whether the numbers of a column name something.
+/// Whether the numbers of a column are identifiers rather than counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Code {
-    /// They do.
+    /// They are identifiers.
     Yes,
-    /// Only a word of the header says so.
+    /// The evidence is weak, such as one word of the header.
     Maybe,
-    /// Nothing says so.
+    /// Nothing suggests that they are identifiers.
     No,
 }
 
-/// Whether a header says that votes or ballots are counted, so that numbers of one length are no codes.
+/// Whether a header mentions votes or ballots, so that numbers of equal length are not taken for codes.
 fn counts(header: &str) -> bool {
     let votes = |word| words::header(word) == Some(Header::Votes);
     words::header_account(header).is_some() || words::norm(header).split(' ').any(votes)

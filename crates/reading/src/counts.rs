@@ -1,4 +1,5 @@
-//! Several counts of the same votes in one table: taken while they came in, or while those of a transferable vote moved on.
+//! Selects one count from a table that reports the same votes several times: interim reports, corrected versions, or
+//! the rounds of a transferable vote.
 
 use saylau_tally::message::{Message, say};
 
@@ -8,15 +9,16 @@ use crate::table::Table;
 use crate::tolerance::{HALF, NEGLIGIBLE, Tolerance, ratio};
 use crate::words::{self, Header, Word};
 
-/// Which rows count, and what is said of the others.
+/// The rows selected as the one count, with a note that tells the user why the others are dropped.
 struct Counted {
     rows: Vec<bool>,
     note: Message,
-    /// The column that told versions apart, and now tells nothing.
+    /// The index of the version column, which is blanked once the latest rows are selected.
     told: Option<usize>,
 }
 
-/// The table with the one count that a person means: the last of those that only grew, or the first preferences.
+/// Reduces a table with several counts of the same votes to one: the last report, the latest version, or the first
+/// preferences.
 pub(crate) fn one_count(table: Table) -> Table {
     match grown(&table).or_else(|| corrected(&table)).or_else(|| first_preferences(&table)) {
         Some(counted) => only(table, counted),
@@ -25,7 +27,8 @@ pub(crate) fn one_count(table: Table) -> Table {
 }
 
 impl Table {
-    /// The table with only the latest version of each row, which a column tells. Nothing where its cells have no order.
+    /// Keeps only the latest version of each row, by the column at index `versions`. `None` if its values cannot be
+    /// ordered.
     #[doc(hidden)]
     pub fn latest(self, versions: usize) -> Option<Self> {
         let counted = latest(&self, &self.columns[versions])?;
@@ -33,7 +36,7 @@ impl Table {
     }
 }
 
-/// The table without the rows of other counts.
+/// Keeps the selected rows and classifies the other lines as [`Class::OtherCount`].
 fn only(table: Table, Counted { rows, note, told }: Counted) -> Table {
     let kept: Vec<usize> = (0..table.rows()).filter(|row| rows[*row]).collect();
     let of_kept = |column: &Column| {
@@ -48,7 +51,8 @@ fn only(table: Table, Counted { rows, note, told }: Counted) -> Table {
     Table { others, notes: vec![note], versions: told, ..table.rebuilt(columns, &kept) }
 }
 
-/// The columns that name what a row is about, but for those that tell its counts apart, in whatever language.
+/// Groups rows by what they report on (place, contest, choice), ignoring the version column `but` and any column
+/// equivalent to it, such as a translation.
 fn whom(table: &Table, but: &Column) -> Groups {
     let counts = Groups::by(&[but], table.rows());
     let names = |column: &&Column| {
@@ -61,7 +65,7 @@ fn whom(table: &Table, but: &Column) -> Groups {
     Groups::by(&table.columns.iter().filter(names).collect::<Vec<_>>(), table.rows())
 }
 
-/// Of the rows about the same, those with the highest rank.
+/// Marks the rows with the highest `rank` in each group. `order` lists the rows sorted by group.
 fn last(whom: &Groups, order: &[usize], rank: impl Fn(usize) -> u64) -> Vec<bool> {
     let mut rows = vec![false; order.len()];
     for run in order.chunk_by(|one, next| whom.of[*one] == whom.of[*next]) {
@@ -73,7 +77,7 @@ fn last(whom: &Groups, order: &[usize], rank: impl Fn(usize) -> u64) -> Vec<bool
     rows
 }
 
-/// The last row of everybody, where the hours of a count stand beside figures that never fall.
+/// Selects the last report for each subject, if the table has timestamps and its figures hardly ever fall over time.
 fn grown(table: &Table) -> Option<Counted> {
     let hours = table.columns.iter().find(|column| column.hours() && column.distinct > 1)?;
     let whom = whom(table, hours);
@@ -103,7 +107,7 @@ fn grown(table: &Table) -> Option<Counted> {
     Some(Counted { rows: last(&whom, &order, |row| place[row]), note, told: None })
 }
 
-/// A day and its hour so that later ones come behind. Of `3/4/2024` nobody knows whether it is in March.
+/// Rewrites a timestamp so that it sorts chronologically. `None` if day and month are ambiguous, as in `3/4/2024`.
 fn sortable(time: &str) -> Option<String> {
     let (day, hour) = time.split_once([' ', 'T']).unwrap_or((time, ""));
     let year_first = day.split(['-', '/', '.']).next().is_none_or(|part| part.len() != 2 && part.len() != 1);
@@ -114,7 +118,7 @@ fn sortable(time: &str) -> Option<String> {
     }
 }
 
-/// The latest of several versions of the same rows, where their numbers or words say which that is.
+/// Finds a version column and selects the latest version of each row; `None` if no row is superseded.
 fn corrected(table: &Table) -> Option<Counted> {
     let known = |column: &Column| {
         column.kind == Kind::Text
@@ -129,7 +133,7 @@ fn is_day(text: &str) -> bool {
     text.starts_with(|first: char| first.is_ascii_digit()) && text.matches(['-', '.']).count() > 1
 }
 
-/// The latest rows by a column of numbers, days, or words such as `final`.
+/// Selects the latest version of each row by a column of numbers, dates, or words such as `final`.
 fn latest(table: &Table, versions: &Column) -> Option<Counted> {
     let mut days: Vec<String> =
         versions.texts.iter().filter(|text| is_day(text)).filter_map(|text| sortable(text)).collect();
@@ -154,7 +158,7 @@ fn latest(table: &Table, versions: &Column) -> Option<Counted> {
     Some(Counted { rows: last(&whom, &order, rank), note, told: Some(versions.at) })
 }
 
-/// The rows of the first count, where those who stand have a row in several.
+/// Selects the rows of the first round, if most candidates have a row in several rounds of a transferable-vote count.
 fn first_preferences(table: &Table) -> Option<Counted> {
     let is_count =
         |column: &&Column| column.kind == Kind::Figure && Word::Count.heads(&column.name) && column.distinct > 1;

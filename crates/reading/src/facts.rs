@@ -1,4 +1,5 @@
-//! Figures with what they are of: all forms of tables end in these, so that the invariants are written once.
+//! The normalised form of a table: a list of (place, contest, choice, figure). Every layout is converted to it, so the
+//! invariants are written once.
 
 use rayon::prelude::*;
 use rustc_hash::{FxHashMap, FxHashSet};
@@ -8,48 +9,49 @@ use crate::tolerance::{NEGLIGIBLE, ratio};
 use crate::words::{self, Account, Word};
 use crate::{ROWS, index};
 
-/// What ballots without a valid vote are called whose row has no name.
+/// The label for spoilt ballots whose row has no choice name.
 #[doc(hidden)]
 pub const NAMELESS: &str = "(no choice)";
 
-/// A figure of a place, contest and choice.
+/// One figure of the table: the votes for a choice in a contest at a place.
 #[derive(Clone, Copy, Debug)]
 pub struct Fact {
-    /// The row of data it stands in.
+    /// The index of the data row it comes from.
     pub row: u32,
-    /// Its place.
+    /// The index of the place in [`Facts::places`].
     pub place: u32,
-    /// Its contest.
+    /// The index of the contest in [`Facts::contests`].
     pub contest: u32,
-    /// Its choice.
+    /// The index of the choice in [`Facts::choices`].
     pub choice: u32,
-    /// What else may tell two figures of a choice apart, such as the party it stands for.
+    /// The index in [`Facts::parts`] of what else distinguishes figures of one choice, such as the nominating party.
     pub part: u32,
-    /// The figure.
+    /// The number of votes or ballots.
     pub figure: u64,
 }
 
-/// The names of places: a cell for each column that names them.
+/// The places of a table, each named by its cells in the place columns.
 #[derive(Clone, Debug, Default)]
 pub struct Places<'t> {
-    /// The columns.
+    /// The columns that name places.
     pub columns: Vec<&'t Column>,
     /// The first row of each place.
     pub rows: Vec<u32>,
 }
 
 impl<'t> Places<'t> {
-    /// The places that these groups of rows are.
+    /// Makes one place of each group of rows, named by these columns.
     pub fn new(columns: Vec<&'t Column>, groups: &Groups) -> Self {
         Self { columns, rows: groups.first.clone() }
     }
 
-    /// How many places there are.
+    /// The number of places.
     pub fn count(&self) -> usize {
         self.rows.len()
     }
 
-    /// The column that names polling stations by itself: it's the only one, or has a number for each but for a few that stand there again.
+    /// The index in `columns` of a polling-station column that identifies places by itself: it is the only place
+    /// column, or its numbers are unique but for a few duplicates.
     pub fn station(&self) -> Option<usize> {
         let tells = |column: &Column| {
             let again = self.count().saturating_sub(column.distinct);
@@ -59,7 +61,7 @@ impl<'t> Places<'t> {
         self.columns.iter().position(|column| Word::Poll.heads(&column.name) && tells(column))
     }
 
-    /// For each place the first one of the same name, numbers of rows left aside.
+    /// For each place, the index of the first place that has the same name when serial-number columns are ignored.
     pub fn without_numbers(&self) -> Vec<u32> {
         let numbers =
             |column: &Column| column.numbering && column.distinct == column.filled && !Word::Poll.heads(&column.name);
@@ -69,18 +71,18 @@ impl<'t> Places<'t> {
         places.zip(0..).map(|(name, place)| *first.entry(name).or_insert(place)).collect()
     }
 
-    /// The cell of a place in one of the columns.
+    /// The text of a place in the place column with this index.
     pub fn cell(&self, place: u32, column: usize) -> &'t str {
         self.columns[column].text(self.rows[place as usize] as usize)
     }
 
-    /// What tells this cell from others.
+    /// The name code of a place in the place column with this index: equal for all spellings, 0 for a missing value.
     pub fn code(&self, place: u32, column: usize) -> u32 {
         let column = self.columns[column];
         column.same[column.cells[self.rows[place as usize] as usize] as usize]
     }
 
-    /// What tells the cells of these places apart, column by column.
+    /// For each place column, the set of name codes that these places have in it.
     pub fn codes(&self, places: impl Iterator<Item = u32>) -> Vec<FxHashSet<u32>> {
         let mut codes = vec![FxHashSet::default(); self.columns.len()];
         let mut last = None;
@@ -92,36 +94,36 @@ impl<'t> Places<'t> {
         codes
     }
 
-    /// The cells of a place that hold something.
+    /// The non-empty cells that name a place.
     pub fn cells(&self, place: u32) -> impl Iterator<Item = &'t str> {
         let row = self.rows[place as usize] as usize;
         self.columns.iter().map(move |column| column.text(row)).filter(|cell| !cell.is_empty())
     }
 
-    /// The name of a place in one line.
+    /// The full name of a place: its cells joined by spaces.
     pub fn name(&self, place: u32) -> String {
         self.cells(place).collect::<Vec<_>>().join(" ")
     }
 }
 
-/// A name, with what it says of ballots that stand for nobody.
+/// The name of a choice or contest, and the line of the ballot account that it denotes, if any.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Name {
     /// The name.
     pub text: String,
-    /// What the whole of it says.
+    /// The account line, such as spoilt ballots, that the whole name denotes; `None` for an ordinary name.
     pub account: Option<Account>,
 }
 
 impl Name {
-    /// The name with its meaning.
+    /// Creates a name and looks up whether it denotes an account line.
     pub fn new(text: impl Into<String>) -> Self {
         let text = text.into();
         Self { account: words::account(&text), text }
     }
 }
 
-/// Figures, and the names of what they are of.
+/// All figures of a table, with the places, contests and choices that they refer to by index.
 #[derive(Clone, Debug, Default)]
 pub struct Facts<'t> {
     /// The figures, in the order of their rows.
@@ -132,28 +134,28 @@ pub struct Facts<'t> {
     pub contests: Vec<Name>,
     /// The choices.
     pub choices: Vec<Name>,
-    /// The names of the parts.
+    /// The labels, usually parties, that [`Fact::part`] refers to.
     pub parts: Vec<String>,
     /// Whether every row is a ballot, so that no place is the sum of others.
     pub ballots: bool,
-    /// Whether places may have the name of another one.
+    /// Whether different places may share a name, which turns off the removal of duplicates.
     pub namesakes: bool,
-    /// Whether the choices make a stated sum together, or a person has named them, so that none of them is the sum of the others.
+    /// Whether the choices are confirmed, by a stated total or by the user, so that none is the sum of the others.
     pub stated: bool,
 }
 
 impl Facts<'_> {
-    /// Whether a figure is of somebody who can be voted for.
+    /// Whether a fact holds votes for a real choice rather than an account line such as spoilt ballots.
     pub fn is_choice(&self, fact: &Fact) -> bool {
         self.choices[fact.choice as usize].account.is_none()
     }
 
-    /// Whether some row holds more than one figure.
+    /// Whether some row yields more than one fact, as in a wide table.
     pub fn several_a_row(&self) -> bool {
         self.list.par_windows(2).with_min_len(ROWS).any(|pair| pair[0].row == pair[1].row)
     }
 
-    /// Makes a choice of each part of a choice, and names it by both.
+    /// Splits each choice into one choice per party, named `Name (Party)`.
     pub(crate) fn namesakes_apart(&mut self) {
         let mut known: FxHashMap<(u32, u32), u32> = FxHashMap::default();
         let Self { list, choices, parts, .. } = self;
@@ -166,7 +168,7 @@ impl Facts<'_> {
         }
     }
 
-    /// Leaves only these choices, by these names. Those of one name are one.
+    /// Keeps only the listed choices (and account lines) and renames them, merging those that get the same name.
     pub(crate) fn rename(&mut self, names: &[(u32, String)]) {
         let first = |name: &String| names.iter().find(|(_, other)| other == name).map(|(first, _)| *first);
         let same: FxHashMap<u32, u32> =
@@ -182,7 +184,7 @@ impl Facts<'_> {
         self.namesakes = true;
     }
 
-    /// Makes one contest of those that stand in the same rows, and calls it by the words that their titles share.
+    /// Merges contests that occur in the same row, and titles each result with the words that their titles share.
     pub(crate) fn one_contest_a_row(&mut self) {
         let mut first: FxHashMap<u32, u32> = FxHashMap::default();
         for row in self.list.chunk_by_mut(|one, next| one.row == next.row) {
@@ -198,7 +200,8 @@ impl Facts<'_> {
         }
     }
 
-    /// Makes a contest of each part of a contest: a primary is one a party.
+    /// Splits each contest by the index that `part` gives each fact, adding that entry of `parts` to the title. A
+    /// primary is split by party in this way.
     pub fn apart(&mut self, parts: &[String], part: impl Fn(&Fact) -> u32) {
         let mut known: FxHashMap<(u32, u32), u32> = FxHashMap::default();
         let Self { list, contests, .. } = self;

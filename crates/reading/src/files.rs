@@ -1,4 +1,4 @@
-//! Several files as one table: an election may have one for each station, region or office.
+//! Joins several files into one table: an election may have a file for each station, region or office.
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_tally::message::say;
@@ -13,27 +13,28 @@ use crate::table::Table;
 use crate::tolerance::{HALF, ratio};
 use crate::words::Header;
 
-/// What the column is called that names the file of each row.
+/// The header of the added column that holds each row's file name.
 const FILE: &str = "file";
 
-/// A file whose rows a table holds.
+/// One of the source files of a table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct File {
-    /// Its name.
+    /// The file's name.
     pub name: String,
-    /// How many lines of other files stand before its first one.
+    /// The offset of the file's line numbers: the number of lines in all earlier files.
     pub before: u64,
 }
 
 impl Table {
-    /// The tables that files make. Those with the same columns are one, which has a column for the names of its files. What a person has `told` is
-    /// said of the first.
+    /// Builds tables from files, joining those with the same columns and adding a column of file names. The user's
+    /// hints (`told`) apply to the first table.
     pub fn of_files(files: Vec<(Grid, String)>, told: &ColumnHints) -> Vec<Self> {
         let mut told = told.clone();
         Self::joined(files).into_iter().map(|table| table.finished(std::mem::take(&mut told))).collect()
     }
 
-    /// The tables of files with their columns as they stand there, for a person to name. Each has to be [`finished`](Self::finished).
+    /// Joins files with matching columns into tables, keeping the columns as they are in the files so that the user can
+    /// refer to them. Each table has yet to be [`finished`](Self::finished).
     #[doc(hidden)]
     pub fn joined(files: Vec<(Grid, String)>) -> Vec<Self> {
         let mut groups: Vec<Vec<Self>> = Vec::new();
@@ -53,19 +54,19 @@ impl Table {
         groups.into_iter().map(join).collect()
     }
 
-    /// The file of a line, by its number, and the line's number in it.
+    /// Converts a table-wide line number to the index of its file and the line number within that file.
     pub fn place(&self, line: u64) -> (usize, u64) {
         let at = self.files.partition_point(|file| file.before < line).saturating_sub(1);
         (at, line - self.files.get(at).map_or(0, |file| file.before))
     }
 
-    /// The number of a line, and its file where there are several.
+    /// Formats a line number for a message, with the file name if there are several files.
     pub(crate) fn said(&self, line: u64) -> String {
         let (file, line) = self.place(line);
         if self.files.len() > 1 { format!("{line} ({})", self.files[file].name) } else { line.to_string() }
     }
 
-    /// The column that names the file of each row, where there are several.
+    /// The added column of file names, if the table joins several files.
     pub fn file_column(&self) -> Option<&Column> {
         self.columns.iter().rfind(|column| self.files.len() > 1 && column.name == FILE)
     }
@@ -82,7 +83,7 @@ fn name(column: &Column) -> (&str, &str) {
     (&column.above, &column.name)
 }
 
-/// Whether two tables have the same columns, or name whom votes are for and hold them in columns of the same names.
+/// Whether two tables can be joined: they have the same headers in any order, or the same choice and votes columns.
 fn belong_together(one: &Table, other: &Table) -> bool {
     let names = |table: &Table| {
         let mut names: Vec<(String, String)> =
@@ -98,7 +99,7 @@ fn belong_together(one: &Table, other: &Table) -> bool {
     names(one) == names(other) || (long(Header::Votes) && long(Header::Choice))
 }
 
-/// One table of all rows, with a column that names their files.
+/// Concatenates tables, matching columns by header and adding a column of file names.
 fn join(mut tables: Vec<Table>) -> Table {
     if tables.len() == 1 {
         return tables.remove(0);
@@ -141,13 +142,13 @@ fn join(mut tables: Vec<Table>) -> Table {
     Table { columns, ..all }
 }
 
-/// A name without its folders and its ending.
+/// A file name without its directories and extensions.
 fn stem(name: &str) -> &str {
     let name = name.rsplit(['/', '\\']).next().unwrap_or(name);
     name.split_once('.').map_or(name, |(stem, _)| if stem.is_empty() { name } else { stem })
 }
 
-/// A column of several files on its way into one.
+/// A column under construction that concatenates the matching columns of several files.
 struct Joined {
     above: String,
     name: String,
@@ -171,7 +172,7 @@ impl Joined {
         }
     }
 
-    /// Adds the cells of a file whose rows begin at `first`.
+    /// Appends one file's column, whose rows begin at row `first` of the joined table.
     fn add(&mut self, first: usize, column: &Column) {
         let Self { texts, codes, cells, .. } = self;
         let mut code = |text: &str| {
@@ -190,14 +191,14 @@ impl Joined {
         let mut column = Column::new(at, self.name, self.above, self.cells, self.texts);
         column.filled_down = self.is_filled_down;
         if column.kind == Kind::Text {
-            // What names the small tables of a file names places, whatever it's called.
+            // Keep an assigned role: the column of section titles names places, whatever its header.
             column.header = column.header.or(self.header);
         }
         column
     }
 }
 
-/// The same places in several files: each may have places of its own that are called alike, or the later one has new figures.
+/// Asks whether place names that recur in several files are different places or updated figures for the same ones.
 pub(crate) fn again(table: &Table, facts: &Facts) -> Option<Doubt> {
     let file = table.file_column()?;
     let Places { columns, rows } = &facts.places;
@@ -221,7 +222,7 @@ pub(crate) fn again(table: &Table, facts: &Facts) -> Option<Doubt> {
             earlier.push((before, place));
         }
     }
-    // A few names are found everywhere, such as that of the votes by post.
+    // Require a large overlap, since a few names, such as that of the postal votes, occur in every file.
     let smallest = sizes.values().copied().min()?;
     let (first, second) = *earlier.first().filter(|_| ratio(earlier.len(), smallest) > HALF)?;
     let (one, other) = (facts.places.cell(first, at), facts.places.cell(second, at));

@@ -1,4 +1,5 @@
-//! How a table may be read. Each form is a function from columns to readings that knows no other; the invariants judge them all alike.
+//! The layouts a table may have: long (a row per choice), wide (a row per place), or a row per ballot. Each layout
+//! proposes readings independently of the others; the invariants judge all proposals alike.
 
 mod ballots;
 mod choice_columns;
@@ -32,68 +33,68 @@ use crate::table::Table;
 use crate::tolerance::{BULK, ratio};
 use crate::words::{self, Header, Word};
 
-/// How well a reading is proven.
+/// The strength of the evidence for a reading, from weakest to strongest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Proof {
-    /// By the shape of the table alone.
+    /// Only the layout of the table suggests it.
     Shape,
-    /// By whole headers.
+    /// Recognised headers support it.
     Headers,
-    /// By sums in all rows.
+    /// Columns add up to a stated total across the rows.
     Sums,
 }
 
-/// What makes figures votes. Tables of people, houses or seats have the same shape.
+/// The evidence that the figures are votes; tables of population, houses or seats have the same layout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Votes {
-    /// Their header says so.
+    /// Their header says that they are votes.
     Header,
-    /// They make stated sums of ballots.
+    /// They add up to a stated total of ballots.
     Sum,
-    /// An account of ballots stands beside them.
+    /// The table has ballot account columns, such as registered voters or invalid ballots.
     Account,
-    /// They are of polling stations, where little else is counted.
+    /// The rows are polling stations, where little else is counted.
     Stations,
-    /// They are of parties, or somebody wins by them, or a title says it.
+    /// Known party names, a winner column or the title shows that this is an election.
     Election,
     /// Every row is a ballot.
     Ballots,
-    /// Every row is a ballot that ranks those who stand.
+    /// Every row is a ballot that ranks the candidates.
     Ranks,
-    /// Nothing: it has to be asked.
+    /// There is no evidence, so the user must be asked.
     Unknown,
 }
 
-/// Which columns mean what, by their positions.
+/// The role of each column in a reading, as lists of column indices.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Roles {
-    /// Those that name the choice; where a row is a place, those that are choices.
+    /// The columns that name the choice; in a wide table, the columns that each hold one choice's votes.
     pub choices: Vec<usize>,
-    /// Those that hold its votes; none where the choices are columns or rows are ballots.
+    /// The columns that hold the votes; empty for a wide table or a row per ballot.
     pub votes: Vec<usize>,
-    /// Those that name the place.
+    /// The columns that name the place.
     pub places: Vec<usize>,
-    /// Those that name the contest.
+    /// The columns that name the contest.
     pub contests: Vec<usize>,
-    /// Those that name a region by which some contests are told apart, and others aren't.
+    /// The region columns that split some contests but not others.
     pub regions: Vec<usize>,
 }
 
-/// A reading that was proposed, under the invariants.
+/// A candidate reading of a table, with its figures already tested against the invariants.
 pub struct Proposal<'t> {
-    /// How well it is proven.
+    /// The strength of the evidence for the reading.
     pub proof: Proof,
-    /// What makes its figures votes.
+    /// The evidence that the figures are votes.
     pub votes: Votes,
-    /// The reading in a sentence.
+    /// A sentence that describes the reading to the user.
     pub says: Message,
-    /// Which columns mean what.
+    /// The role of each column.
     pub roles: Roles,
-    /// Its figures.
+    /// The figures after the invariants were applied.
     pub judged: Judged<'t>,
-    /// The cells without a figure.
+    /// The empty cells where votes are expected.
     pub missing: Missing,
-    /// Why it has to be asked about.
+    /// The reason, if any, why the user must confirm the reading.
     pub why: Option<Message>,
 }
 
@@ -106,17 +107,18 @@ impl<'t> Proposal<'t> {
     }
 }
 
-/// Cells that hold nothing where votes are expected: how many, and the row and column of the first.
+/// Empty cells where votes are expected: their count, and the row and column of the first.
 pub type Missing = (usize, Option<(u32, usize)>);
 
-/// Figures on their way into a reading.
+/// The figures extracted from a table, with the excluded rows and empty cells, before the invariants are applied.
 struct Gathered<'t> {
     facts: Facts<'t>,
     aside: Vec<(u32, Class)>,
     missing: Missing,
 }
 
-/// The rows that a doubtful cell in these columns sets aside, and the cells without a figure. Where no figure is `expected`, none is missing.
+/// Scans vote columns for rows to set aside because of a malformed number, and for empty cells in the rows where a
+/// figure is `expected`.
 fn gaps(table: &Table, columns: &[&Column], expected: impl Fn(usize) -> bool) -> (Vec<(u32, Class)>, Missing) {
     let columns: Vec<&Column> = columns.iter().copied().filter(|column| column.has_gaps()).collect();
     let (mut aside, mut missing, mut first) = (Vec::new(), 0, None);
@@ -132,37 +134,39 @@ fn gaps(table: &Table, columns: &[&Column], expected: impl Fn(usize) -> bool) ->
     (aside, (missing, first))
 }
 
-/// Whether a row is among these, which are in their order.
+/// Whether `row` is in a list sorted by row.
 fn is_among(rows: &[(u32, Class)], row: u32) -> bool {
     rows.binary_search_by_key(&row, |(row, _)| *row).is_ok()
 }
 
-/// Whether a district is a place: the same choices stand in all of them. Where it has choices of its own it's a contest.
+/// Whether a district column names places rather than contests: choices that stand in most districts hold nearly all
+/// votes. `votes` yields (row, choice, votes).
 fn is_alike(column: &Column, votes: &mut dyn Iterator<Item = (usize, u32, u64)>) -> bool {
     Word::District.heads(&column.name)
         && column.distinct > 2
         && have_tenths(&standing(column, votes), column.distinct / 2 + 1, 9)
 }
 
-/// The same where people are voted for, who stand in one constituency alone: where nearly all stand in several, these are parts of one.
+/// Whether a constituency column names parts of one contest. A candidate stands in only one constituency, so it does if
+/// candidates who appear in several hold nearly all votes. `offices`: the table has several offices.
 fn is_alike_for_people(column: &Column, offices: bool, votes: &mut dyn Iterator<Item = (usize, u32, u64)>) -> bool {
     if !words::is_constituency(&column.name) || column.distinct < 2 {
         return false;
     }
     let standing = standing(column, votes);
-    // A mayor stands in all districts, beside councillors who stand in one.
+    // A mayor stands in all districts, while councillors stand in one each.
     have_tenths(&standing, 2, 9)
         || (offices && column.distinct > 2 && have_tenths(&standing, column.distinct / 2 + 1, 5))
 }
 
-/// Whether a row states the sum of all constituencies: then they decide together.
+/// Whether a constituency column has a total row, which suggests that the constituencies form one contest.
 fn has_whole(column: &Column) -> bool {
     column.kind == Kind::Text
         && words::is_constituency(&column.name)
         && column.texts.iter().any(|text| words::account(text) == Some(words::Account::Total))
 }
 
-/// For each choice, in how many districts it has votes, and how many.
+/// For each choice, the number of districts in which it has votes, and its total. `votes` yields (row, choice, votes).
 fn standing(column: &Column, votes: &mut dyn Iterator<Item = (usize, u32, u64)>) -> Vec<(usize, u128)> {
     let mut stands: rustc_hash::FxHashMap<u32, (rustc_hash::FxHashSet<u32>, u128)> = rustc_hash::FxHashMap::default();
     for (row, choice, figure) in votes.filter(|(.., figure)| *figure > 0) {
@@ -173,13 +177,14 @@ fn standing(column: &Column, votes: &mut dyn Iterator<Item = (usize, u32, u64)>)
     stands.into_values().map(|(districts, size)| (districts.len(), size)).collect()
 }
 
-/// Whether those who stand in so many `districts` have more than so many `tenths` of the votes.
+/// Whether the choices that stand in at least `districts` districts hold more than `share` of all votes.
 fn have_tenths(standing: &[(usize, u128)], districts: usize, tenths: u128) -> bool {
     let votes = |least: usize| standing.iter().filter(|(at, _)| *at >= least).map(|(_, size)| size).sum::<u128>();
     10 * votes(districts) > tenths * votes(0)
 }
 
-/// What a contest is called by these columns in a row. Numbers of voters may stand among offices, but a constituency may have any name.
+/// The title of a row's contest, from these columns. An office such as `Registered voters` is marked as an account
+/// line, but a constituency may have any name.
 fn title(columns: &[&Column], row: usize) -> Name {
     use words::Account::{Ballots, Electors, Invalid};
     let nobody = |column: &&Column| {
@@ -195,7 +200,7 @@ fn title(columns: &[&Column], row: usize) -> Name {
     columns.iter().find_map(nobody).unwrap_or_else(|| Name { text: cells.collect::<Vec<_>>().join(" "), account: None })
 }
 
-/// Why rows that tell the hours apart have to be asked about.
+/// The question of which report counts, if one of the contest columns holds timestamps.
 fn versions(contests: &[&Column]) -> Option<Message> {
     let hours = contests.iter().find(|column| column.hours())?;
     Some(say!("The same places appear again at another time (“{}”). Which of them count?", hours.name))
@@ -209,9 +214,10 @@ fn is(column: &Column, headers: &[Header]) -> bool {
     column.header.is_some_and(|header| headers.contains(&header))
 }
 
-/// Whether about as many people vote in each contest of a place, in most places. Each sum of votes comes with its place.
+/// Whether most places have a similar turnout in each of their contests. `sums` yields (place, total votes) for each
+/// contest of each place.
 fn as_many_vote_again(places: usize, sums: impl Iterator<Item = (u32, u64)>) -> bool {
-    // The fewest votes, the most, and in how many contests.
+    // For each place: the lowest turnout, the highest, and the number of contests.
     let mut turnouts = vec![(u64::MAX, 0_u64, 0_u32); places];
     for (place, sum) in sums {
         let (least, most, times) = &mut turnouts[place as usize];

@@ -1,4 +1,4 @@
-//! The rows of a file as columns of texts, each text once.
+//! Parses delimited text into dictionary-encoded columns, before any row is classified as header or data.
 
 use std::borrow::Cow;
 use std::io::{self, Read};
@@ -11,71 +11,71 @@ use unicode_normalization::UnicodeNormalization;
 
 use crate::index;
 
-/// What may stand between the cells of a text.
+/// The delimiters that are detected, in order of preference.
 const DELIMITERS: [u8; 4] = *b",;\t|";
 
-/// So many bytes are read at a time.
+/// The size in bytes of a block of input.
 const BLOCK: usize = 1 << 20;
-/// So many blocks are taken apart side by side.
+/// The number of blocks parsed in parallel.
 const ROUND: usize = 4;
-/// A wider table is no table of results.
+/// The most columns accepted; a wider file is not a table of results.
 const COLUMNS: usize = 20_000;
-/// So many rows are looked at to find out what stands between the cells.
+/// The number of rows sampled to detect the delimiter.
 const ROWS_TRIED: u128 = 1000;
 
-/// What a line of a file is.
+/// The classification of a line of a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Class {
-    /// Names of columns.
+    /// Column headers.
     Header,
     /// Figures that are counted.
     Data,
-    /// The sum of other lines: checked, never added.
+    /// A total of other lines, which is checked but never added.
     Total,
-    /// Figures that stand in another line already.
+    /// A duplicate of another line.
     Copy,
-    /// Ballots that stand for nobody.
+    /// Ballots or voters that count for no choice, such as blank ballots.
     Account,
     /// The same votes at another stage of their count.
     OtherCount,
-    /// Shares of the figures in another line.
+    /// Percentages of the figures in another line.
     Shares,
     /// A title or a remark.
     Note,
-    /// Who signs below the figures.
+    /// The signature block below the figures.
     Signature,
-    /// A row that doesn't fit the others.
+    /// A row that is excluded because it does not fit the others.
     SetAside(Aside),
 }
 
 /// Why a row is set aside.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Aside {
-    /// It has another number of cells.
+    /// The row has the wrong number of cells.
     Cells,
-    /// It has more figures than the header has names.
+    /// The row has a number beyond the last header.
     Figures,
-    /// This column, 0 for the first, holds something that is no number.
+    /// The cell in this column, counted from 0, should be a number and is not.
     NoNumber(usize),
-    /// This column, 0 for the first, holds a number where the others hold names.
+    /// The cell in this column, counted from 0, is a number where other rows have names.
     Number(usize),
-    /// Its place stands in an earlier row with other figures.
+    /// The row's place already appeared with different figures.
     Again,
 }
 
-/// The numbers of texts.
+/// Maps cell texts to their dictionary codes.
 #[derive(Default)]
 struct Codes {
     long: FxHashMap<Box<[u8]>, u32>,
-    /// Those of short texts, as figures are, by their bytes as one number.
+    /// The codes of short texts, such as most numbers, keyed by their bytes packed into an integer.
     short: FxHashMap<u64, u32>,
 }
 
-/// Fewer bytes fit into one number.
+/// Texts shorter than this many bytes are packed into a `u64`.
 const SHORT: usize = 8;
 
 impl Codes {
-    /// Its bytes and their number. Both ends are taken at once, however far they overlap.
+    /// Packs a short text and its length into a unique integer, reading both ends with possibly overlapping loads.
     fn number(text: &[u8]) -> u64 {
         let length = text.len();
         let bytes = match (text.first_chunk().zip(text.last_chunk()), text) {
@@ -102,13 +102,13 @@ impl Codes {
     }
 }
 
-/// The cells of a column, each text once.
+/// A dictionary-encoded column under construction: each distinct text once, and a code for each row.
 #[derive(Default)]
 pub(crate) struct Store {
     codes: Codes,
     pub(crate) texts: Vec<Box<str>>,
     pub(crate) cells: Vec<u32>,
-    /// The last text, and for each text the one that came after it last.
+    /// A cache for long texts: the last code and, in `next`, the code that last followed each code.
     last: u32,
     next: Vec<u32>,
 }
@@ -139,7 +139,7 @@ impl Store {
         self.cells.push(self.last);
     }
 
-    /// Adds the cells of another one, from this row on.
+    /// Appends the cells of another store, starting at `row` and translating their codes.
     fn append(&mut self, row: usize, other: &Self) {
         let codes: Vec<u32> = other.texts.iter().map(|text| self.code_of(text.as_bytes())).collect();
         self.cells.resize(row, 0);
@@ -151,14 +151,14 @@ impl Store {
         self.codes.get(cell).unwrap_or_else(|| self.add(cell))
     }
 
-    /// Gives a row the cell of the row above.
+    /// Copies the previous row's cell into `row`.
     fn repeat(&mut self, row: usize) {
         if let Some(above) = self.cells.last().copied().filter(|_| self.cells.len() == row) {
             self.cells.push(above);
         }
     }
 
-    /// A text that has not come before, or not written so.
+    /// Slow path for unseen bytes: cleans the text and returns its code, adding it to the dictionary if it is new.
     #[cold]
     fn add(&mut self, cell: &[u8]) -> u32 {
         if self.texts.is_empty() {
@@ -183,7 +183,7 @@ impl Store {
         code
     }
 
-    /// The cells of these rows, which are in their order, and the texts that they have.
+    /// Extracts these rows (in ascending order) as codes, with a dictionary of only the texts they use.
     pub(crate) fn of_rows(self, rows: &[usize]) -> (Vec<u32>, Vec<Box<str>>) {
         let Self { texts: mut all, mut cells, .. } = self;
         if all.is_empty() {
@@ -214,7 +214,8 @@ impl Store {
     }
 }
 
-/// A cell without what doesn't show: blanks around it, line breaks, quotation marks, accents stored apart from their letters.
+/// Cleans a cell: trims and collapses white space, strips surrounding quotes and zero-width characters, and composes
+/// accents (NFC).
 fn clean(cell: &str) -> Cow<'_, str> {
     let quote = |letter: char| matches!(letter, '\'' | '"' | '“' | '”');
     // Exports write `="017"` so that a spreadsheet program keeps the zeros.
@@ -232,23 +233,24 @@ fn clean(cell: &str) -> Cow<'_, str> {
     Cow::Owned(words.trim_matches(quote).trim().to_owned())
 }
 
-/// The rows of a file.
+/// The raw cells of a file, stored column by column, with the line number of each row.
 #[derive(Default)]
 pub struct Grid {
     pub(crate) stores: Vec<Store>,
-    /// The rows that don't stand right below the one before, each with its line.
+    /// The (row, line) of each row that is not on the line right after the previous row.
     jumps: Vec<(usize, u64)>,
-    /// How many cells each row has.
+    /// The number of cells in each row.
     pub(crate) widths: Vec<u16>,
 }
 
 impl Grid {
-    /// The rows of a text with the delimiter that makes most of them equally wide; none if it is too wide for a table.
+    /// Parses delimited text, detecting the delimiter. The grid is empty if the text has too many columns.
     pub fn of_text(text: &[u8]) -> Self {
         Self::read(text, None).unwrap_or_default()
     }
 
-    /// The same of a stream, whose `delimiter` may be known. Some blocks are taken apart while the next are read and the last are added.
+    /// Parses a stream of delimited text, detecting the `delimiter` unless it is given. Reading, parsing and appending
+    /// blocks run in parallel.
     pub fn read(mut text: impl Read + Send, delimiter: Option<u8>) -> io::Result<Self> {
         let mut head = Vec::new();
         let cut = (&mut text).take(BLOCK as u64).read_to_end(&mut head)? == BLOCK;
@@ -284,7 +286,7 @@ impl Grid {
         Ok(grid)
     }
 
-    /// The rows of a block, and how many lines end in it.
+    /// Parses one block into a grid, and also returns the number of line ends in it.
     fn of_block(block: &[u8], delimiter: u8) -> io::Result<(Self, u64)> {
         let (mut grid, mut records, mut record) =
             (Self::default(), Records::new(block, delimiter, 1), Record::default());
@@ -297,7 +299,7 @@ impl Grid {
         Ok((grid, records.line() - 1))
     }
 
-    /// Adds the rows of a block that stands below so many lines.
+    /// Appends the rows of another grid, offsetting their line numbers by `lines`.
     fn append(&mut self, other: Self, lines: u64) {
         if lines == 0 && self.rows() == 0 {
             *self = other;
@@ -310,24 +312,24 @@ impl Grid {
         other.jumps.into_iter().for_each(|(row, line)| self.stands(rows + row, line + lines));
     }
 
-    /// How many lines hold nothing.
+    /// The number of empty lines, computed as the lines that start no row.
     pub(crate) fn blank(&self) -> u64 {
         self.last_line().max(1).saturating_sub(self.rows() as u64)
     }
 
-    /// The line of the last row; 0 where there is none.
+    /// The line number of the last row; 0 if there are no rows.
     pub(crate) fn last_line(&self) -> u64 {
         self.rows().checked_sub(1).map_or(0, |row| self.line(row))
     }
 
-    /// Keeps the line of a new row.
+    /// Records the line number of a new row.
     fn stands(&mut self, row: usize, line: u64) {
         if self.jumps.last().is_none_or(|(first, at)| at + (row - first) as u64 != line) {
             self.jumps.push((row, line));
         }
     }
 
-    /// Adds a row, which stands in this line.
+    /// Appends a row with its line number.
     pub fn push(&mut self, line: u64, cells: &Record) {
         let row = self.rows();
         if self.stores.len() < cells.len() {
@@ -344,7 +346,7 @@ impl Grid {
         self.widths.len()
     }
 
-    /// The row that stands in a line, or else the next one.
+    /// The index of the row at a line number, or of the next row if none starts there.
     pub(crate) fn row_in(&self, line: u64) -> usize {
         let next = self.jumps.partition_point(|(_, other)| *other < line);
         let end = self.jumps.get(next).map_or(self.rows(), |(row, _)| *row);
@@ -352,7 +354,7 @@ impl Grid {
         self.jumps[..next].last().and_then(behind).map_or(end, |row| row.min(end))
     }
 
-    /// The line of a row.
+    /// The line number at which a row starts.
     pub(crate) fn line(&self, row: usize) -> u64 {
         let (first, line) = self.jumps[self.jumps.partition_point(|(first, _)| *first <= row) - 1];
         line + (row - first) as u64
@@ -363,13 +365,14 @@ impl Grid {
     }
 }
 
-/// The row within a line that is a single cell in quotation marks: spreadsheets that expect another separator save tables so.
+/// Unwraps a line that is one quoted cell containing delimiters. Spreadsheets that expect another delimiter save whole
+/// rows this way.
 fn within_quotes(line: &[u8]) -> Option<Vec<u8>> {
     let mut bytes = line.trim_ascii_end().strip_prefix(b"\"")?.strip_suffix(b"\"")?.iter().copied().peekable();
     let mut cell = Vec::new();
     while let Some(byte) = bytes.next() {
         if byte == b'"' {
-            // A single mark ends the cell, and others follow.
+            // A quote that is not doubled ends the cell, so the line has several cells.
             bytes.next_if_eq(&b'"')?;
         }
         cell.push(byte);
@@ -377,7 +380,7 @@ fn within_quotes(line: &[u8]) -> Option<Vec<u8>> {
     (cell.iter().filter(|byte| DELIMITERS.contains(byte)).count() > 1).then_some(cell)
 }
 
-/// Whether all lines are such, and hold figures.
+/// Whether every sampled line is a whole row wrapped in quotes, and some of them contain numbers.
 fn is_quoted(text: &[u8]) -> bool {
     let lines = text.split(|byte| *byte == b'\n').filter(|line| !line.trim_ascii().is_empty());
     let rows: Vec<_> = lines.take(1000).map(within_quotes).collect::<Option<_>>().unwrap_or_default();
@@ -390,12 +393,12 @@ fn without_quotes(text: &[u8]) -> Vec<u8> {
     rows.collect::<Vec<_>>().join(&b'\n')
 }
 
-/// What stands between the cells of a text. Of equals the first wins.
+/// Detects the delimiter of a text: comma, semicolon, tab or `|`, preferred in that order on a tie.
 pub fn delimiter(text: &[u8]) -> u8 {
     DELIMITERS.into_iter().rev().max_by_key(|&delimiter| regularity(text, delimiter)).unwrap_or(b',')
 }
 
-/// How much a delimiter makes a table of a text: how many rows are equally wide, of how many, and how wide.
+/// Scores a delimiter by how many sampled rows it splits into the same number of cells, and how large that number is.
 fn regularity(text: &[u8], delimiter: u8) -> u128 {
     if !text.contains(&delimiter) {
         return 0;

@@ -1,60 +1,60 @@
-//! What a person says of columns. It holds whatever their names or figures say.
+//! The user's hints about the roles of columns. They override whatever headers and figures suggest.
 
 use crate::column::{Column, Kind};
 use crate::table::Table;
 use crate::words::{Account, Header};
 
-/// What a person says that a column is.
+/// The role that the user assigns to a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Is {
-    /// What a header may say.
+    /// A role that a header could name, such as place or votes.
     Header(Header),
-    /// Numbers of ballots that stand for nobody.
+    /// A line of the ballot account, such as invalid ballots.
     Account(Account),
-    /// The votes of a choice, which its header names.
+    /// The votes of one choice, which the header names.
     Option,
-    /// Nothing that is looked at.
+    /// The column is ignored.
     Nothing,
 }
 
-/// What a person says of a table.
+/// The user's hints about a table: column roles and votes per voter.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ColumnHints {
-    /// Columns, 0 for the first, and what they are.
+    /// Column indices, counted from 0, with their roles.
     pub columns: Vec<(usize, Is)>,
     /// How many votes a voter has.
     pub votes_each: Option<u64>,
 }
 
 impl ColumnHints {
-    /// The columns that are told to be this.
+    /// The indices of the columns that the user gave this role.
     pub(crate) fn of(&self, what: Is) -> impl Iterator<Item = usize> {
         self.columns.iter().filter(move |(_, is)| *is == what).map(|(at, _)| *at)
     }
 
-    /// Whether a column is told to be this.
+    /// Whether the user gave a column this role.
     pub(crate) fn is(&self, column: &Column, header: Header) -> bool {
         self.columns.contains(&(column.at, Is::Header(header)))
     }
 
-    /// Whether a column is told to be anything.
+    /// Whether the user gave a column any role.
     pub(crate) fn names(&self, column: &Column) -> bool {
         self.columns.iter().any(|(at, _)| *at == column.at)
     }
 
-    /// Whether it says that rows name a choice, and nothing of votes for it: each is a ballot.
+    /// Whether the hints name a choice column but no vote column, which means that each row is a ballot.
     pub fn lists_ballots(&self) -> bool {
         !self.says_votes() && self.of(Is::Header(Header::Choice)).next().is_some()
     }
 
-    /// Whether it says where the votes are.
+    /// Whether the hints name any column of votes.
     pub(crate) fn says_votes(&self) -> bool {
         self.of(Is::Option).chain(self.of(Is::Header(Header::Votes))).next().is_some()
     }
 }
 
 impl Table {
-    /// The table with what a person says of it.
+    /// Applies the user's hints to the table's columns.
     #[doc(hidden)]
     #[must_use]
     pub fn told(mut self, told: ColumnHints) -> Self {
@@ -62,7 +62,8 @@ impl Table {
             let of_column = told.columns.iter().rfind(|(at, _)| *at == column.at).map(|(_, is)| *is);
             match of_column {
                 Some(is) => column.tell(is),
-                // A role is taken from those that only seemed to have it. Places may have several names.
+                // Other columns lose a role that the user assigned elsewhere, except place: several columns may name
+                // that.
                 None if column
                     .header
                     .is_some_and(|header| header != Header::Place && told.of(Is::Header(header)).next().is_some()) =>
@@ -75,12 +76,12 @@ impl Table {
         Self { told, ..self }
     }
 
-    /// The columns that a person says to be this.
+    /// The columns that the user gave this role.
     pub(crate) fn named(&self, header: Header) -> Vec<&Column> {
         self.told.of(Is::Header(header)).filter_map(|at| self.columns.get(at)).collect()
     }
 
-    /// Makes places and contests of the columns that a person names so, and of no other that has a role. Says whether a guess had to give way.
+    /// Corrects the guessed place and contest columns by the user's hints, and returns whether anything changed.
     pub(crate) fn obey<'t>(&'t self, places: &mut Vec<&'t Column>, contests: &mut Vec<&'t Column>) -> bool {
         let positions = |columns: &[&Column]| columns.iter().map(|column| column.at).collect::<Vec<_>>();
         let before = (positions(places), positions(contests));
@@ -102,7 +103,7 @@ impl Column {
         match is {
             Is::Header(header) => {
                 self.header = Some(header);
-                // Numbers name something, but for those of votes.
+                // In every role but votes, numbers are identifiers.
                 self.numbering = self.kind == Kind::Figure && header != Header::Votes;
             }
             Is::Account(account) => (self.account, self.numbering) = (Some(account), false),

@@ -1,6 +1,7 @@
-//! What holds in every count: a figure counts once, sums are never added, and what stands for nobody is no choice.
+//! The invariants of every count: a figure counts once, totals are never added, and account lines are not choices.
 //!
-//! Every reading is held against all of them. What they found is said, and what only a person can know is a [`Doubt`] with what each answer changes.
+//! Every reading is tested against all of them. Findings become notes, and what only the user can decide becomes a
+//! [`Doubt`], with the effect of each answer.
 
 mod called;
 mod choices;
@@ -22,71 +23,71 @@ use crate::tolerance::{TRACE, ratio};
 use crate::words::{Account, Word};
 use crate::{ROWS, index};
 
-/// So many rows are a list that a person has written.
+/// A table with up to this many rows is taken to be typed by hand.
 const LISTED: u32 = 100;
 
-/// So many rows may repeat a place by mistake.
+/// Up to this many rows may repeat a place by mistake without raising a question.
 const FEW: usize = 3;
 
-/// What a contest comes to.
+/// The totals of one contest.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sums {
-    /// Its number among the contests of the facts.
+    /// The contest's index in [`Facts::contests`].
     pub contest: u32,
-    /// The choices in the order in which they come, by number, with their votes.
+    /// The index and total votes of each choice, in order of first occurrence.
     pub options: Vec<(u32, u64)>,
-    /// Ballots that stand for nobody.
+    /// The totals of the account lines, such as invalid ballots.
     pub accounts: Vec<(Account, u64)>,
 }
 
-/// What only a person can know.
+/// A question that only the user can answer, with the effect of each answer.
 pub struct Doubt {
     /// The question.
     pub question: Message,
-    /// Each answer with what it changes, the one that is taken where it hardly matters first.
+    /// Each answer with its effect. The first is the default, used if the result hardly depends on the answer.
     pub answers: Vec<(Message, Change)>,
 }
 
-/// What an answer changes in the figures that count.
+/// The effect of an answer on the figures that are counted.
 pub enum Change {
-    /// Nothing.
+    /// No change.
     None,
-    /// These choices of a contest are others of it.
+    /// Merges choices: maps (contest, choice) to the choice that receives its votes.
     Join(FxHashMap<(u32, u32), u32>),
-    /// These choices, each with its contest, are none.
+    /// Drops these (contest, choice) pairs.
     WithoutChoices(FxHashSet<(u32, u32)>),
-    /// The figures of these rows are those of new choices.
+    /// Gives the figures of each listed row to a new choice with this name.
     Renamed(FxHashMap<u32, String>),
-    /// Only these choices count, by other names, and those of one name are one. So are the contests of a row.
+    /// Keeps only these choices, renames them and merges those of one name. Contests that share a row are merged too.
     Called(Vec<(u32, String)>),
-    /// All contests are one.
+    /// Merges all contests into one.
     Together,
-    /// Votes without a name are nobody's.
+    /// Drops the votes that have no choice name.
     WithoutNameless,
-    /// Votes without a name are those of one more choice.
+    /// Counts the votes that have no choice name as one more choice.
     Nameless,
-    /// This choice is one, whatever it's called.
+    /// Treats this choice as a real one, although its name looks like an account line.
     Named(u32),
-    /// These places don't count.
+    /// Drops these places.
     WithoutPlaces(FxHashSet<u32>),
-    /// Only this place counts.
+    /// Drops all places but this one.
     OnlyPlace(u32),
-    /// These figures count, too.
+    /// Counts these excluded figures after all.
     With(Vec<Fact>),
-    /// The same, for their places are others than those of the same name.
+    /// Counts these excluded figures after all, as different places that share a name with others.
     OtherPlaces(Vec<Fact>),
-    /// Each row belongs to a contest of its part.
+    /// Splits each contest by party, as in a primary.
     Apart,
-    /// Each row belongs to the contest of this number and name.
+    /// Splits contests by row: the group index of each row, and the title of each group.
     RowsApart(Vec<u32>, Vec<String>),
-    /// Whoever has the same name in another part is somebody else.
+    /// Treats equal names under different parties as different candidates.
     Namesakes,
-    /// Each place decides for itself, or together with the place that is listed for it.
+    /// Makes each place a contest of its own or, if the list has an entry for it, part of that place's contest.
     PlacesApart(Vec<u32>),
 }
 
 impl Change {
-    /// Each name in a column is a contest.
+    /// The change that splits contests by the values of a column.
     pub(crate) fn by(column: &Column) -> Self {
         let groups = Groups::by(&[column], column.cells.len());
         Self::RowsApart(
@@ -95,7 +96,7 @@ impl Change {
         )
     }
 
-    /// The first row that it changes, where it is about few.
+    /// The first row that the change affects; `None` for changes to the whole table.
     pub(crate) fn row(&self, facts: &Facts) -> Option<u32> {
         let changes = |fact: &&Fact| match self {
             Self::Join(same) => same.get(&(fact.contest, fact.choice)).is_some_and(|other| *other != fact.choice),
@@ -117,7 +118,7 @@ impl Change {
         .map(|fact| fact.row)
     }
 
-    /// The figures that follow.
+    /// Applies the change to a copy of the facts.
     pub fn of<'t>(&self, facts: &Facts<'t>) -> Facts<'t> {
         let mut facts = facts.clone();
         match self {
@@ -174,7 +175,7 @@ impl Change {
     }
 }
 
-/// What a total says of a choice, whose places make something else.
+/// A mismatch between a choice's stated total and the sum over its places.
 #[derive(Clone, Debug)]
 pub struct Misfit {
     /// The name of the choice.
@@ -185,25 +186,25 @@ pub struct Misfit {
     pub made: u64,
 }
 
-/// Figures under the invariants.
+/// The outcome of testing figures against the invariants: what counts, the totals, and what to tell or ask the user.
 pub struct Judged<'t> {
-    /// The figures that count.
+    /// The figures that count, without duplicates and totals.
     pub facts: Facts<'t>,
-    /// What the contests come to.
+    /// The totals of each contest.
     pub contests: Vec<Sums>,
-    /// The rows that are counted otherwise than as data.
+    /// The rows that are not counted as data, each with its class.
     pub classes: Vec<(u32, Class)>,
-    /// What was found.
+    /// Findings to report to the user.
     pub notes: Vec<Message>,
-    /// What only a person can know.
+    /// Questions that only the user can answer.
     pub doubts: Vec<Doubt>,
-    /// A stated sum that the places don't make.
+    /// An unresolved question about subtotals, such as a stated total that the places do not add up to.
     pub open: Option<Message>,
-    /// A total of all places that is not their sum.
+    /// A grand total that differs from the sum of the places.
     pub misfit: Option<Misfit>,
 }
 
-/// Holds figures against the invariants.
+/// Applies the invariants: removes duplicates and totals, separates account lines from choices, and sums each contest.
 pub fn judge(facts: Facts<'_>) -> Judged<'_> {
     let mut judged = Judged {
         facts,
@@ -227,13 +228,14 @@ pub fn judge(facts: Facts<'_>) -> Judged<'_> {
 }
 
 impl Judged<'_> {
-    /// A figure of a place, contest and choice counts once. The same figures again are copies; different ones are parts.
+    /// Removes duplicates, so that each (place, contest, choice) counts once. Equal figures are copies; different ones
+    /// are parts to add up, unless a polling station repeats, whose later rows are set aside.
     fn once(&mut self) {
         let Facts { list, places, .. } = &self.facts;
         let station = places.station();
-        // A polling station has one row with all its votes.
+        // In a wide table, a polling station has one row with all its votes.
         let wide = self.facts.several_a_row();
-        // Where nobody has more than one vote, rows are ballots with marks.
+        // If no figure exceeds 1, the rows are marked ballots.
         let marks = list.iter().all(|fact| fact.figure < 2);
         let poll =
             station.is_some() || (wide && !marks && places.columns.iter().any(|column| Word::Poll.heads(&column.name)));
@@ -248,7 +250,7 @@ impl Judged<'_> {
         if list.par_windows(2).with_min_len(ROWS).all(|pair| key(&pair[0]) < key(&pair[1])) {
             return;
         }
-        // Where rows are sorted by place, as nearly always, this is nearly done before it begins.
+        // The sort is cheap, because rows are nearly always sorted by place already.
         let mut order: Vec<(u128, u32)> = list.iter().zip(0..).map(|(fact, at)| (key(fact), at)).collect();
         order.sort_unstable();
         let (mut weight, mut copies, mut first, mut once) = (0, 0, None, 0_usize);
@@ -276,14 +278,14 @@ impl Judged<'_> {
             first.get_or_insert((fact(0).row, fact(1).row));
         }
         if other > 0 {
-            // In a long table something else tells them apart.
+            // In a large table, something else is likely to distinguish the rows.
             if station.is_none() && list.last().is_some_and(|fact| fact.row > LISTED) {
                 return;
             }
-            // What else comes again are parts.
+            // In a long layout where most keys repeat, the repeats are parts and stay.
             if wide || other < once {
                 let gone = self.leave(Class::SetAside(Aside::Again), |fact| again.contains(&fact.row));
-                // A slip comes once or twice; the names of many are those of others elsewhere.
+                // A mistake happens once or twice; many repeats may be different places with the same names.
                 if again.len() > FEW {
                     let question = say!(
                         "{} {0|row has|rows have} the place of an earlier row and other figures. Are they other places?",
@@ -300,7 +302,7 @@ impl Judged<'_> {
         }
         // Small figures may be equal by chance.
         let Some((first, again)) = first.filter(|_| weight > 4 * BIT || once == 0) else { return };
-        // All figures twice, or so many that it is no slip.
+        // They are certainly copies if every figure repeats, or too many for a mistake.
         let are_copies = weight > 24 * BIT || once == 0;
         let mut repeated = vec![false; list.len()];
         for group in order.chunk_by(|one, other| one.0 == other.0) {
@@ -323,7 +325,8 @@ impl Judged<'_> {
         }
     }
 
-    /// Where the parts of a place have no names, one large figure may come again by chance. Three in a row don't.
+    /// Removes runs of three large figures that repeat an earlier run, and asks about them. Among the unnamed parts of
+    /// a place one figure may repeat by chance, but three in a row do not.
     fn blocks_again(&mut self) {
         let list = &self.facts.list;
         let (mut seen, mut repeated) = (FxHashSet::default(), vec![false; list.len()]);
@@ -355,7 +358,7 @@ impl Judged<'_> {
         }
     }
 
-    /// Leaves figures out, and gives their rows a class where nothing of them is left. They are given back.
+    /// Removes and returns the facts for which `out` is true. Rows that have no facts left get `class`.
     fn leave(&mut self, class: Class, mut out: impl FnMut(&Fact) -> bool) -> Vec<Fact> {
         let mut gone = Vec::new();
         self.facts.list.retain(|fact| {

@@ -1,14 +1,12 @@
-//! What a table of results seems to say: its likeliest reading, or a question.
+//! Infers how to read a table of election results that comes without a description, and returns a [`Verdict`]: the
+//! votes of each choice, or a question for the user. It proposes all plausible readings ([`forms`]), tests each against
+//! the [`invariants`] of a count (totals are never added, a figure counts once), and accepts one only if it is better
+//! proven than every reading with a different result. Begin with [`table`], which classifies the lines of a file, and
+//! then [`verdict`], which weighs the readings.
 //!
-//! In go the rows of a table that nobody has described. Out comes a [`Verdict`]: who has how many votes, or what a person has to say first. Sums can prove
-//! which figures are the votes. Which rows make one contest is a guess, so whoever counts by a reading has to show it.
-//!
-//! A row or a name never decides what a table is. All plausible readings are proposed, and each is held against the invariants of every count: totals are
-//! found by arithmetic and never added, a figure counts once, choices stand against each other. Of the readings that hold, one must be proven better
-//! than the others, or give the same result.
-//!
-//! Begin with [`table`], which says what every line is, and [`verdict`], which weighs the readings. `forms` proposes them, `invariants` judges them,
-//! `checks` lists what turns one into a question, and `tolerance` says how far real tables may stray from a rule.
+//! Sums can prove which figures are votes, but which rows form a contest is a guess, so a caller must show the reading
+//! along with its result. No single row or name decides what a table is. The module `checks` lists what turns a reading
+//! into a question, and `tolerance` holds the shared thresholds.
 //!
 //! ```
 //! use saylau_reading::{Grid, Table, Verdict, read};
@@ -61,10 +59,10 @@ pub mod told {
     pub use crate::hints::{ColumnHints as Told, Is};
 }
 
-/// Fewer rows are not shared between threads.
+/// The fewest rows worth giving to a thread in a parallel loop.
 const ROWS: usize = 1 << 14;
 
-/// A position as facts and cells keep it. No table that fits into memory has more.
+/// Converts an index to the `u32` that facts and cells store, saturating. No table that fits in memory exceeds it.
 fn index(position: usize) -> u32 {
     u32::try_from(position).unwrap_or(u32::MAX)
 }

@@ -1,4 +1,4 @@
-//! What speaks against a reading once it is counted, whichever form proposed it: the table holds signs of votes that it does not explain.
+//! Objections to a reading after it is counted: signs in the table that the reading does not explain.
 
 pub(crate) mod any;
 mod cautions;
@@ -17,7 +17,7 @@ fn choices<'t>(table: &'t Table, proposal: &Proposal) -> Vec<&'t Column> {
     table.at(&proposal.roles.choices)
 }
 
-/// The columns of figures that a reading does not explain.
+/// The non-zero numeric columns that have no role in a reading and are neither account lines nor codes.
 fn unexplained<'t>(table: &'t Table, proposal: &Proposal) -> Vec<&'t Column> {
     let Roles { choices, votes, places, contests, .. } = &proposal.roles;
     let is_open = |column: &&Column| {
@@ -30,7 +30,7 @@ fn unexplained<'t>(table: &'t Table, proposal: &Proposal) -> Vec<&'t Column> {
     table.columns.iter().filter(is_open).collect()
 }
 
-/// Voters register by party, and many without one.
+/// Objects if a choice such as `Unaffiliated` suggests voter registration by party, unless a header says votes.
 pub(crate) fn registered(table: &Table, proposal: &Proposal) -> Option<Message> {
     let said = match proposal.roles.votes[..] {
         [at] => table.columns[at].header == Some(Header::Votes),

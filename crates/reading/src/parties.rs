@@ -1,4 +1,5 @@
-//! Parties of the world and those who stood for president, by country. Several of one country beside each other are those, whatever the header says.
+//! Recognises known parties and presidential candidates, by country. Several names from one country identify the
+//! choices, whatever the header says.
 
 use std::sync::LazyLock;
 
@@ -7,7 +8,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use crate::tolerance::{HALF, THIRD, ratio};
 use crate::words;
 
-/// The lines in which a name stands, by what they are called.
+/// Maps each normalised name to the labels of the lists in `parties.txt` that contain it.
 static NAMES: LazyLock<FxHashMap<String, Vec<&'static str>>> = LazyLock::new(|| {
     let mut names: FxHashMap<String, Vec<&'static str>> = FxHashMap::default();
     let lines = include_str!("parties.txt").lines().filter(|line| !line.starts_with('#'));
@@ -22,24 +23,24 @@ static NAMES: LazyLock<FxHashMap<String, Vec<&'static str>>> = LazyLock::new(|| 
     names
 });
 
-/// Whether most of these names are parties of one country, and at least two of them.
+/// Whether enough of these names, and at least two, are known parties of one country.
 pub fn are_parties<'n>(names: impl Iterator<Item = &'n str>) -> bool {
     line_of(names).is_some_and(|line| !line.ends_with(" people"))
 }
 
-/// The same of people who stood for president.
+/// Whether enough of these names, and at least two, are known presidential candidates of one country.
 pub fn are_people<'n>(names: impl Iterator<Item = &'n str>) -> bool {
     line_of(names).is_some_and(|line| line.ends_with(" people"))
 }
 
-/// Whether a whole text is the name of a party, whatever its words say.
+/// Whether a whole text is the name of a known party in any country.
 pub fn is_party(text: &str) -> bool {
     NAMES.get(&words::norm(text)).into_iter().flatten().any(|line| !line.ends_with(" people"))
 }
 
-/// The line that has most of these names.
+/// The label of the list in `parties.txt` that matches the most of these names, if it matches enough of them.
 fn line_of<'n>(names: impl Iterator<Item = &'n str>) -> Option<&'static str> {
-    // How many are known in each line, and how many letters these have: two short ones meet by chance.
+    // For each list, count the matches and their letters: two short abbreviations may match by chance.
     let (mut all, mut known) = (0, FxHashMap::<&str, (usize, usize)>::default());
     let mut seen = FxHashSet::default();
     for name in names.map(words::norm).filter(|name| !name.is_empty()) {

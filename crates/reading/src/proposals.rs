@@ -1,4 +1,4 @@
-//! Which columns may name those who are voted for, and so which forms are asked for readings.
+//! Finds the columns that may name the choices, and collects readings from the layouts that fit.
 
 use saylau_tally::message::say;
 
@@ -9,10 +9,10 @@ use crate::table::Table;
 use crate::tolerance::{ALL_BUT_SLIPS, FEW, HALF, Tolerance, ratio};
 use crate::words::{self, Account, Header, Word};
 
-/// So many rows are a list of those who stand.
+/// The most rows of a two-column table that is taken for a plain list of candidates.
 const LISTED: usize = 100;
 
-/// The columns of texts of which nothing is known.
+/// The text columns with no known role: no recognised header, and no codes, dates or links.
 fn unknown(table: &Table) -> impl Iterator<Item = &Column> {
     let named = |column: &&Column| {
         column.header.is_none() && column.account.is_none() && !column.coded() && !column.time && !column.holds_links()
@@ -20,12 +20,12 @@ fn unknown(table: &Table) -> impl Iterator<Item = &Column> {
     table.columns.iter().filter(|column| column.kind == Kind::Text).filter(named)
 }
 
-/// The columns that name the choice of a row, if any do.
+/// Finds the columns that name each row's choice: candidates, or else lists, or else parties. Empty if there are none.
 fn choice(table: &Table) -> Choice<'_> {
     let rows = table.rows();
     let headed = |header: Header| -> Vec<&Column> {
         let names = |column: &&Column| {
-            // Numbers of lists come again; those that never do count something.
+            // List numbers repeat; numbers that never do are counts.
             let numbers = || column.coded() || (words::is_header(&column.name) && ratio(column.distinct, rows) <= HALF);
             column.kind == Kind::Text || (column.kind == Kind::Figure && numbers())
         };
@@ -34,23 +34,23 @@ fn choice(table: &Table) -> Choice<'_> {
     let (mut named, parties, lists) = (headed(Header::Choice), headed(Header::Party), headed(Header::List));
     let unknown = || unknown(table);
     if !named.is_empty() && named.iter().all(|column| column.coded()) {
-        // What the codes mean may stand beside them.
+        // Look for a column with the names that the codes stand for.
         let by_code = Groups::by(&named[..1], rows);
         let coded = named[0];
         let tells = |column: &&Column| {
             ratio(column.distinct, coded.distinct) > HALF && by_code.determines(column, Tolerance::ButForSlips)
         };
-        // One number may be that of somebody else elsewhere.
+        // The same number may mean another candidate in another district.
         let beside = |column: &&Column| {
             words::name_one_choice(&column.name, &coded.name)
                 && Groups::by(&[column], rows).determines(coded, Tolerance::Mostly)
         };
         let said = unknown().find(tells).or_else(|| unknown().find(beside));
-        // Numbers say less than parties.
+        // Prefer party names to bare codes.
         named = said.or(parties.is_empty().then_some(named[0])).into_iter().collect();
     }
     if let Some(party) = parties.first().filter(|_| named.is_empty()) {
-        // A column that tells the rows of a party apart, and each of whose values has one party, names its people.
+        // A column that subdivides the parties, with one party for each value, names the candidates.
         let by_party = Groups::by(&[party], rows);
         let finer = unknown().filter(|column| {
             column.distinct > party.distinct
@@ -61,14 +61,14 @@ fn choice(table: &Table) -> Choice<'_> {
         });
         let finer: Vec<&Column> = finer.collect();
         if let Some(best) = finer.iter().max_by_key(|column| column.distinct) {
-            // Surnames and first names stand beside each other.
+            // Surnames and first names are adjacent.
             let beside =
                 |column: &&&Column| column.at.abs_diff(best.at) < 2 && ratio(column.distinct, best.distinct) > HALF;
             named = finer.iter().filter(beside).copied().collect();
         }
     }
     if let [surname] = named[..] {
-        // A first name tells few people apart, as the name of a place would tell all.
+        // A first-name column nearly follows from the surname; a column of place names would not.
         let beside = |column: &&Column| {
             column.at.abs_diff(surname.at) == 1
                 && Word::Called.is(&column.name)
@@ -76,7 +76,7 @@ fn choice(table: &Table) -> Choice<'_> {
                 && Groups::by(&[surname], rows).determines(column, Tolerance::Loosely)
         };
         if let Some(name) = unknown().find(beside) {
-            // It may be the full name.
+            // If it holds the full name, drop the surname column.
             named.retain(|_| {
                 ratio((0..rows).filter(|row| name.text(*row).contains(surname.text(*row))).count(), rows) < HALF
             });
@@ -96,7 +96,7 @@ fn choice(table: &Table) -> Choice<'_> {
     }
 }
 
-/// All readings that the forms propose.
+/// Collects the proposed readings of a table from all layouts that may apply.
 pub(crate) fn proposals(table: &Table) -> Vec<Proposal<'_>> {
     if table.told.of(Is::Option).next().is_some() {
         return place_a_row(table);
@@ -107,7 +107,7 @@ pub(crate) fn proposals(table: &Table) -> Vec<Proposal<'_>> {
     if found.iter().any(|proposal| proposal.proof == Proof::Headers) {
         return found;
     }
-    // A question shows few readings, and one of each form should be among them.
+    // A question shows only a few readings, so put one of each layout near the front.
     let second = found.len().min(1);
     if table.named(Header::Choice).is_empty() && !table.told.says_votes() {
         found.splice(second..second, place_a_row(table));
@@ -116,7 +116,7 @@ pub(crate) fn proposals(table: &Table) -> Vec<Proposal<'_>> {
     let counts = |column: &Column| column.header == Some(Header::Votes) || column.account == Some(Account::Valid);
     let votes = figures().any(counts) || (table.head.is_empty() && figures().count() == 1);
     if votes && !found.iter().any(|proposal| proposal.proof == Proof::Sums) {
-        // The votes have a column, so what they are for stands in another.
+        // There is a votes column, so some other column must name the choices.
         let again = |column: &&Column| column.distinct > 1 && ratio(column.distinct, rows) < ALL_BUT_SLIPS;
         let called = |column: &&Column| Word::Called.is(&column.name);
         let mut texts: Vec<&Column> = unknown().filter(again).collect();
@@ -138,7 +138,8 @@ pub(crate) fn proposals(table: &Table) -> Vec<Proposal<'_>> {
     found
 }
 
-/// Readings in which one of these columns, none of them headed so, names the choices. Whose the votes are must be known as well, so each is a question.
+/// Proposes long readings in which one of these unrecognised text columns names the choices. Each needs the user's
+/// confirmation unless the column is the only clear candidate.
 fn nameless<'t>(table: &'t Table, texts: &[&'t Column]) -> Vec<Proposal<'t>> {
     let rows = table.rows();
     let groups: Vec<Groups> = texts.iter().map(|column| Groups::by(&[column], rows)).collect();
@@ -148,10 +149,10 @@ fn nameless<'t>(table: &'t Table, texts: &[&'t Column]) -> Vec<Proposal<'t>> {
                 && !groups[at].determines(texts[other], Tolerance::Nearly)
         })
     };
-    // Nobody but voters says yes and no.
+    // A column of yes and no answers names the choices.
     let answers = |column: &&Column| {
         let said = || column.texts.iter().filter(|text| !words::is_nothing(text));
-        // Each place has a row for each answer. A remark is yes more often than no, or less.
+        // Each place has a row for each answer, so both are equally frequent, unlike the values of a flag.
         let times = |answer: Word| {
             let is: Vec<bool> = column.texts.iter().map(|text| answer.is(text)).collect();
             column.cells.iter().filter(|cell| is[**cell as usize]).count()
@@ -170,13 +171,13 @@ fn nameless<'t>(table: &'t Table, texts: &[&'t Column]) -> Vec<Proposal<'t>> {
         (column.kind == Kind::Text && matches!(column.header, Some(Header::Place | Header::Contest)))
             || (words::is_constituency(&column.name) && column.distinct < column.filled)
     });
-    // A name and its votes, and nothing else: that's who stands.
+    // A short table with only a name and its votes lists candidates.
     let only =
         table.columns.iter().filter(|column| column.kind != Kind::Share && ratio(column.filled, rows) > HALF).count()
             == 2
             && rows <= LISTED;
     for column in finest {
-        // Names beside those of places are people or parties.
+        // A `name` column next to a place column holds candidates or parties.
         let clear = alone
             && (((places || only) && Word::Called.is(&column.name))
                 || answers(&column)

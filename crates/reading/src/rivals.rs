@@ -1,4 +1,4 @@
-//! Signs that a reading compares the wrong people. Each raises a question that shows both results.
+//! Checks for signs that a reading compares the wrong candidates. Each raises a question that shows both results.
 
 use std::collections::BTreeMap;
 
@@ -17,10 +17,11 @@ use crate::tolerance::{
 };
 use crate::words::{self, Account, Header, Word};
 
-/// So many figures are looked at.
+/// The most facts that a check examines.
 const LOOKED_AT: usize = 100_000;
 
-/// A word within a name decides nothing. It is worth a question where whoever leads is called a total, or is called like voters and has their figures.
+/// Asks whether a contest's leader is really a total or the number of voters: its name contains `total`, or it suggests
+/// voters and the figures agree. A word in a name alone decides nothing.
 pub(crate) fn no_rival(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
     let names = &judged.facts.choices;
     if judged.facts.stated || judged.facts.ballots || table.told.of(Is::Option).next().is_some() {
@@ -31,7 +32,7 @@ pub(crate) fn no_rival(table: &Table, Proposal { judged, roles, .. }: &Proposal)
     };
     let hints = |choice: u32| {
         let name = &names[choice as usize].text;
-        // Many people are called Blanco, and blank ballots do not lead.
+        // Many people are called Blanco, and blank ballots do not lead, so such a word is a name here.
         let is_name =
             parties::is_party(name) || name.split(' ').any(|word| words::account(word) == Some(Account::Invalid));
         !is_name && (words::hints_at_account(name) || (words::ends_in_votes(name) && words::speaks_of_votes(name)))
@@ -45,7 +46,7 @@ pub(crate) fn no_rival(table: &Table, Proposal { judged, roles, .. }: &Proposal)
         })
         .map(Column::whole)
         .max();
-    // Voters are nowhere fewer than their votes, and a party with half of these often is.
+    // Voters are never fewer than the votes of a place, but a party with half of the votes often is.
     let is_outvoted = |contest: u32, leader: u32| {
         let mut places: BTreeMap<u32, [u128; 2]> = BTreeMap::new();
         let facts = judged.facts.list.iter().take(LOOKED_AT).filter(|fact| fact.contest == contest);
@@ -53,7 +54,7 @@ pub(crate) fn no_rival(table: &Table, Proposal { judged, roles, .. }: &Proposal)
         {
             places.entry(fact.place).or_default()[usize::from(fact.choice == leader)] += u128::from(fact.figure);
         }
-        // A count of voters that was taken before the polls closed falls a little short too.
+        // Allow a small shortfall: turnout may have been recorded before the polls closed.
         let fewer = places.values().filter(|[others, own]| 10 * own < 9 * others).count();
         fewer > 1 && ratio(fewer, places.len()) > FIFTH
     };
@@ -97,7 +98,8 @@ pub(crate) fn no_rival(table: &Table, Proposal { judged, roles, .. }: &Proposal)
     })
 }
 
-/// Somebody leads only by several rows of one name, where the second has one.
+/// Asks whether several rows with one name are the same candidate, if that name leads only by their sum and the
+/// runner-up has one row.
 pub(crate) fn namesakes(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
     let facts = &judged.facts;
     let people: usize = judged.contests.iter().map(|contest| contest.options.len() + contest.accounts.len()).sum();
@@ -124,7 +126,7 @@ pub(crate) fn namesakes(table: &Table, Proposal { judged, roles, .. }: &Proposal
     })
 }
 
-/// Where people stand side by side and no column tells the lines apart, those of each line may stand only against each other.
+/// Asks whether each line of an unpivoted table is a contest of its own, if no column distinguishes the lines.
 pub(crate) fn lines_apart(table: &Table, Proposal { judged, .. }: &Proposal) -> Option<Doubt> {
     let ([contest], 1) = (&judged.contests[..], judged.facts.places.count()) else { return None };
     if !table.has_people_side_by_side()
@@ -142,7 +144,8 @@ pub(crate) fn lines_apart(table: &Table, Proposal { judged, .. }: &Proposal) -> 
     })
 }
 
-/// Constituencies of two regions may have one name. Where everybody has one row and those of a contest follow each other, it then stands there twice.
+/// Asks whether a contest title that reappears later with other candidates is another contest: constituencies in two
+/// regions may share a name. Applies if each candidate has one row and contests are contiguous.
 pub(crate) fn one_title(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
     let list = &judged.facts.list;
     let people: usize = judged.contests.iter().map(|contest| contest.options.len() + contest.accounts.len()).sum();
@@ -171,7 +174,8 @@ pub(crate) fn one_title(table: &Table, Proposal { judged, roles, .. }: &Proposal
     })
 }
 
-/// Where nobody has a rival in his constituency, the rows may be those of the winners.
+/// Asks whether the constituency column names contests, if each constituency has a single row: the table may list only
+/// the winners.
 pub(crate) fn winners_alone(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
     let is_left = |column: &&Column| words::is_constituency(&column.name) && !roles.contests.contains(&column.at);
     let column = table.columns.iter().filter(is_left).max_by_key(|column| column.distinct)?;
@@ -185,7 +189,8 @@ pub(crate) fn winners_alone(table: &Table, Proposal { judged, roles, .. }: &Prop
         .then(|| names_contests(column, Change::None, Change::by(column)))
 }
 
-/// Where choices come again in a few contests, and a column that is the same throughout the others tells their rows apart: two elections in one year.
+/// Asks whether a column separates two elections, such as in one year: it distinguishes repeated choices in a few
+/// contests and is constant within the others.
 pub(crate) fn held_twice(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
     let list = &judged.facts.list;
     if roles.votes.is_empty() || judged.contests.len() < 3 || list.len() > LOOKED_AT {
@@ -211,7 +216,8 @@ pub(crate) fn held_twice(table: &Table, Proposal { judged, roles, .. }: &Proposa
     Some(names_contests(column, Change::None, Change::by(column)))
 }
 
-/// An office behind each name may be the one that a candidate holds.
+/// Asks whether the contest column really names contests, if each has one candidate: an office listed after a name may
+/// be the one that the candidate holds.
 pub(crate) fn all_alone(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
     let [at] = roles.contests[..] else { return None };
     let alone = judged.contests.len() > 1
@@ -222,7 +228,7 @@ pub(crate) fn all_alone(table: &Table, Proposal { judged, roles, .. }: &Proposal
     alone.then(|| names_contests(&table.columns[at], Change::Together, Change::None))
 }
 
-/// The question whether a column names contests, with what each answer changes.
+/// Builds the question whether a column names contests, with the effects of `no` (the default) and `yes`.
 fn names_contests(column: &Column, no: Change, yes: Change) -> Doubt {
     Doubt {
         question: say!("Does “{}” name several elections?", column.name),
@@ -230,7 +236,8 @@ fn names_contests(column: &Column, no: Change, yes: Change) -> Doubt {
     }
 }
 
-/// Adds figures up by place and group, and gives the two largest sums of each place. The same voters cast about as many votes in each contest.
+/// Sums (place, group, figure) by place and group, and returns the largest and second largest sum of each place that
+/// has two. Contests with the same voters have similar sums.
 fn largest_two(figures: impl Iterator<Item = (u32, u32, u64)>) -> Vec<(u128, u128)> {
     let mut sums: BTreeMap<(u32, u32), u128> = BTreeMap::new();
     figures.for_each(|(place, group, figure)| *sums.entry((place, group)).or_default() += u128::from(figure));
@@ -240,7 +247,8 @@ fn largest_two(figures: impl Iterator<Item = (u32, u32, u64)>) -> Vec<(u128, u12
     sums.chunk_by(|one, next| one.0 == next.0).filter_map(last_two).collect()
 }
 
-/// Where a place has several rows with nearly as many votes, its voters may have voted several times: for a mayor and for a council.
+/// Asks whether a place column of a wide table names contests, if the rows it separates have nearly equal turnout: the
+/// same voters may have voted for a mayor and for a council.
 pub(crate) fn same_voters(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
     let places = table.at(&roles.places);
     let tells = |column: &&&Column| {
@@ -261,7 +269,8 @@ pub(crate) fn same_voters(table: &Table, Proposal { judged, roles, .. }: &Propos
     Some(names_contests(column, Change::None, Change::by(column)))
 }
 
-/// Alliances have parties of their own, as offices have candidates. But their votes differ within a place.
+/// Asks whether an unlabelled contest column names alliances instead. Both have their own choices, but the totals of
+/// alliances differ within a place.
 pub(crate) fn alliances(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
     let [column] = table.at(&roles.contests)[..] else { return None };
     if column.header.is_some() || column.time || roles.votes.is_empty() {
@@ -271,18 +280,18 @@ pub(crate) fn alliances(table: &Table, Proposal { judged, roles, .. }: &Proposal
         .then(|| names_contests(column, Change::Together, Change::None))
 }
 
-/// Whether the two largest groups of most places have about as many votes. Nothing where few places have several groups.
+/// Whether the two largest groups have similar vote totals in most places; `None` if few places have several groups.
 fn vote_alike(facts: &Facts, group: impl Fn(&Fact) -> u32) -> Option<bool> {
     let pairs = largest_two(facts.list.iter().take(LOOKED_AT).map(|fact| (fact.place, group(fact), fact.figure)));
     let alike = pairs.iter().filter(|(first, second)| ratio(second, first) > BULK).count();
     (pairs.len() > 10 && ratio(pairs.len(), facts.places.count()) > HALF).then_some(ratio(alike, pairs.len()) > HALF)
 }
 
-/// A column that the reading does not use may name contests.
+/// Asks whether a column that the reading does not use names contests.
 pub(crate) fn unread(table: &Table, proposal: &Proposal) -> Option<Doubt> {
     let Roles { choices, votes, places, contests, .. } = &proposal.roles;
     let is_unread = |column: &&Column| {
-        // Districts have numbers, and offices without one have none.
+        // A district number repeats, and is empty for offices without districts.
         let numbers = column.kind == Kind::Figure
             && ratio(column.filled, table.rows()) < NEARLY_ALL
             && 4 * column.distinct < column.filled;
@@ -293,7 +302,7 @@ pub(crate) fn unread(table: &Table, proposal: &Proposal) -> Option<Doubt> {
     };
     let mut unread = table.columns.iter().filter(is_unread).filter(|_| !proposal.judged.facts.ballots);
     let column = if votes.is_empty() {
-        // Most rows have a winner of their own.
+        // In a wide table, a different winner in most rows means that each row is a contest.
         unread.find(|column| {
             Word::Winner.heads(&column.name)
                 && column.distinct > 3 * choices.len().max(proposal.judged.contests.len())
@@ -318,10 +327,10 @@ fn may_name_offices(column: &Column) -> bool {
         && !parties::are_parties(texts())
 }
 
-/// Whether a column divides both the places and the choices of some contests, as districts do: each has one value of it, and the contest has several.
+/// Whether a column partitions both the places and the choices of some contests, as districts do.
 fn divides(facts: &Facts, column: &Column) -> bool {
     let list = || facts.list.iter().filter(|fact| fact.figure > 0 && facts.is_choice(fact)).take(LOOKED_AT);
-    // How many there are of something in all contests, and how many with each value.
+    // Count the distinct keys over all contests, without and with the column's value.
     let count = |of: fn(&Fact) -> u32| {
         let with: FxHashSet<_> =
             list().map(|fact| (fact.contest, of(fact), column.name_code(fact.row as usize))).collect();
@@ -336,7 +345,8 @@ fn divides(facts: &Facts, column: &Column) -> bool {
         && choices > parts
 }
 
-/// Whether a column puts the choices into groups that stand below each other, and are neither alliances of parties nor the elected and the others.
+/// Whether a column divides the choices into groups that look like separate contests, rather than alliances of parties
+/// or winners and losers.
 fn groups_rivals(table: &Table, Proposal { judged, .. }: &Proposal, column: &Column) -> bool {
     let facts: Vec<_> = judged.facts.list.iter().filter(|fact| judged.facts.is_choice(fact)).take(LOOKED_AT).collect();
     let value = |row: u32| column.name_code(row as usize);

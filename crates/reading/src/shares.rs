@@ -1,4 +1,4 @@
-//! Percentages beside figures. They show which figures the publisher took shares of, whatever the headers say.
+//! Matches percentage columns to the counts they were computed from, whatever the headers say.
 
 use std::collections::BTreeMap;
 
@@ -7,24 +7,26 @@ use crate::facts::Fact;
 use crate::table::Table;
 use crate::tolerance::{HALF, NEARLY_ALL, ratio};
 
-/// So many rows are looked at.
+/// The most rows that are compared.
 const ROWS: usize = 5000;
 
-/// With two choices in a place, half of the neighbours agree.
+/// The agreement in percent above which shares belong to a column. With two choices per place, only half of the
+/// adjacent rows agree.
 const AGREED: usize = 45;
 
-/// A figure with its share.
+/// A count with the percentage printed next to it.
 #[derive(Clone, Copy)]
 struct Share {
     figure: u128,
-    /// In millionths.
+    /// The printed share, in millionths of its unit.
     size: u128,
-    /// How far that may be off by rounding.
+    /// The rounding error of `size`: one unit of the last printed digit.
     off: u128,
 }
 
 impl Share {
-    /// Nothing of a share of one digit, which fits nearly anything.
+    /// Parses the share printed for a count. `None` for a zero count, or a share so imprecise that it fits nearly
+    /// anything.
     fn of(figure: u64, text: &str) -> Option<Self> {
         let number = text.trim_end_matches(['%', ' ']);
         let (whole, behind) = number.split_once(['.', ',']).unwrap_or((number, ""));
@@ -34,14 +36,15 @@ impl Share {
         (figure > 0 && size >= 20 * off).then_some(Self { figure: figure.into(), size, off })
     }
 
-    /// Whether both are shares of the same total.
+    /// Whether both are shares of the same total, within rounding.
     fn fits(self, other: Self) -> bool {
         (self.figure * other.size).abs_diff(other.figure * self.size)
             <= self.figure * other.off + other.figure * self.off
     }
 }
 
-/// In how many of a hundred neighbouring rows the figures are to each other as some shares are. Others lie where one place ends and the next begins.
+/// The percentage of adjacent row pairs whose `figures` are proportional to their `shares`; 0 on too little evidence.
+/// Pairs that span two places do not agree.
 fn agreement_of(shares: &Column, figures: &Column) -> usize {
     let rows: Vec<_> =
         (0..shares.cells.len().min(ROWS)).filter_map(|row| Share::of(figures.number(row), shares.text(row))).collect();
@@ -52,24 +55,25 @@ fn agreement_of(shares: &Column, figures: &Column) -> usize {
     if digits.sum::<u32>() > 11 { 100 * held().count() / (rows.len() - 1) } else { 0 }
 }
 
-/// The same of the shares that agree best.
+/// The highest [`agreement_of`] between `figures` and any percentage column of the table.
 pub(crate) fn agreement(table: &Table, figures: &Column) -> usize {
     let shares = table.columns.iter().filter(|column| column.kind == Kind::Share);
     shares.map(|shares| agreement_of(shares, figures)).max().unwrap_or(0)
 }
 
-/// Whether a column holds the shares of these figures.
+/// Whether the column `shares` holds percentages computed from `figures`.
 pub(crate) fn are_of(shares: &Column, figures: &Column) -> bool {
     agreement_of(shares, figures) > AGREED
 }
 
-/// Whether most of these figures, each the only one of its choice, have rivals whose shares are of other totals and make far more than 100 % with theirs.
+/// Whether most facts (one per choice) are in contests whose shares are based on different totals and add up to far
+/// more than 100 %.
 pub(crate) fn of_other_totals(facts: &[Fact], shares: &Column) -> bool {
     let mut rivals: BTreeMap<u32, Vec<Share>> = BTreeMap::new();
     for fact in facts {
         rivals.entry(fact.contest).or_default().extend(Share::of(fact.figure, shares.text(fact.row as usize)));
     }
-    // Shares may be fractions of one.
+    // Shares may be fractions of 1 instead of percentages.
     let most = if rivals.values().flatten().all(|share| share.size <= 1_000_000) { 1_900_000 } else { 190_000_000 };
     let mixed = |all: &&Vec<Share>| {
         all.iter().map(|share| share.size).sum::<u128>() > most
@@ -78,7 +82,7 @@ pub(crate) fn of_other_totals(facts: &[Fact], shares: &Column) -> bool {
     ratio(rivals.values().filter(mixed).map(Vec::len).sum::<usize>(), facts.len()) > HALF
 }
 
-/// Whether a column gives the share that one figure is of another, as turnout does.
+/// Whether some column of the table holds `part` as a percentage of `whole`, as turnout does.
 pub(crate) fn is_part_of(table: &Table, part: &Column, whole: &Column) -> bool {
     let rows = table.rows().min(ROWS);
     let fits = |shares: &Column, row: usize| {
@@ -89,7 +93,7 @@ pub(crate) fn is_part_of(table: &Table, part: &Column, whole: &Column) -> bool {
     shares.any(|shares| ratio((0..rows).filter(|row| fits(shares, *row)).count(), rows) > NEARLY_ALL)
 }
 
-/// The one of these columns that shares are taken of.
+/// The one of these columns from which a percentage column was computed, if it clearly fits best.
 pub(crate) fn taken_of<'t>(table: &Table, columns: &[&'t Column]) -> Option<&'t Column> {
     let mut all: Vec<_> = columns.iter().map(|column| (agreement(table, column), *column)).collect();
     all.sort_by_key(|(agreement, _)| *agreement);

@@ -1,7 +1,7 @@
-//! Which figures are sums of others. Everything is exact; evidence is counted in bits.
+//! Finds figures that are sums of other figures, in exact arithmetic, and measures the evidence in bits.
 //!
-//! An equation between figures of size *v* holds by chance with about 1/*v*. So each figure that agrees adds log2(1 + *v*) bits, and every place tried takes
-//! some away.
+//! An equation between figures of size *v* holds by chance with a probability of about 1/*v*. So each matching figure
+//! adds log2(1 + *v*) bits of evidence, and the more combinations are tried, the more bits are required.
 
 use std::hash::{BuildHasher, RandomState};
 
@@ -10,10 +10,10 @@ use rustc_hash::{FxBuildHasher, FxHashMap, FxHashSet};
 use crate::column::{Column, Figure};
 use crate::tolerance::{FIFTH, NEARLY_ALL, NEGLIGIBLE, ratio};
 
-/// Parts of a bit: weights are counted in sixteenths.
+/// One bit of evidence, in the fixed-point unit of weights (sixteenths of a bit).
 pub const BIT: u64 = 16;
 
-/// log2(1 + figure), in sixteenths of a bit.
+/// The evidence that a match of this figure gives: about log2(1 + figure), in sixteenths of a bit.
 pub fn bits(figure: u64) -> u64 {
     let Some(number) = figure.checked_add(1) else { return 64 * BIT };
     let whole = number.ilog2();
@@ -21,37 +21,37 @@ pub fn bits(figure: u64) -> u64 {
     u64::from(whole) * BIT + if whole < 4 { rest << (4 - whole) } else { rest >> (whole - 4) }
 }
 
-/// Whether a figure may be the total of so many votes, with the invalid ballots or without them, but for a slip.
+/// Whether `figure` may be the total of `votes`, with or without the `invalid` ballots, allowing for a small error.
 pub(crate) fn may_be_total(figure: u128, votes: u128, invalid: u128) -> bool {
     (votes - votes / 30..=votes + invalid + votes / 30).contains(&figure)
 }
 
-/// A column that is the sum of neighbouring ones, by their positions in the list that was looked at.
+/// A column that is the sum of a run of adjacent columns. Indices refer to the slice given to [`of_columns`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sum {
-    /// The sum.
+    /// The index of the total column.
     pub total: usize,
-    /// The first of its parts.
+    /// The index of the first part.
     pub first: usize,
-    /// The last of them.
+    /// The index of the last part.
     pub last: usize,
 }
 
 impl Sum {
-    /// The positions of its parts.
+    /// The indices of the parts.
     pub fn parts(&self) -> std::ops::RangeInclusive<usize> {
         self.first..=self.last
     }
 }
 
-/// So many rows are tried for sums, and all are then held against what was found.
+/// The number of rows sampled for candidate sums, which are then verified on all rows.
 const TRIED: usize = 40;
 
-/// No more than this many runs of columns are tried.
+/// The budget of column runs to try, which shrinks the sample for very wide tables.
 const RUNS: usize = 40_000_000;
 
-/// Columns that are the sum of neighbouring ones: to the vote in many rows, and but for slips of those who added up in nearly all. Rows are tried one by
-/// one, so one wrong row spoils nothing.
+/// Finds the columns that are the sum of a run of adjacent ones: exactly in many rows, and within 2 % in nearly all.
+/// Rows are tested one by one, so a wrong row spoils nothing.
 pub fn of_columns(columns: &[&Column]) -> Vec<Sum> {
     let rows = columns.first().map_or(0, |column| column.cells.len());
     let fits = |row: &usize| {
@@ -95,7 +95,8 @@ pub fn of_columns(columns: &[&Column]) -> Vec<Sum> {
     settled(held(columns, rows, tried, &fits))
 }
 
-/// The sums that hold in nearly all rows, each with the number of these.
+/// Verifies candidate sums on all rows that `fits` accepts. Returns those that hold, each with its number of exact
+/// rows.
 fn held(columns: &[&Column], rows: usize, tried: Vec<Sum>, fits: &dyn Fn(&usize) -> bool) -> Vec<(Sum, usize)> {
     struct Trial {
         sum: Sum,
@@ -132,7 +133,7 @@ fn held(columns: &[&Column], rows: usize, tried: Vec<Sum>, fits: &dyn Fn(&usize)
             }
         }
     }
-    // Each run of columns is a try.
+    // More columns mean more runs tried, and so more evidence required.
     let size = u64::try_from(columns.len()).unwrap_or(u64::MAX);
     let needed = (10 * BIT + bits(size.saturating_pow(3) / 6)).min(18 * BIT);
     let proven = |trial: &Trial| {
@@ -145,9 +146,9 @@ fn held(columns: &[&Column], rows: usize, tried: Vec<Sum>, fits: &dyn Fn(&usize)
     trials.into_iter().filter(proven).map(|trial| (trial.sum, trial.held)).collect()
 }
 
-/// One run of columns for each sum.
+/// Drops coincidental sums, and keeps the best of the overlapping runs for each total.
 fn settled(runs: Vec<(Sum, usize)>) -> Vec<Sum> {
-    // No sum holds both a subtotal and its parts: what looks like one there is a choice that has as many votes as some others by chance.
+    // No sum contains both a subtotal and its parts; such a "subtotal" is a choice that matches by chance.
     let within =
         |sum: &Sum, other: &Sum| other.first <= sum.total.min(sum.first) && sum.total.max(sum.last) <= other.last;
     let chance: Vec<usize> = runs
@@ -155,7 +156,7 @@ fn settled(runs: Vec<(Sum, usize)>) -> Vec<Sum> {
         .filter(|(sum, _)| runs.iter().any(|(other, _)| within(sum, other)))
         .map(|(sum, _)| sum.total)
         .collect();
-    // Of runs that differ by empty columns the one that holds in most rows, and then the longest.
+    // Of runs that differ by empty columns, prefer the one that holds in most rows, and then the longest.
     let mut best: Vec<(Sum, usize)> = Vec::new();
     for (sum, held) in runs.into_iter().filter(|(sum, _)| !chance.contains(&sum.total)) {
         let near =
@@ -174,20 +175,20 @@ fn settled(runs: Vec<(Sum, usize)>) -> Vec<Sum> {
     best.into_iter().map(|(sum, _)| sum).collect()
 }
 
-/// A number for each choice. Places whose figures times these make the same sum have the same figures; the numbers are drawn anew each time, so
-/// that no file can be written to make others meet.
+/// Random 128-bit weights for fingerprints. A fingerprint is the sum of figures times their weights, so equal
+/// fingerprints mean equal figures. The weights are drawn anew each time, so no file can be crafted to collide.
 #[derive(Default)]
 pub struct Marks(RandomState, RandomState);
 
 impl Marks {
-    /// The mark of a thing with this number.
+    /// The random weight for an index, such as that of a choice.
     pub fn of(&self, number: u32) -> u128 {
         u128::from(self.0.hash_one(number)) << 64 | u128::from(self.1.hash_one(number))
     }
 }
 
-/// Which of these numbers, in their order, is the sum of `least` or more before it, behind it, or of all others. They are sums of figures times
-/// marks, and wrap around.
+/// The indices of the fingerprints that equal the sum of at least `least` adjacent ones before or after them, or else
+/// of all others. Sums wrap around.
 pub fn of_runs(prints: &[u128], least: usize) -> Vec<usize> {
     let mut is_total = vec![false; prints.len()];
     for backwards in [false, true] {

@@ -1,4 +1,4 @@
-//! A table: columns that hold the data, and a class for every line.
+//! Turns the raw cells of a file into a table: typed columns of data, and a class for every other line.
 
 mod names;
 mod sorting;
@@ -24,59 +24,60 @@ use crate::unpivot::side_by_side;
 use crate::words::{self, Account, Header, Word};
 use crate::{ROWS, index};
 
-/// What is counted at elections.
+/// What a table counts, according to its title.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Counts {
     /// Votes.
     Votes,
     /// Seats.
     Seats,
-    /// Something beside them, such as voters, or answers to a poll.
+    /// Other election figures, such as voters, or the answers to an opinion poll.
     Others,
 }
 
-/// A table: columns that hold the data, and a class for every line.
+/// A parsed table: typed columns of the data rows, the header, and a class for every other line.
 #[derive(Default)]
 pub struct Table {
-    /// The files whose rows it holds. Lines are counted through all of them.
+    /// The source files. Line numbers run on through all of them.
     pub files: Vec<File>,
     /// The columns.
     pub columns: Vec<Column>,
-    /// The line of each row of data.
+    /// The line number of each data row.
     pub lines: Vec<u64>,
-    /// The lines that are no data, in their order.
+    /// The lines that are not data, in order, each with its class.
     pub others: Vec<(u64, Class)>,
-    /// How many lines hold nothing.
+    /// The number of empty lines.
     pub blank: u64,
     /// The rows of the header.
     pub head: Vec<Vec<String>>,
-    /// The line of the last of them.
+    /// The line number of the last header row.
     pub head_line: Option<u64>,
-    /// Whether the same words stand below every heading: they tell contests apart, and the heading is the choice.
+    /// Whether the same words repeat under every heading. They then distinguish contests, and the heading is the
+    /// choice.
     pub grouped: bool,
-    /// Whether a title says that parties vote apart in it (`primary`) or not (`general`).
+    /// Whether the title says that this is a primary (`true`) or a general, special or runoff election (`false`).
     pub primary: Option<bool>,
     /// Never set: the name of a file decides nothing.
     pub constituencies: bool,
-    /// The column that told several protocols of a place apart, of which the latest are left.
+    /// The index of the version column, if only the latest version of each row was kept.
     pub versions: Option<usize>,
-    /// Whether the titles above it say that it counts votes.
+    /// What the titles above the table say that it counts.
     pub counts: Option<Counts>,
-    /// What was found before any column was read.
+    /// Notes for the user from preparing the table, such as which count was selected.
     pub notes: Vec<Message>,
-    /// Whether the file has a column for each place; the lines are then the numbers of its columns.
+    /// Whether the file has a column per place and was transposed; line numbers are then its column numbers.
     pub turned: bool,
-    /// What a person says of it.
+    /// The user's hints about the columns.
     pub told: ColumnHints,
 }
 
 impl Table {
-    /// The table that these rows make. The name of their file is only for messages.
+    /// Builds a table from the cells of a file. The file name is used only in messages.
     pub fn of(grid: Grid, file: &str) -> Self {
         Self::unfinished(grid, file).finished(ColumnHints::default())
     }
 
-    /// The same as it stands in the file.
+    /// Builds a table with the columns as they are in the file, before unpivoting, selecting a count or applying hints.
     pub(crate) fn unfinished(grid: Grid, file: &str) -> Self {
         let upright = turned::upright(&grid);
         let turned = upright.is_some();
@@ -92,7 +93,7 @@ impl Table {
         let (names, grouped) = headings(&head_texts, width);
 
         others.sort_by_key(|(line, _)| *line);
-        // The titles above the table may say what kind of election it is. The name of the file is no part of it.
+        // The titles above the table may say what kind of election it is. The file name is not used.
         let above = others
             .iter()
             .take_while(|(_, class)| *class == Class::Note)
@@ -132,16 +133,18 @@ impl Table {
         }
     }
 
-    /// The table with a row for everybody who stands beside others, one count of the votes, what a person has `told`, and the column of its parties.
+    /// Completes a table: unpivots candidates listed side by side, selects one count, applies the user's hints, and
+    /// detects the party column.
     #[doc(hidden)]
     #[must_use]
     pub fn finished(self, told: ColumnHints) -> Self {
-        // People who get rows of their own change the positions by which columns are told.
+        // Unpivoting would shift the column indices that the hints refer to.
         let table = if told.columns.is_empty() { side_by_side(self) } else { self };
         one_count(table).told(told).with_parties()
     }
 
-    /// Where no header names parties, the only column that holds some does. If none says who is voted for, it's they.
+    /// Infers missing roles from the cells: a column of protocol lines names the choices, and a column of known parties
+    /// is the party column.
     fn with_parties(mut self) -> Self {
         let headed = |header: Header| {
             self.columns.iter().any(|column| column.kind == Kind::Text && column.header == Some(header))
@@ -159,7 +162,7 @@ impl Table {
         let rows = self.lines.len();
         let headed = |column: &&Column| matches!(column.header, Some(Header::Place | Header::Contest)) || column.time;
         let places = Groups::by(&self.columns.iter().filter(headed).collect::<Vec<_>>(), rows);
-        // The party of a place alone is that of its winner.
+        // A column with one party per place names the winner, not the choices.
         let rivals = |column: &Column| {
             let several = places.several(|row| column.name_code(row)).into_iter().filter(|several| *several).count();
             ratio(several, places.count()) > THIRD
@@ -174,9 +177,9 @@ impl Table {
         let mut found: Vec<&mut Column> = self.columns.iter_mut().filter(holds_parties).collect();
         match &mut found[..] {
             [column] => column.header = Some(Header::Party),
-            // The parties of a coalition are no choices, and no contests either.
+            // Several party columns next to candidates list a coalition; they are neither choices nor contests.
             all if named => all.iter_mut().for_each(|column| column.header = Some(Header::Party)),
-            // A name and its initials.
+            // Two equivalent columns are a party's name and its abbreviation.
             [name, other]
                 if Groups::by(&[name], rows).determines(other, Tolerance::Nearly)
                     && Groups::by(&[other], rows).determines(name, Tolerance::Nearly) =>
@@ -188,12 +191,12 @@ impl Table {
         self
     }
 
-    /// The table with these columns instead, whose rows come from these rows.
+    /// Replaces the columns. `rows` gives the old row of each new row, so that line numbers are kept.
     pub(crate) fn rebuilt(self, columns: Vec<Column>, rows: &[usize]) -> Self {
         Self { lines: rows.iter().map(|&row| self.lines[row]).collect(), columns, ..self }
     }
 
-    /// The table with these rows alone, as if its file had no others. It has to be [`finished`](Self::finished).
+    /// Keeps only these rows, as if the file had no others. The table has yet to be [`finished`](Self::finished).
     #[doc(hidden)]
     #[must_use]
     pub fn of_rows(self, rows: &[usize]) -> Self {
@@ -203,32 +206,33 @@ impl Table {
         self.rebuilt(columns, rows)
     }
 
-    /// Whether a line of its file has several people, who have a row each here.
+    /// Whether the table was unpivoted: some line of the file listed several candidates, who have a row each here.
     pub fn has_people_side_by_side(&self) -> bool {
         self.lines.par_windows(2).with_min_len(ROWS).any(|pair| pair[0] == pair[1])
     }
 
-    /// The columns at these positions.
+    /// The columns with these indices.
     pub fn at(&self, positions: &[usize]) -> Vec<&Column> {
         positions.iter().map(|at| &self.columns[*at]).collect()
     }
 
-    /// The columns that count this account.
+    /// The columns that hold this account line, such as valid ballots.
     pub fn counting(&self, account: Account) -> impl Iterator<Item = &Column> {
         self.columns.iter().filter(move |column| column.account == Some(account))
     }
 
-    /// Whether a column counts one of these accounts.
+    /// Whether some column holds one of these account lines.
     pub(crate) fn has(&self, accounts: &[Account]) -> bool {
         self.columns.iter().any(|column| column.account.is_some_and(|account| accounts.contains(&account)))
     }
 
-    /// Whether a column names polling stations.
+    /// Whether some column is headed as polling stations.
     pub fn has_stations(&self) -> bool {
         self.columns.iter().any(|column| Word::Poll.heads(&column.name))
     }
 
-    /// Whether each name stands once in each place, beside the same others. Ballots repeat each other, so these are none.
+    /// Whether the table is a list of candidates rather than of ballots: each place has several names, each only once,
+    /// whereas ballots would repeat.
     pub fn lists_who_stands(&self) -> bool {
         let headed = |wanted: &[Header]| -> Vec<&Column> {
             self.columns.iter().filter(|column| column.header.is_some_and(|one| wanted.contains(&one))).collect()
@@ -246,18 +250,19 @@ impl Table {
         ratio(places.count(), rows) < TWO_THIRDS && ratio(places.with(&names).count(), rows) > ALL_BUT_SLIPS
     }
 
-    /// Whether a row holds nothing in these columns.
+    /// Whether a row is empty in all of these columns.
     pub fn is_blank(&self, columns: &[usize], row: usize) -> bool {
         columns.iter().all(|at| self.columns[*at].figure(row) == Figure::Nothing)
     }
 
-    /// How many rows of data there are.
+    /// The number of data rows.
     pub fn rows(&self) -> usize {
         self.lines.len()
     }
 }
 
-/// Whether a column lists the lines of a protocol: some are of electors, of invalid or of all ballots, so the others are those who are voted for.
+/// Whether a column lists the lines of a results protocol: account lines, including valid or invalid ballots, mixed
+/// with candidates.
 pub(crate) fn holds_lines(column: &Column) -> bool {
     if column.kind != Kind::Text || !(4..1000).contains(&column.distinct) {
         return false;
@@ -269,7 +274,7 @@ pub(crate) fn holds_lines(column: &Column) -> bool {
         && names().filter(|text| words::header_account(text).is_none()).nth(1).is_some()
 }
 
-/// The names of a column that don't come much less often than others.
+/// The common names of a column: those at least a tenth as frequent as the most frequent one.
 fn usual(column: &Column, rows: usize) -> Vec<&str> {
     let names = Groups::by(&[column], rows);
     let mut times = vec![0_usize; names.count()];
@@ -281,7 +286,8 @@ fn usual(column: &Column, rows: usize) -> Vec<&str> {
     usual.map(|(&row, _)| column.name_of(row as usize)).collect()
 }
 
-/// A name that stands once above all that it is of, as merged cells do, is put beside all of them. A row that says it is a total gets none.
+/// Fills empty cells with the value above them in place and contest columns that look like merged cells. Total rows
+/// stay empty.
 fn fill_down(columns: &mut [Column]) {
     let is_merged = |column: &Column| {
         let once = column.distinct == column.filled && column.filled > 1 && 2 * column.filled <= column.cells.len() + 1;
@@ -311,7 +317,8 @@ fn fill_down(columns: &mut [Column]) {
     }
 }
 
-/// The titles of small tables below each other: each is a place.
+/// Builds a place column, with index `at`, from the titles of stacked sections, given as (first row, title). `None` if
+/// there are not several.
 fn section(at: usize, rows: usize, titles: &[(usize, String)]) -> Option<Column> {
     let texts = std::iter::once("".into()).chain(titles.iter().map(|(_, title)| title.as_str().into()));
     let mut cells = Vec::with_capacity(rows);

@@ -1,4 +1,4 @@
-//! What this crate asks and notes: in English, Kazakh and Russian.
+//! This crate's questions and notes in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
     "“{one}” and “{other}” each have the votes of the choices beside them. Are they sums?"

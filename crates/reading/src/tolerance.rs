@@ -1,56 +1,58 @@
-//! How far real tables may stray from a rule. These are heuristics: each bound was chosen on published tables, and none decides an election.
+//! Shared thresholds for how far real tables may deviate from a rule. They are heuristics: each was chosen on published
+//! tables, and none decides an election.
 
 use std::cmp::Ordering;
 
-/// One amount as a part of another, to be compared with a bound.
+/// A fraction (part, whole) that is compared exactly with a threshold.
 #[derive(Clone, Copy)]
 pub(crate) struct Ratio(u128, u128);
 
-/// So little hardly ever changes who leads.
+/// 1 %: a difference this small hardly ever changes the leader.
 pub(crate) const TRACE: Ratio = Ratio(1, 100);
-/// Published figures of the same ballots differ by so much.
+/// 2 %: how much published figures for the same ballots may differ.
 pub(crate) const NEGLIGIBLE: Ratio = Ratio(1, 50);
-/// So few are slips, or too small to stand for anybody.
+/// 5 %: a share small enough to be errors, or too small to be a real choice.
 pub(crate) const RARE: Ratio = Ratio(1, 20);
-/// So many rows or votes may be odd before anything is made of them.
+/// 10 %: the share of rows or votes that may be irregular before it matters.
 pub(crate) const FEW: Ratio = Ratio(1, 10);
-/// What the bulk leaves.
+/// 20 %: the complement of [`BULK`].
 pub(crate) const FIFTH: Ratio = Ratio(1, 5);
-/// More than this is no exception any more, though it need not be the rule.
+/// One third: more than an exception, though not necessarily the rule.
 pub(crate) const THIRD: Ratio = Ratio(1, 3);
-/// A column or a row is what most of its cells are.
+/// 50 %: a simple majority, which decides the type of a column or row.
 pub(crate) const HALF: Ratio = Ratio(1, 2);
-/// A clear majority, where a bare one could be chance.
+/// Two thirds: a clear majority, where a bare one could be chance.
 pub(crate) const TWO_THIRDS: Ratio = Ratio(2, 3);
-/// So many votes decide a contest, whatever the others are.
+/// 75 %: a share that settles a matter, whatever the rest is.
 pub(crate) const THREE_QUARTERS: Ratio = Ratio(3, 4);
-/// What holds for so many is the rule of a table, in which postal votes or small places go their own way.
+/// 80 %: the rule in a table, allowing postal votes or small places to differ.
 pub(crate) const BULK: Ratio = Ratio(4, 5);
-/// All but the totals, notes and odd rows that published tables have.
+/// 90 %: everything but the totals, notes and irregular rows of a published table.
 pub(crate) const NEARLY_ALL: Ratio = Ratio(9, 10);
-/// All but the slips of whoever typed it.
+/// 95 %: everything but typing errors.
 pub(crate) const ALL_BUT_SLIPS: Ratio = Ratio(19, 20);
-/// A sum may exceed its parts by the invalid ballots, and by no more than this.
+/// 110 %: how far a total may exceed its parts because of invalid ballots.
 pub(crate) const A_LITTLE_MORE: Ratio = Ratio(11, 10);
 
-/// How strictly the name in a column has to follow from a group of rows. Each says how many different pairs a hundred groups may have.
+/// How strictly a group of rows must determine the value of a column. Each variant's number is the most distinct
+/// (group, value) pairs allowed per hundred groups.
 #[derive(Clone, Copy)]
 pub enum Tolerance {
-    /// The column is the group under another name.
+    /// Every group has exactly one value.
     Exactly = 100,
     /// One cell in a hundred may be mistyped.
     ButForSlips = 101,
     /// A few names are spelt in two ways.
     Nearly = 110,
-    /// The same number may be that of somebody else in another district.
+    /// A candidate number may mean somebody else in another district.
     Mostly = 120,
-    /// Namesakes stand for different parties.
+    /// Namesakes may stand for different parties.
     Roughly = 130,
-    /// Only a first sign: half of the groups may have a second name, as surnames have first names.
+    /// Only a hint: half of the groups may have a second value, as a surname has several first names.
     Loosely = 150,
 }
 
-/// A number of rows or of votes.
+/// An integer count of rows or votes that can be widened to `u128`.
 pub(crate) trait Amount {
     fn wide(self) -> u128;
 }
@@ -78,7 +80,7 @@ impl PartialEq for Ratio {
 }
 
 impl PartialOrd for Ratio {
-    /// By multiplying out, so that nothing is rounded and no whole of zero divides.
+    /// Compares by cross-multiplying, which avoids rounding and division by zero.
     fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
         Some(self.0.saturating_mul(other.1).cmp(&other.0.saturating_mul(self.1)))
     }

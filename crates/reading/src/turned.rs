@@ -1,17 +1,18 @@
-//! Tables on their side: a column for each place, and a line for each figure of its protocol.
+//! Transposes tables that have a column for each place and a row for each protocol line.
 
 use std::collections::BTreeSet;
 
 use crate::grid::Grid;
 use crate::words::{self, Account, Header, Word};
 
-/// So many columns at the beginning may name the lines.
+/// The number of leading columns that may hold the labels of the protocol lines.
 const NAMES_AMONG: usize = 4;
 
-/// A protocol, with all who stand, has no more lines than this.
+/// The most rows in a protocol, including all candidates.
 const MOST_LINES: usize = 1000;
 
-/// The table with a row for each place, if this one has a column for each. A row then stands in the line whose number is that of its column.
+/// Transposes a grid that has a column per place; `None` for any other grid. Each new row's line number is the number
+/// of its original column.
 pub(crate) fn upright(grid: &Grid) -> Option<Grid> {
     let width = grid.stores.len();
     let rows: Vec<usize> = (0..grid.rows())
@@ -23,7 +24,7 @@ pub(crate) fn upright(grid: &Grid) -> Option<Grid> {
     }
     let (names, places) =
         (0..width.min(NAMES_AMONG)).chain([width - 1]).find_map(|at| Some((at, places(grid, &rows, at)?)))?;
-    // What names places may stand in a cell that was merged over several of them, but for their totals.
+    // A place's name may be in a cell merged over several columns; carry it over, except into totals.
     let names_places =
         |row: &usize| matches!(words::header(grid.stores[names].text(*row)), Some(Header::Place | Header::Contest));
     let merged: Vec<bool> = rows.iter().map(names_places).collect();
@@ -34,7 +35,7 @@ pub(crate) fn upright(grid: &Grid) -> Option<Grid> {
         let total = cells().any(|cell| words::account(cell) == Some(Account::Total));
         for ((above, cell), merged) in above.iter_mut().zip(cells()).zip(&merged) {
             if !cell.is_empty() || !merged || total {
-                // What heads the names says nothing of the places.
+                // Blank the header of the label column, such as `Candidate`: it does not describe the places.
                 *above = if at == names
                     && matches!(words::header(cell), Some(Header::Choice | Header::Party | Header::List))
                     && words::is_header(cell)
@@ -50,7 +51,8 @@ pub(crate) fn upright(grid: &Grid) -> Option<Grid> {
     Some(upright)
 }
 
-/// The columns of the places, if this one names the lines of a protocol: two accounts of ballots or more, each once, with numbers beside them.
+/// The indices of the place columns, if column `at` labels protocol lines: at least two different account lines, each
+/// once and with numbers in its row.
 fn places(grid: &Grid, rows: &[usize], at: usize) -> Option<Vec<usize>> {
     let text = |row: usize, at: usize| grid.stores[at].text(row);
     let account = |row: &usize| {
@@ -58,7 +60,7 @@ fn places(grid: &Grid, rows: &[usize], at: usize) -> Option<Vec<usize>> {
         said.map(|account| (account, *row))
     };
     let named: Vec<(Account, usize)> = rows.iter().filter_map(account).collect();
-    // Where another column names the lines again, with other people, several tables stand side by side.
+    // If another column repeats the labels with other candidates, several tables are printed side by side.
     let is_table = |other: usize| {
         named.iter().all(|(_, row)| text(*row, other) == text(*row, at))
             && rows.iter().filter(|row| text(**row, other) != text(**row, at)).count() > 1
@@ -69,7 +71,7 @@ fn places(grid: &Grid, rows: &[usize], at: usize) -> Option<Vec<usize>> {
     let once = named.iter().map(|(_, row)| text(*row, at)).collect::<BTreeSet<_>>().len() == named.len();
     named.iter().find(|(account, _)| once && *account != named[0].0)?;
     let is_number = |cell: &str| cell.starts_with(char::is_numeric);
-    // A column of remarks is no place; one without any figure is.
+    // A column of remarks is not a place, but an empty column is.
     let is_place = |other: &usize| {
         let cells = || named.iter().map(|(_, row)| text(*row, *other));
         cells().any(is_number)
@@ -78,7 +80,7 @@ fn places(grid: &Grid, rows: &[usize], at: usize) -> Option<Vec<usize>> {
     let places: Vec<usize> =
         if at + 1 == grid.stores.len() { 0..at } else { at + 1..grid.stores.len() }.filter(is_place).collect();
     let has_numbers = |(_, row): &(Account, usize)| places.iter().filter(|at| is_number(text(*row, **at))).count() > 1;
-    // Candidates keep their rows where their votes or shares have a column.
+    // Do not transpose a table whose header shows a row per candidate, with columns for votes or shares.
     let headed = |row: &usize| {
         let header = |at: usize| words::header(text(*row, at));
         let people = |header| matches!(header, Some(Header::Choice | Header::Party | Header::List));
@@ -94,7 +96,7 @@ fn places(grid: &Grid, rows: &[usize], at: usize) -> Option<Vec<usize>> {
     (named.iter().all(has_numbers) && !above.any(headed)).then_some(places)
 }
 
-/// Whether a header speaks of votes, shares, seats or rounds, and so of no place.
+/// Whether a header mentions votes, shares, seats or rounds, and so is not a place.
 fn heads_measure(header: &str) -> bool {
     header.contains('%')
         || words::speaks_of_votes(header)

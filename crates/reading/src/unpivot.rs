@@ -1,4 +1,4 @@
-//! People side by side in a row, each with columns for a name and its votes.
+//! Unpivots rows that list several candidates side by side, each with columns for a name and votes.
 
 use crate::column::{Column, Kind};
 use crate::grid::Store;
@@ -6,7 +6,7 @@ use crate::table::Table;
 use crate::tolerance::{HALF, ratio};
 use crate::words::{self, Header, Word};
 
-/// The table in which every one of them has a row of its own.
+/// Gives each candidate listed side by side a row of their own. Any other table is returned unchanged.
 pub(crate) fn side_by_side(mut table: Table) -> Table {
     name_again(&mut table.columns);
     let ways = [Heading::by_number, Heading::by_first_word, Heading::by_last_word]
@@ -21,7 +21,7 @@ pub(crate) fn side_by_side(mut table: Table) -> Table {
         }
     });
     let blocks = ways.iter().find_map(|names| in_blocks(names, &table.columns));
-    // Of two that find as many people, the last one knows more about each.
+    // On a tie the last layout wins, since it keeps more columns per candidate.
     let most = paired(&table.columns).into_iter().chain(blocks).chain(alike).max_by_key(|people| people.each.len());
     let Some(People { each, names, rest }) = most else { return table };
     let mut rows = Vec::new();
@@ -52,7 +52,7 @@ pub(crate) fn side_by_side(mut table: Table) -> Table {
         let mut column = Column::new(columns.len(), name.clone(), String::new(), cells, texts);
         let only = each[0].iter().filter(|at| table.columns[**at].kind == Kind::Text).eq([&each[0][at]]);
         if column.header.is_none() && (only || (name.is_empty() && column.kind == Kind::Text)) {
-            // Whoever stands beside others in a row is somebody to choose.
+            // The only text column of a repeated group, or an unnamed one, names the choice.
             column.header = Some(Header::Choice);
         }
         columns.push(column);
@@ -60,17 +60,17 @@ pub(crate) fn side_by_side(mut table: Table) -> Table {
     table.rebuilt(columns, &rows)
 }
 
-/// The columns of people who stand side by side.
+/// The column layout of a table with candidates side by side.
 struct People {
-    /// Those of each, in the same order.
+    /// For each candidate, the indices of their columns, in the same order for all.
     each: Vec<Vec<usize>>,
-    /// What these are called.
+    /// The headers of those columns after unpivoting.
     names: Vec<String>,
-    /// Those that say something of the whole row.
+    /// The indices of the columns that apply to the whole row.
     rest: Vec<usize>,
 }
 
-/// People whose names stand first, and then their votes: `name_1`, `name_2`, `votes_1`, `votes_2`.
+/// Detects the layout with all names first and then all votes: `name_1`, `name_2`, `votes_1`, `votes_2`.
 fn in_blocks(names: &[Heading], columns: &[Column]) -> Option<People> {
     let names: Vec<(usize, &Heading)> = names.iter().enumerate().collect();
     let kind = |run: &[(usize, &Heading)]| columns[run[0].0].kind;
@@ -83,7 +83,7 @@ fn in_blocks(names: &[Heading], columns: &[Column]) -> Option<People> {
     if blocks.windows(2).any(|pair| pair[1][0].0 < pair[0][0].0 + people.len()) {
         return None;
     }
-    // Towns and regions have names and numbers as well, and no votes.
+    // Require a votes block: towns and regions have names and numbers too.
     let holds_votes =
         |Heading { text, mark }: &Heading| *mark == Mark::Number(1) || words::header(text) == Some(Header::Votes);
     blocks.iter().find(|block| kind(block) == Kind::Figure && holds_votes(block[0].1))?;
@@ -96,7 +96,8 @@ fn in_blocks(names: &[Heading], columns: &[Column]) -> Option<People> {
     })
 }
 
-/// People whose headers differ: each column of votes, with the names that stand between it and the one before.
+/// Detects candidates whose headers follow no pattern, by pairing each votes column with a name column since the
+/// previous one.
 fn paired(columns: &[Column]) -> Option<People> {
     let is_name = |column: &&Column| {
         column.kind == Kind::Text
@@ -106,14 +107,14 @@ fn paired(columns: &[Column]) -> Option<People> {
     };
     let (mut each, mut from) = (Vec::new(), 0);
     for votes in columns.iter().filter(|column| column.may_hold_votes()) {
-        // People differ from row to row more than their parties do.
+        // Candidates vary from row to row more than their parties do.
         let named = columns[from..votes.at].iter().filter(is_name);
         let name =
             named.max_by_key(|column| (column.distinct, column.texts.iter().map(|text| text.len()).sum::<usize>()));
         match name.filter(|name| ratio(name.distinct, name.filled) > HALF) {
             Some(name) => each.push(vec![name.at, votes.at]),
             None if each.is_empty() || votes.whole() == 0 => {}
-            // These votes would be lost.
+            // Give up: these votes have no name and would be lost.
             None => return None,
         }
         from = votes.at + 1;
@@ -129,15 +130,15 @@ fn paired(columns: &[Column]) -> Option<People> {
     Some(People { each, names: vec!["candidate".to_owned(), "votes".to_owned()], rest })
 }
 
-/// Gives the columns behind the last name those of the group before them, where they hold the same sorts of cells again and again: everybody has the headers
-/// of the first.
+/// Names the unnamed trailing columns by repeating the last group of headers, if their types repeat too: only the first
+/// candidate's columns have headers.
 fn name_again(columns: &mut [Column]) {
     let Some(last) = columns.iter().rposition(|column| !column.name.is_empty()) else { return };
     let (named, all) = (last + 1, columns.len());
     let alike = |size: &usize| {
         let same = |at: usize| {
             let (one, before) = (columns[at].kind, columns[at - size].kind);
-            // Where few stand, all their shares may be whole numbers.
+            // Only distinguish text from numbers: a sparse percentage column may hold whole numbers only.
             (one == Kind::Text) == (before == Kind::Text) || one == Kind::Empty || before == Kind::Empty
         };
         let group = &columns[named - size..named];
@@ -157,12 +158,12 @@ fn name_again(columns: &mut [Column]) {
     }
 }
 
-/// The columns of texts among these.
+/// The indices of the text columns among the `size` columns from `start`.
 fn texts_of(start: usize, size: usize, columns: &[Column]) -> Vec<usize> {
     (start..start + size).filter(|at| columns[*at].kind == Kind::Text).collect()
 }
 
-/// Headers that come again one after another: where they start, how many they are, how often they come, and how many there are the last time.
+/// A repeating group of headers: its first column, its size, the number of repeats, and the size of the last repeat.
 struct Repeated {
     start: usize,
     size: usize,
@@ -170,10 +171,10 @@ struct Repeated {
     last: usize,
 }
 
-/// Nobody has more columns, and trying every width would take the square of all columns.
+/// The most columns per candidate. Trying every group size would be quadratic in the number of columns.
 const OF_ONE: usize = 64;
 
-/// Headers that come again, with a text and a figure among them.
+/// Finds a repeating group of headers that has both a text column and a numeric one.
 fn repeated(names: &[Heading], columns: &[Column]) -> Option<Repeated> {
     for size in 2..=OF_ONE.min(names.len() / 2) {
         for start in 0..=names.len() - 2 * size {
@@ -193,7 +194,7 @@ fn repeated(names: &[Heading], columns: &[Column]) -> Option<Repeated> {
             let once = group.iter().enumerate().all(|(at, name)| !group[..at].contains(name));
             if once && figures && !texts_of(start, size, columns).is_empty() {
                 let times = (1..=names.len()).take_while(|times| again(*times)).count() + 1;
-                // What only numbers people may lack behind the last of them.
+                // The last group may lack trailing columns, unless they hold names or votes.
                 let rest = names[start + times * size..].iter().zip(group);
                 let last = rest.take_while(|(next, first)| next.follows(first, times)).count();
                 let whole = |at: usize| {
@@ -210,14 +211,16 @@ fn repeated(names: &[Heading], columns: &[Column]) -> Option<Repeated> {
     None
 }
 
-/// Whether one word tells these headers from the others, if a word does. Towns and regions have names and numbers as well, and no votes.
+/// Whether a group of headers is consistent: if tagged by a word, all have the same tag and one is a votes column. That
+/// excludes towns and regions, which have names and numbers too.
 fn told_apart(group: &[Heading]) -> bool {
     let Mark::Word(first) = &group[0].mark else { return true };
     let votes = |name: &Heading| words::header(&name.text) == Some(Header::Votes);
     group.iter().all(|name| name.mark == Mark::Word(first.clone())) && group.iter().any(votes)
 }
 
-/// A header without what tells it from its likes: `Name 1` and `Name 2`, `win_votes` and `second_votes`.
+/// A header split into its stem and the tag that distinguishes it from its repeats: `Name 1` and `Name 2`, `win_votes`
+/// and `second_votes`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Heading {
     text: String,
@@ -248,7 +251,7 @@ impl Heading {
 
     fn by_first_word(name: &str) -> Self {
         let said = words::norm(name).replace("runner up", "runnerup");
-        // Whoever is called `winner` stands beside `winner_votes`.
+        // A bare `winner` is the name column that goes with `winner_votes`.
         let alone = matches!(said.as_str(), "winner" | "runnerup" | "second" | "third" | "fourth" | "fifth");
         Self::by_word(said.split_once(' ').or(alone.then_some((&said, ""))), name)
     }
@@ -265,7 +268,8 @@ impl Heading {
         }
     }
 
-    /// Whether this is the header that comes so many times after the first.
+    /// Whether this header is repeat number `times` of `first`: the same stem, with the number advanced or another tag
+    /// word.
     fn follows(&self, first: &Self, times: usize) -> bool {
         self.text == first.text
             && match (&self.mark, &first.mark) {

@@ -1,4 +1,4 @@
-//! What a table says: a reading that holds, or one question. There is no third case.
+//! Chooses among the proposed readings of a table. The outcome is always one accepted reading or one question.
 
 mod reading;
 
@@ -17,17 +17,17 @@ use crate::table::Table;
 use crate::tolerance::{TRACE, ratio};
 use crate::words::{self, Header};
 
-/// What a table says.
+/// The outcome of reading a table: a result, or a question for the user.
 #[derive(Debug)]
 pub enum Verdict<'t> {
-    /// One reading holds.
+    /// One reading was accepted.
     Read(Box<Reading<'t>>),
-    /// A person has to say how it is to be read.
+    /// The user must say how to read the table.
     Ask(Question<'t>),
 }
 
 impl<'t> Verdict<'t> {
-    /// The reading that holds, or the likeliest one.
+    /// The accepted reading or, for a question, the likeliest one.
     pub fn first(&self) -> Option<&Reading<'t>> {
         match self {
             Self::Read(reading) => Some(reading),
@@ -36,35 +36,35 @@ impl<'t> Verdict<'t> {
     }
 }
 
-/// What only a person can say.
+/// A question for the user about how to read a table, with the possible readings.
 #[derive(Debug)]
 pub struct Question<'t> {
     /// The question, with the reason for it.
     pub text: Message,
-    /// The first line that it is about.
+    /// The first line that the question concerns.
     pub line: Option<u64>,
-    /// The readings that may be meant, the likeliest first; none where not even that is known.
+    /// The possible readings, the likeliest first; empty if none was found.
     pub readings: Vec<Reading<'t>>,
 }
 
 /// The most readings that a question shows.
 const SHOWN: usize = 3;
 
-/// Reads a table, or asks.
+/// Infers how to read a table, and returns the reading or a question for the user.
 pub fn read(table: &Table) -> Verdict<'_> {
     checked(table).verdict
 }
 
-/// A verdict, and what it comes from.
+/// A verdict, with the name of the check behind its question.
 #[doc(hidden)]
 pub struct Checked<'t> {
-    /// What the table says.
+    /// The reading or the question.
     pub verdict: Verdict<'t>,
-    /// The name of the check that raised its question; empty where there is none.
+    /// The name of the check that raised the question; empty if there is no question.
     pub check: &'static str,
 }
 
-/// Reads a table, or asks and says by which check.
+/// Like [`read`], but also reports which check raised the question.
 #[doc(hidden)]
 pub fn checked(table: &Table) -> Checked<'_> {
     if table.rows() == 0 {
@@ -96,7 +96,8 @@ pub fn checked(table: &Table) -> Checked<'_> {
     rivals.pop().map_or_else(|| ask(table, open(table), Vec::new()), |only| examine(table, only))
 }
 
-/// The only reading, unless something speaks against it or depends on what a person knows.
+/// Runs the checks on the best proposal. Accepts it, unless there is an objection or a doubt whose answer changes the
+/// result.
 fn examine<'t>(table: &'t Table, mut proposal: Proposal<'t>) -> Checked<'t> {
     proposal.judged.notes.extend(cautions(table, &proposal));
     let more = checks::doubts(table, &proposal);
@@ -132,7 +133,7 @@ fn examine<'t>(table: &'t Table, mut proposal: Proposal<'t>) -> Checked<'t> {
         let question = Question { text, line: None, readings: [reading].into_iter().chain(whole).collect() };
         return Checked { verdict: Verdict::Ask(question), check: objected.unwrap_or_default() };
     };
-    // Whoever answers one question is told of the others.
+    // Ask one question, and list the others as notes.
     let (asked, said): (Vec<_>, Vec<_>) = why.into_iter().partition(asks);
     let others: Vec<Message> = asked
         .into_iter()
@@ -150,7 +151,8 @@ fn examine<'t>(table: &'t Table, mut proposal: Proposal<'t>) -> Checked<'t> {
     Checked { verdict: Verdict::Ask(question), check }
 }
 
-/// Where places may be sums of others, the reading in which the largest is the whole of all.
+/// If subtotals are unresolved in a table of many places, the alternative reading that counts only the largest place,
+/// as the grand total.
 fn whole_alone<'t>(table: &Table, proposal: &Proposal<'t>) -> Option<Reading<'t>> {
     let Judged { facts, open: Some(_), .. } = &proposal.judged else { return None };
     let mut sizes = vec![0_u128; facts.places.count()];
@@ -169,7 +171,8 @@ fn ask<'t>(table: &Table, text: Message, proposals: Vec<Proposal<'t>>) -> Checke
     Checked { verdict: Verdict::Ask(Question { text, line: None, readings }), check }
 }
 
-/// The question where nothing is known: what the columns hold, with an example each.
+/// The question for a table without any reading: it points to a malformed votes column, or lists the columns with an
+/// example each.
 fn open(table: &Table) -> Message {
     let example = |column: &Column| {
         let cell = (0..table.rows()).map(|row| column.text(row)).find(|cell| !cell.is_empty()).unwrap_or_default();
@@ -207,7 +210,8 @@ fn open(table: &Table) -> Message {
     }
 }
 
-/// The votes of all contests without their names.
+/// The sorted non-zero vote totals of each contest, without names, for telling whether two readings give the same
+/// result.
 fn figures(judged: &Judged) -> Vec<Vec<u64>> {
     let votes = judged.contests.iter().map(|contest| {
         let mut votes: Vec<u64> = contest.options.iter().map(|(_, votes)| *votes).filter(|votes| *votes > 0).collect();
@@ -219,9 +223,10 @@ fn figures(judged: &Judged) -> Vec<Vec<u64>> {
     all
 }
 
-/// Whether two results differ in who leads, by half of the lead, or by a hundredth of a contest's votes.
+/// Whether two results differ materially: in the number of contests, in a leader, by over half of a lead, or by over
+/// 1 % of a contest's votes.
 fn differ(one: &Judged, other: &Judged) -> bool {
-    /// The contest, who leads in it, and all votes.
+    /// A contest's title, its leader, and its vote totals in descending order.
     type Result = (String, String, Vec<u64>);
     let contests = |judged: &Judged| -> Vec<Result> {
         let filled = judged.contests.iter().filter(|contest| !contest.options.is_empty());

@@ -1,10 +1,10 @@
-//! What holds for every table: made tables whose sums are known are changed as publishers change them, and read again.
+//! Property tests: tables with known totals are generated, altered as publishers alter them, and read again.
 
 use std::collections::BTreeMap;
 
 use saylau_reading::{Grid, Table, Verdict, read};
 
-/// Names that hold words of elections, as names of parties and people do.
+/// Party and candidate names that contain election terms.
 const NAMES: [&str; 12] = [
     "Freie Wähler",
     "Total Change",
@@ -20,7 +20,7 @@ const NAMES: [&str; 12] = [
     "La Liste",
 ];
 
-/// Numbers that are the same in every run.
+/// A deterministic pseudo-random number generator.
 struct Dice(u64);
 
 impl Dice {
@@ -37,7 +37,7 @@ impl Dice {
 
 type Rows = Vec<Vec<String>>;
 
-/// A row a polling station, with the sum of its votes, and what everybody has.
+/// Generates a wide table with a row per polling station and a valid-votes column, and each choice's expected total.
 fn stations(dice: &mut Dice) -> (Rows, BTreeMap<String, u64>) {
     let names = dice.names(4);
     let mut rows =
@@ -56,7 +56,7 @@ fn stations(dice: &mut Dice) -> (Rows, BTreeMap<String, u64>) {
     (rows, sums)
 }
 
-/// What everybody has; nothing where a question is asked.
+/// Reads the rows and returns each choice's total; `None` if a question is asked.
 fn votes(rows: &Rows) -> Option<BTreeMap<String, u64>> {
     let text: String = rows.iter().map(|row| row.join(";") + "\n").collect();
     let table = Table::of(Grid::of_text(text.as_bytes()), "results.csv");
@@ -101,7 +101,7 @@ fn a_place_counts_once_however_many_levels_of_places_stand_in_the_table() {
             }
             sums.iter().map(u64::to_string).collect::<Vec<_>>()
         };
-        // Two regions that lie apart from their stations, every other one in the north.
+        // Two regions listed apart from their stations; every other station is in the north.
         let stations = rows.split_off(1);
         let region = |first: usize| stations.iter().skip(first).step_by(2).cloned().collect::<Vec<_>>();
         for (name, parts) in [("Land", stations.clone()), ("North", region(0)), ("South", region(1))] {
@@ -194,7 +194,7 @@ fn an_odd_cell_changes_nothing_but_its_row() {
     }
 }
 
-/// Who leads in each contest of a table, and with how many votes; nothing where a question is asked.
+/// The leader of each contest in a table, with their votes; `None` if a question is asked.
 fn leaders(text: &str) -> Option<Vec<(String, u64)>> {
     let table = Table::of(Grid::of_text(text.as_bytes()), "results.csv");
     let Verdict::Read(reading) = read(&table) else { return None };

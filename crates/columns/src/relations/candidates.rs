@@ -1,4 +1,4 @@
-//! Sums of columns that are equal in a few rows drawn at random, many times over.
+//! Proposes candidate equations between columns by testing many small random samples of rows.
 
 use std::collections::HashMap;
 use std::hash::{BuildHasherDefault, Hasher};
@@ -6,22 +6,22 @@ use std::hash::{BuildHasherDefault, Hasher};
 use super::Terms;
 use super::exact::Numbers;
 
-/// How many times rows are drawn.
+/// The number of random samples.
 const DRAWS: u64 = 20;
 
-/// How many rows are drawn anywhere, each time.
+/// The number of uniformly random rows in each sample.
 const ROWS: u64 = 7;
 
-/// How many rows are drawn of those in which a certain column is not zero, each time.
+/// The number of extra rows in each sample that are chosen for a non-zero cell in a given column.
 const WITNESSES: u64 = 4;
 
-/// How many candidates one draw may give; more come by chance only.
+/// The most candidate equations from one sample; more would be coincidences.
 const MOST_A_DRAW: usize = 20_000;
 
-/// How many rows a candidate is tried on before it is tried on all of them.
+/// The approximate number of rows on which a candidate is screened before it is tested on all rows.
 const TRIED_ON: usize = 1024;
 
-/// Sums that hold in nearly all of the rows they were tried on, the simplest first.
+/// Candidate equations that hold in nearly all screened rows, those with the fewest terms first.
 pub(super) fn find(numbers: &Numbers) -> Vec<Terms> {
     let mut found: HashMap<Terms, u64> = HashMap::new();
     for draw in 0..DRAWS {
@@ -41,11 +41,11 @@ pub(super) fn find(numbers: &Numbers) -> Vec<Terms> {
     tried.into_iter().map(|(_, _, terms)| terms).collect()
 }
 
-/// Some rows, and one number for each column that stands for its cells in them.
+/// One random sample of rows, with each column reduced to a fingerprint: a randomly weighted sum of its cells.
 struct Draw {
-    /// The columns looked at: none that is zero in all of the rows, and of equal ones the first.
+    /// The columns to combine: those that are not all zero in the sample, and only the first of equal ones.
     columns: Vec<usize>,
-    /// What stands for each.
+    /// The fingerprint of each of `columns`.
     stands: Vec<u64>,
     equal: Vec<(usize, usize)>,
     pairs: HashMap<u64, Vec<(usize, usize)>, BuildHasherDefault<AsIs>>,
@@ -87,7 +87,7 @@ impl Draw {
         found
     }
 
-    /// `a = b + c`.
+    /// Finds equations of the form `a = b + c`.
     fn pairs_that_are_one(&self, found: &mut Vec<Terms>) {
         for (a, &sum) in self.stands.iter().enumerate() {
             for &(b, c) in self.pairs.get(&sum).into_iter().flatten() {
@@ -96,7 +96,7 @@ impl Draw {
         }
     }
 
-    /// `a + b = c + d`.
+    /// Finds equations of the form `a + b = c + d`.
     fn pairs_that_are_two(&self, found: &mut Vec<Terms>) {
         for a in 0..self.stands.len() {
             for b in a + 1..self.stands.len() {
@@ -108,7 +108,7 @@ impl Draw {
         }
     }
 
-    /// `a = b + c + d`.
+    /// Finds equations of the form `a = b + c + d`.
     fn triples(&self, found: &mut Vec<Terms>) {
         for (a, &sum) in self.stands.iter().enumerate() {
             for (b, &first) in self.stands.iter().enumerate() {
@@ -120,7 +120,8 @@ impl Draw {
         }
     }
 
-    /// Columns that stand side by side are often the parts of one: `run = a`, `run = a + b`, `run + c = a`, `run + c = a + b`.
+    /// Finds equations with a run of adjacent columns, which are often the parts of a total: `run = a`, `run = a + b`,
+    /// `run + c = a`, `run + c = a + b`.
     fn runs(&self, found: &mut Vec<Terms>) {
         let ones: HashMap<u64, usize, BuildHasherDefault<AsIs>> =
             self.stands.iter().enumerate().map(|(at, &sum)| (sum, at)).collect();
@@ -154,7 +155,7 @@ impl Draw {
         }
     }
 
-    /// Notes a sum down, unless a column stands on both of its sides.
+    /// Adds the equation `left = right` to `found`, unless a column is on both sides or `found` is full.
     fn tell(&self, found: &mut Vec<Terms>, left: &[usize], right: &[usize]) {
         if found.len() >= MOST_A_DRAW || left.iter().any(|column| right.contains(column)) {
             return;
@@ -163,7 +164,7 @@ impl Draw {
         let mut terms = side(left, 1);
         terms.extend(side(right, -1));
         terms.sort_unstable();
-        // Both directions of a relation are one.
+        // Normalise the sign, so that `a = b` and `b = a` are the same equation.
         if terms[0].1 < 0 {
             for (_, sign) in &mut terms {
                 *sign = -*sign;
@@ -173,7 +174,8 @@ impl Draw {
     }
 }
 
-/// The rows of a draw: some anywhere, and some in which a column is not zero that may be nearly everywhere.
+/// Picks the rows of sample number `draw`: some at random, and some with a non-zero cell in a given column, so that
+/// sparse columns are represented.
 fn rows(numbers: &Numbers, draw: u64) -> Vec<usize> {
     let length = u64::try_from(numbers.rows()).unwrap_or(u64::MAX);
     let any = |number: u64| usize::try_from(mix(draw << 16 | number) % length.max(1)).unwrap_or(0);
@@ -190,7 +192,7 @@ fn rows(numbers: &Numbers, draw: u64) -> Vec<usize> {
     rows
 }
 
-/// A number that looks like chance and is the same in every run (`splitmix64`).
+/// A deterministic pseudo-random number for a seed (`splitmix64`).
 fn mix(number: u64) -> u64 {
     let mixed = number.wrapping_add(1).wrapping_mul(0x9e37_79b9_7f4a_7c15);
     let mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -198,7 +200,7 @@ fn mix(number: u64) -> u64 {
     mixed ^ (mixed >> 31)
 }
 
-/// Sums of random numbers are as good as any hash of them.
+/// A cheap hasher for fingerprints, which are random already.
 #[derive(Default)]
 struct AsIs(u64);
 
@@ -214,7 +216,7 @@ impl Hasher for AsIs {
     }
 
     fn write_u64(&mut self, number: u64) {
-        // Tables look at the highest and the lowest bits.
+        // Hash tables use the highest and the lowest bits, so spread the value over both.
         self.0 = number.wrapping_mul(0x9e37_79b9_7f4a_7c15);
     }
 }

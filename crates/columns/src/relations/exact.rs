@@ -1,28 +1,28 @@
-//! Tries a relation on every row, with exact whole numbers.
+//! Verifies a candidate equation on every row, in exact integer arithmetic.
 
 use super::Terms;
 use crate::matrix::{At, MISSING, Matrix};
 
-/// How many of the rows with an exception are named.
+/// How many of the rows that violate an equation are reported.
 const FIRST: usize = 3;
 
-/// How many columns may join a relation that does not hold everywhere.
+/// The most columns that may be added to an equation to explain its exceptions.
 const MOST_JOINED: usize = 4;
 
-/// Columns of numbers.
+/// A view of the numeric columns of a matrix.
 pub(super) struct Numbers<'m> {
     /// The numbers of each column; a blank cell is [`MISSING`].
     columns: Vec<&'m [u64]>,
-    /// For each column its place in the matrix.
+    /// The index of each column in the matrix.
     pub ids: Vec<usize>,
-    /// How many of its cells are neither blank nor zero.
+    /// For each column, the number of cells that are neither blank nor zero.
     pub filled: Vec<u64>,
-    /// Where the rows stand.
+    /// The file and line of each row.
     pub places: &'m [At],
 }
 
 impl<'m> Numbers<'m> {
-    /// The columns of a matrix that hold something other than zeros.
+    /// Selects these columns of a matrix, dropping those with only zeros and blanks.
     pub(super) fn new(matrix: &'m Matrix, columns: &[usize]) -> Self {
         let mut numbers = Self { columns: Vec::new(), ids: Vec::new(), filled: Vec::new(), places: &matrix.places };
         for &id in columns {
@@ -45,18 +45,18 @@ impl<'m> Numbers<'m> {
         self.places.len()
     }
 
-    /// The number of a cell; a blank one adds nothing.
+    /// The value of a cell; 0 if it is blank.
     pub(super) fn at(&self, column: usize, row: usize) -> u64 {
         let number = self.columns[column][row];
         if number == MISSING { 0 } else { number }
     }
 
-    /// The number of a cell, where it is not blank.
+    /// The value of a cell; `None` if it is blank.
     pub(super) fn given(&self, column: usize, row: usize) -> Option<u64> {
         Some(self.columns[column][row]).filter(|number| *number != MISSING)
     }
 
-    /// By how much a sum differs from zero in a row, and whether any of its numbers does.
+    /// The signed sum of the terms in a row (0 if the equation holds), and whether any term is non-zero.
     fn rest(&self, terms: &Terms, row: usize) -> (i128, bool) {
         terms.iter().fold((0, false), |(rest, any), &(column, sign)| {
             let number = self.at(column, row);
@@ -64,7 +64,7 @@ impl<'m> Numbers<'m> {
         })
     }
 
-    /// In how many of these rows some number is not zero, and in how many of those the sum is not.
+    /// Counts the rows in which some term is non-zero, and the rows that violate the equation.
     pub(super) fn tally(&self, terms: &Terms, rows: impl Iterator<Item = usize>) -> (u64, u64) {
         rows.fold((0, 0), |(counted, exceptions), row| {
             let (rest, any) = self.rest(terms, row);
@@ -73,20 +73,20 @@ impl<'m> Numbers<'m> {
     }
 }
 
-/// A sum that is zero in nearly all rows.
+/// An equation between columns that holds in nearly all rows.
 pub(super) struct Held {
-    /// Its columns.
+    /// The columns with their signs; they sum to zero.
     pub terms: Terms,
-    /// The rows in which not all numbers are zero.
+    /// The number of rows in which some term is non-zero.
     pub rows: u64,
-    /// The rows in which the sum is not.
+    /// The number of rows that violate the equation.
     pub exceptions: u64,
-    /// The first of those.
+    /// The indices of the first few violating rows.
     pub first: Vec<usize>,
 }
 
-/// The sum, or the same with the columns that explain its exceptions, where it holds in nearly all rows and would not without any
-/// of its columns.
+/// Tests an equation on all rows, adding columns that explain its exceptions. `None` unless it holds in nearly all rows
+/// and needs every one of its terms.
 pub(super) fn hold(numbers: &Numbers, terms: &Terms) -> Option<Held> {
     let mut terms = terms.clone();
     let mut wrong = exceptions(numbers, &terms)?;
@@ -111,7 +111,7 @@ pub(super) fn hold(numbers: &Numbers, terms: &Terms) -> Option<Held> {
     sums_up.then_some(Held { terms, rows, exceptions, first })
 }
 
-/// The rows in which the sum is not zero, and by how much; nothing where they are more than one in twenty.
+/// The rows that violate an equation, each with its residual; `None` if they are more than one in twenty.
 fn exceptions(numbers: &Numbers, terms: &Terms) -> Option<Vec<(usize, i128)>> {
     let most = numbers.rows() / 20;
     let mut wrong = Vec::new();
@@ -127,7 +127,7 @@ fn exceptions(numbers: &Numbers, terms: &Terms) -> Option<Vec<(usize, i128)>> {
     Some(wrong)
 }
 
-/// The column that leaves the fewest exceptions when it joins, its sign, and how many are left.
+/// The extra column that best repairs an equation: its index, its sign, and the number of exceptions left.
 fn best_to_join(numbers: &Numbers, terms: &Terms, wrong: &[(usize, i128)]) -> Option<(usize, i8, usize)> {
     if wrong.is_empty() {
         return None;

@@ -1,10 +1,11 @@
-//! Which columns of numbers hang together over all rows, or over all but a few: `a = b + c`, `a + b = c + d`, `a ≥ b`.
+//! Finds relations between numeric columns that hold in all rows, or all but a few: `a = b + c`, `a + b = c + d`,
+//! `a ≥ b`.
 //!
-//! A protocol has lines that must add up, so the sums that hold tell what unnamed columns mean. Trying every sum of every few
-//! of a hundred columns over a hundred thousand rows would take days. Instead, a few rows are drawn many times over; with a
-//! random weight for each row drawn, a column becomes one number, sums of columns become sums of numbers, and equal sums are
-//! found by looking them up. What holds in a sample is then tried on every row, with exact whole numbers; only that counts.
-//! Drawing few rows many times finds relations that do not hold everywhere.
+//! The lines of a results protocol must add up, so these equations reveal what unlabelled columns mean. Trying every
+//! small sum of a hundred columns on a hundred thousand rows would take days. Instead, many small samples of rows are
+//! drawn. With a random weight for each sampled row, a column becomes one fingerprint, a sum of columns becomes a sum
+//! of fingerprints, and equal sums are found by hash lookup. Each candidate is then verified on every row in exact
+//! arithmetic; only that counts. Many small samples also find relations that have exceptions.
 
 mod candidates;
 mod exact;
@@ -14,16 +15,16 @@ mod span;
 use self::exact::{Held, Numbers};
 use super::matrix::{At, Matrix};
 
-/// Up to this many columns are compared with each other.
+/// The most columns that are searched for relations.
 pub const COLUMNS_COMPARED: usize = 128;
 
-/// Of fewer rows than this, a sum must be of numbers so large that it hardly holds by chance.
+/// With fewer rows than this, an equation needs numbers so large that it is unlikely to hold by chance.
 const FEW_ROWS: usize = 8;
 
-/// How many relations are told.
+/// The most equations that are reported.
 const MOST_TOLD: usize = 40;
 
-/// How many candidates are tried on every row.
+/// The most candidate equations that are verified on every row.
 const MOST_TRIED: usize = 400;
 
 /// A relation between columns of numbers.
@@ -35,11 +36,11 @@ pub struct Relation {
     pub comparison: Compared,
     /// The positions of the columns on the right.
     pub right: Vec<usize>,
-    /// The rows in which not all of the numbers are zero.
+    /// The number of rows in which some of the columns are non-zero.
     pub rows: u64,
-    /// The rows in which it does not hold.
+    /// The number of rows that violate the relation.
     pub exceptions: u64,
-    /// The first of those: file and line.
+    /// The file and line of the first few violating rows.
     pub first: Vec<(String, u64)>,
 }
 
@@ -52,10 +53,10 @@ pub enum Compared {
     AtLeast,
 }
 
-/// A sum of columns that is zero: each column with its sign, ordered by column.
+/// An equation as signed columns that sum to zero: `(column, ±1)`, sorted by column.
 type Terms = Vec<(usize, i8)>;
 
-/// A relation as it is found: columns by their place in the matrix.
+/// A relation as [`find`] returns it, with columns given by their indices in the matrix.
 pub struct Found {
     /// The columns on the left; their numbers are added up.
     pub left: Vec<usize>,
@@ -63,15 +64,15 @@ pub struct Found {
     pub comparison: Compared,
     /// The columns on the right.
     pub right: Vec<usize>,
-    /// The rows in which not all of the numbers are zero.
+    /// The number of rows in which some of the columns are non-zero.
     pub rows: u64,
-    /// The rows in which it does not hold.
+    /// The number of rows that violate the relation.
     pub exceptions: u64,
-    /// The first of those.
+    /// The locations of the first few violating rows.
     pub first: Vec<At>,
 }
 
-/// The relations between these columns of a matrix.
+/// Finds the equations and inequalities between these columns of a matrix.
 pub fn find(matrix: &Matrix, columns: &[usize]) -> Vec<Found> {
     if matrix.rows() < 2 {
         return Vec::new();
@@ -88,7 +89,7 @@ pub fn find(matrix: &Matrix, columns: &[usize]) -> Vec<Found> {
     .collect()
 }
 
-/// The sums that hold, the simplest first; none follows from those before it.
+/// The equations that hold, those with the fewest terms first, without any that follow from earlier ones.
 fn sums(numbers: &Numbers) -> Vec<Held> {
     let mut accepted: Vec<Held> = Vec::new();
     let mut span = span::Span::default();
@@ -115,21 +116,21 @@ fn sums(numbers: &Numbers) -> Vec<Held> {
     accepted
 }
 
-/// Whether a sum that holds in few rows would hardly do so by chance: the numbers have more binary digits together than there are ways to choose
-/// columns.
+/// Whether an equation over few rows is unlikely to be a coincidence: it has no exception, and its numbers have more
+/// bits in total than it takes to choose the columns.
 fn is_telling(numbers: &Numbers, held: &Held) -> bool {
     let largest = |row| held.terms.iter().map(|(column, _)| numbers.at(*column, row)).max().unwrap_or(0);
     let digits: u32 = (0..numbers.rows()).filter_map(|row| largest(row).checked_ilog2()).sum();
     held.exceptions == 0 && digits as usize >= 2 * numbers.len() + 8
 }
 
-/// Whether most of a relation is another one that holds in more rows: the rest of it is chance.
+/// Whether an equation shares most of its terms with `other` but has more exceptions, so its other terms are noise.
 fn is_the_same_but_worse(held: &Held, other: &Held) -> bool {
     let shared = |sign: i8| held.terms.iter().filter(|(at, s)| other.terms.contains(&(*at, s * sign))).count();
     held.exceptions > other.exceptions && shared(1).max(shared(-1)) * 3 >= held.terms.len() * 2
 }
 
-/// The relation with the fewer columns on the left; of equals, the larger total.
+/// Converts an equation to a [`Found`], with the side that has fewer columns on the left.
 fn equal(numbers: &Numbers, held: &Held) -> Found {
     let side = |sign: i8| held.terms.iter().filter(|(_, s)| *s == sign).map(|(at, _)| *at).collect::<Vec<_>>();
     let (plus, minus) = (side(1), side(-1));
@@ -164,14 +165,14 @@ mod tests {
         equal.map(|found| (found.left, found.right, found.exceptions)).collect()
     }
 
-    /// Numbers that look like those of stations, the same in every run.
+    /// A deterministic pseudo-random vote count for a cell.
     fn noise(row: u64, column: u64) -> u64 {
         let mixed = (row * 64 + column + 1).wrapping_mul(0x9e37_79b9_7f4a_7c15);
         let mixed = (mixed ^ (mixed >> 31)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
         (mixed ^ (mixed >> 29)) % 997
     }
 
-    /// Protocols: on list, received, issued, unused, in boxes, invalid, valid, four parties.
+    /// Generates station protocols with the columns: on list, received, in boxes, unused, invalid, valid, four parties.
     fn protocols(stations: u64) -> Vec<Vec<u64>> {
         (0..stations)
             .map(|row| {

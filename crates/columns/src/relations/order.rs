@@ -1,19 +1,19 @@
-//! Columns of which one is never, or hardly ever, smaller than the other.
+//! Finds inequalities `a ≥ b` between columns that hold in all or nearly all rows.
 
 use super::exact::{Held, Numbers};
 use super::{Compared, Found};
 
-/// How many are told.
+/// The most inequalities that are reported.
 const MOST_TOLD: usize = 12;
 
-/// How many rows are looked at before all of them are.
+/// The approximate number of rows on which a pair is screened before it is tested on all rows.
 const TRIED_ON: usize = 512;
 
-/// How many of the rows with an exception are named.
+/// How many of the rows that violate an inequality are reported.
 const FIRST: usize = 3;
 
-/// The pairs of columns `a ≥ b` that hold in all but one of a hundred rows, the closest first. What follows from a sum or from two
-/// other pairs is left out, and so is a column that is zero in most rows: nothing is smaller than that.
+/// Finds the inequalities `a ≥ b` that hold in 99 % of rows, the tightest first. Omits those implied by an equation or
+/// by two other inequalities, and mostly zero columns, which are trivially the smaller.
 pub(super) fn find(numbers: &Numbers, sums: &[Held]) -> Vec<Found> {
     let rows = u64::try_from(numbers.rows()).unwrap_or(u64::MAX);
     let columns: Vec<usize> = (0..numbers.len()).filter(|&column| numbers.filled[column] * 2 > rows).collect();
@@ -31,7 +31,7 @@ pub(super) fn find(numbers: &Numbers, sums: &[Held]) -> Vec<Found> {
             }
         }
     }
-    // The closer the smaller one comes to the larger one, the less it is so by chance.
+    // The closer the two totals, the less likely the inequality is a coincidence.
     let closeness = |(a, b): (usize, usize)| totals[b] * 1_000_000 / totals[a].max(1);
     pairs.sort_by(|&one, &other| closeness(other).cmp(&closeness(one)).then_with(|| one.cmp(&other)));
     let told = pairs.into_iter().filter_map(|(a, b)| {
@@ -49,7 +49,7 @@ pub(super) fn find(numbers: &Numbers, sums: &[Held]) -> Vec<Found> {
     told.take(MOST_TOLD).collect()
 }
 
-/// The rows, of every `step`th, in which `a` is smaller than `b`; nothing where they are more than one in a hundred.
+/// Tests every `step`th row and returns those in which column `a` is less than `b`; `None` if they exceed 1 %.
 fn exceptions(numbers: &Numbers, a: usize, b: usize, step: usize) -> Option<Vec<usize>> {
     let most = numbers.rows() / step / 100;
     let mut wrong = Vec::new();
@@ -66,7 +66,7 @@ fn exceptions(numbers: &Numbers, a: usize, b: usize, step: usize) -> Option<Vec<
     Some(wrong)
 }
 
-/// Whether `a = b + …` holds: then `a ≥ b` says nothing new.
+/// Whether the equation has the form `a = b + …`, which implies `a ≥ b`.
 fn follows(sum: &Held, a: usize, b: usize) -> bool {
     let sign = |column: usize| sum.terms.iter().find(|(other, _)| *other == column).map(|(_, sign)| *sign);
     let alone = |sign: i8| sum.terms.iter().filter(|(_, other)| *other == sign).count() == 1;

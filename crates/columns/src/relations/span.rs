@@ -1,27 +1,28 @@
-//! What follows from relations that are known already.
+//! Detects equations that follow from known ones, by Gaussian elimination.
 //!
-//! Relations are vectors, and what follows from some of them is what they span. The arithmetic is modulo a prime larger than any
-//! number that can come up by chance; a relation wrongly held to follow would only not be told.
+//! Equations are vectors, and their consequences are their linear span. The arithmetic is modulo a prime too large to
+//! come up by chance; at worst, an equation wrongly taken to follow would go unreported.
 
 use super::Terms;
 
 /// The prime 2^61 - 1.
 const PRIME: u64 = (1 << 61) - 1;
 
-/// Everything that follows from some relations.
+/// The linear span of a set of equations: everything that follows from them.
 #[derive(Default)]
 pub(super) struct Span {
-    /// Vectors with the column of their first number, which is one; no other has a number there.
+    /// The basis in reduced row echelon form: each sparse vector with its pivot column, where it is 1 and all others
+    /// are 0.
     rows: Vec<(usize, Vec<(usize, u64)>)>,
 }
 
 impl Span {
-    /// Whether a relation follows.
+    /// Whether an equation follows from those added so far.
     pub(super) fn holds(&self, terms: &Terms) -> bool {
         self.reduce(terms).is_empty()
     }
 
-    /// Takes a relation in.
+    /// Adds an equation to the basis, unless it follows already.
     pub(super) fn add(&mut self, terms: &Terms) {
         let mut reduced = self.reduce(terms);
         let Some(&(lead, first)) = reduced.first() else { return };

@@ -1,9 +1,10 @@
-//! How texts are written before they are compared.
+//! Normalises texts for comparison.
 
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
 
-/// The words of a text: letters and digits alone, without case and accents. `DivisionNm`, `MPVotes` and `QT_VOTOS` are two words each.
+/// Normalises a text for vocabulary lookup: lower-case words of letters and digits, without accents, separated by
+/// single spaces. `DivisionNm`, `MPVotes` and `QT_VOTOS` are two words each.
 pub fn norm(text: &str) -> String {
     let mut words = String::with_capacity(text.len());
     let mut before = ' ';
@@ -11,7 +12,7 @@ pub fn norm(text: &str) -> String {
     while let Some(letter) = letters.next() {
         let owner = matches!(letter, '\'' | '’') && before.is_ascii_lowercase() && letters.peek() == Some(&'s');
         if owner {
-            // `Candidate's name` speaks of a candidate.
+            // Drop the possessive in `Candidate's name`.
             let mut after = letters.clone();
             after.next();
             if after.peek().is_none_or(|next| !next.is_alphanumeric()) {
@@ -58,7 +59,8 @@ fn space(words: &mut String) {
     }
 }
 
-/// What tells one name from another: `CLERK`, `Clerk.` and `Ｃｌｅｒｋ` are one.
+/// The key for comparing names, which ignores case, width and punctuation but keeps accents: `CLERK`, `Clerk.` and
+/// `Ｃｌｅｒｋ` have the same key.
 pub fn key(text: &str) -> String {
     if text.bytes().all(|byte| byte.is_ascii_digit()) {
         return text.to_owned();

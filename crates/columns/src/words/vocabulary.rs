@@ -1,4 +1,4 @@
-//! `words.txt` in memory.
+//! Loads the vocabulary of `words.txt` into lookup tables.
 
 use std::sync::LazyLock;
 
@@ -8,7 +8,8 @@ use super::{Account, Header, norm};
 
 macro_rules! meanings {
     ($($name:ident)*) => {
-        /// A meaning that is neither a [`Header`] nor an [`Account`]. `words.txt` explains each above its texts.
+        /// A vocabulary category other than a [`Header`] or an [`Account`]. `words.txt` explains each above its
+        /// entries.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum Word {
             $(#[doc = concat!("The texts listed as ", stringify!($name), ".")] $name),*
@@ -26,34 +27,34 @@ meanings! {
 }
 
 impl Word {
-    /// Whether a text that went through [`norm`] has this meaning.
+    /// Whether a text that is already normalised with [`norm`] is in this category.
     pub fn has(self, said: &str) -> bool {
         WORDS.sets[self as usize].contains(said)
     }
 
-    /// Whether a whole text has it.
+    /// Whether a whole text, once normalised, is in this category.
     pub fn is(self, text: &str) -> bool {
         self.has(&norm(text))
     }
 
-    /// Whether a whole header has it, words such as `name` and `number` aside.
+    /// Whether a whole header is in this category, ignoring generic words such as `name` and `number`.
     pub fn heads(self, header: &str) -> bool {
         let said = norm(header);
         self.has(&said) || self.has(&WORDS.bare(&said))
     }
 
-    /// Whether any word of a text has it.
+    /// Whether any single word of a text is in this category.
     pub fn is_in(self, text: &str) -> bool {
         norm(text).split(' ').any(|word| self.has(word))
     }
 
-    /// Whether the first words of a text have it.
+    /// Whether a text begins with a word or phrase of this category.
     pub fn begins(self, text: &str) -> bool {
         let said = norm(text);
         self.has(&said) || said.match_indices(' ').any(|(at, _)| self.has(&said[..at]))
     }
 
-    /// All texts that have it.
+    /// All entries of this category.
     pub(super) fn all(self) -> impl Iterator<Item = &'static str> {
         WORDS.sets[self as usize].iter().map(String::as_str)
     }
@@ -62,10 +63,10 @@ impl Word {
 #[derive(Default)]
 pub(super) struct Words {
     pub headers: FxHashMap<String, Header>,
-    /// Those of the headers that are none above figures.
+    /// The keys of `headers` that may be a party's name instead when they stand above numbers.
     pub names: FxHashSet<String>,
     pub accounts: FxHashMap<String, Account>,
-    /// One for each [`Word`].
+    /// The entries of each [`Word`] category, indexed by its discriminant.
     sets: Vec<FxHashSet<String>>,
 }
 
@@ -75,13 +76,13 @@ pub(super) static WORDS: LazyLock<Words> = LazyLock::new(|| {
     for (said, texts) in lines.filter_map(|line| line.split_once(": ")) {
         words.add(said.split(' ').next().unwrap_or_default(), texts);
     }
-    // `Other names` are a person's, and `Other` are other people.
+    // Ambiguous words are not headers: `Other names` are a candidate's, but `Other` means other candidates.
     words.headers.retain(|word, _| !words.sets[Word::Unclear as usize].contains(word));
     words
 });
 
 impl Words {
-    /// These words without those that only say what kind of value it is.
+    /// Drops generic words such as `name` and `number` from a normalised text, unless nothing would remain.
     pub fn bare(&self, said: &str) -> String {
         let rest: Vec<&str> = said.split(' ').filter(|word| !self.sets[Word::Kind as usize].contains(*word)).collect();
         if rest.is_empty() { said.to_owned() } else { rest.join(" ") }
@@ -112,9 +113,10 @@ impl Words {
         let set = MEANINGS.iter().position(|name| name.eq_ignore_ascii_case(meaning));
         debug_assert!(header.is_some() || account.is_some() || set.is_some(), "`{meaning}` is no meaning");
         for text in texts.split(", ") {
-            // Signs stand for nothing, too.
+            // Placeholders may be punctuation, which normalisation would remove.
             let said = if meaning == "nothing" { text.to_owned() } else { norm(text) };
-            // Words of `kind` stand first in the file. What is left without them may mean something else by itself.
+            // Also register the entry without its generic words (which `words.txt` lists first), unless that form
+            // already has a meaning.
             let bare = Some(self.bare(&said))
                 .filter(|bare| *bare != said && !self.headers.contains_key(bare) && !self.accounts.contains_key(bare));
             for key in bare.into_iter().chain([said]) {

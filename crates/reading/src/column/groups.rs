@@ -1,4 +1,4 @@
-//! Rows that have the same names in some columns.
+//! Groups rows by their values in some columns, like SQL's `GROUP BY`.
 
 use std::cmp::Reverse;
 use std::sync::Arc;
@@ -10,32 +10,32 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use super::Column;
 use crate::{ROWS, index};
 
-/// Which rows have the same name: a number for each row, counted from 0 in the order of their first rows.
+/// A partition of rows into groups, numbered from 0 in order of their first rows.
 #[derive(Clone, Debug, Default)]
 pub struct Groups {
-    /// The group of each row. Groups that are the same share it.
+    /// The group number of each row. Clones share the vector.
     pub of: Arc<Vec<u32>>,
     /// The first row of each group.
     pub first: Vec<u32>,
 }
 
 impl Groups {
-    /// All rows together.
+    /// A single group that contains all rows.
     pub fn one(rows: usize) -> Self {
         Self { of: vec![0; rows].into(), first: if rows > 0 { vec![0] } else { Vec::new() } }
     }
 
-    /// Rows that have the same names in all these columns.
+    /// Groups the first `rows` rows by their names in all of these columns.
     pub fn by(columns: &[&Column], rows: usize) -> Self {
         let mut columns: Vec<&Column> = columns.iter().copied().filter(|column| column.filled > 0).collect();
-        // The others often follow from the one with most names.
+        // Start with the column that has the most distinct names: it often determines the others.
         columns.sort_by_key(|column| Reverse(column.distinct));
         let [finest, others @ ..] = &columns[..] else { return Self::one(rows) };
         let groups = Self::listed(rows, finest.texts.len(), |row| finest.name_code(row));
         others.iter().fold(groups, |groups, column| groups.and(column))
     }
 
-    /// Rows of one group that have the same name in this column, too.
+    /// Subdivides the groups by the names in another column.
     #[must_use]
     pub fn and(&self, column: &Column) -> Self {
         if column.filled == 0 {
@@ -44,7 +44,7 @@ impl Groups {
         self.numbered(column.texts.len(), |row| column.name_code(row))
     }
 
-    /// Rows of one group that are in one group of the others, too.
+    /// Intersects two groupings: rows stay together only if they share a group in both.
     #[must_use]
     pub fn with(&self, other: &Self) -> Self {
         let (fine, coarse) = if self.count() < other.count() { (other, self) } else { (self, other) };
@@ -56,7 +56,7 @@ impl Groups {
         self.numbered(values, value)
     }
 
-    /// Rows of one group that have the same value, too, which is less than `values`.
+    /// Subdivides the groups by a key for each row, which must be less than `values`.
     fn numbered(&self, values: usize, value: impl Fn(usize) -> u32 + Sync) -> Self {
         let rows = self.of.len();
         if self.count() == rows || !self.rows().any(|row| self.differs(row, &value)) {
@@ -84,7 +84,7 @@ impl Groups {
         Self { of, first }
     }
 
-    /// Rows that have the same value, of so few `values` that each has a place in a list.
+    /// Groups rows by a key less than `values`, using a dense lookup table of that size.
     fn listed(rows: usize, values: usize, value: impl Fn(usize) -> u32 + Sync) -> Self {
         let mut of: Vec<u32> = (0..rows).into_par_iter().with_min_len(ROWS).map(&value).collect();
         let (mut numbers, mut first) = (vec![u32::MAX; values], Vec::new());
@@ -103,12 +103,12 @@ impl Groups {
         (0..self.of.len()).into_par_iter().with_min_len(ROWS)
     }
 
-    /// Whether a row has another value than the first one of its group.
+    /// Whether a row's value differs from that of the first row of its group.
     fn differs(&self, row: usize, value: impl Fn(usize) -> u32) -> bool {
         value(row) != value(self.first[self.of[row] as usize] as usize)
     }
 
-    /// For each group, whether it has rows with different values.
+    /// For each group, whether `value` differs between its rows.
     pub fn several(&self, value: impl Fn(usize) -> u32 + Sync) -> Vec<bool> {
         let several: Vec<AtomicBool> = self.first.iter().map(|_| AtomicBool::new(false)).collect();
         self.rows().for_each(|row| {
@@ -120,23 +120,23 @@ impl Groups {
         several.into_iter().map(AtomicBool::into_inner).collect()
     }
 
-    /// Whether the rows of most groups follow each other.
+    /// Whether the rows of most groups are contiguous.
     pub fn are_sorted(&self) -> bool {
         2 * self.of.chunk_by(|one, next| one == next).count() < 3 * self.count()
     }
 
-    /// How many groups there are.
+    /// The number of groups.
     pub fn count(&self) -> usize {
         self.first.len()
     }
 
-    /// Whether the name in a column follows from the group, so that it tells nothing new.
+    /// Whether the group determines the name in a column (a functional dependency), within a tolerance.
     #[doc(hidden)]
     pub fn determines(&self, column: &Column, tolerance: crate::tolerance::Tolerance) -> bool {
         self.has_pairs(column, tolerance as usize)
     }
 
-    /// Whether the groups and the names in a column make at most `percent` pairs for a hundred groups.
+    /// Whether there are at most `percent` distinct (group, name) pairs per hundred groups.
     #[deprecated = "use `determines`"]
     pub fn tell(&self, column: &Column, percent: usize) -> bool {
         self.has_pairs(column, percent)
@@ -164,21 +164,22 @@ impl Groups {
     }
 }
 
-/// Numbers for pairs of a group and a value. Those of each group are a list, for most groups have few; the others are in the map.
+/// Assigns consecutive numbers to (group, value) pairs. Most groups have few values, so each has a short linked list;
+/// further pairs go to a hash map.
 #[derive(Default)]
 struct Pairs {
-    /// For each group its last pair.
+    /// For each group, the number of its latest pair: the head of its list.
     last: Vec<u32>,
-    /// For each pair its value and the pair of the same group before it.
+    /// For each pair, its value and the number of the previous pair of its group.
     listed: Vec<(u32, u32)>,
     others: FxHashMap<u64, u32>,
 }
 
-/// So many pairs of a group are looked through.
+/// The longest list that is searched before falling back to the hash map.
 const LISTED: usize = 16;
 
 impl Pairs {
-    /// The number of a pair, which is the `next` one where it has not come yet.
+    /// Returns the number of a pair, assigning `next` if the pair is new.
     fn number(&mut self, group: u32, value: u32, next: u32) -> u32 {
         let mut at = self.last[group as usize];
         for _ in 0..LISTED {
@@ -193,7 +194,7 @@ impl Pairs {
         }
         let number = *self.others.entry(u64::from(group) << 32 | u64::from(value)).or_insert(next);
         if number == next {
-            // Every number has its place, and this one is never the last of its group.
+            // Keep `listed` indexed by pair number; this entry is never linked into a list.
             self.listed.push((value, u32::MAX));
         }
         number

@@ -1,18 +1,18 @@
-//! How numbers and days are written.
+//! Parses numbers and dates in the formats that publishers use.
 
-/// How a cell is written.
+/// The numeric format of a cell.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Written {
-    /// A whole number that no other reading has.
+    /// An unambiguous whole number.
     Whole(u64),
-    /// `1.234`: thousands in one country, a fraction in another.
+    /// `1.234`, which is 1234 in some countries and a decimal in others.
     Dotted(u64),
-    /// A number that counts nothing.
+    /// A number that cannot be a count: a fraction, a percentage, a negative or a rounded number.
     Broken,
     Text,
 }
 
-/// What a text looks like where a number is expected.
+/// Parses a cell as a number, allowing thousands separators, non-Latin digits and scientific notation.
 pub(super) fn written(text: &str) -> Written {
     let full_width: String;
     let text = if text.is_ascii() {
@@ -57,7 +57,7 @@ pub(super) fn written(text: &str) -> Written {
     {
         return with_power(number, power).map_or(Written::Text, Written::Whole);
     }
-    // Spreadsheets leave out digits so: `1.34E+05`. `1.34E+02` has them all.
+    // Spreadsheets round to `1.34E+05`, which has lost digits. `1.34E+02` is exact and was handled above.
     let short = text.split_once("E+").or_else(|| text.split_once("E-"));
     if short
         .is_some_and(|(digit, power)| digits(power).is_some() && (fraction(digit).is_some() || digits(digit).is_some()))
@@ -70,10 +70,11 @@ pub(super) fn written(text: &str) -> Written {
     }
 }
 
-/// The zeros of full width, and of Arabic, Persian, Devanagari, Bengali, Thai, Burmese and Khmer. The other digits follow each.
+/// The digit zero in full-width, Arabic, Persian, Devanagari, Bengali, Thai, Burmese and Khmer script. The other nine
+/// digits follow each in Unicode.
 const ZEROS: [char; 8] = ['０', '\u{660}', '\u{6f0}', '०', '০', '๐', '၀', '០'];
 
-/// Digits of any width and script are digits, and blanks of any width are blanks.
+/// Maps a digit, space, thousands separator or minus sign of any script or width to its ASCII form.
 fn plain_digit(letter: char) -> char {
     let digit = |zero: char| char::from_digit(u32::from(letter).checked_sub(zero.into())?, 10);
     match letter {
@@ -85,7 +86,7 @@ fn plain_digit(letter: char) -> char {
     }
 }
 
-/// No figure of votes is larger.
+/// The largest number that is accepted as a count.
 const LARGEST: u64 = 1 << 54;
 
 fn digits(text: &str) -> Option<u64> {
@@ -93,7 +94,7 @@ fn digits(text: &str) -> Option<u64> {
     number.flatten().filter(|number| *number <= LARGEST)
 }
 
-/// A number whose thousands stand apart.
+/// Parses a number whose groups of three digits are separated by one of `marks`.
 fn groups(text: &str, marks: &[char]) -> Option<u64> {
     let mut parts = text.split(marks);
     let first = parts.next().filter(|first| (1..=3).contains(&first.len()))?;
@@ -106,7 +107,7 @@ fn groups(text: &str, marks: &[char]) -> Option<u64> {
     more.then_some(number)
 }
 
-/// A number as it is written in India: `1,41,99,375`.
+/// Parses a number with Indian digit grouping: `1,41,99,375`.
 fn lakhs(text: &str) -> Option<u64> {
     let parts: Vec<&str> = text.split(',').collect();
     let [first, pairs @ .., last] = &parts[..] else { return None };
@@ -114,7 +115,7 @@ fn lakhs(text: &str) -> Option<u64> {
     digits(&parts.concat()).filter(|_| fits)
 }
 
-/// The whole number that a program wrote with all its digits: `1.1289335E7`.
+/// Parses scientific notation, given mantissa and exponent, if the value is a whole number: `1.1289335E7`.
 fn with_power(number: &str, power: &str) -> Option<u64> {
     let (whole, behind) = number.split_once('.').unwrap_or((number, ""));
     let power: usize = power.parse().ok().filter(|_| power.bytes().all(|byte| byte.is_ascii_digit()))?;
@@ -122,14 +123,15 @@ fn with_power(number: &str, power: &str) -> Option<u64> {
     (behind.len() <= power && power < 16).then(|| digits(&format!("{whole}{behind:0<power$}"))).flatten()
 }
 
-/// What stands before and behind the mark of a fraction.
+/// Splits a decimal into the digits before and after its decimal point or comma.
 fn fraction(text: &str) -> Option<(&str, &str)> {
     let (whole, behind) = text.split_once(['.', ','])?;
     let is_digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());
     (is_digits(whole) && !behind.is_empty() && is_digits(behind)).then_some((whole, behind))
 }
 
-/// The whole number that went through a spreadsheet: `12.0`, `640743.0000000001`, `640742.9999999999`.
+/// Rounds a decimal that is a whole number but for floating-point noise: `12.0`, `640743.0000000001`,
+/// `640742.9999999999`.
 fn near_whole(whole: &str, behind: &str) -> Option<u64> {
     let number = digits(whole)?;
     let zeros = behind.bytes().all(|byte| byte == b'0');
@@ -139,14 +141,14 @@ fn near_whole(whole: &str, behind: &str) -> Option<u64> {
     (behind.len() > 5 && behind.starts_with("99999")).then(|| number.checked_add(1)).flatten()
 }
 
-/// Whether a text holds a year, and no other number, such as `Year_2016`.
+/// Whether a text contains a year and no other kind of number: `Year_2016`.
 pub(super) fn holds_year(text: &str) -> bool {
     let mut numbers =
         text.split(|letter: char| !letter.is_ascii_digit()).filter(|digits| !digits.is_empty()).peekable();
     numbers.peek().is_some() && numbers.all(|digits| digits.len() == 4 && digits.starts_with(['1', '2']))
 }
 
-/// Whether a text is a year or a day, with or without an hour.
+/// Whether a text is a year or a date, with or without a time.
 pub(super) fn is_time(text: &str) -> bool {
     let day = text.split(' ').next().unwrap_or_default().split('T').next().unwrap_or_default();
     let parts: Vec<&str> = day.split(['-', '/', '.']).collect();

@@ -1,4 +1,4 @@
-//! A ballot a row: no column counts anything, and choices repeat.
+//! The layout with one row per ballot: no column holds counts, and the choices repeat.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,11 +13,11 @@ use crate::table::Table;
 use crate::tolerance::{ALL_BUT_SLIPS, FEW, HALF, NEARLY_ALL, THREE_QUARTERS, ratio};
 use crate::words::{self, Account, Header};
 
-/// Readings in which each row is a ballot, and one column says what was chosen.
+/// Proposes readings in which each row is a ballot and one column holds the choice made.
 pub fn ballot_a_row<'t>(table: &'t Table) -> Vec<Proposal<'t>> {
     let rows = table.rows();
     let unknown = |column: &Column| column.header.is_none() && !column.coded();
-    // A text that is headed as a vote is one, whatever numbers stand beside it.
+    // A text column headed `vote` holds the choices, whatever unknown numeric columns there are.
     let votes = table.columns.iter().any(|column| column.kind == Kind::Text && column.header == Some(Header::Votes));
     let counts = |column: &Column| match column.kind {
         Kind::Figure => {
@@ -27,11 +27,11 @@ pub fn ballot_a_row<'t>(table: &'t Table) -> Vec<Proposal<'t>> {
                     && column.distinct > 20
                     && !column.coded())
         }
-        // Votes may be written as no count can be read: `1.3E+03`.
+        // Vote counts may be rounded beyond use: `1.3E+03`.
         Kind::Share => column.header == Some(Header::Votes),
         _ => false,
     };
-    // Ballots have no names: what differs in every row lists people or places.
+    // Ballots are anonymous: a text column that is unique per row lists people or places.
     let lists = |column: &Column| {
         column.kind == Kind::Text
             && unknown(column)
@@ -53,7 +53,7 @@ pub fn ballot_a_row<'t>(table: &'t Table) -> Vec<Proposal<'t>> {
         };
         column.name.ends_with('?') && column.distinct < 6 && ratio(answers(), column.filled) > NEARLY_ALL
     };
-    // Several questions are several contests, and a survey has more columns.
+    // A question column counts only if it is the only one: several are several contests, and a survey has more columns.
     let only = texts.iter().filter(|column| column.header.is_none()).count() == 1 && table.columns.len() < 5;
     let is_named = |column: &&Column| is(column, &[Header::Choice, Header::Votes]) || (only && is_question(column));
     let named: Vec<&Column> = texts.iter().copied().filter(is_named).collect();
@@ -84,10 +84,11 @@ pub fn ballot_a_row<'t>(table: &'t Table) -> Vec<Proposal<'t>> {
     found
 }
 
-/// So many ballots show whether they are ranked.
+/// The number of rows sampled to detect ranked ballots; also the most distinct cells checked for several names.
 const LOOKED_AT: usize = 2000;
 
-/// The columns of a first, second and third preference: they hold the same names, and hardly a row names anybody twice.
+/// Finds the preference columns of ranked ballots: three or more consecutive text columns with the same names, where
+/// hardly any row repeats a name. Empty if there are none.
 fn ranked<'t>(table: &Table, texts: &[&'t Column]) -> Vec<&'t Column> {
     let rows = table.rows().min(LOOKED_AT);
     let names = |column: &Column| -> BTreeSet<String> {
@@ -112,7 +113,8 @@ fn ranked<'t>(table: &Table, texts: &[&'t Column]) -> Vec<&'t Column> {
     Vec::new()
 }
 
-/// The names in each cell that holds several: most of them stand in other cells as well. A cell with one name has none here.
+/// Splits each cell that lists several names (at `|` or `;`), if at least half of them occur in other cells too. Any
+/// other cell gives an empty list.
 fn several(cells: &[Name]) -> Vec<Vec<String>> {
     let parts = |cell: &Name| cell.text.split(['|', ';']).map(|name| name.trim().to_owned()).collect::<Vec<_>>();
     let all: Vec<Vec<String>> = cells.iter().map(parts).collect();
@@ -122,7 +124,8 @@ fn several(cells: &[Name]) -> Vec<Vec<String>> {
     all.iter().map(|names| if all.len() < LOOKED_AT && holds(names) { names.clone() } else { Vec::new() }).collect()
 }
 
-/// Where many ballots name several, a voter has several votes and each name counts. Otherwise, and in one rank, they are a vote for neither.
+/// Handles ballots that name several choices. If they are common, each name counts as a vote and a note is returned; if
+/// they are rare, or the ballots are `ranked`, they are invalid overvotes.
 fn take_apart(facts: &mut Facts, ranked: bool) -> Option<Message> {
     let Facts { list, choices, .. } = facts;
     let several = several(choices);
@@ -152,7 +155,7 @@ fn take_apart(facts: &mut Facts, ranked: bool) -> Option<Message> {
     Some(say!("{ballots} {ballots|ballot names|ballots name} several choices, and each name counts as a vote"))
 }
 
-/// What is said where a few ballots differ from an earlier one in their choice at most.
+/// A note if a few ballots duplicate an earlier one's number and every other column, apart from the choice.
 fn numbers_again(table: &Table, choice: &Column) -> Option<Message> {
     let rows = table.rows();
     table.columns.iter().find(|column| column.header == Some(Header::Ballot) && column.filled == rows)?;
@@ -181,7 +184,7 @@ fn ballots<'t>(
         let (contest, choice) = (contests.of[row], choices.of[row]);
         list.push(Fact { row: number, place: number, contest, choice, part: 0, figure: 1 });
     }
-    // Ballots repeat each other or answer a question, or it's a list of names.
+    // Without ballot numbers or yes/no answers, choices must repeat; otherwise this is a list of names.
     let numbered = table.columns.iter().any(|column| column.header == Some(Header::Ballot));
     let answers = column.header == Some(Header::Votes) && (0..rows).all(|row| words::is_answer(column.text(row)));
     if !numbered && !answers && 2 * list.len() < 3 * choices.with(&contests).count() {
@@ -203,7 +206,7 @@ fn ballots<'t>(
     let roles = Roles { choices: vec![column.at], contests: positions(headed), ..Roles::default() };
     let mut proposal = Proposal::new(proof, Votes::Ballots, says, roles, Gathered { facts, aside, missing: (0, None) });
     proposal.judged.notes.extend(several.into_iter().chain(numbers_again(table, column)));
-    // Candidates are named in lists of donations and posts, too. A ballot says little but where it was cast.
+    // Lists of donations or posts name candidates too, but ballots have few other descriptive columns.
     let is_other = |other: &&Column| {
         other.at != column.at
             && matches!(other.kind, Kind::Text | Kind::Share)

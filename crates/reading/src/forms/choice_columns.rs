@@ -1,4 +1,5 @@
-//! Which columns of figures may be choices together: those that make a stated sum, or all that no whole header calls something else.
+//! Finds the choice columns of a wide table: those that add up to a stated total, or else all numeric columns that no
+//! header marks as something else.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,10 +12,11 @@ use crate::sums::{self, Sum};
 use crate::tolerance::{A_LITTLE_MORE, ALL_BUT_SLIPS, HALF, NEGLIGIBLE, RARE, THIRD, TRACE, ratio};
 use crate::words::{self, Account, Header, Word};
 
-/// So many rows, and so many columns to begin with, are tried for a sum that is not exact.
+/// The number of rows sampled, and of starting columns tried, by the heuristics for unlabelled totals.
 const TRIED: usize = 100;
 
-/// What a column of figures is, as far as its header or its numbers say it.
+/// The role of a numeric column as far as its header or values show: an account line, a code, or `Open` (it may be a
+/// choice).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Is {
     Account(Account),
@@ -23,43 +25,43 @@ pub(super) enum Is {
 }
 
 impl Is {
-    /// What it says of ballots that stand for nobody.
+    /// The account line that the column holds, if any.
     pub(super) fn account(self) -> Option<Account> {
         if let Self::Account(account) = self { Some(account) } else { None }
     }
 }
 
-/// Columns that are the choices of one contest.
+/// The choice columns of one contest, with its title.
 #[derive(Clone)]
 pub(super) struct Group<'t> {
     pub(super) title: String,
     pub(super) columns: Vec<&'t Column>,
 }
 
-/// Columns that may be choices together.
+/// One hypothesis about which columns are the choices, grouped by contest.
 pub(super) struct Side<'t> {
     pub(super) proof: Proof,
     pub(super) groups: Vec<Group<'t>>,
-    /// Whether words or a larger sum say that ballots are added up, and not men and women.
+    /// Whether headers or a larger total confirm that the columns add up ballots and not, say, men and women.
     pub(super) known: bool,
-    /// Another column that may be a choice, where no header says what they add up to.
+    /// The header of an excluded column that may be a choice too, when no header identifies the total.
     pub(super) spare: Option<String>,
 }
 
-/// Columns that make a stated sum together.
+/// A run of columns that add up to a total column.
 struct Found {
-    /// Whether that is the valid ballots.
+    /// Whether the total is the valid ballots.
     valid: bool,
-    /// The larger sums that it's a part of.
+    /// The indices of the larger totals that this total is a part of.
     above: Vec<usize>,
     size: u128,
     total: usize,
     members: Vec<usize>,
-    /// Whether words say that ballots are added up.
+    /// Whether headers confirm that the total counts ballots or votes.
     said: bool,
 }
 
-/// The columns of figures with the sums among them.
+/// The numeric columns of a table, with their roles, their totals and the sums found among them.
 struct Figures<'t, 'c> {
     columns: &'c [&'t Column],
     kinds: &'c [Is],
@@ -67,17 +69,17 @@ struct Figures<'t, 'c> {
     sizes: Vec<u128>,
 }
 
-/// The columns that may be choices. What they add up to finds them; without a stated sum they are the figures that no whole header calls an
-/// account or a code.
+/// Proposes sets of choice columns, the likeliest first: those that add up to a total column or, without one, all that
+/// are neither account lines nor codes.
 pub(super) fn sides<'t>(columns: &[&'t Column], kinds: &[Is]) -> Vec<Side<'t>> {
     let mut sums = sums::of_columns(columns);
-    // The first has as many votes as the second and the margin.
+    // Ignore "winner = runner-up + margin", which is no total.
     sums.retain(|sum| {
         !(sum.last == sum.first + 1
             && kinds[sum.total] == Is::Open
             && sum.parts().any(|part| kinds[part] == Is::Account(Account::Other)))
     });
-    // `SPD` beside `SPD list` and `SPD people`: the sum counts, and its parts say no more.
+    // With `SPD` = `SPD list` + `SPD people`, keep the sum and drop its parts.
     let begins = |part: usize, sum: &Sum| {
         let (part, total) = (words::norm(&columns[part].name), words::norm(&columns[sum.total].name));
         kinds[sum.total] == Is::Open && part.strip_prefix(total.as_str()).is_some_and(|rest| rest.starts_with(' '))
@@ -93,7 +95,7 @@ pub(super) fn sides<'t>(columns: &[&'t Column], kinds: &[Is]) -> Vec<Side<'t>> {
     let figures = Figures { columns, kinds, sums, sizes: columns.iter().map(|column| column.whole()).collect() };
     let found = figures.summed();
     let Some(first) = found.first() else { return figures.unsummed() };
-    // Valid ballots are a part of all ballots. A census has such sums too, and many more.
+    // Valid ballots are a part of all ballots. A census has nested sums too, but many more of them.
     let known = first.said || (!first.above.is_empty() && found.len() < 6 && !columns[first.total].name.is_empty());
     let apart = |group: &Found| !group.members.iter().any(|member| first.members.contains(member));
     let is_beside = |group: &Found| {
@@ -104,7 +106,7 @@ pub(super) fn sides<'t>(columns: &[&'t Column], kinds: &[Is]) -> Vec<Side<'t>> {
                 && group.above.iter().any(|total| first.above.contains(total)))
     };
     let of_group = |group: &Found| group.members.iter().map(|&at| columns[at]).collect::<Vec<_>>();
-    // How many votes the first of each row has is told by the votes of all.
+    // Ignore a group with a column that only repeats the highest vote of each row.
     let repeats = |group: &Found| {
         let largest = |row: usize| first.members.iter().map(|&at| columns[at].number(row)).max();
         let is_first =
@@ -141,7 +143,7 @@ pub(super) fn sides<'t>(columns: &[&'t Column], kinds: &[Is]) -> Vec<Side<'t>> {
         return vec![Side { proof: Proof::Sums, groups: contests.collect(), known, spare: None }];
     }
     let mut all = vec![Side { proof: Proof::Sums, groups, known, spare: figures.spare(first) }];
-    // A margin may have any name.
+    // An unlabelled `a = b + c` may also be winner, runner-up and margin.
     if first.members == [first.total + 1, first.total + 2] && kinds[first.total] == Is::Open && !known {
         all.push(Side::of(Proof::Sums, columns[first.total..first.total + 2].to_vec(), known));
     }
@@ -150,7 +152,7 @@ pub(super) fn sides<'t>(columns: &[&'t Column], kinds: &[Is]) -> Vec<Side<'t>> {
 }
 
 impl<'t> Side<'t> {
-    /// The choices of one contest.
+    /// A hypothesis with a single untitled contest.
     pub(super) fn of(proof: Proof, columns: Vec<&'t Column>, known: bool) -> Self {
         let groups = vec![Group { title: String::new(), columns }];
         Self { proof, groups, known, spare: None }
@@ -162,10 +164,10 @@ impl<'t> Figures<'t, '_> {
         self.kinds[at].account()
     }
 
-    /// The groups of columns that make a stated sum, the likeliest choices first.
+    /// The groups of columns that add up to a total column, those likeliest to be the choices first.
     fn summed(&self) -> Vec<Found> {
         let mut found: Vec<Found> = self.sums.iter().filter_map(|sum| self.group(sum)).collect();
-        // Where one total is another and a column more, that column holds the invalid ballots, whatever it's called.
+        // If one total is another plus a column, that column holds the invalid ballots, whatever its header.
         let holds = |all: &Found, part: &Found| {
             part.members.len() < all.members.len() && part.members.iter().all(|member| all.members.contains(member))
         };
@@ -175,18 +177,19 @@ impl<'t> Figures<'t, '_> {
             .collect();
         let mut larger = larger.into_iter();
         found.retain(|_| !larger.next().unwrap_or(false));
-        // The reasons for which ballots are invalid make a sum as well.
+        // Drop tiny sums, such as invalid ballots broken down by reason.
         let most = found.iter().map(|group| group.size).max().unwrap_or(0);
         found.retain(|group| group.valid || ratio(group.size, most) > NEGLIGIBLE);
         found.sort_by_key(|group| std::cmp::Reverse((group.valid, !group.above.is_empty(), group.size)));
         found
     }
 
-    /// The parts of a sum, if they may be choices.
+    /// Selects the parts of a sum that may be choices; `None` if they do not look like competing choices.
     fn group(&self, sum: &Sum) -> Option<Found> {
         let total = self.account(sum.total);
         let chosen: u128 = sum.parts().filter(|part| self.account(*part).is_none()).map(|part| self.sizes[part]).sum();
-        // Voters are no part of their votes: within a sum the word is a name. So is all that makes the valid votes and is no sort of ballot.
+        // Voters are not a part of the votes, so within such a sum the word is a party's name. So is any part of the
+        // valid votes that is not a kind of ballot.
         let voters = |at: usize| match self.account(at) {
             Some(Account::Electors) => {
                 total != Some(Account::Electors) && (total != Some(Account::Total) || self.sizes[at] < chosen)
@@ -194,7 +197,7 @@ impl<'t> Figures<'t, '_> {
             Some(Account::Part | Account::Other) => total == Some(Account::Valid),
             _ => false,
         };
-        // Shares of nobody's votes are nothing in most rows.
+        // A column of percentages for a choice without votes is zero in most rows and looks like counts.
         let is_share = |column: &Column| column.whole() == 0 && (0..column.cells.len()).any(|row| column.is_part(row));
         let is_member = |at: &usize| {
             let column = self.columns[*at];
@@ -202,7 +205,7 @@ impl<'t> Figures<'t, '_> {
         };
         let members: Vec<usize> = sum.parts().filter(is_member).collect();
         let columns: Vec<&Column> = members.iter().map(|&at| self.columns[at]).collect();
-        // Who stayed away, who spoilt a ballot and who voted for whom make the electors.
+        // Abstentions, spoilt ballots and the choices may add up to the registered voters.
         let invalid = sum.parts().any(|part| self.account(part) == Some(Account::Invalid));
         let nobody = total == Some(Account::Invalid) || (total == Some(Account::Electors) && !invalid);
         let subtotal = |part: usize| self.sums.iter().any(|other| other.total == part);
@@ -219,12 +222,12 @@ impl<'t> Figures<'t, '_> {
             || self.columns[sum.total].header == Some(Header::Votes)
             || invalid
             || self.is_of_ballots(sum.total);
-        // Valid, invalid and blank ballots add up as well.
+        // Valid, invalid and blank ballots add up too, but one of them dominates.
         if !said && members.len() < 5 && !competes(&columns, 8) {
             return None;
         }
         let size = self.sizes[sum.total];
-        // Two parties that stand together make a sum as well, and far from all valid votes.
+        // Two allied parties add up too, but to far less than the valid votes.
         let stated = |at: &usize| self.account(*at) == Some(Account::Valid) && self.sizes[*at] > 0;
         let mut valid = (0..self.columns.len()).filter(stated).peekable();
         if valid.peek().is_some() && valid.all(|at| ratio(size, self.sizes[at]) < HALF) {
@@ -243,7 +246,7 @@ impl<'t> Figures<'t, '_> {
         })
     }
 
-    /// Whether a sum is most of the stated ballots, and never more.
+    /// Whether column `total` is slightly below or equal to a column of ballots cast in nearly every row.
     fn is_of_ballots(&self, total: usize) -> bool {
         let rows = self.columns[total].cells.len();
         let within = |ballots: usize| {
@@ -256,7 +259,8 @@ impl<'t> Figures<'t, '_> {
         (0..self.columns.len()).filter(ballots).any(within)
     }
 
-    /// Whether sums without a common column are contests on the ballots of the same voters: about as many vote in each, and together they make no sum.
+    /// Whether these sums are separate contests with the same voters: they share no column, have similar turnout, and
+    /// no column totals them all.
     fn decide_apart(&self, first: &Found, others: &[&Found]) -> bool {
         let all: Vec<&Found> = std::iter::once(first).chain(others.iter().copied()).collect();
         let apart = |one: &Found, other: &Found| !one.members.iter().any(|member| other.members.contains(member));
@@ -270,7 +274,7 @@ impl<'t> Figures<'t, '_> {
             && !self.sizes.iter().any(is_sum)
     }
 
-    /// Whether a column is within the stated votes: nobody has more than all have.
+    /// Whether column `at` may be a choice: it does not exceed a stated total of votes or ballots in most rows.
     fn may_be_votes(&self, at: usize) -> bool {
         let sums = [Account::Valid, Account::Ballots, Account::Total];
         let all = |of: usize| self.account(of).is_some_and(|account| sums.contains(&account)) && self.sizes[of] > 0;
@@ -284,21 +288,21 @@ impl<'t> Figures<'t, '_> {
                 .any(|of| all(of) && ratio((0..rows).filter(|row| more(row, of)).count(), rows) > HALF)
     }
 
-    /// The choices where nothing states their sum.
+    /// Proposes sets of choice columns for a table in which no column is their exact total.
     fn unsummed(&self) -> Vec<Side<'t>> {
-        // What makes up the electors or the invalid ballots is no choice.
+        // The parts of the registered voters or of the invalid ballots are not choices.
         let nobody = |sum: &&Sum| matches!(self.account(sum.total), Some(Account::Electors | Account::Invalid));
         let mut used: BTreeSet<usize> = self.sums.iter().filter(nobody).flat_map(Sum::parts).collect();
         used.extend(self.sums.iter().map(|sum| sum.total));
         let is_open = |at: &usize| self.kinds[*at] == Is::Open && self.columns[*at].kind == Kind::Figure;
         let open: Vec<usize> = (0..self.columns.len()).filter(|at| is_open(at) && !used.contains(at)).collect();
         let within: Vec<usize> = open.iter().copied().filter(|at| self.may_be_votes(*at)).collect();
-        // Where all have more than what is stated, that is something else.
+        // If nearly all columns exceed the stated total, it is the total of something else.
         let options = if within.len() > 1 { within } else { open };
         let mut options = with_votes(options.into_iter().map(|at| self.columns[at]).collect());
         options = self.making_valid(&options).unwrap_or(options);
         let voters = voters(&options).map(|at| options.remove(at));
-        // So may a winner be, beside the sum of the losers. But then it is written as they are.
+        // The supposed voters may be a winner next to the losers' sum, if its header is capitalised like theirs.
         let is_small = |column: &Column| column.name.starts_with(char::is_lowercase);
         let spare = voters.filter(|voters| !is_small(voters) || options.iter().filter(|one| is_small(one)).count() > 1);
         if let Some(other) = nearly_total(&options).or_else(|| lead(&options)).or_else(|| smaller_together(&options)) {
@@ -315,13 +319,14 @@ impl<'t> Figures<'t, '_> {
         for side in &mut found {
             side.spare = spare.map(|column| column.name.clone());
         }
-        // Ways of voting are no choices.
+        // Voting methods are not choices.
         found
             .retain(|side| side.groups[0].columns.len() > 1 && !side.groups.iter().all(|group| by_way(&group.columns)));
         found
     }
 
-    /// Where accounts stand between the columns, those of one side that make the valid votes exactly in most rows, although the others hold figures there.
+    /// Splits `options` at the account columns between them, and returns the run that equals the valid votes in most
+    /// rows although the other options are non-zero there.
     fn making_valid(&self, options: &[&'t Column]) -> Option<Vec<&'t Column>> {
         let accounts = || self.columns.iter().zip(self.kinds).filter(|(_, kind)| kind.account().is_some());
         let (valid, _) = accounts().find(|(_, kind)| kind.account() == Some(Account::Valid))?;
@@ -336,14 +341,15 @@ impl<'t> Figures<'t, '_> {
         options.chunk_by(beside).find(makes).map(<[_]>::to_vec)
     }
 
-    /// The choices with a column that seems to hold invalid ballots, where it's more than a few and nothing else is said of ballots: it may be a name.
+    /// The choices plus the supposed invalid-ballots column, if that is large and the only account line: its header may
+    /// be a candidate's name.
     fn with_invalid(&self, options: &[&'t Column]) -> Option<Vec<&'t Column>> {
         let mut accounts = (0..self.columns.len()).filter(|at| self.account(*at).is_some());
         let only = accounts.next().filter(|_| accounts.next().is_none())?;
         let all = options.whole();
         let many =
             self.account(only) == Some(Account::Invalid) && ratio(self.sizes[only], all) > RARE && options.len() > 1;
-        // Beside parties that are known the word says what it says.
+        // Next to known parties, take the header at its word.
         let many = many && !are_parties(options);
         many.then(|| {
             let mut columns = [options, &[self.columns[only]]].concat();
@@ -352,13 +358,14 @@ impl<'t> Figures<'t, '_> {
         })
     }
 
-    /// The first of several columns that nearly make a part of these together, where no header says what that is: then it's their sum, and no choice.
+    /// The header of an unused column that casts doubt on an unlabelled sum: the first of a run that nearly adds up to
+    /// one of its members, which would then be a subtotal and not a choice.
     fn spare(&self, first: &Found) -> Option<String> {
         let summed = |at: usize| self.sums.iter().any(|sum| sum.total == at || sum.parts().contains(&at));
         let is_spare =
             |at: &usize| self.kinds[*at] == Is::Open && !summed(*at) && ratio(self.sizes[*at], first.size) > TRACE;
         let spare: Vec<usize> = (0..self.columns.len()).filter(|at| !first.said && is_spare(at)).collect();
-        // In a few rows one candidate may have as many votes as two others.
+        // In a few rows, one candidate may equal two others by chance.
         let total = self.columns[first.total];
         if !spare.is_empty() && total.cells.len() < 4 && self.kinds[first.total] == Is::Open && first.above.is_empty() {
             return Some(total.name.clone());
@@ -372,8 +379,8 @@ impl<'t> Figures<'t, '_> {
     }
 }
 
-/// Where all columns together have more votes than there are ballots, the neighbours among them that nearly make the ballots: codes and lines of an account
-/// in unknown words may stand before them and behind them. Where a voter has several votes, none do.
+/// If all columns together exceed the ballots, finds the run of adjacent ones that nearly adds up to them; the rest may
+/// be codes or unrecognised account lines. `None` if voters have several votes, as no run fits then.
 fn within_ballots<'t>(columns: &[&'t Column], figures: &[&Column], kinds: &[Is]) -> Option<Vec<&'t Column>> {
     let stated = |account| figures.iter().zip(kinds).filter(move |(_, kind)| kind.account() == Some(account));
     let ballots = [Account::Valid, Account::Ballots, Account::Total].into_iter().find_map(|account| {
@@ -403,7 +410,8 @@ fn within_ballots<'t>(columns: &[&'t Column], figures: &[&Column], kinds: &[Is])
         .map(<[_]>::to_vec)
 }
 
-/// The choices below each heading, where the headings are contests: each has several, and about as many vote in all of them.
+/// Groups choice columns into contests by the heading above them, if each has several choices and a similar turnout.
+/// Falls back on years or prefixes in the headers, and finally on a single contest.
 fn by_heading(columns: Vec<&Column>) -> Vec<Group<'_>> {
     let mut groups: Vec<Group> = Vec::new();
     for column in &columns {
@@ -430,7 +438,7 @@ fn by_heading(columns: Vec<&Column>) -> Vec<Group<'_>> {
     apart.unwrap_or_else(|| vec![Group { title: String::new(), columns }])
 }
 
-/// Columns by their titles, in the order in which these first come.
+/// Groups columns by title, in order of each title's first occurrence.
 pub(super) fn grouped<'t>(columns: impl IntoIterator<Item = (String, &'t Column)>) -> Vec<Group<'t>> {
     let (mut groups, mut known) = (Vec::<Group>::new(), BTreeMap::new());
     for (title, column) in columns {
@@ -443,15 +451,15 @@ pub(super) fn grouped<'t>(columns: impl IntoIterator<Item = (String, &'t Column)
     groups
 }
 
-/// The choices of each year or round, told apart by the number that ends their headers: `Trump 2020` and `Clinton 2016`, `Royal` and `Royal2`. About as
-/// many vote in each, if they are no years.
+/// Groups choice columns by the year, round or number in their headers: `Trump 2020` and `Clinton 2016`, `Royal` and
+/// `Royal2`. Groups other than years must have a similar turnout.
 fn by_number<'t>(columns: &[&'t Column]) -> Option<Vec<Group<'t>>> {
     let groups = grouped(columns.iter().map(|&column| {
         let name = column.name.trim_end();
         let number = || name[name.trim_end_matches(|letter: char| letter.is_ascii_digit()).len()..].to_owned();
         (words::election_of(name).unwrap_or_else(number), column)
     }));
-    // `Lab 2019` may stand beside `Lab`.
+    // An undated `Lab` may be this year's column next to `Lab 2019`.
     let (dated, others): (Vec<&Column>, Vec<&Column>) =
         columns.iter().partition(|column| words::election_of(&column.name).is_some());
     let has_twin = |column: &&&Column| dated.iter().any(|other| other.name.contains(&column.name));
@@ -460,7 +468,7 @@ fn by_number<'t>(columns: &[&'t Column]) -> Option<Vec<Group<'t>>> {
     (several && (years() || vote_alike(&groups))).then_some(groups)
 }
 
-/// The choices behind each title that is no party: `Mayor - Lee`, `Clerk: Day`.
+/// Groups choice columns by a header prefix that is neither a party nor a voting method: `Mayor - Lee`, `Clerk: Day`.
 fn by_prefix<'t>(columns: &[&'t Column]) -> Option<Vec<Group<'t>>> {
     let titled = |&column: &&'t Column| {
         Some((column.name.split_once(" - ").or(column.name.split_once(": "))?.0.to_owned(), column))
@@ -473,7 +481,7 @@ fn by_prefix<'t>(columns: &[&'t Column]) -> Option<Vec<Group<'t>>> {
     .then_some(groups)
 }
 
-/// Whether about as many vote in each of these contests, in most places.
+/// Whether these contests have a similar turnout in most rows.
 pub(super) fn vote_alike(groups: &[Group]) -> bool {
     let rows = groups[0].columns[0].cells.len();
     let sums = (0..rows)
@@ -482,14 +490,15 @@ pub(super) fn vote_alike(groups: &[Group]) -> bool {
     as_many_vote_again(rows, sums)
 }
 
-/// The choices of each contest, where every header begins with one: `president_ash`, `president_birch`, `prop1_yes`, `prop1_no`. About as many vote in each.
+/// Groups choice columns by the first word of their headers (`president_ash`, `president_birch`, `prop1_yes`,
+/// `prop1_no`), if the groups have a similar turnout.
 fn by_question<'t>(columns: &[&'t Column]) -> Option<Vec<Group<'t>>> {
     let titled = |&column: &&'t Column| {
         let said = words::norm(&column.name);
         said.split_once(' ').filter(|(title, _)| !words::is_way(title)).map(|(title, _)| (title.to_owned(), column))
     };
     let mut groups = grouped(columns.iter().map(titled).collect::<Option<Vec<_>>>()?);
-    // `governor_total` beside `governor_ash`: some who stood may lack a column.
+    // Drop `governor_total` next to `governor_ash`. It may exceed their sum, since minor candidates may lack a column.
     for group in &mut groups {
         let is_total =
             |column: &Column| words::norm(&column.name).split_once(' ').is_some_and(|(_, own)| own == "total");
@@ -500,7 +509,8 @@ fn by_question<'t>(columns: &[&'t Column]) -> Option<Vec<Group<'t>>> {
     (several && vote_alike(&groups)).then_some(groups)
 }
 
-/// Where most people have a column for votes and others for something else, as in `AshVotes` and `AshSeats`, those for votes; else all.
+/// Keeps only the vote columns if candidates have other columns too, as with `AshVotes` and `AshSeats`; otherwise keeps
+/// all.
 fn with_votes(columns: Vec<&Column>) -> Vec<&Column> {
     let own = |column: &Column| {
         let said = words::norm(&column.name);
@@ -517,12 +527,12 @@ fn with_votes(columns: Vec<&Column>) -> Vec<&Column> {
     if votes.len() > 1 && (all || ratio(beside, votes.len()) > HALF) { votes } else { columns }
 }
 
-/// The column that is the sum of the others but for a few votes in nearly every row: then it's a total, and somebody with few votes has no column. Nobody has
-/// just over half of the votes everywhere.
+/// The index of a column that equals or slightly exceeds the sum of the others in nearly every row. It is a total that
+/// includes unlisted minor candidates: nobody wins just over half of the votes everywhere.
 fn nearly_total(columns: &[&Column]) -> Option<usize> {
     let rows = columns.first().map_or(0, |column| column.cells.len());
     let largest = (0..columns.len()).max_by_key(|at| columns[*at].whole()).filter(|_| columns.len() > 2)?;
-    // Where its header says so too, more may lack.
+    // Allow a larger gap if the header says total.
     let most = if words::has_total(&columns[largest].name) { 15 } else { 11 };
     let (mut all, mut near) = (0, 0);
     for row in 0..rows {
@@ -535,7 +545,8 @@ fn nearly_total(columns: &[&Column]) -> Option<usize> {
     (all > 9 && ratio(near, all) > ALL_BUT_SLIPS).then_some(largest)
 }
 
-/// The largest column, where it is never less than one that is nearly the sum of the rest: voters, in whatever language.
+/// The index of an unlabelled registered-voters column: the largest one, if it is hardly ever below another column that
+/// nearly totals the rest.
 fn voters(columns: &[&Column]) -> Option<usize> {
     let largest = (0..columns.len()).max_by_key(|at| columns[*at].whole())?;
     let mut rest = columns.to_vec();
@@ -546,7 +557,7 @@ fn voters(columns: &[&Column]) -> Option<usize> {
         .then_some(largest)
 }
 
-/// The column at either end that only says how many votes the first of the others has, or by how many it is ahead.
+/// The index of the first or last column, if it only repeats each row's highest vote or winning margin.
 fn lead(columns: &[&Column]) -> Option<usize> {
     let rows = columns.first().filter(|_| columns.len() > 2)?.cells.len().min(TRIED);
     let holds = |at: usize, is_margin: bool| {
@@ -564,7 +575,7 @@ fn lead(columns: &[&Column]) -> Option<usize> {
     [columns.len() - 1, 0].into_iter().filter(varies).find(|at| holds(*at, true) || holds(*at, false))
 }
 
-/// The last column, where it only adds up all others but the first few.
+/// The index of the last column, if it is the sum of all others but the largest few, like an "others" subtotal.
 fn smaller_together(columns: &[&Column]) -> Option<usize> {
     let (last, others) = columns.split_last()?;
     let mut others = others.to_vec();
@@ -577,7 +588,7 @@ fn smaller_together(columns: &[&Column]) -> Option<usize> {
     (2..others.len()).rev().take(5).any(makes).then_some(others.len())
 }
 
-/// Whether headers differ only by words for men and women.
+/// Whether the headers differ only by words for men and women.
 fn by_sex(columns: &[&Column]) -> bool {
     let shared = shared_words(columns);
     let own = |column: &&Column| {
@@ -587,7 +598,7 @@ fn by_sex(columns: &[&Column]) -> bool {
     !shared.is_empty() && columns.iter().all(own)
 }
 
-/// Whether most headers differ by ways of voting alone.
+/// Whether most headers differ only by the voting method, such as postal or early.
 fn by_way(columns: &[&Column]) -> bool {
     let shared = shared_words(columns);
     let is_way =
@@ -595,12 +606,13 @@ fn by_way(columns: &[&Column]) -> bool {
     ratio(columns.iter().filter(is_way).count(), columns.len()) > HALF
 }
 
-/// Whether columns compete. Where one has nearly all in every row, or they only fall from left to right, they are lines of an account.
+/// Whether columns look like competing choices. They are account lines instead if one holds over 90 % in nearly every
+/// row, or if they nearly always decrease from left to right.
 pub(crate) fn contested(columns: &[&Column]) -> bool {
     competes(columns, 9)
 }
 
-/// The same where one may have so many tenths.
+/// Like [`contested`], with `most` as the share of a row above which one column dominates it.
 fn competes(columns: &[&Column], most: u128) -> bool {
     let (mut rows, mut falls) = (0, 0);
     let mut lone = vec![0_usize; columns.len()];

@@ -1,4 +1,4 @@
-//! What the columns beside a choice and its votes name: places, contests and parties.
+//! Assigns roles (place, contest, party) to the columns of a long table other than the choice and its votes.
 
 use super::long::Reader;
 use super::several::counts_all;
@@ -7,7 +7,7 @@ use crate::column::{Column, Groups, Kind};
 use crate::tolerance::{FIFTH, HALF, NEARLY_ALL, TWO_THIRDS, Tolerance, ratio};
 use crate::words::{self, Account, Header, Word};
 
-/// What the columns beside a choice and its votes name.
+/// The place, contest and party columns of a long table.
 #[derive(Default)]
 pub(super) struct Around<'t> {
     pub places: Vec<&'t Column>,
@@ -16,7 +16,7 @@ pub(super) struct Around<'t> {
 }
 
 impl<'t> Reader<'t, '_> {
-    /// The columns that may tell rows apart. What most rows leave empty is a remark, unless its header says more.
+    /// The columns that may be keys of a row. A mostly empty column with an unknown header is a remark and is excluded.
     fn keys(&self) -> Vec<&'t Column> {
         let keys = self.table.columns.iter().filter(|column| {
             !among(&self.choice.named, column)
@@ -28,11 +28,12 @@ impl<'t> Reader<'t, '_> {
         keys.collect()
     }
 
-    /// Which of the other columns name places, contests and parties.
+    /// Classifies the remaining columns as places, contests or parties. `called` are the choice columns, and `names`
+    /// the rows grouped by choice.
     pub(super) fn around(&self, votes: &Column, called: &[&Column], names: &Groups) -> Around<'t> {
         let rows = self.table.rows();
         let keys = self.keys();
-        // Parties stand in every constituency with people of their own, and lists as they are.
+        // A party stands in every constituency, with a different candidate in each, so it needs a different test.
         let by_party = called.iter().all(|column| is(column, &[Header::Party]));
         let offices = keys.iter().copied().any(names_offices);
         let people = self.people(names);
@@ -45,7 +46,7 @@ impl<'t> Reader<'t, '_> {
         let mut around = Around::default();
         for column in &keys {
             match column.header {
-                // A number of a `position` tells who came first.
+                // A numeric `position` is a rank, not an office.
                 Some(Header::Contest) if column.kind == Kind::Figure && Word::Rank.heads(&column.name) => {}
                 Some(Header::Contest)
                     if self.table.told.is(column, Header::Contest) || !(has_whole(column) || stands(column)) =>
@@ -86,7 +87,7 @@ impl<'t> Reader<'t, '_> {
                 continue;
             }
             let by_contest = Groups::by(contests, rows);
-            // What the voters of a district are told of tells that it decides.
+            // A column names contests if it determines a figure such as the district's number of voters.
             let described = |figures: &&Column| {
                 let said = figures.account.is_some() || figures.header == Some(Header::Votes);
                 said && counts_all(figures)
@@ -103,7 +104,7 @@ impl<'t> Reader<'t, '_> {
             {
                 continue;
             }
-            // A party stands beside each name, and rows are sorted by place.
+            // A party column changes with the candidate, whereas rows are sorted by place.
             let of_names = (1..rows).filter(|&row| names.of[row] != names.of[row - 1]).count();
             let beside_each = |column: &Column| 5 * column.changes() > 3 * of_names;
             let sorted = |other: &&Column| other.at != column.at && other.distinct > 1 && !beside_each(other);
@@ -113,7 +114,8 @@ impl<'t> Reader<'t, '_> {
             {
                 continue;
             }
-            // Other choices for each of its values make a column without a known header a contest, but not where each town has its own already.
+            // An unknown column names contests if each value has its own candidates, unless each town has its own
+            // already.
             let within = |place: &&Column| decides_for(place, column, names, rows);
             let of_all = |tenths| have_tenths(&standing(column, &mut votes()), column.distinct / 2 + 1, tenths);
             if ratio(column.distinct, rows) < HALF
@@ -121,7 +123,7 @@ impl<'t> Reader<'t, '_> {
                 && (column.distinct < 4 || !of_all(8))
                 && !places.iter().any(within)
             {
-                // A president stands in the districts of all deputies.
+                // A presidential candidate stands in the districts of all deputies.
                 if offices && column.distinct > 3 && of_all(3) { places.push(column) } else { contests.push(column) }
             } else if !region && places.is_empty() {
                 places.push(column);
@@ -132,7 +134,8 @@ impl<'t> Reader<'t, '_> {
         around
     }
 
-    /// What changes from row to row within contests describes people, such as their caste or symbol, if each party has one of them without it.
+    /// Removes from `contests` the columns that are attributes of candidates, such as caste or symbol: they change from
+    /// row to row, and without them each party has one candidate per contest.
     fn without_traits(&self, contests: &mut Vec<&'t Column>, parties: &[&Column], names: &Groups) {
         let rows = self.table.rows();
         let Some(party) =
@@ -148,10 +151,10 @@ impl<'t> Reader<'t, '_> {
         };
         let one_each = |kept: &Vec<&Column>| {
             let several = Groups::by(kept, rows).and(party).several(|row| names.of[row]);
-            // Independents are several.
+            // Allow some exceptions: there may be several independents.
             !kept.is_empty() && 6 * several.iter().filter(|several| **several).count() < several.len()
         };
-        // Where rows are in no order, nothing stays, and traits have few values.
+        // In unsorted rows every column changes; then only those with few values are taken for attributes.
         let kept = [usize::MAX, 9]
             .map(|many| contests.iter().copied().filter(|column| stays(column) || column.distinct >= many).collect());
         if let Some(kept) = kept.into_iter().find(one_each) {
@@ -159,10 +162,10 @@ impl<'t> Reader<'t, '_> {
         }
     }
 
-    /// Another day is another election, where the same choices come again with other votes.
+    /// Adds date columns to `contests` where different dates are different elections, as when the same choices recur.
     fn add_days(&self, contests: &mut Vec<&'t Column>, places: &[&Column], names: &Groups) {
         let rows = self.table.rows();
-        // An hour in nearly every row says when the row was written.
+        // A timestamp that differs in most rows only says when the row was written.
         let stamps = |column: &Column| column.hours() && ratio(column.distinct, rows) > TWO_THIRDS;
         let times = self.table.columns.iter().filter(|column| column.time && column.distinct > 1 && !stamps(column));
         for column in times {
@@ -173,7 +176,7 @@ impl<'t> Reader<'t, '_> {
                 .with(&Groups::by(contests, rows))
                 .with(names)
                 .determines(column, Tolerance::ButForSlips);
-            // An hour at which somebody's votes came in is no election, and neither is a year of birth, which changes from row to row.
+            // Neither the time of a report nor a year of birth, which changes from row to row, marks an election.
             let stays = || ratio(column.changes(), rows) < HALF;
             if again
                 || Word::Year.heads(&column.name)
@@ -184,7 +187,7 @@ impl<'t> Reader<'t, '_> {
         }
     }
 
-    /// A code of a contest gives way to the name beside it.
+    /// Replaces each numeric contest column with an equivalent column of names, if there is one.
     fn name_codes(&self, contests: &mut Vec<&'t Column>) {
         let rows = self.table.rows();
         for contest in contests.iter_mut().filter(|contest| contest.kind == Kind::Figure) {
@@ -198,12 +201,13 @@ impl<'t> Reader<'t, '_> {
             });
             *contest = name.unwrap_or(contest);
         }
-        // Parties have people of their own, too.
+        // Parties have their own candidates too, but are not contests.
         contests.retain(|column| column.header != Some(Header::Party));
         contests.dedup_by_key(|column| column.at);
     }
 
-    /// Rows that are added up are of different places, and these may be sums of each other. So what tells them apart names places, whatever it's called.
+    /// Adds to the places an unknown column that distinguishes rows which would otherwise be summed. Such rows are
+    /// different places, and some may be subtotals of others.
     pub(super) fn more_places(&self, around: &mut Around<'t>, votes: &Column, contests: &Groups, names: &Groups) {
         let rows = self.table.rows();
         let may_name = |column: &&Column| {
@@ -221,7 +225,7 @@ impl<'t> Reader<'t, '_> {
         let known = Groups::by(&[&around.places[..], &around.parties].concat(), rows).with(contests).with(names);
         let parts = |column: &Column| known.and(column).count();
         let tells = |column: &&Column| 2 * parts(column) > 3 * known.count();
-        // Rows with the same figure are copies.
+        // Rows with the same figure are duplicates, not different places.
         if !tells(&votes) {
             return;
         }
@@ -229,7 +233,7 @@ impl<'t> Reader<'t, '_> {
             let rivals = Groups::by(&[column], rows).several(|row| names.of[row]);
             ratio(rivals.iter().filter(|several| **several).count(), rivals.len()) > HALF
         };
-        // Numbers of places come again with most choices, as figures do not.
+        // Place numbers repeat for most choices; counts do not.
         let names = |column: &&Column| {
             column.kind == Kind::Text
                 || column.coded()
@@ -239,7 +243,7 @@ impl<'t> Reader<'t, '_> {
         around.places.extend(others.max_by_key(|column| parts(column)).filter(tells));
     }
 
-    /// Whether a column names the choice, or what stands around it.
+    /// Whether a column already has a role: choice, place, contest or party.
     pub(super) fn is_read(&self, around: &Around, column: &Column) -> bool {
         let named = self.choice.named.iter().chain(&around.places).chain(&around.contests).chain(&around.parties);
         named.into_iter().any(|other| other.at == column.at)
@@ -250,12 +254,12 @@ fn among(others: &[&Column], column: &Column) -> bool {
     others.iter().any(|other| other.at == column.at)
 }
 
-/// Whether a column tells several offices apart.
+/// Whether a column names several offices, as opposed to constituencies.
 fn names_offices(column: &Column) -> bool {
     is(column, &[Header::Contest]) && column.distinct > 1 && !words::is_constituency(&column.name)
 }
 
-/// Whether each cell of a column names another round of an election.
+/// Whether all values of a column name election rounds, such as `first round`.
 fn names_rounds(column: &Column) -> bool {
     let is_round = |text: &str| words::year_of(text).is_none() && words::election_of(text).is_some();
     column.kind == Kind::Text
@@ -263,17 +267,17 @@ fn names_rounds(column: &Column) -> bool {
         && column.texts[1..].iter().all(|text| is_round(text))
 }
 
-/// Whether a column only says yes or no of each row, as `writein` does.
+/// Whether a column is boolean, as `writein` is.
 fn is_flag(column: &Column) -> bool {
     column.distinct < 3 && column.texts[1..].iter().all(|text| words::is_flag(text) || words::is_nothing(text))
 }
 
-/// Whether a column tells who was elected, which is no contest.
+/// Whether a column holds an outcome such as `elected`, and so does not name contests.
 pub(super) fn tells_who_won(column: &Column) -> bool {
     column.distinct < 12 && column.texts.iter().any(|text| words::account(text) == Some(Account::Other))
 }
 
-/// Whether a column tells sums from their parts, such as `Total` from ways of voting.
+/// Whether a column distinguishes `Total` rows from rows for each voting method or counting stage.
 fn holds_totals(column: &Column) -> bool {
     let total = |text: &str| words::account(text) == Some(Account::Total);
     column.kind == Kind::Text
@@ -287,7 +291,7 @@ fn holds_totals(column: &Column) -> bool {
             < column.distinct
 }
 
-/// Whether a column tells stages of a count apart.
+/// Whether a column distinguishes the stages of a count.
 pub(super) fn is_stage(column: &Column) -> bool {
     if holds_totals(column) {
         return false;
@@ -296,7 +300,8 @@ pub(super) fn is_stage(column: &Column) -> bool {
     column.distinct > 1 && column.distinct < 50 && (Word::Stage.heads(&column.name) || told())
 }
 
-/// Whether a place has people of its own, and many of them stand in several of its parts: then it decides, and no part of it.
+/// Whether contests are held per `place` rather than per its subdivision `part`: each place has its own candidates, and
+/// many of them appear in several parts.
 fn decides_for(place: &Column, part: &Column, names: &Groups, rows: usize) -> bool {
     let shared = |column: &Column| names.several(|row| column.name_code(row)).iter().filter(|one| **one).count();
     (2..part.distinct).contains(&place.distinct)
@@ -305,7 +310,8 @@ fn decides_for(place: &Column, part: &Column, names: &Groups, rows: usize) -> bo
         && Groups::by(&[part], rows).determines(place, Tolerance::ButForSlips)
 }
 
-/// Whether nearly everybody stands for one value of a column alone, and has somebody to stand against.
+/// Whether each value of a column has its own candidates: most `names` occur with one value only, and there are enough
+/// of them to have opponents.
 fn own_choices(names: &Groups, column: &Column, rows: usize) -> bool {
     let several = names.several(|row| column.name_code(row));
     let alone = several.iter().filter(|several| !**several).count();

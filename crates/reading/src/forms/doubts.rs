@@ -1,4 +1,4 @@
-//! What speaks against columns as choices, or against their figures as votes.
+//! Reasons to doubt that the columns of a wide table are choices, or that their figures are votes.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -13,23 +13,23 @@ use crate::table::Table;
 use crate::tolerance::{ALL_BUT_SLIPS, FIFTH, HALF, NEGLIGIBLE, RARE, THIRD, ratio};
 use crate::words::{self, Account, Header, Word};
 
-/// Columns that may be choices, with all that stands beside them.
+/// The supposed choice columns of a wide table with their context, to be checked for plausibility.
 pub(super) struct Doubts<'t, 'c> {
     pub table: &'t Table,
-    /// The columns of figures.
+    /// All numeric columns.
     pub figures: &'c [&'t Column],
-    /// What these are.
+    /// The role of each of `figures`.
     pub kinds: &'c [Is],
-    /// Those that may be choices.
+    /// The supposed choice columns.
     pub columns: &'c [&'t Column],
-    /// The same, contest by contest.
+    /// The supposed choice columns, grouped by contest.
     pub groups: &'c [Group<'t>],
-    /// Whether anything says that votes are counted.
+    /// Whether there is any evidence that the figures are votes.
     pub clear: bool,
 }
 
 impl Doubts<'_, '_> {
-    /// Why these columns may not be choices, or their figures no votes.
+    /// The first reason to doubt that the columns are choices or that their figures are votes.
     pub(super) fn why(&self, proof: Proof) -> Option<Message> {
         let above = shared_words(self.columns);
         let says = |word: &&str| !Word::Joint.has(word) && !Word::Kind.has(word);
@@ -38,13 +38,14 @@ impl Doubts<'_, '_> {
             || matches!(words::header(&above), Some(Header::Votes | Header::Party | Header::List | Header::Choice));
         let proven = proof == Proof::Sums && self.clear;
         let account = words::account(&above).filter(|account| !matches!(account, Account::Total | Account::Valid));
-        // What is called alike at polling stations, as all people of a party are, says nothing else.
+        // A shared word that is just a name, such as that of the candidates' party, is harmless if these are clearly
+        // votes.
         let titled = account.is_some() || !(votes || proven || (self.clear && words::is_name(&above)));
         let title = || titled.then(|| say!("“{above}” stands above them all."));
         if proof < Proof::Sums {
             return self.unproven().or_else(title);
         }
-        // Only ballots are spoilt.
+        // A column of spoilt ballots shows that this is an election.
         let spoilt = self.kinds.iter().any(|kind| kind.account() == Some(Account::Invalid));
         if self.clear || spoilt {
             title()
@@ -53,27 +54,28 @@ impl Doubts<'_, '_> {
         }
     }
 
-    /// What speaks against choices that no sum has found: a stated one must not contradict them, and they must look like choices.
+    /// A reason to doubt choices that no exact sum confirms: a stated total contradicts them, or they look like account
+    /// lines or other statistics.
     fn unproven(&self) -> Option<Message> {
         let (first, last) = (self.columns[0].at, self.columns[self.columns.len() - 1].at);
         let texts = self.table.columns[first..last].iter().any(|column| column.kind == Kind::Text);
         let constant = |column: &&Column| column.filled > 5 && column.distinct == 1 && column.whole() > 0;
         let headed = matches!(words::header(&shared_words(self.columns)), Some(Header::Votes | Header::Party));
         let account = |group: &Group| {
-            // Nobody is written into an account.
+            // A write-in column shows that these are candidates.
             group.columns.len() > 2
                 && !group.columns.iter().any(|column| Word::Unnamed.heads(&column.name))
                 && ((!headed && nested(&group.columns)) || !contested(&group.columns))
         };
         let lines = texts || self.columns.iter().any(constant) || self.groups.iter().any(account);
         let shared = if headed { shared_words(self.columns) } else { String::new() };
-        // A part of a header decides nothing, but it's worth a question.
+        // A word such as `total` within a header decides nothing, but is worth a question.
         let total = |column: &&&Column| {
             let said = own_words(&column.name, &shared);
             said.split(' ').any(|word| matches!(word, "total" | "totals" | "valid" | "turnout"))
         };
         let total = || self.columns.iter().find(total).map(|column| say!("“{}” is called a total.", column.name));
-        // Without an account of ballots only polling stations speak of votes.
+        // Without account lines or other evidence, nothing shows that these are votes.
         let account = self.kinds.iter().filter_map(|kind| kind.account()).any(|account| account < Account::Part);
         let silent = !self.table.head.is_empty() && !self.clear && !account;
         let mut beside = self.figures.iter().zip(self.kinds).rev();
@@ -88,8 +90,8 @@ impl Doubts<'_, '_> {
             })
     }
 
-    /// Voters by age and ballots by post are counted at polling stations too, and in files of elections. So where nothing else speaks for votes, the
-    /// columns have to look like rivals.
+    /// A reason to think that the columns are not competing choices, for use when nothing else shows that they are
+    /// votes. Polling stations also report voters by age and ballots by post.
     pub(super) fn no_rivals(&self, proof: Proof) -> Option<Message> {
         let mut columns = self.columns.to_vec();
         columns.sort_by_cached_key(|column| Reverse(column.whole()));
@@ -107,7 +109,7 @@ impl Doubts<'_, '_> {
         {
             return Some(say!("They add up to no stated figure and look like lines of an account."));
         }
-        // A name may hold a word of elections, but then it has several words, and the last begins with a capital.
+        // A name may contain an election term, but then it has several words and the last is capitalised.
         let is_label = |column: &Column| {
             !words::is_name(&column.name)
                 && column.name.rsplit_once(' ').is_none_or(|(_, last)| last.starts_with(char::is_lowercase))
@@ -122,7 +124,8 @@ impl Doubts<'_, '_> {
         self.groups_of_voters().or_else(|| electors.and_then(|(column, kind)| self.contradicts(column, *kind)))
     }
 
-    /// A winner may be ahead everywhere, too. But names begin with a capital, and nobody takes a share of a rival.
+    /// Whether column `part` looks like a subset of `whole`: it is never larger. Since a winner may lead everywhere
+    /// too, `whole` must also have a header unlike a name, or a percentage column must relate the two.
     fn is_within(&self, part: &Column, whole: &Column) -> bool {
         let rows = self.table.rows();
         let is_code = whole.name.contains('_') || whole.name.starts_with(char::is_lowercase);
@@ -131,7 +134,8 @@ impl Doubts<'_, '_> {
             && (is_code || shares::is_part_of(self.table, part, whole))
     }
 
-    /// Where a few columns make the voters, and no ballot is valid or invalid, nobody may have voted.
+    /// An objection if a few columns add up exactly to the voters and there are no valid or invalid ballots: they may
+    /// be groups of voters.
     fn groups_of_voters(&self) -> Option<Message> {
         let all = self.columns.whole();
         if all < 1000 || self.columns.len() > 6 || self.table.has(&[Account::Valid, Account::Invalid]) {
@@ -146,7 +150,8 @@ impl Doubts<'_, '_> {
             .map(|voters| say!("They add up to “{}”, so they may be groups of voters.", voters.name))
     }
 
-    /// What a column beside them says that they don't make.
+    /// An objection if another column contradicts the choices: it is a total that they do not match, or a supposed code
+    /// that may be one more choice.
     fn contradicts(&self, column: &Column, kind: Is) -> Option<Message> {
         match kind {
             Is::Code(Code::Maybe) if !self.clear || self.is_like_them(column) => {
@@ -159,11 +164,11 @@ impl Doubts<'_, '_> {
                 let apart = ratio(all, electors) <= RARE || 20 * all >= 21 * electors;
                 (all > 0 && apart).then(|| say!("They make more or far less than “{}”.", column.name))
             }
-            // A slip of those who added up is no other count.
+            // A small arithmetic error in the source is no contradiction.
             Is::Account(Account::Valid | Account::Ballots) if self.nearly_make(column) => None,
             Is::Account(Account::Valid) if lacks_losers(self.columns, column) => None,
             Is::Account(Account::Valid | Account::Ballots) if self.has_several_votes(column) => None,
-            // Nobody has more votes than all have.
+            // The choices cannot have more votes than the total.
             Is::Account(account @ (Account::Valid | Account::Ballots | Account::Total)) => {
                 let stated = (0..self.table.rows()).filter(|&row| column.number(row) > 0);
                 let pairs: Vec<_> = stated.map(|row| (self.columns.sum_in(row), column.number(row), row)).collect();
@@ -179,14 +184,15 @@ impl Doubts<'_, '_> {
         }
     }
 
-    /// Whether a column makes about as much as one of them, as numbers of rows hardly do.
+    /// Whether a column's total is of the same order as a choice's, which is unlikely for row numbers.
     fn is_like_them(&self, column: &Column) -> bool {
         let sizes = || self.columns.iter().map(|column| column.whole());
         let (one, all) = (column.whole(), sizes().sum::<u128>());
         ratio(one, all) > RARE && one < if column.numbering { 20 } else { 2 } * sizes().max().unwrap_or(0)
     }
 
-    /// Where a stated sum is not what they make, but nearly, and where voters have several votes.
+    /// Notes for the user: where the valid votes differ slightly from the sum of the choices, and whether voters have
+    /// several votes.
     pub(super) fn slips(&self) -> Vec<Message> {
         let several = self.figures.iter().zip(self.kinds).find(|(column, kind)| {
             matches!(kind.account(), Some(Account::Valid | Account::Ballots))
@@ -208,7 +214,7 @@ impl Doubts<'_, '_> {
         stated.filter_map(slip).chain(several).collect()
     }
 
-    /// Whether a stated sum is what they make, but for a fiftieth.
+    /// Whether the choices add up to the `stated` column within 2 % over all rows.
     fn nearly_make(&self, stated: &Column) -> bool {
         let pairs = (0..self.table.rows()).map(|row| (self.columns.sum_in(row), stated.number(row)));
         let (apart, all) = pairs.fold((0_u128, 0_u128), |(apart, all), (sum, said)| {
@@ -217,7 +223,8 @@ impl Doubts<'_, '_> {
         ratio(apart, all) <= NEGLIGIBLE && all > 0
     }
 
-    /// Whether ballots are told with the invalid ones among them, as they are in the protocols of one contest.
+    /// Whether the table has ballots cast and invalid ballots, consistent with any valid ballots, as the protocol of a
+    /// single contest does.
     fn is_protocol(&self) -> bool {
         let of = |account: Account| {
             let mut found = self.figures.iter().zip(self.kinds).filter(|(_, kind)| kind.account() == Some(account));
@@ -228,7 +235,8 @@ impl Doubts<'_, '_> {
         of(Account::Valid).is_none_or(|valid| (0..self.table.rows()).all(|row| fits(valid, row)))
     }
 
-    /// Whether this is a protocol of one contest in which voters have several votes each: columns of several contests would each make the ballots.
+    /// Whether this is a single contest in which each voter has several votes, rather than several contests whose
+    /// columns each add up to the ballots.
     fn has_several_votes(&self, ballots: &Column) -> bool {
         let rows = self.table.rows();
         let mut contests = 1;
@@ -247,17 +255,17 @@ impl Doubts<'_, '_> {
         rows > 1 && self.is_protocol() && self.several_votes(ballots) && 10 * all < 9 * contests * ballots.whole()
     }
 
-    /// Whether voters have several votes each: nobody has more votes than there are ballots, and all together have.
+    /// Whether no choice exceeds the ballots in any row, while all choices together nearly reach or exceed them.
     fn several_votes(&self, ballots: &Column) -> bool {
         let rows = || 0..self.table.rows();
         let within = |row: usize| self.columns.iter().all(|column| column.number(row) <= ballots.number(row));
         let all: u128 = rows().map(|row| u128::from(self.columns.sum_in(row))).sum();
-        // Somebody may leave a vote of his unused.
+        // Voters may leave some of their votes unused.
         rows().all(within) && ratio(all, ballots.whole()) >= ALL_BUT_SLIPS
     }
 }
 
-/// Whether two headers share a word for ballots or voters, or are ages, or men and women.
+/// Whether two headers are clearly not names: they share a word for ballots or voters, or are age ranges or sexes.
 fn are_no_names(one: &Column, other: &Column) -> bool {
     let shared = shared_words(&[one, other]);
     let is_group = |column: &Column| match words::norm(&column.name).split_once(' ') {
@@ -269,7 +277,8 @@ fn are_no_names(one: &Column, other: &Column) -> bool {
         || (is_group(one) && is_group(other))
 }
 
-/// Whether a column of like size as the largest is never ahead of it, as who votes is never more than who may. Rivals are ahead now here, now there.
+/// Whether a column close in size to the largest never exceeds it, as turnout never exceeds registered voters. Close
+/// rivals would each lead somewhere.
 fn nested(columns: &[&Column]) -> bool {
     let rows = columns.first().map_or(0, |column| column.cells.len());
     let within = |small: &Column, large: &Column| {
@@ -282,7 +291,8 @@ fn nested(columns: &[&Column]) -> bool {
     largest.is_some_and(|large| columns.iter().any(|small| small.at != large.at && within(small, large)))
 }
 
-/// Whether some choices lack, and none of them can have won: the votes that nobody has here are fewer than those of the first and half of all.
+/// Whether any choices missing from the table must be losers: the valid votes not accounted for are fewer than the
+/// leader's and less than half of all.
 pub(super) fn lacks_losers(choices: &[&Column], valid: &Column) -> bool {
     let mut lack = 0_u128;
     for row in 0..valid.cells.len() {
@@ -296,15 +306,16 @@ pub(super) fn lacks_losers(choices: &[&Column], valid: &Column) -> bool {
     lack < most && ratio(lack, valid.whole()) < HALF
 }
 
-/// Whether two columns have one name. Two that never have votes in one place hide nothing of each other.
+/// Whether two columns have the same header and both have votes in some row. If they never overlap, merging them loses
+/// nothing.
 pub(super) fn are_namesakes(one: &Column, other: &Column) -> bool {
     one.name == other.name && (0..one.cells.len()).any(|row| one.number(row) > 0 && other.number(row) > 0)
 }
 
-/// Columns of one contest with the same name: something above them may tell them apart.
+/// An objection if two choice columns of one contest have the same header: a heading above may distinguish them.
 pub(super) fn same_names(groups: &[Group]) -> Option<Message> {
     let again = |group: &Group| {
-        // Small lists of independents may all be called so.
+        // On a long ballot, ignore tiny lists, which may all be called `Independents`.
         let all = group.columns.whole();
         let mut columns: Vec<_> =
             group.columns.iter().filter(|column| group.columns.len() < 20 || 200 * column.whole() > all).collect();
@@ -314,14 +325,14 @@ pub(super) fn same_names(groups: &[Group]) -> Option<Message> {
     groups.iter().find_map(again).map(|name| say!("Several of them are called “{name}”."))
 }
 
-/// The words of a header without those that it shares with others.
+/// The normalised words of a header, without those in `shared`.
 pub(super) fn own_words(header: &str, shared: &str) -> String {
     let said = words::norm(header);
     let own = said.split(' ').filter(|word| !shared.split(' ').any(|other| other == *word));
     own.collect::<Vec<_>>().join(" ")
 }
 
-/// The words that all headers have in common: one title above them all says what is counted.
+/// The normalised words that all these headers have in common, which may say what is counted.
 pub(super) fn shared_words(columns: &[&Column]) -> String {
     let names: Vec<String> = columns.iter().map(|column| words::norm(&column.name)).collect();
     let first = words::norm(columns[0].name.split('/').next().unwrap_or_default());

@@ -1,4 +1,4 @@
-//! What shows that an election is counted where no header speaks of votes.
+//! Evidence that a table holds election results when no header mentions votes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,23 +9,25 @@ use crate::table::{Counts, Table};
 use crate::tolerance::{ALL_BUT_SLIPS, FEW, HALF, RARE, ratio};
 use crate::words::{self, Header, Word};
 
-/// Whether parties or write-ins stand in the header, or another column shows who wins by them.
+/// Whether the columns are evidently competitors: their headers are known parties or include write-ins, or a winner
+/// column agrees with them.
 pub(super) fn are_rivals(table: &Table, columns: &[&Column]) -> bool {
     (counts_many(table, columns) && are_parties(columns))
         || columns.iter().any(|column| Word::Unnamed.heads(&column.name))
         || shows_winners(table, columns)
 }
 
-/// Whether the figures are too large for seats.
+/// Whether the figures are too large to be seats.
 pub(super) fn counts_many(table: &Table, columns: &[&Column]) -> bool {
-    /// No parliament has more.
+    /// More seats than any parliament has.
     const SEATS: u64 = 3000;
-    // Polling stations have few voters, and there are many of them.
+    // A single polling station may have few voters, so also test the sum of all rows.
     let all = || (0..table.rows()).fold(0_u64, |all, row| all.saturating_add(columns.sum_in(row)));
     (0..table.rows()).any(|row| columns.sum_in(row) > SEATS) || all() > 20 * SEATS
 }
 
-/// Whether a column is to the smaller ones among `others` what ballots are to votes: never less than their sum, which makes so many `twentieths` of it.
+/// Whether `column` bounds the smaller ones among `others` as ballots bound votes: it is at least their sum in every
+/// row, and overall that sum is at least `min_share` of it.
 pub(crate) fn bounds(column: &Column, others: &[&Column], twentieths: u128) -> bool {
     let whole = column.whole();
     let smaller: Vec<&Column> = others.iter().copied().filter(|other| other.whole() < whole).collect();
@@ -36,10 +38,10 @@ pub(crate) fn bounds(column: &Column, others: &[&Column], twentieths: u128) -> b
         && (0..rows).all(|row| smaller.sum_in(row) <= column.number(row))
 }
 
-/// Whether a title says that votes are counted, the rows are places, and the headers are nothing but names: no word of them speaks of anything
-/// else, and none is a number, as ages are. Among dozens of names one may hold such a word.
+/// Whether the table's title shows that these columns are votes: it mentions an election, the rows are places, and the
+/// headers look like names, not terms or numbers such as ages. Among dozens of headers, one may be an exception.
 pub(super) fn by_title(table: &Table, columns: &[&Column]) -> bool {
-    // `D1` is a code.
+    // A letter and a number, such as `D1`, is a code.
     let is_code = |name: &str| {
         let mut letters = name.chars();
         letters.next().is_some_and(char::is_alphabetic) && letters.as_str().parse::<u32>().is_ok()
@@ -54,7 +56,7 @@ pub(super) fn by_title(table: &Table, columns: &[&Column]) -> bool {
             || (before(column) && (column.name.is_empty() || column.coded()))
     };
     let is_other = |column: &Column| column.kind == Kind::Text && column.header.is_none();
-    // A table of votes holds little else.
+    // A table of results has few other text columns.
     let is_plain = || table.columns.iter().filter(|column| is_other(column)).count() < columns.len() + 3;
     table.counts == Some(Counts::Votes)
         && table.columns.iter().any(names_rows)
@@ -63,16 +65,17 @@ pub(super) fn by_title(table: &Table, columns: &[&Column]) -> bool {
         && counts_many(table, columns)
 }
 
-/// Whether the headers are parties of one country, or people who stood for president. Two parties alone may be those by which voters register.
+/// Whether the headers are known parties of one country, or known presidential candidates. Two parties are not enough:
+/// they may be voter registrations.
 pub(super) fn are_parties(columns: &[&Column]) -> bool {
     let shared = shared_words(columns);
-    // `Clinton96`, too.
+    // Drop a trailing number, as in `Clinton96`.
     let own = |column: &&Column| {
         let own = own_words(&column.name, &shared);
         own.trim_end_matches(|last: char| last.is_ascii_digit() || last == ' ').to_owned()
     };
     let names: Vec<String> = columns.iter().map(own).filter(|name| !Word::Unclear.is(name)).collect();
-    // `Ann Ash (Labour)`, `Ash: Labour`, `ASH Ann - Labour`.
+    // The party may follow the name: `Ann Ash (Labour)`, `Ash: Labour`, `ASH Ann - Labour`.
     let behind = |column: &&Column| {
         let marks = [column.name.rsplit_once('('), column.name.rsplit_once(':'), column.name.rsplit_once(" - ")];
         marks.into_iter().flatten().map(|(_, party)| party.trim_end_matches(')').to_owned()).next()
@@ -87,7 +90,8 @@ pub(super) fn are_parties(columns: &[&Column]) -> bool {
         || (ratio(beside.len(), columns.len()) > HALF && known(&beside))
 }
 
-/// Whether another column names the winner of each row: always the same one where the same of these columns has the most.
+/// Whether a winner column agrees with these columns: each of its names nearly always goes with the same leading
+/// column.
 fn shows_winners(table: &Table, columns: &[&Column]) -> bool {
     let first = |row: usize| {
         let most = columns.iter().map(|column| column.number(row)).max()?;
@@ -106,7 +110,7 @@ fn shows_winners(table: &Table, columns: &[&Column]) -> bool {
             let best = usual.entry(name).or_default();
             *best = (*best).max((times, first));
         }
-        // A name that comes once may be a slip.
+        // A name that occurs once may be a typo.
         usual.retain(|_, (times, _)| *times > 1);
         let firsts: BTreeSet<usize> = usual.values().map(|(_, first)| *first).collect();
         let held: usize = usual.values().map(|(times, _)| times).sum();

@@ -1,4 +1,4 @@
-//! Several contests side by side, each below a heading of its own, with the same choices.
+//! Wide tables with several contests side by side, each under its own heading and with the same choices.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,7 +13,8 @@ use crate::table::Table;
 use crate::tolerance::{ALL_BUT_SLIPS, FIFTH, NEGLIGIBLE, TRACE, ratio};
 use crate::words::{self, Account, Header, Word};
 
-/// The year of each column, where every open one names one and each year has several: then each is an election with accounts of its own.
+/// The year in each column's header, if every possible choice has one and several years have several choices. Each year
+/// is then a separate election with its own account lines.
 pub(super) fn years(figures: &[&Column], kinds: &[Is]) -> Option<Vec<String>> {
     let years: Vec<String> = figures.iter().map(|column| words::year_of(&column.name).unwrap_or_default()).collect();
     let open = || {
@@ -30,7 +31,8 @@ pub(super) fn years(figures: &[&Column], kinds: &[Is]) -> Option<Vec<String>> {
     (times.len() > 1 && !times.contains_key("") && times.values().all(|times| *times > 1)).then_some(years)
 }
 
-/// The total that each column belongs to, where several stand beside the columns that make most of them: each is that of an election of its own.
+/// For each column, the header of the total it belongs to, if several totals each adjoin a run of columns that makes up
+/// most of them. Each total is then a separate election.
 pub(super) fn totals(figures: &[&Column], kinds: &[Is]) -> Option<Vec<String>> {
     let is_total = |at: usize| matches!(kinds[at].account(), Some(Account::Total | Account::Valid | Account::Ballots));
     let is_open = |at: usize| kinds[at] == Is::Open && figures[at].kind == Kind::Figure;
@@ -71,7 +73,8 @@ pub(super) fn totals(figures: &[&Column], kinds: &[Is]) -> Option<Vec<String>> {
     (found > 1 && run.is_empty()).then_some(of)
 }
 
-/// The sum that each column belongs to, where the last columns take turns between two: a first and a second vote for each party.
+/// For each column, the header of the total it belongs to, if the last columns alternate between two totals, as with a
+/// first and a second vote for each party.
 pub(super) fn in_turn(figures: &[&Column], kinds: &[Is]) -> Option<Vec<String>> {
     let rows = figures.first()?.cells.len();
     let sizes: Vec<u128> = figures.iter().map(|column| column.whole()).collect();
@@ -94,14 +97,15 @@ pub(super) fn in_turn(figures: &[&Column], kinds: &[Is]) -> Option<Vec<String>> 
     (figures[both[0].1].name != figures[both[1].1].name).then_some(of)
 }
 
-/// Contests whose columns have the same names but for a first or a last word: `SPD_1` and `SPD_2`, `list_ash` and `district_ash`. The columns of one make
-/// a stated sum. So do those of each other one, or about as many vote in it. What was `found` without these words may show that they are votes.
+/// Finds contests whose headers differ only in a tag, the first or last word: `SPD_1` and `SPD_2`, `list_ash` and
+/// `district_ash`. One contest must add up to a total column; each other must too, or have a similar turnout. `found`
+/// are the untagged hypotheses, which may confirm that the figures are votes.
 pub(super) fn tagged<'t>(figures: &[&'t Column], kinds: &[Is], found: &[Side]) -> Option<Side<'t>> {
     let is_open = |(column, kind): &(&&Column, &Is)| {
         column.kind == Kind::Figure && matches!(kind, Is::Open | Is::Code(Code::Maybe))
     };
     let open: Vec<&Column> = figures.iter().zip(kinds).filter(is_open).map(|(column, _)| *column).collect();
-    // Small lists may be numbered alike, and are no contest.
+    // Small lists may be numbered alike without being a contest, so compare with the largest column.
     let most = open.iter().map(|column| column.whole()).max()?;
     let total = |group: &Group| {
         let (size, rows) = (group.columns.whole(), group.columns[0].cells.len());
@@ -145,7 +149,8 @@ pub(super) fn tagged<'t>(figures: &[&'t Column], kinds: &[Is], found: &[Side]) -
     })
 }
 
-/// The columns of each `last` word, or each first one, that has three names in common with another.
+/// Groups columns by the last word of their headers (the first, unless `last`), keeping the groups that have at least
+/// three choice names in common with another.
 fn by_tag<'t>(columns: &[&'t Column], last: bool) -> Vec<Group<'t>> {
     let split = |column: &Column| {
         let said = words::norm(&column.name);
@@ -169,7 +174,7 @@ fn by_tag<'t>(columns: &[&'t Column], last: bool) -> Vec<Group<'t>> {
     groups
 }
 
-/// The reading in which every heading is a contest; each column has one.
+/// Proposes the reading in which each heading is a contest. `above` gives the heading of each of `figures`.
 pub(super) fn below_headings<'t>(
     table: &'t Table,
     figures: &[&'t Column],
@@ -182,7 +187,7 @@ pub(super) fn below_headings<'t>(
             titles.push(title);
         }
     }
-    // Ways of voting and their sum: the sum counts.
+    // If one heading is the sum of the others, as for voting methods, count only that one.
     let below = |title: &str| -> Vec<(&str, u128)> {
         let columns = figures.iter().zip(above).filter(|(_, above)| *above == title);
         columns.map(|(column, _)| (column.name.as_str(), column.whole())).collect()
@@ -200,15 +205,15 @@ pub(super) fn below_headings<'t>(
     if let Some(sum) = titles.iter().copied().find(is_sum) {
         titles = vec![sum];
     }
-    // Seats stand below them as well.
+    // Drop headings for seats won.
     if !titles.iter().all(|title| Word::Elect.heads(title)) {
         titles.retain(|title| !Word::Elect.heads(title));
     }
-    // What has no heading beside several that have one is said of all of them.
+    // Among several headings, columns without one apply to all contests and are not a contest themselves.
     if titles.len() > 2 {
         titles.retain(|title| !title.is_empty());
     }
-    // The election before stands beside this one.
+    // Drop the previous election's results, shown for comparison.
     let (before, mut titles): (Vec<&str>, Vec<&str>) = titles.into_iter().partition(|title| words::is_before(title));
     if titles.is_empty() {
         titles.clone_from(&before);

@@ -1,4 +1,4 @@
-//! A figure a row: a column names the choice, and another holds its votes.
+//! The long layout: in each row, one column names the choice and another holds its votes.
 
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
@@ -24,30 +24,31 @@ use crate::tolerance::{FEW, HALF, NEARLY_ALL, THIRD, Tolerance, ratio};
 use crate::words::{self, Account, Header, Word};
 use crate::{index, sums};
 
-/// The most columns that are looked at for sums beside names.
+/// With this many numeric columns or more, a long table is not searched for sums.
 const SUMMED: usize = 400;
 
-/// So many columns with names of their own are places and no measures.
+/// From this many numeric columns with distinct names on, they are taken for places rather than measures.
 const PLACES: usize = 10;
 
-/// So many columns are proposed as votes where nothing says which they are.
+/// The most columns that are proposed as the votes when no header singles one out.
 pub(super) const PROPOSED: usize = 5;
 
-/// So many rows are the beginning of a long table.
+/// The number of leading rows tested first in a large table, to avoid a full scan.
 const FIRST: usize = 100_000;
-/// More people don't stand against each other in one contest without lists.
+/// The most candidates plausible in one contest without party lists.
 const CROWD: usize = 60;
 
-/// Who is voted for.
+/// The columns that identify the choice in a long table.
 #[derive(Clone, Default)]
 pub struct Choice<'t> {
     /// The columns that name the choice.
     pub named: Vec<&'t Column>,
-    /// The columns of the lists on which people stand whose votes are those of their list.
+    /// The columns that name each candidate's party list, in case the votes belong to the list.
     pub lists: Vec<&'t Column>,
 }
 
-/// Readings in which a row names its choice, and its votes are one column, or all columns that are parts of them.
+/// Proposes readings of a long table, in which each row names its choice and the votes are one column or the sum of
+/// several.
 pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> Vec<Proposal<'t>> {
     let reader = Reader { table, choice, figures: figures(table, &choice.named) };
     let told = table.named(Header::Votes);
@@ -76,25 +77,25 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
         let read = |votes: &&'t Column| reader.read(&[votes], proof, Votes::Header);
         let found: Vec<(&Column, Proposal)> =
             said.iter().take(PROPOSED).filter_map(|votes| Some((*votes, read(votes)?))).collect();
-        // A first and a second vote, or those of two elections, are contests of their own.
+        // A first and a second vote, or the votes of two elections, are separate contests.
         let apart = said.len() <= PROPOSED && found.iter().all(|(_, proposal)| side_by_side(proposal, &found[0].1));
         return if apart { join(found).into_iter().collect() } else { found.into_iter().map(|(_, one)| one).collect() };
     }
-    // A party beside a yes and a no gave them.
+    // Next to yes and no columns, a party is the one that voted, not a choice.
     if figures.iter().filter(|column| column.answers).count() > 1
         && choice.named.iter().all(|column| column.header != Some(Header::Choice))
     {
         return Vec::new();
     }
-    // Seats add up as well, and where choices stand side by side their votes do.
+    // Not every sum is a choice's total: seats add up too, and so do choices side by side.
     let said_sum = |sum: &&sums::Sum| match figures[sum.total].account {
         _ if sum.parts().all(|part| Word::Elect.is_in(&figures[part].name)) => false,
         Some(Account::Other) => false,
-        // Parties are counted by their shares, and people by their ages.
+        // Exclude headers that are only numbers, such as share brackets or ages.
         Some(Account::Total) => sum
             .parts()
             .all(|part| figures[part].name.contains(|letter: char| letter.is_alphabetic() || "№#".contains(letter))),
-        // Nothing else names places, so the columns do.
+        // No other column names places, so the summed columns are the places.
         None if proof == Proof::Headers
             && sum.total == sum.last + 1
             && sum.last > sum.first + 1
@@ -110,7 +111,7 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
     if let Some(sum) = found.iter().find(said_sum) {
         return one(figures[sum.total], Votes::Sum);
     }
-    // Men are counted beside women. Where only one of them is named, it's a name.
+    // A breakdown by sex has both men and women. If only one header matches, it is a name.
     let one_sex =
         figures.len() >= PLACES && figures.iter().filter(|column| words::is_of_sex(&column.name)).count() == 1;
     let is_open = |column: &&Column| {
@@ -121,7 +122,7 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
     let votes: Vec<&Column> = figures.iter().copied().filter(is_open).collect();
     let counts = votes.iter().filter_map(|column| words::count_number(&column.name));
     if votes.len() > 2 && counts.eq(1..=votes.len()) {
-        // In later counts the same votes go on to others.
+        // Later rounds only transfer the same votes.
         let mut first = one(votes[0], Votes::Header);
         for proposal in &mut first {
             let note = say!("“{}” counts, the first preferences. Later counts move these votes on.", votes[0].name);
@@ -132,12 +133,12 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
     if let ([], [voters]) = (&votes[..], &figures[..])
         && matches!(voters.account, Some(Account::Ballots | Account::Electors | Account::Valid | Account::Total))
     {
-        // Voters that differ from choice to choice are those who chose it.
+        // A number of voters that differs from choice to choice is that choice's votes.
         return one(voters, Votes::Header);
     }
-    // What stands beside the lines of a protocol are their figures.
+    // The only numeric column next to a column of protocol lines holds their figures.
     let of_lines = matches!((&votes[..], &choice.named[..]), ([_], [lines]) if holds_lines(lines));
-    // Ones and zeros only say how a ballot was cast.
+    // Columns of ones and zeros only flag how a ballot was cast.
     let counts = votes.iter().any(|column| !column.is_flag());
     if of_lines || (counts && votes.iter().all(|column| words::is_way(&column.name))) {
         return reader
@@ -147,7 +148,7 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
     }
     let people = choice.named.iter().any(|column| column.header == Some(Header::Choice));
     if votes.len() > 1 && people && are_numbered_places(&votes) {
-        // `Ward 1` and `Ward 2`: places stand side by side.
+        // The columns are places: `Ward 1`, `Ward 2`.
         let beside = |mut proposal: Proposal<'t>| {
             total_beside(&mut proposal, &votes, figures, &choice.named);
             proposal
@@ -161,12 +162,13 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
     unheaded(&reader, &votes, proof)
 }
 
-/// The sums among these columns, unless they are too many.
+/// The sums among these columns; empty if there are too many columns to search.
 fn sums_among(figures: &[&Column]) -> Vec<sums::Sum> {
     if (2..SUMMED).contains(&figures.len()) { sums::of_columns(figures) } else { Vec::new() }
 }
 
-/// The total of which all columns that are `said` to hold votes are the smaller part, as votes by post are beside those of polling stations.
+/// Finds a total column of which the columns headed as votes (`said`) are less than half, as postal votes are next to
+/// those cast at polling stations.
 fn total_of<'t>(said: &[&Column], figures: &[&'t Column], sums: &[sums::Sum]) -> Option<&'t Column> {
     let holds = |sum: &&sums::Sum| {
         let total = figures[sum.total];
@@ -180,7 +182,8 @@ fn total_of<'t>(said: &[&Column], figures: &[&'t Column], sums: &[sums::Sum]) ->
     sums.iter().find(holds).map(|sum| figures[sum.total])
 }
 
-/// The total of each choice, where it holds more than the ways of voting that have a column.
+/// Finds a per-choice total column that is never less than the sum of the voting-method columns `ways`; it may include
+/// methods that have no column.
 fn with_more_ways<'t>(ways: &[&Column], figures: &[&'t Column]) -> Option<&'t Column> {
     let made = |row| u128::from(ways.sum_in(row));
     figures.iter().copied().find(|total| {
@@ -190,7 +193,8 @@ fn with_more_ways<'t>(ways: &[&Column], figures: &[&'t Column]) -> Option<&'t Co
     })
 }
 
-/// Whether each row is a protocol of its own: beside its valid votes stand its invalid ones, or all its ballots.
+/// Whether each row is a whole station protocol rather than one choice: `votes` are valid votes, and the row has its
+/// own invalid ballots or ballots cast.
 fn is_protocol(votes: &Column, figures: &[&Column]) -> bool {
     let of_row = |column: &&Column| {
         let rows = column.cells.len();
@@ -204,14 +208,14 @@ fn is_protocol(votes: &Column, figures: &[&Column]) -> bool {
     votes.account == Some(Account::Valid) && figures.iter().any(of_row)
 }
 
-/// Whether the headers share a word for a place. Above whole numbers that are no percentages, `Pct` is one.
+/// Whether the headers share a word for a place, as `Ward 1` and `Ward 2` do. `Pct` counts if its numbers exceed 100.
 fn are_numbered_places(votes: &[&Column]) -> bool {
     let shared = shared_words(votes);
     let counts = |column: &&Column| (0..column.cells.len()).any(|row| column.number(row) > 100);
     words::header(&shared) == Some(Header::Place) || (shared == "pct" && votes.iter().any(counts))
 }
 
-/// The reading in a sentence.
+/// Describes a long reading to the user by its votes, choice and contest columns.
 fn sentence(votes: &[&Column], called: &[&Column], contests: &[&Column]) -> Message {
     let (held, whose, offices) = (quoted(votes), quoted(called), quoted(contests));
     if offices.is_empty() {
@@ -221,7 +225,8 @@ fn sentence(votes: &[&Column], called: &[&Column], contests: &[&Column]) -> Mess
     }
 }
 
-/// Says where a column of totals isn't the sum of the places beside it, and asks where somebody else leads by it.
+/// Compares a total column with the sum of the place columns. A mismatch adds a note to the proposal, or a question if
+/// it changes the leader.
 fn total_beside(proposal: &mut Proposal, places: &[&Column], figures: &[&Column], named: &[&Column]) {
     let Some(total) = figures.iter().find(|column| column.account == Some(Account::Total)) else { return };
     let sum = |row: usize| places.sum_in(row);
@@ -242,19 +247,20 @@ fn total_beside(proposal: &mut Proposal, places: &[&Column], figures: &[&Column]
     }
 }
 
-/// Whether so many columns of votes have names of their own that they are places side by side, and what makes their figures votes.
+/// If there are many vote columns with distinct proper names, which makes them places, returns the evidence that their
+/// figures are votes.
 fn names_places(table: &Table, votes: &[&Column], choices: &[&Column]) -> Option<Votes> {
     let shared = shared_words(votes.get(..).filter(|votes| votes.len() >= PLACES)?);
     let of_votes =
         words::header(&shared) == Some(Header::Votes) || words::header_account(&shared) == Some(Account::Valid);
     let own: Vec<String> = votes.iter().map(|column| own_words(&column.name, &shared)).collect();
-    // Questions and days differ by their numbers alone.
+    // Columns for questions or days differ only in their numbers.
     let letters: BTreeSet<String> = own.iter().map(|own| own.replace(char::is_numeric, "")).collect();
     let named = 10 * own.iter().filter(|own| !(own.chars().any(char::is_alphabetic) && words::is_name(own))).count()
         < own.len()
         && ratio(letters.len(), own.len()) > THIRD;
     let by = if of_votes { Votes::Header } else { Votes::Election };
-    // Only ballots are spoilt.
+    // A row for spoilt ballots shows that this is an election.
     let spoilt = || {
         choices
             .iter()
@@ -264,7 +270,7 @@ fn names_places(table: &Table, votes: &[&Column], choices: &[&Column]) -> Option
     ((of_votes || table.counts == Some(Counts::Votes) || spoilt()) && named).then_some(by)
 }
 
-/// Elections side by side, told apart by their years or rounds: `votes_2016` and `votes_2020`.
+/// Proposes one contest per vote column, if the headers name different years or rounds: `votes_2016` and `votes_2020`.
 fn elections_side_by_side<'t>(reader: &Reader<'t, '_>, votes: &[&'t Column], proof: Proof) -> Option<Proposal<'t>> {
     let election = |column: &&Column| {
         let said = format!("{} {}", column.above, column.name);
@@ -285,7 +291,7 @@ fn elections_side_by_side<'t>(reader: &Reader<'t, '_>, votes: &[&'t Column], pro
     if alike { join(found) } else { None }
 }
 
-/// Whether a header of votes names what the choice is called: `MPVotes` are those of `MPName`.
+/// Whether a votes header shares a distinctive word with a choice header, as `MPVotes` does with `MPName`.
 fn is_of(votes: &Column, choice: &[&Column]) -> bool {
     let said = words::norm(&votes.name);
     let own = |word: &&str| !words::speaks_of_votes(word) && !Word::Kind.has(word);
@@ -294,7 +300,7 @@ fn is_of(votes: &Column, choice: &[&Column]) -> bool {
         .any(|word| choice.iter().any(|column| words::norm(&column.name).split(' ').any(|other| other == word)))
 }
 
-/// The columns that may count the votes of a choice.
+/// The numeric columns that may hold a choice's votes: neither codes nor figures that are constant within a place.
 fn figures<'t>(table: &'t Table, choice: &[&Column]) -> Vec<&'t Column> {
     let rows = table.rows();
     let counts = |column: &&Column| {
@@ -306,7 +312,7 @@ fn figures<'t>(table: &'t Table, choice: &[&Column]) -> Vec<&'t Column> {
     let figures: Vec<&Column> = table.columns.iter().filter(counts).collect();
     let headed = table.columns.iter().filter(|column| column.time || is(column, &[Header::Place, Header::Contest]));
     let headed: Vec<&Column> = headed.collect();
-    // Where the first rows show that every figure differs within its place, the others need not be looked at.
+    // Fast path: if every column varies within places in the first rows, skip the full scan.
     let first = Groups::by(&headed, rows.min(FIRST));
     if rows > FIRST && !figures.iter().any(|column| first.determines(column, Tolerance::Loosely)) {
         return figures;
@@ -315,11 +321,11 @@ fn figures<'t>(table: &'t Table, choice: &[&Column]) -> Vec<&'t Column> {
     if 10 * places.count() >= 7 * rows || places.count() < 2 {
         return figures;
     }
-    // What is the same for all choices of a place belongs to the place.
+    // A figure that is equal for all choices of a place describes the place.
     figures.into_iter().filter(|column| !places.determines(column, Tolerance::ButForSlips)).collect()
 }
 
-/// Finds out what the other columns of a table with names of choices say.
+/// Builds readings of a long table whose choice columns are known, by inferring the roles of the other columns.
 pub(super) struct Reader<'t, 'c> {
     pub table: &'t Table,
     pub choice: &'c Choice<'t>,
@@ -327,13 +333,14 @@ pub(super) struct Reader<'t, 'c> {
 }
 
 impl<'t> Reader<'t, '_> {
-    /// Whether several columns say whose votes they hold, as `Labour votes` does: then these are the choices.
+    /// Whether several headers name whose votes they hold, as `Labour votes` does, which suggests a wide table.
     fn names_votes(&self) -> bool {
         let own = |column: &&&Column| words::speaks_of_votes(&column.name) && column.header.is_none();
         self.figures.iter().filter(own).count() > 1
     }
 
-    /// The columns that say what a choice is called. A number beside a name says nothing new.
+    /// The choice columns to use for display names: code columns are dropped if a text column is there, unless the user
+    /// named them.
     pub(super) fn called(&self) -> Vec<&'t Column> {
         let text = |column: &&Column| column.kind == Kind::Text && !column.coded();
         let called: Vec<&Column> = self.choice.named.iter().copied().filter(text).collect();
@@ -341,7 +348,7 @@ impl<'t> Reader<'t, '_> {
         if called.is_empty() || told { self.choice.named.clone() } else { called }
     }
 
-    /// The columns whose headers say that they hold the votes of each choice.
+    /// The columns whose headers say that they hold each choice's votes.
     fn said(&self) -> Vec<&'t Column> {
         let is_votes = |column: &&Column| column.header == Some(Header::Votes);
         let of_choice = |column: &&Column| {
@@ -354,7 +361,7 @@ impl<'t> Reader<'t, '_> {
         let is_said =
             |column: &&Column| of_choice(column) || (is_votes(column) && (!own || is_of(column, &self.choice.named)));
         let mut said: Vec<&Column> = self.figures.iter().copied().filter(is_said).collect();
-        // Valid votes that differ from choice to choice are those for each, and so is the only column that speaks of votes.
+        // Fall back on valid votes that differ from choice to choice, and then on the only header that mentions votes.
         if said.is_empty() {
             said.extend(self.figures.iter().copied().filter(|column| column.account == Some(Account::Valid)));
         }
@@ -363,14 +370,14 @@ impl<'t> Reader<'t, '_> {
         {
             said.push(votes);
         }
-        // What is said once for all who stand is no vote for any of them.
+        // A figure repeated for all candidates is a contest total, not a candidate's votes.
         if said.len() > 1 && !said.iter().all(|votes| counts_all(votes)) {
             said.retain(|votes| !counts_all(votes));
         }
-        // The votes of a choice stand beside each, and those of all beside the first.
+        // A choice's votes are in every row; a contest total may be in the first row only.
         let full = |column: &Column| ratio(column.filled, self.table.rows()) > NEARLY_ALL;
         if said.iter().any(|column| full(column)) {
-            // The others may have zeros there.
+            // The other rows of a total column may hold zeros instead of blanks.
             let is_rare = |column: &Column| {
                 let rows = self.table.rows();
                 ratio(column.filled, rows) <= HALF
@@ -384,8 +391,8 @@ impl<'t> Reader<'t, '_> {
         said
     }
 
-    /// Whether the votes are those of the lists on which people stand: then nobody has others than whoever else stands on his list in a place. Where all
-    /// stand in one contest, their lists say who leads.
+    /// Whether to count by party list instead of by candidate: candidates of one list have the same votes in each
+    /// place, most votes go to names that are on several lists, or a single contest has too many candidates.
     fn votes_of_lists(&self, votes: &Column, around: &Around, people: &Groups) -> bool {
         if self.choice.lists.is_empty()
             || self.choice.named.iter().any(|column| self.table.told.is(column, Header::Choice))
@@ -399,7 +406,7 @@ impl<'t> Reader<'t, '_> {
         let several = places.several(|row| people.of[row]);
         let own = several.iter().zip(&other).filter(|(several, other)| **several && **other).count();
         let crowd = around.contests.is_empty() && people.count() > CROWD;
-        // `Unapportioned` stands on every list, and is nobody.
+        // A name such as `Unapportioned` is on every list and is not a person.
         let everywhere = people.several(|row| lists.of[row]);
         let (mut all, mut shared) = (0_u128, 0_u128);
         for row in 0..rows {
@@ -409,7 +416,7 @@ impl<'t> Reader<'t, '_> {
         crowd || ratio(shared, all) > HALF || ratio(own, places.count()) <= FEW
     }
 
-    /// The rows without a name whose line of a protocol stands in another column, such as `Registered Voters`.
+    /// The rows without a choice name that another column labels as an account line, such as `Registered Voters`.
     fn lines(&self, called: &[&Column]) -> BTreeSet<u32> {
         if called.iter().any(|column| column.filled == self.table.rows()) {
             return BTreeSet::new();
@@ -426,7 +433,8 @@ impl<'t> Reader<'t, '_> {
         rows.into_iter().filter(|(_, row)| says(*row)).map(|(at, _)| at).collect()
     }
 
-    /// Whether choices have somebody to stand against. Where contests are `headed`, or a person has `told` the columns, few need to.
+    /// Whether enough contests of a proposal have more than one choice. Few need to if a header names the contests
+    /// (`headed`) or the user named the columns (`told`).
     fn has_rivals(&self, proposal: &Proposal, headed: bool, told: bool) -> bool {
         let sizes = proposal.judged.contests.iter().map(|contest| contest.options.len()).filter(|size| *size > 0);
         let (all, several) = sizes.fold((0, 0), |(all, several), size| (all + 1, several + usize::from(size > 1)));
@@ -468,12 +476,12 @@ impl<'t> Reader<'t, '_> {
         let labels: Vec<String> = parties.first.iter().map(|&row| said(&around.parties, row)).collect();
         let counted = |row: usize| votes.iter().any(|column| column.figure(row) != Figure::Nothing);
         party_alone(&mut names, &mut choices, &contests, &parties, &labels, counted);
-        // Choices stand against each other in a place; what has one value there describes it.
+        // Choices compete within a place; a column with one value per place only describes the place.
         let lack_rivals = || {
             let rivals = places.with(&contests).several(|row| names.of[row]);
             rivals.len() > 3 && 10 * rivals.iter().filter(|several| **several).count() < 3 * rivals.len()
         };
-        // Somebody may stand alone for an office.
+        // A candidate for an office may be unopposed.
         let told = self.table.told.says_votes() && !self.table.named(Header::Choice).is_empty();
         let headed = told
             || (by == Votes::Header && around.contests.iter().any(|column| column.header == Some(Header::Contest)));
@@ -540,7 +548,7 @@ impl<'t> Reader<'t, '_> {
     }
 }
 
-/// Adds what only a person knows of those who stand. Their parties may vote `apart`.
+/// Adds the doubts of a long reading: a possible primary (if `apart`), candidates who never meet, and namesakes.
 fn doubt(judged: &mut Judged, contests: &[&Column], apart: bool) {
     let offices = contests.iter().any(|column| is(column, &[Header::Contest]) && !words::is_constituency(&column.name));
     let primary = apart.then(|| Doubt {
@@ -551,7 +559,7 @@ fn doubt(judged: &mut Judged, contests: &[&Column], apart: bool) {
     judged.doubts.extend(doubts.into_iter().flatten());
 }
 
-/// What these columns say in a row.
+/// The non-empty names in these columns of a row, joined by spaces.
 fn said(columns: &[&Column], row: u32) -> String {
     let cells = columns.iter().map(|column| column.name_of(row as usize)).filter(|cell| !cell.is_empty());
     cells.collect::<Vec<_>>().join(" ")
@@ -561,7 +569,7 @@ fn quoted(columns: &[&Column]) -> String {
     columns.iter().map(|column| format!("“{}”", column.name)).collect::<Vec<_>>().join(", ")
 }
 
-/// The name that these columns have in a row. One that a person calls spoilt counts the invalid ballots.
+/// The choice name in a row, marked as invalid ballots if the user declared it spoilt.
 fn name_in(called: &[&Column], row: u32) -> Name {
     let mut name = Name::new(said(called, row));
     if called.iter().any(|column| column.is_spoilt(row as usize)) {

@@ -1,4 +1,4 @@
-//! Names of choices that are something else, or are said elsewhere.
+//! Corrects the choice names of a long table: protocol lines, stray numbers, and party votes without a candidate.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,7 +8,8 @@ use crate::index;
 use crate::tolerance::{NEGLIGIBLE, ratio};
 use crate::words::{self, Account, Header};
 
-/// Where some names are lines of a protocol, such as `No of rejected votes`, all that are called so are.
+/// Marks the choices that are protocol lines, such as `No of rejected votes`, as account lines, if at least two of them
+/// count voters or ballots.
 pub(super) fn lines_among(choices: &mut [Name]) {
     let line = |name: &Name| {
         let votes = || (words::header(&name.text) == Some(Header::Votes)).then_some(Account::Ballots);
@@ -23,7 +24,8 @@ pub(super) fn lines_among(choices: &mut [Name]) {
     }
 }
 
-/// Among names a number is a slip, or the figure of something else where there are many, such as the voters of each district. Gives the rows of the slips.
+/// Handles numbers in a column of names. If they are rare, they are errors and their rows are returned; if common, they
+/// are other figures, such as each district's voters, and are marked as account lines.
 pub(super) fn numbers_among(called: &[&Column], names: &Groups, choices: &mut [Name]) -> Vec<u32> {
     if called.iter().any(|column| column.kind != Kind::Text) {
         return Vec::new();
@@ -45,7 +47,7 @@ pub(super) fn numbers_among(called: &[&Column], names: &Groups, choices: &mut [N
     Vec::new()
 }
 
-/// A vote for a party alone has no other name.
+/// Names a row that has a party but no candidate after its party, if the contest has such rows for several parties.
 pub(super) fn party_alone(
     names: &mut Groups,
     choices: &mut Vec<Name>,

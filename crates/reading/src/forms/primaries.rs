@@ -1,4 +1,4 @@
-//! Primaries, in which each party votes for its own people.
+//! Detects primaries, in which each party holds its own contest.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +11,7 @@ use crate::index;
 use crate::tolerance::{FEW, HALF, ratio};
 use crate::words::{self, Word};
 
-/// Whether each party votes for itself.
+/// Whether a table holds a primary, with one contest per party.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Primary {
     Yes,
@@ -19,8 +19,9 @@ pub(super) enum Primary {
     No,
 }
 
-/// Looks for a primary: parties that have several people of their own, and share write-ins or have spoilt ballots apart. A title may say that
-/// it is one. Where the title of a contest, which stands in its columns, says that several are elected, each party has several people anyway.
+/// Detects a primary: parties have several candidates each, and share write-ins or have their own spoilt ballots.
+/// `said` is what the table's title says. Contests whose `titles` mention several seats are discounted, since parties
+/// have several candidates there anyway.
 pub(super) fn primary(
     names: &Groups,
     choices: &[Name],
@@ -33,7 +34,7 @@ pub(super) fn primary(
     let mut people: BTreeMap<u32, BTreeMap<u32, BTreeSet<u32>>> = BTreeMap::new();
     let standing = contests.with(parties).with(names);
     let again = standing.several(index);
-    // The only name that stands in a single row is a slip.
+    // If just one name occurs in a single row, it is a typo.
     let has_slip = again.iter().filter(|again| !**again).count() == 1;
     for (&row, _) in standing.first.iter().zip(again).filter(|(_, again)| *again || !has_slip) {
         let row = row as usize;
@@ -42,13 +43,13 @@ pub(super) fn primary(
             people.entry(contests.of[row]).or_default().entry(party).or_default().insert(name);
         }
     }
-    // Somebody who is written in stands beside the people of a party.
+    // A write-in is not one of the party's candidates.
     let person = |name: &&u32| {
         let choice = &choices[**name as usize];
         choice.account.is_none() && !words::norm(&choice.text).ends_with("write in")
     };
     let has_several = |names: &BTreeSet<u32>| names.iter().filter(person).take(2).count() > 1;
-    // A row for blank ballots is no party.
+    // A "party" with only a row for blank ballots does not count.
     let own_ballots =
         |names: &BTreeSet<u32>| names.iter().any(|name| !person(&name)) && names.iter().any(|name| person(&name));
     let own = |one: &BTreeSet<u32>, other: &BTreeSet<u32>| one.difference(other).take(2).count() > 1;
@@ -69,12 +70,12 @@ pub(super) fn primary(
             holding_several += usize::from(has_several(names));
         }
         let parties: Vec<&BTreeSet<u32>> = parties.values().collect();
-        // Where each party has spoilt ballots of its own, its voters vote apart.
+        // If each party has its own spoilt ballots, its voters vote separately.
         let spoilt = parties.iter().filter(|names| own_ballots(names)).take(2).count() > 1;
         let common = parties.iter().enumerate().take(20).any(|(at, one)| {
             parties[at + 1..].iter().any(|other| !one.is_disjoint(other) && own(one, other) && own(other, one))
         });
-        // `Other` has several people in every election.
+        // `Other` has several candidates in any election, so require more than one such party.
         if spoilt || (common && ratio(with_several, parties.len()) > HALF) {
             if holding > 1 || said == Some(true) {
                 return Primary::Yes;

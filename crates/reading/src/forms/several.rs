@@ -1,4 +1,4 @@
-//! Several columns of votes beside a choice: a first and a second vote, two elections, or what all have together.
+//! Long tables with several vote columns: a first and a second vote, two elections, or a contest total.
 
 use saylau_tally::message::say;
 
@@ -9,13 +9,13 @@ use crate::index;
 use crate::invariants::Sums;
 use crate::tolerance::{HALF, ratio};
 
-/// Whether a column says the same beside several choices one after another: how many votes all of them have together.
+/// Whether a column mostly repeats its number over consecutive rows, as a contest total next to each choice does.
 pub(crate) fn counts_all(column: &Column) -> bool {
     let rows: Vec<usize> = (0..column.cells.len()).filter(|&row| column.number(row) > 0).collect();
     ratio(rows.chunk_by(|one, next| column.number(*one) == column.number(*next)).count(), rows.len()) <= HALF
 }
 
-/// Whether two columns of votes are of the same places and contests, and nothing has to be asked about either.
+/// Whether two proposals have the same places and contests and neither raises a question, so that they can be merged.
 pub(super) fn side_by_side(one: &Proposal, other: &Proposal) -> bool {
     let plain = |proposal: &Proposal| proposal.why.is_none() && proposal.judged.doubts.is_empty();
     plain(one)
@@ -24,7 +24,7 @@ pub(super) fn side_by_side(one: &Proposal, other: &Proposal) -> bool {
         && one.judged.facts.places.rows == other.judged.facts.places.rows
 }
 
-/// One reading of several columns of votes, each with contests that are called as it is.
+/// Merges the proposals for several vote columns into one, prefixing each contest's title with its column's header.
 pub(super) fn join<'t>(found: Vec<(&'t Column, Proposal<'t>)>) -> Option<Proposal<'t>> {
     let mut found = found.into_iter().map(|(votes, mut proposal)| {
         for contest in &mut proposal.judged.facts.contests {

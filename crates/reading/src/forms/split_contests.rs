@@ -1,4 +1,4 @@
-//! What tells contests apart that have one name: regions, rounds, ranks.
+//! Splits contests that share a title, by region, round or rank.
 
 use rustc_hash::FxHashSet;
 use saylau_tally::message::say;
@@ -12,8 +12,9 @@ use crate::tolerance::{A_LITTLE_MORE, ALL_BUT_SLIPS, HALF, NEARLY_ALL, THREE_QUA
 use crate::words::{self, Account, Header, Word};
 
 impl<'t> Reader<'t, '_> {
-    /// The first district of Ohio is not that of Iowa, and each county has a sheriff: where a contest has other people in each region, each region has a
-    /// contest of its own. Gives the columns of regions by which some contests are told apart, with the rows of these.
+    /// Splits a contest by region if each region has its own candidates: Ohio's first district is not Iowa's, and each
+    /// county has a sheriff. Updates `contests` and `around`, and returns the region columns that split only some
+    /// contests, each with a mask of the affected rows.
     pub(super) fn apart_by(
         &self,
         votes: &Column,
@@ -69,16 +70,17 @@ impl<'t> Reader<'t, '_> {
         found
     }
 
-    /// For each name, whether it is somebody's and no line of a protocol.
+    /// For each group of `names`, whether it is a real choice rather than an account line.
     pub(super) fn people(&self, names: &Groups) -> Vec<bool> {
         let called = |row: u32| self.choice.named.first().map_or("", |column| column.name_of(row as usize));
         names.first.iter().map(|row| words::account(called(*row)).is_none()).collect()
     }
 
-    /// What tells the rows of a choice in a place apart where as many people vote in each: for a person and for a list. Ways of voting have other numbers.
+    /// Finds a column that separates two votes by the same voters, such as for a candidate and for a list: its values
+    /// have a similar turnout in each place, which voting methods do not.
     pub(super) fn votes_again(&self, votes: &Column, around: &Around<'t>, names: &Groups) -> Option<&'t Column> {
         let rows = self.table.rows();
-        // Each question has the same answers.
+        // Referendum questions all have the same answers, so there may be many of them.
         let answers = self.called().iter().all(|column| {
             let is_answer = |row: &u32| words::is_answer(column.text(*row as usize));
             ratio(names.first.iter().filter(|row| is_answer(row)).count(), names.count()) > HALF
@@ -95,7 +97,7 @@ impl<'t> Reader<'t, '_> {
                 && !column.by_sex()
         };
         self.table.columns.iter().find(free)?;
-        // Who has one party is told apart by it no more.
+        // A party column that the candidate determines distinguishes no rows.
         let parties = around.parties.iter().filter(|party| !names.determines(party, Tolerance::ButForSlips));
         let used: Vec<&Column> = around.places.iter().chain(&around.contests).chain(parties).copied().collect();
         let groups = Groups::by(&used, rows);
@@ -105,7 +107,7 @@ impl<'t> Reader<'t, '_> {
         }
         let tells = |column: &&Column| {
             let (parts, told) = (groups.and(column), choices.and(column));
-            // A row that stands there twice says nothing new.
+            // Ignore duplicate rows.
             let once = told.and(votes);
             let mut sums = vec![0_u64; parts.count()];
             for &row in &once.first {
@@ -121,8 +123,8 @@ impl<'t> Reader<'t, '_> {
         self.table.columns.iter().filter(free).find(tells)
     }
 
-    /// Only one is first in a contest. Where a column of ranks says it of several, gives the column by which each of them has a contest, or an
-    /// office and its district side by side.
+    /// If a rank or outcome column shows several winners in one contest, finds the column, or the adjacent pair such as
+    /// office and district, that splits it into contests with one winner each.
     pub(super) fn ranked_apart(&self, contests: &Groups, names: &Groups) -> Option<Vec<&'t Column>> {
         let rows = self.table.rows();
         let is_rank = |column: &&Column| column.kind == Kind::Figure && Word::Rank.heads(&column.name);
@@ -131,7 +133,7 @@ impl<'t> Reader<'t, '_> {
         let ranks = columns().find(is_rank).or_else(|| columns().find(says))?;
         let won = |text: &str| words::account(text) == Some(Account::Other);
         let is_first = |row: &usize| if is_rank(&ranks) { ranks.number(*row) == 1 } else { won(ranks.text(*row)) };
-        // Somebody who has several rows has one rank.
+        // A candidate with several rows has one rank.
         let standing = contests.with(names);
         let one_row = ratio(standing.count(), rows) >= NEARLY_ALL;
         let is_own = |column: &Column| one_row || standing.determines(column, Tolerance::Exactly);
@@ -143,7 +145,7 @@ impl<'t> Reader<'t, '_> {
             for &row in &first {
                 firsts[groups.of[row] as usize] += 1;
             }
-            // Where a second round follows, nobody is elected in the first.
+            // If a second round follows, nobody is elected in the first.
             let (none, one) = firsts.iter().fold((0, 0), |(none, one), times| match times {
                 0 => (none + 1, one),
                 1 => (none, one + 1),
@@ -157,7 +159,7 @@ impl<'t> Reader<'t, '_> {
         let others: Vec<&Column> =
             columns().filter(|column| column.at != ranks.at && column.distinct > 1 && is_own(column)).collect();
         let several = |groups: &Groups| 3 * groups.count() <= if is_rank(&ranks) { 2 * people } else { people };
-        // Rows in the order of two columns are no chance.
+        // A pair of columns must also match the order of the rows, which rules out coincidence.
         let tell = |groups: &Groups, columns: &[&Column]| match columns {
             [_] => several(groups),
             _ => ratio(groups.count(), people) <= THREE_QUARTERS && groups.count() > 20 && groups.are_sorted(),
@@ -169,7 +171,8 @@ impl<'t> Reader<'t, '_> {
         })
     }
 
-    /// Where parties have several people in a contest, gives the column by which the rows are sorted and by which each has one: it names constituencies.
+    /// If parties have several candidates in a contest, finds the constituency column: rows are sorted by it, and each
+    /// party has one candidate per value.
     pub(super) fn one_of_each_party(&self, contests: &Groups, around: &Around, names: &Groups) -> Option<&'t Column> {
         let party = around.parties.first()?;
         let mut standing: Vec<usize> = contests.with(names).first.iter().map(|row| *row as usize).collect();
@@ -201,7 +204,7 @@ impl<'t> Reader<'t, '_> {
             .map(|(_, column)| column)
     }
 
-    /// Rows that tell stages of a count apart may be no parts of one figure.
+    /// Asks whether rows that differ only in a counting stage or round are separate counts or parts to add up.
     pub(super) fn stages(&self, groups: impl Fn() -> Groups, around: &Around) -> Option<Doubt> {
         let may_tell = |column: &&Column| !self.is_read(around, column) && (is_stage(column) || column.is_round());
         let groups = self.table.columns.iter().find(may_tell).map(|_| groups())?;
@@ -210,7 +213,7 @@ impl<'t> Reader<'t, '_> {
             return None;
         }
         let tells = |column: &Column| ratio(groups.and(column).count() - groups.count(), again) > NEARLY_ALL;
-        // Ways of voting have names, and rounds may have numbers.
+        // Voting methods have names, so small numbers suggest rounds.
         let round = |column: &Column| again > 3 && column.is_round() && column.account.is_none();
         let is_told =
             |column: &&Column| !self.is_read(around, column) && (is_stage(column) || round(column)) && tells(column);
@@ -228,7 +231,7 @@ impl<'t> Reader<'t, '_> {
     }
 }
 
-/// Who stands in one region alone, of those who stand in a contest.
+/// For one contest: its votes, candidates and regions, and the votes and candidates confined to one region (`own_`).
 #[derive(Clone, Default)]
 struct Held {
     own_votes: u128,
@@ -239,7 +242,8 @@ struct Held {
 }
 
 impl Held {
-    /// Whether each region has a contest of its own. Some names may come in several all the same, but not where the regions are those of polling stations.
+    /// Whether each region has its own contest. Some names may recur across regions, unless the regions are polling
+    /// stations (`poll`).
     fn by_region(&self, poll: bool) -> bool {
         let nearly_all = ratio(self.own_votes, self.votes) > ALL_BUT_SLIPS;
         let most = ratio(self.own_votes, self.votes) > HALF && 10 * self.own_people > 7 * self.people;

@@ -1,4 +1,4 @@
-//! Several columns that may hold the votes of one choice: those of parties that stand together, or of men and of women.
+//! Questions about several columns that may belong to one choice: allied parties, or votes split by sex or method.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,21 +10,21 @@ use crate::index;
 use crate::invariants::{Change, Doubt, Judged};
 use crate::words::{self, Account, Word};
 
-/// A way of voting has no more words.
+/// The most words in the name of a voting method.
 const WORDS: usize = 2;
 
-/// `A_B_C` beside `A`, `B` and `C`: ballots for several of them together.
+/// Asks whether parties form a coalition, if a column such as `A_B_C` appears next to `A`, `B` and `C`.
 pub(super) fn joint(columns: &[&Column], facts: &Facts) -> Option<Doubt> {
     let names: Vec<String> = columns.iter().map(|column| words::norm(&column.name)).collect();
     let first: BTreeMap<&str, usize> = names.iter().map(String::as_str).zip(0..names.len()).rev().collect();
     let at = |word: &str| first.get(word).copied();
     let members = |name: &String| -> Option<Vec<usize>> {
-        // A word for a coalition may stand before them.
+        // The first word may be a word for a coalition.
         let words = name.split(' ').enumerate().filter(|(number, word)| *number > 0 || at(word).is_some());
         let all: Option<Vec<usize>> = words.map(|(_, word)| at(word)).collect();
         all.filter(|all| all.len() > 1)
     };
-    // `Soc Lab` is another party if it stands where `Soc` does not.
+    // `Soc Lab` is a separate party if it has votes where `Soc` has none.
     let beside = |(at, members): &(usize, Vec<usize>)| {
         let rows = || (0..columns[*at].cells.len()).filter(|row| columns[*at].number(*row) > 0);
         4 * rows().filter(|row| members.iter().all(|member| columns[*member].number(*row) > 0)).count() > rows().count()
@@ -46,7 +46,7 @@ pub(super) fn joint(columns: &[&Column], facts: &Facts) -> Option<Doubt> {
     })
 }
 
-/// `Ann Ash (Democratic)` beside `Ann Ash (Working Families)`: one candidate with a column for each party.
+/// Asks whether `Ann Ash (Democratic)` and `Ann Ash (Working Families)` are one candidate with a column per party.
 pub(super) fn one_name(columns: &[&Column], facts: &Facts) -> Option<Doubt> {
     let person = |column: &Column| {
         Some(words::key(column.name.strip_suffix(')')?.split_once('(')?.0)).filter(|name| name.contains(' '))
@@ -65,7 +65,8 @@ pub(super) fn one_name(columns: &[&Column], facts: &Facts) -> Option<Doubt> {
     })
 }
 
-/// `Ash_M`, `Ash_F`, `Birch_M`, `Birch_F`: where every name has a column with each of the same last words, either may be the choices.
+/// Asks whether to add up columns whose headers combine every prefix with every suffix: `Ash_M`, `Ash_F`, `Birch_M`,
+/// `Birch_F`. Either half may be the choice.
 pub(super) fn in_parts(Judged { contests, facts, .. }: &Judged) -> Option<Doubt> {
     let choices: BTreeSet<u32> =
         contests.iter().flat_map(|contest| &contest.options).map(|(choice, _)| *choice).collect();
@@ -79,7 +80,7 @@ pub(super) fn in_parts(Judged { contests, facts, .. }: &Judged) -> Option<Doubt>
             let all: Vec<_> =
                 choices.iter().map(|choice| halves(text(choice), words, from_end)).collect::<Option<_>>()?;
             let (names, ends): (BTreeSet<&str>, BTreeSet<&str>) = all.iter().copied().unzip();
-            // Several questions have the same answers.
+            // Several referendum questions have the same answers without being parts.
             let may_be = one_paper || are_parts(&names) || are_parts(&ends);
             let ends_differ = are_parts(&names) || (ends.len() > names.len() && !are_parts(&ends));
             (may_be && names.len() > 1 && ends.len() > 1 && names.len() * ends.len() == all.len())
@@ -104,7 +105,7 @@ pub(super) fn in_parts(Judged { contests, facts, .. }: &Judged) -> Option<Doubt>
     })
 }
 
-/// `Men` and `Women` below each name are no contests.
+/// Asks whether to merge contests whose titles are all sexes or voting methods, such as `Men` and `Women`.
 pub(super) fn contests_of_parts(Judged { contests, facts, .. }: &Judged) -> Option<Doubt> {
     let titles: Vec<&str> = contests.iter().map(|sums| &*facts.contests[sums.contest as usize].text).collect();
     let ([one, other, ..], true) = (&titles[..], titles.iter().all(|title| is_part(title))) else { return None };
@@ -114,12 +115,12 @@ pub(super) fn contests_of_parts(Judged { contests, facts, .. }: &Judged) -> Opti
     })
 }
 
-/// Whether a text says who voted or how.
+/// Whether a text names a sex or a voting method.
 fn is_part(text: &str) -> bool {
     Word::Sex.is(text) || words::is_way(text)
 }
 
-/// A header in two halves, one of which has so many words.
+/// Splits a header after its first `words` words, or before its last ones if `from_end`.
 fn halves(header: &str, words: usize, from_end: bool) -> Option<(&str, &str)> {
     const BETWEEN: [char; 4] = [' ', '_', '.', '-'];
     let mut ends = header.match_indices(BETWEEN).map(|(at, _)| at).filter(|at| !header[..*at].ends_with(BETWEEN));
@@ -127,7 +128,7 @@ fn halves(header: &str, words: usize, from_end: bool) -> Option<(&str, &str)> {
     Some((&header[..at], header[at..].trim_start_matches(BETWEEN)))
 }
 
-/// The votes of each column are those of the one that is listed for it.
+/// The change that adds the votes of each column `i` to those of column `team[i]`, in all contests.
 fn join(columns: &[&Column], team: &[usize], facts: &Facts) -> Change {
     let choice = |at: usize| facts.choices.iter().position(|choice| choice.text == columns[at].name).map(index);
     let pairs = team.iter().enumerate().filter_map(|(at, to)| choice(at).zip(choice(*to)));

@@ -1,4 +1,4 @@
-//! Figures beside names, which no header calls votes.
+//! Long tables in which no header says which numeric column holds the votes.
 
 use saylau_tally::message::say;
 
@@ -10,7 +10,8 @@ use crate::shares;
 use crate::table::Counts;
 use crate::words::{self, Account, Header, Word};
 
-/// The reading of the one column that something else shows to hold votes, or a question about each of the `open` ones.
+/// Proposes the one column that other evidence shows to hold votes, or else readings of the `open` columns that the
+/// user must confirm.
 pub(super) fn unheaded<'t>(reader: &Reader<'t, '_>, open: &[&'t Column], proof: Proof) -> Vec<Proposal<'t>> {
     let unsaid = |column: &Column| say!("No header says that the figures in “{}” are votes.", column.name);
     if let Some(votes) = shown(reader, open).filter(|votes| counts_many(reader.table, &[votes]))
@@ -23,7 +24,7 @@ pub(super) fn unheaded<'t>(reader: &Reader<'t, '_>, open: &[&'t Column], proof: 
         Some(Proposal { why: Some(why), ..reader.read(votes, Proof::Shape, Votes::Unknown)? })
     };
     let people = reader.choice.named.iter().any(|column| column.header == Some(Header::Choice));
-    // Places may stand side by side, and nothing states their sum.
+    // The columns may be places without a stated total, so also offer their sum.
     let together = (open.len() > if people { 1 } else { 2 }
         && !open.iter().any(|column| column.answers || words::election_of(&column.name).is_some()))
     .then(|| ask(open, say!("No header says that these figures are votes, and none that they are added up.")));
@@ -34,10 +35,11 @@ pub(super) fn unheaded<'t>(reader: &Reader<'t, '_>, open: &[&'t Column], proof: 
         .collect()
 }
 
-/// The only figures below the title of an election, or those beside candidates that are headed as a mere amount, or that shares are taken of.
+/// Infers the votes column: the only numeric one under an election title, one with a generic header such as `value`
+/// next to candidates, or the one that a percentage column is computed from.
 fn shown<'t>(Reader { table, choice, figures }: &Reader<'t, '_>, open: &[&'t Column]) -> Option<&'t Column> {
     let all_are = |header| choice.named.iter().all(|column| column.header == Some(header));
-    // Without a header parties are known by their names.
+    // Amounts of money are not votes.
     if table.columns.iter().any(|column| Word::Money.is_in(&column.name)) {
         return None;
     }
@@ -60,7 +62,7 @@ fn shown<'t>(Reader { table, choice, figures }: &Reader<'t, '_>, open: &[&'t Col
         figures.iter().copied().filter(|column| stand && is(column)).collect::<Vec<_>>()
     };
     match such(&is_amount)[..] {
-        // Parties have members and registered voters, too.
+        // Next to parties, an amount may also be members or registered voters.
         [amount] if election || !all_are(Header::Party) => Some(amount),
         _ => shares::taken_of(table, &such(&says_no_more)),
     }

@@ -1,4 +1,4 @@
-//! A place a row: choices are columns, and the place has a figure in each.
+//! The wide layout: each row is a place, and each choice has a column.
 
 use std::collections::BTreeSet;
 
@@ -25,12 +25,13 @@ use crate::table::{Counts, Table};
 use crate::tolerance::{BULK, FEW, HALF, NEARLY_ALL, THIRD, THREE_QUARTERS, Tolerance, ratio};
 use crate::words::{self, Account, Header, Word};
 
-/// No table lists so many questions.
+/// A table with this many rows or more is not a list of referendum questions.
 const QUESTIONS: usize = 2000;
 
-/// Readings in which choices stand side by side. Several contests do so where the same words stand below every heading.
+/// Proposes readings of a wide table, with a row per place and a column per choice. If the same words repeat under
+/// every heading, there are several contests.
 pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
-    // `cdu_last` beside `cdu` is of the election before.
+    // `cdu_last` next to `cdu` is the previous election.
     let is_before = |column: &Column| {
         words::now(&column.name).is_some_and(|now| table.columns.iter().any(|other| words::norm(&other.name) == now))
     };
@@ -45,7 +46,7 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
     let mut kinds: Vec<Is> = figures
         .iter()
         .map(|column| {
-            // Valid votes stand above all who have them.
+            // A heading "valid votes" over several columns spans the choices and is not an account line.
             let shared = || figures.iter().filter(|other| other.above == column.above).count() > 1;
             let said = || words::header_account(&column.above).filter(|said| *said != Account::Valid || !shared());
             let above = || if table.grouped { None } else { said() };
@@ -56,14 +57,14 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
             }
         })
         .collect();
-    // Men are counted beside women. Where only one of them is named, it's a name.
+    // A breakdown by sex has both men and women. If only one header matches, it is a name.
     let of_sex = |column: &Column| words::is_of_sex(&column.name);
     if figures.iter().filter(|column| of_sex(column)).count() == 1 {
         for (_, kind) in figures.iter().zip(&mut kinds).filter(|(column, _)| of_sex(column)) {
             *kind = Is::Open;
         }
     }
-    // Voters are at least as many as the votes of anybody. Where they aren't, it's a name.
+    // Voters are at least as many as any choice's votes. If they are fewer, the header is a name.
     let open = figures.iter().zip(&kinds).filter(|(_, kind)| **kind == Is::Open);
     let invalid =
         figures.iter().filter(|column| column.account == Some(Account::Invalid)).map(|column| column.whole()).sum();
@@ -100,7 +101,7 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
     let mut found = Vec::new();
     let apart = years(&figures, &kinds).or_else(|| {
         found = sides(&figures, &kinds);
-        // Invalid ballots that are known to be so are no candidate, however many they are.
+        // A column that the user declared to be invalid ballots is never a candidate, however large.
         let is_invalid =
             |column: &&Column| table.told.columns.contains(&(column.at, hints::Is::Account(Account::Invalid)));
         found.retain(|side| !side.groups.iter().flat_map(|group| &group.columns).any(is_invalid));
@@ -117,7 +118,7 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
             dated.iter().map(of_dated).map(|(column, kind, year)| (column, (kind, year))).unzip();
         return below_headings(table, &columns, &kinds, &years);
     }
-    // Of sums that are as good, those whose parts are all headed as votes are votes.
+    // Among equally good sums, prefer those whose parts are all headed as votes.
     let headed = |side: &Side| words::header(&shared_words(&side.groups[0].columns)) == Some(Header::Votes);
     if found.iter().any(headed) {
         found.retain(headed);
@@ -128,11 +129,12 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
     found.into_iter().filter_map(|side| read(table, &figures, &kinds, side)).collect()
 }
 
-/// Somebody who has all valid votes, or whose figures are all that polling stations count at an election: nobody else stands.
+/// Finds an unopposed candidate: one column that holds all valid votes, or the only numeric column of polling stations
+/// under an election title.
 fn alone<'t>(table: &Table, figures: &[&'t Column], kinds: &[Is]) -> Option<Side<'t>> {
     let is_open = |(column, kind): &(&&Column, &Is)| **kind == Is::Open && column.kind == Kind::Figure;
     let open: Vec<&Column> = figures.iter().zip(kinds).filter(is_open).map(|(column, _)| *column).collect();
-    // What is never less is a line of the account.
+    // The other columns must be account lines, which are never smaller.
     let (&one, others) = open.split_last()?;
     let is_line = |other: &&Column| (0..table.rows()).all(|row| other.number(row) >= one.number(row));
     if !(others.is_empty() || (others.iter().all(is_line) && words::is_name(&one.name) && one.whole() > 100)) {
@@ -155,8 +157,9 @@ fn alone<'t>(table: &Table, figures: &[&'t Column], kinds: &[Is]) -> Option<Side
     (all_valid || only).then_some(Side { proof: Proof::Headers, groups, known: true, spare: None })
 }
 
-/// Where a row is a place, something names it. That's a column that differs in every row, all that are headed as places together, or names that
-/// lie in each other as towns in regions do. Names that cross, every one of these with every one of those, are places and choices.
+/// Whether each row is a distinct place, identified by a unique column, by the place columns together, or by nested
+/// names such as region and town. Two columns that occur in all combinations are places and choices of a long table
+/// instead. `first` is the first choice column.
 fn one_row_each(table: &Table, first: &Column, proof: Proof) -> bool {
     let all_rows = table.rows();
     let names = table.columns.iter().filter(|column| {
@@ -180,12 +183,12 @@ fn one_row_each(table: &Table, first: &Column, proof: Proof) -> bool {
         return true;
     }
     let cross = |one: &Column, other: &Column| {
-        // The same places vote again another year.
+        // Dates cross places too: the same places vote again in another year.
         !one.time
             && !other.time
             && (one.kind == Kind::Text || other.kind == Kind::Text)
             && one.distinct.min(other.distinct) > 1
-            // `ED 71` is no choice.
+            // Numbered labels such as `ED 71` are not choices.
             && !(one.is_numbered() && other.is_numbered())
             && {
                 let has_both = |row: &&u32| [one, other].iter().all(|column| column.name_code(**row as usize) > 0);
@@ -204,15 +207,15 @@ let pairs = Groups::by(&[one, other], all_rows).first.iter().filter(has_both).co
     };
     let all: Vec<&Column> = table.columns.iter().filter(tells).collect();
     if all.is_empty() {
-        // Places without a name.
+        // The places have no names.
         return true;
     }
     if !differs(by(&all)) {
-        // Each protocol has its valid and its invalid ballots, whether or not its station is named.
+        // A row with its own valid and invalid ballots is a protocol, even if its station is not named.
         let is_protocol = proof == Proof::Sums && table.has(&[Account::Valid]) && table.has(&[Account::Invalid]);
         return is_protocol && all.iter().all(|column| column.header == Some(Header::Place));
     }
-    // A remark such as `rural` crosses everything and names nothing.
+    // Drop columns not needed to identify a row: an attribute such as `rural` crosses everything.
     let mut needed = all;
     for column in table.columns.iter().rev() {
         let others: Vec<&Column> = needed.iter().copied().filter(|other| other.at != column.at).collect();
@@ -226,10 +229,11 @@ let pairs = Groups::by(&[one, other], all_rows).first.iter().filter(has_both).co
     !needed.iter().enumerate().any(|(at, one)| needed[at + 1..].iter().any(|other| cross(one, other)))
 }
 
-/// What tells apart the rows of a place where as many people vote in each: they vote for a president and for deputies. Ways of voting have other numbers.
+/// Finds a column that separates contests with the same voters, such as for president and for deputies: its values have
+/// a similar turnout in each place, which voting methods do not.
 fn votes_again<'t>(table: &'t Table, choices: &[&Column]) -> Option<&'t Column> {
     let rows = table.rows();
-    // `1` and `2` may tell a first vote from a second.
+    // `1` and `2` may mean the first and the second vote.
     let numbers = |column: &Column| {
         column.is_round()
             && column.header.is_none()
@@ -249,7 +253,7 @@ fn votes_again<'t>(table: &'t Table, choices: &[&Column]) -> Option<&'t Column> 
             && !column.by_sex()
     };
     let tells = |column: &&Column| {
-        // A question may have a number and a text.
+        // Ignore equivalent columns: a question may have both a number and a text.
         let own = Groups::by(&[column], rows);
         let others: Vec<&Column> =
             names.iter().copied().filter(|other| !own.determines(other, Tolerance::Exactly)).collect();
@@ -267,7 +271,7 @@ fn votes_again<'t>(table: &'t Table, choices: &[&Column]) -> Option<&'t Column> 
     names.iter().filter(few).copied().find(tells)
 }
 
-/// Answers to questions may stand in a row a place, or in a row a question, and no header says which.
+/// Asks whether each row of a yes/no table is a separate question or a place, if no header says which.
 fn questions(table: &Table, proposal: &Proposal) -> Option<Doubt> {
     let Proposal { roles, judged, .. } = proposal;
     let columns = table.at(&roles.choices);
@@ -281,15 +285,15 @@ fn questions(table: &Table, proposal: &Proposal) -> Option<Doubt> {
     let said = roles.places.iter().map(|at| &table.columns[*at]);
     let headed = |column: &&Column| column.header.is_some() || Word::Poll.heads(&column.name);
     let (places, others): (Vec<&Column>, Vec<&Column>) = said.partition(headed);
-    // Where places come again with somebody else each time, the answers are about them.
+    // If places repeat with a different name each time, the answers are about those names.
     let asked_about = |column: &&Column| column.kind == Kind::Text && ratio(column.distinct, table.rows()) > HALF;
     let again = || ratio(Groups::by(&places, table.rows()).count(), table.rows()) < NEARLY_ALL;
     let open = places.is_empty() || (others.iter().any(asked_about) && again());
-    // Questions have no sum.
+    // Separate questions would have no total row.
     let several = (2..QUESTIONS).contains(&judged.facts.places.count())
         && roles.contests.is_empty()
         && !judged.classes.iter().any(|(_, class)| *class == Class::Total);
-    // The same voters answer one question after another, and the next town has others.
+    // Turnout is steady across questions put to the same voters, but jumps between towns.
     let sum = |row: usize| u128::from(columns.sum_in(row));
     let jumps = (1..table.rows())
         .filter(|&row| ratio(sum(row).min(sum(row - 1)), sum(row).max(sum(row - 1))) < THREE_QUARTERS)
@@ -308,13 +312,13 @@ fn questions(table: &Table, proposal: &Proposal) -> Option<Doubt> {
     })
 }
 
-/// How many bytes two names begin with alike.
+/// The length in bytes of the common prefix of two texts.
 fn same_beginning(one: &str, other: &str) -> usize {
     let alike = one.chars().zip(other.chars()).take_while(|(one, other)| one == other);
     alike.map(|(letter, _)| letter.len_utf8()).sum()
 }
 
-/// What names a row: its place, and the contests that it may belong to.
+/// Finds the place columns and the contest columns of a wide table, in that order.
 fn names<'t>(table: &'t Table, groups: &[Group<'t>]) -> (Vec<&'t Column>, Vec<&'t Column>) {
     let rows = table.rows();
     let is_choice =
@@ -328,7 +332,7 @@ fn names<'t>(table: &'t Table, groups: &[Group<'t>]) -> (Vec<&'t Column>, Vec<&'
     };
     let mut places: Vec<&Column> = table.columns.iter().filter(names).collect();
     if places.is_empty() {
-        // Without names no row could be the sum of others. Numbers in front name them, whatever they are called.
+        // Subtotal rows are found only among named places, so use a leading numeric column, whatever its header.
         places.extend(
             table.columns.first().filter(|first| {
                 first.kind == Kind::Figure && first.account.is_none() && !first.time && !is_choice(first)
@@ -340,7 +344,7 @@ fn names<'t>(table: &'t Table, groups: &[Group<'t>]) -> (Vec<&'t Column>, Vec<&'
         let cells = options.iter().zip(0_u32..);
         cells.flat_map(|(column, choice)| (0..rows).map(move |row| (row, choice, column.number(row))))
     };
-    // All districts answer a question together, and elect a president.
+    // In a referendum or a presidential election, all districts form one contest.
     let answers = options.iter().all(|column| column.answers || words::is_answer(&column.name));
     let everywhere = answers || parties::are_people(options.iter().map(|column| column.name.as_str()));
     let is_place = |column: &Column| everywhere && words::is_constituency(&column.name);
@@ -353,7 +357,7 @@ fn names<'t>(table: &'t Table, groups: &[Group<'t>]) -> (Vec<&'t Column>, Vec<&'
     };
     let mut contests: Vec<&Column> = places.iter().copied().filter(decides).collect();
     let single = |column: &Column| ratio(column.distinct, rows) > NEARLY_ALL;
-    // The first district of a region is not that of another: where only both names tell the rows apart, both name the contest.
+    // Districts are numbered within regions: if only both columns identify a row, both name the contest.
     if let [district] = contests[..] {
         let apart = |column: &&Column| {
             column.at != district.at
@@ -363,19 +367,19 @@ fn names<'t>(table: &'t Table, groups: &[Group<'t>]) -> (Vec<&'t Column>, Vec<&'
         };
         let numbers =
             district.texts.iter().all(|text| text.len() < 4 && text.bytes().all(|byte| byte.is_ascii_digit()));
-        // `First district` lies in what stands before it. Behind it may stand its stations.
+        // A district's region comes in an earlier column; later columns may be its stations.
         let labels = district.texts[1..].iter().all(|text| text.contains(char::is_numeric));
         if labels && words::is_constituency(&district.name) && !single(district) {
             contests.extend(places.iter().copied().filter(|column| numbers || column.at < district.at).find(apart));
         }
     }
-    // Where each row is a division of a district, it's the district that decides.
+    // If each row is a subdivision of a district, the district is the contest.
     if places.iter().any(|column| column.header == Some(Header::Contest) && column.distinct > 1 && !single(column)) {
         contests.retain(|column| !single(column) || table.told.is(column, Header::Contest));
     }
-    // Another day is another election, where the same places come again.
+    // Different dates are different elections if the same places recur.
     let by_place = Groups::by(&places, rows);
-    // Votes of several years are never added, whatever names the rows.
+    // Votes of different years are never added up, whatever identifies the rows.
     let again = |column: &&Column| {
         places.is_empty() || Word::Year.heads(&column.name) || !by_place.determines(column, Tolerance::ButForSlips)
     };
@@ -383,7 +387,7 @@ fn names<'t>(table: &'t Table, groups: &[Group<'t>]) -> (Vec<&'t Column>, Vec<&'
     (places, contests)
 }
 
-/// Whether a column names the winner of a row, or somebody else of those who stand in the header.
+/// Whether a column's values refer to the choices in the header, as a winner column's do.
 fn names_choices(column: &Column, groups: &[Group]) -> bool {
     let known: BTreeSet<String> =
         groups.iter().flat_map(|group| &group.columns).map(|choice| words::norm(&choice.name)).collect();
@@ -395,12 +399,12 @@ fn names_choices(column: &Column, groups: &[Group]) -> bool {
             && ratio(there().filter(|text| known.contains(&words::norm(text))).count(), there().count()) > BULK)
 }
 
-/// The figures of these columns, a contest for each group and each title.
+/// Extracts the facts of a wide table, with one contest for each column group and each value of the `contests` columns.
 fn gather<'t>(table: &'t Table, groups: &[Group<'t>], places: &[&'t Column], contests: &[&Column]) -> Gathered<'t> {
     let rows = table.rows();
     let (by_place, by_contest) = (Groups::by(places, rows), Groups::by(contests, rows));
     let in_group = |group: &Group| -> Vec<Name> {
-        // What a heading says is known already.
+        // Append the group's heading as it is: its meaning was examined earlier.
         let named = |&row: &u32| {
             let said = title(contests, row as usize);
             Name { text: format!("{} {}", said.text, group.title).trim().to_owned(), ..said }
@@ -410,16 +414,16 @@ fn gather<'t>(table: &'t Table, groups: &[Group<'t>], places: &[&'t Column], con
     let width = index(by_contest.count());
     let mut choices: Vec<Name> = Vec::new();
     let mut columns: Vec<&Column> = Vec::new();
-    // The first contest of each column, and its choice.
+    // For each column, the index of its first contest and of its choice.
     let mut meant: Vec<(u32, u32)> = Vec::new();
     for (group, number) in groups.iter().zip(0_u32..) {
         for (at, column) in group.columns.iter().enumerate() {
-            // Names side by side in a header are two where they differ in anything, or have votes in one place.
+            // Two columns are different choices if their headers differ at all, or if both have votes in one row.
             let again = group.columns[..at].iter().any(|other| are_namesakes(column, other));
             let text = if again { format!("{} ({})", column.name, column.at + 1) } else { column.name.clone() };
             let known = choices.iter().position(|known| known.text == text);
             let choice = known.unwrap_or_else(|| {
-                // What the words of a header mean has been weighed already.
+                // Account lines were filtered out earlier, so do not look the header up again.
                 choices.push(Name { text, account: None });
                 choices.len() - 1
             });
@@ -448,7 +452,8 @@ fn gather<'t>(table: &'t Table, groups: &[Group<'t>], places: &[&'t Column], con
     Gathered { facts, aside, missing }
 }
 
-/// The reading in which these columns are choices.
+/// Builds the wide reading for one hypothesis about the choice columns, with its evidence and doubts; `None` if the
+/// rows are not places.
 pub(super) fn read<'t>(table: &'t Table, figures: &[&'t Column], kinds: &[Is], side: Side<'t>) -> Option<Proposal<'t>> {
     let Side { proof, groups, known, spare } = side;
     let votes_again = if proof == Proof::Sums || groups[0].columns.iter().any(|column| column.answers) {
@@ -501,7 +506,7 @@ pub(super) fn read<'t>(table: &'t Table, figures: &[&'t Column], kinds: &[Is], s
         proposal.judged.never_meet().filter(|_| columns.whole() > 1000),
     ];
     proposal.judged.doubts.extend(doubts.into_iter().flatten());
-    // All places vote on one day, and questions come one after another.
+    // All places vote on one day, so many dates mean that each row is a question.
     let days = table.columns.iter().find(|column| column.time).map_or(0, |column| column.distinct);
     match questions(table, &proposal) {
         Some(_) if days > 9 && ratio(days, table.rows()) > THIRD => {
@@ -510,13 +515,13 @@ pub(super) fn read<'t>(table: &'t Table, figures: &[&'t Column], kinds: &[Is], s
         }
         doubt => proposal.judged.doubts.extend(doubt),
     }
-    // Nobody but voters says yes and no to the same.
+    // Yes and no columns for the same question show that these are votes.
     let answers = columns
         .iter()
         .filter(|column| column.answers && (!contests.is_empty() || !words::is_answer(&column.name)))
         .count()
         > 1;
-    // Only for votes do the same parties stand for several offices.
+    // The same parties under several offices also show that these are votes.
     let party =
         |column: &&Column| words::norm(&column.name).rsplit(' ').next().is_some_and(|word| Word::Primary.is(word));
     let answers = answers || (groups.len() > 1 && columns.iter().all(party));

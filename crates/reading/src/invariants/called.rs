@@ -1,4 +1,5 @@
-//! Places that a whole cell calls a total, or that have no name: they are held against the others of their region, figure by figure.
+//! Finds total rows by their labels (`Total`, or a missing name) and compares them with the other places of their
+//! region, figure by figure.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,34 +15,35 @@ use crate::index;
 use crate::tolerance::{FEW, HALF, NEGLIGIBLE, ratio};
 use crate::words::{self, Account};
 
-/// More places without a name are no sums, but places with a name less.
+/// If more places than this lack a name, they are not totals but places with one name level less.
 const BLANK: usize = 100;
 
-/// The places that may be sums by their names.
+/// The places whose labels suggest that they are totals.
 struct Odd {
-    /// Those that a whole cell calls a total.
+    /// Places with a cell that is a word for a total.
     called: BTreeSet<u32>,
-    /// Those that lack a name which most have.
+    /// Places with an empty cell in a column that most places fill.
     blank: BTreeSet<u32>,
-    /// Those that are written as the sums that were found.
+    /// Places labelled like the totals already found by arithmetic.
     written: BTreeSet<u32>,
-    /// Whether these are few, and most sums share no name with their parts.
+    /// Whether `written` is small, and most known totals share no name with their parts.
     alone: bool,
-    /// The cells by which each of them names its region, 0 for any.
+    /// For each suspect, the name codes that identify its region; 0 matches any name.
     regions: BTreeMap<u32, Vec<u32>>,
 }
 
-/// How the figures of a place compare with those of the others of its region.
+/// How a suspected total compares with the sum of the other places in its region; `size` is all its votes.
 #[derive(Default)]
 struct Held {
     size: u64,
-    /// How much of it the others make, but for a fiftieth.
+    /// The votes in figures that match that sum within 2 %.
     right: u64,
-    /// How much of it is near to what they make.
+    /// The votes in figures that roughly match that sum.
     near: u64,
 }
 
-/// Whether a place has a name of its own beside the cell that calls it a total, and fewer votes than another one: `SUM` is the code of Sumter.
+/// Whether a place labelled as a total is an ordinary one: it also has a unique name, and far fewer votes than another
+/// place. `SUM` is the code of Sumter.
 fn is_like_others(facts: &Facts, place: u32) -> bool {
     let names = &facts.places;
     let is_own = |at: usize| {
@@ -77,7 +79,7 @@ impl Odd {
         let blank: BTreeSet<u32> = places.iter().filter(gaps).copied().collect();
         let others =
             names.codes(places.iter().copied().filter(|place| !called.contains(place) && !written.contains(place)));
-        // What only the total is called says nothing of its region.
+        // A label that no ordinary place has does not identify a region.
         let region = |place: u32| {
             let code = |at: usize| Some(names.code(place, at)).filter(|code| others[at].contains(code)).unwrap_or(0);
             (0..width).map(code).collect::<Vec<u32>>()
@@ -90,7 +92,7 @@ impl Odd {
         (!regions.is_empty() && called.len() < places.len()).then_some(Self { called, blank, written, alone, regions })
     }
 
-    /// Holds each of these places against the others of its region.
+    /// Compares each suspected total with the sum of the other places in its region.
     fn held(&self, facts: &Facts) -> BTreeMap<u32, Held> {
         let regions = Regions::new(self.regions.values().map(|region| (region.clone(), region.as_slice())).collect());
         let mut others: FxHashMap<(&[u32], u32, u32), u64> = FxHashMap::default();
@@ -127,7 +129,8 @@ impl Odd {
 }
 
 impl Judged<'_> {
-    /// Leaves out what is called a total, and what has no name and is one. What doesn't fit is asked about.
+    /// Removes and returns the places labelled as totals, and unnamed places that prove to be totals. Mismatches raise
+    /// a question. `sums` are the totals already found.
     pub(super) fn called(&mut self, sums: &[Fact]) -> Vec<Fact> {
         let found = sums.iter().map(|fact| fact.place).collect();
         let Some(mut odd) = Odd::of(&self.facts, self.written_as(&found), &found) else { return Vec::new() };
@@ -142,7 +145,7 @@ impl Judged<'_> {
         let is_sum = |place: &&u32| held[place].size > 0 && held[place].right == held[place].size;
         let mut sums: BTreeSet<u32> = odd.blank.iter().filter(is_sum).copied().collect();
         let near = |place: &u32| held[place].size > 0 && held[place].near > held[place].size / 2;
-        // Where those who added up made slips, the sum is nearly that of its region.
+        // Allow for arithmetic errors in the source: a near match with the region is enough.
         sums.extend(
             odd.written
                 .iter()
@@ -157,7 +160,7 @@ impl Judged<'_> {
                 answers: vec![(say!("yes"), Change::None), (say!("no"), Change::With(back))],
             });
         }
-        // What is far from the sum of the others is a place whose name lacks.
+        // An unnamed place far from the sum of the others is just a place without a name; ask only if it is near.
         if odd.blank.len() <= BLANK && odd.blank.difference(&sums).any(near) {
             let without = Change::WithoutPlaces(odd.blank.iter().copied().collect());
             self.doubts.push(Doubt {
@@ -176,7 +179,7 @@ impl Judged<'_> {
         self.leave_places(&left)
     }
 
-    /// Where a total of all places says something else than they make without these.
+    /// The first choice for which the place `total` differs from the sum of all places not in `without`.
     fn slip(&self, total: u32, without: &BTreeSet<u32>) -> Option<Misfit> {
         let mut sums: BTreeMap<(u32, u32), (Option<u64>, u64)> = BTreeMap::new();
         for fact in &self.facts.list {

@@ -1,4 +1,5 @@
-//! Which names are choices, and which choices are one.
+//! Sums the choices of each contest, separates account lines and totals from them, and detects names that may be the
+//! same choice.
 
 use std::collections::BTreeMap;
 
@@ -12,20 +13,20 @@ use crate::sums::{BIT, Marks, bits, may_be_total, of_runs};
 use crate::tolerance::{HALF, NEARLY_ALL, RARE, TRACE, ratio};
 use crate::words::{self, Account, Word};
 
-/// A digit too many makes a figure about so many times as large.
+/// The factor by which a missing or extra digit changes a figure.
 const MISTYPED: u64 = 10;
 
-/// More choices of a contest are not compared with each other.
+/// The most choices per contest that are compared pairwise.
 const COMPARED: usize = 60;
 
-/// A choice of a contest in all its places.
+/// One choice's total in a contest, with a fingerprint of its figures (`print`) and their evidence in bits (`weight`).
 struct Choice {
     contest: u32,
     number: u32,
     votes: u64,
     weight: u64,
     print: u128,
-    /// The place of its figures, where all are of one.
+    /// The choice's place, if all its figures are from one place.
     place: Option<u32>,
 }
 
@@ -36,13 +37,14 @@ impl Choice {
 }
 
 impl Judged<'_> {
-    /// Two choices of a contest that never stand in one place, one name holding the words of the other, may be one.
+    /// Asks whether two choices are spellings of one name: one contains the other's words, and they never share a
+    /// place.
     fn spellings(&self) -> Option<Doubt> {
         let facts = &self.facts;
         if facts.ballots {
             return None;
         }
-        // Hardly a contest has such names, and only its places are looked at.
+        // Few contests have similar names, so collect the places of those only.
         let compared = with_names_alike(facts);
         if !compared.contains(&true) {
             return None;
@@ -69,7 +71,7 @@ impl Judged<'_> {
             for (at, (one, words, places)) in contest.iter().enumerate() {
                 for (other, others, elsewhere) in &contest[at + 1..] {
                     let named = !words.is_empty() && !others.is_empty();
-                    // `A.B` is neither `A` nor `B`, but both together.
+                    // A coalition `A.B` is not a spelling of `A` or of `B`.
                     let joint = || {
                         [(words, others), (others, words)].into_iter().any(|(all, part)| {
                             let third = |(_, third, _): &(_, String, _)| {
@@ -79,7 +81,7 @@ impl Judged<'_> {
                         })
                     };
                     let alike = named && (holds(words, others) || holds(others, words));
-                    // Somebody who is written in two ways stands everywhere.
+                    // Two spellings of one name together cover nearly every place.
                     let everywhere = || {
                         let held = all.get(&one.0).map_or(0, FxHashSet::len);
                         ratio(places.len() + elsewhere.len(), held) > NEARLY_ALL
@@ -106,8 +108,9 @@ impl Judged<'_> {
         })
     }
 
-    /// In the United States several parties may name one candidate. Elsewhere, a name that passes another only by the votes of several may be that of two
-    /// people. A table of `offices` is most likely from there.
+    /// Asks whether a name listed under several parties is one person, if only the combined votes overtake a rival. A
+    /// table of `offices` is probably from the United States, where joint nominations are usual, and gets a note
+    /// instead.
     pub(crate) fn namesakes(&mut self, offices: bool) -> Option<Doubt> {
         let Facts { list, parts, choices, .. } = &self.facts;
         if parts.len() < 2 || parts.iter().filter(|party| Word::Primary.is(party)).count() > 1 {
@@ -137,13 +140,13 @@ impl Judged<'_> {
         })
     }
 
-    /// What a whole cell calls an account, or what is the sum of the other choices, is no choice.
+    /// Computes each contest's totals, keeping account lines and sums of other choices out of the choices.
     pub(super) fn without_accounts(&mut self) {
         let (found, spellings) = rayon::join(|| summed(&self.facts), || self.spellings());
         self.doubts.extend(spellings);
         let all: u128 = found.iter().map(|choice| u128::from(choice.votes)).sum();
         let groups = || found.chunk_by(|one, other| one.contest == other.contest);
-        // Tables with sums have them in every contest.
+        // A table that has total rows usually has one in every contest.
         let (several, with_sum) = groups().filter(|group| group.len() > 2).fold((0, 0), |(all, with), group| {
             let rest: Vec<&Choice> = group.iter().collect();
             (all + 1, with + usize::from(total(&self.facts, &rest).is_some()))
@@ -157,12 +160,12 @@ impl Judged<'_> {
     }
 }
 
-/// Whether a name has all words of another.
+/// Whether the name `all` contains every word of `part`.
 fn holds(all: &str, part: &str) -> bool {
     part.split(' ').all(|word| all.split(' ').any(|one| one == word))
 }
 
-/// For each contest, whether one of its names may hold the words of another.
+/// For each contest, whether one choice's name may contain all words of another's. Large contests are assumed to.
 fn with_names_alike(facts: &Facts) -> Vec<bool> {
     let mut standing = vec![FxHashSet::default(); facts.contests.len()];
     let mut last = vec![u32::MAX; facts.choices.len()];
@@ -178,13 +181,13 @@ fn with_names_alike(facts: &Facts) -> Vec<bool> {
     standing.iter().map(|all| all.len() > COMPARED || alike(all)).collect()
 }
 
-/// The choices of all contests, contest by contest, in the order in which they come.
+/// Totals each choice of each contest, grouped by contest and in order of first occurrence.
 fn summed(facts: &Facts) -> Vec<Choice> {
     let marks = Marks::default();
     let mut at: FxHashMap<(u32, u32), usize> = FxHashMap::default();
     let mut found: Vec<Choice> = Vec::new();
     let mut mark = (u32::MAX, 0);
-    // Most choices stand in one contest.
+    // Cache each choice's last lookup: most choices stand in one contest only.
     let mut last = vec![(u32::MAX, 0); facts.choices.len()];
     for fact in &facts.list {
         let last = &mut last[fact.choice as usize];
@@ -222,7 +225,8 @@ fn summed(facts: &Facts) -> Vec<Choice> {
     found
 }
 
-/// The name that has in every place as many votes as all others together, with the ballots of nobody or without them.
+/// Finds a choice that is really a total: in every place it equals the sum of the others, with or without invalid
+/// ballots.
 fn total<'c>(facts: &Facts, rest: &[&'c Choice]) -> Option<&'c Choice> {
     let name = |choice: &Choice| &facts.choices[choice.number as usize];
     let people: Vec<&&Choice> =
@@ -241,7 +245,8 @@ fn total<'c>(facts: &Facts, rest: &[&'c Choice]) -> Option<&'c Choice> {
     people.iter().find(is_sum).map(|choice| **choice)
 }
 
-/// The last of a sorted list, if it leads and is the sum of `all` others or the majority of the other `options`.
+/// The last of `options`, if the others descend and it exceeds them, being their sum, the sum of `all` other rows, or
+/// the absolute majority.
 fn below_the_rest<'c>(options: &[&'c Choice], all: &[&Choice]) -> Option<&'c Choice> {
     let (last, above) = options.split_last().filter(|(last, above)| {
         above.len() > if last.votes > 100 { 1 } else { 2 }
@@ -253,7 +258,7 @@ fn below_the_rest<'c>(options: &[&'c Choice], all: &[&Choice]) -> Option<&'c Cho
     ([sum(above), sum(all) - own, sum(above) / 2 + 1].contains(&own)).then_some(last)
 }
 
-/// Asks whether a choice is the sum of others, for which something speaks.
+/// The question whether a choice is the sum of others, introduced by `reason`.
 fn is_sum(choice: &Choice, reason: &Message) -> Doubt {
     Doubt {
         question: say!("{reason} Is it their sum?"),
@@ -261,11 +266,11 @@ fn is_sum(choice: &Choice, reason: &Message) -> Doubt {
     }
 }
 
-/// Asks about choices that may be sums of some others, such as alliances.
+/// Asks about choices that may be subtotals of other choices, such as alliances.
 fn sums_of_some(facts: &Facts, options: &[&Choice]) -> Vec<Doubt> {
     let name = |choice: &Choice| &facts.choices[choice.number as usize];
     let mut doubts = Vec::new();
-    // Counted twice, the others have twice as many votes as their sum.
+    // If the others are listed two or more times over, they add up to a multiple of their total.
     let all = options.iter().fold(0_u128, |sum, choice| sum.wrapping_add(choice.print));
     let several = |choice: &&&Choice| {
         choice.weight > 20 * BIT && (3..6_u128).any(|times| choice.print.wrapping_mul(times) == all)
@@ -290,12 +295,13 @@ fn sums_of_some(facts: &Facts, options: &[&Choice]) -> Vec<Doubt> {
     doubts
 }
 
-/// One choice may have the votes of its neighbours together by chance. Several don't: they are lists beside their candidates.
+/// Asks whether `sums`, several choices that each equal the sum of their neighbours, are list subtotals next to their
+/// candidates. One such match may be chance; several are not.
 fn subtotals(facts: &Facts, options: &[&Choice], prints: &[u128], sums: &[&Choice]) -> Option<Doubt> {
     let votes = |choices: &[&Choice]| choices.iter().map(|choice| u128::from(choice.votes)).sum::<u128>();
     let weight = |choices: &[&Choice]| choices.iter().map(|choice| choice.weight).sum::<u64>();
     let tries = 2 * bits(options.len() as u64) * sums.len() as u64;
-    // A list may have one candidate.
+    // A list may have a single candidate.
     let all: Vec<&Choice> = of_runs(prints, 1).into_iter().map(|at| options[at]).collect();
     let all = Some(all).filter(|all| 2 * votes(all) == votes(options));
     if weight(sums) < if all.is_some() { 20 * BIT } else { 12 * BIT + tries } {
@@ -312,7 +318,8 @@ fn subtotals(facts: &Facts, options: &[&Choice], prints: &[u128], sums: &[&Choic
     })
 }
 
-/// What a contest comes to; `all` are the figures of all contests, and `usual` says whether most have a sum among their choices.
+/// Splits one contest's totals into choices and account lines, and collects doubts about them. `all` is the sum over
+/// all contests, and `usual` says whether most contests have a total among their choices.
 fn contest(facts: &Facts, group: &[Choice], all: u128, usual: bool) -> (Sums, Vec<Doubt>) {
     let number = group[0].contest;
     let title = &facts.contests[number as usize];
@@ -345,7 +352,8 @@ fn contest(facts: &Facts, group: &[Choice], all: u128, usual: bool) -> (Sums, Ve
         });
     }
     let called = rest.iter().filter(|choice| name(choice).account.is_some()).count();
-    // `rejected` is an answer where two choices are not left without it. Nobody stands alone in a contest and is called `Total`.
+    // An ambiguous word such as `rejected` is an answer if fewer than two choices would remain without it. A lone
+    // `Total` is still not a candidate.
     let clear_only = rest.len() - called < 2 && rest.len() > 1;
     let others = rest.iter().filter(|choice| name(choice).account.is_none());
     let most = others.clone().map(|choice| choice.votes).max().unwrap_or(0);
@@ -363,14 +371,15 @@ fn contest(facts: &Facts, group: &[Choice], all: u128, usual: bool) -> (Sums, Ve
         {
             return None;
         }
-        // Voters are at least as many as the votes of anybody. Where they aren't, it's a name, or a figure beside a line of the protocol is mistyped.
+        // Voters are at least as many as any choice's votes. If they are fewer, the label is a name, or the figure of a
+        // protocol line is mistyped.
         let fits = !matches!(account, Account::Electors | Account::Ballots) || choice.votes >= most;
         let is_line =
             || matches!(headers::read(&name(choice).text), Some(Says::Account(_))) && choice.votes >= most / MISTYPED;
         (fits || is_line() || Word::Away.is(&name(choice).text)).then_some(account)
     };
     let mut total = total(facts, &rest);
-    // In a single place one may have as many votes as all others by chance.
+    // In a single place, one choice may equal the sum of the others by chance.
     let in_one_place = group[0].place.is_some() && group.iter().all(|choice| choice.place == group[0].place);
     if let Some(choice) = total.filter(|_| in_one_place) {
         if usual {

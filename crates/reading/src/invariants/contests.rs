@@ -1,4 +1,4 @@
-//! Contests that are none, and contests that no column names.
+//! Detects contests that are really totals, and separate contests that no column names.
 
 use std::collections::BTreeSet;
 
@@ -9,10 +9,10 @@ use crate::sums::{BIT, Marks, bits, of_runs};
 use crate::words::Word;
 
 impl Judged<'_> {
-    /// Leaves out the contests of a single row that are the sums of others: somebody would win them.
+    /// If every contest is a single row, removes the rows that are sums of others, which would otherwise get a winner.
     pub(super) fn without_sums_of_contests(&mut self) {
         let marks = Marks::default();
-        // The first figure, the print and the weight of each.
+        // For each contest: its first fact, its fingerprint and its evidence in bits.
         let mut contests = vec![(None, 0_u128, 0); self.facts.contests.len()];
         for fact in &self.facts.list {
             let (first, print, weight) = &mut contests[fact.contest as usize];
@@ -29,10 +29,10 @@ impl Judged<'_> {
         self.leave_places(&places);
     }
 
-    /// Rivals meet in some place. Where the places fall into groups that have no choice in common, each group may be a contest.
+    /// Asks whether a single contest is really several, if its places form groups that have no candidate in common.
     pub(crate) fn never_meet(&self) -> Option<Doubt> {
         let ([contest], facts) = (&self.contests[..], &self.facts) else { return None };
-        // Each place leads to the first one of its group.
+        // Union-find over places: each points towards the first place of its group.
         let mut first: Vec<u32> = (0..).take(facts.places.count()).collect();
         let everywhere: Vec<bool> = facts.choices.iter().map(|choice| Word::Unnamed.is(&choice.text)).collect();
         let mut homes = vec![None; facts.choices.len()];
@@ -60,7 +60,7 @@ impl Judged<'_> {
     }
 }
 
-/// The first place of a place's group. The way there is shortened for the next time.
+/// The root of a place in the union-find forest `first`, with path halving.
 fn group(first: &mut [u32], mut place: u32) -> u32 {
     while first[place as usize] != place {
         first[place as usize] = first[first[place as usize] as usize];

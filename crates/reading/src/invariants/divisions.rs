@@ -1,4 +1,4 @@
-//! A nation that stands in one table with its provinces, districts and towns, in any order.
+//! Detects a national total that is listed with its provinces, districts and towns, in any order.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,7 +10,8 @@ use crate::grid::Class;
 use crate::sums::Marks;
 
 impl Judged<'_> {
-    /// Counts the largest place alone, if several kinds of places each make it to the vote, and all places together have its shares. The `totals` were left out before.
+    /// Keeps only the largest place and returns true, if several levels of places each add up to it exactly and all
+    /// places together have its vote shares. `totals` are the facts removed earlier.
     pub(super) fn divisions(&mut self, totals: &[Fact]) -> bool {
         let (facts, marks) = (&self.facts, Marks::default());
         let all = || facts.list.iter().chain(totals).filter(|fact| facts.is_choice(fact));
@@ -61,7 +62,8 @@ impl Judged<'_> {
     }
 }
 
-/// What places of one level may have in common: a cell, or how a code is written, with the zeros at its end or without them.
+/// The features that places of one level may share: the cell's text, and its code pattern with and without the number
+/// of trailing zeros.
 fn kinds_of(cell: &str) -> BTreeSet<String> {
     let pattern = |code: &str| code.replace(|letter: char| letter.is_ascii_digit(), "#");
     let zeros = cell.len() - cell.trim_end_matches('0').len();

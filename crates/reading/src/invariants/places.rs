@@ -1,4 +1,5 @@
-//! Places that are sums of others. They are found by arithmetic, in all contests together, whatever they are called.
+//! Finds places that are subtotals or totals of other places. They are found by arithmetic across all contests,
+//! whatever their names.
 
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,24 +17,24 @@ use crate::sums::{BIT, Marks, bits, of_runs};
 use crate::tolerance::{A_LITTLE_MORE, FEW, FIFTH, HALF, NEARLY_ALL, RARE, TRACE, ratio};
 use crate::words::{self, Account};
 
-/// How often totals are looked for: of towns, of counties, of regions, of all.
+/// The number of passes that look for totals: of towns, counties, regions and the nation.
 const LEVELS: usize = 4;
 
-/// Of more places than this none is compared with all others together.
+/// With more places than this, the largest is not compared with the sum of all others.
 const PLACES_COMPARED: usize = 20_000;
 
-/// The most levels of places that lie in each other and stand in one table.
+/// The most levels of nested places expected in one table.
 const MOST_LEVELS: u128 = 8;
 
-/// No sum is larger than its type; one that reaches the end is asked about.
+/// Adds a figure to a sum, saturating. A saturated sum later raises a question.
 pub(super) fn add(sum: &mut u64, figure: u64) {
     *sum = sum.saturating_add(figure);
 }
 
-/// A stated sum and what the places make: how far apart they are, for whom, what is said, what is made.
+/// A mismatch with a stated total: the difference, (place, contest, choice), the stated figure and the computed one.
 type Apart = (u64, (u32, u32, u32), u64, u64);
 
-/// Whether the same choice leads by what is stated and by what the places make, in each contest of each region.
+/// Whether stated and computed totals, keyed by (region, contest, choice), give the same leader in every contest.
 fn same_leaders(stated: &BTreeMap<(u32, u32, u32), u64>, made: &FxHashMap<(u32, u32, u32), u64>) -> bool {
     let mut leaders: BTreeMap<(u32, u32), [(u64, u32); 2]> = BTreeMap::new();
     for (key, said) in stated {
@@ -44,7 +45,7 @@ fn same_leaders(stated: &BTreeMap<(u32, u32, u32), u64>, made: &FxHashMap<(u32, 
     leaders.values().all(|[said, made]| said.1 == made.1)
 }
 
-/// The figures of a place in a contest.
+/// The votes of one place in one contest, as a fingerprint (`print`) and their evidence in bits (`weight`).
 #[derive(Clone, Copy)]
 pub(super) struct Standing {
     pub contest: u32,
@@ -59,7 +60,7 @@ impl Standing {
     }
 }
 
-/// The figures of each place in each contest, contest by contest, the places in the order in which they come.
+/// Fingerprints each place in each contest, grouped by contest and with places in order of first occurrence.
 fn standings(facts: &Facts, marks: &Marks) -> Vec<Standing> {
     let mark: Vec<u128> = (0..facts.choices.len()).map(|choice| marks.of(index(choice))).collect();
     let of_run = |run: &[Fact]| {
@@ -77,7 +78,7 @@ fn standings(facts: &Facts, marks: &Marks) -> Vec<Standing> {
     let runs = runs.filter_map(of_run).collect_vec_list();
     let mut of_contests = vec![Vec::new(); facts.contests.len()];
     runs.into_iter().flatten().for_each(|run| of_contests[run.contest as usize].push(run));
-    // Where each place has come, in the contest that is looked at or in one before.
+    // For each place, its latest index in `found`, which may belong to an earlier contest.
     let mut at = vec![usize::MAX; facts.places.count()];
     let mut found: Vec<Standing> = Vec::with_capacity(of_contests.iter().map(Vec::len).sum());
     for run in of_contests.into_iter().flatten() {
@@ -92,7 +93,7 @@ fn standings(facts: &Facts, marks: &Marks) -> Vec<Standing> {
     found
 }
 
-/// For each place, whether it says what it is the total of.
+/// For each place, whether its label marks a subtotal, such as `Ward 5 total`.
 fn called_subtotals(Places { columns, rows }: &Places) -> Vec<bool> {
     let mut named = vec![false; rows.len()];
     for column in columns {
@@ -105,7 +106,7 @@ fn called_subtotals(Places { columns, rows }: &Places) -> Vec<bool> {
     named
 }
 
-/// The standings of so many figures. They are worked out anew only when some have been left out.
+/// A cache of place fingerprints, keyed by the number of facts: it is recomputed only after facts were removed.
 #[derive(Default)]
 struct Standings(usize, Vec<Standing>);
 
@@ -119,7 +120,7 @@ impl Standings {
 }
 
 impl Judged<'_> {
-    /// Leaves out places that are sums of others, and holds the rest against them.
+    /// Removes the places that are totals of others, and checks the remaining places against those totals.
     pub(super) fn without_sums(&mut self) {
         let mut known = Standings::default();
         let (named, _) = rayon::join(|| called_subtotals(&self.facts.places), || known.of(&self.facts));
@@ -157,7 +158,8 @@ impl Judged<'_> {
         self.whole();
     }
 
-    /// Whether the places make one of these totals to the vote, for every choice of every contest. Then none of them is a sum, and none lacks.
+    /// Whether the remaining places add up exactly to one of these totals, for every choice of every contest. If so,
+    /// none of them is a subtotal and none is missing.
     fn make_one_of(&self, totals: &[Fact]) -> bool {
         let marks = Marks::default();
         let print =
@@ -172,7 +174,8 @@ impl Judged<'_> {
         stated.values().any(|(sum, weight)| *sum == all && *weight > 17 * BIT)
     }
 
-    /// Rows that say what they are the total of, and are the sum of those above them since the last one.
+    /// Removes and returns the places labelled as subtotals (`named`) that equal the sum of the rows since the previous
+    /// one.
     fn subtotals(&mut self, named: &[bool], standings: &[Standing]) -> Vec<Fact> {
         let (mut found, mut off) = (BTreeSet::new(), BTreeSet::new());
         for contest in standings.chunk_by(|one, other| one.contest == other.contest) {
@@ -189,13 +192,13 @@ impl Judged<'_> {
         self.leave_places(&(&found - &off))
     }
 
-    /// Towns that are sums of villages may stand beside provinces that are sums of towns. So what is larger than every sum that was found is asked about,
-    /// where there are several.
+    /// Raises a question if undetected totals may remain: the places exceed the only total, or several are larger than
+    /// nearly all subtotals found. Provinces that sum towns may be listed next to towns that sum villages.
     fn larger(&mut self, totals: &[Fact]) {
         if totals.is_empty() {
             return;
         }
-        // A sum may be given for some contests or choices only.
+        // A total may cover only some contests or choices.
         let summed: FxHashSet<(u32, u32)> = totals.iter().map(|fact| (fact.contest, fact.choice)).collect();
         let size = |facts: &[Fact]| {
             let mut sizes: BTreeMap<u32, u64> = BTreeMap::new();
@@ -207,12 +210,12 @@ impl Judged<'_> {
         let sums = size(totals);
         let mut sizes: Vec<u64> = sums.values().copied().collect();
         sizes.sort_unstable();
-        // A few of them may be sums of sums.
+        // Use the 90th percentile, since a few totals may be totals of totals.
         let large = sizes.get(sizes.len() * 9 / 10).copied().unwrap_or(0);
         let places = size(&self.facts.list);
         let all: u128 = places.values().map(|size| u128::from(*size)).sum();
         let larger: Vec<u32> = places.into_iter().filter(|(_, size)| *size > large).map(|(place, _)| place).collect();
-        // A single whole whose parts stand there several times, as provinces, districts and towns.
+        // A single total whose parts are listed several times over, as provinces, districts and towns.
         if let [one] = sizes[..]
             && ratio(all, u128::from(one)) > A_LITTLE_MORE
             && all < MOST_LEVELS * u128::from(one)
@@ -224,7 +227,7 @@ impl Judged<'_> {
                 )
             });
         }
-        // Nothing is left to ask where the places make the largest sum, or all sums together.
+        // There is nothing to ask if the places add up to the largest total, or to all totals together.
         if sums.len() > 20
             && larger.len() > 2
             && sizes.last().is_none_or(|whole| u128::from(*whole) != all)
@@ -238,7 +241,8 @@ impl Judged<'_> {
         }
     }
 
-    /// Where most sums lack a name that most places have, other places without it are asked about if they have a tenth of the votes.
+    /// A question about remaining places that leave the same name column empty as most totals do, if they hold over a
+    /// tenth of the votes.
     fn like_sums(&self, totals: &[Fact]) -> Option<Message> {
         let Facts { places, list, .. } = &self.facts;
         let sums: BTreeSet<u32> = totals.iter().map(|fact| fact.place).collect();
@@ -278,8 +282,8 @@ impl Judged<'_> {
         if name.is_empty() { say!("the place without a name") } else { Message::same(format!("“{name}”")) }
     }
 
-    /// The places that are the sum of a run of neighbours, or of all others. Where such are known, a town with a single precinct repeats it: then its
-    /// name lies in the one before it.
+    /// Finds the places that equal the sum of a run of neighbours, or of all others. On later passes (`again`) a run
+    /// may be one place, such as a town's only precinct, if the total's name is contained in the previous place's.
     fn sums(&self, standings: &[Standing], again: bool) -> BTreeSet<u32> {
         let places = self.facts.places.count();
         let (mut agree, mut stated) = (vec![0_u64; places], vec![0_u64; places]);
@@ -311,7 +315,7 @@ impl Judged<'_> {
             let (part, whole) = (words(place), words(*before));
             part.split(' ').all(|word| whole.split(' ').any(|other| other == word))
         };
-        // Each place is held against each run of others.
+        // Each place is tried against each run of others, so more places need more evidence.
         let needed = (17 * BIT + bits(there)).min(10 * BIT + 2 * bits(there));
         let is_total = |place: &u32| {
             let agreed = agree[*place as usize];
@@ -323,7 +327,8 @@ impl Judged<'_> {
         if totals.len() as u64 >= there { BTreeSet::new() } else { totals }
     }
 
-    /// Places in which the same names lack as in most sums are sums as well, if the others alone make the largest of them.
+    /// Removes and returns the places labelled like the known `totals`, if the remaining places then add up to the
+    /// largest total.
     fn written_as_sums(&mut self, totals: &[Fact]) -> Vec<Fact> {
         let alike = self.written_as(&totals.iter().map(|fact| fact.place).collect());
         let of_alike = self.facts.list.iter().filter(|fact| alike.contains(&fact.place));
@@ -352,7 +357,8 @@ impl Judged<'_> {
         if 200 * apart > all { Vec::new() } else { self.leave_places(&alike) }
     }
 
-    /// The places that have the cells which nearly all of these sums have, or lack the same names, and few others do.
+    /// The remaining places that have the cells (or empty cells) common to nearly all `totals`. Empty if they outnumber
+    /// the totals.
     pub(super) fn written_as(&self, totals: &BTreeSet<u32>) -> BTreeSet<u32> {
         let names = &self.facts.places;
         if totals.len() < 3 {
@@ -372,7 +378,8 @@ impl Judged<'_> {
         if written.is_empty() || alike.len() > totals.len() { BTreeSet::new() } else { alike }
     }
 
-    /// Cities below precincts: the same votes a second time in another division, as one run of places after the other.
+    /// Removes and returns votes that are listed again under another division, such as by city after by precinct. The
+    /// run with the most places is kept.
     fn again(&mut self, standings: &[Standing]) -> Vec<Fact> {
         let weights = LazyCell::new(|| {
             let mut votes: FxHashMap<u32, BTreeMap<u32, u64>> = FxHashMap::default();
@@ -384,7 +391,7 @@ impl Judged<'_> {
         let mut twice: FxHashSet<(u32, u32)> = FxHashSet::default();
         for contest in standings.chunk_by(|one, other| one.contest == other.contest) {
             let places: Vec<&Standing> = contest.iter().filter(|standing| standing.print != 0).collect();
-            // Where each sum of the places from the first on is reached.
+            // Maps each prefix sum of the fingerprints to its position.
             let reached = LazyCell::new(|| {
                 let (mut reached, mut running) = (FxHashMap::from_iter([(0, 0)]), 0_u128);
                 for (standing, at) in places.iter().zip(1_usize..) {
@@ -395,7 +402,7 @@ impl Judged<'_> {
             });
             let running = places.iter().fold(0_u128, |sum, standing| sum.wrapping_add(standing.print));
             for parts in 2..7_u128 {
-                // A share of the whole, if it comes again: a sum that, taken so many times, is the whole.
+                // Look for a prefix that, multiplied by `parts`, equals the whole.
                 let mut share = 0_u128;
                 let first = places.iter().position(|standing| {
                     share = share.wrapping_add(standing.print);
@@ -423,8 +430,8 @@ impl Judged<'_> {
         self.leave(Class::Total, |fact| twice.contains(&(fact.contest, fact.place)))
     }
 
-    /// A nation, its states, their districts and towns, one below the other in any order: where all places together are a whole number of times one of
-    /// them, for every choice, that one is the whole, and it alone counts.
+    /// Keeps only the grand total of a table that lists several levels (nation, states, districts) in any order, and
+    /// returns the removed facts. It is the place of which all places together are an exact multiple, for every choice.
     fn levels(&mut self, standings: &[Standing]) -> Vec<Fact> {
         let mut wholes: FxHashMap<u32, u32> = FxHashMap::default();
         for contest in standings.chunk_by(|one, other| one.contest == other.contest) {
@@ -441,7 +448,8 @@ impl Judged<'_> {
         self.leave(Class::Total, |fact| wholes.get(&fact.contest) != Some(&fact.place))
     }
 
-    /// What a row called a total says, the rows that are left of its region must still make.
+    /// Checks that the remaining places of each region add up to its row labelled as a total. A mismatch gives a note
+    /// or a question. `proven` totals were found by arithmetic; `subtotals` are skipped.
     fn reached(&mut self, totals: &[Fact], proven: &BTreeSet<u32>, subtotals: &BTreeSet<u32>) {
         if totals.is_empty() {
             return;
@@ -458,7 +466,7 @@ impl Judged<'_> {
         }
         let left = names.codes(self.facts.list.iter().map(|fact| fact.place));
         let all = size.iter().max_by_key(|(_, size)| **size).map(|(place, _)| *place);
-        // The largest total of each region. What only the total of all is called says nothing of it.
+        // Find the largest total of each region. A label that only the grand total has does not identify a region.
         let mut top: BTreeMap<Vec<u32>, u32> = BTreeMap::new();
         for &place in size.keys() {
             let of_region = |at: usize| {
@@ -503,18 +511,18 @@ impl Judged<'_> {
         let mut off = 0_u128;
         let mut worst: Option<Apart> = None;
         for (key, said) in &stated {
-            // A choice that only the total has is a line of an account.
+            // A choice that only the total has is an account line.
             let makes = made.get(key).copied();
-            // A proven sum may have cells that none of its places has.
+            // A proven total may have labels that none of its places has.
             if makes.is_none() && (contests.contains(&(key.0, key.1)) || proven.contains(&key.0)) {
                 continue;
             }
-            // What names neither contest nor choice is the sum of all.
+            // A figure with neither contest nor choice is the sum of all votes.
             let nameless = || {
                 self.facts.contests[key.1 as usize].text.is_empty()
                     && self.facts.choices[key.2 as usize].text.is_empty()
             };
-            // A total of all places may stand in the last region.
+            // The grand total may be listed under the last region.
             if everywhere.get(&(key.1, key.2)) == Some(said) || (of_region.get(&key.0) == Some(said) && nameless()) {
                 continue;
             }
@@ -529,7 +537,7 @@ impl Judged<'_> {
             let of = format!("{} {}", contests[contest as usize].text, choices[choice as usize].text);
             let (choice, place) = (of.trim(), self.quoted(place));
             let nearly = ratio(off, all) <= FIFTH;
-            // Sums among the places would make them more than what is stated, for everybody.
+            // Undetected subtotals would make the places exceed the stated total for every choice.
             let less = stated.iter().any(|(key, said)| made.get(key).copied().unwrap_or(0) < *said);
             if nearly && less && same_leaders(&stated, &made) {
                 self.notes.push(say!("{} says {said} for “{choice}”, and the places make {made}", place, made = makes));
@@ -543,10 +551,11 @@ impl Judged<'_> {
         }
     }
 
-    /// A place that is a little more than all others together, for every choice, may be the whole of them: only a person knows.
+    /// Checks whether the largest place is an inexact grand total: about the sum of all others, for every choice. If it
+    /// matches within 1 % it alone is counted; on weaker evidence the user is asked.
     fn whole(&mut self) {
         let mut sizes = vec![None; self.facts.places.count()];
-        // The figures of each contest, too.
+        // For each contest: all its votes, and those of the largest place.
         let mut of_contests = vec![[0_u128; 2]; self.facts.contests.len()];
         for run in self.facts.list.chunk_by(|one, next| (one.place, one.contest) == (next.place, next.contest)) {
             let size: u128 = run.iter().map(|fact| u128::from(fact.figure)).sum();
@@ -558,7 +567,7 @@ impl Judged<'_> {
         let Some(&(top, size)) = largest.filter(|_| (3..=PLACES_COMPARED + 1).contains(&of_place.len())) else {
             return;
         };
-        // A whole has about half of the votes of the contests that it has.
+        // A grand total has about half of all votes in its contests.
         if of_contests.iter().all(|[all, _]| ratio(size, *all) < FIFTH) {
             return;
         }
@@ -568,13 +577,13 @@ impl Judged<'_> {
         if of_contests.iter().all(|[all, own]| ratio(own, *all) < FIFTH) {
             return;
         }
-        // Only contests that are held elsewhere, too.
+        // Compare only contests that other places have too.
         let held = |here: bool| -> BTreeSet<u32> {
             let facts = self.facts.list.iter().filter(|fact| (fact.place == top) == here && fact.figure > 0);
             facts.map(|fact| fact.contest).collect()
         };
         let both = &held(true) & &held(false);
-        // Of the votes at the poll and by mail one is always a little more than the other.
+        // Of just two places, such as in-person and postal votes, one is always a little larger.
         let beside: FxHashSet<u32> = self
             .facts
             .list
@@ -591,16 +600,17 @@ impl Judged<'_> {
             add(if fact.place == top { own } else { rest }, fact.figure);
         }
         let over = |(own, rest): &(u64, u64)| rest <= own && 10 * u128::from(*own) <= 11 * u128::from(*rest) + 50;
-        // Where the figures of many places are missing, the whole has more votes than all of them.
+        // If many places are missing, the grand total exceeds the sum of the rest.
         let (most, all) = sums.values().fold((0_u128, 0_u128), |(most, all), (own, rest)| {
             let size = u128::from(*own) + u128::from(*rest);
             (most + if rest <= own { size } else { 0 }, all + size)
         });
         let above_many = of_place.len() > 20 && ratio(most, all) > NEARLY_ALL;
-        // As large as all others, with about the same share for everybody: the nation beside its regions, or another count of them.
+        // About as large as all others and with similar shares: the nation next to its regions, or another count of
+        // them.
         let apart: u128 = sums.values().map(|(own, rest)| u128::from(own.abs_diff(*rest))).sum();
         let like_all = of_place.len() > 10 && ratio(apart, all) < RARE;
-        // For everybody the same but for a hundredth: that's no chance, but votes that came late.
+        // A match within 1 % for every choice is no coincidence; the difference is late votes.
         let near =
             |(own, rest): &(u64, u64)| ratio(u128::from(own.abs_diff(*rest)), u128::from(*own.max(rest))) <= TRACE;
         let large = || sums.values().filter(|(own, rest)| ratio(u128::from(*own) + u128::from(*rest), all) > TRACE);
@@ -609,7 +619,7 @@ impl Judged<'_> {
             self.leave(Class::Total, |fact| fact.place != top && both.contains(&fact.contest));
             return;
         }
-        // For some it is the sum to the vote, and for others somebody slipped.
+        // The sum may be exact for some choices and miscalculated for others.
         let exact = sums.values().filter(|(own, rest)| own == rest).map(|(own, _)| bits(*own)).sum::<u64>() > 12 * BIT
             && of_place.len() > 10;
         if sums.len() > 1 && (exact || above_many || like_all || sums.values().all(over)) {

@@ -1,13 +1,13 @@
-//! Regions, each known by some of the cells that name its places.
+//! An index of regions, each identified by some of the cells that name its places.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::facts::Places;
 
-/// Regions by their cells, 0 standing for any, each with what is known of it.
+/// Maps regions to values. A region's key has a name code for each place column, where 0 matches any name.
 pub(super) struct Regions<T> {
     known: BTreeMap<Vec<u32>, T>,
-    /// Which cells they are named by, so that a place finds its own without trying them all.
+    /// The sets of columns that the keys use, so that a lookup need not try every region.
     masks: BTreeSet<Vec<bool>>,
 }
 
@@ -17,7 +17,7 @@ impl<T: Copy> Regions<T> {
         Self { known, masks }
     }
 
-    /// Those in which a place lies.
+    /// The values of all regions that contain a place.
     pub(super) fn around(&self, names: &Places, place: u32) -> Vec<T> {
         let cell = |(at, on): (usize, &bool)| if *on { names.code(place, at) } else { 0 };
         let region = |mask: &Vec<bool>| mask.iter().enumerate().map(cell).collect::<Vec<u32>>();

@@ -1,4 +1,4 @@
-//! What speaks against any reading, whatever its form: figures that are missing, rows that do not fit, and contests that cannot be.
+//! Objections to a reading of any layout: missing figures, rows that do not fit, and implausible contests.
 
 use saylau_tally::message::{Message, say};
 
@@ -9,28 +9,29 @@ use crate::shares;
 use crate::table::Table;
 use crate::tolerance::{FEW, HALF, ratio};
 
-/// More people than there are.
+/// More than the population of the world.
 const PEOPLE: u64 = 10_000_000_000;
 
-/// Names whose letters are lost cannot be told apart.
+/// Objects if several choice names were garbled by a wrong encoding, so that they cannot be told apart.
 pub(crate) fn lost_letters(_: &Table, Proposal { judged, .. }: &Proposal) -> Option<Message> {
     let lost = judged.facts.choices.iter().filter(|choice| choice.text.contains("\u{fffd}\u{fffd}\u{fffd}"));
     (lost.count() > 1).then(|| say!("The names cannot be read. Give the encoding of the file with --encoding."))
 }
 
-/// Choices side by side have no names without a header.
+/// Objects if the table has no header and the reading rests on layout alone, or is wide and so has no choice names.
 pub(crate) fn no_header(table: &Table, proposal: &Proposal) -> Option<Message> {
     let nameless = proposal.roles.votes.is_empty() && !proposal.judged.facts.ballots;
     (table.head.is_empty() && (proposal.proof == Proof::Shape || nameless)).then(|| say!("No header confirms this."))
 }
 
-/// Votes that are mostly missing. Where places or years stand side by side, not everybody stands in each.
+/// Objects if the only votes column is empty in most rows. Several columns, for places or years, may be sparse, since
+/// not everybody stands in each.
 pub(crate) fn mostly_empty(table: &Table, proposal: &Proposal) -> Option<Message> {
     (proposal.roles.votes.len() == 1 && ratio(proposal.missing.0, table.rows()) > HALF)
         .then(|| say!("{} of {} {1|row|rows} {0|holds|hold} no number.", proposal.missing.0, table.rows()))
 }
 
-/// Half votes are no slips where there are many.
+/// Objects if more than a few rows have fractional votes, which are then not just typos.
 pub(crate) fn fractions(table: &Table, Proposal { judged, .. }: &Proposal) -> Option<Message> {
     let part = |(row, class): &(u32, Class)| match class {
         Class::SetAside(Aside::NoNumber(column)) => {
@@ -44,14 +45,14 @@ pub(crate) fn fractions(table: &Table, Proposal { judged, .. }: &Proposal) -> Op
     Some(say!("{} {0|row holds|rows hold} no whole number; line {} has “{}”.", parts.len(), line, cell))
 }
 
-/// What is set aside is the exception, unless all of it stands below the data.
+/// Objects if many rows or votes were set aside as malformed. More are tolerated if they all come below the data.
 pub(crate) fn many_set_aside(table: &Table, proposal: &Proposal) -> Option<Message> {
     let judged = &proposal.judged;
     let aside = judged.classes.iter().filter(|(_, class)| matches!(class, Class::SetAside(_)));
     let others = table.others.iter().filter(|(_, class)| matches!(class, Class::SetAside(_)));
     let line = |row: u32| table.lines[row as usize];
     let aside: Vec<(u64, Class)> = aside.map(|(row, class)| (line(*row), *class)).chain(others.copied()).collect();
-    // People side by side have several rows of one line.
+    // Count lines, not rows: unpivoting makes several rows of one line.
     let lines = table.lines.chunk_by(|one, next| one == next).count();
     let last = judged.facts.list.last().map_or(0, |fact| line(fact.row));
     let below = aside.iter().all(|(line, _)| *line > last);
@@ -69,14 +70,15 @@ pub(crate) fn many_set_aside(table: &Table, proposal: &Proposal) -> Option<Messa
     None
 }
 
-/// Shares of companies may give more votes than there are people, but then more than a name has to say that they are votes.
+/// Objects to implausibly large totals. Shareholder votes may exceed the world's population, but then more than party
+/// names or a title must show that they are votes.
 pub(crate) fn too_large(_: &Table, proposal: &Proposal) -> Option<Message> {
     let most = if proposal.votes == Votes::Election { PEOPLE } else { u64::MAX };
     let mut options = proposal.judged.contests.iter().flat_map(|contest| &contest.options);
     options.any(|(_, votes)| *votes >= most).then(|| say!("Its figures are larger than any number of votes."))
 }
 
-/// So many in one contest, and nobody ahead: something tells contests apart.
+/// Objects to an untitled contest with very many candidates and no clear leader: it is probably several contests.
 pub(crate) fn crowd(table: &Table, proposal: &Proposal) -> Option<Message> {
     let judged = &proposal.judged;
     let untitled = table.at(&proposal.roles.contests).iter().all(|column| column.time);
@@ -86,7 +88,7 @@ pub(crate) fn crowd(table: &Table, proposal: &Proposal) -> Option<Message> {
 
         let one_base =
             || proposal.roles.votes.first().is_some_and(|at| shares::agreement(table, &table.columns[*at]) == 100);
-        // Dozens may stand on the open lists of one constituency, and there each has a row.
+        // A long table may list dozens of open-list candidates in one constituency, so allow a weaker leader.
         let share = if contest.options.len() > 150 || proposal.roles.votes.is_empty() { 10 } else { 25 };
         contest.options.len() > 60 && share * u128::from(most) < all && !one_base()
     });
@@ -98,7 +100,7 @@ pub(crate) fn crowd(table: &Table, proposal: &Proposal) -> Option<Message> {
     })
 }
 
-/// Whether the rows that are set aside hold more than a tenth of the votes, as a single city may.
+/// Whether the rows set aside for a malformed number hold over a tenth of the votes, as a single city may.
 fn many_votes_aside(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> bool {
     let votes = table.at(if roles.votes.is_empty() { &roles.choices } else { &roles.votes });
     let aside = judged.classes.iter().filter(|(_, class)| matches!(class, Class::SetAside(Aside::NoNumber(_))));
@@ -106,7 +108,7 @@ fn many_votes_aside(table: &Table, Proposal { judged, roles, .. }: &Proposal) ->
     aside > 0 && ratio(aside, judged.facts.list.iter().map(|fact| u128::from(fact.figure)).sum::<u128>()) > FEW
 }
 
-/// Why a line is set aside, in words.
+/// The reason why a line was set aside, as a message.
 fn because(table: &Table, class: Class) -> Message {
     let name = |column: usize| table.columns.get(column).map_or("", |column| &column.name);
     match class {

@@ -1,4 +1,4 @@
-//! What is too little for a question, and is said beside the result.
+//! Warnings that are shown next to a result but do not justify a question.
 
 use saylau_tally::message::{Message, say};
 
@@ -10,7 +10,7 @@ use crate::table::Table;
 use crate::tolerance::{FEW, HALF, RARE, ratio};
 use crate::words::{self, Account, Header, Word};
 
-/// What a person should know, although the reading holds.
+/// Collects the warnings to show with a reading that is accepted.
 pub(crate) fn cautions(table: &Table, proposal: &Proposal) -> Vec<Message> {
     if !proposal.roles.votes.is_empty() || proposal.judged.facts.ballots {
         return [without_poll, second_vote, by_list].iter().filter_map(|caution| caution(table, proposal)).collect();
@@ -27,7 +27,8 @@ pub(crate) fn cautions(table: &Table, proposal: &Proposal) -> Vec<Message> {
     first.into_iter().chain(left_out(table, proposal)).chain(without_votes(table, proposal)).collect()
 }
 
-/// Figures of about the same size that are called votes too, and are now more, now fewer, are no part of these and not their sum.
+/// Warns of another votes column of similar size that is sometimes larger and sometimes smaller than the counted one,
+/// and so is neither its part nor its total.
 fn second_vote(table: &Table, proposal: &Proposal) -> Option<Message> {
     let ([at], false) = (&proposal.roles.votes[..], table.told.says_votes()) else { return None };
     let votes = &table.columns[*at];
@@ -48,7 +49,7 @@ fn second_vote(table: &Table, proposal: &Proposal) -> Option<Message> {
     ))
 }
 
-/// Whether people or their lists win is a matter of law.
+/// Warns that votes were added up by party list although candidates are named: which of them wins depends on the law.
 fn by_list(table: &Table, proposal: &Proposal) -> Option<Message> {
     let people =
         table.columns.iter().filter(|column| column.header == Some(Header::Choice) && column.kind == Kind::Text);
@@ -62,7 +63,7 @@ fn by_list(table: &Table, proposal: &Proposal) -> Option<Message> {
     })
 }
 
-/// Whoever stands unopposed has no votes to count.
+/// Warns that unopposed seats, which have no votes to count, are missing from the result.
 fn without_poll(table: &Table, proposal: &Proposal) -> Option<Message> {
     let votes = &table.columns[*proposal.roles.votes.first().filter(|_| proposal.missing.0 > 0)?];
     let says: Vec<bool> = votes.texts.iter().map(|text| Word::Unopposed.is(text)).collect();
@@ -70,7 +71,7 @@ fn without_poll(table: &Table, proposal: &Proposal) -> Option<Message> {
     Some(say!("seats filled without a poll are not in the result; the first is in line {line}"))
 }
 
-/// Other contests may stand beside the one that a sum proves: columns with names, whose figures compete as votes do.
+/// Warns of uncounted columns that have proper names and compete like votes: they may be another contest.
 fn left_out(table: &Table, proposal: &Proposal) -> Option<Message> {
     let (choices, mut others) = (choices(table, proposal), unexplained(table, proposal));
     let all = choices.whole();
@@ -95,7 +96,8 @@ fn left_out(table: &Table, proposal: &Proposal) -> Option<Message> {
     })
 }
 
-/// Places with voters and without a single vote may not have reported, which matters where they have more voters than the first is ahead.
+/// Warns of places with registered voters but no votes, which may not have reported yet, if their voters could overturn
+/// the lead.
 fn without_votes(table: &Table, proposal: &Proposal) -> Option<Message> {
     let ([contest], choices) = (&proposal.judged.contests[..], choices(table, proposal)) else { return None };
     let electors = table.columns.iter().find(|column| column.account == Some(Account::Electors))?;

@@ -1,4 +1,4 @@
-//! Objections where a row names a choice and has its votes.
+//! Objections to a long reading, in which each row names a choice and holds its votes.
 
 use rustc_hash::FxHashSet;
 use saylau_tally::message::{Message, say};
@@ -12,13 +12,13 @@ use crate::table::Table;
 use crate::tolerance::{HALF, NEARLY_ALL, RARE, THREE_QUARTERS, ratio};
 use crate::words::{self, Account, Header, Word};
 
-/// A figure that is the same for all choices of a place belongs to the place.
+/// Objects if all choices have the same figure in most contests: the column describes the place, not the choice.
 pub(crate) fn same_for_all(table: &Table, proposal: &Proposal) -> Option<Message> {
     let Proposal { judged, roles, .. } = proposal;
-    // Two may tie, and do where the table has no other figures.
+    // Two choices may tie; accept that if the table has no other numeric column.
     let has_others = !unexplained(table, proposal).is_empty();
     let tied = if has_others { 1 } else { 2 };
-    // So may small numbers of votes, unless they are headed as those of all.
+    // Small numbers may tie too, unless the header names an account line.
     let least = if has_others && table.columns[roles.votes[0]].account.is_some() { 0 } else { 500 };
     let is_flat = |contest: &&Sums| {
         contest.options.len() > tied
@@ -28,14 +28,14 @@ pub(crate) fn same_for_all(table: &Table, proposal: &Proposal) -> Option<Message
         .then(|| say!("“{}” is the same for all choices of a place.", table.columns[roles.votes[0]].name))
 }
 
-/// Large figures that stand in row after row belong to something that has several rows, such as a list with its candidates.
+/// Objects if large figures repeat over consecutive rows: they belong to a group of rows, such as a party list.
 pub(crate) fn repeated(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Message> {
     let (votes, rows) = (&table.columns[roles.votes[0]], table.rows());
     (rows > 5 && judged.classes.is_empty() && votes.whole() > 500 * rows as u128 && counts_all(votes))
         .then(|| say!("“{}” has the same figure in row after row.", votes.name))
 }
 
-/// `True` and `False` say something of those who stand, as of an incumbent. No question is answered so.
+/// Objects if the choices are `True` and `False`: that is an attribute such as incumbency, not a referendum answer.
 pub(crate) fn flags(_: &Table, Proposal { judged, .. }: &Proposal) -> Option<Message> {
     let mut flags = judged.facts.choices.iter().filter(|choice| {
         Word::Flag.is(&choice.text) && choice.text.contains(char::is_alphabetic) && !words::is_answer(&choice.text)
@@ -44,7 +44,8 @@ pub(crate) fn flags(_: &Table, Proposal { judged, .. }: &Proposal) -> Option<Mes
     Some(say!("“{}” and “{}” don't look like names.", one.text, other.text))
 }
 
-/// Where people stand side by side, somebody else may have a column of votes that is headed in another way.
+/// In an unpivoted table, objects to an uncounted votes column with a different header, which may be another
+/// candidate's.
 pub(crate) fn other_votes(table: &Table, proposal: &Proposal) -> Option<Message> {
     let votes = &table.columns[proposal.roles.votes[0]];
     if !table.has_people_side_by_side() {
@@ -52,7 +53,7 @@ pub(crate) fn other_votes(table: &Table, proposal: &Proposal) -> Option<Message>
     }
     let rows: Vec<usize> = (0..table.rows()).collect();
     let lines: Vec<_> = rows.chunk_by(|one, next| table.lines[*one] == table.lines[*next]).collect();
-    // What is the sum of the votes of its line, or the most of them, says nothing new.
+    // The sum or the maximum of the line's votes is not another candidate.
     let is_new = |column: &Column, rows: &[usize]| {
         let (own, all) = (column.number(rows[0]), rows.iter().map(|row| votes.number(*row)));
         let is_sum = u128::from(own) == all.clone().map(u128::from).sum();
@@ -71,8 +72,8 @@ pub(crate) fn other_votes(table: &Table, proposal: &Proposal) -> Option<Message>
         .map(|column| say!("“{}” seems to hold votes too, and is not counted.", column.name))
 }
 
-/// Votes that were cast in some ways are not all of them, where figures that nothing explains stand beside them. Nor are a few, if only a part of
-/// their header speaks of votes.
+/// Objects to an unexplained numeric column that may hold more votes: the counted columns cover only some voting
+/// methods, or are small and only partly headed as votes.
 pub(crate) fn other_ways(table: &Table, proposal: &Proposal) -> Option<Message> {
     let votes = table.at(&proposal.roles.votes);
     let ways = votes.iter().all(|column| words::is_way(&column.name));
@@ -85,11 +86,12 @@ pub(crate) fn other_ways(table: &Table, proposal: &Proposal) -> Option<Message> 
     Some(say!("“{}” seems to hold votes too, and is not counted.", other.name))
 }
 
-/// Where the valid votes stand beside the choices, those that nobody has may not be enough to win most contests.
+/// Objects if, in most contests, the stated valid votes so far exceed the listed choices that the winner may be
+/// missing.
 pub(crate) fn lacks_rivals(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Message> {
     let is_stated = |column: &&Column| column.kind == Kind::Figure && !roles.votes.contains(&column.at);
     let valid = table.counting(Account::Valid).filter(is_stated).min_by_key(|column| column.whole())?;
-    // The figure of a place stands in each of its rows, and counts once.
+    // A place's figure is repeated in each of its rows; count it once.
     let (mut seen, mut stated) = (FxHashSet::default(), vec![0_u128; judged.facts.contests.len()]);
     let figures = judged.facts.list.iter().map(|fact| (fact.contest, valid.number(fact.row as usize)));
     for (contest, figure) in figures.filter(|figure| seen.insert(*figure)) {
@@ -105,7 +107,8 @@ pub(crate) fn lacks_rivals(table: &Table, Proposal { judged, roles, .. }: &Propo
     Some(say!("“{}” says {said} where all choices have {made}, so the winner may be missing.", valid.name))
 }
 
-/// Most votes are cast where somebody stands against somebody else. If not, the contests are cut too fine or the names are those of places.
+/// Objects if most votes fall in contests with a single choice: the contests are split too finely, or the names are
+/// places.
 pub(crate) fn unopposed(table: &Table, proposal: &Proposal) -> Option<Message> {
     let contests = || proposal.judged.contests.iter().map(|contest| &contest.options);
     let all: u128 = contests().flatten().map(|(_, votes)| u128::from(*votes)).sum();
@@ -118,19 +121,19 @@ pub(crate) fn unopposed(table: &Table, proposal: &Proposal) -> Option<Message> {
         .iter()
         .map(column)
         .any(|column| column.header.is_some() || column.kind != Kind::Text || Word::Winner.heads(&column.name));
-    // Nobody may stand against those who hold small offices.
+    // Minor offices may really be uncontested.
     let contests = table.at(&proposal.roles.contests);
     let offices = contests.iter().any(|column| !column.time && !words::is_constituency(&column.name))
         && contests.iter().all(|column| column.header.is_some() || column.time);
     let doubtful = !headed || !offices || (of_party && table.primary != Some(true));
-    // What counts all votes of a contest is nobody's, where other figures stand beside it.
+    // The counted column may be a contest total, if it is headed as an account line and other figures are unexplained.
     let of_all = column(&proposal.roles.votes[0]).account.is_some() && !unexplained(table, proposal).is_empty();
     (((doubtful && alone.len() > 10) || (of_all && alone.len() > 2))
         && ratio(alone.iter().sum::<u128>(), all) > THREE_QUARTERS)
         .then(|| say!("In {} {0|election|elections} there would be only one choice.", alone.len()))
 }
 
-/// Two columns of names under one header belong to two tables that are printed side by side.
+/// Objects if two non-adjacent choice columns have the same header, which suggests two tables printed side by side.
 pub(crate) fn two_tables(table: &Table, proposal: &Proposal) -> Option<Message> {
     let names = choices(table, proposal);
     let again = |one: &&&Column| names.iter().any(|other| other.at > one.at + 1 && other.name == one.name);
@@ -138,7 +141,8 @@ pub(crate) fn two_tables(table: &Table, proposal: &Proposal) -> Option<Message> 
     Some(say!("Several of them are called “{name}”."))
 }
 
-/// Where everybody has one row, those of a contest follow each other. A column that changes back and forth among them may only describe people.
+/// Objects if a contest column alternates from row to row: with one row per candidate, a contest's rows are contiguous,
+/// so the column may be an attribute of candidates.
 pub(crate) fn interleaved(table: &Table, proposal: &Proposal) -> Option<Message> {
     let rows = table.rows();
     let people: usize = proposal.judged.contests.iter().map(|contest| contest.options.len()).sum();
@@ -159,7 +163,8 @@ pub(crate) fn interleaved(table: &Table, proposal: &Proposal) -> Option<Message>
     ))
 }
 
-/// Where everybody has one row, the shares of rivals are of one total. Those in a list of winners are not.
+/// With one row per candidate, objects if the percentages of supposed rivals are based on different totals, as in a
+/// list of winners.
 pub(crate) fn other_totals(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Message> {
     let people: usize = judged.contests.iter().map(|contest| contest.options.len()).sum();
     let of_votes = |column: &&Column| {

@@ -1,4 +1,4 @@
-//! Objections where a row is a place, and the choices have a column each.
+//! Objections to a wide reading, with a row per place and a column per choice.
 
 use saylau_tally::message::{Message, say};
 
@@ -9,10 +9,11 @@ use crate::table::Table;
 use crate::tolerance::{FEW, HALF, NEARLY_ALL, TWO_THIRDS, ratio};
 use crate::words::{self, Account, Header, Word};
 
-/// So many rows show whether their figures are ranks.
+/// The number of rows sampled to detect ranks.
 const LOOKED_AT: usize = 1000;
 
-/// The choice that has as much as all others together in nearly every row, as the voters have, where no stated figure shows that it is none.
+/// Finds a supposed choice with at least half of the row's sum in 98 % of rows, as a total or voters column has. `None`
+/// if a stated total confirms the choices.
 pub(super) fn above_all<'t>(table: &'t Table, proposal: &Proposal) -> Option<&'t Column> {
     let choices = choices(table, proposal);
     let all = choices.whole();
@@ -28,7 +29,7 @@ pub(super) fn above_all<'t>(table: &'t Table, proposal: &Proposal) -> Option<&'t
     .then_some(largest)
 }
 
-/// Where nearly every row has 1, 2, 3 and so on, each once, the sums would elect whoever is liked least.
+/// Objects if most rows hold 1, 2, 3 and so on, each once: summing ranks would elect the least preferred candidate.
 pub(crate) fn ranks(table: &Table, proposal: &Proposal) -> Option<Message> {
     let choices = choices(table, proposal);
     let is_order = |columns: &[&Column], row: usize| {
@@ -38,13 +39,13 @@ pub(crate) fn ranks(table: &Table, proposal: &Proposal) -> Option<Message> {
     };
     let rows = table.rows().min(LOOKED_AT);
     let hold_ranks = |columns: &[&Column]| ratio((0..rows).filter(|&row| is_order(columns, row)).count(), rows) > HALF;
-    // Something else may stand before or behind them.
+    // Also try without the first or the last column, which may be something else.
     let mut fewer = choices.windows(choices.len().saturating_sub(1).max(3));
     (rows > 3 && (hold_ranks(&choices) || fewer.any(hold_ranks)))
         .then(|| say!("Most rows hold 1, 2 and so on, so these may be ranks."))
 }
 
-/// Voters by age or sex add up as votes do. Where one range begins behind another, they are no numbers of lists.
+/// Objects if the headers are consecutive age ranges or the two sexes: such groups of voters add up as votes do.
 pub(crate) fn ages(table: &Table, proposal: &Proposal) -> Option<Message> {
     let range = |column: &Column| {
         let (from, to) = column.name.split_once(['-', '–'])?;
@@ -58,7 +59,8 @@ pub(crate) fn ages(table: &Table, proposal: &Proposal) -> Option<Message> {
     Some(say!("“{}” and “{}” don't look like names.", pair[0].name, pair[1].name))
 }
 
-/// A word within a name decides nothing. It is worth a question where the figures are those of voters too, or where all choices of a contest have one.
+/// Objects if a supposed choice may count voters or ballots: its figures look like a total, or every choice of a
+/// contest has such a word in its name. One such word alone decides nothing.
 pub(crate) fn counts_voters(table: &Table, proposal: &Proposal) -> Option<Message> {
     let judged = &proposal.judged;
     let hints: Vec<bool> = judged.facts.choices.iter().map(|choice| words::hints_at_account(&choice.text)).collect();
@@ -69,7 +71,7 @@ pub(crate) fn counts_voters(table: &Table, proposal: &Proposal) -> Option<Messag
             .then(|| judged.facts.choices[*first as usize].text.clone())
     });
     let name = all_hint.or_else(|| {
-        // Whoever has little more than half of the votes has less in some of many places.
+        // A real candidate with little over half of the votes would fall below half in some of many places.
         let is_close =
             |column: &Column| table.rows() > 11 && ratio(column.whole(), choices(table, proposal).whole()) < TWO_THIRDS;
         above_all(table, proposal)
@@ -83,7 +85,8 @@ fn may_count_voters(name: &str) -> Message {
     say!("“{name}” may count voters or ballots. If so, leave it out with --column \"none={name}\".")
 }
 
-/// What is headed as voters is taken for a name where somebody has more. But that one may be the inhabitants, and the smaller ones the choices.
+/// Objects if a supposed candidate exceeds a voters column, which was therefore taken for a name. The candidate may be
+/// the population instead, and the smaller columns the choices.
 pub(crate) fn above_voters(table: &Table, proposal: &Proposal) -> Option<Message> {
     let choices = choices(table, proposal);
     let is_voters = |column: &&&Column| {
@@ -99,7 +102,7 @@ pub(crate) fn above_voters(table: &Table, proposal: &Proposal) -> Option<Message
     ))
 }
 
-/// Columns that are called somebody's votes come before those that only add up.
+/// Objects if columns headed as somebody's votes are left out or outranked in favour of columns that merely add up.
 pub(crate) fn called_votes(table: &Table, proposal: &Proposal) -> Option<Message> {
     let is_called =
         |column: &&Column| column.header.is_none() && column.may_hold_votes() && !words::hints_at_account(&column.name);
@@ -118,7 +121,8 @@ pub(crate) fn called_votes(table: &Table, proposal: &Proposal) -> Option<Message
     Some(say!("“{}” seems to hold votes too, and is not counted.", first.name))
 }
 
-/// Of thousands of voters some stay away. Where the choices make all of them, one of the choices counts those.
+/// Objects if the choices add up exactly to thousands of registered voters: turnout is never complete, so one of them
+/// must be the abstentions.
 pub(crate) fn nobody_away(table: &Table, proposal: &Proposal) -> Option<Message> {
     let all = choices(table, proposal).whole() + table.counting(Account::Invalid).map(Column::whole).sum::<u128>();
     let electors = table
@@ -129,7 +133,7 @@ pub(crate) fn nobody_away(table: &Table, proposal: &Proposal) -> Option<Message>
         .then(|| say!("They add up to “{}”, so one of them may count those who did not vote.", electors.name))
 }
 
-/// A total is never less than its parts. What only seems to be one by its name, and would lead, may be a choice.
+/// Objects if a column headed as a total is often less than a choice and would lead the contest: it may be a choice.
 pub(crate) fn no_total(table: &Table, proposal: &Proposal) -> Option<Message> {
     if proposal.judged.contests.len() != 1 || !proposal.judged.facts.stated {
         return None;
@@ -150,7 +154,7 @@ pub(crate) fn no_total(table: &Table, proposal: &Proposal) -> Option<Message> {
     Some(say!("“{}” seems to hold votes too, and is not counted.", rival.name))
 }
 
-/// Rows that each name a person, beside several others of the same place, are no places.
+/// Objects if the rows of a supposed wide table are candidates or parties rather than places.
 pub(crate) fn rows_of_people(table: &Table, proposal: &Proposal) -> Option<Message> {
     let rows = table.rows();
     let repeats = |column: &Column| {
@@ -177,7 +181,8 @@ pub(crate) fn rows_of_people(table: &Table, proposal: &Proposal) -> Option<Messa
     Some(say!("The rows seem to be those of candidates or parties (“{name}”), and not of places."))
 }
 
-/// Whoever is often just ahead is sometimes behind. If not, the columns are those of the winner and the runner-up, whoever they are.
+/// Objects if the largest column is often close to the second and never below it: they may be each row's winner and
+/// runner-up rather than two candidates.
 pub(crate) fn by_rank(table: &Table, proposal: &Proposal) -> Option<Message> {
     let mut choices = choices(table, proposal);
     choices.sort_by_cached_key(|column| column.whole());
@@ -194,7 +199,8 @@ pub(crate) fn by_rank(table: &Table, proposal: &Proposal) -> Option<Message> {
     })
 }
 
-/// `Day 1`, `Day 2` and `Day 3` are no names, as `List 1` and `D1` may be. They are choices only if they make the valid votes.
+/// Objects to headers such as `Day 1`, `Day 2` and `Day 3`, which, unlike `List 1` or `D1`, are not names. Accepted if
+/// the table has valid or invalid ballots.
 pub(crate) fn numbered(table: &Table, proposal: &Proposal) -> Option<Message> {
     let choices = choices(table, proposal);
     let word = |column: &Column| {
@@ -207,7 +213,8 @@ pub(crate) fn numbered(table: &Table, proposal: &Proposal) -> Option<Message> {
         .then(|| say!("“{above}” stands above them all."))
 }
 
-/// Beside the choices may stand one more, whose votes a spreadsheet has rounded: `1.2E+03`.
+/// Objects to a column next to the choices whose numbers a spreadsheet has rounded (`1.2E+03`): it may be one more
+/// choice.
 pub(crate) fn no_whole_numbers(table: &Table, proposal: &Proposal) -> Option<Message> {
     let is_rounded = |text: &&str| text.contains("E+");
     let beside = |column: &&Column| {
@@ -226,7 +233,7 @@ pub(crate) fn no_whole_numbers(table: &Table, proposal: &Proposal) -> Option<Mes
     ))
 }
 
-/// Places differ in size. Rounded shares make about a hundred everywhere, or a little less in opinion polls.
+/// Objects if nearly every row adds up to about 100, or a little less as in opinion polls: real places differ in size.
 pub(crate) fn percentages(table: &Table, proposal: &Proposal) -> Option<Message> {
     let (choices, rows) = (choices(table, proposal), table.rows());
     let sums = || (0..rows).map(|row| u128::from(choices.sum_in(row)));

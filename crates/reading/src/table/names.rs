@@ -1,10 +1,11 @@
-//! What columns are called, and what their names mean beside each other.
+//! Derives column names from the header rows, and revises their meanings by comparing columns.
 
 use crate::column::{Column, Kind};
 use crate::tolerance::{HALF, THIRD, ratio};
 use crate::words::{self, Account, Header, Word};
 
-/// What stands above each column, and its name. With several rows a heading reaches to the right over empty cells.
+/// Returns the (heading, name) of each column, and whether the same names repeat under every heading, in which case the
+/// two are swapped. A heading extends to the right over empty cells.
 pub(super) fn headings(head: &[Vec<String>], width: usize) -> (Vec<(String, String)>, bool) {
     let Some((last, above)) = head.split_last() else {
         return ((0..width).map(|at| (String::new(), format!("column {}", at + 1))).collect(), false);
@@ -33,10 +34,10 @@ pub(super) fn headings(head: &[Vec<String>], width: usize) -> (Vec<(String, Stri
     low.sort_unstable();
     low.dedup();
     let answers = low.iter().filter(|name| words::is_answer(name)).count();
-    // Answers stand below their questions.
+    // Yes and no repeat under every question, but are the choices.
     let grouped =
         all > 0 && answers < 2 && (ratio(low.len(), all) <= THIRD || (2 * low.len() <= all + 1 && by_way(&low)));
-    // A party may have its full name above its initials: both rows name it, and neither is a contest.
+    // A party's full name may be above its abbreviation: both rows name it, and neither is a contest.
     let different = |at: fn(&Vec<String>) -> usize| {
         let mut cells: Vec<&String> = paths.iter().filter(|path| path.len() > 2).map(|path| &path[at(path)]).collect();
         cells.sort_unstable();
@@ -44,7 +45,7 @@ pub(super) fn headings(head: &[Vec<String>], width: usize) -> (Vec<(String, Stri
         cells.len()
     };
     let twice = grouped && ratio(different(|path| path.len() - 2), different(|_| 0)) > HALF;
-    // One title may stand above all names.
+    // One title may span all names.
     let titled = twice && different(|path| path.len() - 2) > 3 * different(|_| 0);
     let named = paths.into_iter().map(|mut path| {
         if titled && path.len() > 2 {
@@ -59,13 +60,13 @@ pub(super) fn headings(head: &[Vec<String>], width: usize) -> (Vec<(String, Stri
     (named.collect(), grouped)
 }
 
-/// A name without the number that programs put behind names that come again: `Election Day.1`.
+/// Strips the suffix that programs add to duplicate headers: `Election Day.1`.
 fn unnumbered(name: &str) -> &str {
     let numbered = name.rsplit_once('.').filter(|(_, number)| number.bytes().all(|byte| byte.is_ascii_digit()));
     numbered.map_or(name, |(name, _)| name)
 }
 
-/// Whether all of these are ways of voting, or their sum.
+/// Whether all of these headers are voting methods, their total or a percentage.
 fn by_way(names: &[&str]) -> bool {
     let is_sum =
         |name: &str| words::account(name) == Some(words::Account::Total) || words::header(name) == Some(Header::Votes);
@@ -73,7 +74,8 @@ fn by_way(names: &[&str]) -> bool {
         && names.iter().all(|name| words::is_way(name) || is_sum(name) || *name == "%" || Word::Share.is(name))
 }
 
-/// A header cell that was merged over two columns of texts names the one with more in it: `Candidates` stands above a star for the elected and the names.
+/// Moves a header that was merged over two text columns to the one with more distinct values: `Candidates` may span a
+/// star for the elected and the names.
 pub(super) fn name_the_fuller(columns: &mut [Column]) {
     for at in 1..columns.len() {
         let (left, right) = (&columns[at - 1], &columns[at]);
@@ -87,7 +89,7 @@ pub(super) fn name_the_fuller(columns: &mut [Column]) {
     }
 }
 
-/// Marks the columns that give the answers to one question.
+/// Sets `answers` on the columns that hold different answers to one question, such as `prop1_yes` and `prop1_no`.
 pub(super) fn mark_answers(columns: &mut [Column]) {
     let asked = |column: &Column| {
         let said = words::norm(&column.name);
@@ -105,18 +107,19 @@ pub(super) fn mark_answers(columns: &mut [Column]) {
     for (column, own) in columns.iter_mut().zip(&asked) {
         column.answers =
             own.as_ref().is_some_and(|own| asked.iter().flatten().any(|other| other.0 != own.0 && other.1 == own.1));
-        // Beside `votes_yes`, `votes_no` is no number of all votes.
+        // Next to `votes_yes`, `votes_no` does not mean "number of votes".
         if column.answers && column.header == Some(Header::Votes) && Word::No.is_in(&column.name) {
             column.header = None;
         }
-        // Beside `Approved` alone, `Rejected` is the other answer.
+        // If `Approved` is the only other choice, `Rejected` is an answer and not invalid ballots.
         if column.answers && Word::No.is(&column.name) && open == 1 {
             column.account = None;
         }
     }
 }
 
-/// Invalid ballots are few. `Not spoilt` has the same word as `Spoilt` beside it, and is nearly all ballots.
+/// Reclassifies a supposed invalid-ballots column as a total if it holds nearly all ballots: `Not spoilt` contains the
+/// same word as `Spoilt`.
 pub(super) fn few_are_invalid(columns: &mut [Column]) {
     let most = |accounts: &[Account]| {
         columns

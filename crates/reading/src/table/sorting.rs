@@ -1,4 +1,4 @@
-//! Which rows of a file are its header, its data and its notes.
+//! Classifies the rows of a file as header, data or notes.
 
 use std::ops::Range;
 
@@ -11,20 +11,20 @@ use crate::grid::{Aside, Class, Grid, Store};
 use crate::tolerance::{FEW, FIFTH, HALF, TWO_THIRDS, ratio};
 use crate::{ROWS, words};
 
-/// The rows of a grid on their way into a table.
+/// The state of classifying the rows of a grid.
 pub(super) struct Sorting<'g> {
     pub grid: &'g Grid,
-    /// How many cells most rows have.
+    /// The table's width: the usual number of cells in a row.
     pub width: usize,
-    /// How many cells of each row hold something.
+    /// The number of non-empty cells in each row.
     pub filled: Vec<u16>,
-    /// The lines that are no data.
+    /// The lines classified so far as not data.
     pub others: Vec<(u64, Class)>,
     pub blank: u64,
 }
 
 impl Grid {
-    /// How wide its table is, and which rows are the header. Of a table without figures it is the first.
+    /// The table's width and the range of its header rows. A table without numbers has its first row as the header.
     pub fn outline(&self) -> (usize, Range<usize>) {
         let (mut rows, mut body) = Sorting::new(self);
         let (head, numeric) = rows.top(&mut body);
@@ -39,7 +39,7 @@ impl Grid {
 }
 
 impl<'g> Sorting<'g> {
-    /// The rows that are about as wide as most.
+    /// Determines the table's width, and returns the classifier with the rows of about that width.
     pub(super) fn new(grid: &'g Grid) -> (Self, Vec<usize>) {
         let mut filled = vec![0_u16; grid.rows()];
         filled.par_chunks_mut(ROWS).enumerate().for_each(|(at, filled)| {
@@ -58,7 +58,7 @@ impl<'g> Sorting<'g> {
             .filter(|width| widths[*width] > 0)
             .max_by_key(|width| widths[*width] * (width - 1))
             .unwrap_or(0);
-        // Rows end with their last candidate, and the header has room for those that have most.
+        // Rows may end at their last candidate, while the header is as wide as the longest of them.
         let header = grid.widths.iter().map(|cells| usize::from(*cells)).find(|cells| *cells >= width);
         let width = header
             .filter(|cells| widths[*cells] > 2 && ratio(widths[*cells], widths[width]) > FEW && 7 * cells <= 10 * width)
@@ -80,7 +80,7 @@ impl<'g> Sorting<'g> {
                 sorting.others.push((grid.line(row), class));
             }
         }
-        // A cell alone below the data is a remark.
+        // A single cell below the data is a remark.
         let last = body.last().map_or(0, |&row| grid.line(row));
         for (line, class) in sorting.others.iter_mut().filter(|(line, _)| *line > last) {
             if sorting.filled[grid.row_in(*line)] == 1 {
@@ -90,7 +90,7 @@ impl<'g> Sorting<'g> {
         (sorting, body)
     }
 
-    /// Takes what stands above the data off the rows. Gives the rows of the header, and the columns of figures.
+    /// Removes titles, header rows and percentage rows from `body`. Returns the header rows and the numeric columns.
     pub(super) fn top(&mut self, body: &mut Vec<usize>) -> (Vec<usize>, Vec<usize>) {
         self.without_shares(body);
         let numeric = numeric(self.grid, body, self.width);
@@ -102,13 +102,13 @@ impl<'g> Sorting<'g> {
         (head, numeric)
     }
 
-    /// Leaves out the rows that only hold the shares of the figures above them.
+    /// Removes from `body` the rows that hold only percentages, unless most rows do.
     fn without_shares(&mut self, body: &mut Vec<usize>) {
         let is_share = |cell: &str| {
             cell.strip_suffix('%').is_some_and(|number| number.trim_end().ends_with(|last: char| last.is_ascii_digit()))
         };
         let stores = &self.grid.stores[..self.width.min(self.grid.stores.len())];
-        // Each text is looked at once, and not in each of its rows.
+        // Test each distinct text once rather than in every row.
         let of_store = |store: &Store| store.texts.iter().map(|text| is_share(text)).collect::<Vec<bool>>();
         let texts: Vec<Vec<bool>> = stores.iter().map(of_store).collect();
         if !texts.iter().flatten().any(|share| *share) {
@@ -126,7 +126,8 @@ impl<'g> Sorting<'g> {
         }
     }
 
-    /// Takes notes and header off the rows. The header is what stands above the figures, in the columns that hold figures in most rows.
+    /// Removes the leading notes and the header from `body`, and returns the header rows: those with text above the
+    /// `numeric` columns.
     fn head(&mut self, body: &mut Vec<usize>, numeric: &[usize]) -> Vec<usize> {
         let mut next = 0;
         let preamble = self.preamble(body);
@@ -153,7 +154,8 @@ impl<'g> Sorting<'g> {
         head
     }
 
-    /// Whether the cells of a row are names above several figures each, whose own names stand in the next row: `ANN HILL` above her ways of voting.
+    /// Whether a sparse row is an upper header row, with names that span the numeric columns of row `next`: `ANN HILL`
+    /// above her voting methods.
     fn stands_above(&self, row: usize, next: usize, numeric: &[usize]) -> bool {
         let (names, below) = (self.grid.row(row, self.width), self.grid.row(next, self.width));
         let filled = || (0..self.width).filter(|at| !names[*at].is_empty());
@@ -175,7 +177,7 @@ impl<'g> Sorting<'g> {
             && cells.iter().zip(1_usize..).all(|(cell, number)| *cell == number.to_string())
     }
 
-    /// Whether the first of these rows belongs to the header, of which `above` is known.
+    /// Whether the first of `rows` is a header row, given the header rows `above` it.
     fn is_head(&self, above: &[usize], rows: &[usize], numeric: &[usize]) -> bool {
         let cells = self.grid.row(rows[0], self.width);
         let digits = numeric.iter().filter(|&&at| looks_like_number(cells[at])).count();
@@ -185,7 +187,7 @@ impl<'g> Sorting<'g> {
                 && words::names_choice(cells[0])
                 && rows[1..].iter().all(|row| words::header(self.grid.stores[0].text(*row)).is_none())
         };
-        // pandas heads the sizes of its groups `0`.
+        // pandas gives its column of group sizes the header `0`.
         let heads_sizes = || {
             let is_own =
                 |(at, cell): (usize, &&str)| rows[1..].iter().all(|row| self.grid.stores[at].text(*row) != *cell);
@@ -196,7 +198,8 @@ impl<'g> Sorting<'g> {
                     && names.iter().enumerate().all(is_own)
             })
         };
-        // Lists may have numbers for names, but two words above figures are a header, and so are years above what is none.
+        // A header may contain numbers, such as of lists, if it also has two words above numeric columns, or if they
+        // are years.
         let years = || above.is_empty() && (self.are_years(rows, numeric) || heads_names() || heads_sizes());
         if 10 * digits > 3 * numeric.len() && (!above.is_empty() || there < digits + 2) && !years() {
             return false;
@@ -207,11 +210,12 @@ impl<'g> Sorting<'g> {
             code > 0 && rows[1..].iter().any(|&row| store.code(row) == code)
         };
         if let Some(&last) = above.last() {
-            // A second row names what merged cells leave open: many columns of figures, or every column, in words that are headers.
+            // A further header row must fill gaps left by merged cells: over many numeric columns, or in every column
+            // with known header words.
             let names = self.grid.row(last, self.width);
             let gaps =
                 names.contains(&"") || 2 * names.windows(2).filter(|pair| pair[0] == pair[1]).count() > names.len() / 2;
-            // The names below one merged cell, where all others have theirs.
+            // The row names the columns under one merged cell, and all other columns have names already.
             let below = |at: usize| {
                 cells[at].is_empty()
                     || (numeric.contains(&at) && (names[at].is_empty() || names.get(at + 1) == Some(&"")))
@@ -224,7 +228,7 @@ impl<'g> Sorting<'g> {
                     && cells.iter().any(|cell| words::header(cell).is_some())
                     && !(0..self.width).any(again)
             };
-            // The names of the columns that have none yet.
+            // The row names exactly the columns that have no name yet.
             let fills =
                 || digits == 0 && there > 0 && (0..self.width).all(|at| names[at].is_empty() != cells[at].is_empty());
             return gaps && ((numeric.len() > 2 && 10 * there > 4 * numeric.len()) || all() || merged() || fills());
@@ -232,7 +236,8 @@ impl<'g> Sorting<'g> {
         !numeric.is_empty() || !(0..self.width).any(again)
     }
 
-    /// Figures beyond the header in some rows: a separator stands within the numbers before them.
+    /// Sets aside the rows with a number in an unnamed last column, if only some have one: a delimiter within a number
+    /// has shifted their cells.
     pub(super) fn without_figures_beyond(&mut self, body: &mut Vec<usize>, head: &[usize]) {
         let named = |at: &usize| head.iter().any(|&row| self.grid.stores[*at].code(row) > 0);
         let only_last =
@@ -250,7 +255,8 @@ impl<'g> Sorting<'g> {
         }
     }
 
-    /// The rows of data, and the titles of small tables below each other: from which row of data on each holds.
+    /// Removes repeated headers and section titles from `body`. Returns the data rows, and each section's first data
+    /// row and title.
     pub(super) fn data(
         &mut self,
         mut body: Vec<usize>,
@@ -271,9 +277,9 @@ impl<'g> Sorting<'g> {
         let (mut titles, mut sections): (Vec<(usize, String)>, bool) = (Vec::new(), headed);
         let is_title = |row: usize| {
             self.filled[row] == 1 && (self.width > 2 || headed) && (grid.stores[0].code(row) > 0 || numeric.is_empty())
-    // A mark alone is a ballot.
+    // A lone mark is a ballot.
     && !is_mark(&first_cell(grid, row, self.width))
-    // A number alone is a station without figures.
+    // A lone number is a station without figures.
     && !(numeric.first() == Some(&0) && looks_like_number(grid.stores[0].text(row)))
         };
         let odd = taken_out(&mut body, |row| is_head(*row) || is_title(*row));
@@ -297,7 +303,7 @@ impl<'g> Sorting<'g> {
                 above.clone_from(&title);
             }
         }
-        // A remark in the middle makes no places of what stands above and below it.
+        // A single remark in the middle does not divide the table into sections.
         if !sections && (titles.len() < 3 || titles[0].1.is_empty()) {
             titles.clear();
             self.with_empty_stations(&mut body, &alone, head);
@@ -306,7 +312,7 @@ impl<'g> Sorting<'g> {
     }
 }
 
-/// Takes some rows out. Gives each with the number of those that are left before it.
+/// Removes the rows for which `is_odd` is true, and returns each as (number of kept rows before it, row).
 fn taken_out(rows: &mut Vec<usize>, is_odd: impl Fn(&usize) -> bool + Sync) -> Vec<(usize, usize)> {
     let places: Vec<usize> = rows.par_iter().with_min_len(ROWS).positions(&is_odd).collect();
     let odd: Vec<(usize, usize)> = places.iter().enumerate().map(|(gone, at)| (at - gone, rows[*at])).collect();
@@ -321,15 +327,15 @@ fn first_cell(grid: &Grid, row: usize, width: usize) -> String {
     grid.row(row, width).into_iter().find(|cell| !cell.is_empty()).unwrap_or_default().to_owned()
 }
 
-/// Whether a cell looks like a number where a header might stand.
+/// Whether a cell starts with a digit and has only digits, dots and commas, and so is unlikely to be a header.
 pub(super) fn looks_like_number(cell: &str) -> bool {
     cell.starts_with(|letter: char| letter.is_ascii_digit())
         && cell.bytes().all(|byte| byte.is_ascii_digit() || matches!(byte, b'.' | b','))
 }
 
-/// The columns that hold figures in most rows.
+/// The indices of the columns that hold mostly numbers, judged from a sample of the rows `full`.
 fn numeric(grid: &Grid, full: &[usize], width: usize) -> Vec<usize> {
-    // The header may stand there again, above the rows of another file.
+    // Skip repeats of the header, as in concatenated files.
     let first = full.first().copied();
     let again = |row: usize| {
         first.is_some_and(|first| {
@@ -339,7 +345,7 @@ fn numeric(grid: &Grid, full: &[usize], width: usize) -> Vec<usize> {
     let step = (full.len() / 500).max(1);
     let sample = full.iter().take(20).chain(full.iter().skip(20).step_by(step));
     let sample: Vec<usize> = sample.copied().filter(|row| !again(*row)).collect();
-    // In a short table the upper half would be headers.
+    // In a short table, skip the upper half, which may be headers.
     let sample = &sample[if sample.len() < 40 { sample.len() / 2 } else { 0 }..];
     let holds = |at: &usize| {
         let cells = || sample.iter().map(|&row| grid.stores[*at].text(row));

@@ -1,4 +1,4 @@
-//! Rows that are longer or shorter than the others, and headers that look like data.
+//! Handles rows that are longer or shorter than the others, and headers that look like data.
 
 use std::collections::BTreeMap;
 
@@ -8,7 +8,7 @@ use crate::tolerance::{HALF, ratio};
 use crate::words::{self, Word};
 
 impl Sorting<'_> {
-    /// Rows that are longer than the others only because separators stand within the text at their end.
+    /// Restores to `body` the rows that are too long only because their last text cell contains unquoted delimiters.
     pub(super) fn with_long_remarks(&mut self, body: &mut Vec<usize>, numeric: &[usize]) {
         let Some(last) = self.width.checked_sub(1).filter(|last| numeric.len() > 2 && !numeric.contains(last)) else {
             return;
@@ -31,14 +31,14 @@ impl Sorting<'_> {
         }
     }
 
-    /// Below the last figures, nothing from the first signature on is data.
+    /// Removes the signature block from `body`: everything from the first signature below the last figures.
     pub(super) fn without_signatures(&mut self, body: &mut Vec<usize>, numeric: &[usize]) {
         let grid = self.grid;
         let has_figures = |row: &usize| {
             numeric.iter().any(|&at| grid.stores[at].text(*row).starts_with(|first: char| first.is_ascii_digit()))
         };
         let Some(last) = (0..grid.rows()).rfind(has_figures) else { return };
-        // A secretary may be elected, too: then the word stands beside figures above.
+        // A secretary may also be an elected office; then the word occurs in the data above too.
         let signs = |row: &usize| {
             grid.stores.iter().find(|store| store.code(*row) > 0).is_some_and(|store| {
                 words::is_signature(store.text(*row)) && (0..=last).all(|above| store.code(above) != store.code(*row))
@@ -52,7 +52,8 @@ impl Sorting<'_> {
         );
     }
 
-    /// A name alone in its row is a polling station without figures, if it stands among such and is written like them.
+    /// Restores to `data` the single-cell rows (`alone`) that are polling stations without figures: they directly
+    /// follow another row and are formatted like the other stations.
     pub(super) fn with_empty_stations(&mut self, data: &mut Vec<usize>, alone: &[usize], head: &[usize]) {
         let grid = self.grid;
         let name = |row: usize| grid.stores[0].text(row);
@@ -84,7 +85,7 @@ impl Sorting<'_> {
         data.sort_unstable();
     }
 
-    /// Whether candidates stand in groups, each below an office or a place in their own column.
+    /// Whether the candidates come in sections, each under an office or place that is written in the candidate column.
     pub(super) fn has_headings(&self, body: &[usize], head: &[usize]) -> bool {
         let names_people = |row: &usize| {
             let name = self.grid.stores[0].text(*row);
@@ -103,7 +104,7 @@ impl Sorting<'_> {
             && body.iter().any(names_contest)
     }
 
-    /// How many short rows stand before an empty line and a header that names every column.
+    /// The number of short leading rows before an empty line and a complete header; 0 if the file does not begin so.
     pub(super) fn preamble(&self, body: &[usize]) -> usize {
         let is_header = |at: &usize| {
             let cells = self.grid.row(body[*at], self.width);
@@ -115,7 +116,8 @@ impl Sorting<'_> {
         body.iter().take(30).position(|row| self.filled[*row] > 3).filter(is_header).unwrap_or(0)
     }
 
-    /// The row right above the data, if its cells are headers: it may name a column more than there is, or leave the last ones without a name.
+    /// Takes the note just above the data row `first` as the header, if it has known header words. Its width may
+    /// differ: it may name an extra column or leave the last ones unnamed.
     pub(super) fn uneven_head(&mut self, first: usize, numeric: &[usize]) -> Option<usize> {
         let row = (0..first).rev().find(|&row| self.filled[row] > 0)?;
         let cells = self.grid.row(row, self.width);
@@ -129,7 +131,8 @@ impl Sorting<'_> {
         })
     }
 
-    /// Whether the first of these rows names a year above each column of figures, and the others hold none.
+    /// Whether the first of `rows` has a year in every numeric column and the next rows hardly any, which makes it a
+    /// header.
     pub(super) fn are_years(&self, rows: &[usize], numeric: &[usize]) -> bool {
         let year = |cell: &str| {
             cell.len() == 4 && matches!(&cell.as_bytes()[..2], b"18" | b"19" | b"20") && looks_like_number(cell)
@@ -142,7 +145,8 @@ impl Sorting<'_> {
     }
 }
 
-/// The least and the most cells, where rows differ by whole blocks of three or more: each ends with its last candidate. Says for each width how many have it.
+/// The minimum and maximum row width, if widths differ by whole blocks of three or more cells, as when each row ends at
+/// its last candidate. `rows` is a histogram of widths.
 pub(super) fn in_steps(rows: &[usize]) -> Option<(usize, usize)> {
     let widths: Vec<usize> = (0..rows.len()).filter(|width| rows[*width] > 0).collect();
     let step = widths.windows(2).map(|pair| pair[1] - pair[0]).min().filter(|step| *step > 2)?;

@@ -1,4 +1,4 @@
-//! A table as it is read: its contests, and what became of its lines.
+//! The public result of reading a table: its contests, and how each line was treated.
 
 use std::collections::BTreeSet;
 
@@ -14,46 +14,46 @@ use crate::shares;
 use crate::table::Table;
 use crate::words::{Account, Word};
 
-/// A table as it is read.
+/// One interpretation of a table: the column roles, the totals of each contest, and the evidence for them.
 #[derive(Debug)]
 pub struct Reading<'t> {
-    /// The reading in a sentence.
+    /// A sentence that describes the reading to the user.
     pub says: Message,
-    /// What makes its figures votes.
+    /// The evidence that the figures are votes.
     pub votes: Votes,
-    /// How well it is proven.
+    /// The strength of the evidence for the reading.
     pub proof: Proof,
-    /// Which columns mean what.
+    /// The role of each column.
     pub roles: Roles,
-    /// What the contests come to.
+    /// The totals of each contest.
     pub contests: Vec<Contest>,
-    /// What was found on the way.
+    /// Findings to report to the user.
     pub notes: Vec<Message>,
-    /// A total of all places that is not their sum.
+    /// A grand total that differs from the sum of the places.
     pub misfit: Option<Misfit>,
-    /// The lines of data that are not counted as such, with what they are.
+    /// The data lines that are not counted, such as totals and duplicates, each with its class.
     pub classes: Vec<(u64, Class)>,
-    /// How many cells hold nothing where votes are expected, and the line and column of the first.
+    /// The number of empty cells where votes are expected, and the line and column of the first.
     pub missing: (usize, Option<(u64, usize)>),
     /// The figures that count.
     pub facts: Facts<'t>,
 }
 
-/// What a contest comes to.
+/// The result of one contest.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Contest {
-    /// Its number among the contests of the facts.
+    /// The contest's index in [`Facts::contests`].
     pub number: u32,
-    /// Its title; empty where the table names none.
+    /// The contest's title; empty if the table gives none.
     pub title: String,
-    /// The choices with their votes: their numbers among those of the facts, their names, their votes.
+    /// Each choice's index in [`Facts::choices`], name and total votes.
     pub options: Vec<(u32, String, u64)>,
-    /// Ballots that stand for nobody.
+    /// The totals of the account lines, such as invalid ballots.
     pub accounts: Vec<(Account, u64)>,
 }
 
 impl Contest {
-    /// A total among its choices and their sum, where these differ and no other ballots explain it.
+    /// The stated total and the sum of the choices, if they differ and no other account line could explain it.
     pub fn misfit(&self) -> Option<(u64, u64)> {
         let made = self.options.iter().fold(0_u64, |sum, (.., votes)| sum.saturating_add(*votes));
         match self.accounts.iter().filter(|(account, _)| *account != Account::Electors).collect::<Vec<_>>()[..] {
@@ -64,7 +64,7 @@ impl Contest {
 }
 
 impl<'t> Reading<'t> {
-    /// The reading that follows from an answer.
+    /// The reading that results from one answer to a doubt; `judged` holds the figures after that answer.
     pub(super) fn of(table: &Table, proposal: &Proposal<'t>, judged: Judged<'t>, answer: Message) -> Self {
         let classes = proposal.judged.classes.iter().chain(&judged.classes).copied().collect();
         Self::new(
@@ -117,13 +117,13 @@ impl<'t> Reading<'t> {
         }
     }
 
-    /// The first row of each place or contest in which no choice has a figure.
+    /// The first row of each polling station or contest that has not reported: all its vote cells are empty.
     pub fn unreported(&self, table: &Table) -> Vec<usize> {
         let Roles { choices, votes, contests, .. } = &self.roles;
         if self.missing.0 == 0 {
             return Vec::new();
         }
-        // Of several contests some may be held without a poll.
+        // With several contests, some may be uncontested, so only polling stations count as unreported places.
         let places = &self.facts.places.columns;
         let stations = places.iter().filter(|column| self.contests.len() == 1 || Word::Poll.heads(&column.name));
         let station = stations.max_by_key(|column| column.distinct);
@@ -147,14 +147,14 @@ impl<'t> Reading<'t> {
         found.into_iter().filter(|row| !Word::Unopposed.is(table.columns[votes[0]].text(*row))).collect()
     }
 
-    /// The column of percentages that are the shares of its votes, where a row has the votes of one choice.
+    /// The percentage column that was computed from the votes column of a long table, if there is one.
     #[doc(hidden)]
     pub fn percentages(&self, table: &'t Table) -> Option<&'t Column> {
         let [votes] = self.roles.votes[..] else { return None };
         table.columns.iter().find(|column| column.kind == Kind::Share && shares::are_of(column, &table.columns[votes]))
     }
 
-    /// Who leads in the first contests, in one line.
+    /// A one-line summary of the top two choices in the first few contests.
     pub fn leaders(&self) -> Message {
         let filled = || self.contests.iter().filter(|contest| !contest.options.is_empty());
         let leaders = filled().take(SHOWN).map(|contest| {

@@ -1,4 +1,4 @@
-//! Tables that their shares, their levels and the order of their rows explain.
+//! Tables that are explained by their percentages, their levels of places or the order of their rows.
 
 use crate::objections::{asks, name, table};
 use crate::{is, leaders, results};

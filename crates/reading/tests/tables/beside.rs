@@ -1,4 +1,4 @@
-//! Several figures or contests beside each other, and rows of shares or titles: a small table for each kind.
+//! Tables with several vote columns or contests side by side, or with rows of percentages or titles.
 
 use crate::{is, leaders, results};
 

@@ -1,4 +1,4 @@
-//! What makes figures votes, whose they are, and what stands beside them: a small table for each kind.
+//! Evidence that figures are votes and whose they are: a small table for each case.
 
 use std::fmt::Write;
 
@@ -6,7 +6,7 @@ use saylau_reading::{Grid, Table, Verdict, read};
 
 use crate::{is, leaders, results};
 
-/// Places with the same three figures each.
+/// Five data rows, each with a place and three figures.
 const PLACES: &str =
     "North;4120;3830;210\nSouth;1890;2950;160\nEast;5210;4010;95\nWest;2980;3070;130\nCoast;1750;1620;88\n";
 

@@ -1,4 +1,4 @@
-//! Elections, people and places that are told apart by little: a small table for each kind.
+//! Tables in which little distinguishes elections, candidates or places: a small table for each case.
 
 use std::fmt::Write;
 
@@ -140,7 +140,7 @@ fn provinces_districts_and_towns_of_one_nation_are_not_added() {
         let _ = write!(table, "{code},Red,{red}\n{code},Blue,{blue}\n");
     };
     put("N".to_owned(), sum(&towns));
-    // Three provinces, and districts that lie apart from their towns; one town is none of any district.
+    // Three provinces, and districts listed apart from their towns; not every town is in a district.
     (0..3).for_each(|at| put(format!("P{at}"), sum(&towns[8 * at..8 * at + 8])));
     (0..6).for_each(|at| put(format!("D{at}"), sum(&[towns[at], towns[at + 6], towns[at + 12]])));
     towns.iter().enumerate().for_each(|(at, votes)| put(format!("T{at}"), *votes));

@@ -1,4 +1,4 @@
-//! Small tables as publishers make them, each for a kind that was misread or asked about.
+//! Small tables in publishers' formats, one for each case that is easy to misread.
 
 mod arithmetic;
 mod beside;
@@ -17,7 +17,7 @@ use std::fmt::Write;
 
 use saylau_reading::{Grid, Table, Verdict, read};
 
-/// Each contest with the votes of its choices, or the question.
+/// Reads a table and returns the votes of each contest's choices, or the question as an error.
 fn results(file: &str, text: &str) -> Result<BTreeMap<String, Vec<(String, u64)>>, String> {
     let table = Table::of(Grid::of_text(text.as_bytes()), file);
     match read(&table) {
@@ -32,7 +32,7 @@ fn results(file: &str, text: &str) -> Result<BTreeMap<String, Vec<(String, u64)>
     }
 }
 
-/// Who has most votes in each contest.
+/// The title, leader and leader's votes of each contest; panics if a question is asked.
 fn leaders(text: &str) -> Vec<(String, String, u64)> {
     let results = results("results.csv", text).expect("the table says it all");
     let leader = |(title, options): (String, Vec<(String, u64)>)| {
@@ -172,7 +172,7 @@ fn votes_for_people_and_for_lists_are_not_added() {
         );
     }
     is(&leaders(&table), &[("Listen", "Birch", 1800), ("Personen", "Ash", 1940)]);
-    // People who vote by post or at the polls vote once.
+    // Voting methods are parts of one vote and are added up.
     let ways = table.replace("Personen", "Election day").replace("Listen", "Absentee");
     is(&leaders(&ways), &[("", "Ash", 3720)]);
 }

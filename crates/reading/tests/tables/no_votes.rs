@@ -3,7 +3,7 @@
 use crate::objections::{asks, name, table};
 use crate::{is, leaders, results};
 
-/// A figure between `least` and twice as much, which goes up and down from row to row.
+/// A deterministic figure between `least` and twice that, which varies from row to row.
 pub(crate) fn about(least: u64, row: u64, column: u64) -> u64 {
     least + (row * row * (7 + 6 * column) + row * 131 + column * 57) % least
 }

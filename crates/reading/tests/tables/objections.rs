@@ -2,12 +2,12 @@
 
 use crate::{is, leaders, results};
 
-/// A header and so many rows.
+/// Builds CSV text from a header and `rows` generated rows.
 pub(crate) fn table(header: &str, rows: u64, row: impl Fn(u64) -> String) -> String {
     [header.to_owned()].into_iter().chain((0..rows).map(row)).collect::<Vec<_>>().join("\n")
 }
 
-/// A name of letters for each number.
+/// A made-up surname for a number.
 pub(crate) fn name(number: u64) -> String {
     let letter = |digit: u64| char::from(b'a' + u8::try_from(digit % 26).unwrap_or(0));
     format!("Mar{}{}son", letter(number / 26), letter(number))

@@ -1,4 +1,4 @@
-//! Sums that stand among the choices or places that they add up.
+//! Subtotals listed among the choices or places that they add up.
 
 use crate::objections::{asks, name, table};
 use crate::unexplained::{sum, votes};

@@ -1,9 +1,9 @@
-//! Columns whose headers say nothing, and what their cells show all the same.
+//! Columns with meaningless headers, whose role must be inferred from their cells.
 
 use crate::objections::{asks, name, table};
 use crate::{is, leaders, results};
 
-/// Figures that vary as votes do, from `least` to nearly twice as many.
+/// A deterministic figure for row `at` that varies as votes do, from `least` to nearly twice that.
 pub fn votes(least: u64, at: u64) -> u64 {
     least + (at + 3) * (at + least) * 7919 % 10_007 * least / 10_007
 }

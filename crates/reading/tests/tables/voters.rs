@@ -1,4 +1,5 @@
-//! A voter votes once in a contest, and some stay away. That tells contests from places, and choices from the lines of a protocol.
+//! Tables resolved by turnout: a voter votes once per contest, and some abstain. That distinguishes contests from
+//! places, and choices from protocol lines.
 
 use saylau_reading::{Grid, Table, Verdict, read};
 
@@ -17,7 +18,8 @@ fn the_same_voters_in_two_rows_are_not_added_up() {
     asks(&table("Town,Body,Alder,Birch,Valid votes", 330, row), "Does “Body” name several elections?");
 }
 
-/// Two groups of two people in each of twenty towns. The second group has so many tenths of the first one's votes.
+/// A table with two groups of two candidates in each of twenty towns. `tenths` scales the second group's votes relative
+/// to the first's.
 fn groups(tenths: impl Fn(u64) -> u64, order: [u64; 4]) -> String {
     let row = |at: u64| {
         let (town, who) = (at / 4, order[usize::try_from(at % 4).unwrap_or(0)]);

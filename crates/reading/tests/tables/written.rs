@@ -1,4 +1,4 @@
-//! Tables that are written in ways of their own: in quotation marks, with numbered columns, without a header, in any language.
+//! Tables in unusual formats: wrapped in quotes, with numbered columns, without a header, in other languages.
 
 use super::{is, leaders, results};
 
