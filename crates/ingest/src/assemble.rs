@@ -1,7 +1,7 @@
-//! Puts together what the files gave: one count a station, each row counted once or set aside.
+//! Merges the readers' output into one count per polling station. Every row is either counted once or set aside.
 //!
-//! Everything is put into the order of (file, source, line) before two rows are compared, so the answer to "which of the two
-//! came first" does not depend on which file was read first.
+//! Rows are sorted by (file, source, line) before any two are compared, so which of two duplicates comes first does not
+//! depend on the order in which the files were read.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -14,9 +14,9 @@ use saylau_tally::text::Id;
 
 use crate::inputs::Inputs;
 use crate::rankings;
-use crate::readers::long::{Line, repeated};
+use crate::readers::long::{ProtocolLine, repeated};
 use crate::readers::source_rows::{
-    Aside, LongProtocol, Numbered, Origin, Protocol, SourceRows, Tally, ToldBy, without_figures,
+    IdentifiedBy, LongProtocol, NumberedBallot, Origin, Protocol, SetAsideRow, SourceRows, Tally, is_placeholder,
 };
 use crate::readers::versions::chosen;
 use crate::scope::{Located, Scope};
@@ -25,81 +25,83 @@ use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::form::Keep;
 use saylau_sheets::reason::Reason;
 
-/// One use of one file by one source.
+/// A pair of an input file and a `[[source]]` that reads it. Several sources may read one file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Usage {
-    /// The file, by its place in the order of paths.
+    /// Index into `Inputs::files`, which is sorted by path.
     pub file: usize,
-    /// The source, by its place in `election.toml`.
+    /// Index of the source in `election.toml`.
     pub source: usize,
 }
 
-/// The count of one station and where its first row stands.
-pub(crate) struct Entry {
-    /// Its first row; absent for a station counted from ballots.
+/// A polling station's count, with the location of its first row.
+pub(crate) struct StationEntry {
+    /// The station's first row; `None` for a station counted from ballots.
     pub origin: Option<Origin>,
-    /// The count.
+    /// The station's votes and ballot accounts.
     pub count: StationCount,
 }
 
-/// What is compared with what: the count, or one source to check it with.
+/// The sources whose rows are merged into one count: all counted sources, or a single cross-check source.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Group {
-    /// The sources that are counted.
+pub(crate) enum SourceGroup {
+    /// All sources that are counted.
     Count,
-    /// The source that checks, by its place in `election.toml`.
+    /// One cross-check source, by its index in `election.toml`.
     Check(usize),
 }
 
-/// All figures, station by station.
+/// The merged counts of all stations, with the rows set aside and the findings.
 pub(crate) struct Assembled {
-    /// For each group and contest its stations, ordered by constituency and station.
-    pub stations: BTreeMap<(Group, usize), Vec<Entry>>,
+    /// The stations of each (source group, contest index), sorted by constituency and station.
+    pub stations: BTreeMap<(SourceGroup, usize), Vec<StationEntry>>,
     /// The rankings of the ballots that are counted.
-    pub rankings: rankings::Added,
-    /// For each use of a file, the rows whose figures are in a count.
+    pub rankings: rankings::RankingTotals,
+    /// The number of rows counted, indexed by usage.
     pub taken: Vec<u64>,
     /// Rows not counted.
-    pub aside: Vec<Aside>,
-    /// Doubts.
+    pub aside: Vec<SetAsideRow>,
+    /// The findings made while reading and merging.
     pub findings: Vec<Finding>,
 }
 
-/// Puts the readings together.
+/// Merges the rows read from all files into one count per station, setting duplicates and incomplete protocols aside.
 pub(crate) fn assemble(scope: &Scope, inputs: &Inputs, readings: Vec<SourceRows>) -> Result<Assembled, Error> {
     let assembled = Assembled {
         stations: BTreeMap::new(),
-        rankings: rankings::Added::default(),
+        rankings: rankings::RankingTotals::default(),
         taken: vec![0; inputs.usages.len()],
         aside: Vec::new(),
         findings: Vec::new(),
     };
-    let mut work = Work { scope, inputs, assembled };
-    let mut groups: BTreeMap<Group, Vec<SourceRows>> = BTreeMap::new();
+    let mut work = Assembler { scope, inputs, assembled };
+    let mut groups: BTreeMap<SourceGroup, Vec<SourceRows>> = BTreeMap::new();
     for mut reading in readings {
         work.assembled.aside.append(&mut reading.aside);
         work.assembled.findings.append(&mut reading.findings);
         let source = inputs.usages[reading.usage].source;
         let group = match scope.settings.sources[source].purpose {
-            Purpose::Count => Group::Count,
-            Purpose::Check => Group::Check(source),
+            Purpose::Count => SourceGroup::Count,
+            Purpose::Check => SourceGroup::Check(source),
         };
         groups.entry(group).or_default().push(reading);
     }
     for (group, readings) in groups {
-        work.group(group, readings)?;
+        work.assemble_group(group, readings)?;
     }
     Ok(work.assembled)
 }
 
-struct Work<'a> {
+/// The working state of [`assemble`].
+struct Assembler<'a> {
     scope: &'a Scope<'a>,
     inputs: &'a Inputs,
     assembled: Assembled,
 }
 
-impl Work<'_> {
-    fn group(&mut self, group: Group, mut readings: Vec<SourceRows>) -> Result<(), Error> {
+impl Assembler<'_> {
+    /// Merges the readings of one source group and stores the resulting stations.
+    fn assemble_group(&mut self, group: SourceGroup, mut readings: Vec<SourceRows>) -> Result<(), Error> {
         readings.sort_by_key(|reading| reading.usage);
         self.remove_repeated_ballots(&mut readings)?;
         let mut protocols = Vec::new();
@@ -116,10 +118,10 @@ impl Work<'_> {
             tallies.append(&mut reading.tallies);
         }
         let long = self.merge_long(long);
-        protocols.extend(self.complete(long));
+        protocols.extend(self.complete_protocols(long));
         entries.append(&mut self.one_of_each_station(protocols));
         let from_protocols: Vec<usize> = entries.keys().copied().collect();
-        if group == Group::Count {
+        if group == SourceGroup::Count {
             for tally in &mut tallies {
                 self.assembled.rankings.take(self.scope, tally);
             }
@@ -131,10 +133,10 @@ impl Work<'_> {
             entries.insert(contest, tallied);
         }
         for (contest, mut stations) in entries {
-            if group == Group::Count {
+            if group == SourceGroup::Count {
                 self.fill_in_register(&mut stations);
             }
-            // The entries are large and most often in order, so only their names are moved, if any.
+            // Entries are large and usually sorted already, so check first, and sort by cached keys.
             if !stations.is_sorted_by_key(|entry| (&entry.count.constituency, &entry.count.station)) {
                 stations
                     .par_sort_by_cached_key(|entry| (entry.count.constituency.clone(), entry.count.station.clone()));
@@ -144,31 +146,33 @@ impl Work<'_> {
         Ok(())
     }
 
+    /// The error for a contest that would be counted both from protocols and from ballots.
     fn counted_twice(&self, contest: usize) -> Error {
         let contest = self.scope.contest_id(contest);
         Error::new(ErrorKind::Setting, FILE, say!("`{contest}` would be counted from protocols and from ballots"))
             .help(say!("set `use = \"check\"` in one of the sources"))
     }
 
-    /// Takes the second and later ballots of each number out of the tallies again.
+    /// Subtracts from the tallies the ballots that repeat a voter or a ballot number.
     fn remove_repeated_ballots(&mut self, readings: &mut [SourceRows]) -> Result<(), Error> {
-        let mut numbered: Vec<(usize, usize, Numbered)> = Vec::new();
+        let mut numbered: Vec<(usize, usize, NumberedBallot)> = Vec::new();
         for (at, reading) in readings.iter_mut().enumerate() {
             numbered
                 .extend(std::mem::take(&mut reading.numbered).into_iter().map(|ballot| (ballot.contest, at, ballot)));
         }
-        // An answer that a later one of its voter replaces does not repeat a number any more.
+        // Voters first: an answer replaced by the voter's later one must not count as a repeated number.
         let (by_number, by_voter): (Vec<_>, Vec<_>) =
-            numbered.into_iter().partition(|(.., ballot)| ballot.told_by == ToldBy::Number);
+            numbered.into_iter().partition(|(.., ballot)| ballot.identified_by == IdentifiedBy::Number);
         let removed = self.remove_repeats(by_voter, readings)?;
         let by_number = by_number.into_iter().filter(|(.., ballot)| !removed.contains(&ballot.origin)).collect();
         self.remove_repeats(by_number, readings).map(drop)
     }
 
-    /// Of these ballots, each with its contest and its reading, leaves one for each number or voter. Gives the rows of the others.
+    /// Keeps one ballot per number or voter, sets the duplicates aside and returns their rows. Each item of `numbered`
+    /// is (contest index, index into `readings`, ballot).
     fn remove_repeats(
         &mut self,
-        mut numbered: Vec<(usize, usize, Numbered)>,
+        mut numbered: Vec<(usize, usize, NumberedBallot)>,
         readings: &mut [SourceRows],
     ) -> Result<BTreeSet<Origin>, Error> {
         let mut removed = BTreeSet::new();
@@ -179,8 +183,9 @@ impl Work<'_> {
             .chunk_by(|(contest, _, a), (other, _, b)| (contest, &a.within, &a.number) == (other, &b.within, &b.number))
             .filter(|same| same.len() > 1)
         {
-            let counted = if same[0].2.told_by == ToldBy::Voter(Some(Keep::Last)) { same.len() - 1 } else { 0 };
-            let kept = self.place_text(same[counted].2.origin);
+            let counted =
+                if same[0].2.identified_by == IdentifiedBy::Voter(Some(Keep::Last)) { same.len() - 1 } else { 0 };
+            let kept = self.location_text(same[counted].2.origin);
             for (contest, reading, ballot) in same[..counted].iter().chain(&same[counted + 1..]) {
                 let never = || Error::internal("a ballot was never counted");
                 let tallies = &mut readings[*reading].tallies;
@@ -193,14 +198,14 @@ impl Work<'_> {
                 if let Some(counted) = counted.and_then(|reading| reading.counted_apart.as_mut()) {
                     *counted -= u64::from(ballot.whole);
                 }
-                let reason = match ballot.told_by {
-                    ToldBy::Number => Reason::new(Code::BallotRepeated)
+                let reason = match ballot.identified_by {
+                    IdentifiedBy::Number => Reason::new(Code::BallotRepeated)
                         .text("ballot", String::from_utf8_lossy(&ballot.number))
                         .text("first", &kept),
-                    ToldBy::Voter(Some(Keep::First | Keep::Last)) => {
+                    IdentifiedBy::Voter(Some(Keep::First | Keep::Last)) => {
                         Reason::new(Code::AnswerNotCounted).text("counted", &kept)
                     }
-                    ToldBy::Voter(_) => Reason::new(Code::VoterRepeated).text("counted", &kept),
+                    IdentifiedBy::Voter(_) => Reason::new(Code::VoterRepeated).text("counted", &kept),
                 };
                 self.refuse(&[ballot.origin], *contest, &station, &reason);
                 removed.insert(ballot.origin);
@@ -212,7 +217,7 @@ impl Work<'_> {
         Ok(removed)
     }
 
-    /// Brings the rows of one station from all files together.
+    /// Merges the partial long-layout protocols of the same station and version across files.
     fn merge_long(&mut self, mut long: Vec<LongProtocol>) -> Vec<LongProtocol> {
         fn key(protocol: &LongProtocol) -> (usize, &Id, Option<Rank>) {
             let Located { contest, station, .. } = &protocol.located;
@@ -232,21 +237,22 @@ impl Work<'_> {
         merged
     }
 
+    /// Adds the figures of `later` to `first`, setting aside rows that repeat a figure or place the station elsewhere.
     fn merge_into(&mut self, first: &mut LongProtocol, later: &LongProtocol) {
         let Located { contest, ref station, .. } = later.located;
-        if let Some(reason) = other_place(&first.located, &later.located) {
+        if let Some(reason) = location_conflict(&first.located, &later.located) {
             return self.refuse(&later.rows(), contest, station, &reason);
         }
         first.empty_is_zero |= later.empty_is_zero;
         first.unread = first.unread.or(later.unread);
         let options = later.votes.iter().enumerate();
-        let options = options.filter_map(|(option, figure)| Some((Line::Option(option), (*figure)?)));
-        let accounts = later.accounts.iter().map(|(account, figure)| (Line::Account(*account), *figure));
+        let options = options.filter_map(|(option, figure)| Some((ProtocolLine::Option(option), (*figure)?)));
+        let accounts = later.accounts.iter().map(|(account, figure)| (ProtocolLine::Account(*account), *figure));
         for (line, figure) in options.chain(accounts) {
             let more: Vec<Origin> =
                 later.more.iter().filter(|(of, _)| *of == line).map(|(_, origin)| *origin).collect();
             if let Some(earlier) = first.add(line, figure, &later.parts) {
-                let place = self.place_text(earlier);
+                let place = self.location_text(earlier);
                 let rows: Vec<Origin> = [figure.origin].into_iter().chain(more).collect();
                 self.refuse(&rows, contest, station, &repeated(self.scope, &later.located, &line, place));
             } else {
@@ -255,9 +261,9 @@ impl Work<'_> {
         }
     }
 
-    /// The protocols in which every option has its figure; of the others all rows are set aside, as the one row of a station
-    /// would be: a protocol is counted whole or not at all.
-    fn complete(&mut self, long: Vec<LongProtocol>) -> Vec<Protocol> {
+    /// Returns the long-layout protocols that have a figure for every option. All rows of the others are set aside,
+    /// because a protocol is counted whole or not at all.
+    fn complete_protocols(&mut self, long: Vec<LongProtocol>) -> Vec<Protocol> {
         let mut protocols = Vec::new();
         for mut protocol in long {
             protocol.accounts.sort_by_key(|(account, _)| *account);
@@ -267,7 +273,8 @@ impl Work<'_> {
             let located = protocol.located;
             if let Some(code) = protocol.unread {
                 let about = (Some(located.contest), Some(located.station));
-                let aside = rows.into_iter().map(|origin| Aside { origin, code, about: about.clone(), row: None });
+                let aside =
+                    rows.into_iter().map(|origin| SetAsideRow { origin, code, about: about.clone(), row: None });
                 self.assembled.aside.extend(aside);
                 continue;
             }
@@ -275,7 +282,7 @@ impl Work<'_> {
                 protocol.accounts.iter().filter_map(|(account, figure)| Some((*account, figure.number?))).collect();
             match (missing, rows.first()) {
                 (_, None) => {}
-                (_, Some(_)) if without_figures(protocol.votes.iter().flatten().next().is_some(), &accounts) => {
+                (_, Some(_)) if is_placeholder(protocol.votes.iter().flatten().next().is_some(), &accounts) => {
                     let reason = Reason::new(Code::ProtocolWithoutFigures);
                     let reason = reason.text("station", located.station.as_str());
                     self.refuse(&rows, located.contest, &located.station, &reason);
@@ -303,16 +310,16 @@ impl Work<'_> {
         protocols
     }
 
-    /// Of the protocols of one station only one is counted: the version that `election.toml` chooses, else the first, for which
-    /// of two figures is right is not ours to say.
-    fn one_of_each_station(&mut self, mut protocols: Vec<Protocol>) -> BTreeMap<usize, Vec<Entry>> {
+    /// Keeps one protocol per station, sets the others aside and returns the stations by contest index. The version
+    /// chosen in `election.toml` wins, or else the first: the program does not guess which figure is right.
+    fn one_of_each_station(&mut self, mut protocols: Vec<Protocol>) -> BTreeMap<usize, Vec<StationEntry>> {
         protocols.sort_by_key(|protocol| protocol.origin);
-        let counted = self.counted(&protocols);
+        let counted = self.counted_indices(&protocols);
         let mut of_contest: BTreeMap<usize, usize> = BTreeMap::new();
         for protocol in &protocols {
             *of_contest.entry(protocol.located.contest).or_default() += 1;
         }
-        let mut entries: BTreeMap<usize, Vec<Entry>> =
+        let mut entries: BTreeMap<usize, Vec<StationEntry>> =
             of_contest.into_iter().map(|(contest, protocols)| (contest, Vec::with_capacity(protocols))).collect();
         for (at, counted) in counted.iter().enumerate() {
             if *counted != Some(at) {
@@ -326,16 +333,17 @@ impl Work<'_> {
             }
             let count = Count::of_station(protocol.votes, protocol.accounts);
             let count = StationCount { station, region, constituency, count };
-            entries.entry(contest).or_default().push(Entry { origin: Some(protocol.origin), count });
+            entries.entry(contest).or_default().push(StationEntry { origin: Some(protocol.origin), count });
         }
         entries.retain(|_, entries| !entries.is_empty());
         entries
     }
 
-    /// For each protocol the one that is counted for its station; none where the station has not the version asked for.
-    fn counted(&self, protocols: &[Protocol]) -> Vec<Option<usize>> {
+    /// Returns, for each protocol, the index of the protocol counted for its station; `None` if the station lacks the
+    /// requested version.
+    fn counted_indices(&self, protocols: &[Protocol]) -> Vec<Option<usize>> {
         let mut first_of: HashMap<(usize, &Id), usize> = HashMap::with_capacity(protocols.len());
-        // Most stations have one protocol; further ones stand with the first.
+        // Most stations have one protocol; any others are listed under the index of the first.
         let mut further: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
         let mut firsts = Vec::with_capacity(protocols.len());
         for (at, Protocol { located, .. }) in protocols.iter().enumerate() {
@@ -359,7 +367,7 @@ impl Work<'_> {
         counted
     }
 
-    /// Sets a protocol aside for which another one of its station is counted, or none.
+    /// Sets aside a protocol that is superseded by `counted`, or whose station lacks the requested version.
     fn refuse_version(&mut self, protocol: &Protocol, counted: Option<&Protocol>) {
         let Located { contest, station, region, .. } = &protocol.located;
         let reason = |code| Reason::new(code).text("station", station.as_str());
@@ -368,19 +376,19 @@ impl Work<'_> {
         let reason = match counted {
             None => reason(Code::VersionMissing).text("version", version),
             Some(counted) if counted.version.is_some() && rank(&counted.version) != rank(&protocol.version) => {
-                let difference = votes_apart(&protocol.votes, &counted.votes);
+                let difference = vote_difference(&protocol.votes, &counted.votes);
                 let mut reason = reason(Code::VersionNotCounted).text("version", version);
                 reason.values.push(("difference", Value::Number(difference)));
                 reason
                     .text("counted", counted.version.as_ref().map_or("", |version| version.text.as_str()))
-                    .text("place", self.place_text(counted.origin))
+                    .text("place", self.location_text(counted.origin))
             }
             Some(counted) => {
                 let code = match (region, &counted.located.region) {
                     (Some(ours), Some(theirs)) if ours != theirs => Code::StationInTwoRegions,
                     _ => Code::StationRepeated,
                 };
-                let reason = reason(code).text("first", self.place_text(counted.origin));
+                let reason = reason(code).text("first", self.location_text(counted.origin));
                 match (code, region, &counted.located.region) {
                     (Code::StationInTwoRegions, Some(ours), Some(theirs)) => {
                         reason.text("region", ours.as_str()).text("other", theirs.as_str())
@@ -394,7 +402,7 @@ impl Work<'_> {
     }
 
     /// Adds up the tallies of each station, by contest.
-    fn merge_tallies(&mut self, mut tallies: Vec<Tally>) -> BTreeMap<usize, Vec<Entry>> {
+    fn merge_tallies(&mut self, mut tallies: Vec<Tally>) -> BTreeMap<usize, Vec<StationEntry>> {
         fn key(tally: &Tally) -> (usize, &Id, &Id) {
             let Located { contest, constituency, station, .. } = &tally.located;
             (*contest, constituency, station)
@@ -402,22 +410,26 @@ impl Work<'_> {
         tallies.retain(|tally| ballots(tally) > 0);
         // Most often they are in order already. The sort is stable, so the first tally of a station stays the first.
         tallies.sort_by(|a, b| key(a).cmp(&key(b)));
-        let mut entries: BTreeMap<usize, Vec<Entry>> = BTreeMap::new();
+        let mut entries: BTreeMap<usize, Vec<StationEntry>> = BTreeMap::new();
         let mut tallies = tallies.into_iter().peekable();
         while let Some(mut sum) = tallies.next() {
             while let Some(tally) = tallies.next_if(|tally| key(tally) == key(&sum)) {
-                self.same_region(&mut sum, &tally);
+                self.check_region(&mut sum, &tally);
                 add(&mut sum, &tally);
             }
             let contest = sum.located.contest;
             let votes_each = self.scope.settings.election.contests[contest].votes_each;
-            entries.entry(contest).or_default().push(Entry { origin: None, count: station_count(sum, votes_each) });
+            entries
+                .entry(contest)
+                .or_default()
+                .push(StationEntry { origin: None, count: station_count(sum, votes_each) });
         }
         entries
     }
 
-    /// The ballots of one station name one region; which of two is right is not ours to say, so the first stays.
-    fn same_region(&mut self, first: &mut Tally, later: &Tally) {
+    /// Reports a finding if two tallies of one station name different regions. The first region is kept, because the
+    /// program does not guess which is right.
+    fn check_region(&mut self, first: &mut Tally, later: &Tally) {
         if first.located.region.is_none() {
             first.located.region.clone_from(&later.located.region);
         }
@@ -433,8 +445,8 @@ impl Work<'_> {
         }
     }
 
-    /// Voters on the list, where the register has them and the protocol does not.
-    fn fill_in_register(&self, stations: &mut [Entry]) {
+    /// Copies the number of registered voters from the register to stations whose protocol lacks it.
+    fn fill_in_register(&self, stations: &mut [StationEntry]) {
         let Some(register) = self.scope.register else { return };
         stations.par_iter_mut().for_each(|entry| {
             let registered = register.station(entry.count.station.as_str());
@@ -448,7 +460,7 @@ impl Work<'_> {
     /// Sets rows aside for one reason, with one finding at the first of them.
     fn refuse(&mut self, rows: &[Origin], contest: usize, station: &Id, reason: &Reason) {
         let Some(first) = rows.first() else { return };
-        // That another version or answer is counted is what `election.toml` asked for.
+        // Only a note: `election.toml` itself asks for another version or answer to be counted.
         let severity = if matches!(reason.code, Code::VersionNotCounted | Code::AnswerNotCounted) {
             Severity::Note
         } else {
@@ -463,8 +475,12 @@ impl Work<'_> {
         }
         self.assembled.findings.push(finding);
         let about = (Some(contest), Some(station.clone()));
-        let aside =
-            rows.iter().map(|origin| Aside { origin: *origin, code: reason.code, about: about.clone(), row: None });
+        let aside = rows.iter().map(|origin| SetAsideRow {
+            origin: *origin,
+            code: reason.code,
+            about: about.clone(),
+            row: None,
+        });
         self.assembled.aside.extend(aside);
     }
 
@@ -472,25 +488,26 @@ impl Work<'_> {
         place(self.inputs, origin)
     }
 
-    fn place_text(&self, origin: Origin) -> String {
+    /// Formats a row's location as `path:line`.
+    fn location_text(&self, origin: Origin) -> String {
         format!("{}:{}", self.inputs.path(origin.usage), origin.place.line)
     }
 }
 
-/// How many votes two protocols of one ballot paper differ by, option by option.
-fn votes_apart(one: &[u64], other: &[u64]) -> u64 {
+/// Sums the absolute differences between two protocols' votes, option by option.
+fn vote_difference(one: &[u64], other: &[u64]) -> u64 {
     let options = 0..one.len().max(other.len());
     let votes = |votes: &[u64], option: usize| votes.get(option).copied().unwrap_or(0);
     options.fold(0_u64, |sum, option| sum.saturating_add(votes(one, option).abs_diff(votes(other, option))))
 }
 
-/// The place of a row.
+/// The file and line of a row, for a finding.
 pub(crate) fn place(inputs: &Inputs, origin: Origin) -> Place {
     Place { file: inputs.path(origin.usage).to_owned(), line: origin.place.line, column: None }
 }
 
-/// Why a later row of a station does not fit its first one.
-pub(crate) fn other_place(first: &Located, later: &Located) -> Option<Reason> {
+/// Returns the reason to reject a station's later row if its constituency or region differs from the first row's.
+pub(crate) fn location_conflict(first: &Located, later: &Located) -> Option<Reason> {
     let differs = |code, name, ours: &Id, theirs: &Id| {
         let reason = Reason::new(code);
         Some(reason.text(name, ours.as_str()).text("register", theirs.as_str()))
@@ -519,6 +536,7 @@ fn add(sum: &mut Tally, tally: &Tally) {
     sum.overvoted += tally.overvoted;
 }
 
+/// Converts a tally of ballots into a station's votes and ballot accounts.
 fn station_count(tally: Tally, votes_each: u64) -> StationCount {
     // Where a voter has several votes, the votes do not say how many ballots are valid.
     let valid = (votes_each > 1).then_some((Account::Valid, tally.valid));

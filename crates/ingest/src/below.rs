@@ -1,4 +1,4 @@
-//! The signed results of the level below, whose rows of stations are counted as protocols are.
+//! Imports the signed results of lower-level commissions, whose station rows are counted like protocols.
 
 use std::path::Path;
 
@@ -20,8 +20,8 @@ use saylau_definition::{
     BelowSettings, Constituencies, ContestOf, ElectionFile, Layout, Purpose, Settings, SourceSettings, WideLayout,
 };
 
-/// Makes sources of the results that count, and findings about the others.
-pub(crate) fn take(
+/// Verifies each lower-level result, adds the valid ones to `settings` as sources and returns findings for the rest.
+pub(crate) fn import_results(
     folder: &Folder,
     file: &ElectionFile,
     settings: &mut Settings,
@@ -50,7 +50,7 @@ pub(crate) fn take(
             signatures: &signatures,
             commission,
         };
-        match Below::of(&given, |below| defined(settings, below)) {
+        match Below::of(&given, |below| expected_definition(settings, below)) {
             Ok(below) => {
                 counted.push(below);
                 places.push(result.span());
@@ -65,15 +65,16 @@ pub(crate) fn take(
         if let Some(finding) = Below::beside(&counted, at) {
             findings.push(finding.at(file.place(place)));
         } else {
-            let rows = rows(settings, &Spanned::new(place, format!("{}/results.csv", counted[at].path)));
+            let rows = results_csv_source(settings, &Spanned::new(place, format!("{}/results.csv", counted[at].path)));
             settings.sources.push(rows);
         }
     }
     Ok(findings)
 }
 
-/// The definition that a result must have been made by: the one of this level. Constituencies that are as found are those that it found.
-fn defined(settings: &Settings, below: &Election) -> Election {
+/// The election definition that a lower-level result must match: this level's own, except that as-found constituencies
+/// are taken from `below`.
+fn expected_definition(settings: &Settings, below: &Election) -> Election {
     let mut contests = settings.election.contests.clone();
     for (contest, more) in contests.iter_mut().zip(&settings.contests) {
         if more.constituencies == Constituencies::AsFound {
@@ -86,8 +87,8 @@ fn defined(settings: &Settings, below: &Election) -> Election {
     Election { id: id.clone(), date: *date, contests, ..below.clone() }
 }
 
-/// The rows of stations of a `results.csv` as a source of protocols.
-fn rows(settings: &Settings, file: &Spanned<String>) -> SourceSettings {
+/// Builds source settings that read the station rows of a `results.csv` as protocols.
+fn results_csv_source(settings: &Settings, file: &Spanned<String>) -> SourceSettings {
     let at = |text: &str| Spanned::new(file.span(), text.to_owned());
     let column = |name: &str| Spanned::new(file.span(), ColumnName::Header(name.to_owned()));
     let contests = settings.election.contests.iter().zip(&settings.contests);

@@ -1,7 +1,7 @@
-//! The corrections of an election: a CSV file that only grows, made in the figures in the order of its lines.
+//! Applies an election's corrections: an append-only CSV file whose lines change figures, in order.
 //!
-//! Each line says what the figure was. Where that is not what stands there, somebody is wrong about the files, and nothing is counted
-//! until it is clear who: a mistake here is an error and never a doubt.
+//! Each line states the old figure. If that does not match, somebody is mistaken about the files and nothing is counted
+//! until it is resolved, so a mistake here is always an error, never a finding.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +11,7 @@ use saylau_tally::election::BallotOption;
 use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::text::Id;
 
-use crate::assemble::{Assembled, Entry, Group};
+use crate::assemble::{Assembled, SourceGroup, StationEntry};
 use crate::scope::Scope;
 use crate::unstated;
 use saylau_definition::Constituencies;
@@ -20,17 +20,20 @@ use saylau_sheets::folder::Bytes;
 use saylau_sheets::nearest::nearest;
 use saylau_sheets::sheet::{RowPlace, Shape, Sheet, whole_number};
 
-/// The columns, of which the last may be left out.
+/// The headers of the corrections file. The last column is optional.
 const COLUMNS: [&str; 9] = ["date", "author", "reason", "contest", "station", "figure", "old", "new", "constituency"];
 
-/// Why a row cannot be made: the column, 0 for the first of [`COLUMNS`], and what is wrong with it.
-struct Wrong {
+/// How many of [`COLUMNS`] every corrections file must have.
+const REQUIRED_COLUMNS: usize = 8;
+
+/// Why a correction is rejected: a message, and the index in [`COLUMNS`] of the offending column.
+struct InvalidCorrection {
     column: usize,
     message: Message,
     help: Option<Message>,
 }
 
-impl Wrong {
+impl InvalidCorrection {
     fn at(column: usize, message: Message) -> Self {
         Self { column, message, help: None }
     }
@@ -40,8 +43,8 @@ impl Wrong {
     }
 }
 
-/// Reads the corrections and makes them in the stations that are counted.
-pub(crate) fn make(scope: &Scope, bytes: &Bytes, assembled: &mut Assembled) -> Result<Vec<Correction>, Error> {
+/// Reads the corrections file, applies each line to the counted stations and returns the corrections made.
+pub(crate) fn apply(scope: &Scope, bytes: &Bytes, assembled: &mut Assembled) -> Result<Vec<Correction>, Error> {
     let mut sheet = Sheet::open(bytes, Shape { delimiter: b',', header_rows: 1 })?;
     let columns = columns(&sheet)?;
     let mut made = Vec::new();
@@ -54,12 +57,13 @@ pub(crate) fn make(scope: &Scope, bytes: &Bytes, assembled: &mut Assembled) -> R
         }
         let line = place.line;
         let correction = correct(scope, assembled, &cells, line);
-        made.push(correction.map_err(|wrong| complaint(&sheet, place, columns[wrong.column], wrong))?);
+        made.push(correction.map_err(|wrong| to_error(&sheet, place, columns[wrong.column], wrong))?);
     }
     Ok(made)
 }
 
-fn complaint(sheet: &Sheet, place: RowPlace, column: Option<usize>, wrong: Wrong) -> Error {
+/// Turns a rejected correction into an error that points at its cell.
+fn to_error(sheet: &Sheet, place: RowPlace, column: Option<usize>, wrong: InvalidCorrection) -> Error {
     let error = Error::new(ErrorKind::Setting, sheet.path(), wrong.message).spot(sheet.spot(place, column));
     match wrong.help {
         Some(help) => error.help(help),
@@ -67,8 +71,9 @@ fn complaint(sheet: &Sheet, place: RowPlace, column: Option<usize>, wrong: Wrong
     }
 }
 
+/// Finds the position of each of [`COLUMNS`] in the header; a missing or unknown column is an error.
 fn columns(sheet: &Sheet) -> Result<[Option<usize>; 9], Error> {
-    let known = say!("the columns are {}, and if need be constituency", COLUMNS[..8].join(", "));
+    let known = say!("the columns are {}, and if need be constituency", COLUMNS[..REQUIRED_COLUMNS].join(", "));
     let mut columns = [None; 9];
     for (column, header) in columns.iter_mut().zip(COLUMNS) {
         *column = sheet.named(header)?;
@@ -87,19 +92,26 @@ fn columns(sheet: &Sheet) -> Result<[Option<usize>; 9], Error> {
     }
 }
 
-/// Makes one correction.
-fn correct(scope: &Scope, assembled: &mut Assembled, cells: &[String; 9], line: u64) -> Result<Correction, Wrong> {
+/// Validates one row of the corrections file and applies it to the station's count.
+fn correct(
+    scope: &Scope,
+    assembled: &mut Assembled,
+    cells: &[String; 9],
+    line: u64,
+) -> Result<Correction, InvalidCorrection> {
     let [date, author, reason, contest, station, figure, old, new, constituency] = cells;
-    let date =
-        date.parse().map_err(|_| Wrong::at(0, say!("`{date}` is no day")).help(say!("write it as 2004-09-25")))?;
+    let date = date
+        .parse()
+        .map_err(|_| InvalidCorrection::at(0, say!("`{date}` is no day")).help(say!("write it as 2004-09-25")))?;
     let said = |column: usize, text: &str| match text {
         text if !text.chars().any(char::is_alphanumeric) => {
-            Err(Wrong::at(column, say!("the {} is missing", COLUMNS[column]))
+            Err(InvalidCorrection::at(column, say!("the {} is missing", COLUMNS[column]))
                 .help(say!("a correction says who made it, and why")))
         }
-        text if text.contains(char::is_control) => {
-            Err(Wrong::at(column, say!("the {} holds a control character, such as a line break", COLUMNS[column])))
-        }
+        text if text.contains(char::is_control) => Err(InvalidCorrection::at(
+            column,
+            say!("the {} holds a control character, such as a line break", COLUMNS[column]),
+        )),
         text => Ok(text.to_owned()),
     };
     let (author, reason) = (said(1, author)?, said(2, reason)?);
@@ -108,27 +120,30 @@ fn correct(scope: &Scope, assembled: &mut Assembled, cells: &[String; 9], line: 
         unknown(3, &say!("contest"), contest, known.collect())
     })?;
     if scope.settings.election.contests[number].ranked_reading().is_some() {
-        return Err(Wrong::at(3, say!("a ranked count rests on the ballots, and no figure of it can be corrected"))
-            .help(say!("correct the ballots, and certify again with `replaces` in election.toml")));
+        return Err(InvalidCorrection::at(
+            3,
+            say!("a ranked count rests on the ballots, and no figure of it can be corrected"),
+        )
+        .help(say!("correct the ballots, and certify again with `replaces` in election.toml")));
     }
-    let entries = assembled.stations.get_mut(&(Group::Count, number));
-    let entry = station_of(entries.map(Vec::as_mut_slice).unwrap_or_default(), station, constituency)?;
+    let entries = assembled.stations.get_mut(&(SourceGroup::Count, number));
+    let entry = find_station(entries.map(Vec::as_mut_slice).unwrap_or_default(), station, constituency)?;
     let options = options(scope, number, &entry.count.constituency);
-    let figure = corrected(figure, options)?;
+    let figure = parse_figure_name(figure, options)?;
     let (old, new) = (figure_cell(6, old, &figure)?, figure_cell(7, new, &figure)?);
-    let stands = current(entry, &figure, options);
-    // Invalid ballots that nobody stated were counted as a figure, which a correction may name or leave empty.
+    let stands = current_figure(entry, &figure, options);
+    // If unreported invalid ballots get an assumed figure, `old` may be either that figure or empty.
     let is_invalid = figure == Corrected::Account(Account::Invalid);
-    let taken = unstated::invalid_taken(scope, number, &entry.count.count).filter(|_| is_invalid);
+    let taken = unstated::assumed_invalid(scope, number, &entry.count.count).filter(|_| is_invalid);
     if old != stands && (taken.is_none() || old != taken) {
         let said = |figure: Option<u64>| figure.map_or_else(|| say!("not reported"), |figure| figure.to_message());
         let message = say!("the figure is {}, and this line says it was {}", said(stands), said(old));
-        return Err(Wrong::at(6, message).help(say!(
+        return Err(InvalidCorrection::at(6, message).help(say!(
             "corrections are made in the order of their lines: state the figure that the line before left"
         )));
     }
     if old == new {
-        return Err(Wrong::at(7, say!("this corrects nothing: the new figure is the old one")));
+        return Err(InvalidCorrection::at(7, say!("this corrects nothing: the new figure is the old one")));
     }
     let correction = Correction {
         line,
@@ -140,24 +155,30 @@ fn correct(scope: &Scope, assembled: &mut Assembled, cells: &[String; 9], line: 
         region: entry.count.region.clone(),
         station: entry.count.station.clone(),
         figure,
-        // To confirm the figure that was taken changes only that it is reported.
+        // Confirming the assumed figure only changes it from unreported to reported.
         old: taken.filter(|_| taken != new).or(stands),
         new,
     };
-    set(entry, &correction.figure, options, new);
+    set_figure(entry, &correction.figure, options, new);
     Ok(correction)
 }
 
-fn unknown(column: usize, what: &Message, name: &str, known: Vec<&str>) -> Wrong {
-    let wrong = Wrong::at(column, say!("there is no {what} `{name}`"));
+/// Rejects an unknown name, suggesting the closest of the `known` ones.
+fn unknown(column: usize, what: &Message, name: &str, known: Vec<&str>) -> InvalidCorrection {
+    let wrong = InvalidCorrection::at(column, say!("there is no {what} `{name}`"));
     match nearest(name, known) {
         Some(meant) => wrong.help(say!("did you mean `{meant}`?")),
         None => wrong,
     }
 }
 
-fn station_of<'a>(entries: &'a mut [Entry], station: &str, constituency: &str) -> Result<&'a mut Entry, Wrong> {
-    let fits = |entry: &Entry| {
+/// Finds the one counted station with this name; an empty `constituency` matches any.
+fn find_station<'a>(
+    entries: &'a mut [StationEntry],
+    station: &str,
+    constituency: &str,
+) -> Result<&'a mut StationEntry, InvalidCorrection> {
+    let fits = |entry: &StationEntry| {
         let in_constituency = constituency.is_empty() || entry.count.constituency.as_str() == constituency;
         entry.count.station.as_str() == station && in_constituency
     };
@@ -167,13 +188,21 @@ fn station_of<'a>(entries: &'a mut [Entry], station: &str, constituency: &str) -
             let known = entries.iter().map(|entry| entry.count.station.as_str()).collect();
             return Err(unknown(4, &say!("counted station"), station, known));
         }
-        0 => return Err(Wrong::at(8, say!("no station `{station}` is counted in constituency `{constituency}`"))),
+        0 => {
+            return Err(InvalidCorrection::at(
+                8,
+                say!("no station `{station}` is counted in constituency `{constituency}`"),
+            ));
+        }
         _ => {
-            return Err(Wrong::at(4, say!("several constituencies have a station `{station}`"))
+            return Err(InvalidCorrection::at(4, say!("several constituencies have a station `{station}`"))
                 .help(say!("add the column `constituency`")));
         }
     }
-    entries.iter_mut().find(|entry| fits(entry)).ok_or_else(|| Wrong::at(4, say!("there is no such station")))
+    entries
+        .iter_mut()
+        .find(|entry| fits(entry))
+        .ok_or_else(|| InvalidCorrection::at(4, say!("there is no such station")))
 }
 
 /// The ballot paper of a constituency.
@@ -186,8 +215,8 @@ fn options<'a>(scope: &'a Scope, contest: usize, constituency: &Id) -> &'a [Ball
     of.map_or(&settings.shared, |constituency| &constituency.options)
 }
 
-/// The figure of this name, as `results.csv` heads its column: an account, or an option.
-fn corrected(name: &str, options: &[BallotOption]) -> Result<Corrected, Wrong> {
+/// Parses a `results.csv` column header as the account or option to correct.
+fn parse_figure_name(name: &str, options: &[BallotOption]) -> Result<Corrected, InvalidCorrection> {
     if let Some(account) = Account::from_name(name) {
         return Ok(Corrected::Account(account));
     }
@@ -199,33 +228,33 @@ fn corrected(name: &str, options: &[BallotOption]) -> Result<Corrected, Wrong> {
     })
 }
 
-fn figure_cell(column: usize, cell: &str, figure: &Corrected) -> Result<Option<u64>, Wrong> {
+fn figure_cell(column: usize, cell: &str, figure: &Corrected) -> Result<Option<u64>, InvalidCorrection> {
     match (cell, figure) {
         ("", Corrected::Account(_)) => Ok(None),
-        ("", Corrected::Option(_)) => Err(Wrong::at(column, say!("votes are a number"))),
+        ("", Corrected::Option(_)) => Err(InvalidCorrection::at(column, say!("votes are a number"))),
         _ => whole_number(cell.as_bytes())
             .map(Some)
-            .ok_or_else(|| Wrong::at(column, say!("`{cell}` is no whole number"))),
+            .ok_or_else(|| InvalidCorrection::at(column, say!("`{cell}` is no whole number"))),
     }
 }
 
-fn place(options: &[BallotOption], id: &Id) -> Option<usize> {
+fn option_index(options: &[BallotOption], id: &Id) -> Option<usize> {
     options.iter().position(|option| option.id == *id)
 }
 
-fn current(entry: &Entry, figure: &Corrected, options: &[BallotOption]) -> Option<u64> {
+fn current_figure(entry: &StationEntry, figure: &Corrected, options: &[BallotOption]) -> Option<u64> {
     let count = &entry.count.count;
     match figure {
-        Corrected::Option(id) => count.votes.get(place(options, id)?).copied(),
+        Corrected::Option(id) => count.votes.get(option_index(options, id)?).copied(),
         Corrected::Account(account) => count.account(*account),
     }
 }
 
-fn set(entry: &mut Entry, figure: &Corrected, options: &[BallotOption], new: Option<u64>) {
+fn set_figure(entry: &mut StationEntry, figure: &Corrected, options: &[BallotOption], new: Option<u64>) {
     let count = &mut entry.count.count;
     match (figure, new) {
         (Corrected::Option(id), Some(new)) => {
-            if let Some(votes) = place(options, id).and_then(|place| count.votes.get_mut(place)) {
+            if let Some(votes) = option_index(options, id).and_then(|place| count.votes.get_mut(place)) {
                 *votes = new;
             }
         }

@@ -1,4 +1,5 @@
-//! Files of ballots whose rows the scanner has grouped. Whoever drafts an election from the groups hands them on, and the files are not read again.
+//! Ballot files whose identical rows the scanner has grouped. The code that drafts an election from the groups passes
+//! them on, so the files are not read twice.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -15,52 +16,53 @@ use crate::load::Options;
 use crate::readers::ballot_source::{SET_ASIDE_LIMIT, cannot_count};
 use crate::readers::unpacked::{self, Unpacked};
 
-/// Ballot numbers that do not count up take this much memory before they go to temporary files.
+/// The memory, in bytes, for non-sequential ballot numbers before they spill to temporary files.
 pub(crate) const NUMBERS_IN_MEMORY: usize = 256 << 20;
 
-/// A file that is to be grouped.
+/// A ballot file whose identical rows are to be grouped.
 pub struct BallotFile {
-    /// Where it lies.
+    /// The file's location.
     pub path: InputPath,
-    /// How it is opened.
+    /// The options for opening the file, such as its encoding and delimiter.
     pub opening: Wanted,
-    /// The beginning of its text up to the first row of data, under the name that it has in the election.
+    /// The file's text up to the first data row, under the name that the file has in the election.
     pub head: Bytes,
-    /// What tells its groups apart.
+    /// The columns that distinguish one group of rows from another.
     pub grouping: Grouping,
 }
 
-/// Whether anybody will see the digests of the files. Taking them is a quarter of the work.
+/// Whether the SHA-256 digests of the files are needed. Computing them is a quarter of the work.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Digests {
-    /// They are a part of what is written.
+    /// The digests are part of the output.
     Wanted,
-    /// They may be left empty, unless they have to show whether one file is the copy of another.
+    /// The digests may be left empty, unless they are needed to detect duplicate files.
     Unseen,
 }
 
-/// What is known of files to somebody who has just drafted their election.
+/// What the drafting of an election passes on to loading: ballots already grouped, and whether digests are needed.
 #[derive(Clone, Copy)]
-pub(crate) struct Drafted<'a> {
+pub(crate) struct DraftHints<'a> {
     pub grouped: Option<&'a Grouped>,
     pub digests: Digests,
 }
 
-impl Drafted<'_> {
-    pub(crate) const NOT: Self = Self { grouped: None, digests: Digests::Wanted };
+impl DraftHints<'_> {
+    /// No preceding draft: all files are read and all digests computed.
+    pub(crate) const NONE: Self = Self { grouped: None, digests: Digests::Wanted };
 }
 
-/// Files with their groups.
+/// Ballot files together with their grouped rows.
 pub struct Grouped {
-    /// The files, each an input of the groups.
+    /// The files, in the order of the input indices of `groups`.
     pub files: Vec<BallotFile>,
-    /// Their rows.
+    /// The grouped rows of all files.
     pub groups: Groups,
     unpacked: Vec<Option<Arc<Unpacked>>>,
 }
 
 impl Grouped {
-    /// Reads the files once, on all threads.
+    /// Reads the files once, in parallel, and groups their identical rows.
     pub fn of(files: Vec<BallotFile>, options: &Options, digests: Digests) -> Result<Self, Error> {
         let digests = if may_be_copies(&files) { Digests::Wanted } else { digests };
         let input = |BallotFile { path, opening, head, grouping }: &BallotFile| {
@@ -92,7 +94,7 @@ impl Grouped {
         Ok(Self { groups: group(inputs, &settings, &progress).map_err(cannot_count)?, files, unpacked })
     }
 
-    /// A file as it was read.
+    /// The digest, length and encoding of the file with this index.
     pub(crate) fn read(&self, input: usize) -> Result<ReadFile, Error> {
         let file = match (&self.unpacked[input], self.groups.digest(input)) {
             (Some(unpacked), _) => unpacked.file(),
@@ -104,7 +106,7 @@ impl Grouped {
     }
 }
 
-/// Whether two of these files may have the same text, as far as their lengths tell.
+/// Whether two of these files could be duplicates, judging by their lengths alone.
 fn may_be_copies(files: &[BallotFile]) -> bool {
     let mut lengths = BTreeSet::new();
     let length = |file: &BallotFile| file.path.length().filter(|_| file.head.read_as.is_none());

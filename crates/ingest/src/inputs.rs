@@ -1,4 +1,4 @@
-//! The files of all sources, each read once for every source that uses it.
+//! Resolves the input files of all sources and dispatches each to the reader for its layout.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -10,11 +10,11 @@ use toml::Spanned;
 
 use crate::assemble::Usage;
 use crate::described::{self, Described};
-use crate::grouped::Drafted;
+use crate::grouped::DraftHints;
 use crate::load::Options;
-use crate::readers::mapping::Known;
+use crate::readers::mapping::MappingCache;
 use crate::readers::selection::rows_read;
-use crate::readers::source_rows::{Aside, Origin, SourceRows};
+use crate::readers::source_rows::{Origin, SetAsideRow, SourceRows};
 use crate::readers::{ballot_groups, ballot_source};
 use crate::readers::{choice, columns, cvr, long, marks, wide};
 use crate::scope::Scope;
@@ -25,40 +25,40 @@ use saylau_sheets::folder::{Bytes, Folder, ReadFile};
 use saylau_sheets::opening::Wanted;
 use saylau_sheets::sheet::{RowPlace, Sheet, row_text};
 
-/// A file, and how it is opened: two sheets of one workbook are two files of rows.
+/// An input file with its opening options. Two sheets of one workbook are two input files.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct InputFile {
     /// The file, relative to the election's folder.
     pub path: String,
-    /// How it is opened.
+    /// The options for opening the file, such as its encoding, delimiter and sheet.
     pub opening: Wanted,
 }
 
-/// Which files there are, and which source uses which.
+/// All input files, and which source reads which.
 pub(crate) struct Inputs {
     /// The files in the order of their paths.
     pub files: Vec<InputFile>,
-    /// The uses of files, ordered by file and source.
+    /// The (file, source) pairs, sorted. Elsewhere a "usage" is an index into this list.
     pub usages: Vec<Usage>,
 }
 
-/// How many rows a use of a file has, and by what they were read.
+/// The row counts of one usage, and the column mapping it was read with.
 #[derive(Clone, Copy)]
-pub(crate) struct Rows {
+pub(crate) struct RowCounts {
     /// Data rows.
     pub read: u64,
-    /// Rows passed over beside them.
+    /// Skipped rows, which are not included in `read`.
     pub skipped: u64,
-    /// The number of its mapping.
+    /// The index of the column mapping.
     pub mapping: Option<u64>,
 }
 
-/// A file read as a whole, with a reading for each use of it.
+/// A file read into memory, with the rows read for each of its usages.
 type ReadWhole = (ReadFile, Vec<SourceRows>);
 
 impl Inputs {
-    /// The files that the sources name.
-    pub(crate) fn of(
+    /// Expands the file patterns of all sources into files and usages.
+    pub(crate) fn new(
         folder: &Folder,
         election: &ElectionFile,
         settings: &Settings,
@@ -83,22 +83,22 @@ impl Inputs {
         Ok(Self { files: used.into_keys().collect(), usages })
     }
 
-    /// The uses of a source, in the order of the files.
-    pub(crate) fn of_source(&self, source: usize) -> Vec<usize> {
+    /// The usage indices of a source, in file order.
+    pub(crate) fn usages_of(&self, source: usize) -> Vec<usize> {
         (0..self.usages.len()).filter(|&usage| self.usages[usage].source == source).collect()
     }
 
-    /// The path of the file of a use.
+    /// The path of a usage's file.
     pub(crate) fn path(&self, usage: usize) -> &str {
         &self.files[self.usages[usage].file].path
     }
 
-    /// The file of a use.
+    /// The input file of a usage.
     pub(crate) fn file(&self, usage: usize) -> &InputFile {
         &self.files[self.usages[usage].file]
     }
 
-    /// The uses of each file; they stand together.
+    /// The contiguous range of usage indices of each file.
     pub(crate) fn uses(&self) -> Vec<Range<usize>> {
         let mut uses = vec![0..0; self.files.len()];
         for (number, usage) in self.usages.iter().enumerate() {
@@ -108,14 +108,14 @@ impl Inputs {
         uses
     }
 
-    /// Reads every file: the files in their order, and one reading for each use in its order.
+    /// Reads every file with the reader for its layout. Returns the files in order, and one reading per usage in order.
     pub(crate) fn read(
         &self,
         scope: &Scope,
         folder: &Folder,
         options: &Options,
         described: Described,
-        drafted: Drafted,
+        drafted: DraftHints,
     ) -> Result<(Vec<ReadFile>, Vec<SourceRows>), Error> {
         let scanned = ballot_source::plans(scope, folder, self, options)?;
         let sources = || (0..scope.settings.sources.len()).zip(&scope.settings.sources);
@@ -125,7 +125,7 @@ impl Inputs {
         let of_tables: Vec<usize> = of_tables.map(|(source, _)| source).collect();
         let apart = scanned.iter().flat_map(ballot_source::ScanPlan::usages);
         let mut apart =
-            apart.chain(of_records.iter().chain(&of_tables).flat_map(|&source| self.of_source(source))).collect();
+            apart.chain(of_records.iter().chain(&of_tables).flat_map(|&source| self.usages_of(source))).collect();
         let mut read_apart = ballot_groups::count(scope, folder, self, &apart, drafted.grouped, options)?;
         apart.extend(read_apart.iter().map(|(usage, ..)| *usage));
         let mut files = Vec::new();
@@ -142,26 +142,27 @@ impl Inputs {
         read_apart.extend(cvr::count(scope, folder, self, &of_records, options, drafted.digests)?);
         for (usage, file, reading) in read_apart {
             let place = &mut files[self.usages[usage].file];
-            place.iter().try_for_each(|other| unchanged(self.path(usage), &other.sha256, &file.sha256))?;
+            place.iter().try_for_each(|other| ensure_unchanged(self.path(usage), &other.sha256, &file.sha256))?;
             place.get_or_insert(file);
             readings.push(reading);
         }
         readings.sort_by_key(|reading| reading.usage);
         let files =
             files.into_iter().collect::<Option<Vec<_>>>().ok_or_else(|| Error::internal("a file was not read"))?;
-        self.no_file_twice(scope, &files, &readings)?;
+        self.reject_duplicate_files(scope, &files, &readings)?;
         Ok((files, readings))
     }
 
-    /// Refuses a source that has one file under two names, for its votes would count twice.
-    fn no_file_twice(&self, scope: &Scope, files: &[ReadFile], readings: &[SourceRows]) -> Result<(), Error> {
+    /// Fails if a source has two files with identical content, because their votes would count twice.
+    fn reject_duplicate_files(&self, scope: &Scope, files: &[ReadFile], readings: &[SourceRows]) -> Result<(), Error> {
         let from_name = |column: &Spanned<ColumnName>| matches!(column.get_ref(), ColumnName::File(_));
         let mut first: BTreeMap<(usize, &str, u64), &str> = BTreeMap::new();
         for reading in readings.iter().filter(|reading| reading.rows > 0) {
             let Usage { file, source } = self.usages[reading.usage];
             let settings = &scope.settings.sources[source];
             let mut places = settings.station.iter().chain(&settings.region).chain(&settings.constituency);
-            // Two small stations may have the same figures; of several versions one is counted, and results that stand twice are told elsewhere.
+            // Exempt: small stations may have equal figures, only one of several versions is counted, and duplicate
+            // lower-level results are reported elsewhere.
             if places.any(from_name) || settings.versions.is_some() || settings.is_result {
                 continue;
             }
@@ -174,7 +175,7 @@ impl Inputs {
         Ok(())
     }
 
-    /// Reads the files that have other uses than those that are read apart: by the scanner of ballots, or as cast vote records.
+    /// Reads files into memory, in parallel, for all usages except those in `apart`, which other readers handle.
     fn read_whole(
         &self,
         scope: &Scope,
@@ -182,7 +183,7 @@ impl Inputs {
         apart: &BTreeSet<usize>,
         options: &Options,
     ) -> Result<Vec<Option<ReadWhole>>, Error> {
-        let known = Known::default();
+        let known = MappingCache::default();
         let all: Vec<(&InputFile, Range<usize>)> = self.files.iter().zip(self.uses()).collect();
         let files: Vec<Result<_, Error>> = all
             .into_par_iter()
@@ -201,11 +202,12 @@ impl Inputs {
                 Ok(Some((ReadFile { sha256, length, read_as, bytes: Some(bytes) }, readings)))
             })
             .collect();
-        // Of several errors the one in the first file is told, whichever thread met its own first.
+        // Report the error of the first file, whichever thread failed first.
         files.into_iter().collect()
     }
 
-    fn read_use(&self, scope: &Scope, bytes: &Bytes, usage: usize, known: &Known) -> Result<SourceRows, Error> {
+    /// Parses an in-memory file for one usage, with the reader for its source's layout.
+    fn read_use(&self, scope: &Scope, bytes: &Bytes, usage: usize, known: &MappingCache) -> Result<SourceRows, Error> {
         let source = &scope.settings.sources[self.usages[usage].source];
         let mut sheet = Sheet::open_by(bytes, source.shape(), &source.rules, scope.file)?;
         let mut reading = SourceRows { usage, ..SourceRows::default() };
@@ -222,20 +224,21 @@ impl Inputs {
         reading.mapping = reading.mapping.map(|mapping| known.share(mapping));
         reading.skipped = sheet.skipped();
         if source.is_result {
-            // Its other rows are sums of these, and it has no column that nobody knows.
+            // A result's other rows are sums of its station rows, and all of its columns are known.
             (reading.selected, reading.unused) = (None, None);
         }
         Ok(reading)
     }
 
-    /// One entry a file. A row that one of several sources sets aside is a row set aside.
+    /// Summarises each file for the result: its digest and the rows read, counted and set aside. A row counts as set
+    /// aside if any source sets it aside.
     pub(crate) fn sources(
         &self,
         files: &[ReadFile],
-        rows: &[Rows],
+        rows: &[RowCounts],
         selected: &[Option<Vec<bool>>],
         taken: &[u64],
-        aside: &[Aside],
+        aside: &[SetAsideRow],
     ) -> Vec<Source> {
         let mut refused: BTreeMap<usize, BTreeSet<(u64, usize)>> = BTreeMap::new();
         for row in aside {
@@ -271,28 +274,28 @@ impl Inputs {
         sources
     }
 
-    /// Reads the long tables again of which rows were set aside when their text was gone.
+    /// Reloads streamed tables that have rows set aside, so that those rows can be quoted.
     pub(crate) fn read_again(
         &self,
         scope: &Scope,
         folder: &Folder,
         files: &mut [ReadFile],
-        aside: &[Aside],
+        aside: &[SetAsideRow],
     ) -> Result<(), Error> {
         for row in aside.iter().filter(|row| row.row.is_none()) {
             let Usage { file, source } = self.usages[row.origin.usage];
             if files[file].bytes.is_none() && matches!(scope.settings.sources[source].layout, Layout::Described(_)) {
                 let bytes = folder.read_text(&self.files[file].path, &self.files[file].opening)?;
-                unchanged(&bytes.path, &files[file].sha256, &bytes.sha256)?;
+                ensure_unchanged(&bytes.path, &files[file].sha256, &bytes.sha256)?;
                 files[file].bytes = Some(bytes);
             }
         }
         Ok(())
     }
 
-    /// The rows that were not counted, as they stand in their files. A row that several sources set aside for the same reason
-    /// is listed once.
-    pub(crate) fn set_aside(&self, scope: &Scope, files: &[ReadFile], aside: &[Aside]) -> Vec<SetAside> {
+    /// Lists the rows set aside, with their text from the files. A row that several sources set aside for the same
+    /// reason is listed once.
+    pub(crate) fn set_aside(&self, scope: &Scope, files: &[ReadFile], aside: &[SetAsideRow]) -> Vec<SetAside> {
         let mut listed = BTreeMap::new();
         let mut rows = Vec::new();
         for aside in aside {
@@ -307,10 +310,10 @@ impl Inputs {
         rows
     }
 
-    fn row(&self, secret: bool, read: &ReadFile, file: usize, aside: &Aside) -> SetAside {
+    fn row(&self, secret: bool, read: &ReadFile, file: usize, aside: &SetAsideRow) -> SetAside {
         let row = aside.origin.place;
         let text = match (&aside.row, &read.bytes) {
-            // The ballot is secret, and one that stands with its station and number is not.
+            // Quoting a ballot next to its station and number would break ballot secrecy.
             _ if secret => String::new(),
             (Some(text), _) => text.clone(),
             (None, Some(bytes)) => row_text(bytes, row),
@@ -321,8 +324,8 @@ impl Inputs {
     }
 }
 
-/// Refuses a file that has another digest than when it was first read.
-fn unchanged(path: &str, first: &str, now: &str) -> Result<(), Error> {
+/// Fails if a file's digest has changed since it was first read.
+fn ensure_unchanged(path: &str, first: &str, now: &str) -> Result<(), Error> {
     if first == now {
         return Ok(());
     }

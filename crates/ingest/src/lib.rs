@@ -1,22 +1,23 @@
-//! An election's folder becomes counts, and every doubt a finding.
+//! Reads an election's folder, an `election.toml` and the data files it names, into a count for each contest and
+//! polling station. The result, [`Loaded`], also holds the findings and the rows set aside; who is elected is not
+//! decided here. Start reading at [`load()`] in `load.rs`, which runs the steps in order.
 //!
-//! In goes a folder with an `election.toml` and the files that it names. Out comes [`Loaded`]: the election, a count for each contest,
-//! station by station, all that is doubtful about them, and the rows that were not counted. Nothing is decided here.
+//! `saylau_definition` parses `election.toml`. From there the data flows through these modules: `scope` indexes the
+//! contests, options and stations, `inputs` resolves the files, `described` reads tables by their description,
+//! `readers` has one reader for each other layout, `assemble` builds one count per station, and `doubts` checks for
+//! contradictions and gaps.
 //!
-//! `saylau_definition` says what the files mean. The modules stand in the order in which data goes from there: `scope` says which contests, options and stations there
-//! are, `inputs` which files, `described` reads tables by what is said of them, `readers` has one file for each other layout, `assemble` makes one count a station, `doubts` asks what contradicts or is missing, and
-//! [`load`] is these steps and nothing else.
-//!
-//! Where the folder does not say what it must, nothing can be read, and the answer is an error with its line. Where a single row cannot be taken, or
-//! figures contradict each other, everything else is read, and a finding says where and why. A figure is never repaired or guessed, and nothing
-//! depends on threads or on the order in which files are named.
+//! An incomplete or invalid definition is an error that points at its line. A bad row or contradictory figures give a
+//! finding that says where and why, and everything else is still read. No figure is ever repaired or guessed, and the
+//! result depends neither on threads nor on the order in which files are named.
 //!
 //! ```
 //! use saylau_ingest::{Options, load};
 //!
 //! let loaded = load("../../fixtures/history/majilis-2004-lists".as_ref(), &Options::default())?;
 //! let sums = loaded.counts[0].sums().expect("the figures can be added up");
-//! assert_eq!(sums.constituencies.values().next().map(|count| count.votes.iter().max().copied()), Some(Some(2_883_706)));
+//! let most_votes = sums.constituencies.values().next().map(|count| count.votes.iter().max().copied());
+//! assert_eq!(most_votes, Some(Some(2_883_706)));
 //! # Ok::<(), saylau_sheets::error::Error>(())
 //! ```
 
@@ -45,5 +46,5 @@ pub use doubts::lines::lines_at;
 pub use load::{Loaded, Options, load, load_by_profile, load_files};
 #[doc(hidden)]
 pub use load::{load_folder, load_inputs_by_profile};
-/// The counter of ballot files, where programs of earlier releases look for it.
+/// The ballot file counter, re-exported for compatibility with earlier releases.
 pub use saylau_ballots as ballots;

@@ -19,13 +19,13 @@ use saylau_tally::relations;
 use saylau_tally::secrecy::{self, HIGHEST_BOUND};
 use saylau_tally::text::{Id, Text};
 
-use crate::assemble::{Assembled, Entry, Group, assemble, place};
+use crate::assemble::{Assembled, SourceGroup, StationEntry, assemble, place};
 use crate::described::Described;
 use crate::doubts::{
     alike, assumed, cells, checks, completeness, copies, expected, impossible, invalid, lines, skipped, uncounted,
 };
-use crate::grouped::{Digests, Drafted, Grouped};
-use crate::inputs::{Inputs, Rows};
+use crate::grouped::{Digests, DraftHints, Grouped};
+use crate::inputs::{Inputs, RowCounts};
 use crate::readers::mapping::Mappings;
 use crate::readers::source_rows::SourceRows;
 use crate::readers::{selection, unused};
@@ -38,39 +38,40 @@ use saylau_sheets::folder::{Bytes, Folder, digest};
 use saylau_sheets::opening::Wanted;
 use toml::Spanned;
 
-/// How to read.
+/// Options for loading an election: threads, scanner, size limit and progress callback.
 #[derive(Clone, Copy, Default)]
 pub struct Options<'a> {
-    /// How many threads to use; as many as the machine has cores where absent. The result does not depend on it.
+    /// The number of threads; one per core if `None`. The result does not depend on it.
     pub threads: Option<usize>,
-    /// How tables of ballots are read. The result does not depend on it.
+    /// Which scanner parses ballot files. The result does not depend on it.
     pub scanner: Scanner,
-    /// The most bytes of text that one file may give. Where absent, 512 MiB; of a file that is read as a stream, as those of
-    /// ballots are, and packed, 250 times its length if that is more.
+    /// The maximum bytes of text per file. Defaults to 512 MiB or, for a compressed file that is streamed (as ballot
+    /// files are), to 250 times its size if that is more.
     pub max_bytes: Option<u64>,
     /// Called with the number of bytes read since the last call, from any thread.
     pub progress: Option<&'a (dyn Fn(u64) + Sync)>,
 }
 
 impl Options<'_> {
-    /// How a file is opened, with the bound that is to be kept to.
+    /// Returns a file's opening options with the `max_bytes` limit applied.
     pub(crate) fn bounded(&self, opening: &Wanted) -> Wanted {
         Wanted { max_bytes: self.max_bytes, ..opening.clone() }
     }
 }
 
-/// All that an election's folder says.
+/// Everything read from an election's folder: the definition, the counts and the findings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Loaded {
     /// The election, with the constituencies and regions as found in the files where it does not list them.
     pub election: Election,
     /// The count of each contest, in the order of the election; without stations where nothing was counted.
     pub counts: Vec<ContestCount>,
-    /// The ballots of the contests that are counted in rounds, for [`keep_paths`](saylau_tally::law::keep_paths). They are never published.
+    /// The rankings of ranked-choice contests, for [`keep_paths`](saylau_tally::law::keep_paths). They are never
+    /// published.
     pub rankings: Rankings,
-    /// How many stations there are and which are missing, for the contests of which anybody says it.
+    /// The expected and missing stations of each contest for which they are known.
     pub expected: Vec<Expected>,
-    /// The doubts, ordered by file, line and code; those without a place come first.
+    /// The findings, ordered by file, line and code; those without a location come first.
     pub findings: Vec<Finding>,
     /// The rows that were not counted, ordered by file and line.
     pub set_aside: Vec<SetAside>,
@@ -80,69 +81,72 @@ pub struct Loaded {
     pub mappings: Vec<Mapping>,
     /// The recorded decisions, in the order of `election.toml`.
     pub decisions: Vec<RecordedDecision>,
-    /// The acceptances, in the order of `election.toml`; each is of a finding that was made.
+    /// The accepted findings, in the order of `election.toml`; each matches an actual finding.
     pub acceptances: Vec<Acceptance>,
     /// Who signs the result, where `election.toml` names anybody.
     pub commission: Option<Commission>,
-    /// The corrections that were made in the counts, in their order; absent where `election.toml` names no file of them.
+    /// The corrections applied to the counts, in order; `None` if `election.toml` names no corrections file.
     pub corrections: Option<Vec<Correction>>,
-    /// For each contest: a row with ballots, but fewer than this, tells how somebody voted; 0 where nobody looks.
+    /// Each contest's secrecy threshold: a row with some ballots but fewer than this could reveal how somebody voted. 0
+    /// turns the check off.
     pub min_ballots: Vec<u64>,
     /// The SHA-256 digest of the record of the result that this one replaces.
     pub replaces: Option<String>,
     /// The record of an earlier result, where the election's file names one: its path and its bytes.
     pub previous: Option<(String, Vec<u8>)>,
-    /// Stations that are in one row wherever rows are merged.
+    /// Groups of stations that always share a row when rows are merged.
     pub together: Vec<Vec<Id>>,
-    /// The lines that findings are about, by file and number, for those who show them: of each code the first hundred, as far as
-    /// the files were held in memory.
+    /// The text of the lines that findings point at, by (file, line number). Covers the first hundred findings of each
+    /// code, in files that were held in memory.
     pub lines: BTreeMap<(String, u64), String>,
 }
 
-/// Reads the folder of an election.
+/// Reads an election's folder into counts and findings.
 pub fn load(dir: &Path, options: &Options) -> Result<Loaded, Error> {
     load_folder(&InputPath::on_disk(dir), options)
 }
 
 #[doc(hidden)]
 pub fn load_folder(dir: &InputPath, options: &Options) -> Result<Loaded, Error> {
-    on_threads(options, || {
+    with_thread_pool(options, || {
         let folder = Folder::at(dir)?;
         let toml = folder.read(FILE).map_err(|error| {
             error.help(say!(
                 "an election's folder holds a file of this name; `saylau init FILES --out FOLDER` begins one"
             ))
         })?;
-        read(&folder, &toml, Drafted::NOT, options)
+        read(&folder, &toml, DraftHints::NONE, options)
     })
 }
 
-/// Reads files that lie anywhere, by what an `election.toml` says that nobody has saved; each file has the name it has in that.
+/// Loads an election from the text of an unsaved `election.toml` and files anywhere on disk, each paired with the name
+/// that the TOML uses for it.
 pub fn load_files(toml: &str, files: &[(PathBuf, String)], options: &Options) -> Result<Loaded, Error> {
-    load_unsaved(toml, &Store::default().named(files), Drafted::NOT, options)
+    load_unsaved(toml, &Store::default().named(files), DraftHints::NONE, options)
 }
 
 impl Digests {
-    /// Does what [`load_files`] does, and takes the digests if they are wanted.
+    /// Like [`load_files`], but may skip computing file digests if they are not wanted.
     pub fn load(self, toml: &str, files: &[(InputPath, String)], options: &Options) -> Result<Loaded, Error> {
-        load_unsaved(toml, files, Drafted { grouped: None, digests: self }, options)
+        load_unsaved(toml, files, DraftHints { grouped: None, digests: self }, options)
     }
 }
 
 impl Grouped {
-    /// Reads an election as [`load`] would read a folder with this `election.toml` and these files. Those that are grouped are not read again.
+    /// Like [`load`] for a folder with this `election.toml` and these files, but reuses the grouped ballots instead of
+    /// reading them again.
     pub fn load(&self, toml: &str, files: &[(InputPath, String)], options: &Options) -> Result<Loaded, Error> {
-        load_unsaved(toml, files, Drafted { grouped: Some(self), ..Drafted::NOT }, options)
+        load_unsaved(toml, files, DraftHints { grouped: Some(self), ..DraftHints::NONE }, options)
     }
 }
 
 fn load_unsaved(
     toml: &str,
     files: &[(InputPath, String)],
-    drafted: Drafted,
+    drafted: DraftHints,
     options: &Options,
 ) -> Result<Loaded, Error> {
-    on_threads(options, || {
+    with_thread_pool(options, || {
         let folder = Folder::of_inputs(files);
         let (sha256, length) = (digest(toml.as_bytes()), toml.len() as u64);
         let toml = Bytes { path: FILE.to_owned(), content: toml.into(), sha256, length, read_as: None };
@@ -150,7 +154,8 @@ fn load_unsaved(
     })
 }
 
-/// Counts files that lie anywhere by a profile, which describes such files and no election; each has a name, for messages and for `files` in the profile.
+/// Loads files using a profile, given as (name, content), which describes a file format rather than an election. Each
+/// file is paired with a name, used in messages and matched against the profile's `files`.
 pub fn load_by_profile(
     profile: (&str, &[u8]),
     files: &[(PathBuf, String)],
@@ -165,24 +170,25 @@ pub fn load_inputs_by_profile(
     files: &[(InputPath, String)],
     options: &Options,
 ) -> Result<Loaded, Error> {
-    on_threads(options, || {
+    with_thread_pool(options, || {
         let folder = Folder::of_inputs(files);
         let names: Vec<String> = files.iter().map(|(_, name)| name.clone()).collect();
         let file = ElectionFile::profile(name, profile)?;
         let mut settings = file.profile_settings(&names, &[])?;
         let mut read = None;
         if settings.sources.iter().any(|source| matches!(source.contest, ContestOf::Columns(_))) {
-            let inputs = Inputs::of(&folder, &file, &settings, options)?;
+            let inputs = Inputs::new(&folder, &file, &settings, options)?;
             let described = described::read(&folder, &file, &settings, &inputs, options)?;
             settings = file.profile_settings(&names, &described.contests())?;
             read = Some(described).filter(|_| settings.sources.iter().all(described::is_read_without_contests));
         }
         let toml = Bytes { path: FILE.to_owned(), content: profile.to_vec(), ..Bytes::default() };
-        read_by(&folder, &toml, &file, settings, read, Drafted::NOT, options)
+        run_pipeline(&folder, &toml, &file, settings, read, DraftHints::NONE, options)
     })
 }
 
-fn on_threads(options: &Options, read: impl FnOnce() -> Result<Loaded, Error> + Send) -> Result<Loaded, Error> {
+/// Runs `read` in a pool with the requested number of threads, or directly if none is requested.
+fn with_thread_pool(options: &Options, read: impl FnOnce() -> Result<Loaded, Error> + Send) -> Result<Loaded, Error> {
     let Some(threads) = options.threads else { return read() };
     let pool = rayon::ThreadPoolBuilder::new()
         .num_threads(threads)
@@ -191,24 +197,25 @@ fn on_threads(options: &Options, read: impl FnOnce() -> Result<Loaded, Error> + 
     pool.install(read)
 }
 
-fn read(folder: &Folder, toml: &Bytes, drafted: Drafted, options: &Options) -> Result<Loaded, Error> {
+fn read(folder: &Folder, toml: &Bytes, drafted: DraftHints, options: &Options) -> Result<Loaded, Error> {
     let file = ElectionFile::new(&toml.content)?;
     let settings = file.settings()?;
-    read_by(folder, toml, &file, settings, None, drafted, options)
+    run_pipeline(folder, toml, &file, settings, None, drafted, options)
 }
 
-/// Reads what the settings name, but for the described files that are `read` already; `file` is the text that the settings stand in.
-fn read_by(
+/// Runs the whole pipeline: reads, assembles, corrects and checks. `read` holds described files that are already
+/// extracted, and `file` is the TOML that `settings` came from.
+fn run_pipeline(
     folder: &Folder,
     toml: &Bytes,
     file: &ElectionFile,
     mut settings: Settings,
     read: Option<Described>,
-    drafted: Drafted,
+    drafted: DraftHints,
     options: &Options,
 ) -> Result<Loaded, Error> {
     let mut sources = vec![source(toml, 0, 0)];
-    let mut findings = below::take(folder, file, &mut settings, &mut sources)?;
+    let mut findings = below::import_results(folder, file, &mut settings, &mut sources)?;
     let mut mappings = Mappings::default();
 
     let registered = settings.register.as_ref().map(|register_settings| {
@@ -221,21 +228,21 @@ fn read_by(
     });
     let registered = registered.transpose()?;
 
-    let inputs = Inputs::of(folder, file, &settings, options)?;
+    let inputs = Inputs::new(folder, file, &settings, options)?;
     let described = match read {
         Some(read) => read,
         None => described::read(folder, file, &settings, &inputs, options)?,
     };
-    described::fill_in(&mut settings, file, &inputs, &described)?;
+    described::fill_in_options(&mut settings, file, &inputs, &described)?;
     let scope = Scope::new(&settings, file, registered.as_ref());
     let (mut files, readings) = inputs.read(&scope, folder, options, described, drafted)?;
-    votes_are_said(&scope, &inputs, &readings)?;
-    let mut rows_of = |reading: &SourceRows| Rows {
+    require_votes_each(&scope, &inputs, &readings)?;
+    let mut rows_of = |reading: &SourceRows| RowCounts {
         read: reading.rows,
         skipped: reading.skipped.rows,
         mapping: reading.mapping.clone().map(|mapping| mappings.number(mapping)),
     };
-    let rows: Vec<Rows> = readings.iter().map(&mut rows_of).collect();
+    let rows: Vec<RowCounts> = readings.iter().map(&mut rows_of).collect();
     let selected: Vec<Option<Vec<bool>>> = readings.iter().map(|reading| reading.selected.clone()).collect();
     let ranked = ranked(&scope, &inputs, &readings);
     let by_first = || ranked.iter().copied().filter(|at| settings.election.contests[*at].ranked_reading().is_none());
@@ -243,19 +250,19 @@ fn read_by(
         by_first().map(|at| Finding::new(Code::FirstPreferences, Severity::Warning).about(scope.contest_id(at))),
     );
     findings.extend(skipped::findings(&inputs, &readings));
-    let unused = unused::of_files(&scope, &inputs, &readings);
+    let unused = unused::merge_across_files(&scope, &inputs, &readings);
     findings.extend(selection::findings(&inputs, &readings));
     let mut assembled = assemble(&scope, &inputs, readings)?;
     every_row_is_accounted_for(&inputs, &rows, &assembled)?;
-    unstated::present(&scope, &mut assembled)?;
+    unstated::fill_in_present(&scope, &mut assembled)?;
     let corrections = make_corrections(folder, file, &scope, &mut assembled, &mut sources)?;
-    let filled = unstated::invalid(&scope, &mut assembled, corrections.as_deref().unwrap_or_default());
+    let filled = unstated::fill_in_invalid(&scope, &mut assembled, corrections.as_deref().unwrap_or_default());
     let previous = read_previous(folder, file, &settings, &mut sources)?;
 
     findings.append(&mut assembled.findings);
-    findings.extend(doubts(&scope, &inputs, &assembled)?);
+    findings.extend(protocol_contradictions(&scope, &inputs, &assembled)?);
     findings.extend(checks::compare(&scope, &inputs, &assembled));
-    findings.extend(copies::look(&scope, &inputs, &assembled));
+    findings.extend(copies::check(&scope, &inputs, &assembled));
     sources.extend(inputs.sources(&files, &rows, &selected, &assembled.taken, &assembled.aside));
     inputs.read_again(&scope, folder, &mut files, &assembled.aside)?;
     let set_aside = inputs.set_aside(&scope, &files, &assembled.aside);
@@ -267,26 +274,26 @@ fn read_by(
         election.contests[contest].ranked = !scope.settings.contests[contest].first_preferences;
     }
     let (incomplete, alike) = rayon::join(
-        || completeness::look(&scope, &election, &counts, &assembled.aside),
-        || alike::look(&scope, &election, &counts),
+        || completeness::check(&scope, &election, &counts, &assembled.aside),
+        || alike::check(&scope, &election, &counts),
     );
     findings.extend(incomplete);
     findings.extend(alike);
-    findings.extend(day_of_the_election(file, &settings)?);
+    findings.extend(check_election_date(file, &settings)?);
     findings.extend(settings.min_ballots.as_ref().and_then(|bound| bound_too_high(file, bound)));
-    counts.iter().try_for_each(sums_exist)?;
-    findings.extend(impossible::look(&election, &counts));
-    findings.extend(invalid::look(&election, &counts, &filled, &settings.decisions));
+    counts.iter().try_for_each(check_no_overflow)?;
+    findings.extend(impossible::check(&election, &counts));
+    findings.extend(invalid::check(&election, &counts, &filled, &settings.decisions));
     findings.extend(uncounted::findings(&unused, &settings, &election, &counts));
-    let acceptances = accepted(file, &settings.acceptances, &findings)?;
+    let acceptances = validated_acceptances(file, &settings.acceptances, &findings)?;
     let expected = expected::expected(&scope, &election, &counts, &findings, &acceptances);
-    findings.extend(assumed::look(&scope, &election, &expected));
-    findings.extend(sources.iter().flat_map(|source| assumed::unseen(folder, source)));
-    cells::mark(&scope, &inputs, &files, &mut findings);
+    findings.extend(assumed::findings(&scope, &election, &expected));
+    findings.extend(sources.iter().flat_map(|source| assumed::workbook_warnings(folder, source)));
+    cells::add_columns(&scope, &inputs, &files, &mut findings);
     sort(&mut findings);
-    // A row that is malformed as such is found by every source that uses its file.
+    // A malformed row is reported by every source that uses its file.
     findings.dedup();
-    let lines = lines::of_findings(&inputs, &files, &findings);
+    let lines = lines::for_findings(&inputs, &files, &findings);
     sources.sort();
     let mappings = mappings.in_order_of(&mut sources);
     let Settings { decisions, commission, min_ballots, together, replaces, .. } = settings;
@@ -313,16 +320,16 @@ fn read_by(
     })
 }
 
-/// The contests that are counted from ranked ballots.
+/// The indices of the contests whose counted sources contain ranked ballots.
 fn ranked(scope: &Scope, inputs: &Inputs, readings: &[SourceRows]) -> BTreeSet<usize> {
     let counted =
         |reading: &&SourceRows| scope.settings.sources[inputs.usages[reading.usage].source].purpose == Purpose::Count;
     readings.iter().filter(counted).flat_map(|reading| reading.ranked.iter().copied()).collect()
 }
 
-/// Refuses ballots with several marks where several are elected and nothing says how many votes a voter has: they may be valid.
-fn votes_are_said(scope: &Scope, inputs: &Inputs, readings: &[SourceRows]) -> Result<(), Error> {
-    // Voting systems say it themselves.
+/// Fails if a multi-seat contest has ballots with several marks but no `votes_each`, since they may be valid.
+fn require_votes_each(scope: &Scope, inputs: &Inputs, readings: &[SourceRows]) -> Result<(), Error> {
+    // Cast vote records state the number of votes themselves.
     let unsaid = |reading: &&SourceRows| {
         !matches!(scope.settings.sources[inputs.usages[reading.usage].source].layout, Layout::Cvr { .. })
     };
@@ -337,8 +344,8 @@ fn votes_are_said(scope: &Scope, inputs: &Inputs, readings: &[SourceRows]) -> Re
     }
 }
 
-/// Holds the day of the election against the dates that the file gives around it.
-fn day_of_the_election(file: &ElectionFile, settings: &Settings) -> Result<Vec<Finding>, Error> {
+/// Checks the election date against the calendar dates given in `election.toml`.
+fn check_election_date(file: &ElectionFile, settings: &Settings) -> Result<Vec<Finding>, Error> {
     let Some(calendar) = &settings.calendar else { return Ok(Vec::new()) };
     let place = file.place(calendar.date.clone());
     let findings = election_day(&settings.election, calendar.occasion, &calendar.facts)
@@ -346,14 +353,14 @@ fn day_of_the_election(file: &ElectionFile, settings: &Settings) -> Result<Vec<F
     Ok(findings.into_iter().map(|finding| finding.at(place.clone())).collect())
 }
 
-/// A bound of the secret ballot that counts as a lower one.
+/// Notes that the configured secrecy threshold exceeds the maximum, which is used instead.
 fn bound_too_high(file: &ElectionFile, bound: &Spanned<u64>) -> Option<Finding> {
     let written = *bound.get_ref();
     let finding = || Finding::new(Code::BoundTooHigh, Severity::Note).at(file.place(bound.span()));
     (written > HIGHEST_BOUND).then(|| finding().with("bound", written).with("highest", HIGHEST_BOUND))
 }
 
-/// Reads the register; where there is no such file, the place that names it is told.
+/// Reads the register file; if it is missing, the error points at the setting that names it.
 fn read_register(
     folder: &Folder,
     file: &ElectionFile,
@@ -365,7 +372,7 @@ fn read_register(
     folder.read_text(name.get_ref(), &options.bounded(&settings.opening))
 }
 
-/// Makes the corrections, where the election has a file of them, in the stations that are counted.
+/// Applies the corrections file, if there is one, to the counted stations and adds it to `sources`.
 fn make_corrections(
     folder: &Folder,
     file: &ElectionFile,
@@ -375,12 +382,12 @@ fn make_corrections(
 ) -> Result<Option<Vec<Correction>>, Error> {
     let Some(name) = &scope.settings.corrections else { return Ok(None) };
     let bytes = folder.read(name.get_ref()).map_err(|error| error.spot_in(file, name.span()))?;
-    let made = corrections::make(scope, &bytes, assembled)?;
+    let made = corrections::apply(scope, &bytes, assembled)?;
     sources.push(source(&bytes, u64::try_from(made.len()).unwrap_or(u64::MAX), 0));
     Ok(Some(made))
 }
 
-/// Reads the record of an earlier result, which is a source like any other.
+/// Reads the `record.json` of the previous result, if one is named, and adds it to `sources`.
 fn read_previous(
     folder: &Folder,
     file: &ElectionFile,
@@ -396,8 +403,8 @@ fn read_previous(
     Ok(Some((name, bytes.content)))
 }
 
-/// No row may be lost or counted twice, whatever happened to it on the way.
-fn every_row_is_accounted_for(inputs: &Inputs, rows: &[Rows], assembled: &Assembled) -> Result<(), Error> {
+/// Checks the invariant that every row read was either counted or set aside, exactly once.
+fn every_row_is_accounted_for(inputs: &Inputs, rows: &[RowCounts], assembled: &Assembled) -> Result<(), Error> {
     let mut aside = vec![BTreeMap::new(); inputs.usages.len()];
     for row in &assembled.aside {
         let by_contest: &mut BTreeMap<_, u64> = aside[row.origin.usage].entry(row.origin.place).or_default();
@@ -415,12 +422,12 @@ fn every_row_is_accounted_for(inputs: &Inputs, rows: &[Rows], assembled: &Assemb
     Ok(())
 }
 
-/// Makes sure that the figures of a contest can be added up, whoever adds them.
-fn sums_exist(count: &ContestCount) -> Result<(), Error> {
+/// Fails if summing a contest's figures would overflow, so that later code can add them safely.
+fn check_no_overflow(count: &ContestCount) -> Result<(), Error> {
     let counts = || count.stations.iter().map(|station| &station.count);
     let votes = counts().flat_map(|count| &count.votes).map(|votes| u128::from(*votes));
     let accounts = counts().flat_map(|count| count.accounts.values()).map(|figure| u128::from(figure.sum));
-    // Where everything together is small, and it nearly always is, so is every sum.
+    // Fast path: if the grand total fits, as it nearly always does, so does every partial sum.
     if votes.chain(accounts).sum::<u128>() <= u128::from(u64::MAX) {
         return Ok(());
     }
@@ -431,9 +438,9 @@ fn sums_exist(count: &ContestCount) -> Result<(), Error> {
     sums.constituencies.values().try_for_each(|count| count.votes_cast().map(drop)).map_err(overflow)
 }
 
-/// The contradictions inside the protocols, those that are counted and those that check them: a protocol that contradicts itself
-/// can confirm nothing.
-fn doubts(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> Result<Vec<Finding>, Error> {
+/// Finds arithmetic contradictions within each protocol. Cross-check protocols are included, because one that
+/// contradicts itself confirms nothing.
+fn protocol_contradictions(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> Result<Vec<Finding>, Error> {
     let mut findings = Vec::new();
     for ((group, contest), entries) in &assembled.stations {
         for entry in entries {
@@ -448,8 +455,8 @@ fn doubts(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> Result<Vec<F
                 Error::new(ErrorKind::Overflow, "", message)
             })?;
             for mut finding in doubts {
-                if *group != Group::Count {
-                    finding = of_a_check(&finding);
+                if *group != SourceGroup::Count {
+                    finding = as_check_finding(&finding);
                 }
                 finding.place = entry.origin.map(|origin| place(inputs, origin));
                 findings.push(finding.about(scope.contest_id(*contest)).station(&entry.count.station));
@@ -459,8 +466,9 @@ fn doubts(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> Result<Vec<F
     Ok(findings)
 }
 
-/// The same contradiction in a protocol that is not counted: whoever checks the record finds only what is counted in it.
-fn of_a_check(contradiction: &Finding) -> Finding {
+/// Recodes a contradiction as one in a cross-check protocol, which a verifier cannot reproduce because the record holds
+/// only counted figures.
+fn as_check_finding(contradiction: &Finding) -> Finding {
     let figure = |(name, value): (&String, &Value)| match value {
         Value::Number(number) => Some(format!("{name} = {number}")),
         _ => None,
@@ -471,6 +479,7 @@ fn of_a_check(contradiction: &Finding) -> Finding {
         .with("figures", Value::Text(figures))
 }
 
+/// Builds the result's entry for a file, with its digest and row counts.
 pub(crate) fn source(bytes: &Bytes, rows_read: u64, rows_set_aside: u64) -> Source {
     Source {
         path: bytes.path.clone(),
@@ -488,14 +497,15 @@ fn counts(scope: &Scope, assembled: &mut Assembled) -> Vec<ContestCount> {
     let contests = scope.settings.election.contests.iter().enumerate();
     contests
         .map(|(number, contest)| {
-            let entries: Vec<Entry> = assembled.stations.remove(&(Group::Count, number)).unwrap_or_default();
+            let entries: Vec<StationEntry> =
+                assembled.stations.remove(&(SourceGroup::Count, number)).unwrap_or_default();
             let stations = entries.into_iter().map(|entry| entry.count).collect();
             ContestCount { contest: contest.id.clone(), stations }
         })
         .collect()
 }
 
-/// The election with the regions and constituencies as found, where it lists none.
+/// Returns the election with unlisted regions and constituencies filled in from the counts.
 fn complete_election(scope: &Scope, counts: &[ContestCount]) -> Election {
     let mut election = scope.settings.election.clone();
     for (number, count) in counts.iter().enumerate() {
@@ -558,8 +568,8 @@ fn sort(findings: &mut [Finding]) {
     findings.sort_by_cached_key(key);
 }
 
-/// The acceptances; one of a finding that was not made is refused, so that none outlives its reason.
-fn accepted(
+/// Returns the acceptances; fails if one matches no finding, so that none outlives its reason.
+fn validated_acceptances(
     file: &ElectionFile,
     acceptances: &[(std::ops::Range<usize>, Acceptance)],
     findings: &[Finding],

@@ -1,4 +1,5 @@
-//! Ranked ballots, added up by constituency. No station keeps its rankings: a rare one would tell how somebody voted.
+//! Sums ranked ballots by constituency. Rankings are not kept per station, where a rare one could reveal how somebody
+//! voted.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -12,15 +13,15 @@ use crate::assemble::ballots;
 use crate::readers::source_rows::Tally;
 use crate::scope::Scope;
 
-/// The rankings of each contest and constituency so far; nothing of one in which some ballot has none.
+/// Running totals of rankings per (contest, constituency); `None` if some ballot there has no ranking.
 #[derive(Default)]
-pub(crate) struct Added(BTreeMap<(usize, Id), Option<ByRanking>>);
+pub(crate) struct RankingTotals(BTreeMap<(usize, Id), Option<ByRanking>>);
 
-/// A ballot may be taken out by one tally before it is entered by another.
+/// Ballots per ranking. Signed, because one tally may remove a ballot before another has added it.
 type ByRanking = FxHashMap<Arc<Ranking>, i128>;
 
-impl Added {
-    /// Takes the rankings out of a tally, if its contest is counted in rounds.
+impl RankingTotals {
+    /// Moves a tally's rankings into the totals, if its contest is counted in rounds.
     pub(crate) fn take(&mut self, scope: &Scope, tally: &mut Tally) {
         if scope.settings.election.contests[tally.located.contest].ranked_reading().is_none() {
             return;
@@ -39,7 +40,8 @@ impl Added {
         }
     }
 
-    /// Those of the contests whose files are `ranked`. One choice on each ballot is no ranking: the later ones may stand where nobody reads them.
+    /// Returns the sorted rankings of the contests in `ranked`. Files with one choice per ballot do not qualify: the
+    /// later preferences may be in columns that were not read.
     pub(crate) fn finish(self, scope: &Scope, ranked: &BTreeSet<usize>) -> Rankings {
         let mut all = Rankings::new();
         for ((contest, constituency), sum) in self.0 {

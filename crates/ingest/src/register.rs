@@ -1,4 +1,4 @@
-//! The register of stations: which stations there are and where each belongs.
+//! Reads the register of polling stations, with each one's region, constituencies and registered voters.
 
 use std::collections::HashMap;
 
@@ -15,7 +15,7 @@ use saylau_sheets::folder::Bytes;
 use saylau_sheets::row_rules::Numbers;
 use saylau_sheets::sheet::{Row, Shape, Sheet, Skipped, text};
 
-/// The register of stations.
+/// The register of polling stations, indexed by name.
 pub(crate) struct Register {
     /// The file, relative to the folder.
     pub path: String,
@@ -34,7 +34,7 @@ pub(crate) struct Registered {
     pub constituencies: Vec<Option<Id>>,
     /// Voters on its list, where the register says it.
     pub on_list: Option<u64>,
-    /// The line and column where it stands in the register.
+    /// The station's line and column in the register file.
     pub place: (u64, Option<u64>),
 }
 
@@ -46,7 +46,7 @@ impl Register {
 }
 
 /// The columns of the register.
-struct Columns {
+struct RegisterColumns {
     station: Vec<usize>,
     region: Option<usize>,
     /// For each contest the column of its constituencies.
@@ -54,8 +54,8 @@ struct Columns {
     on_list: Option<usize>,
 }
 
-impl Columns {
-    /// What each column is taken for.
+impl RegisterColumns {
+    /// Builds the column mapping that the result reports.
     fn mapping(&self, scope: &Scope, settings: &RegisterSettings, sheet: &Sheet) -> Mapping {
         let mut mapping = Mapping::new(Layout::Register);
         mapping::enter(&mut mapping, sheet, Meaning::Station, self.station.iter().copied());
@@ -77,34 +77,34 @@ impl Columns {
     }
 }
 
-/// Why a row of the register cannot be right.
+/// Why a row of the register is invalid: a message and the offending column.
 ///
-/// The register is what the count is measured by, so a mistake in it stops everything instead of setting a row aside.
-struct Wrong {
+/// The count is checked against the register, so a mistake in it is a fatal error rather than a row set aside.
+struct InvalidRow {
     column: Option<usize>,
     message: Message,
 }
 
-impl Wrong {
+impl InvalidRow {
     fn at(column: usize, message: Message) -> Self {
         Self { column: Some(column), message }
     }
 }
 
-/// What reading the register gives.
-pub(crate) struct Read {
+/// The parsed register, with its row counts and column mapping.
+pub(crate) struct LoadedRegister {
     /// The register.
     pub register: Register,
-    /// How many rows it has.
+    /// The number of data rows.
     pub rows: u64,
-    /// Those passed over.
+    /// The skipped rows.
     pub skipped: Skipped,
-    /// Which column was taken for what.
+    /// The column mapping that was used.
     pub mapping: Mapping,
 }
 
-/// Reads the register.
-pub(crate) fn read(scope: &Scope, settings: &RegisterSettings, bytes: &Bytes) -> Result<Read, Error> {
+/// Parses the register file; any invalid or duplicate station is an error.
+pub(crate) fn read(scope: &Scope, settings: &RegisterSettings, bytes: &Bytes) -> Result<LoadedRegister, Error> {
     let shape = Shape { delimiter: settings.opening.delimiter, header_rows: settings.header_rows };
     let mut sheet = Sheet::open_by(bytes, shape, &settings.rules, scope.file)?;
     let columns = columns(scope, settings, &sheet)?;
@@ -118,13 +118,13 @@ pub(crate) fn read(scope: &Scope, settings: &RegisterSettings, bytes: &Bytes) ->
         rows += 1;
         let place = row.place;
         let region_before = register.stations.last().and_then(|before| before.region.clone());
-        let registered = whole(&row)
+        let registered = require_well_formed(&row)
             .and_then(|()| station_name(&columns, &row, &mut name))
             .and_then(|()| match register.index.get(name.as_str()) {
                 Some(&first) => {
                     let line = register.stations[first].place.0;
                     let message = say!("the station `{name}` is in line {line} already");
-                    Err(Wrong::at(columns.station[0], message))
+                    Err(InvalidRow::at(columns.station[0], message))
                 }
                 None => station(scope, &columns, &row, &name, region_before.as_ref()),
             })
@@ -135,14 +135,14 @@ pub(crate) fn read(scope: &Scope, settings: &RegisterSettings, bytes: &Bytes) ->
         let place = sheet.line_and_column(place, columns.station.first().copied());
         register.stations.push(Registered { place, ..registered });
     }
-    Ok(Read { register, rows, skipped: sheet.skipped(), mapping })
+    Ok(LoadedRegister { register, rows, skipped: sheet.skipped(), mapping })
 }
 
-fn whole(row: &Row) -> Result<(), Wrong> {
-    row.malformed.map_or(Ok(()), |malformed| Err(Wrong { column: None, message: malformed.to_message() }))
+fn require_well_formed(row: &Row) -> Result<(), InvalidRow> {
+    row.malformed.map_or(Ok(()), |malformed| Err(InvalidRow { column: None, message: malformed.to_message() }))
 }
 
-fn columns(scope: &Scope, settings: &RegisterSettings, sheet: &Sheet) -> Result<Columns, Error> {
+fn columns(scope: &Scope, settings: &RegisterSettings, sheet: &Sheet) -> Result<RegisterColumns, Error> {
     let contests = &scope.settings.contests;
     let column = |name| sheet.column(name, scope.file);
     let mut constituencies = vec![None; contests.len()];
@@ -162,7 +162,7 @@ fn columns(scope: &Scope, settings: &RegisterSettings, sheet: &Sheet) -> Result<
             }
         }
     }
-    Ok(Columns {
+    Ok(RegisterColumns {
         station: settings.station.iter().map(column).collect::<Result<_, _>>()?,
         region: settings.region.as_ref().map(column).transpose()?,
         constituencies,
@@ -170,11 +170,11 @@ fn columns(scope: &Scope, settings: &RegisterSettings, sheet: &Sheet) -> Result<
     })
 }
 
-fn station_name(columns: &Columns, row: &Row, name: &mut String) -> Result<(), Wrong> {
+fn station_name(columns: &RegisterColumns, row: &Row, name: &mut String) -> Result<(), InvalidRow> {
     name.clear();
     for (at, &column) in columns.station.iter().enumerate() {
         if row.cell(column).is_empty() {
-            return Err(Wrong::at(column, say!("the station has no name")));
+            return Err(InvalidRow::at(column, say!("the station has no name")));
         }
         if at > 0 {
             name.push('/');
@@ -184,8 +184,14 @@ fn station_name(columns: &Columns, row: &Row, name: &mut String) -> Result<(), W
     Ok(())
 }
 
-fn station(scope: &Scope, columns: &Columns, row: &Row, name: &str, before: Option<&Id>) -> Result<Registered, Wrong> {
-    let station = Id::new(name).map_err(|error| Wrong::at(columns.station[0], error.to_message()))?;
+fn station(
+    scope: &Scope,
+    columns: &RegisterColumns,
+    row: &Row,
+    name: &str,
+    before: Option<&Id>,
+) -> Result<Registered, InvalidRow> {
+    let station = Id::new(name).map_err(|error| InvalidRow::at(columns.station[0], error.to_message()))?;
     let constituencies = columns.constituencies.iter().enumerate();
     let constituencies = constituencies
         .map(|(contest, column)| column.map_or(Ok(None), |column| constituency(scope, contest, column, row)))
@@ -199,8 +205,8 @@ fn station(scope: &Scope, columns: &Columns, row: &Row, name: &str, before: Opti
     })
 }
 
-/// The region of a row; `before` is that of the row before, which is most often the same.
-fn region(scope: &Scope, columns: &Columns, row: &Row, before: Option<&Id>) -> Result<Option<Id>, Wrong> {
+/// Parses a row's region. `before` is the previous row's, which is reused if it is the same.
+fn region(scope: &Scope, columns: &RegisterColumns, row: &Row, before: Option<&Id>) -> Result<Option<Id>, InvalidRow> {
     let Some(column) = columns.region else { return Ok(None) };
     let name = text(row.cell(column));
     if name.is_empty() {
@@ -210,28 +216,28 @@ fn region(scope: &Scope, columns: &Columns, row: &Row, before: Option<&Id>) -> R
         return Ok(Some(before.clone()));
     }
     if !scope.knows_region(name) {
-        return Err(Wrong::at(column, say!("there is no region `{name}` in the election")));
+        return Err(InvalidRow::at(column, say!("there is no region `{name}` in the election")));
     }
-    Id::new(name).map(Some).map_err(|error| Wrong::at(column, error.to_message()))
+    Id::new(name).map(Some).map_err(|error| InvalidRow::at(column, error.to_message()))
 }
 
-fn constituency(scope: &Scope, contest: usize, column: usize, row: &Row) -> Result<Option<Id>, Wrong> {
+fn constituency(scope: &Scope, contest: usize, column: usize, row: &Row) -> Result<Option<Id>, InvalidRow> {
     let name = text(row.cell(column));
     if name.is_empty() {
         return Ok(None);
     }
     match scope.constituency(contest, name) {
         Some((id, _)) => Ok(Some(id)),
-        // The constituencies decided in the first round are not in the second one, and the register still holds them.
+        // The register still lists constituencies decided in the first round, which the second round lacks.
         None if scope.settings.contests[contest].second_round => Ok(None),
         None => {
             let contest = scope.contest_id(contest);
-            Err(Wrong::at(column, say!("there is no constituency `{name}` in the contest `{contest}`")))
+            Err(InvalidRow::at(column, say!("there is no constituency `{name}` in the contest `{contest}`")))
         }
     }
 }
 
-fn on_list(columns: &Columns, row: &Row) -> Result<Option<u64>, Wrong> {
+fn on_list(columns: &RegisterColumns, row: &Row) -> Result<Option<u64>, InvalidRow> {
     let Some(column) = columns.on_list else { return Ok(None) };
     let cell = row.cell(column);
     if cell.is_empty() {
@@ -239,7 +245,7 @@ fn on_list(columns: &Columns, row: &Row) -> Result<Option<u64>, Wrong> {
     }
     let wrong = || {
         let setting = Numbers::setting_for(cell).map(|setting| say!("; with `{setting}` it would be one"));
-        Wrong::at(column, say!("`{}` is not a whole number{}", text(cell), setting.unwrap_or_default()))
+        InvalidRow::at(column, say!("`{}` is not a whole number{}", text(cell), setting.unwrap_or_default()))
     };
     row.whole_number(cell).map(Some).ok_or_else(wrong)
 }

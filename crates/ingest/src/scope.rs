@@ -1,5 +1,4 @@
-//! What every reader of rows needs to know of the election: which contests, constituencies and options there are, and where a
-//! station belongs.
+//! Lookups that all readers share: the election's contests, constituencies and options, and where a station belongs.
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, HashSet};
@@ -18,28 +17,28 @@ use saylau_sheets::error::Error;
 use saylau_sheets::reason::Reason;
 use saylau_sheets::sheet::{Row, Sheet, one_line, text};
 
-/// The election as readers of rows look at it.
+/// The election's settings and register, with lookup tables for contests, constituencies and options.
 pub(crate) struct Scope<'a> {
     /// What `election.toml` says.
     pub settings: &'a Settings,
-    /// Its text, to point into.
+    /// The source text of `election.toml`, for error locations.
     pub file: &'a ElectionFile,
     /// The register of stations, where there is one.
     pub register: Option<&'a Register>,
     contests: FxHashMap<&'a str, usize>,
-    /// For each contest, the position of each listed constituency.
+    /// For each contest, the index of each listed constituency.
     constituencies: Vec<FxHashMap<&'a str, usize>>,
     /// For each contest, every option on any of its ballot papers.
     options: Vec<FxHashMap<&'a str, &'a Id>>,
-    /// For each contest, the place of each option on the ballot paper that constituencies share.
+    /// For each contest, the index of each option on the ballot paper that constituencies share.
     shared: Vec<FxHashMap<&'a str, usize>>,
-    /// For each contest and constituency with a ballot paper of its own, the place of each option on it.
+    /// For each contest and constituency with its own ballot paper, the index of each option on it.
     own: Vec<BTreeMap<usize, FxHashMap<&'a str, usize>>>,
     regions: Option<HashSet<&'a str>>,
 }
 
 impl<'a> Scope<'a> {
-    /// Indexes the settings.
+    /// Builds the lookup tables from the settings.
     pub(crate) fn new(settings: &'a Settings, file: &'a ElectionFile, register: Option<&'a Register>) -> Self {
         let contests = &settings.election.contests;
         let regions = &settings.election.regions;
@@ -68,7 +67,7 @@ impl<'a> Scope<'a> {
         }
     }
 
-    /// The contest with this identifier.
+    /// The index of the contest with this identifier.
     pub(crate) fn contest(&self, name: &str) -> Option<usize> {
         self.contests.get(name).copied()
     }
@@ -83,12 +82,12 @@ impl<'a> Scope<'a> {
         self.options[contest].get(name).copied()
     }
 
-    /// The place of the option with this identifier on one of the ballot papers of a contest.
-    pub(crate) fn place_on_ballot(&self, contest: usize, ballot: usize, name: &str) -> Option<usize> {
+    /// The index of the option with this identifier on a contest's ballot paper number `ballot`.
+    pub(crate) fn option_index(&self, contest: usize, ballot: usize, name: &str) -> Option<usize> {
         self.own[contest].get(&ballot).unwrap_or(&self.shared[contest]).get(name).copied()
     }
 
-    /// How many different ballot papers a contest has; one for all constituencies where they are as found.
+    /// The number of ballot papers of a contest: one per listed constituency, or one in all if they are as found.
     pub(crate) fn ballots(&self, contest: usize) -> usize {
         match self.settings.contests[contest].constituencies {
             Constituencies::AsFound => 1,
@@ -104,12 +103,12 @@ impl<'a> Scope<'a> {
         }
     }
 
-    /// Whether a region may be named.
+    /// Whether the election lists this region; true for any name if it lists none.
     pub(crate) fn knows_region(&self, region: &str) -> bool {
         self.regions.as_ref().is_none_or(|known| known.contains(region))
     }
 
-    /// The constituency of a name and its ballot paper.
+    /// Resolves a constituency name to its identifier and ballot paper index.
     pub(crate) fn constituency(&self, contest: usize, name: &str) -> Option<(Id, usize)> {
         if self.settings.contests[contest].constituencies == Constituencies::AsFound {
             return Id::new(name).ok().map(|id| (id, 0));
@@ -119,12 +118,12 @@ impl<'a> Scope<'a> {
     }
 }
 
-/// The place of each option on a ballot paper.
+/// Maps each option's identifier to its index on the ballot paper.
 fn places(options: &[BallotOption]) -> FxHashMap<&str, usize> {
     options.iter().enumerate().map(|(place, option)| (option.id.as_str(), place)).collect()
 }
 
-/// The places on the ballot papers that one constituency alone has.
+/// Maps option identifiers to indices for each constituency whose ballot paper differs from the shared one.
 fn own_places<'a>(contest: &'a Contest, settings: &ContestSettings) -> BTreeMap<usize, FxHashMap<&'a str, usize>> {
     if settings.constituencies == Constituencies::AsFound {
         return BTreeMap::new();
@@ -134,10 +133,10 @@ fn own_places<'a>(contest: &'a Contest, settings: &ContestSettings) -> BTreeMap<
     own.map(|(at, constituency)| (at, places(&constituency.options))).collect()
 }
 
-/// The station a row is about, and where it belongs.
+/// A row's resolved contest, station, region, constituency and ballot paper.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Located {
-    /// The contest.
+    /// The contest's index.
     pub contest: usize,
     /// The station.
     pub station: Id,
@@ -145,30 +144,31 @@ pub(crate) struct Located {
     pub region: Option<Id>,
     /// Its constituency.
     pub constituency: Id,
-    /// The ballot paper of the constituency.
+    /// The index of the constituency's ballot paper.
     pub ballot: usize,
 }
 
-/// The columns that say where a row belongs.
+/// Resolves a row's contest, station, region and constituency from the columns that name them.
 pub(crate) struct Locator {
     contest: ContestIn,
     station: Vec<usize>,
     station_else: Vec<usize>,
     region: Option<usize>,
     constituency: Option<usize>,
-    /// Other spellings of places, each with its name.
+    /// Maps alternative spellings of places to their canonical names.
     spellings: BTreeMap<String, String>,
 }
 
+/// Where a row's contest comes from: the source's settings, columns, or the file's own structure.
 enum ContestIn {
     Source(usize),
     Columns(Vec<usize>),
-    /// Rows have several.
+    /// Each row holds several contests, as in cast vote records.
     File,
 }
 
 impl Locator {
-    /// Finds the columns in a sheet.
+    /// Resolves a source's location columns against a sheet's header.
     pub(crate) fn new(source: &SourceSettings, sheet: &Sheet, file: &ElectionFile) -> Result<Self, Error> {
         use saylau_definition::ContestOf;
         let one =
@@ -189,13 +189,13 @@ impl Locator {
         })
     }
 
-    /// The name of the place in a cell.
+    /// The canonical name of the place in a cell.
     fn place<'r>(&'r self, row: &'r Row, column: usize) -> &'r str {
         let cell = text(row.cell(column));
         self.spellings.get(cell).map_or(cell, String::as_str)
     }
 
-    /// The contest of a row: by one cell, or by several with `/` between those that are filled.
+    /// Resolves a row's contest index. A name in several columns is their non-empty cells joined by `/`.
     pub(crate) fn contest(&self, scope: &Scope, row: &Row) -> Result<usize, Reason> {
         let columns = match &self.contest {
             ContestIn::Source(contest) => return Ok(*contest),
@@ -213,7 +213,7 @@ impl Locator {
         scope.contest(&name).ok_or_else(unknown)
     }
 
-    /// Whether every row belongs to the same contest, and to which.
+    /// The contest of all rows, if the source fixes one.
     pub(crate) fn only_contest(&self) -> Option<usize> {
         match self.contest {
             ContestIn::Source(contest) => Some(contest),
@@ -221,12 +221,12 @@ impl Locator {
         }
     }
 
-    /// All of the columns.
+    /// The indices of all contest, station, region and constituency columns.
     pub(crate) fn columns(&self) -> Vec<usize> {
         self.meanings().into_iter().flat_map(|(_, columns)| columns).collect()
     }
 
-    /// The columns by what they say.
+    /// The location columns, grouped by meaning.
     pub(crate) fn meanings(&self) -> [(Meaning, Vec<usize>); 4] {
         let contest = match &self.contest {
             ContestIn::Source(_) | ContestIn::File => Vec::new(),
@@ -241,12 +241,12 @@ impl Locator {
         ]
     }
 
-    /// The first column of the station, to point at.
+    /// The first column of the station's name, for findings to point at.
     pub(crate) fn station_column(&self) -> Option<usize> {
         self.station.first().copied()
     }
 
-    /// The name of the station of a row, into a buffer that is used again for every row.
+    /// Writes a row's station name into the reusable buffer `name`, joining several cells with `/`.
     pub(crate) fn station_name(&self, row: &Row, name: &mut String) -> Result<(), Reason> {
         let is_empty = |column: &usize| text(row.cell(*column)).is_empty();
         let without = self.station.iter().any(is_empty) && !self.station_else.is_empty();
@@ -257,11 +257,11 @@ impl Locator {
                 name.push('/');
             }
             let part = self.place(row, column);
-            // A town without wards names none between itself and its stations.
+            // Middle parts may be empty: a town may have no wards between itself and its stations.
             if part.is_empty() && (at == 0 || at + 1 == columns.len()) {
                 return Err(Reason::at(Code::CellEmpty, column));
             }
-            // A line that is broken in its cell is one in a name.
+            // A cell with line breaks becomes a single line in the name.
             name.push_str(&one_line(part));
         }
         if self.station.is_empty() {
@@ -270,26 +270,29 @@ impl Locator {
         Ok(())
     }
 
-    /// Where the row with this contest and station belongs.
+    /// Resolves the constituency, region and ballot paper of a row whose contest and station name are known.
     pub(crate) fn locate(&self, scope: &Scope, contest: usize, name: &str, row: &Row) -> Result<Located, Reason> {
         let cell = |column: Option<usize>| column.map(|column| (column, self.place(row, column)));
-        let told =
-            Told { station: self.station_column(), constituency: cell(self.constituency), region: cell(self.region) };
-        told.locate(scope, contest, name).map_err(|reason| match self.unusable(row) {
+        let told = PlaceCells {
+            station: self.station_column(),
+            constituency: cell(self.constituency),
+            region: cell(self.region),
+        };
+        told.locate(scope, contest, name).map_err(|reason| match self.column_with_control_character(row) {
             Some(column) if reason.code == Code::StationUnknown => Reason::at(Code::NameUnusable, column),
             _ => reason,
         })
     }
 
     /// The column of the station's name that holds a control character, such as a line break.
-    fn unusable(&self, row: &Row) -> Option<usize> {
+    fn column_with_control_character(&self, row: &Row) -> Option<usize> {
         self.station.iter().copied().find(|&column| text(row.cell(column)).chars().any(is_control))
     }
 }
 
-/// What a row tells of its place, each with its column.
-pub(crate) struct Told<'t> {
-    /// The first column of the station, to point at.
+/// The constituency and region that a row states, each with its column index.
+pub(crate) struct PlaceCells<'t> {
+    /// The first column of the station's name, for findings to point at.
     pub station: Option<usize>,
     /// The constituency, where a column names it.
     pub constituency: Option<(usize, &'t str)>,
@@ -297,8 +300,9 @@ pub(crate) struct Told<'t> {
     pub region: Option<(usize, &'t str)>,
 }
 
-impl Told<'_> {
-    /// Where the station of this name belongs.
+impl PlaceCells<'_> {
+    /// Resolves a station's constituency and region from these cells and the register; fails if they are unknown or
+    /// disagree.
     pub(crate) fn locate(&self, scope: &Scope, contest: usize, name: &str) -> Result<Located, Reason> {
         let unknown = || {
             let reason = Reason { code: Code::StationUnknown, column: self.station, values: Vec::new() };
@@ -369,7 +373,7 @@ impl Told<'_> {
     }
 }
 
-/// The reason a name cannot be taken: it can be no name at all, or is none of those there are.
+/// The reason for rejecting a name: `NameUnusable` if it has control characters, otherwise `code`.
 fn unknown(code: Code, column: usize, what: &'static str, name: &str) -> Reason {
     if name.chars().any(is_control) {
         return Reason::at(Code::NameUnusable, column);
@@ -377,5 +381,5 @@ fn unknown(code: Code, column: usize, what: &'static str, name: &str) -> Reason 
     Reason::at(code, column).text(what, name)
 }
 
-/// The identifier of the one station of ballots that name none.
+/// The station identifier used for ballots that name no station.
 pub(crate) const ONE_STATION: &str = "all";

@@ -1,4 +1,4 @@
-//! What this crate says of mistakes: in English, Kazakh and Russian.
+//! This crate's messages in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
     "did you mean `{meant}`?"

@@ -1,6 +1,6 @@
-//! Puts into the stations what `election.toml` says of figures that the files do not state.
+//! Fills in figures that the files lack from what `election.toml` declares about them.
 //!
-//! From here on these are figures like all others, so the law, the record and whoever checks it need to know nothing of them.
+//! Afterwards they are ordinary figures, so the law, the record and its verifiers need no special case.
 
 use std::collections::BTreeSet;
 
@@ -9,17 +9,18 @@ use saylau_tally::correction::{Corrected, Correction};
 use saylau_tally::count::{Account, Count, Figure};
 use saylau_tally::message::say;
 
-use crate::assemble::{Assembled, Group};
+use crate::assemble::{Assembled, SourceGroup};
 use crate::scope::Scope;
 
-/// Gives the station of each sitting the electors who were present.
-pub(crate) fn present(scope: &Scope, assembled: &mut Assembled) -> Result<(), Error> {
+/// Enters the number of electors present, from `election.toml`, at each constituency's single station. Fails if there
+/// are several stations or the files state another number.
+pub(crate) fn fill_in_present(scope: &Scope, assembled: &mut Assembled) -> Result<(), Error> {
     for (contest, unstated) in scope.file.unstated().iter().enumerate() {
-        let Some(entries) = assembled.stations.get_mut(&(Group::Count, contest)) else { continue };
+        let Some(entries) = assembled.stations.get_mut(&(SourceGroup::Count, contest)) else { continue };
         for (constituency, present, span) in &unstated.present {
             let mut stations = entries.iter_mut().filter(|entry| entry.count.constituency == *constituency);
             let Some(sitting) = stations.next() else { continue };
-            // To share the number out among several stations would publish figures that nobody stated.
+            // Splitting the number among several stations would publish figures that nobody stated.
             if stations.next().is_some() {
                 let message = say!(
                     "the electors present are those of one sitting, and the constituency `{constituency}` has several stations"
@@ -27,7 +28,7 @@ pub(crate) fn present(scope: &Scope, assembled: &mut Assembled) -> Result<(), Er
                 let help = say!("give all its rows the same station, or leave out the number of those present");
                 return Err(scope.file.complain(span.clone(), message).help(help));
             }
-            let stated = sitting.count.count.accounts.get_or_insert(Account::Present, of_station(*present)).sum;
+            let stated = sitting.count.count.accounts.get_or_insert(Account::Present, station_figure(*present)).sum;
             if stated != *present {
                 let message = say!("the files say that {stated} {stated|elector was|electors were} present");
                 return Err(scope.file.complain(span.clone(), message).help(say!("correct the number that is wrong")));
@@ -37,17 +38,18 @@ pub(crate) fn present(scope: &Scope, assembled: &mut Assembled) -> Result<(), Er
     Ok(())
 }
 
-/// The invalid ballots that a station is counted with for want of a figure: none, beyond the blank and overvoted ones that it states.
-pub(crate) fn invalid_taken(scope: &Scope, contest: usize, count: &Count) -> Option<u64> {
+/// The invalid ballots assumed for a station that reports none: its blank plus overvoted ballots. `None` if the station
+/// has the figure or `election.toml` asks for no assumption.
+pub(crate) fn assumed_invalid(scope: &Scope, contest: usize, count: &Count) -> Option<u64> {
     let asked = scope.file.unstated().get(contest).is_some_and(|unstated| unstated.invalid_is_zero);
     let stated = [Account::Invalid, Account::InBoxes].iter().any(|account| count.accounts.contains_key(account));
     let part = |account| count.account(account).unwrap_or(0);
     (asked && !stated).then(|| part(Account::Blank).saturating_add(part(Account::Overvoted)))
 }
 
-/// Gives the stations their invalid ballots. Returns for each contest the places of those stations among all of its own.
-pub(crate) fn invalid(scope: &Scope, assembled: &mut Assembled, corrections: &[Correction]) -> Vec<Vec<usize>> {
-    // Where a commission has struck the figure out, the record says that there is none, and the station must agree with that.
+/// Enters the assumed invalid ballots at stations that report none. Returns those stations' indices per contest.
+pub(crate) fn fill_in_invalid(scope: &Scope, assembled: &mut Assembled, corrections: &[Correction]) -> Vec<Vec<usize>> {
+    // If a correction removed the figure, the record says there is none, so the station must stay without it.
     let is_struck = |correction: &&Correction| {
         correction.new.is_none() && matches!(correction.figure, Corrected::Account(Account::Invalid | Account::InBoxes))
     };
@@ -55,21 +57,21 @@ pub(crate) fn invalid(scope: &Scope, assembled: &mut Assembled, corrections: &[C
         corrections.iter().filter(is_struck).map(|one| (&one.contest, &one.constituency, &one.station)).collect();
     let mut filled = vec![Vec::new(); scope.settings.contests.len()];
     for (number, contest) in scope.settings.election.contests.iter().enumerate() {
-        let Some(entries) = assembled.stations.get_mut(&(Group::Count, number)) else { continue };
-        // Shares are taken of a line that all stations have; where some have only the boxes, that is the line.
+        let Some(entries) = assembled.stations.get_mut(&(SourceGroup::Count, number)) else { continue };
+        // Shares need a line that all stations have; if some report only ballots in the boxes, fill that in too.
         let by_boxes = entries
             .iter()
             .map(|entry| &entry.count.count.accounts)
             .any(|accounts| accounts.contains_key(&Account::InBoxes) && !accounts.contains_key(&Account::Invalid));
         for (at, station) in entries.iter_mut().map(|entry| &mut entry.count).enumerate() {
-            let Some(invalid) = invalid_taken(scope, number, &station.count) else { continue };
+            let Some(invalid) = assumed_invalid(scope, number, &station.count) else { continue };
             if struck.contains(&(&contest.id, &station.constituency, &station.station)) {
                 continue;
             }
             let count = &mut station.count;
-            count.accounts.insert(Account::Invalid, of_station(invalid));
+            count.accounts.insert(Account::Invalid, station_figure(invalid));
             if by_boxes && (contest.votes_each == 1 || count.accounts.contains_key(&Account::Valid)) {
-                count.accounts.insert(Account::InBoxes, of_station(ballots(count, contest.votes_each)));
+                count.accounts.insert(Account::InBoxes, station_figure(ballots(count, contest.votes_each)));
             }
             filled[number].push(at);
         }
@@ -77,7 +79,7 @@ pub(crate) fn invalid(scope: &Scope, assembled: &mut Assembled, corrections: &[C
     filled
 }
 
-/// The ballots of a station: those in its boxes, or else the fewest that its other figures allow.
+/// A station's number of ballots: those in its boxes, or else the minimum that its other figures imply.
 pub(crate) fn ballots(count: &Count, votes_each: u64) -> u64 {
     count.account(Account::InBoxes).unwrap_or_else(|| {
         let line = |account| count.account(account).unwrap_or(0);
@@ -87,6 +89,6 @@ pub(crate) fn ballots(count: &Count, votes_each: u64) -> u64 {
     })
 }
 
-fn of_station(sum: u64) -> Figure {
+fn station_figure(sum: u64) -> Figure {
     Figure { sum, stations: 1 }
 }

@@ -1,4 +1,4 @@
-//! Which columns of a table hold what, by its description.
+//! Resolves the column names in a table's description to column indices.
 
 use std::collections::BTreeSet;
 
@@ -14,10 +14,10 @@ use toml::Spanned;
 
 use super::interner::Interner;
 use super::rows::Context;
-use super::select::{Selected, select};
+use super::select::{MatchedColumn, select};
 use saylau_definition::ElectionFile;
 
-/// The columns that say where a row belongs.
+/// The indices of the columns that name a row's contest, station, region and constituency.
 #[derive(Clone, Debug)]
 pub(super) struct PlaceColumns {
     pub contest: Vec<usize>,
@@ -27,46 +27,47 @@ pub(super) struct PlaceColumns {
 }
 
 impl PlaceColumns {
-    /// The last of them.
+    /// The index of the rightmost of these columns.
     pub(super) fn last(&self) -> usize {
         let Self { contest, station, region, constituency } = self;
         contest.iter().chain(station).chain(region).chain(constituency).copied().max().unwrap_or(0)
     }
 }
 
-/// Columns that name a choice together, and those of its votes.
-pub(super) struct Group {
+/// The columns that together name one choice, and the columns that hold its votes.
+pub(super) struct ChoiceColumns {
     pub choice: Vec<usize>,
-    /// None of them is taken away.
+    /// Each column with its "subtract" flag, which is always false here.
     pub votes: Vec<(usize, bool)>,
 }
 
-/// A choice or account with its columns, each with whether it is taken away.
-pub(super) struct Sum {
+/// A choice or account whose figure is a sum of columns; a column flagged `true` is subtracted.
+pub(super) struct SummedColumns {
     pub choice: u32,
     pub is_account: bool,
     pub columns: Vec<(usize, bool)>,
 }
 
-pub(super) struct Columns {
+/// The resolved columns and row filters of a described table.
+pub(super) struct DescribedColumns {
     pub place: PlaceColumns,
     pub parts: Vec<usize>,
-    pub groups: Vec<Group>,
-    pub sums: Vec<Sum>,
+    pub groups: Vec<ChoiceColumns>,
+    pub sums: Vec<SummedColumns>,
     pub empty: Vec<String>,
     pub empty_is_zero: bool,
-    /// Whether the source says what a row counts that names no choice.
+    /// Whether the source maps an empty choice cell to an option or account.
     pub takes_nameless: bool,
     pub keep: Vec<(usize, Vec<String>)>,
     pub drop: Vec<(usize, Vec<String>)>,
     pub total: Vec<(usize, Vec<String>)>,
 }
 
-impl Columns {
-    /// Every column that is looked at.
+impl DescribedColumns {
+    /// The indices of all columns that are read, including `merged`.
     pub(super) fn used(&self, merged: &[usize]) -> Vec<usize> {
         let PlaceColumns { contest, station, region, constituency } = &self.place;
-        let votes = |group: &Group| group.votes.iter().map(|(column, _)| *column).collect::<Vec<_>>();
+        let votes = |group: &ChoiceColumns| group.votes.iter().map(|(column, _)| *column).collect::<Vec<_>>();
         let groups: Vec<usize> =
             self.groups.iter().flat_map(|group| [group.choice.clone(), votes(group)].concat()).collect();
         let sums = self.sums.iter().flat_map(|sum| sum.columns.iter().map(|(column, _)| column));
@@ -76,17 +77,23 @@ impl Columns {
     }
 }
 
-/// The first column that is meant.
-pub(super) fn one(sheet: &Sheet, name: &Spanned<ColumnName>, file: &ElectionFile) -> Result<usize, Error> {
+/// The index of the first column that matches a name or pattern.
+pub(super) fn first_column(sheet: &Sheet, name: &Spanned<ColumnName>, file: &ElectionFile) -> Result<usize, Error> {
     Ok(select(sheet, name, file, &BTreeSet::new())?[0].1)
 }
 
-/// Finds all columns, and tells what each is taken for.
-pub(super) fn columns(given: &Context, sheet: &Sheet, texts: &mut Interner) -> Result<(Columns, Mapping), Error> {
+/// Resolves all columns of a description against a sheet's header, and builds the mapping that the result reports.
+pub(super) fn columns(
+    given: &Context,
+    sheet: &Sheet,
+    texts: &mut Interner,
+) -> Result<(DescribedColumns, Mapping), Error> {
     let Context { file, settings, source, description } = *given;
-    let all =
-        |names: &[Spanned<ColumnName>]| names.iter().map(|name| one(sheet, name, file)).collect::<Result<Vec<_>, _>>();
-    let first = |name: &Option<Spanned<ColumnName>>| name.as_ref().map(|name| one(sheet, name, file)).transpose();
+    let all = |names: &[Spanned<ColumnName>]| {
+        names.iter().map(|name| first_column(sheet, name, file)).collect::<Result<Vec<_>, _>>()
+    };
+    let first =
+        |name: &Option<Spanned<ColumnName>>| name.as_ref().map(|name| first_column(sheet, name, file)).transpose();
     let contest = match &source.contest {
         ContestOf::Columns(names) => all(names)?,
         ContestOf::Source(_) | ContestOf::File => Vec::new(),
@@ -96,7 +103,7 @@ pub(super) fn columns(given: &Context, sheet: &Sheet, texts: &mut Interner) -> R
     let parts = all(&description.parts)?;
     let groups = groups(given, sheet)?;
     let rules = |rules: &[Rule]| {
-        let rule = |(name, texts): &Rule| Ok((one(sheet, name, file)?, texts.clone()));
+        let rule = |(name, texts): &Rule| Ok((first_column(sheet, name, file)?, texts.clone()));
         rules.iter().map(rule).collect::<Result<Vec<_>, Error>>()
     };
     let layout = if groups.is_empty() { mapping::Layout::Wide } else { mapping::Layout::Long };
@@ -122,7 +129,7 @@ pub(super) fn columns(given: &Context, sheet: &Sheet, texts: &mut Interner) -> R
         }
     }
     mapping.choices = crate::readers::mapping::spellings(&description.choices);
-    let mut columns = Columns {
+    let mut columns = DescribedColumns {
         keep: rules(&description.keep)?,
         drop: rules(&description.drop)?,
         total: rules(&description.total)?,
@@ -138,8 +145,9 @@ pub(super) fn columns(given: &Context, sheet: &Sheet, texts: &mut Interner) -> R
     Ok((columns, mapping))
 }
 
-/// The columns of each choice that a row names. Where a pattern fits several columns, there is a choice for each text that stands for its `*`.
-fn groups(given: &Context, sheet: &Sheet) -> Result<Vec<Group>, Error> {
+/// Resolves the `choice` and `votes` columns. A pattern that matches several columns yields one choice for each text
+/// that its `*` matches.
+fn groups(given: &Context, sheet: &Sheet) -> Result<Vec<ChoiceColumns>, Error> {
     let Context { file, description, .. } = *given;
     let none = BTreeSet::new();
     let selected = |names: &[Spanned<ColumnName>]| {
@@ -149,12 +157,12 @@ fn groups(given: &Context, sheet: &Sheet) -> Result<Vec<Group>, Error> {
     if votes.is_empty() {
         return Ok(Vec::new());
     }
-    // Several columns of votes beside one choice are added up.
+    // With a single choice, several vote columns are summed.
     if choice.iter().all(|columns| columns.len() == 1)
         && !description.choice.iter().any(|name| name.get_ref().is_pattern(sheet.headers()))
     {
-        let all = |columns: &[Vec<Selected>]| columns.concat().into_iter().map(|(_, column)| column);
-        return Ok(vec![Group {
+        let all = |columns: &[Vec<MatchedColumn>]| columns.concat().into_iter().map(|(_, column)| column);
+        return Ok(vec![ChoiceColumns {
             choice: all(&choice).collect(),
             votes: all(&votes).map(|column| (column, false)).collect(),
         }]);
@@ -163,10 +171,10 @@ fn groups(given: &Context, sheet: &Sheet) -> Result<Vec<Group>, Error> {
         Some(several) => several.iter().map(|(star, _)| star.as_str()).collect(),
         None => vec![""],
     };
-    let of = |columns: &[Vec<Selected>], star: &str, names: &[Spanned<ColumnName>]| {
-        let column = |(columns, name): (&Vec<Selected>, &Spanned<ColumnName>)| {
+    let of = |columns: &[Vec<MatchedColumn>], star: &str, names: &[Spanned<ColumnName>]| {
+        let column = |(columns, name): (&Vec<MatchedColumn>, &Spanned<ColumnName>)| {
             match columns.as_slice() {
-            // What has no `*` is the same for all choices.
+            // A column named without `*` is shared by all choices.
             [(_, only)] if stars.len() == 1 || !name.get_ref().is_pattern(sheet.headers()) => Ok(*only),
             several => several.iter().find(|(other, _)| other == star).map(|(_, column)| *column).ok_or_else(|| {
                 file.complain(name.span(), say!("no column is {} with `{star}` for `*`", name.get_ref()))
@@ -178,25 +186,25 @@ fn groups(given: &Context, sheet: &Sheet) -> Result<Vec<Group>, Error> {
     };
     let group = |star: &&str| {
         let votes = of(&votes, star, &description.votes)?.into_iter().map(|column| (column, false)).collect();
-        Ok(Group { choice: of(&choice, star, &description.choice)?, votes })
+        Ok(ChoiceColumns { choice: of(&choice, star, &description.choice)?, votes })
     };
     stars.iter().map(group).collect()
 }
 
-/// The columns of numbers that nobody has to count.
+/// The indices of the numeric columns that the source declares not to be votes.
 pub(super) fn not_votes(given: &Context, sheet: &Sheet) -> Result<Vec<usize>, Error> {
     let selected = given.source.not_votes.iter().map(|name| select(sheet, name, given.file, &BTreeSet::new()));
     Ok(selected.collect::<Result<Vec<_>, _>>()?.into_iter().flatten().map(|(_, column)| column).collect())
 }
 
-/// The columns of `[source.figures]`.
+/// Resolves the columns of `[source.figures]` and records them in `mapping`.
 fn sums(
     given: &Context,
     sheet: &Sheet,
     texts: &mut Interner,
-    columns: &Columns,
+    columns: &DescribedColumns,
     mapping: &mut Mapping,
-) -> Result<Vec<Sum>, Error> {
+) -> Result<Vec<SummedColumns>, Error> {
     let Context { file, description, .. } = *given;
     let mut taken: BTreeSet<usize> = columns.used(&[]).into_iter().chain(not_votes(given, sheet)?).collect();
     let mut sums = Vec::new();
@@ -204,7 +212,7 @@ fn sums(
     for (name, written) in named {
         let mut of_sum = Vec::new();
         for one in written {
-            let (one, minus) = taken_away(sheet, one)?;
+            let (one, minus) = strip_minus(sheet, one)?;
             of_sum.extend(select(sheet, &one, file, &BTreeSet::new())?.into_iter().map(|(_, column)| (column, minus)));
         }
         taken.extend(of_sum.iter().map(|(column, _)| *column));
@@ -216,7 +224,11 @@ fn sums(
             (None, Ok(id), [only]) => drop(mapping.options.insert(id, only.clone())),
             _ => {}
         }
-        sums.push(Sum { choice: texts.number(name.get_ref()), is_account: account.is_some(), columns: of_sum });
+        sums.push(SummedColumns {
+            choice: texts.intern(name.get_ref()),
+            is_account: account.is_some(),
+            columns: of_sum,
+        });
     }
     for name in each.iter().flat_map(|(_, written)| written) {
         for (star, column) in
@@ -228,14 +240,15 @@ fn sums(
                 mapping.options.entry(id).or_insert_with(|| sheet.mapped(column));
             }
             let is_account = Account::from_name(meant).is_some();
-            sums.push(Sum { choice: texts.number(&called), is_account, columns: vec![(column, false)] });
+            sums.push(SummedColumns { choice: texts.intern(&called), is_account, columns: vec![(column, false)] });
         }
     }
     Ok(sums)
 }
 
-/// A column whose figure is taken away has `-` before its name.
-fn taken_away(sheet: &Sheet, name: &Spanned<ColumnName>) -> Result<(Spanned<ColumnName>, bool), Error> {
+/// Strips the leading `-` that marks a column to subtract, and returns whether there was one. A header that really
+/// starts with `-` is left alone.
+fn strip_minus(sheet: &Sheet, name: &Spanned<ColumnName>) -> Result<(Spanned<ColumnName>, bool), Error> {
     if let ColumnName::Header(header) = name.get_ref()
         && let Some(rest) = header.strip_prefix('-')
         && sheet.named(header)?.is_none()

@@ -1,4 +1,4 @@
-//! Which profiles describe a file, by the columns that they name.
+//! Detects which profiles match a file, by the column names they use.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read;
@@ -17,16 +17,17 @@ use super::interner::Interner;
 use super::rows::{self, Context};
 use super::select::range;
 
-/// The header of a table stands in so many bytes of text.
-const HEAD: u64 = 1 << 16;
+/// How many bytes of text are read to find a table's header.
+const HEADER_BYTES: u64 = 1 << 16;
 
-/// A file that is no table as it lies there, but XML or on its side, is looked at as a whole, up to this.
-const WHOLE: u64 = 1 << 24;
+/// How many bytes are read of an XML or transposed file, whose columns show only in the whole text.
+const WHOLE_FILE_BYTES: u64 = 1 << 24;
 
-/// Fewer names than this may be in a file by chance.
-const NAMES: usize = 4;
+/// A profile must name at least this many distinct columns; fewer could match by chance.
+const MIN_NAMED_COLUMNS: usize = 4;
 
-/// Those of the profiles, each a name and a text, whose columns a file has: all of them, and enough to be no accident.
+/// Returns the names of the profiles, given as (name, TOML text), that match a file. A profile matches if the file has
+/// all of its columns and they are too many for a coincidence.
 pub fn fitting<'p>(profiles: &[(&'p str, &'p str)], path: &Path) -> Vec<&'p str> {
     fitting_input(profiles, &InputPath::on_disk(path))
 }
@@ -38,7 +39,8 @@ pub fn fitting_input<'p>(profiles: &[(&'p str, &'p str)], path: &InputPath) -> V
     profiles.iter().filter(fits).map(|(name, _)| *name).collect()
 }
 
-/// Whether a file has the columns of a profile; nothing where it cannot be read as the profile says.
+/// Whether a file matches a profile; `None` if it cannot be read as the profile says. `opened` caches the file's first
+/// bytes across profiles.
 fn fits(
     name: &str,
     profile: &str,
@@ -52,21 +54,22 @@ fn fits(
     for source in own() {
         let Layout::Described(description) = &source.layout else { return None };
         let mut read = |wanted: &Wanted, most: u64| {
-            let bytes = opened.entry((wanted.clone(), most)).or_insert_with(|| beginning(&called, path, wanted, most));
+            let bytes =
+                opened.entry((wanted.clone(), most)).or_insert_with(|| read_prefix(&called, path, wanted, most));
             let head = bytes.as_ref()?.content.trim_ascii_start().first().copied();
             Some((opening::is_workbook(bytes.as_ref()?.read_as.as_ref()), head == Some(b'<')))
         };
-        // A workbook has neither letters of its own nor a separator, and opening it takes long.
+        // A workbook has no encoding or delimiter to try, and opening it is slow.
         let plain = Wanted { sheet: source.opening.sheet.clone(), ..Wanted::default() };
-        let (is_workbook, is_xml) = read(&Wanted::default(), HEAD).unwrap_or_default();
+        let (is_workbook, is_xml) = read(&Wanted::default(), HEADER_BYTES).unwrap_or_default();
         if (is_workbook && source.opening != plain) || (!is_xml && description.each.is_some()) {
             return None;
         }
-        let most = if description.turned || description.each.is_some() { WHOLE } else { HEAD };
+        let most = if description.turned || description.each.is_some() { WHOLE_FILE_BYTES } else { HEADER_BYTES };
         read(&source.opening, most)?;
         has_columns(&file, &settings, source, description, opened.get(&(source.opening.clone(), most))?.as_ref()?)?;
     }
-    Some(own().flat_map(names).collect::<BTreeSet<_>>().len() >= NAMES)
+    Some(own().flat_map(named_columns).collect::<BTreeSet<_>>().len() >= MIN_NAMED_COLUMNS)
 }
 
 fn has_columns(
@@ -82,21 +85,21 @@ fn has_columns(
     columns::columns(&given, &sheet, &mut Interner::default()).ok().map(|_| ())
 }
 
-/// So much of a file's text; nothing where it cannot be opened.
-fn beginning(name: &str, path: &InputPath, wanted: &Wanted, most: u64) -> Option<Bytes> {
+/// Reads up to `most` bytes of a file's text, in whole lines; `None` if it cannot be opened.
+fn read_prefix(name: &str, path: &InputPath, wanted: &Wanted, most: u64) -> Option<Bytes> {
     let opened = path.stream(name, wanted).ok()?;
     let mut content = Vec::new();
     opened.text.take(most).read_to_end(&mut content).ok()?;
     mend_line_ends(&mut content);
-    // The row that was cut off is none.
+    // Drop the row that was cut off.
     if u64::try_from(content.len()).is_ok_and(|length| length == most) {
         content.truncate(content.iter().rposition(|byte| *byte == b'\n')? + 1);
     }
     Some(Bytes { path: name.to_owned(), content, read_as: opened.read_as, ..Bytes::default() })
 }
 
-/// The columns that a source names otherwise than by their places.
-fn names(source: &SourceSettings) -> Vec<&str> {
+/// The columns that a source refers to by header text rather than by position.
+fn named_columns(source: &SourceSettings) -> Vec<&str> {
     let Layout::Described(description) = &source.layout else { return Vec::new() };
     let contest: &[Spanned<ColumnName>] = if let ContestOf::Columns(columns) = &source.contest { columns } else { &[] };
     let Description { keep, drop, total, choice, votes, parts, merged, figures, .. } = &**description;

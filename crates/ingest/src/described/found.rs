@@ -1,66 +1,66 @@
-//! The figures of a table and the rows they stand in, packed into a few bytes a row.
+//! Compact storage for a table's figures and their row locations, at a few bytes per row.
 
 use rustc_hash::FxHashSet;
 use saylau_sheets::sheet::RowPlace;
 
-/// What a row says of its place, each by the number of its text.
+/// A row's contest, constituency, region and station, as interned string ids.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Place {
-    /// The contest; 0 where the source names it.
+pub(super) struct PlaceKey {
+    /// The contest; 0 if the source fixes it.
     pub contest: u32,
     pub constituency: u32,
     pub region: u32,
     pub station: u32,
 }
 
-/// One figure.
+/// A number read from a row: the votes of a choice, or a ballot account.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Figure {
-    /// The choice or account as the file calls it.
+    /// The interned name of the choice or account, as spelt in the file.
     pub choice: u32,
-    /// The cells in which the rows of one figure differ.
+    /// The interned `parts` cells, which distinguish rows that add up to one figure.
     pub part: u32,
     pub number: u64,
-    /// Whether it stands in every row of its station and counts once.
+    /// Whether the figure is repeated in every row of its station and counts only once.
     pub repeats: bool,
 }
 
-/// A choice, and where it stands for election.
+/// A choice with the contest and constituency it appears in, as interned string ids.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
-pub(super) struct Named {
+pub(super) struct NamedChoice {
     pub contest: u32,
     pub constituency: u32,
     pub choice: u32,
 }
 
-/// Rows of one place that follow each other.
+/// A run of consecutive rows with the same contest, constituency, region and station.
 pub(super) struct Run {
-    pub place: Place,
-    /// Where its bytes begin; they end where those of the next run begin.
+    pub place: PlaceKey,
+    /// The run's offset in the packed bytes; it ends where the next run starts.
     start: usize,
 }
 
-/// Rows with their figures.
+/// A table's rows and their figures, packed as varints and grouped into runs.
 #[derive(Default)]
-pub(super) struct Found {
+pub(super) struct PackedRows {
     pub runs: Vec<Run>,
     /// How many rows there are.
     pub rows: u64,
-    /// What they name, once and in their order.
-    pub named: Vec<Named>,
-    seen: FxHashSet<Named>,
-    /// Where each choice was named last: most often it is the same again.
-    named_last: Vec<Option<Named>>,
-    /// Numbers of seven bits a byte. The place of a row is told from that of the one before it in its run.
-    /// A row with one plain figure right below it says so in the two lowest bits of its length.
+    /// The distinct choices that the rows name, in order of first appearance.
+    pub named: Vec<NamedChoice>,
+    seen: FxHashSet<NamedChoice>,
+    /// Cache of each choice's last contest and constituency, which usually saves a lookup in `seen`.
+    named_last: Vec<Option<NamedChoice>>,
+    /// Varints, seven bits per byte. A row's location is a delta from the previous row of its run. A row with one plain
+    /// figure, directly below the previous row, is flagged in the two low bits of its length.
     bytes: Vec<u8>,
     last: RowPlace,
 }
 
-impl Found {
-    /// Adds a row.
-    pub fn push(&mut self, at: RowPlace, place: Place, figures: &[Figure]) {
-        // The rows of a table that was made of a file need not be in the order of the file.
+impl PackedRows {
+    /// Appends a row with its location in the file and its figures.
+    pub fn push(&mut self, at: RowPlace, place: PlaceKey, figures: &[Figure]) {
+        // The rows of a reshaped table need not be in file order.
         let follows = at.line >= self.last.line && at.start >= self.last.end;
         if !follows || self.runs.last().is_none_or(|last| last.place != place) {
             self.runs.push(Run { place, start: self.bytes.len() });
@@ -69,22 +69,22 @@ impl Found {
         let (lines, gap, length) =
             (at.line - self.last.line, (at.start - self.last.end) as u64, (at.end - at.start) as u64);
         if let (1, 1..4, [Figure { choice, part: 0, number, repeats: false }]) = (lines, gap, figures) {
-            self.put([length << 2 | gap, (*choice).into(), *number]);
+            self.put_varints([length << 2 | gap, (*choice).into(), *number]);
         } else {
-            self.put([length << 2, lines, gap, figures.len() as u64]);
+            self.put_varints([length << 2, lines, gap, figures.len() as u64]);
             for &Figure { choice, part, number, repeats } in figures {
-                self.put([choice.into(), u64::from(part) << 1 | u64::from(repeats), number]);
+                self.put_varints([choice.into(), u64::from(part) << 1 | u64::from(repeats), number]);
             }
         }
         for &Figure { choice, .. } in figures {
-            self.name(Named { contest: place.contest, constituency: place.constituency, choice });
+            self.record_choice(NamedChoice { contest: place.contest, constituency: place.constituency, choice });
         }
         self.last = at;
         self.rows += 1;
     }
 
     #[inline]
-    fn put<const N: usize>(&mut self, numbers: [u64; N]) {
+    fn put_varints<const N: usize>(&mut self, numbers: [u64; N]) {
         for mut number in numbers {
             while number >= 0x80 {
                 self.bytes.push(number.to_le_bytes()[0] | 0x80);
@@ -94,7 +94,7 @@ impl Found {
         }
     }
 
-    fn name(&mut self, named: Named) {
+    fn record_choice(&mut self, named: NamedChoice) {
         let choice = named.choice as usize;
         if self.named_last.len() <= choice {
             self.named_last.resize(choice + 1, None);
@@ -104,17 +104,17 @@ impl Found {
         }
     }
 
-    /// The rows of a run.
-    pub fn of_run(&self, run: usize) -> Rows<'_> {
+    /// Returns a cursor over the rows of the run with this index.
+    pub fn run_rows(&self, run: usize) -> RunCursor<'_> {
         let end = self.runs.get(run + 1).map_or(self.bytes.len(), |next| next.start);
-        Rows { bytes: self.bytes[self.runs[run].start..end].iter(), last: RowPlace::default() }
+        RunCursor { bytes: self.bytes[self.runs[run].start..end].iter(), last: RowPlace::default() }
     }
 
-    /// Calls `take` with every figure, the place that its row is about, and where that row stands.
-    pub fn each(&self, mut take: impl FnMut(Place, RowPlace, &Figure)) {
+    /// Calls `take` for every figure, with its row's place key and location in the file.
+    pub fn for_each_figure(&self, mut take: impl FnMut(PlaceKey, RowPlace, &Figure)) {
         let mut figures = Vec::new();
         for (number, run) in self.runs.iter().enumerate() {
-            let mut rows = self.of_run(number);
+            let mut rows = self.run_rows(number);
             while let Some(at) = rows.next(&mut figures) {
                 for figure in &figures {
                     take(run.place, at, figure);
@@ -124,25 +124,28 @@ impl Found {
     }
 }
 
-/// The rows of a run, one after another.
-pub(super) struct Rows<'f> {
+/// A cursor that decodes the packed rows of one run.
+pub(super) struct RunCursor<'f> {
     bytes: std::slice::Iter<'f, u8>,
     last: RowPlace,
 }
 
-impl Rows<'_> {
-    /// Where the next row stands; `figures` becomes its figures.
+impl RunCursor<'_> {
+    /// Decodes the next row into `figures` and returns its location in the file.
     #[inline]
     pub fn next(&mut self, figures: &mut Vec<Figure>) -> Option<RowPlace> {
-        let [head] = self.numbers()?;
+        let [head] = self.read_varints()?;
         let is_plain = head & 3 > 0;
-        let [lines, gap, count] = if is_plain { [1, head & 3, 1] } else { self.numbers()? };
+        let [lines, gap, count] = if is_plain { [1, head & 3, 1] } else { self.read_varints()? };
         let start = self.last.end + usize::try_from(gap).ok()?;
         self.last = RowPlace { line: self.last.line + lines, start, end: start + usize::try_from(head >> 2).ok()? };
         figures.clear();
         for _ in 0..count {
-            let [choice, part, number] =
-                if is_plain { self.numbers().map(|[choice, number]| [choice, 0, number])? } else { self.numbers()? };
+            let [choice, part, number] = if is_plain {
+                self.read_varints().map(|[choice, number]| [choice, 0, number])?
+            } else {
+                self.read_varints()?
+            };
             figures.push(Figure {
                 choice: u32::try_from(choice).ok()?,
                 part: u32::try_from(part >> 1).ok()?,
@@ -154,7 +157,7 @@ impl Rows<'_> {
     }
 
     #[inline]
-    fn numbers<const N: usize>(&mut self) -> Option<[u64; N]> {
+    fn read_varints<const N: usize>(&mut self) -> Option<[u64; N]> {
         let mut numbers = [0; N];
         for number in &mut numbers {
             let mut shift = 0;
@@ -181,13 +184,13 @@ mod tests {
             [(1, 0, 0, 0), (2, 132, 0, 300), (3, 400, 1, 128), (1, 5, 1, u64::MAX), (90_000, 1 << 30, u32::MAX, 127)];
         let rows = rows.map(|(line, start, part, number)| {
             let figure = Figure { choice: 300, part, number, repeats: line == 3 };
-            (Place { station: part, ..Place::default() }, RowPlace { line, start, end: start + 130 }, figure)
+            (PlaceKey { station: part, ..PlaceKey::default() }, RowPlace { line, start, end: start + 130 }, figure)
         });
-        let (mut found, mut back) = (Found::default(), Vec::new());
+        let (mut found, mut back) = (PackedRows::default(), Vec::new());
         for (place, at, figure) in rows {
             found.push(at, place, &[figure]);
         }
-        found.each(|place, at, figure| back.push((place, at, *figure)));
+        found.for_each_figure(|place, at, figure| back.push((place, at, *figure)));
         assert_eq!((back.as_slice(), found.named.len()), (rows.as_slice(), 1));
     }
 }

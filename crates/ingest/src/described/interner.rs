@@ -1,4 +1,4 @@
-//! The names that files hold: each once, and known by its number.
+//! A string interner for the names that occur in files.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -6,11 +6,12 @@ use std::sync::Arc;
 use saylau_tally::text::Id;
 use unicode_normalization::{UnicodeNormalization, is_nfc};
 
-/// Texts, each held once and known by its number; the empty one is 0. Two that Unicode calls the same are one, written as it came first.
+/// Stores each distinct string once under a `u32` id; the empty string is 0. Canonically equivalent Unicode strings
+/// share an id and keep the first spelling.
 pub(crate) struct Interner {
     numbers: HashMap<Arc<str>, u32>,
     all: Vec<Arc<str>>,
-    /// For each text the one that came after it last.
+    /// For each id, the id that most recently followed it.
     next: Vec<u32>,
 }
 
@@ -22,14 +23,14 @@ impl Default for Interner {
 }
 
 impl Interner {
-    /// The number of a text.
-    pub(super) fn number(&mut self, text: &str) -> u32 {
+    /// Interns a string and returns its id.
+    pub(super) fn intern(&mut self, text: &str) -> u32 {
         if let Some(number) = self.numbers.get(text) {
             return *number;
         }
         let composed = (!text.is_ascii() && !is_nfc(text)).then(|| text.nfc().collect::<String>());
         let held: Arc<str> = text.into();
-        let known = composed.as_deref().and_then(|composed| self.known(composed));
+        let known = composed.as_deref().and_then(|composed| self.lookup(composed));
         let number = known.unwrap_or_else(|| {
             self.all.push(Arc::clone(&held));
             self.next.push(0);
@@ -40,38 +41,38 @@ impl Interner {
         number
     }
 
-    /// The same of a text that comes after another one.
-    pub(super) fn number_after(&mut self, last: u32, text: &str) -> u32 {
-        if let Some(known) = self.seen_after(last, text.as_bytes()) {
+    /// Interns a string and remembers it as the successor of `last`, to speed up repeating sequences.
+    pub(super) fn intern_after(&mut self, last: u32, text: &str) -> u32 {
+        if let Some(known) = self.predict_after(last, text.as_bytes()) {
             return known;
         }
-        let number = self.number(text);
+        let number = self.intern(text);
         self.next[last as usize] = number;
         number
     }
 
-    /// The number of a text that is the same again, or what came after that one before. Nobody need know whether it is a text at all.
+    /// Fast path: returns the id if `text` equals `last` or its usual successor, without checking UTF-8.
     #[inline]
-    pub(super) fn seen_after(&self, last: u32, text: &[u8]) -> Option<u32> {
+    pub(super) fn predict_after(&self, last: u32, text: &[u8]) -> Option<u32> {
         [self.next[last as usize], last].into_iter().find(|known| self.text(*known).as_bytes() == text)
     }
 
-    /// How many there are.
+    /// The number of distinct strings.
     pub(super) fn count(&self) -> usize {
         self.all.len()
     }
 
-    /// The number of a text, where a file has it.
-    pub(crate) fn known(&self, text: &str) -> Option<u32> {
+    /// Looks up a string's id without interning it.
+    pub(crate) fn lookup(&self, text: &str) -> Option<u32> {
         self.numbers.get(text).copied()
     }
 
-    /// A text as an identifier, which takes no room of its own.
+    /// The interned string as an [`Id`] that shares its allocation; `None` if it is not a valid identifier.
     pub(super) fn id(&self, number: u32) -> Option<Id> {
         Id::new(Arc::clone(&self.all[number as usize])).ok()
     }
 
-    /// The text of a number.
+    /// The string with this id.
     pub(crate) fn text(&self, number: u32) -> &str {
         &self.all[number as usize]
     }
@@ -86,7 +87,7 @@ mod tests {
         for names in [["Байжанов", "Баи\u{306}жанов"], ["Баи\u{306}жанов", "Байжанов"]]
         {
             let mut texts = Interner::default();
-            assert_eq!((names.map(|name| texts.number(name)), texts.text(1)), ([1, 1], names[0]));
+            assert_eq!((names.map(|name| texts.intern(name)), texts.text(1)), ([1, 1], names[0]));
         }
     }
 
@@ -95,7 +96,7 @@ mod tests {
         let mut texts = Interner::default();
         let mut last = 0;
         let mut of = |text| {
-            last = texts.number_after(last, text);
+            last = texts.intern_after(last, text);
             last
         };
         assert_eq!(
@@ -103,7 +104,7 @@ mod tests {
             [0, 1, 2, 2, 1, 0, 2, 1, 3]
         );
         assert_eq!(
-            (texts.text(2), texts.known("Cedar"), texts.known("Elm"), texts.count()),
+            (texts.text(2), texts.lookup("Cedar"), texts.lookup("Elm"), texts.count()),
             ("Birch", Some(3), None, 4)
         );
     }

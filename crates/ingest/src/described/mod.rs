@@ -1,8 +1,8 @@
-//! Tables without a layout: the description in `election.toml` says where their figures stand.
+//! Reads tables that have no fixed layout: a description in `election.toml` says where their figures are.
 //!
-//! Every table is a list of figures, each of a place, a contest and a choice. `shape` makes a table of whatever lies in the file, `columns` finds
-//! what its columns hold, `rows` takes the figures out of each row and `found` keeps them, `papers` gives the contests the options that were found, and `stations` brings
-//! the rows of each station together for `protocol`.
+//! Every table is treated as a list of figures, each with a place, a contest and a choice. `shape` turns the file into
+//! a plain table, `columns` resolves its columns, `rows` extracts the figures and `found` stores them. `papers` then
+//! builds ballot papers from the options found, and `stations` groups the rows by station for `protocol`.
 
 mod columns;
 mod fits;
@@ -24,32 +24,33 @@ use saylau_sheets::folder::Folder;
 
 pub use self::fits::{fitting, fitting_input};
 pub(crate) use self::interner::Interner;
-pub(crate) use self::papers::fill_in;
+pub(crate) use self::papers::fill_in_options;
 pub(crate) use self::rows::Extract;
 pub(crate) use self::stations::readings;
 
 use crate::inputs::Inputs;
 use crate::load::Options;
 
-/// The figures of all files that are described, in the order of their uses.
+/// The figures extracted from all described files.
 #[derive(Default)]
 pub(crate) struct Described {
-    /// Every name that the files hold, once.
+    /// The interned names from all files.
     pub texts: Interner,
-    /// What each use of a file gave.
+    /// The data extracted from each usage of a described file, in usage order.
     pub uses: Vec<Extract>,
 }
 
 impl Described {
-    /// The contests that rows name, in their order.
+    /// The distinct contest names in the rows, in order of first appearance.
     pub(crate) fn contests(&self) -> Vec<String> {
         let mut seen = BTreeSet::from([0]);
-        let named = self.uses.iter().flat_map(|of_use| &of_use.found.runs).map(|run| run.place.contest);
+        let named = self.uses.iter().flat_map(|extract| &extract.found.runs).map(|run| run.place.contest);
         named.filter(|contest| seen.insert(*contest)).map(|contest| self.texts.text(contest).to_owned()).collect()
     }
 }
 
-/// Whether the rows of a source say the same, whichever contests there are: those of a station that has its votes side by side are weighed by them.
+/// Whether a source can be read before the contests are known. One with a station's votes side by side cannot, since
+/// its unused columns are summed per contest; nor can one that leaves out other contests.
 pub(crate) fn is_read_without_contests(source: &SourceSettings) -> bool {
     matches!(&source.layout, Layout::Described(description) if !description.votes.is_empty())
         && !source.leaves_out_others

@@ -1,4 +1,4 @@
-//! The ballot papers of contests whose options are as found in the files.
+//! Builds the ballot papers of contests whose options are discovered in the files.
 
 use std::collections::{BTreeMap, HashSet};
 
@@ -14,15 +14,16 @@ use saylau_tally::text::{Id, Text};
 use super::Described;
 use crate::inputs::Inputs;
 
-/// The contest that a row is of: that of its source, or the one that it names.
+/// Identifies a row's contest: by the index that its source fixes, or by the interned name in the row.
 #[derive(PartialEq, Eq, Hash)]
-enum Whose {
+enum ContestKey {
     Position(usize),
     Text(u32),
 }
 
-/// Gives each constituency of such a contest the options that its rows name, in their order, with what the contest says of some of them.
-pub(crate) fn fill_in(
+/// Fills in the ballot papers of contests with as-found options, in the order in which rows name them. Options that the
+/// contest also lists keep their listed details.
+pub(crate) fn fill_in_options(
     settings: &mut Settings,
     file: &ElectionFile,
     inputs: &Inputs,
@@ -31,12 +32,12 @@ pub(crate) fn fill_in(
     if settings.contests.iter().all(|contest| !contest.options_as_found) {
         return Ok(());
     }
-    let mut named: FxHashMap<Whose, Vec<(usize, usize)>> = FxHashMap::default();
+    let mut named: FxHashMap<ContestKey, Vec<(usize, usize)>> = FxHashMap::default();
     for (at, figures) in described.uses.iter().enumerate() {
         for (place, one) in figures.found.named.iter().enumerate() {
             let whose = match &settings.sources[inputs.usages[figures.usage].source].contest {
-                ContestOf::Source(only) => Whose::Position(*only),
-                ContestOf::Columns(_) | ContestOf::File => Whose::Text(one.contest),
+                ContestOf::Source(only) => ContestKey::Position(*only),
+                ContestOf::Columns(_) | ContestOf::File => ContestKey::Text(one.contest),
             };
             named.entry(whose).or_default().push((at, place));
         }
@@ -46,11 +47,16 @@ pub(crate) fn fill_in(
             continue;
         }
         let id = &settings.election.contests[contest].id;
-        let whose = described.texts.known(id.as_str()).map(Whose::Text).into_iter().chain([Whose::Position(contest)]);
+        let whose = described
+            .texts
+            .lookup(id.as_str())
+            .map(ContestKey::Text)
+            .into_iter()
+            .chain([ContestKey::Position(contest)]);
         let mut own: Vec<(usize, usize)> = whose.filter_map(|whose| named.get(&whose)).flatten().copied().collect();
         own.sort_unstable();
         let mut papers = papers(settings, inputs, described, contest, &own);
-        // Rows that cannot be taken say themselves why.
+        // If rows were rejected, their own findings explain why nothing was found.
         if papers.values().all(Vec::is_empty) && described.uses.iter().all(|figures| figures.refused.is_empty()) {
             return Err(Error::new(ErrorKind::Setting, FILE, say!("no file names a candidate or list of `{id}`")).help(say!(
                 "look at `contest`, `keep` and `choice` of its sources, or list the candidates as `[[contest.option]]`"
@@ -59,7 +65,7 @@ pub(crate) fn fill_in(
         let more = &mut settings.contests[contest];
         for listed in std::mem::take(&mut more.shared) {
             let mut found = papers.values_mut().flatten().filter(|option| option.id == listed.id).peekable();
-            // Misspelt, it would leave votes against all to be elected.
+            // A misspelt "against all" option would leave the real one standing as a candidate who can be elected.
             if found.peek().is_none() {
                 let meant =
                     did_you_mean(listed.id.as_str(), papers.values().flatten().map(|option| option.id.as_str()));
@@ -95,7 +101,8 @@ fn constituency(id: Id, options: Vec<BallotOption>) -> Constituency {
     Constituency { name: Text::same(id.as_str()), id, region: None, seats: None, entitled: None, options }
 }
 
-/// The options of each constituency of a contest. Its `own` names are given by their use, and their place among those found there.
+/// Collects a contest's options by constituency. `own` lists its choices as (index into `uses`, index into that usage's
+/// named choices).
 fn papers(
     settings: &Settings,
     inputs: &Inputs,
@@ -116,7 +123,7 @@ fn papers(
         let written = texts.text(named.choice);
         let called = description.choices.get(written).map_or(written, String::as_str);
         let place = match &settings.election.contests[contest].constituencies[..] {
-            // Where there is but one, no row has to name it.
+            // With only one constituency, rows need not name it.
             [only] if constituency == 0 => Ok(only.id.clone()),
             _ => Id::new(texts.text(constituency)),
         };

@@ -1,4 +1,4 @@
-//! The rows of one station become its protocol. A row is taken whole or set aside whole, and so is a protocol.
+//! Builds a station's protocol from its rows. A row is accepted or set aside whole, and so is a protocol.
 
 use std::collections::BTreeMap;
 
@@ -7,43 +7,43 @@ use saylau_tally::count::Account;
 use saylau_tally::finding::Code;
 
 use super::found::Figure;
-use super::stations::Using;
-use crate::readers::long::{Line, repeated};
-use crate::readers::source_rows::{Origin, without_figures};
+use super::stations::UsageReader;
+use crate::readers::long::{ProtocolLine, repeated};
+use crate::readers::source_rows::{Origin, is_placeholder};
 use crate::scope::{Located, Scope};
 
-/// A figure, and how it is spelt and which part it is where it stands first.
+/// A figure entered in a protocol, with the spelling and part of its first occurrence.
 #[derive(Clone, Copy)]
-struct Taken {
+struct EnteredFigure {
     number: u64,
     choice: u32,
     part: u32,
     repeats: bool,
-    /// The place of its row among those of the station.
+    /// The index of its row among the station's rows.
     row: u32,
 }
 
-/// What a text was when it last named a choice: in this use of a file, on this ballot paper of this contest.
-type Meant = Option<(usize, (usize, usize), Line)>;
+/// Cache entry for what a choice name last resolved to: (reader index, (contest, ballot paper), protocol line).
+type CachedLine = Option<(usize, (usize, usize), ProtocolLine)>;
 
-/// The protocol of a station while its rows come; the room that it takes serves for the next one.
-pub(super) struct Station<'a> {
-    all: &'a [Using<'a>],
-    lines: Vec<Meant>,
-    votes: Vec<Option<Taken>>,
-    accounts: BTreeMap<Account, Taken>,
-    /// What was added to the first figure of a line: its spelling and part.
-    added: Vec<(Line, u32, u32)>,
-    /// The rows that were taken, in the order of the files.
+/// Accumulates one station's protocol row by row; its buffers are reused for the next station.
+pub(super) struct ProtocolBuilder<'a> {
+    all: &'a [UsageReader<'a>],
+    lines: Vec<CachedLine>,
+    votes: Vec<Option<EnteredFigure>>,
+    accounts: BTreeMap<Account, EnteredFigure>,
+    /// The (line, spelling, part) of each figure that was added to an earlier one, to detect repeats.
+    added: Vec<(ProtocolLine, u32, u32)>,
+    /// The accepted rows, in file order.
     pub rows: Vec<Origin>,
-    /// Why a row of it could not be taken, which has a finding of its own.
+    /// Set if one of the station's rows was rejected; that row has its own finding.
     pub unread: Option<Code>,
     /// Whether one of its sources says that an option without a figure has no votes.
     empty_is_zero: bool,
 }
 
-impl<'a> Station<'a> {
-    pub fn new(all: &'a [Using<'a>]) -> Self {
+impl<'a> ProtocolBuilder<'a> {
+    pub fn new(all: &'a [UsageReader<'a>]) -> Self {
         Self {
             all,
             lines: vec![None; all.first().map_or(0, |using| using.texts.count())],
@@ -56,7 +56,7 @@ impl<'a> Station<'a> {
         }
     }
 
-    /// Begins the protocol of the next station.
+    /// Resets the builder for the next station.
     pub fn begin(&mut self, scope: &Scope, located: &Located) {
         self.votes.clear();
         self.votes.resize(scope.ballot(located.contest, located.ballot).len(), None);
@@ -72,7 +72,7 @@ impl<'a> Station<'a> {
         self.votes.iter().map(|taken| taken.map_or(0, |taken| taken.number)).collect()
     }
 
-    /// The places on the ballot paper of those who have no figure.
+    /// The ballot paper indices of the options that have no figure.
     pub fn without_figure(&self) -> impl Iterator<Item = usize> {
         self.votes.iter().enumerate().filter(|(_, taken)| taken.is_none()).map(|(option, _)| option)
     }
@@ -81,12 +81,12 @@ impl<'a> Station<'a> {
         self.accounts.iter().map(|(account, taken)| (*account, taken.number)).collect()
     }
 
-    /// Why it is no whole protocol.
-    pub fn fault(&self, scope: &Scope, located: &Located) -> Option<Reason> {
+    /// The reason why the protocol cannot be counted: a rejected row or missing figures. `None` if it is complete.
+    pub fn rejection_reason(&self, scope: &Scope, located: &Located) -> Option<Reason> {
         if let Some(code) = self.unread {
             return Some(Reason::new(code));
         }
-        if self.votes.iter().all(Option::is_none) && without_figures(false, &self.accounts()) {
+        if self.votes.iter().all(Option::is_none) && is_placeholder(false, &self.accounts()) {
             return Some(Reason::new(Code::ProtocolWithoutFigures).text("station", located.station.as_str()));
         }
         let as_found = scope.settings.contests[located.contest].options_as_found;
@@ -97,24 +97,24 @@ impl<'a> Station<'a> {
         )
     }
 
-    /// What a figure is of.
+    /// Resolves an interned choice name to an option or account, using the cache.
     #[inline]
-    fn line(&mut self, using: usize, located: &Located, choice: u32) -> Result<Line, Reason> {
+    fn line(&mut self, using: usize, located: &Located, choice: u32) -> Result<ProtocolLine, Reason> {
         let paper = (located.contest, located.ballot);
         match self.lines[choice as usize] {
             Some((of, on, line)) if (of, on) == (using, paper) => Ok(line),
             _ => {
-                let line = self.all[using].meant(located, choice)?;
+                let line = self.all[using].resolve_choice(located, choice)?;
                 self.lines[choice as usize] = Some((using, paper, line));
                 Ok(line)
             }
         }
     }
 
-    /// Enters the figures of a row.
+    /// Adds a row's figures to the protocol; fails on an unknown choice or a repeated figure.
     pub fn take(&mut self, using: usize, located: &Located, figures: &[Figure], origin: Origin) -> Result<(), Reason> {
         self.empty_is_zero |= self.all[using].description.empty_is_zero;
-        // Most rows have one figure, and need no list.
+        // Fast path: most rows have one figure and need no allocation.
         if let [figure] = figures {
             let line = self.line(using, located, figure.choice)?;
             self.enter(line, figure).map_err(|first| self.repeated(using, located, line, first, origin))?;
@@ -125,7 +125,7 @@ impl<'a> Station<'a> {
         let lines = lines.collect::<Result<Vec<_>, _>>()?;
         for (at, (figure, line)) in figures.iter().zip(lines).enumerate() {
             if let Err(first) = self.enter(line, figure) {
-                // The figures before it are in already, and nobody can tell which of two rows is right.
+                // The row's earlier figures are already entered, and there is no telling which row is right.
                 if at > 0 {
                     self.unread = Some(Code::FigureRepeated);
                 }
@@ -136,21 +136,22 @@ impl<'a> Station<'a> {
         Ok(())
     }
 
-    /// Why the second row of a figure is set aside. The first one may be the same row.
-    fn repeated(&self, using: usize, located: &Located, line: Line, first: u32, origin: Origin) -> Reason {
+    /// The reason for setting aside a row that repeats a figure from row index `first`, which may be the same row.
+    fn repeated(&self, using: usize, located: &Located, line: ProtocolLine, first: u32, origin: Origin) -> Reason {
         let first = self.rows.get(first as usize).copied().unwrap_or(origin);
-        repeated(self.all[using].scope, located, &line, self.all[using].place_text(first))
+        repeated(self.all[using].scope, located, &line, self.all[using].location_text(first))
     }
 
-    /// Enters a figure, or gives the place among its rows of the one that is there already. Parts of a figure are added up, and so are two spellings of an account.
+    /// Enters a figure on a protocol line; if it is a duplicate, fails with the index of the earlier row. Parts of a
+    /// figure are summed, as are two spellings of an account.
     #[inline]
-    fn enter(&mut self, line: Line, figure: &Figure) -> Result<(), u32> {
+    fn enter(&mut self, line: ProtocolLine, figure: &Figure) -> Result<(), u32> {
         let Figure { choice, part, number, repeats } = *figure;
         let row = u32::try_from(self.rows.len()).unwrap_or(u32::MAX);
-        let new = Taken { number, choice, part, repeats, row };
+        let new = EnteredFigure { number, choice, part, repeats, row };
         let there = match line {
-            Line::Option(option) => &mut self.votes[option],
-            Line::Account(account) => {
+            ProtocolLine::Option(option) => &mut self.votes[option],
+            ProtocolLine::Account(account) => {
                 let mut vacant = true;
                 let taken = self.accounts.entry(account).and_modify(|_| vacant = false).or_insert(new);
                 if vacant {
@@ -167,12 +168,18 @@ impl<'a> Station<'a> {
     }
 }
 
-fn add(first: &mut Taken, new: Taken, line: Line, added: &mut Vec<(Line, u32, u32)>) -> Result<(), u32> {
+/// Merges `new` into the figure already on its line; fails with the earlier row's index on a conflict or overflow.
+fn add(
+    first: &mut EnteredFigure,
+    new: EnteredFigure,
+    line: ProtocolLine,
+    added: &mut Vec<(ProtocolLine, u32, u32)>,
+) -> Result<(), u32> {
     let same = first.choice == new.choice && first.part == new.part;
     if same && first.repeats && new.repeats {
         return if first.number == new.number { Ok(()) } else { Err(first.row) };
     }
-    let another_spelling = matches!(line, Line::Account(_)) && first.choice != new.choice && !new.repeats;
+    let another_spelling = matches!(line, ProtocolLine::Account(_)) && first.choice != new.choice && !new.repeats;
     let is_part = first.part != new.part || another_spelling;
     let key = (line, new.choice, new.part);
     let sum = first.number.checked_add(new.number).filter(|_| is_part && !same && !added.contains(&key));

@@ -1,4 +1,4 @@
-//! The figures that stand in each row of a described table.
+//! Extracts the figures from each row of a described table.
 
 use saylau_definition::{ContestOf, Description, ElectionFile, Settings, SourceSettings};
 use saylau_sheets::blocks::Blocks;
@@ -14,17 +14,17 @@ use saylau_tally::finding::Code;
 use saylau_tally::mapping::Mapping;
 use saylau_tally::text::Id;
 
-use super::columns::{Columns, Group, PlaceColumns, Sum, columns, not_votes, one};
-use super::found::{Figure, Found, Place};
+use super::columns::{ChoiceColumns, DescribedColumns, PlaceColumns, SummedColumns, columns, first_column, not_votes};
+use super::found::{Figure, PackedRows, PlaceKey};
 use super::interner::Interner;
-use super::known::Known;
-use super::select::star;
+use super::known::RowCache;
+use super::select::match_wildcard;
 use super::shape;
 use crate::inputs::InputFile;
 use crate::readers::source_rows::{CellPlace, malformed, not_a_number};
-use crate::readers::unused::{Unused, UnusedColumns};
+use crate::readers::unused::{UnusedColumns, UnusedTracker};
 
-/// What a description is read with.
+/// The settings needed to read one described source.
 pub(super) struct Context<'a> {
     pub file: &'a ElectionFile,
     pub settings: &'a Settings,
@@ -32,40 +32,40 @@ pub(super) struct Context<'a> {
     pub description: &'a Description,
 }
 
-/// A row that cannot be taken.
-pub(super) struct Refused {
+/// A row that cannot be counted, with its location, its text and the reason.
+pub(super) struct RejectedRow {
     pub at: RowPlace,
     pub cell: CellPlace,
-    pub place: Option<Place>,
+    pub place: Option<PlaceKey>,
     pub reason: Reason,
     pub text: String,
 }
 
-/// What one use of a file gave.
+/// Everything extracted from one described file for one source.
 pub(crate) struct Extract {
     pub(super) usage: usize,
     pub(super) file: ReadFile,
     pub(super) mapping: Mapping,
     pub(super) columns: PlaceColumns,
-    pub(super) found: Found,
-    /// Rows that are sums of others.
-    pub(super) totals: Found,
-    pub(super) refused: Vec<Refused>,
+    pub(super) found: PackedRows,
+    /// The total and subtotal rows.
+    pub(super) totals: PackedRows,
+    pub(super) refused: Vec<RejectedRow>,
     pub(super) skipped: Skipped,
     pub(super) selected: Option<Vec<bool>>,
     pub(super) unused: UnusedColumns,
 }
 
-/// How many lines of rows that are passed over are listed.
-const LISTED: usize = 10;
+/// How many line numbers of skipped rows are listed in the finding.
+const MAX_LISTED_LINES: usize = 10;
 
-/// A longer file is read block by block, and its text is not kept.
-const LONG: usize = 2 << 20;
+/// A file larger than this many bytes is streamed in blocks instead of being kept in memory.
+const STREAMING_THRESHOLD: usize = 2 << 20;
 
-/// A block of this size is still in the processor's cache when its rows are taken.
-const BLOCK: usize = 512 << 10;
+/// The block size for streaming, small enough to still be in the CPU cache when its rows are parsed.
+const BLOCK_BYTES: usize = 512 << 10;
 
-/// Reads a file by its description.
+/// Extracts the figures from a described file, streaming it if it is large.
 pub(super) fn read(
     given: &Context,
     usage: usize,
@@ -77,15 +77,15 @@ pub(super) fn read(
     if each.is_none()
         && tables.is_none()
         && !turned
-        && let Some(opened) = folder.stream_text(&input.path, &input.opening, LONG as u64)
-        && let Some(extract) = in_blocks(given, usage, &input.path, opened, texts)?
+        && let Some(opened) = folder.stream_text(&input.path, &input.opening, STREAMING_THRESHOLD as u64)
+        && let Some(extract) = read_in_blocks(given, usage, &input.path, opened, texts)?
     {
         return Ok(extract);
     }
     let mut bytes = folder.read_text(&input.path, &input.opening)?;
     mend_line_ends(&mut bytes.content);
     let reshaped = shape::reshaped(&bytes, given.source, given.description)?;
-    let (mut table, mut sheet) = Table::open(given, &bytes, reshaped.as_ref(), texts)?;
+    let (mut table, mut sheet) = TableReader::open(given, &bytes, reshaped.as_ref(), texts)?;
     table.read(&mut sheet, 0)?;
     let file =
         ReadFile { sha256: bytes.sha256.clone(), length: bytes.length, read_as: bytes.read_as.clone(), bytes: None };
@@ -94,8 +94,9 @@ pub(super) fn read(
     Ok(extract)
 }
 
-/// Reads a long file; nothing where its beginning does not show its header, or its encoding.
-fn in_blocks(
+/// Streams a large file block by block; `None` if its header or encoding cannot be determined from the first block, so
+/// that the caller must read it whole.
+fn read_in_blocks(
     given: &Context,
     usage: usize,
     path: &str,
@@ -104,10 +105,10 @@ fn in_blocks(
 ) -> Result<Option<Extract>, Error> {
     let Opened { text, read_as, stamp } = opened;
     let mut blocks = Blocks::new(text, given.source.opening.delimiter);
-    let mut fill = |block: &mut Vec<u8>| blocks.read(block, BLOCK).map_err(|error| explain(path, error));
+    let mut fill = |block: &mut Vec<u8>| blocks.read(block, BLOCK_BYTES).map_err(|error| explain(path, error));
     let mut first = Bytes { path: path.to_owned(), ..Bytes::default() };
     fill(&mut first.content)?;
-    let Ok((mut table, mut sheet)) = Table::open(given, &first, None, texts) else { return Ok(None) };
+    let Ok((mut table, mut sheet)) = TableReader::open(given, &first, None, texts) else { return Ok(None) };
     if sheet.lines() as u64 <= given.description.header.last
         || (first.content.is_ascii() && read_as.as_ref().is_some_and(|read_as| read_as.encoding.is_some()))
     {
@@ -127,29 +128,29 @@ fn in_blocks(
     Ok(stamp.take().filter(|_| sheet.is_utf8()).map(|digest| table.extract(&sheet, usage, whole(digest))))
 }
 
-/// Where a row of a table stands in the file that the table was made of.
+/// Maps a row of a reshaped table back to its location in the original file.
 fn place_in_file(reshaped: Option<&Reshaped>, at: RowPlace) -> RowPlace {
     let Some(reshaped) = reshaped else { return at };
     usize::try_from(at.line - 1).ok().and_then(|line| reshaped.places.get(line)).copied().unwrap_or_default()
 }
 
-/// What the rows of a file have given so far.
-struct Table<'a> {
+/// Reads the rows of one described table and accumulates their figures.
+struct TableReader<'a> {
     given: &'a Context<'a>,
-    columns: Columns,
+    columns: DescribedColumns,
     mapping: Mapping,
     reshaped: Option<&'a Reshaped>,
     texts: &'a mut Interner,
-    unused: Unused,
-    known: Option<Known>,
-    found: Found,
-    totals: Found,
-    refused: Vec<Refused>,
+    unused: UnusedTracker,
+    known: Option<RowCache>,
+    found: PackedRows,
+    totals: PackedRows,
+    refused: Vec<RejectedRow>,
     skipped: Skipped,
     selected: Option<Vec<bool>>,
 }
 
-impl<'a> Table<'a> {
+impl<'a> TableReader<'a> {
     fn open(
         given: &'a Context<'a>,
         bytes: &'a Bytes,
@@ -158,15 +159,15 @@ impl<'a> Table<'a> {
     ) -> Result<(Self, Sheet<'a>), Error> {
         let sheet = open(given, bytes, reshaped)?;
         let (columns, mapping) = columns(given, &sheet, texts)?;
-        let merged = given.description.merged.iter().map(|name| one(&sheet, name, given.file));
+        let merged = given.description.merged.iter().map(|name| first_column(&sheet, name, given.file));
         let merged = merged.collect::<Result<Vec<_>, _>>()?;
         let is_plain = reshaped.is_none() && merged.is_empty() && given.description.lines.is_none();
         let table = Self {
-            known: Known::of(&columns, given.source.opening.delimiter).filter(|_| is_plain),
-            unused: Unused::new(&sheet, &[columns.used(&merged), not_votes(given, &sheet)?].concat()),
+            known: RowCache::new(&columns, given.source.opening.delimiter).filter(|_| is_plain),
+            unused: UnusedTracker::new(&sheet, &[columns.used(&merged), not_votes(given, &sheet)?].concat()),
             selected: (!columns.keep.is_empty() || given.source.leaves_out_others).then(Vec::new),
-            found: Found::default(),
-            totals: Found::default(),
+            found: PackedRows::default(),
+            totals: PackedRows::default(),
             refused: Vec::new(),
             skipped: Skipped::default(),
             given,
@@ -178,7 +179,7 @@ impl<'a> Table<'a> {
         Ok((table, sheet.with_merged(merged)))
     }
 
-    /// Reads every row of a sheet, which has so many bytes of its file `before` it.
+    /// Reads every row of `sheet`, which starts at byte offset `before` in its file.
     fn read(&mut self, sheet: &mut Sheet, before: usize) -> Result<(), Error> {
         let Context { settings, source, description, .. } = *self.given;
         let (columns, texts) = (&self.columns, &mut *self.texts);
@@ -192,19 +193,19 @@ impl<'a> Table<'a> {
             first = 1;
         }
         let lines = description.lines.map_or(first..=u64::MAX, |lines| lines.first..=lines.last);
-        let (mut name, mut above, mut place_is_known) = (String::new(), Place::default(), false);
+        let (mut name, mut above, mut place_is_known) = (String::new(), PlaceKey::default(), false);
         while let Some(row) = sheet.next_row()? {
-            // Where rows are sorted, most are of the same place as the one above.
+            // In a sorted table most rows have the same place as the row above.
             let is_of_place_above = std::mem::take(&mut place_is_known) && row.repeats(last_of_place);
             if !lines.contains(&row.place.line) {
                 continue;
             }
-            let any = |rules: &[(usize, Vec<String>)]| rules.iter().any(|rule| fits(rule, &row));
+            let any = |rules: &[(usize, Vec<String>)]| rules.iter().any(|rule| matches_rule(rule, &row));
             let is_dropped = any(&columns.drop);
             let is_total = !is_dropped && any(&columns.total);
             if is_dropped || is_total {
                 self.skipped.rows += 1;
-                if self.skipped.first.len() < LISTED {
+                if self.skipped.first.len() < MAX_LISTED_LINES {
                     self.skipped.first.push(in_file(row.place).line);
                 }
                 if !is_total || row.malformed.is_some() {
@@ -216,7 +217,7 @@ impl<'a> Table<'a> {
             let known = !source.leaves_out_others
                 || matches!(source.contest, ContestOf::Source(_))
                 || contest_named(settings, texts.text(place.contest)).is_some();
-            let own = columns.keep.iter().all(|rule| fits(rule, &row)) && known;
+            let own = columns.keep.iter().all(|rule| matches_rule(rule, &row)) && known;
             if !is_total && let Some(selected) = &mut self.selected {
                 selected.push(own || row.malformed.is_some());
             }
@@ -225,7 +226,7 @@ impl<'a> Table<'a> {
             }
             let taken = match malformed(&row) {
                 Some(reason) => Err((None, reason)),
-                // A total is of no station.
+                // A total row needs no station.
                 None if place.station == 0 && !is_total => {
                     Err((None, Reason::at(Code::CellEmpty, columns.place.station[0])))
                 }
@@ -235,7 +236,7 @@ impl<'a> Table<'a> {
                 }
             };
             if !is_total {
-                self.unused.look(&row);
+                self.unused.observe(&row);
             }
             let at = row.place;
             match taken {
@@ -243,7 +244,7 @@ impl<'a> Table<'a> {
                 Ok(()) => {
                     self.found.push(in_file(at), place, &figures);
                     if columns.groups.is_empty() {
-                        weigh(self.given, texts, &mut self.unused, &row, place, &figures);
+                        assess_unused(self.given, texts, &mut self.unused, &row, place, &figures);
                     } else if let (Some(known), [figure]) = (&mut self.known, &mut figures[..]) {
                         known.follow(sheet, at, figure, &mut self.unused, |at, figure| {
                             self.found.push(in_file(at), place, &[figure]);
@@ -255,11 +256,11 @@ impl<'a> Table<'a> {
                 }
                 Err(_) if is_total => {}
                 Err((place, reason)) => {
-                    let mut cell = CellPlace::of(sheet, at, reason.column);
+                    let mut cell = CellPlace::new(sheet, at, reason.column);
                     if self.reshaped.is_some() {
                         (cell.place.line, cell.place.column) = (in_file(at).line, None);
                     }
-                    self.refused.push(Refused { at: in_file(at), cell, place, reason, text: sheet.text(at) });
+                    self.refused.push(RejectedRow { at: in_file(at), cell, place, reason, text: sheet.text(at) });
                 }
             }
         }
@@ -273,7 +274,7 @@ impl<'a> Table<'a> {
     }
 }
 
-/// Opens the table of a file, or the one that was made of it.
+/// Opens a file as a sheet with the described header, using its reshaped form if there is one.
 pub(super) fn open<'b>(given: &Context, bytes: &'b Bytes, reshaped: Option<&'b Reshaped>) -> Result<Sheet<'b>, Error> {
     let Context { file, source, description, .. } = *given;
     let table = reshaped.map_or(bytes, |reshaped| &reshaped.bytes);
@@ -281,8 +282,15 @@ pub(super) fn open<'b>(given: &Context, bytes: &'b Bytes, reshaped: Option<&'b R
     shape::open(table, Shape { delimiter, header_rows: 0 }, source, description, file)
 }
 
-/// Looks whether the columns beside the figures of a station may be votes as well.
-fn weigh(given: &Context, texts: &Interner, unused: &mut Unused, row: &Row, place: Place, figures: &[Figure]) {
+/// Feeds a station's row to the heuristic that detects unused columns which may hold votes.
+fn assess_unused(
+    given: &Context,
+    texts: &Interner,
+    unused: &mut UnusedTracker,
+    row: &Row,
+    place: PlaceKey,
+    figures: &[Figure],
+) {
     let contest = match given.source.contest {
         ContestOf::Source(contest) => Some(contest),
         ContestOf::Columns(_) | ContestOf::File => contest_named(given.settings, texts.text(place.contest)),
@@ -297,39 +305,39 @@ fn weigh(given: &Context, texts: &Interner, unused: &mut Unused, row: &Row, plac
         }
     }
     if let (Some(contest), false) = (contest, figures.is_empty()) {
-        unused.weigh_figures(row, contest, &constituency, votes, &accounts);
+        unused.assess_figures(row, contest, &constituency, votes, &accounts);
     }
 }
 
-/// The position of the contest with this identifier.
+/// The index of the contest with this identifier.
 fn contest_named(settings: &Settings, name: &str) -> Option<usize> {
     settings.election.contests.iter().position(|contest| contest.id.as_str() == name)
 }
 
-/// Whether the cell of a row is one of the texts.
-fn fits((column, texts): &(usize, Vec<String>), row: &Row) -> bool {
+/// Whether the row's cell in the rule's column matches one of the rule's `*` patterns.
+fn matches_rule((column, texts): &(usize, Vec<String>), row: &Row) -> bool {
     let cell = text(row.cell(*column));
-    texts.iter().any(|text| star(text, cell).is_some())
+    texts.iter().any(|text| match_wildcard(text, cell).is_some())
 }
 
-impl Columns {
-    /// Where a row belongs, as it says itself; the station is empty where it names none.
-    fn place(&self, row: &Row, above: Place, texts: &mut Interner, name: &mut String) -> Place {
+impl DescribedColumns {
+    /// Interns a row's contest, constituency, region and station; the station is 0 if the row names none.
+    fn place(&self, row: &Row, above: PlaceKey, texts: &mut Interner, name: &mut String) -> PlaceKey {
         let PlaceColumns { contest, station, region, constituency } = &self.place;
         let mut cell = |above: u32, column: &Option<usize>| {
             let Some(column) = column else { return 0 };
             let cell = row.cell(*column);
-            texts.seen_after(above, cell).unwrap_or_else(|| texts.number_after(above, text(cell)))
+            texts.predict_after(above, cell).unwrap_or_else(|| texts.intern_after(above, text(cell)))
         };
-        Place {
+        PlaceKey {
             region: cell(above.region, region),
             constituency: cell(above.constituency, constituency),
-            contest: named(row, contest, above.contest, texts, name),
-            station: named(row, station, above.station, texts, name),
+            contest: intern_cells(row, contest, above.contest, texts, name),
+            station: intern_cells(row, station, above.station, texts, name),
         }
     }
 
-    /// Puts the figures of a row in the place of those of the row above, those that stand in every row of their station last.
+    /// Replaces the contents of `figures` with this row's figures. Those repeated in every row of a station come last.
     fn figures(
         &self,
         row: &Row,
@@ -339,9 +347,9 @@ impl Columns {
     ) -> Result<(), Reason> {
         let last = figures.last().map_or((0, 0), |figure| (figure.part, figure.choice));
         figures.clear();
-        let part = if self.parts.is_empty() { 0 } else { named(row, &self.parts, last.0, texts, name) };
-        for Group { choice, votes } in &self.groups {
-            let called = named(row, choice, last.1, texts, name);
+        let part = if self.parts.is_empty() { 0 } else { intern_cells(row, &self.parts, last.0, texts, name) };
+        for ChoiceColumns { choice, votes } in &self.groups {
+            let called = intern_cells(row, choice, last.1, texts, name);
             let Some(number) = self.sum(row, votes, false)? else {
                 if self.groups.len() == 1 && !self.empty_is_zero {
                     return Err(Reason::at(Code::CellEmpty, votes[0].0));
@@ -354,7 +362,7 @@ impl Columns {
             figures.push(Figure { choice: called, part, number, repeats: false });
         }
         let repeats = !self.groups.is_empty();
-        for Sum { choice, is_account, columns } in &self.sums {
+        for SummedColumns { choice, is_account, columns } in &self.sums {
             if let Some(number) = self.sum(row, columns, *is_account)? {
                 figures.push(Figure { choice: *choice, part: if repeats { 0 } else { part }, number, repeats });
             }
@@ -362,7 +370,8 @@ impl Columns {
         Ok(())
     }
 
-    /// The sum of some cells; nothing where all are empty, or any of an account, for a part is not the whole.
+    /// Sums cells, subtracting the flagged ones. `None` if all are empty or, for an account, if any is: a partial sum
+    /// is not the figure.
     fn sum(&self, row: &Row, columns: &[(usize, bool)], is_account: bool) -> Result<Option<u64>, Reason> {
         let number = |column: usize| {
             let cell = row.cell(column);
@@ -388,11 +397,12 @@ impl Columns {
     }
 }
 
-/// The number of the filled cells of some columns, with `/` between them, after that of the row above; `name` is room for several.
-fn named(row: &Row, columns: &[usize], above: u32, texts: &mut Interner, name: &mut String) -> u32 {
+/// Interns the non-empty cells of `columns`, joined by `/`. `above` is the previous row's id, used as a hint, and
+/// `name` is a scratch buffer.
+fn intern_cells(row: &Row, columns: &[usize], above: u32, texts: &mut Interner, name: &mut String) -> u32 {
     if let [only] = columns {
         let cell = row.cell(*only);
-        return texts.seen_after(above, cell).unwrap_or_else(|| texts.number_after(above, &one_line(text(cell))));
+        return texts.predict_after(above, cell).unwrap_or_else(|| texts.intern_after(above, &one_line(text(cell))));
     }
     name.clear();
     for cell in columns.iter().map(|column| text(row.cell(*column))).filter(|cell| !cell.is_empty()) {
@@ -401,5 +411,5 @@ fn named(row: &Row, columns: &[usize], above: u32, texts: &mut Interner, name: &
         }
         name.push_str(&one_line(cell));
     }
-    texts.number_after(above, name)
+    texts.intern_after(above, name)
 }

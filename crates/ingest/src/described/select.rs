@@ -1,4 +1,4 @@
-//! Which columns of a table a description means: by header, by position, by a range of positions or by a pattern.
+//! Selects a table's columns by header, position, range of positions or `*` pattern.
 
 use std::collections::BTreeSet;
 
@@ -8,16 +8,17 @@ use saylau_sheets::error::Error;
 use saylau_sheets::sheet::Sheet;
 use toml::Spanned;
 
-/// A column, and what stands for `*` in its header; where no `*` is written, the header.
-pub(super) type Selected = (String, usize);
+/// The text that `*` matched (the whole header if there is no `*`), and the column's index.
+pub(super) type MatchedColumn = (String, usize);
 
-/// All columns that a description means by one name; an error where there is none.
+/// Returns all columns that match a header, position, range or pattern; no match is an error. Patterns skip the `taken`
+/// columns.
 pub(super) fn select(
     sheet: &Sheet,
     name: &Spanned<ColumnName>,
     file: &ElectionFile,
     taken: &BTreeSet<usize>,
-) -> Result<Vec<Selected>, Error> {
+) -> Result<Vec<MatchedColumn>, Error> {
     let headers = sheet.headers();
     let ColumnName::Header(wanted) = name.get_ref() else {
         let column = sheet.column(name, file)?;
@@ -27,33 +28,34 @@ pub(super) fn select(
         return Ok(vec![(wanted.clone(), column)]);
     }
     let named = || headers.iter().enumerate().filter(|(_, header)| !header.is_empty());
-    let found: Vec<Selected> = match range(wanted) {
+    let found: Vec<MatchedColumn> = match range(wanted) {
         Some((first, last)) => named()
             .filter(|(at, _)| (first..=last).contains(&(at + 1)))
             .map(|(at, header)| (header.clone(), at))
             .collect(),
         None => named()
             .filter(|(at, _)| !taken.contains(at))
-            .filter_map(|(at, header)| Some((star(wanted, header)?.to_owned(), at)))
+            .filter_map(|(at, header)| Some((match_wildcard(wanted, header)?.to_owned(), at)))
             .collect(),
     };
-    // The sheet knows which columns there are, and which one was probably meant.
+    // With no match, let the sheet build the error: it lists the columns and suggests the closest.
     if found.is_empty() { sheet.column(name, file).map(|column| vec![(wanted.clone(), column)]) } else { Ok(found) }
 }
 
-/// Positions from one to another, or to the last: `19-30`, `12-`.
+/// Parses an inclusive, 1-based range of positions such as `19-30`, or `12-` for an open end.
 pub(super) fn range(text: &str) -> Option<(usize, usize)> {
     let (first, last) = text.split_once('-')?;
     let last = if last.is_empty() { Some(usize::MAX) } else { last.parse().ok() };
     Some((first.parse().ok()?, last?)).filter(|(first, last)| (1..=*last).contains(first))
 }
 
-/// What the first `*` of a pattern stands for in a text that fits, as little as possible; the text itself where there is no `*`.
-pub(super) fn star<'t>(pattern: &str, text: &'t str) -> Option<&'t str> {
+/// Matches `text` against a wildcard pattern and returns the shortest text that the first `*` can match. A pattern
+/// without `*` must be equal and yields the whole text.
+pub(super) fn match_wildcard<'t>(pattern: &str, text: &'t str) -> Option<&'t str> {
     let Some((before, after)) = pattern.split_once('*') else { return (pattern == text).then_some(text) };
     let rest = text.strip_prefix(before)?;
     let ends = rest.char_indices().map(|(at, _)| at).chain([rest.len()]);
-    let mut fits = ends.filter(|end| star(after, &rest[*end..]).is_some());
+    let mut fits = ends.filter(|end| match_wildcard(after, &rest[*end..]).is_some());
     fits.next().map(|end| &rest[..end])
 }
 
@@ -63,11 +65,14 @@ mod tests {
 
     #[test]
     fn a_star_stands_for_as_little_as_possible() {
-        assert_eq!(star("Nom *", "Nom 12"), Some("12"));
-        assert_eq!(star("*/Second votes/*", "Party/Second votes/Final"), Some("Party"));
-        assert_eq!(star("*a", "banana"), Some("banan"));
-        assert_eq!(star("Total*", "Total"), Some(""));
-        assert_eq!((star("Nom", "Nom"), star("Nom", "Nom 1"), star("*x", "banana")), (Some("Nom"), None, None));
+        assert_eq!(match_wildcard("Nom *", "Nom 12"), Some("12"));
+        assert_eq!(match_wildcard("*/Second votes/*", "Party/Second votes/Final"), Some("Party"));
+        assert_eq!(match_wildcard("*a", "banana"), Some("banan"));
+        assert_eq!(match_wildcard("Total*", "Total"), Some(""));
+        assert_eq!(
+            (match_wildcard("Nom", "Nom"), match_wildcard("Nom", "Nom 1"), match_wildcard("*x", "banana")),
+            (Some("Nom"), None, None)
+        );
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! A table of whatever lies in a file: it may lie on its side, be XML, or have a header in several rows.
+//! Normalises a file into a plain table: it may be transposed, be XML, or have a multi-row header.
 
 use saylau_definition::{Description, ElectionFile, SourceSettings};
 use saylau_sheets::column_name::numbered;
@@ -10,7 +10,7 @@ use saylau_sheets::sheet::{Shape, Sheet, one_line, text};
 use saylau_sheets::width::refuse_columns;
 use saylau_tally::message::say;
 
-/// The table that a file becomes, where it is none as it stands.
+/// Converts XML, stacked tables or a transposed table into a plain table; `None` if the file already is one.
 pub(super) fn reshaped(
     bytes: &Bytes,
     source: &SourceSettings,
@@ -25,7 +25,7 @@ pub(super) fn reshaped(
     }
 }
 
-/// Opens a table, its columns named by all rows of its header.
+/// Opens a table, building its column names from all rows of its header.
 pub(super) fn open<'b>(
     bytes: &'b Bytes,
     shape: Shape,
@@ -42,8 +42,8 @@ pub(super) fn open<'b>(
     Ok(open()?.with_headers(&headers, width))
 }
 
-/// The names of the columns: the rows of the header joined by `/`. Above the last row an empty cell has the value to its left, as merged cells have;
-/// names that stand several times are numbered.
+/// Builds column names by joining the header rows with `/`. In all but the last row an empty cell inherits from its
+/// left, like a merged cell. Duplicate names are numbered.
 fn headers(mut sheet: Sheet, description: &Description) -> Result<Vec<String>, Error> {
     let lines = description.header;
     let as_found = description.figures.iter().any(|(name, _)| name.get_ref() == "*");
@@ -55,7 +55,7 @@ fn headers(mut sheet: Sheet, description: &Description) -> Result<Vec<String>, E
         }
         if row.place.line >= lines.first {
             if as_found {
-                // Every column may be a choice, and nobody has named it.
+                // Any column could become a choice without being named, so limit their number.
                 refuse_columns(path, row.cells.len(), row.place.end - row.place.start)?;
             }
             let mark = |cell: &str| cell.trim_start_matches('\u{feff}').trim().to_owned();

@@ -1,4 +1,4 @@
-//! The figures of all described files become protocols, one a station: sources of one contest complete each other.
+//! Builds one protocol per station from all described files. Sources of the same contest complement each other.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -9,27 +9,27 @@ use saylau_sheets::folder::ReadFile;
 use saylau_sheets::reason::Reason;
 use saylau_sheets::sheet::RowPlace;
 use saylau_tally::count::{Account, Count, StationCount};
-use saylau_tally::finding::{Code, Finding, Place as CellOfFile, Severity};
+use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
-use super::found::{Figure, Place};
-use super::protocol::Station;
-use super::rows::{Extract, Refused};
+use super::found::{Figure, PlaceKey};
+use super::protocol::ProtocolBuilder;
+use super::rows::{Extract, RejectedRow};
 use super::{Described, Interner};
-use crate::assemble::{Entry, other_place, place};
+use crate::assemble::{StationEntry, location_conflict, place};
 use crate::inputs::Inputs;
-use crate::readers::long::Line;
-use crate::readers::source_rows::{Aside, CellPlace, Origin, Protocol, SourceRows};
-use crate::scope::{Located, Scope, Told};
+use crate::readers::long::ProtocolLine;
+use crate::readers::source_rows::{CellPlace, Origin, Protocol, SetAsideRow, SourceRows};
+use crate::scope::{Located, PlaceCells, Scope};
 
-/// Which sources make one count: all that are counted, or one that checks them.
-type Group = Option<usize>;
+/// The sources that form one count: `None` for all counted sources, or the index of one cross-check source.
+type SourceGroup = Option<usize>;
 
-/// What each use of a described file gives to the count.
+/// Builds the station protocols from all described files; returns (usage, file, rows) for each usage.
 pub(crate) fn readings(scope: &Scope, inputs: &Inputs, described: Described) -> Vec<(usize, ReadFile, SourceRows)> {
     let Described { texts, uses } = described;
-    let mut groups: BTreeMap<Group, Vec<Vec<Arrival>>> = BTreeMap::new();
+    let mut groups: BTreeMap<SourceGroup, Vec<Vec<StationRun>>> = BTreeMap::new();
     let (mut all, mut readings) = (Vec::new(), Vec::new());
     for figures in &uses {
         let number = inputs.usages[figures.usage].source;
@@ -48,90 +48,91 @@ pub(crate) fn readings(scope: &Scope, inputs: &Inputs, described: Described) -> 
             ContestOf::Source(contest) => Some(contest),
             ContestOf::Columns(_) | ContestOf::File => None,
         };
-        let using = Using { scope, inputs, texts: &texts, description, figures, only };
+        let using = UsageReader { scope, inputs, texts: &texts, description, figures, only };
         let group = (source.purpose == Purpose::Check).then_some(number);
         let contests = groups.entry(group).or_insert_with(|| vec![Vec::new(); scope.settings.contests.len()]);
-        using.sort(all.len(), contests, &mut reading);
+        using.distribute(all.len(), contests, &mut reading);
         all.push(using);
         readings.push(reading);
     }
     let has_layout =
         |source: &SourceSettings| source.purpose == Purpose::Count && !matches!(source.layout, Layout::Described(_));
-    let mut stations = Stations {
+    let mut stations = StationAssembler {
         scope,
         all: &all,
         readings: &mut readings,
-        alone: !scope.settings.sources.iter().any(has_layout),
-        station: Station::new(&all),
+        only_described: !scope.settings.sources.iter().any(has_layout),
+        station: ProtocolBuilder::new(&all),
         figures: Vec::new(),
-        around: FxHashMap::default(),
+        location_cache: FxHashMap::default(),
         ids: vec![None; texts.count()],
         aside: Vec::new(),
     };
     for (contest, arrivals) in groups.into_values().flat_map(|contests| contests.into_iter().enumerate()) {
-        stations.of_contest(contest, arrivals);
+        stations.build_contest(contest, arrivals);
     }
     let aside = stations.aside;
     for (using, reading) in all.iter().zip(&mut readings).filter(|(_, reading)| reading.aside.is_empty()) {
         using.compare_totals(reading);
     }
     for row in aside {
-        of_use(&mut readings, row.origin.usage).aside.push(row);
+        reading_mut(&mut readings, row.origin.usage).aside.push(row);
     }
     uses.into_iter().zip(readings).map(|(figures, reading)| (figures.usage, figures.file, reading)).collect()
 }
 
-/// One use of a file, and all that its rows are understood by.
-pub(super) struct Using<'a> {
+/// The rows extracted for one usage, with the settings and interner needed to interpret them.
+pub(super) struct UsageReader<'a> {
     pub scope: &'a Scope<'a>,
     inputs: &'a Inputs,
     pub texts: &'a Interner,
     pub description: &'a Description,
     figures: &'a Extract,
-    /// The contest of all rows, where the source names it.
+    /// The contest of all rows, if the source fixes it.
     only: Option<usize>,
 }
 
-impl Using<'_> {
-    /// Hands the rows of the file to their contests; this is the use of this `number`.
-    fn sort(&self, number: usize, contests: &mut [Vec<Arrival>], reading: &mut SourceRows) {
+impl UsageReader<'_> {
+    /// Distributes this file's runs and rejected rows to their contests' lists. `number` is this reader's index.
+    fn distribute(&self, number: usize, contests: &mut [Vec<StationRun>], reading: &mut SourceRows) {
         let Extract { found, refused, .. } = self.figures;
         let using = u32::try_from(number).unwrap_or(u32::MAX);
         let mut known = FxHashMap::default();
         for (run, place) in found.runs.iter().map(|run| run.place).enumerate() {
             match known.entry(place.contest).or_insert_with(|| self.contest(place)) {
-                Ok(contest) => contests[*contest].push(Arrival { station: place.station, using, run }),
+                Ok(contest) => contests[*contest].push(StationRun { station: place.station, using, run }),
                 Err(reason) => self.refuse_run(reading, run, reason),
             }
         }
-        for (Refused { at, cell, place, reason, text }, run) in refused.iter().zip(found.runs.len()..) {
+        for (RejectedRow { at, cell, place, reason, text }, run) in refused.iter().zip(found.runs.len()..) {
             refuse(self, reading, cell.clone(), *at, *place, reason, Some(text.clone()));
             if let Some(place) = *place
                 && let Ok(contest) = self.contest(place)
             {
-                contests[contest].push(Arrival { station: place.station, using, run });
+                contests[contest].push(StationRun { station: place.station, using, run });
             }
         }
     }
 
+    /// Sets aside every row of a run.
     fn refuse_run(&self, reading: &mut SourceRows, run: usize, reason: &Reason) {
-        let mut rows = self.figures.found.of_run(run);
+        let mut rows = self.figures.found.run_rows(run);
         while let Some(at) = rows.next(&mut Vec::new()) {
             self.refuse(reading, at, self.figures.found.runs[run].place, reason);
         }
     }
 
-    fn contest(&self, place: Place) -> Result<usize, Reason> {
+    fn contest(&self, place: PlaceKey) -> Result<usize, Reason> {
         let name = self.texts.text(place.contest);
         let known = self.only.or_else(|| self.scope.contest(name));
         let column = self.figures.columns.contest.first().copied();
         known.ok_or_else(|| Reason { column, ..Reason::new(Code::ContestUnknown) }.text("contest", name))
     }
 
-    fn locate(&self, place: Place) -> Result<Located, Reason> {
+    fn locate(&self, place: PlaceKey) -> Result<Located, Reason> {
         let columns = &self.figures.columns;
         let named = |column: Option<usize>, text: u32| column.map(|column| (column, self.texts.text(text)));
-        let told = Told {
+        let told = PlaceCells {
             station: columns.station.first().copied(),
             constituency: named(columns.constituency, place.constituency),
             region: named(columns.region, place.region),
@@ -139,14 +140,15 @@ impl Using<'_> {
         told.locate(self.scope, self.contest(place)?, self.texts.text(place.station))
     }
 
-    pub fn meant(&self, located: &Located, choice: u32) -> Result<Line, Reason> {
+    /// Resolves an interned choice name to an account or to an option on the station's ballot paper.
+    pub fn resolve_choice(&self, located: &Located, choice: u32) -> Result<ProtocolLine, Reason> {
         let written = self.texts.text(choice);
         let called = self.description.choices.get(written).map_or(written, String::as_str);
         if let Some(account) = Account::from_name(called) {
-            return Ok(Line::Account(account));
+            return Ok(ProtocolLine::Account(account));
         }
-        if let Some(option) = self.scope.place_on_ballot(located.contest, located.ballot, called) {
-            return Ok(Line::Option(option));
+        if let Some(option) = self.scope.option_index(located.contest, located.ballot, called) {
+            return Ok(ProtocolLine::Option(option));
         }
         Err(match self.scope.option(located.contest, called) {
             Some(option) => Reason::new(Code::OptionNotOnBallot)
@@ -156,32 +158,33 @@ impl Using<'_> {
         })
     }
 
-    /// Sets a row aside that is one of a place.
-    fn refuse(&self, reading: &mut SourceRows, row: RowPlace, place: Place, reason: &Reason) {
-        let at = CellOfFile { file: self.inputs.path(reading.usage).to_owned(), line: row.line, column: None };
+    /// Sets one row aside, with a finding about the contest and station in `place`.
+    fn refuse(&self, reading: &mut SourceRows, row: RowPlace, place: PlaceKey, reason: &Reason) {
+        let at = Place { file: self.inputs.path(reading.usage).to_owned(), line: row.line, column: None };
         let at = CellPlace { place: at, column: None, in_sheet: None };
         refuse(self, reading, at, row, Some(place), reason, None);
     }
 
-    pub fn place_text(&self, origin: Origin) -> String {
+    pub fn location_text(&self, origin: Origin) -> String {
         format!("{}:{}", self.inputs.path(origin.usage), origin.place.line)
     }
 
-    /// Holds the rows of sums against the rows they are the sums of: each of them, or all of them together.
+    /// Reports total rows that do not match the sum of the counted rows. Either each total or the sum of all totals
+    /// must match.
     fn compare_totals(&self, reading: &mut SourceRows) {
         let totals = &self.figures.totals;
         if totals.runs.is_empty() {
             return;
         }
         let mut counted: FxHashMap<(u32, u32, u32), u128> = FxHashMap::default();
-        self.figures.found.each(|place, _, figure| {
+        self.figures.found.for_each_figure(|place, _, figure| {
             // The total of a whole contest names no constituency.
             for constituency in [0].into_iter().chain(Some(place.constituency).filter(|named| *named > 0)) {
                 *counted.entry((place.contest, constituency, figure.choice)).or_default() += u128::from(figure.number);
             }
         });
         let mut stated: BTreeMap<(u32, u32, u32), Vec<(u64, u64)>> = BTreeMap::new();
-        totals.each(|place, row, figure| {
+        totals.for_each_figure(|place, row, figure| {
             let key = (place.contest, place.constituency, figure.choice);
             stated.entry(key).or_default().push((figure.number, row.line));
         });
@@ -193,7 +196,7 @@ impl Using<'_> {
             }
             let whole = |number: u128| u64::try_from(number).unwrap_or(u64::MAX);
             let line = numbers.last().map_or(1, |(_, line)| *line);
-            let place = CellOfFile { file: self.inputs.path(self.figures.usage).to_owned(), line, column: None };
+            let place = Place { file: self.inputs.path(self.figures.usage).to_owned(), line, column: None };
             let mut finding = Finding::new(Code::TotalNotOfRows, Severity::Blocking)
                 .at(place)
                 .with("option", Value::Text(self.texts.text(key.2).to_owned()))
@@ -206,50 +209,52 @@ impl Using<'_> {
     }
 }
 
-/// Something that came for a station.
+/// A reference to a run of rows, or to a rejected row, that belongs to a station.
 #[derive(Clone, Copy)]
-struct Arrival {
+struct StationRun {
     station: u32,
-    /// The use of a file, by its place among all.
+    /// The index of the file's [`UsageReader`].
     using: u32,
-    /// Rows that follow each other, by their number among such. Rows that cannot be taken are numbered on behind these.
+    /// The index of the run. Rejected rows are numbered after the last run.
     run: usize,
 }
 
-/// Makes one protocol after another.
-struct Stations<'a> {
+/// Builds the protocols of all stations, one contest at a time.
+struct StationAssembler<'a> {
     scope: &'a Scope<'a>,
-    all: &'a [Using<'a>],
+    all: &'a [UsageReader<'a>],
     readings: &'a mut [SourceRows],
-    /// Whether no source with a layout may have the same stations: then nobody asks for the rows of a protocol again.
-    alone: bool,
-    station: Station<'a>,
+    /// Whether only described sources are counted. Then no other reader can have the same stations, and a protocol's
+    /// row locations need not be kept.
+    only_described: bool,
+    station: ProtocolBuilder<'a>,
     figures: Vec<Figure>,
-    /// Where the last station belonged that had these names around it, by the use of its file.
-    around: FxHashMap<(usize, Place), Located>,
-    /// The identifiers of stations by the numbers of their texts.
+    /// Cache of resolved locations, keyed by reader index and place without the station.
+    location_cache: FxHashMap<(usize, PlaceKey), Located>,
+    /// Cache of station identifiers, indexed by interned id.
     ids: Vec<Option<Id>>,
-    /// The rows of protocols that are not whole.
-    aside: Vec<Aside>,
+    /// The rows of incomplete protocols.
+    aside: Vec<SetAsideRow>,
 }
 
-impl Stations<'_> {
-    fn of_contest(&mut self, contest: usize, mut arrivals: Vec<Arrival>) {
+impl StationAssembler<'_> {
+    /// Builds the protocol of each station of a contest and stores it in the readings.
+    fn build_contest(&mut self, contest: usize, mut arrivals: Vec<StationRun>) {
         // Most often they are in order already.
         arrivals.sort_by_key(|arrival| arrival.station);
         let stations = || arrivals.chunk_by(|one, next| one.station == next.station);
         let mut entries = Vec::with_capacity(stations().count());
-        // Each option without a figure, by its ballot paper and its place there: the first such row, and how many there are.
+        // For each (ballot paper, option) that lacks a figure: the first such row and the number of stations.
         let mut empty: BTreeMap<(usize, usize), (Origin, u64)> = BTreeMap::new();
         for arrivals in stations() {
             let Some(located) = self.take(arrivals) else { continue };
             self.station.rows.sort_unstable();
             let Some(&origin) = self.station.rows.first() else { continue };
-            if let Some(reason) = self.station.fault(self.scope, &located) {
+            if let Some(reason) = self.station.rejection_reason(self.scope, &located) {
                 self.set_aside(origin, &located, &reason);
                 continue;
             }
-            // Where rows name their choices, one without votes often has no row at all.
+            // If rows name their choices, a choice without votes often has no row, which needs no warning.
             let description = self.all[arrivals[0].using as usize].description;
             if description.choice.is_empty() || description.empty_is_zero {
                 self.station
@@ -257,17 +262,17 @@ impl Stations<'_> {
                     .for_each(|option| empty.entry((located.ballot, option)).or_insert((origin, 0)).1 += 1);
             }
             let (votes, accounts) = (self.station.votes(), self.station.accounts());
-            if self.alone {
+            if self.only_described {
                 for rows in self.station.rows.chunk_by(|one, next| one.usage == next.usage) {
-                    *of_use(self.readings, rows[0].usage).counted_apart.get_or_insert(0) += rows.len() as u64;
+                    *reading_mut(self.readings, rows[0].usage).counted_apart.get_or_insert(0) += rows.len() as u64;
                 }
                 let Located { station, region, constituency, .. } = located;
                 let count = StationCount { station, region, constituency, count: Count::of_station(votes, accounts) };
-                entries.push(Entry { origin: Some(origin), count });
+                entries.push(StationEntry { origin: Some(origin), count });
             } else {
                 let more = self.station.rows[1..].to_vec();
                 let protocol = Protocol { origin, more, located, version: None, votes, accounts };
-                of_use(self.readings, origin.usage).protocols.push(protocol);
+                reading_mut(self.readings, origin.usage).protocols.push(protocol);
             }
         }
         for ((ballot, option), (first, stations)) in empty {
@@ -276,23 +281,23 @@ impl Stations<'_> {
                 .about(self.scope.contest_id(contest))
                 .with("option", self.scope.ballot(contest, ballot)[option].id.clone())
                 .with("stations", stations);
-            of_use(self.readings, first.usage).findings.push(finding);
+            reading_mut(self.readings, first.usage).findings.push(finding);
         }
         if !entries.is_empty() {
             self.readings[arrivals[0].using as usize].stations.insert(contest, entries);
         }
     }
 
-    /// Enters all that came for a station, and says where it belongs.
-    fn take(&mut self, arrivals: &[Arrival]) -> Option<Located> {
+    /// Enters all runs of one station into the protocol builder and returns the station's location.
+    fn take(&mut self, arrivals: &[StationRun]) -> Option<Located> {
         let mut first: Option<Located> = None;
-        for &Arrival { using: number, run, .. } in arrivals {
+        for &StationRun { using: number, run, .. } in arrivals {
             let (number, using) = (number as usize, &self.all[number as usize]);
             let Extract { usage, found, refused, .. } = using.figures;
             let refused = run.checked_sub(found.runs.len()).map(|at| &refused[at]);
             let place = refused.and_then(|row| row.place).unwrap_or_else(|| found.runs[run].place);
             let located = self.locate(number, place).and_then(|located| {
-                first.as_ref().and_then(|first| other_place(first, &located)).map_or(Ok(located), Err)
+                first.as_ref().and_then(|first| location_conflict(first, &located)).map_or(Ok(located), Err)
             });
             let located = match located {
                 Ok(located) => &*first.get_or_insert_with(|| {
@@ -310,7 +315,7 @@ impl Stations<'_> {
                 self.station.unread = Some(row.reason.code);
                 continue;
             }
-            let mut rows = found.of_run(run);
+            let mut rows = found.run_rows(run);
             while let Some(at) = rows.next(&mut self.figures) {
                 if let Err(reason) =
                     self.station.take(number, located, &self.figures, Origin { usage: *usage, place: at })
@@ -322,9 +327,10 @@ impl Stations<'_> {
         first
     }
 
-    /// Where a station belongs. Without a register that does not depend on its own name.
-    fn locate(&mut self, number: usize, place: Place) -> Result<Located, Reason> {
-        let (using, key) = (&self.all[number], (number, Place { station: 0, ..place }));
+    /// Resolves a station's contest, constituency and region. Without a register these do not depend on the station's
+    /// name, so they are cached.
+    fn locate(&mut self, number: usize, place: PlaceKey) -> Result<Located, Reason> {
+        let (using, key) = (&self.all[number], (number, PlaceKey { station: 0, ..place }));
         if self.scope.register.is_some() {
             return using.locate(place);
         }
@@ -333,26 +339,26 @@ impl Stations<'_> {
             *id = using.texts.id(place.station);
         }
         if let (Some(station), Some(Located { contest, region, constituency, ballot, .. })) =
-            (id.clone(), self.around.get(&key))
+            (id.clone(), self.location_cache.get(&key))
         {
             let (region, constituency) = (region.clone(), constituency.clone());
             return Ok(Located { contest: *contest, station, region, constituency, ballot: *ballot });
         }
         let located = using.locate(place)?;
-        self.around.insert(key, located.clone());
+        self.location_cache.insert(key, located.clone());
         Ok(located)
     }
 
-    /// Sets all rows of a protocol aside, with a finding at the `first` where none of them has one.
+    /// Sets aside all rows of the current protocol, with a finding at `first` unless a rejected row already has one.
     fn set_aside(&mut self, first: Origin, located: &Located, reason: &Reason) {
         if self.station.unread.is_none() {
             let mut finding = Finding::new(reason.code, Severity::Blocking).at(place(self.all[0].inputs, first));
             finding = finding.about(self.scope.contest_id(located.contest)).station(&located.station);
             finding.values.extend(reason.values.iter().map(|(name, value)| ((*name).to_owned(), value.clone())));
-            of_use(self.readings, first.usage).findings.push(finding);
+            reading_mut(self.readings, first.usage).findings.push(finding);
         }
         let about = || (Some(located.contest), Some(located.station.clone()));
-        self.aside.extend(self.station.rows.iter().map(|&origin| Aside {
+        self.aside.extend(self.station.rows.iter().map(|&origin| SetAsideRow {
             origin,
             code: reason.code,
             about: about(),
@@ -361,17 +367,17 @@ impl Stations<'_> {
     }
 }
 
-/// The reading of a use; they are in the order of these.
-fn of_use(readings: &mut [SourceRows], usage: usize) -> &mut SourceRows {
+/// Finds the reading of a usage by binary search; `readings` is sorted by usage.
+fn reading_mut(readings: &mut [SourceRows], usage: usize) -> &mut SourceRows {
     &mut readings[readings.partition_point(|reading| reading.usage < usage)]
 }
 
 fn refuse(
-    using: &Using,
+    using: &UsageReader,
     reading: &mut SourceRows,
     cell: CellPlace,
     at: RowPlace,
-    place: Option<Place>,
+    place: Option<PlaceKey>,
     reason: &Reason,
     text: Option<String>,
 ) {

@@ -1,7 +1,7 @@
-//! Names that a person can hardly tell apart, and stations that lie in two places: asked about, never put together.
+//! Warns of confusable names and of stations that appear in two regions. Nothing is ever merged.
 //!
-//! A party under two spellings is two parties to a program, and a station under two spellings is counted twice. Whether two names
-//! mean one thing is for people to say; the program says only that they look alike.
+//! A party with two spellings is two parties to the program, and a station with two spellings is counted twice. Only
+//! people can say whether two names mean the same thing; the program only reports that they look alike.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -16,8 +16,9 @@ use crate::scope::Scope;
 use saylau_definition::Layout;
 use saylau_sheets::alike::fold;
 
-/// The doubts about the names of an election, with its constituencies and regions as found.
-pub(crate) fn look(scope: &Scope, election: &Election, counts: &[ContestCount]) -> Vec<Finding> {
+/// Warns of look-alike names of options, constituencies, regions and stations, and of stations in two regions.
+/// `election` includes the constituencies and regions found in the files.
+pub(crate) fn check(scope: &Scope, election: &Election, counts: &[ContestCount]) -> Vec<Finding> {
     let mut findings = Vec::new();
     for contest in &election.contests {
         let mut of_contest = BTreeSet::new();
@@ -26,17 +27,18 @@ pub(crate) fn look(scope: &Scope, election: &Election, counts: &[ContestCount]) 
             // Most constituencies share one ballot paper.
             if seen != Some(&constituency.options) {
                 let names = constituency.options.iter().map(|option| named(&option.id, &option.name));
-                of_contest.extend(alike(&names.collect::<Vec<_>>()));
+                of_contest.extend(confusable_groups(&names.collect::<Vec<_>>()));
             }
             seen = Some(&constituency.options);
         }
-        let constituencies: Vec<Thing> = contest.constituencies.iter().map(|one| named(&one.id, &one.name)).collect();
-        of_contest.extend(alike(&constituencies));
+        let constituencies: Vec<NamedItem> =
+            contest.constituencies.iter().map(|one| named(&one.id, &one.name)).collect();
+        of_contest.extend(confusable_groups(&constituencies));
         findings.extend(of_contest.into_iter().map(|names| finding(&names).about(&contest.id)));
     }
-    let regions: Vec<Thing> = election.regions.iter().map(|region| named(&region.id, &region.name)).collect();
-    let mut everywhere: BTreeSet<String> = alike(&regions).into_iter().collect();
-    everywhere.extend(alike(&stations(scope, counts)));
+    let regions: Vec<NamedItem> = election.regions.iter().map(|region| named(&region.id, &region.name)).collect();
+    let mut everywhere: BTreeSet<String> = confusable_groups(&regions).into_iter().collect();
+    everywhere.extend(confusable_groups(&stations(scope, counts)));
     everywhere.extend(spellings(scope));
     findings.extend(everywhere.iter().map(|names| finding(names)));
     findings.extend(in_two_regions(counts));
@@ -47,16 +49,16 @@ fn finding(names: &str) -> Finding {
     Finding::new(Code::NamesAlike, Severity::Warning).with("names", Value::Text(names.to_owned()))
 }
 
-/// Something by the name it is told by, and all names it goes by.
-type Thing = (String, Vec<String>);
+/// An item's label for messages, and all of its names, folded for comparison.
+type NamedItem = (String, Vec<String>);
 
-fn named(id: &Id, name: &Text) -> Thing {
+fn named(id: &Id, name: &Text) -> NamedItem {
     let names = [&name.kk, &name.ru, &name.en].into_iter().flatten();
     (id.to_string(), names.map(String::as_str).chain([id.as_str()]).map(fold).collect())
 }
 
-/// The stations: those of the register, or those that were counted.
-fn stations(scope: &Scope, counts: &[ContestCount]) -> Vec<Thing> {
+/// The names of the stations in the register or, without one, of the counted stations.
+fn stations(scope: &Scope, counts: &[ContestCount]) -> Vec<NamedItem> {
     let registered = scope.register.into_iter().flat_map(|register| &register.stations);
     let mut ids: Vec<&Id> = registered.map(|registered| &registered.station).collect();
     if ids.is_empty() {
@@ -68,7 +70,7 @@ fn stations(scope: &Scope, counts: &[ContestCount]) -> Vec<Thing> {
     ids.into_par_iter().map(|id| (id.to_string(), vec![fold(id.as_str())])).collect()
 }
 
-/// Spellings of one source that look alike and mean different options.
+/// Finds spellings within one source that look alike but map to different options.
 fn spellings(scope: &Scope) -> Vec<String> {
     let choices = scope.settings.sources.iter().filter_map(|source| match &source.layout {
         Layout::Long { choices, .. } | Layout::Choice { choices, .. } | Layout::Cvr { choices, .. } => Some(choices),
@@ -77,21 +79,21 @@ fn spellings(scope: &Scope) -> Vec<String> {
     });
     let mut found = Vec::new();
     for choices in choices {
-        let mut meanings: BTreeMap<&str, Thing> = BTreeMap::new();
+        let mut meanings: BTreeMap<&str, NamedItem> = BTreeMap::new();
         for (spelling, meaning) in choices {
             let thing = meanings.entry(meaning).or_insert_with(|| (String::new(), Vec::new()));
             let more = if thing.0.is_empty() { spelling.clone() } else { format!("{}, {spelling}", thing.0) };
             thing.0 = more;
             thing.1.push(fold(spelling));
         }
-        let told = |(meaning, (told, names)): (&str, Thing)| (format!("{told} = {meaning}"), names);
-        found.extend(alike(&meanings.into_iter().map(told).collect::<Vec<_>>()));
+        let told = |(meaning, (told, names)): (&str, NamedItem)| (format!("{told} = {meaning}"), names);
+        found.extend(confusable_groups(&meanings.into_iter().map(told).collect::<Vec<_>>()));
     }
     found
 }
 
-/// The groups of different things that share a name once it is folded, each told in one line.
-fn alike(things: &[Thing]) -> Vec<String> {
+/// Finds groups of distinct items that share a folded name, and formats each group as one line.
+fn confusable_groups(things: &[NamedItem]) -> Vec<String> {
     let names =
         things.iter().enumerate().flat_map(|(at, (_, names))| names.iter().map(move |name| (name.as_str(), at)));
     let mut names: Vec<(&str, usize)> = names.filter(|(name, _)| !name.is_empty()).collect();
@@ -103,14 +105,14 @@ fn alike(things: &[Thing]) -> Vec<String> {
     groups.into_iter().map(told).collect()
 }
 
-/// Whether two contests have the same stations in the same regions, as those on one ballot have.
+/// Whether two contests have the same stations in the same regions, as contests on one ballot do.
 fn same_stations(one: &ContestCount, other: &ContestCount) -> bool {
     let places = one.stations.iter().zip(&other.stations);
     one.stations.len() == other.stations.len()
         && places.into_iter().all(|(one, other)| (&one.station, &one.region) == (&other.station, &other.region))
 }
 
-/// Stations that lie in one region in one contest, and in another in another.
+/// Warns of stations that are assigned to different regions, in different contests or within one.
 fn in_two_regions(counts: &[ContestCount]) -> Vec<Finding> {
     let mut first: HashMap<&Id, (&Id, &Id)> = HashMap::new();
     let mut findings = Vec::new();

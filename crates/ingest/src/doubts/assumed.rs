@@ -1,4 +1,5 @@
-//! What the figures do not show, and a reader of the result has to know: what `election.toml` only assumes, and which law was not read.
+//! Findings for caveats that the figures do not show: assumptions in `election.toml`, and laws whose text was not
+//! available.
 
 use saylau_definition::Assumption;
 use saylau_sheets::folder::Folder;
@@ -14,35 +15,36 @@ use saylau_tally::text::{Language, Text};
 use crate::doubts::completeness::constituencies_by_law;
 use crate::scope::Scope;
 
-/// A finding for each assumption and warning, and for the day of a second round.
-pub(crate) fn look(scope: &Scope, election: &Election, expected: &[Expected]) -> Vec<Finding> {
-    let assumptions = scope.settings.assumptions.iter().map(|text| in_words(text, Severity::Note));
-    let warnings = scope.file.warnings().iter().map(|text| in_words(text, Severity::Warning));
+/// Returns a finding for each assumption and warning in `election.toml`, each second-round date and each unavailable
+/// law.
+pub(crate) fn findings(scope: &Scope, election: &Election, expected: &[Expected]) -> Vec<Finding> {
+    let assumptions = scope.settings.assumptions.iter().map(|text| text_finding(text, Severity::Note));
+    let warnings = scope.file.warnings().iter().map(|text| text_finding(text, Severity::Warning));
     let mut findings: Vec<Finding> = assumptions.chain(warnings).collect();
     for (contest, settings) in election.contests.iter().zip(&scope.settings.contests) {
         let day = settings.date.map(|date| note(Code::SecondRoundDay).with("date", Value::Date(date)));
         let is_stated = || expected.iter().any(|of| of.contest == contest.id && of.stations.is_some());
-        // What holds of the whole election is said once, however many contests it has.
+        // Election-wide findings name no contest, so they are reported once however many contests there are.
         let assumed = settings.assumed.iter().filter_map(|assumption| match assumption {
             Assumption::BallotPaper => Some(note(Code::BallotPaperAssumed).about(&contest.id)),
             Assumption::NoRepeats => Some(note(Code::BallotsNotNumbered).about(&contest.id)),
-            Assumption::Constituencies => Some(not_all(contest, election)?.about(&contest.id)),
+            Assumption::Constituencies => Some(constituency_mismatch(contest, election)?.about(&contest.id)),
             Assumption::Stations => (!is_stated()).then(|| note(Code::StationsNotStated)),
         });
         findings.extend(day.map(|day| day.about(&contest.id)).into_iter().chain(assumed));
-        findings.extend(unread_law(contest, election));
+        findings.extend(unavailable_law(contest, election));
     }
     findings
 }
 
-/// A warning for all that the sheet of a workbook does not show as it is read.
-pub(crate) fn unseen(folder: &Folder, source: &Source) -> Vec<Finding> {
+/// Warns of workbook content that is read differently from how the sheet displays it.
+pub(crate) fn workbook_warnings(folder: &Folder, source: &Source) -> Vec<Finding> {
     let is_workbook = is_workbook(source.read_as.as_ref());
     let Some(path) = is_workbook.then(|| folder.input(&source.path).ok()).flatten() else { return Vec::new() };
     let sheet = source.read_as.as_ref().and_then(|read_as| read_as.part.as_deref()).unwrap_or_default();
     let warning = |remark: Message| {
-        let said = |language| Value::Text(format!("{}, {sheet}: {}.", source.path, remark.get(language)));
-        let with = |finding: Finding, language: Language| finding.with(language.code(), said(language));
+        let message_finding = |language| Value::Text(format!("{}, {sheet}: {}.", source.path, remark.get(language)));
+        let with = |finding: Finding, language: Language| finding.with(language.code(), message_finding(language));
         Language::ALL.into_iter().fold(Finding::new(Code::ReadingAssumed, Severity::Warning), with)
     };
     Unseen::of(&path, &source.sha256, sheet).remarks().into_iter().map(warning).collect()
@@ -52,25 +54,27 @@ fn note(code: Code) -> Finding {
     Finding::new(code, Severity::Note)
 }
 
-fn in_words(text: &Text, severity: Severity) -> Finding {
-    said(&in_each_language(text), severity)
+fn text_finding(text: &Text, severity: Severity) -> Finding {
+    message_finding(&in_each_language(text), severity)
 }
 
-/// A name or a statement from `election.toml`, to stand in a sentence of the program.
+/// Converts a multilingual text from `election.toml` into a [`Message`] that can be embedded in a sentence.
 pub(crate) fn in_each_language(text: &Text) -> Message {
     Message::in_each_language(|language| text.get(language).to_owned())
 }
 
-/// The sentence stands among the values in each language, for no other program knows it.
-pub(crate) fn said(sentence: &Message, severity: Severity) -> Finding {
+/// Builds a free-text finding. Its values hold the sentence in every language, because no other program has a template
+/// for it.
+pub(crate) fn message_finding(sentence: &Message, severity: Severity) -> Finding {
     let with = |finding: Finding, language: Language| {
         finding.with(language.code(), Value::Text(sentence.get(language).to_owned()))
     };
     Language::ALL.into_iter().fold(Finding::new(Code::ReadingAssumed, severity), with)
 }
 
-/// The Law on Elections of the day was not read whole. For a maslikhat that is the very rule that elects, for the Constitution has none.
-fn unread_law(contest: &Contest, election: &Election) -> Option<Finding> {
+/// Reports that the Law on Elections in force on election day was not available in full. For a maslikhat this is a
+/// warning, because the Constitution has no rule for electing it.
+fn unavailable_law(contest: &Contest, election: &Election) -> Option<Finding> {
     let edition = Edition::on(election.date).filter(|edition| !edition.knows_law_on_elections())?;
     match contest.kind {
         ContestKind::Custom(_) | ContestKind::Referendum { .. } => None,
@@ -82,8 +86,9 @@ fn unread_law(contest: &Contest, election: &Election) -> Option<Finding> {
     }
 }
 
-/// The files have fewer constituencies than the law, or the law of the day has none and the election is decided by another.
-fn not_all(contest: &Contest, election: &Election) -> Option<Finding> {
+/// Reports that the files have fewer constituencies than the law prescribes, or that the law of the day has none and
+/// another edition decides the election.
+fn constituency_mismatch(contest: &Contest, election: &Election) -> Option<Finding> {
     let all = constituencies_by_law(contest, election.date).filter(|_| contest.round == Round::First)?;
     let found = contest.constituencies.len() as u64;
     let severity = if found > all { Severity::Warning } else { Severity::Note };

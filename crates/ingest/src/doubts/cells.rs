@@ -1,7 +1,7 @@
-//! Findings about the figures of a protocol get the cell they are about, so that whoever reads one need not look for it.
+//! Points findings about a protocol's figures at the exact cell, so that readers need not search for it.
 //!
-//! What contradicts itself is found when all files have been read and only the rows of figures are left. Findings are few, so
-//! their cells are looked for afterwards, in the text that is still there.
+//! Contradictions are detected after all files are read, when only row locations remain. Findings are few, so their
+//! cells are looked up afterwards in the text that is still in memory.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,7 +10,7 @@ use saylau_tally::finding::{Code, Finding};
 use saylau_tally::outcome::Value;
 
 use crate::inputs::Inputs;
-use crate::readers::wide::Columns;
+use crate::readers::wide::WideColumns;
 use crate::scope::Scope;
 use saylau_definition::Layout;
 use saylau_sheets::folder::ReadFile;
@@ -41,8 +41,8 @@ fn cell_of(code: &str) -> Option<CellOf> {
     })
 }
 
-/// Gives the findings about protocols of a row each the cells they are about.
-pub(crate) fn mark(scope: &Scope, inputs: &Inputs, files: &[ReadFile], findings: &mut [Finding]) {
+/// Adds the column of the offending cell to findings that point only at a row of a wide table.
+pub(crate) fn add_columns(scope: &Scope, inputs: &Inputs, files: &[ReadFile], findings: &mut [Finding]) {
     let mut of_file: BTreeMap<String, Vec<&mut Finding>> = BTreeMap::new();
     for finding in findings {
         let Some(place) = finding.place.as_ref().filter(|place| place.column.is_none()) else { continue };
@@ -57,9 +57,9 @@ pub(crate) fn mark(scope: &Scope, inputs: &Inputs, files: &[ReadFile], findings:
         let (source, read) = (&scope.settings.sources[usage.source], &files[usage.file]);
         let (Layout::Wide(layout), Some(bytes)) = (&source.layout, &read.bytes) else { continue };
         let Some(findings) = of_file.get_mut(&inputs.files[usage.file].path) else { continue };
-        // What could be read once can be read again; a finding without a cell is still one.
+        // The file was parsed once, so this should not fail; if it does, the finding just has no cell.
         let Ok(sheet) = Sheet::open_by(bytes, source.shape(), &source.rules, scope.file) else { continue };
-        let Ok(columns) = Columns::new(scope, source, layout, &sheet) else { continue };
+        let Ok(columns) = WideColumns::new(scope, source, layout, &sheet) else { continue };
         let lines: BTreeSet<u64> = findings.iter().filter_map(|finding| Some(finding.place.as_ref()?.line)).collect();
         let rows = sheet.rows_at(&lines);
         for finding in findings {
@@ -70,7 +70,8 @@ pub(crate) fn mark(scope: &Scope, inputs: &Inputs, files: &[ReadFile], findings:
                 None => None,
             };
             let about = finding.contest.as_ref().and_then(|contest| scope.contest(contest.as_str()));
-            let (Some(column), Some(row)) = (column.filter(|_| columns.are_of(about)), rows.get(&place.line)) else {
+            let (Some(column), Some(row)) = (column.filter(|_| columns.may_hold_contest(about)), rows.get(&place.line))
+            else {
                 continue;
             };
             finding.place = Some(sheet.place(*row, Some(column)));

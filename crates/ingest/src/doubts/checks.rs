@@ -1,4 +1,4 @@
-//! Compares the count with the sources that check it, station by station.
+//! Compares the count with the cross-check sources, station by station.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,12 +7,12 @@ use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
-use crate::assemble::{Assembled, Entry, Group, place};
+use crate::assemble::{Assembled, SourceGroup, StationEntry, place};
 use crate::inputs::Inputs;
 use crate::scope::Scope;
 use saylau_definition::{ContestOf, Purpose};
 
-/// What the checking sources say otherwise than the count.
+/// Returns a finding for each difference between the count and a cross-check source.
 pub(crate) fn compare(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> Vec<Finding> {
     let mut findings = Vec::new();
     for (number, source) in scope.settings.sources.iter().enumerate() {
@@ -20,19 +20,20 @@ pub(crate) fn compare(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> 
             continue;
         }
         for contest in 0..scope.settings.contests.len() {
-            let checked = assembled.stations.get(&(Group::Check(number), contest));
+            let checked = assembled.stations.get(&(SourceGroup::Check(number), contest));
             let meant = matches!(source.contest, ContestOf::Source(only) if only == contest);
             if checked.is_none() && !meant {
                 continue;
             }
             let comparison = Comparison { scope, contest, inputs };
-            let counted = assembled.stations.get(&(Group::Count, contest)).map_or(&[][..], Vec::as_slice);
+            let counted = assembled.stations.get(&(SourceGroup::Count, contest)).map_or(&[][..], Vec::as_slice);
             findings.extend(comparison.stations(counted, checked.map_or(&[][..], Vec::as_slice)));
         }
     }
     findings
 }
 
+/// Compares one contest's count with one cross-check source.
 struct Comparison<'a> {
     scope: &'a Scope<'a>,
     contest: usize,
@@ -40,9 +41,9 @@ struct Comparison<'a> {
 }
 
 impl Comparison<'_> {
-    fn stations(&self, counted: &[Entry], checked: &[Entry]) -> Vec<Finding> {
+    fn stations(&self, counted: &[StationEntry], checked: &[StationEntry]) -> Vec<Finding> {
         let mut findings = Vec::new();
-        let index: BTreeMap<(&Id, &Id), &Entry> =
+        let index: BTreeMap<(&Id, &Id), &StationEntry> =
             checked.iter().map(|entry| ((&entry.count.station, &entry.count.constituency), entry)).collect();
         let names: BTreeSet<&Id> = checked.iter().map(|entry| &entry.count.station).collect();
         for entry in counted {
@@ -58,7 +59,7 @@ impl Comparison<'_> {
                 None => findings.push(self.finding(Code::CheckMissing, Severity::Warning, station, None)),
             }
         }
-        // With a register, a station that was not counted is missing whether a source checks it or not.
+        // With a register, uncounted stations are reported as missing anyway.
         if self.scope.register.is_none() {
             let counted: BTreeSet<&Id> = counted.iter().map(|entry| &entry.count.station).collect();
             for entry in checked.iter().filter(|entry| !counted.contains(&entry.count.station)) {
@@ -69,8 +70,8 @@ impl Comparison<'_> {
         findings
     }
 
-    /// Compares the votes, and the accounts that both report.
-    fn figures(&self, counted: &Entry, checked: &Entry) -> Vec<Finding> {
+    /// Returns a finding for each option's votes, and each account that both report, that differs.
+    fn figures(&self, counted: &StationEntry, checked: &StationEntry) -> Vec<Finding> {
         let mut differences = Vec::new();
         let options = self.options(&counted.count.constituency);
         let (ours, theirs) = (&counted.count.count, &checked.count.count);
@@ -100,7 +101,7 @@ impl Comparison<'_> {
         self.scope.ballot(self.contest, ballot).iter().map(|option| option.id.clone()).collect()
     }
 
-    fn place_of(&self, entry: &Entry) -> Option<Place> {
+    fn place_of(&self, entry: &StationEntry) -> Option<Place> {
         entry.origin.map(|origin| place(self.inputs, origin))
     }
 

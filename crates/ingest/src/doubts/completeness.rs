@@ -1,4 +1,4 @@
-//! What is missing from the whole, or too much: stations, regions, constituencies, contests without a count.
+//! Completeness checks: missing or surplus stations, regions and constituencies, and contests without a count.
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
@@ -11,13 +11,19 @@ use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
 use crate::doubts::{expected, runoff};
-use crate::readers::source_rows::Aside;
+use crate::readers::source_rows::SetAsideRow;
 use crate::register::Registered;
 use crate::scope::Scope;
 use saylau_definition::{Assumption, Constituencies};
 
-/// The doubts about all counts together. `election` has the constituencies and regions that were found.
-pub(crate) fn look(scope: &Scope, election: &Election, counts: &[ContestCount], aside: &[Aside]) -> Vec<Finding> {
+/// Runs the completeness checks on every contest. `election` includes the constituencies and regions found in the
+/// files.
+pub(crate) fn check(
+    scope: &Scope,
+    election: &Election,
+    counts: &[ContestCount],
+    aside: &[SetAsideRow],
+) -> Vec<Finding> {
     let mut findings = Vec::new();
     for (contest, count) in counts.iter().enumerate() {
         if count.stations.is_empty() {
@@ -29,32 +35,32 @@ pub(crate) fn look(scope: &Scope, election: &Election, counts: &[ContestCount], 
         findings.extend(empty_regions(scope, contest, count));
         findings.extend(regions_as_found(scope, contest, election, count));
         findings.extend(too_many_constituencies(scope, contest, election));
-        findings.extend(runoff::lacking(scope, contest, election, counts, aside));
+        findings.extend(runoff::missing_since_first_round(scope, contest, election, counts, aside));
         findings.extend(expected::not_as_stated(scope, contest, count));
         findings.extend(one_candidate(scope, contest, election));
         findings.extend(options_without_votes(scope, contest, election, count));
         findings.extend(stations_without_region(election, count));
-        findings.extend(nothing_to_check_by(count));
+        findings.extend(unverifiable_votes(count));
     }
     findings
 }
 
-/// Stations of the register without a count. One whose row was set aside has a finding already.
+/// Reports registered stations that have no count, except those with a row set aside, which already have a finding.
 fn missing_stations(
     scope: &Scope,
     contest: usize,
     election: &Election,
     count: &ContestCount,
-    aside: &[Aside],
+    aside: &[SetAsideRow],
 ) -> Vec<Finding> {
     let Some(register) = scope.register else { return Vec::new() };
     let counted: HashSet<&Id> = count.stations.iter().map(|station| &station.station).collect();
-    let refused = refused(contest, aside);
+    let refused = stations_set_aside(contest, aside);
     let settings = &scope.settings.contests[contest];
     let takes_part = |constituency: Option<&Id>| match constituency {
         _ if settings.constituencies == Constituencies::Nation => true,
         Some(constituency) => election.contests[contest].constituency(constituency).is_some(),
-        // Where the register does not say the constituencies of a contest, a station without a count may have none in it.
+        // If the register gives no constituency for this contest, the station may not take part in it.
         None => false,
     };
     register
@@ -68,7 +74,7 @@ fn missing_stations(
                 .about(&count.contest)
                 .station(station)
                 .with("station", Value::Text(station.to_string()));
-            // A commission that decides without it has to say how many voters that are.
+            // A commission that decides without this station must state how many voters are affected.
             let nation = (settings.constituencies == Constituencies::Nation).then(Id::nation);
             let values = [
                 (
@@ -83,15 +89,15 @@ fn missing_stations(
         .collect()
 }
 
-/// The stations of a contest of which a row was set aside.
-pub(crate) fn refused(contest: usize, aside: &[Aside]) -> HashSet<&Id> {
+/// The stations of a contest that have at least one row set aside.
+pub(crate) fn stations_set_aside(contest: usize, aside: &[SetAsideRow]) -> HashSet<&Id> {
     aside.iter().filter(|aside| aside.about.0 == Some(contest)).filter_map(|aside| aside.about.1.as_ref()).collect()
 }
 
 /// The regions in which the stations of a contest lie.
 pub(crate) fn regions(count: &ContestCount) -> BTreeSet<&Id> {
     let mut regions = BTreeSet::new();
-    // They are few: it takes longer to sort those of all stations.
+    // Regions are few, so inserting is faster than `collect`, which sorts all stations.
     for region in count.stations.iter().filter_map(|station| station.region.as_ref()) {
         regions.insert(region);
     }
@@ -112,11 +118,12 @@ fn empty_constituencies(contest: usize, election: &Election, count: &ContestCoun
         .collect()
 }
 
-/// Regions that `election.toml` lists and of which nothing has come, in a contest of the whole nation whose stations lie in regions.
+/// Reports regions listed in `election.toml` that have no counted station. Applies only to nationwide contests whose
+/// stations have regions.
 fn empty_regions(scope: &Scope, contest: usize, count: &ContestCount) -> Vec<Finding> {
     let counted = regions(count);
     let nation = scope.settings.contests[contest].constituencies == Constituencies::Nation;
-    // A register says which stations there are, and those that are missing are told one by one.
+    // With a register, missing stations are reported individually instead.
     let asked = nation && scope.register.is_none() && !counted.is_empty();
     let listed = scope.settings.election.regions.iter().filter(|_| asked);
     listed
@@ -129,8 +136,8 @@ fn empty_regions(scope: &Scope, contest: usize, count: &ContestCount) -> Vec<Fin
         .collect()
 }
 
-/// How many regions the Republic has had, each number from its first day: the capital is a city of republican significance; so is
-/// Shymkent; three oblasts are founded.
+/// The number of regions of the Republic from each date on: the capital becomes a city of republican significance
+/// (1998), so does Shymkent (2018), and three oblasts are created (2022).
 const REGIONS: [(Date, usize); 3] = [(date(1998, 5, 6), 16), (date(2018, 6, 19), 17), (date(2022, 6, 8), 20)];
 
 /// How many regions the Republic had on a day.
@@ -138,8 +145,8 @@ pub(crate) fn regions_on(day: Date) -> Option<usize> {
     REGIONS.iter().rev().find(|(from, _)| *from <= day).map(|(_, regions)| *regions)
 }
 
-/// A question that needs a majority in the regions, and regions that nobody lists and that cannot be those of the Republic: with one less
-/// or one more it might be adopted.
+/// Blocks a referendum that needs a majority of regions if the regions are not listed and their number differs from the
+/// Republic's: one region more or less could change the outcome.
 fn regions_as_found(scope: &Scope, contest: usize, election: &Election, count: &ContestCount) -> Option<Finding> {
     let ContestKind::Referendum { amends_constitution, announced_regions } = &election.contests[contest].kind else {
         return None;
@@ -160,7 +167,7 @@ fn regions_as_found(scope: &Scope, contest: usize, election: &Election, count: &
     Some(finding.about(&count.contest).with("found", found.len() as u64).with("regions", all as u64))
 }
 
-/// How many constituencies the law has for a contest.
+/// The number of constituencies that the law prescribes for a contest on a date, if it does.
 pub(crate) fn constituencies_by_law(contest: &Contest, day: Date) -> Option<u64> {
     match contest.kind {
         ContestKind::MajilisConstituency => Some(Edition::on(day)?.constituency_seats().value),
@@ -169,11 +176,12 @@ pub(crate) fn constituencies_by_law(contest: &Contest, day: Date) -> Option<u64>
     }
 }
 
-/// Constituencies that nobody has confirmed, and more of them than there are seats. A second round has none but those of its first.
+/// Blocks a contest whose unconfirmed constituencies outnumber those in the law. A second round is exempt, as it only
+/// has those of its first round.
 fn too_many_constituencies(scope: &Scope, contest: usize, election: &Election) -> Option<Finding> {
     let is_assumed = scope.settings.contests[contest].assumed.contains(&Assumption::Constituencies);
     let contest = &election.contests[contest];
-    // Where the law has none at all, that is what the election is refused for.
+    // If the law has no constituencies at all, the election is rejected for that reason instead.
     let all = constituencies_by_law(contest, election.date).filter(|all| *all > 0)?;
     let found = contest.constituencies.len() as u64;
     (is_assumed && contest.first_round().is_none() && found > all).then(|| {
@@ -182,8 +190,8 @@ fn too_many_constituencies(scope: &Scope, contest: usize, election: &Election) -
     })
 }
 
-/// First rounds with one name on the ballot paper. The law has such an election put off (Law on Elections, Art. 61, 76, 93), so nobody is to be
-/// taken for elected before the commission has seen it.
+/// Blocks first rounds with a single candidate. The law postpones such an election (Law on Elections, Art. 61, 76, 93),
+/// so nobody may be declared elected before the commission has reviewed it.
 fn one_candidate(scope: &Scope, contest: usize, election: &Election) -> Vec<Finding> {
     let Contest { id, kind, round, constituencies, .. } = &election.contests[contest];
     let foreseen = !matches!(kind, ContestKind::President | ContestKind::MajilisConstituency | ContestKind::Senate);
@@ -207,7 +215,7 @@ fn one_candidate(scope: &Scope, contest: usize, election: &Election) -> Vec<Find
         .collect()
 }
 
-/// The stations of each constituency, by which they are ordered.
+/// Groups a contest's stations by constituency, relying on their sort order.
 pub(crate) fn in_constituencies(count: &ContestCount) -> impl Iterator<Item = (&Id, &[StationCount])> {
     let together = |one: &StationCount, next: &StationCount| one.constituency == next.constituency;
     count.stations.chunk_by(together).filter_map(|stations| Some((&stations.first()?.constituency, stations)))
@@ -219,14 +227,16 @@ pub(crate) fn stations_of<'a>(count: &'a ContestCount, constituency: &Id) -> &'a
     &from[..from.partition_point(|station| station.constituency == *constituency)]
 }
 
-/// Votes beside which no protocol has another figure that they must add up to.
-fn nothing_to_check_by(count: &ContestCount) -> Option<Finding> {
+/// Notes a contest whose votes cannot be cross-checked, because no protocol reports valid ballots or ballots in the
+/// boxes.
+fn unverifiable_votes(count: &ContestCount) -> Option<Finding> {
     let reported = |account| count.stations.iter().any(|station| station.count.accounts.contains_key(&account));
     let checked = reported(Account::InBoxes) || reported(Account::Valid);
     (!checked).then(|| Finding::new(Code::VotesUnchecked, Severity::Note).about(&count.contest))
 }
 
-/// Options nobody voted for: anywhere, for those on the contest's ballot paper; in their constituency, for those on its own.
+/// Notes options with zero votes: across the contest for a shared ballot paper, or within the constituency for one with
+/// its own.
 fn options_without_votes(scope: &Scope, contest: usize, election: &Election, count: &ContestCount) -> Vec<Finding> {
     let settings = &scope.settings.contests[contest];
     let mut votes: BTreeMap<(Option<&Id>, &Id), bool> = BTreeMap::new();

@@ -1,4 +1,4 @@
-//! Stations that are none: rows whose figures are the sum of other rows, and one protocol under two names.
+//! Detects rows that are not real stations: subtotals of other rows, and one protocol entered under two names.
 
 use std::collections::BTreeMap;
 
@@ -9,35 +9,44 @@ use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
-use crate::assemble::{Assembled, Entry, Group, place};
+use crate::assemble::{Assembled, SourceGroup, StationEntry, place};
 use crate::inputs::Inputs;
 use crate::scope::Scope;
 
-/// The doubts about the counted protocols of every contest.
-pub(crate) fn look(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> Vec<Finding> {
-    let counted: Vec<_> = assembled.stations.iter().filter(|((group, _), _)| *group == Group::Count).collect();
+/// A subtotal sums at least this many rows with votes; a row that equals a single other row is a possible duplicate.
+const MIN_SUBTOTAL_ROWS: u64 = 2;
+
+/// Among `n` stations, chance yields pairs that agree in twice the bits of `n`, which is four half-bits per bit.
+const HALF_BITS_PER_STATION_BIT: u32 = 4;
+
+/// Figures that carry no more half-bits than this are small enough to coincide, however few stations there are.
+const MIN_HALF_BITS: u32 = 16;
+
+/// Reports subtotal rows and duplicated protocols among the counted stations of every contest.
+pub(crate) fn check(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> Vec<Finding> {
+    let counted: Vec<_> = assembled.stations.iter().filter(|((group, _), _)| *group == SourceGroup::Count).collect();
     let of_contests =
-        counted.into_par_iter().map(|((_, contest), entries)| of_contest(scope, inputs, *contest, entries));
+        counted.into_par_iter().map(|((_, contest), entries)| check_contest(scope, inputs, *contest, entries));
     of_contests.collect::<Vec<_>>().concat()
 }
 
-fn of_contest(scope: &Scope, inputs: &Inputs, contest: usize, entries: &[Entry]) -> Vec<Finding> {
+fn check_contest(scope: &Scope, inputs: &Inputs, contest: usize, entries: &[StationEntry]) -> Vec<Finding> {
     let mut findings = Vec::new();
-    let mut rows: Vec<&Entry> = entries.iter().filter(|entry| entry.origin.is_some()).collect();
+    let mut rows: Vec<&StationEntry> = entries.iter().filter(|entry| entry.origin.is_some()).collect();
     rows.sort_by_key(|entry| entry.origin);
-    let about = |finding: Finding, entry: &Entry| {
+    let about = |finding: Finding, entry: &StationEntry| {
         let mut finding = finding.about(scope.contest_id(contest)).station(&entry.count.station);
         finding.place = entry.origin.map(|origin| place(inputs, origin));
         finding
     };
-    let sums = sums_of_others(&rows);
+    let sums = find_subtotals(&rows);
     for (row, others) in &sums {
         let finding = Finding::new(Code::StationSumOfOthers, Severity::Blocking)
             .with("station", Value::Text(rows[*row].count.station.to_string()));
         findings.push(about(finding.with("stations", *others), rows[*row]));
     }
-    for (row, first) in same_protocols(&rows) {
-        // A list of one station under its total is the total, and no copy.
+    for (row, first) in find_duplicates(&rows) {
+        // A lone station equals its own subtotal, which is not a duplicate.
         if !sums.contains_key(&row) && !sums.contains_key(&first) {
             let finding = Finding::new(Code::ProtocolsAlike, Severity::Warning)
                 .with("station", Value::Text(rows[row].count.station.to_string()))
@@ -48,28 +57,29 @@ fn of_contest(scope: &Scope, inputs: &Inputs, contest: usize, entries: &[Entry])
     findings
 }
 
-/// A row with the sum of its votes.
-type Weighed<'e> = (&'e Entry, u128);
+/// A row and the sum of its votes.
+type RowWithTotal<'e> = (&'e StationEntry, u128);
 
-/// Some rows with the sum of all their votes. Their single figures are looked at only where that fits, which is hardly ever.
+/// A set of rows with their total votes. Single figures are compared only if that total matches, which is rare.
 #[derive(Default)]
-struct Sum<'e> {
-    of: Vec<&'e Entry>,
-    /// How many of them have votes: a station where nobody voted changes no sum, and two stations make one.
+struct RowSum<'e> {
+    of: Vec<&'e StationEntry>,
+    /// The number of rows with votes. An empty station changes no sum, and a subtotal needs at least two rows.
     rows: u64,
     size: u128,
 }
 
-impl<'e> Sum<'e> {
-    fn add(&mut self, (entry, size): Weighed<'e>) {
+impl<'e> RowSum<'e> {
+    fn add(&mut self, (entry, size): RowWithTotal<'e>) {
         self.size += size;
         self.rows += u64::from(size > 0);
         self.of.push(entry);
     }
 
-    /// Whether a row is the sum of these, of the others where it is `among` them: all votes, and every account that it and all of them report; the
-    /// votes alone where they can hardly be so by chance, for a total may come from elsewhere.
-    fn is(&self, (entry, size): Weighed, among: bool, stations: usize) -> bool {
+    /// Whether a row is the subtotal of this set, or of the rest of the set if it is `among` them. All votes must add
+    /// up, and so must every account that all rows report, unless the votes alone are too distinctive for chance: a
+    /// total's accounts may come from elsewhere.
+    fn has_subtotal(&self, (entry, size): RowWithTotal, among: bool, stations: usize) -> bool {
         let count = &entry.count.count;
         let times = if among { 2 } else { 1 };
         let rows = self.rows.saturating_sub(u64::from(among));
@@ -84,24 +94,24 @@ impl<'e> Sum<'e> {
         let sum = |option: usize| {
             papers().filter_map(|votes| votes.get(option)).map(|votes| u128::from(*votes)).sum::<u128>()
         };
-        rows >= 2
+        rows >= MIN_SUBTOTAL_ROWS
             && self.size == size * times
             && papers().map(Vec::len).max() == Some(count.votes.len())
             && count.votes.iter().enumerate().all(|(option, votes)| sum(option) == u128::from(*votes) * times)
-            && (is_telling(count, stations)
+            && (is_distinctive(count, stations)
                 || count.accounts.iter().all(|(account, figure)| same_account(account, figure.sum)))
     }
 }
 
-/// The rows that are the sum of others, each with their number: of the other rows of a region or constituency; of those between it and the
-/// last such row, as totals stand below their rows or above them; or of all.
-fn sums_of_others(rows: &[&Entry]) -> BTreeMap<usize, u64> {
+/// Finds subtotal rows and maps each one's index to the number of rows it sums. A subtotal may cover a region or
+/// constituency, the block since the previous subtotal (above or below), or all rows.
+fn find_subtotals(rows: &[&StationEntry]) -> BTreeMap<usize, u64> {
     let mut found = BTreeMap::new();
-    let weighed: Vec<Weighed> = rows
+    let weighed: Vec<RowWithTotal> = rows
         .iter()
         .map(|entry| (*entry, entry.count.count.votes.iter().map(|votes| u128::from(*votes)).sum()))
         .collect();
-    let places: [fn(&Entry) -> Option<&Id>; 2] =
+    let places: [fn(&StationEntry) -> Option<&Id>; 2] =
         [|entry| entry.count.region.as_ref(), |entry| Some(&entry.count.constituency)];
     for place in places.into_iter().filter(|place| rows.iter().any(|entry| place(entry) != place(rows[0]))) {
         let mut groups: BTreeMap<&Id, Vec<usize>> = BTreeMap::new();
@@ -110,13 +120,13 @@ fn sums_of_others(rows: &[&Entry]) -> BTreeMap<usize, u64> {
                 groups.entry(place).or_default().push(row);
             }
         }
-        // Of a single group the last step looks at every row.
+        // A single group is covered by the scan of all rows below.
         for group in groups.values().filter(|_| groups.len() > 1) {
-            let mut whole = Sum::default();
+            let mut whole = RowSum::default();
             for row in group {
                 whole.add(weighed[*row]);
             }
-            let sum = group.iter().find(|row| whole.is(weighed[**row], true, rows.len()));
+            let sum = group.iter().find(|row| whole.has_subtotal(weighed[**row], true, rows.len()));
             found.extend(sum.map(|row| (*row, whole.rows.saturating_sub(1))));
         }
     }
@@ -124,15 +134,16 @@ fn sums_of_others(rows: &[&Entry]) -> BTreeMap<usize, u64> {
     let above: Vec<usize> = (0..rows.len()).rev().collect();
     for order in [below, above] {
         // Up to the first sum, all rows are one block.
-        let (mut block, mut all) = (None::<Sum>, Sum::default());
+        let (mut block, mut all) = (None::<RowSum>, RowSum::default());
         for row in order {
             let entry = weighed[row];
-            let summed = block.iter().chain([&all]).find(|sum| sum.is(entry, false, rows.len())).map(|sum| sum.rows);
+            let summed =
+                block.iter().chain([&all]).find(|sum| sum.has_subtotal(entry, false, rows.len())).map(|sum| sum.rows);
             if let Some(others) = summed {
                 found.entry(row).or_insert(others);
             }
             if found.contains_key(&row) {
-                block = Some(Sum::default());
+                block = Some(RowSum::default());
             } else {
                 if let Some(block) = &mut block {
                     block.add(entry);
@@ -144,13 +155,13 @@ fn sums_of_others(rows: &[&Entry]) -> BTreeMap<usize, u64> {
     found
 }
 
-/// Rows with the same figures throughout, where that can hardly be chance; each with the first of them.
-fn same_protocols(rows: &[&Entry]) -> Vec<(usize, usize)> {
+/// Finds rows whose figures equal an earlier row's and are too distinctive for chance; returns (row, earlier row).
+fn find_duplicates(rows: &[&StationEntry]) -> Vec<(usize, usize)> {
     let accounts = |row: usize| {
         let accounts = rows[row].count.count.accounts.iter();
         accounts.map(|(account, figure)| (*account, figure.sum)).collect::<Vec<_>>()
     };
-    // Few rows have their votes in common with another, and only those need a closer look.
+    // Few rows have the same votes as another, and only those need their accounts compared.
     let mut same_votes: FxHashMap<&[u64], usize> = FxHashMap::with_capacity_and_hasher(rows.len(), FxBuildHasher);
     let mut firsts: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
     let mut found = Vec::new();
@@ -161,7 +172,7 @@ fn same_protocols(rows: &[&Entry]) -> Vec<(usize, usize)> {
         }
         let firsts = firsts.entry(first).or_insert_with(|| vec![first]);
         match firsts.iter().find(|first| accounts(**first) == accounts(row)) {
-            Some(first) if is_telling(&entry.count.count, rows.len()) => found.push((row, *first)),
+            Some(first) if is_distinctive(&entry.count.count, rows.len()) => found.push((row, *first)),
             Some(_) => {}
             None => firsts.push(row),
         }
@@ -169,13 +180,14 @@ fn same_protocols(rows: &[&Entry]) -> Vec<(usize, usize)> {
     found
 }
 
-/// Whether two of so many stations would hardly have these figures both.
+/// Whether a count's figures are so distinctive that two of `stations` stations would hardly share them by chance.
 ///
-/// Stations differ in size by far, so the largest figure tells all of its binary digits; any other varies by its square root at least and
-/// tells half of them. Among `n` stations chance makes pairs that agree in twice the digits of `n`. Both are doubled here.
-fn is_telling(count: &Count, stations: usize) -> bool {
+/// Stations vary widely in size, so the largest figure contributes all of its bits; any other varies by at least its
+/// square root and contributes half. Among `n` stations, chance yields pairs that agree in twice the bits of `n`. Both
+/// sides are doubled here to stay in integers.
+fn is_distinctive(count: &Count, stations: usize) -> bool {
     let others = [Account::OnList, Account::Invalid].into_iter().filter_map(|account| count.account(account));
     let digits = count.votes.iter().copied().chain(others).filter(|figure| *figure > 0).map(u64::ilog2);
     let told = digits.clone().sum::<u32>() + digits.max().unwrap_or(0);
-    told > (4 * stations.max(1).ilog2()).max(16)
+    told > (HALF_BITS_PER_STATION_BIT * stations.max(1).ilog2()).max(MIN_HALF_BITS)
 }

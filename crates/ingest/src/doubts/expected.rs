@@ -1,4 +1,4 @@
-//! How many stations there are, and which are still missing.
+//! Works out how many stations are expected and which are still missing.
 
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
@@ -13,8 +13,8 @@ use saylau_tally::text::Id;
 use crate::scope::Scope;
 use saylau_definition::{Constituencies, ContestOf, Purpose, SourceSettings};
 
-/// What is known of the stations of each contest beyond those that are counted. Every station that is missing has a blocking finding; once
-/// the commission accepts that there is no protocol, nobody waits for the station any more. One that has a protocol without figures stays missing.
+/// Works out each contest's expected and missing stations from the blocking findings. A station stops being missing
+/// once the commission accepts that it has no protocol; one whose protocol has no figures stays missing.
 pub(crate) fn expected(
     scope: &Scope,
     election: &Election,
@@ -36,12 +36,13 @@ pub(crate) fn expected(
     contests
         .filter_map(|(contest, count)| {
             let open = of_contests.get(&count.contest).map_or(&[][..], Vec::as_slice);
-            of_contest(scope, contest, election, count, open)
+            expected_in_contest(scope, contest, election, count, open)
         })
         .collect()
 }
 
-fn of_contest(
+/// The expected and missing stations of one contest, given its `open` (unaccepted) blocking findings.
+fn expected_in_contest(
     scope: &Scope,
     contest: usize,
     election: &Election,
@@ -50,9 +51,9 @@ fn of_contest(
 ) -> Option<Expected> {
     let counted: LazyCell<HashSet<&Id>, _> =
         LazyCell::new(|| count.stations.iter().map(|station| &station.station).collect());
-    // A ballot that cannot be counted does not make its station a missing one; a protocol does.
+    // A rejected protocol makes its station missing; a rejected ballot does not.
     let names_stations = |finding: &&&Finding| {
-        scope.register.is_some() || finding.code == Code::StationMissing || !from_ballots(scope, contest)
+        scope.register.is_some() || finding.code == Code::StationMissing || !is_counted_from_ballots(scope, contest)
     };
     let absent = open.iter().filter(names_stations).filter_map(|finding| finding.station.as_ref());
     let absent = absent.filter(|station| !counted.contains(station));
@@ -68,9 +69,9 @@ fn of_contest(
     let number = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
     let all = number(count.stations.len()).saturating_add(number(missing.len()));
     let mut reported = None;
-    let (stated_by, stations) = if registers(scope, contest) {
+    let (stated_by, stations) = if register_lists_stations(scope, contest) {
         (StatedBy::Register, Some(all))
-    } else if let Some(stations) = stated(scope, contest) {
+    } else if let Some(stations) = stated_stations(scope, contest) {
         reported = scope.settings.reported;
         let all = reported.map_or(all, |reported| reported.saturating_add(number(missing.len())));
         let differs = open.iter().any(|finding| finding.code == Code::StationsNotAsStated);
@@ -84,7 +85,7 @@ fn of_contest(
     Some(Expected { contest: count.contest.clone(), stations, reported, stated_by, missing, regions })
 }
 
-/// A station without a count; nothing where the register does not know it.
+/// Describes an uncounted station with its details from the register; `None` if a register exists and lacks it.
 fn missing(scope: &Scope, contest: usize, station: &Id) -> Option<MissingStation> {
     let nation = scope.settings.contests[contest].constituencies == Constituencies::Nation;
     let registered = match scope.register {
@@ -101,7 +102,7 @@ fn missing(scope: &Scope, contest: usize, station: &Id) -> Option<MissingStation
 }
 
 /// Whether a contest is counted from ballots.
-fn from_ballots(scope: &Scope, contest: usize) -> bool {
+fn is_counted_from_ballots(scope: &Scope, contest: usize) -> bool {
     let sources = scope.settings.sources.iter().filter(|source| source.purpose == Purpose::Count);
     let of_contest = |source: &&SourceSettings| match source.contest {
         ContestOf::Source(only) => only == contest,
@@ -111,7 +112,7 @@ fn from_ballots(scope: &Scope, contest: usize) -> bool {
 }
 
 /// Whether the register says which stations take part in a contest.
-pub(crate) fn registers(scope: &Scope, contest: usize) -> bool {
+pub(crate) fn register_lists_stations(scope: &Scope, contest: usize) -> bool {
     let nation = scope.settings.contests[contest].constituencies == Constituencies::Nation;
     let says = |register: &crate::register::Register| {
         nation || register.stations.iter().any(|station| station.constituencies[contest].is_some())
@@ -119,16 +120,16 @@ pub(crate) fn registers(scope: &Scope, contest: usize) -> bool {
     scope.register.is_some_and(says)
 }
 
-/// The number of stations that `election.toml` gives. In a second round only some constituencies vote again.
-fn stated(scope: &Scope, contest: usize) -> Option<u64> {
+/// The number of stations stated in `election.toml`; `None` for a second round in which only some constituencies vote.
+fn stated_stations(scope: &Scope, contest: usize) -> Option<u64> {
     let settings = &scope.settings.contests[contest];
     let all_vote = settings.constituencies == Constituencies::Nation || !settings.second_round;
     scope.settings.stations.filter(|_| all_vote)
 }
 
-/// The finding that there are more or fewer stations than `election.toml` says.
+/// Returns a blocking finding if the number of counted stations differs from the one in `election.toml`.
 pub(crate) fn not_as_stated(scope: &Scope, contest: usize, count: &ContestCount) -> Option<Finding> {
-    let stated = stated(scope, contest)?;
+    let stated = stated_stations(scope, contest)?;
     let rows = u64::try_from(count.stations.len()).unwrap_or(u64::MAX);
     let counted = scope.settings.reported.unwrap_or(rows);
     (counted != stated).then(|| {

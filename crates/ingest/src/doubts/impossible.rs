@@ -1,6 +1,7 @@
-//! Sums that cannot be: more ballots than voters, or more electors at a sitting than there are.
+//! Detects impossible totals: more ballots than voters, or more electors present at a sitting than exist.
 //!
-//! One station may have more ballots than its list has names, for voters from elsewhere vote there. In a sum of stations that evens out.
+//! A single station may have more ballots than registered voters, because voters from elsewhere vote there. Over many
+//! stations this evens out.
 
 use std::collections::BTreeMap;
 
@@ -13,16 +14,17 @@ use saylau_tally::text::Id;
 use crate::doubts::completeness::stations_of;
 use crate::unstated;
 
-pub(crate) fn look(election: &Election, counts: &[ContestCount]) -> Vec<Finding> {
+/// Returns a blocking finding for each constituency or region with impossible totals.
+pub(crate) fn check(election: &Election, counts: &[ContestCount]) -> Vec<Finding> {
     let mut findings = Vec::new();
     for (contest, count) in election.contests.iter().zip(counts) {
         let mut found = Vec::new();
         for constituency in &contest.constituencies {
             let voters = voters(election, counts, contest, constituency);
             let here = in_constituency(contest, stations_of(count, &constituency.id), voters);
-            found.extend(here.map(|finding| within(finding, &constituency.id)));
+            found.extend(here.map(|finding| with_constituency(finding, &constituency.id)));
         }
-        // Under a rule of its own a region may be anything, such as the ballots that came by post.
+        // In a custom contest a "region" may be anything, such as the postal ballots.
         if !matches!(contest.kind, ContestKind::Custom(_)) {
             found.extend(in_regions(contest, count, &found));
         }
@@ -31,8 +33,8 @@ pub(crate) fn look(election: &Election, counts: &[ContestCount]) -> Vec<Finding>
     findings
 }
 
-/// The same finding with the constituency that it is about; the nation goes without saying.
-pub(crate) fn within(finding: Finding, constituency: &Id) -> Finding {
+/// Adds the constituency to a finding, unless it is the whole nation.
+pub(crate) fn with_constituency(finding: Finding, constituency: &Id) -> Finding {
     if *constituency == Id::nation() {
         finding
     } else {
@@ -40,7 +42,8 @@ pub(crate) fn within(finding: Finding, constituency: &Id) -> Finding {
     }
 }
 
-/// How many may vote in a constituency, where anybody says it. The electors of a second round are those of the first, on the same day.
+/// The number of eligible voters in a constituency, if known. A Senate second round is held on the same day, so it
+/// falls back to the first round's electors.
 pub(crate) fn voters(
     election: &Election,
     counts: &[ContestCount],
@@ -61,15 +64,16 @@ fn in_constituency(contest: &Contest, stations: &[StationCount], voters: Option<
     let ballots = Some(ballots(contest, stations));
     let present = sum(stations, Account::Present).filter(|_| contest.kind == ContestKind::Senate);
     [
-        at_most(LaterCode::MoreBallotsThanVoters, ("ballots", ballots), ("voters", voters)),
-        at_most(LaterCode::MorePresentThanElectors, ("present", present), ("electors", voters)),
-        at_most(LaterCode::MoreBallotsThanPresent, ("ballots", ballots), ("present", present)),
+        check_at_most(LaterCode::MoreBallotsThanVoters, ("ballots", ballots), ("voters", voters)),
+        check_at_most(LaterCode::MorePresentThanElectors, ("present", present), ("electors", voters)),
+        check_at_most(LaterCode::MoreBallotsThanPresent, ("ballots", ballots), ("present", present)),
     ]
     .into_iter()
     .flatten()
 }
 
-/// Regions with more ballots than voters, but for those that are a constituency of which it is `told` already.
+/// Reports regions with more ballots than voters, except those with the same figures as a constituency finding in
+/// `told`.
 fn in_regions(contest: &Contest, count: &ContestCount, told: &[Finding]) -> Vec<Finding> {
     let mut regions: BTreeMap<&Id, Vec<&StationCount>> = BTreeMap::new();
     for station in &count.stations {
@@ -79,7 +83,7 @@ fn in_regions(contest: &Contest, count: &ContestCount, told: &[Finding]) -> Vec<
     }
     let too_many = regions.into_iter().filter_map(|(region, stations)| {
         let (ballots, voters) = (ballots(contest, stations.iter().copied()), on_list(stations));
-        let finding = at_most(LaterCode::MoreBallotsThanVoters, ("ballots", Some(ballots)), ("voters", voters))?;
+        let finding = check_at_most(LaterCode::MoreBallotsThanVoters, ("ballots", Some(ballots)), ("voters", voters))?;
         let is_same =
             |other: &Finding| finding.values.iter().all(|(name, value)| other.values.get(name) == Some(value));
         (!told.iter().any(is_same)).then(|| finding.clone().with("region", Value::Text(region.to_string())))
@@ -87,22 +91,23 @@ fn in_regions(contest: &Contest, count: &ContestCount, told: &[Finding]) -> Vec<
     too_many.collect()
 }
 
-fn at_most(code: LaterCode, part: (&str, Option<u64>), whole: (&str, Option<u64>)) -> Option<Finding> {
+/// Returns a blocking finding if the named figure `part` exceeds `whole` and both are known.
+fn check_at_most(code: LaterCode, part: (&str, Option<u64>), whole: (&str, Option<u64>)) -> Option<Finding> {
     let (more, less) = (part.1?, whole.1?);
     (more > less).then(|| code.finding(Severity::Blocking).with(part.0, more).with(whole.0, less))
 }
 
-/// The ballots of some stations.
+/// The total number of ballots cast at these stations.
 pub(crate) fn ballots<'a>(contest: &Contest, stations: impl IntoIterator<Item = &'a StationCount>) -> u64 {
     stations.into_iter().map(|one| unstated::ballots(&one.count, contest.votes_each)).fold(0, u64::saturating_add)
 }
 
-/// The voters on the lists. Some publishers write 0 where they do not know them.
+/// The total of registered voters; `None` if it is unknown or 0, which some publishers write for unknown.
 fn on_list<'a>(stations: impl IntoIterator<Item = &'a StationCount>) -> Option<u64> {
     sum(stations, Account::OnList).filter(|voters| *voters > 0)
 }
 
-/// The sum of a line that every station states.
+/// Sums an account over stations; `None` unless every station reports it.
 fn sum<'a>(stations: impl IntoIterator<Item = &'a StationCount>, account: Account) -> Option<u64> {
     let mut figures = stations.into_iter().map(|station| station.count.account(account));
     let first = figures.next()??;

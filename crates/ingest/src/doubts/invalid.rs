@@ -1,6 +1,6 @@
-//! Stations that are counted as having no invalid ballots: the result says so, and warns where an outcome hangs on it.
+//! Reports stations assumed to have no invalid ballots, and warns if an outcome depends on that assumption.
 //!
-//! Whether it does is not worked out here: the constituency is decided again by the law, with more invalid ballots.
+//! The dependence is tested by deciding the constituency again, under the same law, with more invalid ballots.
 
 use std::collections::BTreeMap;
 
@@ -12,16 +12,17 @@ use saylau_tally::message::{Message, say};
 use saylau_tally::outcome::{Determination, Outcome, RecordedDecision};
 use saylau_tally::text::Id;
 
-use crate::doubts::assumed::{in_each_language, said};
+use crate::doubts::assumed::{in_each_language, message_finding};
 use crate::doubts::completeness::stations_of;
 use crate::doubts::impossible::{self, voters};
 use crate::unstated::ballots;
 
-/// So many invalid ballots to a hundred votes are plausible at any station.
+/// The share of invalid ballots, in percent of those cast, that is plausible at any station.
 const PLAUSIBLE_PER_CENT: u128 = 5;
 
-/// `filled` has for each contest the places of the stations that state no invalid ballots.
-pub(crate) fn look(
+/// Notes the contests with unreported invalid ballots, and warns if these could change an outcome. `filled` holds, per
+/// contest, the indices of the stations that report none.
+pub(crate) fn check(
     election: &Election,
     counts: &[ContestCount],
     filled: &[Vec<usize>],
@@ -33,11 +34,11 @@ pub(crate) fn look(
         if stations.is_empty() {
             continue;
         }
-        findings.push(said(&note(&stations, count.stations.len()), Severity::Note).about(&contest.id));
-        // The figures of a part decide nothing.
+        findings.push(message_finding(&note(&stations, count.stations.len()), Severity::Note).about(&contest.id));
+        // A partial result decides nothing, so it needs no warning.
         if election.part.is_none() {
             let warnings = warnings(election, counts, (contest, count), &stations, decisions).unwrap_or_default();
-            findings.extend(warnings.iter().map(|text| said(text, Severity::Warning).about(&contest.id)));
+            findings.extend(warnings.iter().map(|text| message_finding(text, Severity::Warning).about(&contest.id)));
         }
     }
     findings
@@ -56,8 +57,8 @@ fn note(stations: &[&StationCount], all: usize) -> Message {
     }
 }
 
-/// A warning for each constituency whose outcome a plausible number of invalid ballots at these stations would change. Nothing where the
-/// law cannot be applied: whoever decides the election is told why.
+/// Returns a warning for each constituency whose outcome a plausible number of invalid ballots at `stations` would
+/// change. `None` if the law cannot be applied; that error is reported when the election is decided.
 fn warnings(
     election: &Election,
     counts: &[ContestCount],
@@ -73,7 +74,7 @@ fn warnings(
             Some((election.contest(follows)?, count.sums().ok()?))
         }
     };
-    // Where the edition of the day has no law for the contest, the election can only be decided by an earlier one.
+    // If the edition in force has no rule for the contest, only an earlier edition can decide it.
     let of_the_day = Edition::on(election.date).or(Edition::all().first());
     let (edition, before) = of_the_day.into_iter().chain(Edition::all().iter().rev()).find_map(|edition| {
         let case = Case { contest, sums: &sums, first_round: None, regions: &election.regions, decisions };
@@ -86,18 +87,20 @@ fn warnings(
     let here = stations.chunk_by(|one, next| one.constituency == next.constituency).filter_map(|stations| {
         let constituency = contest.constituency(&stations.first()?.constituency)?;
         let voters = voters(election, counts, contest, constituency);
-        let fewest = Again::new(whole, &bare, constituency, stations, edition).fewest(voters, count)?;
+        let fewest = WhatIf::new(whole, &bare, constituency, stations, edition).fewest_to_change(voters, count)?;
         Some(warning(election, contest, constituency, fewest))
     });
     Some(here.collect())
 }
 
-/// What the law makes of a contest. A recorded decision fits only the question that it answers, and other figures may ask none.
+/// Decides a contest, retrying without the recorded decisions: altered figures may not raise the question that a
+/// decision answers.
 fn decided(case: Case, edition: &Edition) -> Option<Vec<Determination>> {
     decide(case, edition).or_else(|_| decide(Case { decisions: &[], ..case }, edition)).ok()
 }
 
-/// The sentence begins as those do that readers are shown right below the outcome.
+/// Words the warning that `fewest` invalid ballots would change an outcome. Its opening words mark it for display right
+/// below the outcome.
 fn warning(election: &Election, contest: &Contest, constituency: &Constituency, fewest: u64) -> Message {
     let (title, name) = (in_each_language(&contest.title), in_each_language(&constituency.name));
     let place = match (election.contests.len() > 1, contest.constituencies.len() > 1) {
@@ -109,8 +112,8 @@ fn warning(election: &Election, contest: &Contest, constituency: &Constituency, 
     say!("This outcome holds if no invalid ballots were left out{place}; {fewest} would change it.")
 }
 
-/// One constituency, to be decided again with more invalid ballots at some of its stations.
-struct Again<'a> {
+/// A what-if analysis that decides one constituency again with extra invalid ballots at some stations.
+struct WhatIf<'a> {
     whole: Case<'a>,
     contest: Contest,
     constituency: &'a Constituency,
@@ -119,7 +122,7 @@ struct Again<'a> {
     edition: &'a Edition,
 }
 
-impl<'a> Again<'a> {
+impl<'a> WhatIf<'a> {
     fn new(
         whole: Case<'a>,
         bare: &Contest,
@@ -135,12 +138,13 @@ impl<'a> Again<'a> {
         Self { whole, contest, constituency, decisions, stations, edition }
     }
 
-    /// The fewest invalid ballots that change the outcome, if so many are plausible.
-    fn fewest(&self, voters: Option<u64>, count: &ContestCount) -> Option<u64> {
+    /// Binary-searches for the fewest extra invalid ballots that change the outcome; `None` if no plausible number
+    /// does.
+    fn fewest_to_change(&self, voters: Option<u64>, count: &ContestCount) -> Option<u64> {
         let cast = impossible::ballots(&self.contest, stations_of(count, &self.constituency.id));
         let room = voters.map_or(u64::MAX, |voters| voters.saturating_sub(cast));
-        let (mut safe, mut changing) = (0, self.plausible(self.stations.iter().copied()).min(room));
-        let regions = self.regions();
+        let (mut safe, mut changing) = (0, self.max_plausible(self.stations.iter().copied()).min(room));
+        let regions = self.close_regions();
         let outcome = self.outcome(0, &regions).filter(|outcome| !matches!(outcome, Outcome::Unresolved { .. }))?;
         let changes = |more| self.outcome(more, &regions).is_some_and(|other| other != outcome);
         if !changes(changing) {
@@ -154,8 +158,8 @@ impl<'a> Again<'a> {
         Some(changing)
     }
 
-    /// How many invalid ballots some stations may have beyond those that they are counted with.
-    fn plausible(&self, stations: impl Iterator<Item = &'a StationCount>) -> u64 {
+    /// The largest plausible number of unreported invalid ballots at these stations.
+    fn max_plausible(&self, stations: impl Iterator<Item = &'a StationCount>) -> u64 {
         let hundredths = stations.map(|StationCount { count, .. }| {
             let cast = ballots(count, self.contest.votes_each);
             let beyond =
@@ -166,8 +170,9 @@ impl<'a> Again<'a> {
         u64::try_from(hundredths.sum::<u128>() / 100).unwrap_or(u64::MAX)
     }
 
-    /// The regions that a plausible number of invalid ballots would cost their majority for a question, each with that number, the smallest first.
-    fn regions(&self) -> Vec<(u64, &'a Id)> {
+    /// The referendum regions whose "yes" majority a plausible number of invalid ballots would overturn, as (ballots
+    /// needed, region), smallest first.
+    fn close_regions(&self) -> Vec<(u64, &'a Id)> {
         let is_referendum = matches!(self.contest.kind, ContestKind::Referendum { .. });
         let yes = self.constituency.options.iter().position(|option| is_referendum && option.role == Role::Yes);
         let (Some(yes), Some(sums)) = (yes, self.whole.sums.regions.get(&self.constituency.id)) else {
@@ -176,14 +181,14 @@ impl<'a> Again<'a> {
         let close = sums.iter().filter_map(|(region, count)| {
             let lead = count.votes.get(yes)?.saturating_mul(2).checked_sub(ballots(count, 1))?;
             let there = self.stations.iter().copied().filter(|station| station.region.as_ref() == Some(region));
-            (lead <= self.plausible(there)).then_some((lead, region))
+            (lead <= self.max_plausible(there)).then_some((lead, region))
         });
         let mut close: Vec<_> = close.collect();
         close.sort_unstable();
         close
     }
 
-    /// The outcome with `more` invalid ballots, which lie in the regions where they weigh most.
+    /// The outcome with `more` extra invalid ballots, assigned to the `close` regions in order, where they matter most.
     fn outcome(&self, more: u64, close: &[(u64, &Id)]) -> Option<Outcome> {
         let id = &self.constituency.id;
         let mut count = self.whole.sums.constituencies.get(id)?.clone();

@@ -1,4 +1,4 @@
-//! The lines of an election's files that findings point at, for those who show them.
+//! Fetches the text of the file lines that findings point at, for display.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{BufRead, BufReader, Read};
@@ -11,11 +11,11 @@ use saylau_definition::{ElectionFile, FILE, Settings, SourceSettings};
 use saylau_sheets::folder::{Folder, ReadFile, is_meant};
 use saylau_sheets::opening::Wanted;
 
-/// Longer lines are cut: nobody reads more of one.
-const LONGEST: u64 = 1 << 16;
+/// Lines are truncated to this many bytes; nobody reads more of one.
+const MAX_LINE_BYTES: u64 = 1 << 16;
 
-/// The lines at these places, by file and line. A line that cannot be read any more is left out; the places themselves are told
-/// anyway.
+/// Reads the text of the lines at `places` from an election's folder, keyed by (file, line number). Lines that cannot
+/// be read are omitted; their locations can still be shown.
 pub fn lines_at<'p>(folder: &Path, places: impl IntoIterator<Item = &'p Place>) -> BTreeMap<(String, u64), String> {
     let mut wanted: BTreeMap<&str, BTreeSet<u64>> = BTreeMap::new();
     for place in places {
@@ -32,12 +32,12 @@ pub fn lines_at<'p>(folder: &Path, places: impl IntoIterator<Item = &'p Place>) 
     found
 }
 
-/// Of how many findings of a code the lines are kept.
-const KEPT: usize = 100;
+/// For how many findings of each code the line text is kept.
+const MAX_LINES_PER_CODE: usize = 100;
 
-/// The lines that the first findings of each code are about, of the files whose text is in memory. Rows of ballots are not: what
-/// stands in them is secret.
-pub(crate) fn of_findings(
+/// The text of the lines that the first findings of each code point at, from files still in memory. Ballots are
+/// secret; the text of streamed ballot files is not kept, but other ballot files are not filtered out here.
+pub(crate) fn for_findings(
     inputs: &Inputs,
     files: &[ReadFile],
     findings: &[Finding],
@@ -47,14 +47,14 @@ pub(crate) fn of_findings(
     for finding in findings {
         let Some(place) = &finding.place else { continue };
         let kept = kept.entry(&finding.code).or_default();
-        if *kept < KEPT {
+        if *kept < MAX_LINES_PER_CODE {
             *kept += 1;
             wanted.entry(&place.file).or_default().insert(place.line);
         }
     }
     let mut found = BTreeMap::new();
     for (file, read) in inputs.files.iter().zip(files) {
-        // Of a workbook with several sheets in use the first serves.
+        // If several sheets of a workbook are in use, take the first.
         let Some(lines) = wanted.remove(file.path.as_str()) else { continue };
         let text = read.bytes.as_ref().map(|bytes| bytes.content.as_slice()).unwrap_or_default();
         for (number, text) in lines_in(text, &lines).unwrap_or_default() {
@@ -69,7 +69,7 @@ fn settings(folder: &Folder) -> Option<Settings> {
     ElectionFile::new(&toml.content).ok()?.settings().ok()
 }
 
-/// How a file of the folder is opened; two sources may open one file in two ways, and then the first serves.
+/// The opening options (encoding, delimiter, sheet) for a file. If sources disagree, the first one wins.
 fn opening_of(settings: &Settings, file: &str) -> Wanted {
     let register = settings.register.iter().filter(|register| register.file.get_ref() == file);
     let register = register.map(|register| &register.opening);
@@ -84,7 +84,7 @@ fn lines_of(folder: &Folder, file: &str, wanted: &Wanted, lines: &BTreeSet<u64>)
     lines_in(BufReader::with_capacity(1 << 16, path.stream(file, wanted).ok()?.text), lines)
 }
 
-/// These lines of a text, as far as it has them.
+/// Reads the lines with these 1-based numbers, ignoring numbers past the end of the text.
 fn lines_in(mut reader: impl BufRead, lines: &BTreeSet<u64>) -> Option<Vec<(u64, String)>> {
     let mut found = Vec::new();
     let mut number = 0;
@@ -92,7 +92,7 @@ fn lines_in(mut reader: impl BufRead, lines: &BTreeSet<u64>) -> Option<Vec<(u64,
     while number < last {
         number += 1;
         let mut line = Vec::new();
-        if (&mut reader).take(LONGEST).read_until(b'\n', &mut line).ok()? == 0 {
+        if (&mut reader).take(MAX_LINE_BYTES).read_until(b'\n', &mut line).ok()? == 0 {
             break;
         }
         if line.last() != Some(&b'\n') {
@@ -101,7 +101,7 @@ fn lines_in(mut reader: impl BufRead, lines: &BTreeSet<u64>) -> Option<Vec<(u64,
         if lines.contains(&number) {
             let text = String::from_utf8_lossy(&line);
             let text = text.trim_start_matches('\u{feff}').trim_end_matches(['\r', '\n']);
-            // The header of JSON lines stands before the row of their first line.
+            // For JSON Lines, a generated header precedes the first row on line 1.
             let row = text.split_once('\r').filter(|_| number == 1).map_or(text, |(_, row)| row);
             found.push((number, row.to_owned()));
         }

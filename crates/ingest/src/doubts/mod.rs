@@ -1,4 +1,4 @@
-//! What contradicts, is missing or looks alike.
+//! Checks that produce findings about contradictions, missing data and confusable names.
 
 pub mod alike;
 pub(crate) mod assumed;

@@ -1,4 +1,4 @@
-//! Rows that `election.toml` tells to pass over: how many there were is told, so that none is lost unseen.
+//! Reports the rows that `election.toml` says to skip, so that none is dropped unnoticed.
 
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::outcome::Value;
@@ -7,12 +7,12 @@ use crate::inputs::Inputs;
 use crate::readers::source_rows::SourceRows;
 use saylau_sheets::sheet::Skipped;
 
-/// One finding for each use of a file in which rows were passed over.
+/// Returns one note for each usage of a file in which rows were skipped.
 pub(crate) fn findings(inputs: &Inputs, readings: &[SourceRows]) -> Vec<Finding> {
     readings.iter().filter_map(|reading| finding(inputs.path(reading.usage), &reading.skipped)).collect()
 }
 
-/// The finding about the rows passed over in a file; nothing where there were none.
+/// A note with the number and first lines of a file's skipped rows; `None` if there are none.
 pub(crate) fn finding(path: &str, skipped: &Skipped) -> Option<Finding> {
     let first = *skipped.first.first()?;
     let mut lines = skipped.first.iter().map(u64::to_string).collect::<Vec<_>>().join(", ");

@@ -1,4 +1,4 @@
-//! Columns of numbers that nobody counts: a figure nobody looks at may be the one that decides.
+//! Reports numeric columns that no source counts, since an ignored figure could decide the election.
 
 use std::collections::BTreeSet;
 
@@ -13,12 +13,13 @@ use crate::readers::unused::UnusedOfFiles;
 use saylau_definition::Settings;
 
 /// How many headers a finding lists.
-const LISTED: usize = 20;
+const MAX_LISTED_HEADERS: usize = 20;
 
-/// The commission that accepts the note has said what the columns are.
+/// The code of the note on unused columns. Accepting it means that the commission has explained them.
 const NOTE: Code = Code::ColumnsUnused;
 
-/// For all files with the same unused columns a note, and a doubt about those that may be votes: it blocks where they could change who wins.
+/// Notes the unused columns of each set of similar files, and warns of those that may hold votes. The warning blocks
+/// certification if those votes could change the winner.
 pub(crate) fn findings(
     unused: &[UnusedOfFiles],
     settings: &Settings,
@@ -47,22 +48,22 @@ pub(crate) fn findings(
         let finding = finding(Code::ColumnsMayBeVotes, severity, files, &names);
         let listed = positions.iter().map(usize::to_string).collect::<Vec<_>>().join(", ");
         let finding = finding.with("positions", Value::Text(listed));
-        findings.push(finding.with("choices", Value::Text(runs(&choices))));
+        findings.push(finding.with("choices", Value::Text(format_ranges(&choices))));
     }
     findings
 }
 
 fn finding(code: Code, severity: Severity, files: &UnusedOfFiles, names: &[&str]) -> Finding {
-    let mut listed = names.iter().take(LISTED).copied().collect::<Vec<_>>().join(", ");
-    if names.len() > LISTED {
+    let mut listed = names.iter().take(MAX_LISTED_HEADERS).copied().collect::<Vec<_>>().join(", ");
+    if names.len() > MAX_LISTED_HEADERS {
         listed.push_str(", …");
     }
     let place = Place { file: files.first.to_owned(), line: 1, column: None };
     Finding::new(code, severity).at(place).with("columns", Value::Text(listed)).with("files", files.files)
 }
 
-/// Positions as the command line takes them: `2-5,7`.
-fn runs(positions: &BTreeSet<usize>) -> String {
+/// Formats positions as ranges in command-line syntax: `2-5,7`.
+fn format_ranges(positions: &BTreeSet<usize>) -> String {
     let mut runs: Vec<(usize, usize)> = Vec::new();
     for &position in positions {
         match runs.last_mut() {
@@ -75,7 +76,7 @@ fn runs(positions: &BTreeSet<usize>) -> String {
     runs.iter().map(run).collect::<Vec<_>>().join(",")
 }
 
-/// Whether so many votes for somebody who is not on the ballot paper could change who wins in a constituency.
+/// Whether `votes` for a candidate missing from the ballot paper could change who wins a constituency.
 fn could_change(contest: &Contest, constituency: &Id, sums: &ContestSums, votes: u64) -> bool {
     let Some(count) = sums.constituencies.get(constituency).filter(|_| votes > 0) else { return false };
     let mut all: Vec<u128> = count.votes.iter().map(|votes| u128::from(*votes)).collect();
@@ -83,7 +84,7 @@ fn could_change(contest: &Contest, constituency: &Id, sums: &ContestSums, votes:
     let place = |place: usize| all.get(place).copied().unwrap_or_default();
     let (votes, cast) = (u128::from(votes), all.iter().sum::<u128>());
     match &contest.kind {
-        // Every vote moves the bar and the quota.
+        // Every vote moves the threshold and the quota.
         ContestKind::MajilisList
         | ContestKind::Maslikhat { by: Some(FilledBy::Lists), .. }
         | ContestKind::Custom(Rule::PartyList { .. }) => true,
@@ -91,7 +92,7 @@ fn could_change(contest: &Contest, constituency: &Id, sums: &ContestSums, votes:
         ContestKind::Custom(Rule::Plurality { seats }) => {
             votes >= place(usize::try_from(*seats).unwrap_or(usize::MAX).saturating_sub(1))
         }
-        // The first loses the majority, or another one is among the two of the second round.
+        // The leader loses the majority, or the missing candidate reaches the second round.
         _ if place(0) * 2 > cast => place(0) * 2 <= cast + votes,
         _ => votes >= place(1),
     }

@@ -1,7 +1,7 @@
-//! Reads ballots group by group: one row stands for all that are like it, and goes through the same reader as a single row would.
+//! Reads ballots in groups of identical rows: one row represents its group and goes through the ordinary row reader.
 //!
-//! Rows that need a line of their own in the result, those set aside or passed over and those whose number stands twice, are taken out of their groups
-//! and read one by one. So the outcome is that of reading every row, in a fraction of the time and memory.
+//! Rows that the result must list individually (set aside, skipped, or with a repeated number) are taken out of their
+//! groups and read one by one. The outcome equals that of reading every row, in a fraction of the time and memory.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -18,21 +18,21 @@ use saylau_sheets::sheet::Sheet;
 use crate::grouped::{BallotFile, Digests, Grouped};
 use crate::inputs::Inputs;
 use crate::load::Options;
-use crate::readers::ballot_rows::{Fate, InGroups};
+use crate::readers::ballot_rows::{GroupOutcome, GroupedRows};
 use crate::readers::ballot_source::{cannot_count, head};
 use crate::readers::selection::Selection;
 use crate::readers::source_rows::SourceRows;
 use crate::readers::{choice, marks};
 use crate::scope::{Locator, Scope};
 
-/// A file of the election, and which input of the groups it is.
-struct Used {
+/// A ballot file's usage indices, and its input index in the groups.
+struct GroupedFile {
     uses: Range<usize>,
     input: usize,
 }
 
-/// Reads the uses of ballot files that are not `taken` by another reader; `at_hand` may have their groups. Nothing is read where one of them cannot be
-/// grouped, for the numbers of all have to be compared in one way.
+/// Counts, by grouping, the ballot files not `taken` by another reader, reusing `at_hand` if it fits. Returns an empty
+/// list if any file cannot be grouped, because all ballot numbers must be compared by the same method.
 pub(crate) fn count(
     scope: &Scope,
     folder: &Folder,
@@ -55,12 +55,12 @@ pub(crate) fn count(
         let file = inputs.file(uses.start);
         let known = known.get(&(&file.path, &file.opening.sheet));
         let mut head = match known {
-            Some((_, BallotFile { head, .. })) => text_of(head, head.content.clone()),
+            Some((_, BallotFile { head, .. })) => with_content(head, head.content.clone()),
             None => head(folder, file)?,
         };
         let Some((grouping, length)) = grouping(scope, uses.clone().map(source), &head)? else { return Ok(Vec::new()) };
         head.content = head.content[..length].to_vec();
-        found.push(known.filter(|(_, known)| serves(&known.grouping, &grouping)).map(|(input, _)| *input));
+        found.push(known.filter(|(_, known)| is_reusable(&known.grouping, &grouping)).map(|(input, _)| *input));
         files.push(BallotFile { path: folder.input(&file.path)?, opening: file.opening.clone(), head, grouping });
     }
     let anew;
@@ -70,16 +70,16 @@ pub(crate) fn count(
         anew = Grouped::of(files, options, Digests::Wanted)?;
         (&anew, (0..all.len()).collect())
     };
-    let used: Vec<Used> = all.into_iter().zip(found).map(|(uses, input)| Used { uses, input }).collect();
+    let used: Vec<GroupedFile> = all.into_iter().zip(found).map(|(uses, input)| GroupedFile { uses, input }).collect();
     Reader { scope, inputs, grouped }.read(&used)
 }
 
-/// Another text under the name of a file.
-fn text_of(head: &Bytes, content: Vec<u8>) -> Bytes {
+/// Wraps `content` with the path and encoding of the file `head`.
+fn with_content(head: &Bytes, content: Vec<u8>) -> Bytes {
     Bytes { path: head.path.clone(), content, read_as: head.read_as.clone(), ..Bytes::default() }
 }
 
-/// The header of a file. Where it has none, the first row says how many cells a row has.
+/// Opens a file's first bytes as a sheet. Without a header, the first row is read to learn the column count.
 fn open<'h>(scope: &Scope, source: &SourceSettings, head: &'h Bytes) -> Result<Sheet<'h>, Error> {
     let mut sheet = Sheet::open_by(head, source.shape(), &source.rules, scope.file)?;
     if source.header_rows == 0 {
@@ -88,7 +88,8 @@ fn open<'h>(scope: &Scope, source: &SourceSettings, head: &'h Bytes) -> Result<S
     Ok(sheet)
 }
 
-/// What tells the rows of a file apart for all of its sources, and how much of its beginning shows that; nothing where they do not agree.
+/// Works out a grouping that keeps every column the file's sources need, and the byte length of the header. `None` if
+/// the sources disagree or cannot be read in groups.
 fn grouping<'s>(
     scope: &Scope,
     sources: impl Iterator<Item = &'s SourceSettings>,
@@ -131,8 +132,8 @@ fn grouping<'s>(
     Ok(number.is_none_or(|number| !needed.contains(&number)).then_some((grouping, length)))
 }
 
-/// Whether groups that were made in one way tell apart all that the other does.
-fn serves(made: &Grouping, needed: &Grouping) -> bool {
+/// Whether the grouping `made` is at least as fine as `needed`, so that its groups can be reused.
+fn is_reusable(made: &Grouping, needed: &Grouping) -> bool {
     let mut lost = made.left_out.iter().chain(made.number.iter().filter(|_| needed.number.is_none()));
     (made.delimiter, made.header_rows, made.width) == (needed.delimiter, needed.header_rows, needed.width)
         && (needed.number.is_none() || made.number == needed.number)
@@ -140,19 +141,20 @@ fn serves(made: &Grouping, needed: &Grouping) -> bool {
         && lost.all(|column| needed.left_out.contains(column))
 }
 
+/// Counts the ballots of grouped files.
 struct Reader<'a> {
     scope: &'a Scope<'a>,
     inputs: &'a Inputs,
     grouped: &'a Grouped,
 }
 
-/// The groups of a file, and what each use of it makes of them.
-type Read = (Vec<Group>, Vec<SourceRows>);
+/// A file's row groups, and the reading of each of its usages.
+type GroupReadings = (Vec<Group>, Vec<SourceRows>);
 
 impl Reader<'_> {
-    fn read(&self, used: &[Used]) -> Result<Vec<(usize, ReadFile, SourceRows)>, Error> {
-        let first: Vec<Result<Read, Error>> = used.par_iter().map(|file| self.read_file(file, &[])).collect();
-        let first: Vec<Read> = first.into_iter().collect::<Result<_, _>>()?;
+    fn read(&self, used: &[GroupedFile]) -> Result<Vec<(usize, ReadFile, SourceRows)>, Error> {
+        let first: Vec<Result<GroupReadings, Error>> = used.par_iter().map(|file| self.read_file(file, &[])).collect();
+        let first: Vec<GroupReadings> = first.into_iter().collect::<Result<_, _>>()?;
         let picked = self.pick(&first)?;
         let mut all = Vec::new();
         for (file, (_, readings)) in used.iter().zip(first) {
@@ -161,7 +163,7 @@ impl Reader<'_> {
             let readings = if picked.is_empty() { readings } else { self.read_file(file, picked)?.1 };
             for reading in readings {
                 let bytes = (!picked.is_empty() && reading.usage == file.uses.start)
-                    .then(|| text_of(&self.grouped.files[file.input].head, in_their_lines(picked)));
+                    .then(|| with_content(&self.grouped.files[file.input].head, sparse_text(picked)));
                 let read = ReadFile { bytes, ..self.grouped.read(file.input)? };
                 all.push((reading.usage, read, SourceRows { in_groups: None, ..reading }));
             }
@@ -169,8 +171,8 @@ impl Reader<'_> {
         Ok(all)
     }
 
-    /// Reads the groups of a file without the `picked` rows, and then these.
-    fn read_file(&self, file: &Used, picked: &[Picked]) -> Result<Read, Error> {
+    /// Counts a file's groups minus the `picked` rows, then reads those rows individually.
+    fn read_file(&self, file: &GroupedFile, picked: &[Picked]) -> Result<GroupReadings, Error> {
         let (mut groups, rows) = self.grouped.groups.of(file.input);
         let mut fewer: BTreeMap<usize, u64> = BTreeMap::new();
         for row in picked {
@@ -179,12 +181,12 @@ impl Reader<'_> {
         for group in &mut groups {
             group.rows -= fewer.get(&group.index).unwrap_or(&0);
         }
-        let single = in_their_lines(picked);
+        let single = sparse_text(picked);
         let read_use = |usage: usize| {
             let source = &self.scope.settings.sources[self.inputs.usages[usage].source];
             let header = open(self.scope, source, &self.grouped.files[file.input].head)?;
             let read = if matches!(source.layout, Layout::Marks { .. }) { marks::read } else { choice::read };
-            let mut reading = SourceRows { usage, in_groups: Some(InGroups::of(&groups)), ..SourceRows::default() };
+            let mut reading = SourceRows { usage, in_groups: Some(GroupedRows::new(&groups)), ..SourceRows::default() };
             read(self.scope, source, &mut header.with_rows(&rows), &mut reading)?;
             if !picked.is_empty() {
                 let mut sheet = header.with_rows(&single);
@@ -199,22 +201,23 @@ impl Reader<'_> {
         Ok((groups, readings))
     }
 
-    /// The rows that some use did not count as a group, and those whose number may be that of another ballot.
-    fn pick(&self, files: &[Read]) -> Result<Vec<Picked>, Error> {
+    /// Selects the rows to read individually: those of groups that some usage did not count, and those whose ballot
+    /// number may be a duplicate.
+    fn pick(&self, files: &[GroupReadings]) -> Result<Vec<Picked>, Error> {
         let groups = &self.grouped.groups;
         let (mut wanted, mut counted) = (vec![false; groups.len()], vec![None; groups.len()]);
-        // The numbers of contests that share a row are compared together: that can only pick more rows than needed.
+        // Contests that share a row have their numbers compared together; at worst this picks extra rows.
         let (mut together, mut contests, mut places) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
         for (of_file, reading) in files.iter().flat_map(|(groups, all)| all.iter().map(move |one| (groups, one))) {
-            let Some(InGroups { fates, within, .. }) = &reading.in_groups else { continue };
+            let Some(GroupedRows { fates, within, .. }) = &reading.in_groups else { continue };
             let source = self.inputs.usages[reading.usage].source;
             let check = (self.scope.settings.sources[source].purpose == Purpose::Check).then_some(source);
-            let within: Vec<usize> = within.iter().map(|place| numbered(&mut places, place)).collect();
+            let within: Vec<usize> = within.iter().map(|place| intern(&mut places, place)).collect();
             for (group, fate) in of_file.iter().zip(fates) {
                 match *fate {
-                    Fate::NotCounted => wanted[group.index] = true,
-                    Fate::Counted { contest, within: place } if groups.has_repeats() => {
-                        let contest = numbered(&mut contests, (check, contest));
+                    GroupOutcome::NotCounted => wanted[group.index] = true,
+                    GroupOutcome::Counted { contest, within: place } if groups.has_repeats() => {
+                        let contest = intern(&mut contests, (check, contest));
                         together.extend(together.len()..contests.len());
                         let (first, _) = *counted[group.index].get_or_insert((contest, within[place as usize]));
                         let (from, to) = (together[contest], together[first]);
@@ -222,29 +225,29 @@ impl Reader<'_> {
                             together.iter_mut().filter(|class| **class == from).for_each(|class| *class = to);
                         }
                     }
-                    Fate::Counted { .. } | Fate::OfOthers => {}
+                    GroupOutcome::Counted { .. } | GroupOutcome::OtherSource => {}
                 }
             }
         }
         let mut all = BTreeMap::new();
         let mut series =
-            |(contest, place): (usize, usize)| u32::try_from(numbered(&mut all, (together[contest], place))).ok();
+            |(contest, place): (usize, usize)| u32::try_from(intern(&mut all, (together[contest], place))).ok();
         let series: Vec<Option<u32>> = counted.into_iter().map(|counted| counted.and_then(&mut series)).collect();
         groups.pick(&wanted, &series).map_err(cannot_count)
     }
 }
 
-/// The number of a key, in the order in which keys are met.
-fn numbered<K: Ord>(known: &mut BTreeMap<K, usize>, key: K) -> usize {
+/// Interns `key`: returns its index in order of first appearance.
+fn intern<K: Ord>(known: &mut BTreeMap<K, usize>, key: K) -> usize {
     let next = known.len();
     *known.entry(key).or_insert(next)
 }
 
-/// The text of a file in which nothing is left but these rows, each in its line.
-fn in_their_lines(picked: &[Picked]) -> Vec<u8> {
+/// Builds a text that holds only the picked rows, each on its original line number.
+fn sparse_text(picked: &[Picked]) -> Vec<u8> {
     let (mut text, mut now) = (Vec::new(), 1);
     for Picked { line, row, .. } in picked {
-        // A carriage return alone ends a row, and no line.
+        // A lone carriage return ends a row without starting a new line.
         text.extend((*line == now && !text.is_empty()).then_some(b'\r'));
         text.extend((now..*line).map(|_| b'\n'));
         text.extend_from_slice(row);

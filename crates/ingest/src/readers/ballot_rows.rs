@@ -1,7 +1,7 @@
-//! Ballots, one a row: added up by station as they are read.
+//! Tallies files with one ballot per row, by station, as they are read.
 //!
-//! A numbered ballot is also kept by its number until the numbers of all files have been compared, so that the second of two
-//! ballots with one number can be taken out of the count again. A row may also stand for a group of ballots: see `ballot_groups`.
+//! Numbered ballots are also kept until the numbers of all files have been compared, so that duplicates can be
+//! subtracted again. A row may also represent a group of ballots: see `ballot_groups`.
 
 use std::collections::HashMap;
 
@@ -9,46 +9,46 @@ use saylau_ballots::groups::Group;
 use saylau_tally::finding::Code;
 
 use crate::readers::selection::Selection;
-use crate::readers::source_rows::{Mark, Numbered, SourceRows, Tally, ToldBy, locate};
+use crate::readers::source_rows::{IdentifiedBy, Mark, NumberedBallot, SourceRows, Tally, locate};
 use crate::scope::{Located, Locator, Scope};
 use saylau_definition::SourceSettings;
 use saylau_sheets::error::Error;
 use saylau_sheets::reason::Reason;
 use saylau_sheets::sheet::{Row, Sheet};
 
-/// The rows of a text that each stand for a group, and what becomes of them.
-pub(crate) struct InGroups {
-    /// Where each row starts, and how many ballots it stands for.
+/// The rows that each represent a group of identical ballots, and each group's outcome.
+pub(crate) struct GroupedRows {
+    /// Each row's byte offset and number of ballots.
     rows: Vec<(usize, u64)>,
-    /// One for each row.
-    pub fates: Vec<Fate>,
-    /// The cells within which ballots are numbered.
+    /// The outcome of each row's group.
+    pub fates: Vec<GroupOutcome>,
+    /// The numbering scopes: the cell values within which ballot numbers are unique.
     pub within: Vec<Box<[u8]>>,
 }
 
-/// What becomes of the ballots of a group.
+/// Whether a group of identical ballots was counted, rejected or left to another source.
 #[derive(Clone, Copy)]
-pub(crate) enum Fate {
-    /// They are set aside or passed over.
+pub(crate) enum GroupOutcome {
+    /// The ballots are set aside or skipped.
     NotCounted,
-    /// They belong to another source.
-    OfOthers,
-    /// They count in a contest, and are numbered within the cells at this place of [`InGroups::within`].
+    /// The ballots belong to another source.
+    OtherSource,
+    /// The ballots count in `contest`; `within` indexes their numbering scope in [`GroupedRows::within`].
     Counted { contest: u32, within: u32 },
 }
 
-impl InGroups {
-    pub(crate) fn of(groups: &[Group]) -> Self {
+impl GroupedRows {
+    pub(crate) fn new(groups: &[Group]) -> Self {
         let rows = groups.iter().map(|group| (group.start, group.rows)).collect();
-        Self { rows, fates: vec![Fate::NotCounted; groups.len()], within: Vec::new() }
+        Self { rows, fates: vec![GroupOutcome::NotCounted; groups.len()], within: Vec::new() }
     }
 }
 
-/// The columns that tell a ballot from all others.
+/// The columns that identify a ballot uniquely.
 pub(crate) struct Numbering {
-    /// That of its number.
+    /// The column of the ballot number.
     pub ballot: Option<usize>,
-    /// Those in each of whose values the numbers begin anew.
+    /// The columns that scope the numbers: numbering restarts for each of their values.
     within: Vec<usize>,
     /// Whether a ballot without a number counts.
     is_optional: bool,
@@ -66,7 +66,7 @@ impl Numbering {
     }
 }
 
-/// Reads every row of a file; `mark` says what the ballot of a row says.
+/// Tallies every ballot row of a sheet into `reading`; `mark` interprets a row's vote.
 pub(crate) fn read(
     scope: &Scope,
     locator: &Locator,
@@ -76,7 +76,7 @@ pub(crate) fn read(
     reading: &mut SourceRows,
     mark: impl Fn(&Row, &Located) -> Result<Mark, Reason>,
 ) -> Result<(), Error> {
-    let mut ballots = Ballots::new(scope, locator, numbering);
+    let mut ballots = BallotCounter::new(scope, locator, numbering);
     if let Some(mut groups) = reading.in_groups.take() {
         ballots.read_groups(selection, sheet, &mut groups, reading, mark)?;
         reading.in_groups = Some(groups);
@@ -102,34 +102,35 @@ pub(crate) fn read(
 }
 
 /// Adds up ballots by station, one after another.
-struct Ballots<'a> {
+struct BallotCounter<'a> {
     scope: &'a Scope<'a>,
     locator: &'a Locator,
     numbering: &'a Numbering,
-    stations: Stations,
+    stations: TallyIndex,
     name: String,
-    /// The columns that say where a row belongs.
+    /// The columns that locate a row: contest, station, region and constituency.
     places: Vec<usize>,
-    /// Their cells in the last row that was counted, and its tally: most rows are of the station of the one before.
+    /// Cache of the last counted row's location cells and tally index; most rows have the same station.
     last: Option<(Vec<Vec<u8>>, usize)>,
 }
 
-/// Why a ballot cannot be taken, and the contest and station it was about, as far as they were understood.
-type Refused = (Reason, Option<usize>, Option<String>);
+/// Why a ballot is rejected, with its contest and station if they could be determined.
+type Rejection = (Reason, Option<usize>, Option<String>);
 
-impl<'a> Ballots<'a> {
-    /// No ballots yet.
+impl<'a> BallotCounter<'a> {
+    /// Creates a counter with no ballots.
     fn new(scope: &'a Scope, locator: &'a Locator, numbering: &'a Numbering) -> Self {
-        let stations = Stations::new(scope.settings.contests.len());
+        let stations = TallyIndex::new(scope.settings.contests.len());
         Self { scope, locator, numbering, stations, name: String::new(), places: locator.columns(), last: None }
     }
 
-    /// Enters each row as often as it has ballots. Nothing is set aside here: the rows of such a group come again one by one.
+    /// Tallies each row once per ballot in its group. Nothing is set aside here: rejected groups are read again row by
+    /// row.
     fn read_groups(
         &mut self,
         selection: &Selection,
         sheet: &mut Sheet,
-        groups: &mut InGroups,
+        groups: &mut GroupedRows,
         reading: &mut SourceRows,
         mark: impl Fn(&Row, &Located) -> Result<Mark, Reason>,
     ) -> Result<(), Error> {
@@ -142,27 +143,27 @@ impl<'a> Ballots<'a> {
                 selected.extend((0..times).map(|_| is_own));
             }
             if !is_own {
-                groups.fates[at] = Fate::OfOthers;
+                groups.fates[at] = GroupOutcome::OtherSource;
             } else if let Ok((tally, _)) = self.enter(&row, times, reading, &mark) {
                 let within = self.within(&row);
                 if groups.within.last() != Some(&within) {
                     groups.within.push(within);
                 }
                 let contest = small(reading.tallies[tally].located.contest)?;
-                groups.fates[at] = Fate::Counted { contest, within: small(groups.within.len() - 1)? };
+                groups.fates[at] = GroupOutcome::Counted { contest, within: small(groups.within.len() - 1)? };
             }
         }
         Ok(())
     }
 
-    /// Enters the ballots of a row into the tally of their station, and gives that with what they say.
+    /// Adds a row's ballot `times` times to its station's tally; returns the tally's index and the mark.
     fn enter(
         &mut self,
         row: &Row,
         times: u64,
         reading: &mut SourceRows,
         mark: impl Fn(&Row, &Located) -> Result<Mark, Reason>,
-    ) -> Result<(usize, Mark), Refused> {
+    ) -> Result<(usize, Mark), Rejection> {
         reading.rows += times;
         let read = |located: &Located| match (mark(row, located)?, self.numbering.ballot) {
             (_, Some(column)) if row.cell(column).is_empty() && !self.numbering.is_optional => {
@@ -191,11 +192,12 @@ impl<'a> Ballots<'a> {
         Ok((tally, mark))
     }
 
+    /// Records a numbered ballot for the later check for duplicates.
     fn keep_number(&self, row: &Row, tally: usize, mark: Mark, reading: &mut SourceRows) {
         let Some(column) = self.numbering.ballot.filter(|column| !row.cell(*column).is_empty()) else { return };
-        reading.numbered.push(Numbered {
+        reading.numbered.push(NumberedBallot {
             number: row.cell(column).into(),
-            told_by: ToldBy::Number,
+            identified_by: IdentifiedBy::Number,
             within: self.within(row),
             column: None,
             origin: reading.origin(row.place),
@@ -206,23 +208,24 @@ impl<'a> Ballots<'a> {
         });
     }
 
-    /// The cells within which a row is numbered, each with a byte behind it that no text has.
+    /// The key of a row's numbering scope: its `within` cells, each ended by a byte that UTF-8 never uses.
     fn within(&self, row: &Row) -> Box<[u8]> {
         self.numbering.within.iter().flat_map(|column| row.cell(*column).iter().copied().chain([0xff])).collect()
     }
 }
 
-/// The tallies of a reading by station.
-struct Stations {
+/// An index from contest and station name to a reading's tallies.
+struct TallyIndex {
     /// For each contest, the tallies of a station: one, unless it serves several constituencies.
     index: Vec<HashMap<String, Vec<usize>>>,
 }
 
-impl Stations {
+impl TallyIndex {
     fn new(contests: usize) -> Self {
         Self { index: vec![HashMap::new(); contests] }
     }
 
+    /// The index of the station's tally in `reading`, which is created if need be.
     fn tally(&mut self, scope: &Scope, located: Located, name: &str, reading: &mut SourceRows) -> usize {
         let tallies = match self.index[located.contest].get_mut(name) {
             Some(tallies) => tallies,
@@ -232,7 +235,7 @@ impl Stations {
         known.unwrap_or_else(|| {
             tallies.push(reading.tallies.len());
             let options = scope.ballot(located.contest, located.ballot).len();
-            reading.tallies.push(Tally::of_options(located, options));
+            reading.tallies.push(Tally::new(located, options));
             reading.tallies.len() - 1
         })
     }

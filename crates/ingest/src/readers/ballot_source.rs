@@ -1,7 +1,8 @@
-//! Hands plain files of ballots, one choice a row, to the scanner in [`saylau_ballots`] and takes its figures back.
+//! Passes simple ballot files, with one choice per row, to the fast scanner in [`saylau_ballots`] and converts its
+//! output.
 //!
-//! The scanner knows columns, stations and spellings as numbers and bytes; here they are made of what `election.toml` and the
-//! headers say. A source that needs more than the scanner can do is left to `ballot_groups`.
+//! The scanner works with indices and bytes, which are derived here from `election.toml` and the headers. Sources that
+//! it cannot handle are left to `ballot_groups`.
 
 use std::collections::BTreeMap;
 use std::io::Read;
@@ -18,7 +19,7 @@ use toml::Spanned;
 use crate::inputs::{InputFile, Inputs};
 use crate::load::Options;
 use crate::readers::mapping;
-use crate::readers::source_rows::{Aside, Origin, SourceRows, Tally};
+use crate::readers::source_rows::{Origin, SetAsideRow, SourceRows, Tally};
 use crate::readers::unpacked::Unpacked;
 use crate::scope::ONE_STATION;
 use crate::scope::{Located, Locator, Scope};
@@ -33,29 +34,29 @@ use saylau_sheets::folder::{Bytes, Folder, ReadFile};
 use saylau_sheets::opening::explain;
 use saylau_sheets::sheet::{RowPlace, Sheet};
 
-/// How much of a file is looked at for its header.
-const HEAD: usize = 1 << 20;
+/// How many bytes of a file are read to find its header.
+const HEADER_BYTES: usize = 1 << 20;
 
-/// Rows set aside are kept with their text up to this many bytes. Files with more are not what they are taken for.
+/// The most bytes of text kept for rows set aside. Files that exceed it are probably described wrongly.
 pub(crate) const SET_ASIDE_LIMIT: usize = 256 << 20;
 
 /// Files of one source that the scanner counts together.
 pub(crate) struct ScanPlan {
     plan: Plan,
     usages: Vec<usize>,
-    /// For each contest of the plan its place in the election.
+    /// The election's contest index for each contest of the plan.
     contests: Vec<usize>,
     /// For each file the names of its columns.
     columns: Vec<Vec<String>>,
-    /// For each file what it begins with: its columns were seen there.
+    /// For each file, the first bytes from which its columns were resolved.
     heads: Vec<Vec<u8>>,
-    /// For each file which of them is taken for what.
+    /// For each file, its column mapping.
     mappings: Vec<Arc<Mapping>>,
-    /// For each file whether it is UTF-8 text as it lies there, so that nothing needs to stand between it and the scanner.
+    /// For each file, whether it is plain UTF-8 that the scanner can read without unpacking or decoding.
     plain: Vec<bool>,
 }
 
-/// The sources that the scanner can count.
+/// Builds scan plans for all sources that the fast scanner can count.
 pub(crate) fn plans(
     scope: &Scope,
     folder: &Folder,
@@ -66,7 +67,7 @@ pub(crate) fn plans(
     for (number, source) in scope.settings.sources.iter().enumerate() {
         let Some(blank_plan) = plan(scope, source, options) else { continue };
         let mut groups: Vec<ScanPlan> = Vec::new();
-        for usage in inputs.of_source(number) {
+        for usage in inputs.usages_of(number) {
             let head = head(folder, inputs.file(usage))?;
             let (columns, width, names, mapping) = columns(scope, source, &head)?;
             let as_it_lies = head.read_as.is_none();
@@ -76,7 +77,7 @@ pub(crate) fn plans(
                 group.columns.push(names);
                 group.mappings.push(Arc::new(mapping));
                 group.plain.push(as_it_lies);
-                group.heads.push(beginning(head));
+                group.heads.push(verification_prefix(head));
             } else {
                 let plan = Plan { columns, expected_cells: width, ..blank_plan.clone() };
                 let contests = contests(scope, source);
@@ -87,11 +88,11 @@ pub(crate) fn plans(
                     columns: vec![names],
                     mappings: vec![Arc::new(mapping)],
                     plain: vec![as_it_lies],
-                    heads: vec![beginning(head)],
+                    heads: vec![verification_prefix(head)],
                 });
             }
         }
-        // Repeated numbers are looked for among the files that are counted together.
+        // Duplicate ballot numbers are only detected within one plan.
         let numbered = groups.iter().any(|group| group.plan.columns.ballot.is_some());
         if groups.len() == 1 || !numbered {
             plans.extend(groups);
@@ -116,10 +117,10 @@ fn contests(scope: &Scope, source: &SourceSettings) -> Vec<usize> {
     }
 }
 
-/// All of a plan but the columns; nothing where the scanner cannot count the source.
+/// Builds a source's scanner plan with the columns left blank; `None` if the scanner cannot count the source.
 fn plan(scope: &Scope, source: &SourceSettings, options: &Options) -> Option<Plan> {
     let Layout::Choice { choices, marks, .. } = &source.layout else { return None };
-    // What is taken from the name of a file is in no cell, and the scanner takes cells as they stand.
+    // The scanner only sees raw cells, so it cannot use values taken from a file name.
     let from_name = |column: &Spanned<ColumnName>| matches!(column.get_ref(), ColumnName::File(_));
     let named = source.station.iter().chain(contest_columns(source)).any(from_name);
     let beyond = source.region.is_some()
@@ -163,7 +164,8 @@ fn plan(scope: &Scope, source: &SourceSettings, options: &Options) -> Option<Pla
     })
 }
 
-/// The words for ballots without a valid choice; nothing where the separator is not a single byte.
+/// Converts the spellings of blank, invalid and overvoted ballots for the scanner; `None` if the separator is not a
+/// single byte.
 fn scanner_marks(marks: &MarkSpellings) -> Option<Marks> {
     let separator = match marks.separator.as_deref().map(str::as_bytes) {
         None => None,
@@ -204,7 +206,7 @@ fn known_stations(scope: &Scope, contests: &[usize]) -> Vec<KnownStation> {
         .collect()
 }
 
-/// The ballot paper of a station whose constituency the register says; nothing where the station takes no part.
+/// The ballot paper index for a station's registered constituency; `None` if the station takes no part in the contest.
 fn paper_of(scope: &Scope, contest: usize, constituency: Option<&Id>) -> Option<usize> {
     let settings = &scope.settings.contests[contest];
     match constituency {
@@ -219,23 +221,23 @@ pub(crate) fn head(folder: &Folder, file: &InputFile) -> Result<Bytes, Error> {
     let path = &file.path;
     let opened = folder.input(path)?.stream(path, &file.opening)?;
     let mut content = Vec::new();
-    let more = u64::try_from(HEAD).unwrap_or(u64::MAX);
+    let more = u64::try_from(HEADER_BYTES).unwrap_or(u64::MAX);
     opened.text.take(more).read_to_end(&mut content).map_err(|error| explain(path, error))?;
-    if content.len() == HEAD {
-        content.truncate(content.iter().rposition(|byte| *byte == b'\n').map_or(HEAD, |at| at + 1));
+    if content.len() == HEADER_BYTES {
+        content.truncate(content.iter().rposition(|byte| *byte == b'\n').map_or(HEADER_BYTES, |at| at + 1));
     }
     Ok(Bytes { path: path.clone(), content, read_as: opened.read_as, ..Bytes::default() })
 }
 
-/// So much of the first bytes as a file is known by when it is counted.
-fn beginning(head: Bytes) -> Vec<u8> {
+/// The prefix by which the scanner verifies that a file has not changed since its header was read.
+fn verification_prefix(head: Bytes) -> Vec<u8> {
     let mut content = head.content;
     content.truncate(saylau_ballots::SEEN);
     content.shrink_to_fit();
     content
 }
 
-/// The columns of a file, how many cells its rows have, the names of all of its columns, and what each is taken for.
+/// Resolves a file's header into the scanner's columns, the row width, all column names and the mapping.
 fn columns(
     scope: &Scope,
     source: &SourceSettings,
@@ -259,17 +261,17 @@ fn columns(
     let names = (0..sheet.width().unwrap_or(0)).map(|column| sheet.column_name(column)).collect();
     let locator = Locator::new(source, &sheet, scope.file)?;
     let read = (columns.ballot, columns.choice);
-    let mapping = mapping::of_choices(scope, source, &sheet, read, (choices, marks), &locator);
+    let mapping = mapping::for_choice_layout(scope, source, &sheet, read, (choices, marks), &locator);
     Ok((columns, sheet.width(), names, mapping))
 }
 
 impl ScanPlan {
-    /// The uses of files that are counted by this plan.
+    /// The indices of the usages that this plan counts.
     pub(crate) fn usages(&self) -> impl Iterator<Item = usize> {
         self.usages.clone().into_iter()
     }
 
-    /// Counts the files.
+    /// Runs the scanner over the plan's files; returns (usage, file, rows) for each.
     pub(crate) fn count(
         &self,
         scope: &Scope,
@@ -333,7 +335,7 @@ impl ScanPlan {
                 mapping: Some(Arc::clone(mapping)),
                 rows: source.rows_read,
                 counted_apart: Some(source.rows_counted),
-                // The figures of all files are together; which reading holds them does not matter.
+                // The scanner merges all files' figures, so it does not matter which reading holds them.
                 tallies: std::mem::take(&mut tallies),
                 ..SourceRows::default()
             };
@@ -348,7 +350,7 @@ impl ScanPlan {
             let place = RowPlace { line: row.line, ..RowPlace::default() };
             reading.findings.push(finding);
             let origin = Origin { usage: reading.usage, place };
-            reading.aside.push(Aside { origin, code, about: (None, None), row: Some(row.row) });
+            reading.aside.push(SetAsideRow { origin, code, about: (None, None), row: Some(row.row) });
         }
         Ok(readings)
     }
@@ -365,7 +367,7 @@ impl ScanPlan {
             .help(say!("the columns and spellings in election.toml are probably not those of this file"))
     }
 
-    /// The figures of each station, and where it lies. All rows counted are in them.
+    /// Converts the scanner's figures into station tallies, checking that they hold every counted row.
     fn tallies(&self, scope: &Scope, scanned: &Tallied) -> Result<Vec<Tally>, Error> {
         let mut tallies = Vec::new();
         for (contest, counted) in self.contests.iter().zip(&scanned.contests) {
@@ -390,7 +392,7 @@ impl ScanPlan {
         Err(Error::internal(format!("{rows} rows are counted, and the stations hold {ballots} ballots")))
     }
 
-    /// The code of a row set aside, and its finding with what the message speaks of.
+    /// Returns the finding code for a row that the scanner rejected, and `finding` with the message's values added.
     fn explain(
         &self,
         scope: &Scope,
@@ -430,7 +432,7 @@ impl ScanPlan {
         (reason.finding(), finding)
     }
 
-    /// The option that a text spells on one of the ballot papers.
+    /// Resolves a spelling to an option on any ballot paper, or returns it as plain text.
     fn option(&self, scope: &Scope, spelling: &str) -> Value {
         for (planned, &contest) in self.plan.contests.iter().zip(&self.contests) {
             for (ballot, paper) in planned.ballots.iter().enumerate() {
@@ -443,7 +445,7 @@ impl ScanPlan {
     }
 }
 
-/// Where a station of a contest lies.
+/// Resolves a scanned station's name to its identifier, constituency and region.
 fn located(scope: &Scope, contest: usize, ballot: usize, name: &str) -> Result<Located, Error> {
     let impossible = || Error::internal(format!("the ballots of the station `{name}` belong nowhere"));
     let registered = scope.register.and_then(|register| register.station(name));
@@ -460,7 +462,7 @@ fn located(scope: &Scope, contest: usize, ballot: usize, name: &str) -> Result<L
     Ok(Located { contest, station, region, constituency, ballot })
 }
 
-/// What the counter of ballots says, as an error of this crate.
+/// Converts an error of the ballot scanner into this crate's error type.
 pub fn cannot_count(error: saylau_ballots::Error) -> Error {
     let help = say!("read it again when nobody writes to it");
     match error {

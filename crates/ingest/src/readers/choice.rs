@@ -1,6 +1,7 @@
-//! Ballots that name one choice a row and more than that: a region, a constituency, a mark that no single byte separates.
+//! Reads one-choice-per-row ballots that the fast scanner cannot, such as those with a region column, a constituency
+//! column or a multi-byte separator.
 //!
-//! Plain files of ballots are left to the scanner in [`saylau_ballots`]; what it has no column for is read here, group by group or row by row.
+//! Simple ballot files go to the scanner in [`saylau_ballots`]; the rest are read here, in groups or row by row.
 
 use std::sync::Arc;
 
@@ -18,7 +19,7 @@ use saylau_sheets::error::Error;
 use saylau_sheets::reason::Reason;
 use saylau_sheets::sheet::{Row, Sheet, text};
 
-/// Reads every row of a file.
+/// Tallies a sheet of ballots that name their choice in one column.
 pub(crate) fn read(
     scope: &Scope,
     source: &SourceSettings,
@@ -32,7 +33,7 @@ pub(crate) fn read(
     let selection = Selection::new(scope, source, sheet, reading)?;
     let ballot = ballot.as_ref().map(|name| sheet.column(name, scope.file)).transpose()?;
     let column = sheet.column(choice, scope.file)?;
-    let mapping = mapping::of_choices(scope, source, sheet, (ballot, column), (choices, marks), &locator);
+    let mapping = mapping::for_choice_layout(scope, source, sheet, (ballot, column), (choices, marks), &locator);
     reading.mapping = Some(Arc::new(Mapping { only: selection.conditions(sheet), ..mapping }));
     if !source.ballots.trim {
         sheet.keep_spaces();
@@ -43,6 +44,7 @@ pub(crate) fn read(
     ballot_rows::read(scope, &locator, &selection, &numbering, sheet, reading, |row, located| reader.mark(row, located))
 }
 
+/// Interprets the choice column of a ballot.
 struct Choices<'a> {
     scope: &'a Scope<'a>,
     column: usize,
@@ -52,7 +54,8 @@ struct Choices<'a> {
 }
 
 impl Choices<'_> {
-    /// What a ballot says. An option comes before a word for an invalid ballot, so that no option can be taken for one.
+    /// Interprets a row's choice cell. Options are tried first, so that none is mistaken for a word for an invalid
+    /// ballot.
     fn mark(&self, row: &Row, located: &Located) -> Result<Mark, Reason> {
         let cell = text(row.cell(self.column));
         if let Some(option) = self.option(cell, located) {
@@ -68,8 +71,8 @@ impl Choices<'_> {
         if is(&self.marks.overvoted) {
             return Ok(Mark::Overvoted);
         }
-        if let Some(places) = self.several(cell, located)? {
-            return Ok(Mark::of_marks(&places, self.scope.settings.election.contests[located.contest].votes_each));
+        if let Some(places) = self.split_options(cell, located)? {
+            return Ok(Mark::from_marks(&places, self.scope.settings.election.contests[located.contest].votes_each));
         }
         if cell.is_empty() {
             return Err(Reason::at(Code::CellEmpty, self.column));
@@ -77,10 +80,11 @@ impl Choices<'_> {
         Err(Reason::at(Code::ChoiceUnknown, self.column).text("choice", cell))
     }
 
-    /// The place on the ballot paper of the option that a text spells; nothing where it spells none of the contest.
+    /// Resolves a spelling to the option's index on the ballot paper. `None` if the contest has no such option; an
+    /// error if it is only on another constituency's paper.
     fn option(&self, spelling: &str, located: &Located) -> Option<Result<usize, Reason>> {
         let name = self.spellings.get(spelling).copied().unwrap_or(spelling);
-        if let Some(place) = self.scope.place_on_ballot(located.contest, located.ballot, name) {
+        if let Some(place) = self.scope.option_index(located.contest, located.ballot, name) {
             return Some(Ok(place));
         }
         let reason = Reason::at(Code::OptionNotOnBallot, self.column)
@@ -88,8 +92,8 @@ impl Choices<'_> {
         Some(Err(reason.text("constituency", located.constituency.as_str())))
     }
 
-    /// The places of several options with the separator between them; nothing where a text is something else.
-    fn several(&self, cell: &str, located: &Located) -> Result<Option<Vec<usize>>, Reason> {
+    /// Splits a cell at the separator into option indices; `None` if it is not a list of options.
+    fn split_options(&self, cell: &str, located: &Located) -> Result<Option<Vec<usize>>, Reason> {
         let Some(separator) = self.marks.separator.as_deref().filter(|separator| cell.contains(separator)) else {
             return Ok(None);
         };

@@ -1,8 +1,7 @@
-//! Protocols with a column a station: each row is a line of the protocols, named by one of its cells.
+//! Reads transposed tables: one column per station and one row per protocol line, named in one of its cells.
 //!
-//! The table is turned on its side, and a station's column is read as its row would be in the wide layout; what is said about a
-//! cell points at the cell as it stands in the file. The whole table is held in memory, for the first station is known only when
-//! the last row is.
+//! Each station's column is read like a row of the wide layout, while findings point at the cell's real location. The
+//! whole table is held in memory, because no station is complete before the last row.
 
 use std::sync::Arc;
 
@@ -13,8 +12,8 @@ use crate::readers::long::positions;
 use crate::readers::selection::Selection;
 use crate::readers::source_rows::{CellPlace, SourceRows};
 use crate::readers::stated_total;
-use crate::readers::unused::Unused;
-use crate::readers::wide::{Columns, protocol};
+use crate::readers::unused::UnusedTracker;
+use crate::readers::wide::{WideColumns, protocol};
 use crate::scope::Scope;
 use saylau_definition::{Layout, SourceSettings};
 use saylau_sheets::error::{Error, ErrorKind};
@@ -23,17 +22,17 @@ use saylau_sheets::reason::Reason;
 use saylau_sheets::records::Record;
 use saylau_sheets::sheet::{RowPlace, Shape, Sheet, text};
 
-/// A table on its side.
-struct Table {
+/// An in-memory table with one column per station and one row per protocol line.
+struct TransposedTable {
     /// The cells of each line.
     lines: Vec<Record>,
-    /// Where each line stands.
+    /// Each line's location in the file.
     places: Vec<RowPlace>,
     /// How many columns the longest line has.
     width: usize,
 }
 
-/// Reads every station's column of a file.
+/// Reads one protocol from each station column of a transposed table.
 pub(crate) fn read(
     scope: &Scope,
     source: &SourceSettings,
@@ -46,11 +45,11 @@ pub(crate) fn read(
     };
     let mut table = table(sheet)?;
     let header = header(&table, *line, bytes)?;
-    // What is a column elsewhere is a row here, so rows are found by their names as columns are.
+    // Row names become a synthetic header, so that rows can be looked up like columns.
     let mut names = Sheet::open(&header, Shape { delimiter: b',', header_rows: 1 })?;
     names.read_like(sheet);
-    let repeated = |error: Error| repeated(error, &table, *line, sheet);
-    let columns = Columns::new(scope, source, layout, &names).map_err(repeated)?;
+    let repeated = |error: Error| point_at_repeated_row(error, &table, *line, sheet);
+    let columns = WideColumns::new(scope, source, layout, &names).map_err(repeated)?;
     let selection = Selection::new(scope, source, &names, reading).map_err(repeated)?;
     let only = selection.conditions(&names);
     let mut mapping = Mapping { only, ..columns.mapping(scope, source, &names) };
@@ -68,10 +67,10 @@ pub(crate) fn read(
     let not_votes = positions(scope, &names, &source.not_votes).map_err(repeated)?;
     let used: Vec<usize> =
         selection.columns().chain(columns.used()).chain(merged.iter().copied()).chain(not_votes).collect();
-    let mut unused = Unused::new(&names, &used);
+    let mut unused = UnusedTracker::new(&names, &used);
     let (first, last) = (stations.0, stations.1.unwrap_or(usize::MAX).min(table.width.saturating_sub(1)));
     for line in merged {
-        spread(&mut table.lines[line], first, last);
+        fill_merged_cells(&mut table.lines[line], first, last);
     }
     let mut name = String::new();
     for column in first..=last {
@@ -84,19 +83,19 @@ pub(crate) fn read(
             continue;
         }
         reading.rows += 1;
-        unused.look(&row);
+        unused.observe(&row);
         let mut contest = None;
         name.clear();
         let origin = reading.origin(row.place);
         match protocol(scope, &columns, origin, &row, &mut contest, &mut name) {
             Ok(protocol) => {
-                unused.weigh(&row, &protocol);
+                unused.assess_protocol(&row, &protocol);
                 reading.protocols.push(protocol);
             }
             Err(reason) => {
                 let at = table.cell_place(sheet, &names, column, &reason);
                 let about = (contest, (!name.is_empty()).then_some(name.as_str()));
-                reading.refuse_at(scope, at, row.place, about, &reason, Some(written(&cells)));
+                reading.refuse_at(scope, at, row.place, about, &reason, Some(to_csv_row(&cells)));
             }
         }
     }
@@ -111,9 +110,9 @@ pub(crate) fn read(
     Ok(())
 }
 
-/// Every row of a file; one that cannot be read would be missing from every station's protocol.
-fn table(sheet: &mut Sheet) -> Result<Table, Error> {
-    let mut table = Table { lines: Vec::new(), places: Vec::new(), width: 0 };
+/// Loads all rows into memory. A malformed row is an error, because every station's protocol would lack it.
+fn table(sheet: &mut Sheet) -> Result<TransposedTable, Error> {
+    let mut table = TransposedTable { lines: Vec::new(), places: Vec::new(), width: 0 };
     while let Some(row) = sheet.next_row()? {
         let (place, malformed) = (row.place, row.malformed);
         table.width = table.width.max(row.cells.len());
@@ -128,8 +127,8 @@ fn table(sheet: &mut Sheet) -> Result<Table, Error> {
     Ok(table)
 }
 
-/// The names of the lines as the header of a file.
-fn header(table: &Table, line: usize, bytes: &Bytes) -> Result<Bytes, Error> {
+/// Builds a synthetic CSV header from the row names in column `line`.
+fn header(table: &TransposedTable, line: usize, bytes: &Bytes) -> Result<Bytes, Error> {
     let names: Vec<&[u8]> = table.lines.iter().map(|cells| cells.get(line).unwrap_or_default()).collect();
     if names.iter().all(|name| name.trim_ascii().is_empty()) {
         let message = say!("no cell of column {} names a line", line + 1);
@@ -149,8 +148,9 @@ fn header(table: &Table, line: usize, bytes: &Bytes) -> Result<Bytes, Error> {
     Ok(Bytes { path: bytes.path.clone(), content, sha256: String::new(), length: 0, read_as: None })
 }
 
-/// The same error, pointed at the second row of a name instead of the made-up header.
-fn repeated(error: Error, table: &Table, line: usize, sheet: &Sheet) -> Error {
+/// Rewrites a duplicate-column error to point at the duplicate row rather than the synthetic header. Other errors pass
+/// through.
+fn point_at_repeated_row(error: Error, table: &TransposedTable, line: usize, sheet: &Sheet) -> Error {
     if error.kind() != ErrorKind::ColumnRepeated {
         return error;
     }
@@ -164,8 +164,8 @@ fn repeated(error: Error, table: &Table, line: usize, sheet: &Sheet) -> Error {
         .help(say!("name the row by its position; the name stands in {}", positions.join(", ")))
 }
 
-/// Gives an empty cell the value of the one before it, as a cell that was merged over several columns has it.
-fn spread(line: &mut Record, first: usize, last: usize) {
+/// Fills each empty cell in columns `first..=last` from its left neighbour, as for merged cells.
+fn fill_merged_cells(line: &mut Record, first: usize, last: usize) {
     let mut before: Vec<u8> = Vec::new();
     let mut spread = Record::default();
     for (column, cell) in line.iter().enumerate() {
@@ -179,14 +179,14 @@ fn spread(line: &mut Record, first: usize, last: usize) {
     *line = spread;
 }
 
-impl Table {
+impl TransposedTable {
     /// The cells of a column.
     fn cells(&self, column: usize) -> Record {
         self.lines.iter().map(|line| line.get(column).unwrap_or_default()).collect()
     }
 
-    /// Where a station's column stands: at the cell of its name. Of two columns the left one comes first.
-    fn place_of(&self, sheet: &Sheet, column: usize, columns: &Columns) -> RowPlace {
+    /// The location of a station's column: the cell with its name, so that columns sort left to right.
+    fn place_of(&self, sheet: &Sheet, column: usize, columns: &WideColumns) -> RowPlace {
         let line = columns.station_column().unwrap_or(0);
         self.places.get(line).map(|place| sheet.cell_bytes(*place, column)).unwrap_or_default()
     }
@@ -202,8 +202,8 @@ impl Table {
     }
 }
 
-/// A column as the row it would be.
-fn written(cells: &Record) -> String {
+/// Formats a column's cells as one CSV row.
+fn to_csv_row(cells: &Record) -> String {
     let cell = |cell: &[u8]| {
         let text = text(cell);
         let plain = !text.contains([',', '"', '\n', '\r']);

@@ -1,4 +1,4 @@
-//! Protocols with a row for each figure of a station.
+//! Reads the long layout: one row for each figure of a station's protocol.
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -13,7 +13,7 @@ use toml::Spanned;
 use crate::readers::mapping;
 use crate::readers::selection::Selection;
 use crate::readers::source_rows::{Figure, LongProtocol, Origin, SourceRows, locate, not_a_number};
-use crate::readers::unused::Unused;
+use crate::readers::unused::UnusedTracker;
 use crate::readers::versions::Versions;
 use crate::scope::{Located, Locator, Scope};
 use saylau_definition::{Layout, Rank, SourceSettings, Version};
@@ -22,8 +22,8 @@ use saylau_sheets::error::Error;
 use saylau_sheets::reason::Reason;
 use saylau_sheets::sheet::{Row, Sheet, text};
 
-/// Which columns hold what.
-struct Columns<'a> {
+/// The resolved columns and settings of a long-layout table.
+struct LongColumns<'a> {
     locator: Locator,
     option: Vec<usize>,
     votes: Vec<usize>,
@@ -33,8 +33,8 @@ struct Columns<'a> {
     empty_is_zero: bool,
 }
 
-impl Columns<'_> {
-    /// What each column is taken for.
+impl LongColumns<'_> {
+    /// Builds the column mapping that the result reports.
     fn mapping(&self, scope: &Scope, source: &SourceSettings, sheet: &Sheet, selection: &Selection) -> Mapping {
         let mut mapping = mapping::begin(scope, source, sheet, &self.locator);
         mapping::enter(&mut mapping, sheet, Meaning::Option, self.option.iter().copied());
@@ -44,16 +44,16 @@ impl Columns<'_> {
     }
 }
 
-/// What a row is the figure of.
+/// A line of a protocol: the votes of one option, or one ballot account.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Line {
-    /// The option at this place of the ballot paper.
+pub(crate) enum ProtocolLine {
+    /// The option at this index on the ballot paper.
     Option(usize),
-    /// An account.
+    /// A ballot account, such as ballots issued or invalid.
     Account(Account),
 }
 
-/// Reads every row of a file.
+/// Reads a long-layout sheet into per-station protocols in `reading`.
 pub(crate) fn read(
     scope: &Scope,
     source: &SourceSettings,
@@ -63,7 +63,7 @@ pub(crate) fn read(
     let Layout::Long { option, votes, choices, parts, empty_is_zero } = &source.layout else {
         return Err(Error::internal("not a long source"));
     };
-    let columns = Columns {
+    let columns = LongColumns {
         locator: Locator::new(source, sheet, scope.file)?,
         option: positions(scope, sheet, option)?,
         votes: positions(scope, sheet, votes)?,
@@ -72,7 +72,7 @@ pub(crate) fn read(
         versions: Versions::new(scope, source, sheet)?,
         empty_is_zero: *empty_is_zero,
     };
-    // The positions of each station's protocols in the reading, by their versions, for each contest.
+    // For each contest, station and version: the protocol's index in `reading.long`.
     let mut index = vec![HashMap::<String, BTreeMap<Option<Rank>, usize>>::new(); scope.settings.contests.len()];
     let path = sheet.path();
     let selection = Selection::new(scope, source, sheet, reading)?;
@@ -87,11 +87,11 @@ pub(crate) fn read(
         positions(scope, sheet, &source.not_votes)?,
     ];
     let used = used.concat();
-    let mut unused = Unused::new(sheet, &used);
+    let mut unused = UnusedTracker::new(sheet, &used);
     let mut name = String::new();
     let mut refused = Vec::new();
-    let mut lines = Lines::new();
-    // Rows of one station follow each other: what the cells of its place were last, and what they meant.
+    let mut lines = LineCache::new();
+    // A station's rows are usually consecutive, so cache the last location cells and what they resolved to.
     let of_place: Vec<usize> = columns.locator.columns().into_iter().chain(columns.versions.column()).collect();
     let (mut place, mut last) = (Vec::new(), None);
     while let Some(row) = sheet.next_row()? {
@@ -99,10 +99,10 @@ pub(crate) fn read(
             continue;
         }
         reading.rows += 1;
-        unused.look(&row);
+        unused.observe(&row);
         let origin = reading.origin(row.place);
         if let Some((located, protocol)) =
-            last.as_ref().filter(|_| row.malformed.is_none() && is(&place, &row, &of_place))
+            last.as_ref().filter(|_| row.malformed.is_none() && cells_equal(&place, &row, &of_place))
         {
             let (located, protocol): (&Located, &mut LongProtocol) = (located, &mut reading.long[*protocol]);
             let taken = enter(scope, &columns, (path, &row), located, origin, (protocol, &mut lines));
@@ -115,7 +115,7 @@ pub(crate) fn read(
         name.clear();
         last = None;
         let taken = locate(scope, &columns.locator, &row, &mut contest, &mut name).and_then(|located| {
-            let version = columns.versions.of(&row)?;
+            let version = columns.versions.read_version(&row)?;
             let rank = version.as_ref().map(|version| version.rank);
             let stations = &mut index[located.contest];
             if !stations.contains_key(name.as_str()) {
@@ -145,12 +145,12 @@ pub(crate) fn read(
     Ok(())
 }
 
-/// Whether these cells of a row are the same.
-fn is(cells: &[Vec<u8>], row: &Row, columns: &[usize]) -> bool {
+/// Whether the row's cells in `columns` equal `cells`.
+fn cells_equal(cells: &[Vec<u8>], row: &Row, columns: &[usize]) -> bool {
     columns.iter().zip(cells).all(|(column, cell)| row.cell(*column) == cell)
 }
 
-/// Columns of which none is named twice.
+/// Resolves column names to indices; naming a column twice is an error.
 pub(crate) fn positions(scope: &Scope, sheet: &Sheet, names: &[Spanned<ColumnName>]) -> Result<Vec<usize>, Error> {
     let mut positions = Vec::new();
     for name in names {
@@ -177,20 +177,20 @@ fn empty_protocol(scope: &Scope, located: Located, version: Option<Version>, emp
     }
 }
 
-/// Enters the figure of a row into its station's protocol, unless the station has it already.
+/// Adds a row's figure to its station's protocol; fails if it is unreadable or a duplicate.
 fn enter(
     scope: &Scope,
-    columns: &Columns,
+    columns: &LongColumns,
     (path, row): (&str, &Row),
     located: &Located,
     origin: Origin,
-    (protocol, lines): (&mut LongProtocol, &mut Lines),
+    (protocol, lines): (&mut LongProtocol, &mut LineCache),
 ) -> Result<(), Reason> {
-    same_place(columns, located, &protocol.located)?;
+    check_same_place(columns, located, &protocol.located)?;
     let line = line(scope, columns, row, located, lines)?;
     let number = figure(columns, row, line).inspect_err(|reason| {
-        // Without it the protocol is not whole, whatever a missing row means and whatever other parts of the figure come.
-        protocol.unread = matches!(line, Line::Option(_)).then_some(reason.code).or(protocol.unread);
+        // Unreadable votes make the protocol incomplete, even if missing rows mean zero or other parts follow.
+        protocol.unread = matches!(line, ProtocolLine::Option(_)).then_some(reason.code).or(protocol.unread);
     })?;
     let figure = Figure { origin, number };
     let part = columns.parts.iter().map(|column| text(row.cell(*column)).to_owned()).collect::<Vec<_>>();
@@ -204,15 +204,15 @@ fn enter(
     }
 }
 
-/// The figure of a row: the sum of its columns. An account of which a part is empty is not reported.
-fn figure(columns: &Columns, row: &Row, line: Line) -> Result<Option<u64>, Reason> {
+/// Sums a row's vote columns; `None` for an account with an empty cell, which counts as not reported.
+fn figure(columns: &LongColumns, row: &Row, line: ProtocolLine) -> Result<Option<u64>, Reason> {
     let (mut sum, mut complete) = (0_u64, true);
     for &column in &columns.votes {
         let cell = row.cell(column);
         match (cell, line) {
-            (b"", Line::Account(_)) => complete = false,
-            (b"", Line::Option(_)) if columns.empty_is_zero => {}
-            (b"", Line::Option(_)) => return Err(Reason::at(Code::CellEmpty, column)),
+            (b"", ProtocolLine::Account(_)) => complete = false,
+            (b"", ProtocolLine::Option(_)) if columns.empty_is_zero => {}
+            (b"", ProtocolLine::Option(_)) => return Err(Reason::at(Code::CellEmpty, column)),
             _ => {
                 let number = row.whole_number(cell).and_then(|number| sum.checked_add(number));
                 sum = number.ok_or_else(|| not_a_number(column, cell))?;
@@ -222,20 +222,20 @@ fn figure(columns: &Columns, row: &Row, line: Line) -> Result<Option<u64>, Reaso
     Ok(complete.then_some(sum))
 }
 
-/// The reason the second row of a figure is set aside.
-pub(crate) fn repeated(scope: &Scope, located: &Located, line: &Line, first: String) -> Reason {
+/// The reason for setting aside a row that repeats a figure first given at `first` (`path:line`).
+pub(crate) fn repeated(scope: &Scope, located: &Located, line: &ProtocolLine, first: String) -> Reason {
     let reason = Reason::new(Code::FigureRepeated);
     let reason = match line {
-        Line::Option(option) => {
+        ProtocolLine::Option(option) => {
             reason.option("option", scope.ballot(located.contest, located.ballot)[*option].id.clone())
         }
-        Line::Account(account) => reason.text("option", account.name()),
+        ProtocolLine::Account(account) => reason.text("option", account.name()),
     };
     reason.text("first", first)
 }
 
-/// A station lies in one constituency and one region: a row that says otherwise than the station's first one is set aside.
-fn same_place(columns: &Columns, located: &Located, first: &Located) -> Result<(), Reason> {
+/// Rejects a row whose constituency or region differs from that of its station's first row.
+fn check_same_place(columns: &LongColumns, located: &Located, first: &Located) -> Result<(), Reason> {
     let column = columns.locator.station_column();
     let differs = |code, name, ours: &str, theirs: &str| {
         Err(Reason { code, column, values: Vec::new() }.text(name, ours).text("register", theirs))
@@ -256,10 +256,16 @@ fn same_place(columns: &Columns, located: &Located, first: &Located) -> Result<(
     }
 }
 
-/// What spellings meant when they came last: on this ballot paper of this contest.
-type Lines = HashMap<String, (usize, usize, Line)>;
+/// Cache from an option spelling to its last resolution: (contest, ballot paper, protocol line).
+type LineCache = HashMap<String, (usize, usize, ProtocolLine)>;
 
-fn line(scope: &Scope, columns: &Columns, row: &Row, located: &Located, lines: &mut Lines) -> Result<Line, Reason> {
+fn line(
+    scope: &Scope,
+    columns: &LongColumns,
+    row: &Row,
+    located: &Located,
+    lines: &mut LineCache,
+) -> Result<ProtocolLine, Reason> {
     let cell = |column: &usize| text(row.cell(*column));
     let spelling: Cow<str> = match columns.option.as_slice() {
         [only] => cell(only).into(),
@@ -268,25 +274,30 @@ fn line(scope: &Scope, columns: &Columns, row: &Row, located: &Located, lines: &
     match lines.get(spelling.as_ref()) {
         Some((contest, ballot, line)) if (*contest, *ballot) == (located.contest, located.ballot) => Ok(*line),
         _ => {
-            let line = meant(scope, columns, spelling.as_ref(), located)?;
+            let line = resolve_spelling(scope, columns, spelling.as_ref(), located)?;
             lines.insert(spelling.into_owned(), (located.contest, located.ballot, line));
             Ok(line)
         }
     }
 }
 
-/// What a spelling means to the ballot paper of a station.
-fn meant(scope: &Scope, columns: &Columns, spelling: &str, located: &Located) -> Result<Line, Reason> {
-    // Of several columns the cells have a `/` between them.
+/// Resolves a spelling to an account or to an option on the station's ballot paper.
+fn resolve_spelling(
+    scope: &Scope,
+    columns: &LongColumns,
+    spelling: &str,
+    located: &Located,
+) -> Result<ProtocolLine, Reason> {
+    // Cells are joined with `/`, so a spelling this short means that all are empty.
     if spelling.len() < columns.option.len() {
         return Err(Reason::at(Code::CellEmpty, columns.option[0]));
     }
     let name = columns.choices.get(spelling).map_or(spelling, String::as_str);
     if let Some(account) = Account::from_name(name) {
-        return Ok(Line::Account(account));
+        return Ok(ProtocolLine::Account(account));
     }
-    if let Some(option) = scope.place_on_ballot(located.contest, located.ballot, name) {
-        return Ok(Line::Option(option));
+    if let Some(option) = scope.option_index(located.contest, located.ballot, name) {
+        return Ok(ProtocolLine::Option(option));
     }
     match scope.option(located.contest, name) {
         Some(option) => {

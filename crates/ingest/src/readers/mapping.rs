@@ -1,6 +1,7 @@
-//! Which column of a file was taken for what, as a result tells it.
+//! Builds the column mappings that a result reports: which column of a file was read as what.
 //!
-//! Readers enter the columns they look at, not what `election.toml` asks for, so that the two can be compared by whoever has the file.
+//! Readers record the columns they actually read, not what `election.toml` asks for, so that anyone with the file can
+//! compare the two.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -13,7 +14,7 @@ use crate::scope::{Locator, Scope};
 use saylau_definition::{Layout, MarkSpellings, Purpose, SourceSettings};
 use saylau_sheets::sheet::Sheet;
 
-/// The mapping of a source with the columns that say where a row belongs.
+/// Starts a source's mapping with its layout and its contest, station, region and constituency columns.
 pub(crate) fn begin(scope: &Scope, source: &SourceSettings, sheet: &Sheet, locator: &Locator) -> Mapping {
     let mut mapping = Mapping::new(match source.layout {
         Layout::Described(_) | Layout::Wide(_) => mapping::Layout::Wide,
@@ -31,7 +32,7 @@ pub(crate) fn begin(scope: &Scope, source: &SourceSettings, sheet: &Sheet, locat
     mapping
 }
 
-/// Enters the columns of one meaning; nothing where there are none.
+/// Records in `mapping` that these columns have this meaning; does nothing if there are none.
 pub(crate) fn enter(mapping: &mut Mapping, sheet: &Sheet, meaning: Meaning, columns: impl IntoIterator<Item = usize>) {
     let columns: Vec<_> = columns.into_iter().map(|column| sheet.mapped(column)).collect();
     if !columns.is_empty() {
@@ -39,7 +40,7 @@ pub(crate) fn enter(mapping: &mut Mapping, sheet: &Sheet, meaning: Meaning, colu
     }
 }
 
-/// Enters the column of every option on the ballot papers of a contest.
+/// Records in `mapping` the column of every option on a contest's ballot papers.
 pub(crate) fn enter_options(
     mapping: &mut Mapping,
     scope: &Scope,
@@ -59,14 +60,15 @@ pub(crate) fn enter_options(
     }
 }
 
-/// The texts that stand for something that is called otherwise.
+/// The entries of `choices` whose spelling differs from the identifier it maps to.
 pub(crate) fn spellings(choices: &BTreeMap<String, String>) -> BTreeMap<String, String> {
     let others = choices.iter().filter(|(spelling, meaning)| spelling != meaning);
     others.map(|(spelling, meaning)| (spelling.clone(), meaning.clone())).collect()
 }
 
-/// The mapping of ballots that name their choice: an option comes before a word for a ballot without a valid one.
-pub(crate) fn of_choices(
+/// Builds the mapping for one-choice-per-row ballots. An option's spelling takes precedence over a word for a blank,
+/// invalid or overvoted ballot.
+pub(crate) fn for_choice_layout(
     scope: &Scope,
     source: &SourceSettings,
     sheet: &Sheet,
@@ -86,12 +88,12 @@ pub(crate) fn of_choices(
     mapping
 }
 
-/// Mappings while files are read: what thousands of files share is held once.
+/// A thread-safe interner of mappings, so that one shared by thousands of files is stored once.
 #[derive(Default)]
-pub(crate) struct Known(Mutex<BTreeSet<Arc<Mapping>>>);
+pub(crate) struct MappingCache(Mutex<BTreeSet<Arc<Mapping>>>);
 
-impl Known {
-    /// The mapping as it is held already, or held from now on.
+impl MappingCache {
+    /// Returns the stored mapping equal to this one, storing it first if it is new.
     pub(crate) fn share(&self, mapping: Arc<Mapping>) -> Arc<Mapping> {
         let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(held) = known.get(&mapping) {
@@ -102,7 +104,7 @@ impl Known {
     }
 }
 
-/// The mappings of all sources, each once and with a number.
+/// The distinct mappings of all sources, each with an index.
 #[derive(Default)]
 pub(crate) struct Mappings {
     all: Vec<Arc<Mapping>>,
@@ -110,31 +112,31 @@ pub(crate) struct Mappings {
 }
 
 impl Mappings {
-    /// The number of a mapping, 0 for the first.
+    /// Interns a mapping and returns its 0-based index.
     pub(crate) fn number(&mut self, mapping: Arc<Mapping>) -> u64 {
         let next = self.all.len();
         let number = *self.numbers.entry(Arc::clone(&mapping)).or_insert(next);
         if number == next {
             self.all.push(mapping);
         }
-        whole(number)
+        to_u64(number)
     }
 
-    /// The mappings in the order in which the sources name them, and the sources with the numbers they have then.
+    /// Returns the mappings in order of first use by `sources`, and renumbers the sources' references to match.
     pub(crate) fn in_order_of(self, sources: &mut [Source]) -> Vec<Mapping> {
         let (mut order, mut anew) = (Vec::new(), vec![None; self.all.len()]);
         for number in sources.iter_mut().flat_map(|source| &mut source.mappings) {
             let Some(mapping) = usize::try_from(*number).ok().filter(|at| *at < anew.len()) else { continue };
             *number = *anew[mapping].get_or_insert_with(|| {
                 order.push(mapping);
-                whole(order.len() - 1)
+                to_u64(order.len() - 1)
             });
         }
         order.into_iter().map(|mapping| Mapping::clone(&self.all[mapping])).collect()
     }
 }
 
-fn whole(number: usize) -> u64 {
+fn to_u64(number: usize) -> u64 {
     u64::try_from(number).unwrap_or(u64::MAX)
 }
 

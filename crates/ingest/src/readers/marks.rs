@@ -1,4 +1,4 @@
-//! Ballots with a column an option and a mark in the columns the voter chose.
+//! Reads ballots with one column per option, marked where the voter chose it.
 
 use std::sync::Arc;
 
@@ -16,7 +16,7 @@ use saylau_sheets::error::Error;
 use saylau_sheets::reason::Reason;
 use saylau_sheets::sheet::{Row, Sheet, text};
 
-/// Reads every row of a file.
+/// Tallies a sheet of ballots that have one column per option.
 pub(crate) fn read(
     scope: &Scope,
     source: &SourceSettings,
@@ -46,14 +46,14 @@ pub(crate) fn read(
     })
 }
 
-/// What a cell holds where the voter chose its column, and where not.
+/// The cell values that mean "marked" and "not marked".
 struct MarkCells<'a> {
     marked: &'a [String],
     unmarked: &'a [String],
 }
 
 impl MarkCells<'_> {
-    /// Whether the voter chose a column.
+    /// Whether the row's cell in `column` is a mark; an unrecognised value is an error.
     fn is_marked(&self, column: usize, row: &Row) -> Result<bool, Reason> {
         let cell = text(row.cell(column));
         let is_one = |marks: &[String]| marks.iter().any(|mark| mark == cell);
@@ -64,7 +64,7 @@ impl MarkCells<'_> {
     }
 }
 
-/// No mark is a blank ballot; up to as many as a voter has are votes, more make it overvoted.
+/// Interprets a ballot's option columns: blank without marks, votes up to `votes_each` marks, overvoted beyond that.
 fn mark(
     columns: &OptionColumns,
     located: &Located,
@@ -84,5 +84,5 @@ fn mark(
             marked.push(option);
         }
     }
-    Ok(Mark::of_marks(&marked, votes_each))
+    Ok(Mark::from_marks(&marked, votes_each))
 }

@@ -1,4 +1,4 @@
-//! One reader a layout, and what they share.
+//! One reader per file layout, and their shared types.
 
 pub(crate) mod ballot_groups;
 pub(crate) mod ballot_rows;

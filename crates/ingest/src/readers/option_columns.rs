@@ -14,26 +14,26 @@ use saylau_sheets::nearest::did_you_mean;
 use saylau_sheets::reason::Reason;
 use saylau_sheets::sheet::Sheet;
 
-/// The columns of one ballot paper.
+/// The option columns of one ballot paper.
 pub(crate) struct OptionColumns {
     /// The column of each option, in the order of the ballot paper.
     pub on: Vec<usize>,
     /// The columns of options that are on other ballot papers of the contest only.
     pub off: Vec<(usize, Id)>,
-    /// An option of this ballot paper without a column in the file: rows of its constituencies cannot be taken from it.
+    /// An option of this ballot paper that has no column; if set, rows of its constituencies are rejected.
     pub missing: Option<Id>,
 }
 
 impl OptionColumns {
-    /// Refuses a row of a constituency whose options have no columns here.
+    /// Fails, with the reason to set a row aside, if an option of this ballot paper has no column.
     pub(crate) fn must_be_complete(&self) -> Result<(), Reason> {
         let Some(option) = &self.missing else { return Ok(()) };
         Err(Reason::new(Code::CellEmpty).text("column", option.as_str()))
     }
 }
 
-/// For each contest the columns of its ballot papers; absent for a contest whose options have no columns here, where rows
-/// name their contest.
+/// Resolves the option columns of each ballot paper, indexed by contest. A contest is `None` if the sheet lacks its
+/// options, which is allowed if rows name their contest.
 pub(crate) fn option_columns(
     scope: &Scope,
     source: &SourceSettings,
@@ -71,7 +71,7 @@ pub(crate) fn option_columns(
                 missing.get_or_insert((contest, &option.id));
             }
         }
-        // A file needs the columns of the constituencies that it is about, and no others.
+        // A file only needs the columns of the constituencies it covers.
         let papers = ballots(scope, contest, &columns);
         let complete = here && papers.iter().any(|paper| paper.missing.is_none());
         contests.push(complete.then_some(papers));
@@ -89,7 +89,7 @@ pub(crate) fn option_columns(
             let error = error.spot(scope.file.spot(at));
             let way_out = say!("name the columns in `[source.options]`, or call them like the options' identifiers");
             Err(if named_alike {
-                error.help(say!("{}; {way_out}", meant(scope, contest, option, sheet)))
+                error.help(say!("{}; {way_out}", header_suggestion(scope, contest, option, sheet)))
             } else {
                 error.help(way_out)
             })
@@ -98,8 +98,8 @@ pub(crate) fn option_columns(
     }
 }
 
-/// The header that was most probably meant for an option, among those that are for nothing else, and all headers.
-fn meant(scope: &Scope, contest: usize, option: &Id, sheet: &Sheet) -> Message {
+/// Help text for an option without a column: suggests the closest unassigned header and lists all headers.
+fn header_suggestion(scope: &Scope, contest: usize, option: &Id, sheet: &Sheet) -> Message {
     let named = || sheet.headers().iter().map(String::as_str).filter(|header| !header.is_empty());
     let taken = |header: &str| scope.option(contest, header).is_some() || Account::from_name(header).is_some();
     let all = named().map(|header| format!("`{header}`")).collect::<Vec<_>>().join(", ");
@@ -113,7 +113,7 @@ fn ballots(scope: &Scope, contest: usize, columns: &BTreeMap<&Id, usize>) -> Vec
         .map(|ballot| {
             let options = scope.ballot(contest, ballot);
             let on: Vec<usize> = options.iter().filter_map(|option| columns.get(&option.id).copied()).collect();
-            let off = columns.iter().filter(|(id, _)| scope.place_on_ballot(contest, ballot, id.as_str()).is_none());
+            let off = columns.iter().filter(|(id, _)| scope.option_index(contest, ballot, id.as_str()).is_none());
             let missing = options.iter().find(|option| !columns.contains_key(&option.id));
             let missing = missing.map(|option| option.id.clone());
             OptionColumns { on, off: off.map(|(id, column)| (*column, (*id).clone())).collect(), missing }

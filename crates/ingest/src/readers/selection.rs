@@ -1,8 +1,7 @@
-//! Which rows of a file are a source's own, where the file holds several contests: those whose cells have the values that
-//! `[source.where]` names.
+//! Selects the rows that belong to a source in a file with several contests, by the cell values in `[source.where]`.
 //!
-//! A row that is not a source's own is neither counted by it nor set aside: it belongs to another source, or to none. How many
-//! rows of a file belong to none is told by a finding, so that a misspelt value cannot hide a part of the file.
+//! Other rows are neither counted nor set aside by this source: they belong to another source or to none. A finding
+//! reports how many belong to none, so that a misspelt value cannot hide part of a file.
 
 use std::collections::BTreeSet;
 
@@ -17,16 +16,16 @@ use saylau_sheets::column_name::ColumnName;
 use saylau_sheets::error::Error;
 use saylau_sheets::sheet::{Row, Sheet, text};
 
-/// Tells a source's own rows from the others.
+/// A row filter that decides which rows of a file belong to a source.
 pub(crate) struct Selection<'a> {
-    /// Each column with the values of which a row must have one.
+    /// Each filter column with its accepted values.
     columns: Vec<(usize, BTreeSet<&'a str>)>,
-    /// The election and where rows name their contest, where those of other contests are left out.
+    /// Set if rows of contests outside the election are left out: the election and the contest columns.
     contests: Option<(&'a Scope<'a>, Locator)>,
 }
 
 impl<'a> Selection<'a> {
-    /// Finds the columns in a sheet, and prepares the reading to remember which rows were taken.
+    /// Resolves the filter's columns in a sheet, and makes `reading` track which rows are selected.
     pub(crate) fn new(
         scope: &'a Scope<'a>,
         source: &'a SourceSettings,
@@ -36,7 +35,7 @@ impl<'a> Selection<'a> {
         let mut columns = Vec::new();
         for (name, values) in &source.only {
             let header = name.get_ref();
-            // A key of a table is always a text, so a position comes as one.
+            // TOML keys are always strings, so a column position arrives as one.
             let position = header.parse().ok().filter(|position: &usize| *position > 0);
             let column = match (sheet.named(header)?, position) {
                 (None, Some(position)) => ColumnName::Position(position),
@@ -52,13 +51,13 @@ impl<'a> Selection<'a> {
         Ok(Self { columns, contests: locator.map(|locator| (scope, locator)) })
     }
 
-    /// Whether a row is one of the source's own. A malformed row is everybody's: where its cells stand is not known.
+    /// Whether a row belongs to the source. A malformed row belongs to every source, since its cells cannot be located.
     pub(crate) fn fits(&self, row: &Row) -> bool {
         let own = |(column, values): &(usize, BTreeSet<&str>)| values.contains(text(row.cell(*column)));
         row.malformed.is_some() || (self.columns.iter().all(own) && self.is_of_a_contest(row))
     }
 
-    /// The same, remembered in the reading.
+    /// Whether a row belongs to the source; also records the answer in `reading.selected`.
     pub(crate) fn takes(&self, row: &Row, reading: &mut SourceRows) -> bool {
         let Some(selected) = &mut reading.selected else { return true };
         let takes = self.fits(row);
@@ -70,7 +69,7 @@ impl<'a> Selection<'a> {
         self.contests.as_ref().is_none_or(|(scope, locator)| locator.contest(scope, row).is_ok())
     }
 
-    /// Which rows are the source's own, as a result tells it.
+    /// The filter's conditions, as reported in the result's mapping.
     pub(crate) fn conditions(&self, sheet: &Sheet) -> Vec<Condition> {
         let condition = |(column, values): &(usize, BTreeSet<&str>)| Condition {
             column: sheet.mapped(*column),
@@ -79,13 +78,13 @@ impl<'a> Selection<'a> {
         self.columns.iter().map(condition).collect()
     }
 
-    /// The columns that are looked at.
+    /// The indices of the columns that the filter tests.
     pub(crate) fn columns(&self) -> impl Iterator<Item = usize> {
         self.columns.iter().map(|(column, _)| *column)
     }
 }
 
-/// How many rows of a file are read by at least one of its uses.
+/// Counts the rows of a file that at least one usage reads, given each usage's row count and selection mask.
 pub(crate) fn rows_read(uses: &[(u64, Option<&Vec<bool>>)]) -> u64 {
     let whole = uses.iter().filter(|(_, selected)| selected.is_none()).map(|(rows, _)| *rows).max();
     whole.unwrap_or_else(|| {
@@ -96,7 +95,7 @@ pub(crate) fn rows_read(uses: &[(u64, Option<&Vec<bool>>)]) -> u64 {
     })
 }
 
-/// One finding for each file with rows that no source takes.
+/// Returns one note for each file with rows that no source selects.
 pub(crate) fn findings(inputs: &Inputs, readings: &[SourceRows]) -> Vec<Finding> {
     let mut findings = Vec::new();
     let mut uses = vec![Vec::new(); inputs.files.len()];

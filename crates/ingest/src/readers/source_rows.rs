@@ -1,6 +1,6 @@
-//! What comes out of reading one file for one source: figures, rows set aside, and findings.
+//! The output of reading one file for one source: figures, rows set aside and findings.
 //!
-//! Several sources may use one file; each use of it accounts for every row on its own.
+//! Several sources may use one file; each usage accounts for every row independently.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -12,9 +12,9 @@ use saylau_tally::outcome::Value;
 use saylau_tally::rules::ranked::{End, Ranking};
 use saylau_tally::text::Id;
 
-use crate::assemble::Entry;
-use crate::readers::ballot_rows::InGroups;
-use crate::readers::long::Line;
+use crate::assemble::StationEntry;
+use crate::readers::ballot_rows::GroupedRows;
+use crate::readers::long::ProtocolLine;
 use crate::readers::unused::UnusedColumns;
 use crate::scope::{Located, Locator, Scope};
 use saylau_definition::Version;
@@ -23,41 +23,41 @@ use saylau_sheets::reason::Reason;
 use saylau_sheets::row_rules::Numbers;
 use saylau_sheets::sheet::{Row, RowPlace, Sheet, Skipped, text};
 
-/// A row of one use of a file. Rows are ordered by file, source and line.
+/// Identifies a row within one usage of a file. Sorts by file, source and line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Origin {
-    /// Which use of which file.
+    /// Index into `Inputs::usages`.
     pub usage: usize,
-    /// Where in it.
+    /// The row's line and byte range in the file.
     pub place: RowPlace,
 }
 
-/// A row that is not counted.
-pub(crate) struct Aside {
-    /// The row.
+/// A row that is set aside instead of counted, with the reason's code.
+pub(crate) struct SetAsideRow {
+    /// The row's location.
     pub origin: Origin,
     /// The code of the finding that says why.
     pub code: Code,
-    /// The contest and station it was about, as far as they were understood.
+    /// The row's contest and station, if they could be determined.
     pub about: (Option<usize>, Option<Id>),
-    /// Its text, where the bytes of its file are not kept.
+    /// The row's text, if the file's bytes are not kept in memory.
     pub row: Option<String>,
 }
 
-/// Where a cell stands that a finding is about, or a whole row.
+/// The location of the cell, or whole row, that a finding is about.
 #[derive(Clone)]
 pub(crate) struct CellPlace {
-    /// The place in the file.
+    /// The file, line and column.
     pub place: Place,
     /// The name of its column.
     pub column: Option<String>,
-    /// Its name in the sheet of a workbook.
+    /// The cell's spreadsheet reference, if the file is a workbook.
     pub in_sheet: Option<String>,
 }
 
 impl CellPlace {
-    /// That of a cell of a sheet.
-    pub(crate) fn of(sheet: &Sheet, row: RowPlace, column: Option<usize>) -> Self {
+    /// Locates a cell of a sheet, or the whole row if `column` is `None`.
+    pub(crate) fn new(sheet: &Sheet, row: RowPlace, column: Option<usize>) -> Self {
         Self {
             place: sheet.place(row, column),
             column: column.map(|column| sheet.column_name(column)),
@@ -66,11 +66,11 @@ impl CellPlace {
     }
 }
 
-/// The protocol of a station.
+/// A polling station's protocol: its votes and ballot accounts, and the rows they came from.
 pub(crate) struct Protocol {
-    /// Its row; the first one where each figure has its own.
+    /// The protocol's row, or its first row if it spans several.
     pub origin: Origin,
-    /// The other rows, where each figure has its own.
+    /// The remaining rows, if it spans several.
     pub more: Vec<Origin>,
     /// The station.
     pub located: Located,
@@ -82,16 +82,16 @@ pub(crate) struct Protocol {
     pub accounts: Vec<(Account, u64)>,
 }
 
-/// One figure of a protocol, from a row of its own.
+/// One figure of a long-layout protocol, with the row it came from.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Figure {
-    /// The row.
+    /// The row's location.
     pub origin: Origin,
     /// The number; absent where an account's cell is empty.
     pub number: Option<u64>,
 }
 
-/// The protocol of a station, from a row for each figure.
+/// A station's protocol being collected from a long-layout table, one row per figure.
 pub(crate) struct LongProtocol {
     /// The station.
     pub located: Located,
@@ -101,41 +101,46 @@ pub(crate) struct LongProtocol {
     pub votes: Vec<Option<Figure>>,
     /// The figures of accounts, in the order they came.
     pub accounts: Vec<(Account, Figure)>,
-    /// Which parts of figures have come, where figures have parts.
-    pub parts: BTreeSet<(Line, Vec<String>)>,
-    /// The rows of parts that were added to the figure of a line.
-    pub more: Vec<(Line, Origin)>,
+    /// The parts already added to each line, for figures that are split over several rows.
+    pub parts: BTreeSet<(ProtocolLine, Vec<String>)>,
+    /// The rows of the additional parts of each line.
+    pub more: Vec<(ProtocolLine, Origin)>,
     /// Whether an option without a row has no votes.
     pub empty_is_zero: bool,
-    /// Why the votes of an option could not be read, which has a finding of its own.
+    /// Set if an option's votes could not be read; that row has its own finding.
     pub unread: Option<Code>,
 }
 
 impl LongProtocol {
-    /// The figure of a line, where it has come.
-    pub(crate) fn figure(&mut self, line: Line) -> Option<&mut Figure> {
+    /// The figure entered for a protocol line, if any.
+    pub(crate) fn figure(&mut self, line: ProtocolLine) -> Option<&mut Figure> {
         match line {
-            Line::Option(option) => self.votes[option].as_mut(),
-            Line::Account(account) => {
+            ProtocolLine::Option(option) => self.votes[option].as_mut(),
+            ProtocolLine::Account(account) => {
                 self.accounts.iter_mut().find(|(other, _)| *other == account).map(|(_, figure)| figure)
             }
         }
     }
 
-    /// Takes a figure, or adds it to the one there is where both are of different parts. Where it is there already, or the sum is no
-    /// number, gives the row of the earlier one.
-    pub(crate) fn add(&mut self, line: Line, figure: Figure, parts: &BTreeSet<(Line, Vec<String>)>) -> Option<Origin> {
+    /// Enters a figure, summing it with an existing one if they are different parts. On a duplicate or an overflow,
+    /// returns the earlier figure's row instead.
+    pub(crate) fn add(
+        &mut self,
+        line: ProtocolLine,
+        figure: Figure,
+        parts: &BTreeSet<(ProtocolLine, Vec<String>)>,
+    ) -> Option<Origin> {
         let new: Vec<_> = parts.iter().filter(|(of, _)| *of == line).cloned().collect();
         let apart = !new.is_empty() && new.iter().all(|part| !self.parts.contains(part));
         let Some(earlier) = self.figure(line) else {
             match line {
-                Line::Option(option) => self.votes[option] = Some(figure),
-                Line::Account(account) => self.accounts.push((account, figure)),
+                ProtocolLine::Option(option) => self.votes[option] = Some(figure),
+                ProtocolLine::Account(account) => self.accounts.push((account, figure)),
             }
             self.parts.extend(new);
             return None;
         };
-        // An account of which a part is not reported is not reported.
+        // If one part of an account is unreported, the whole account is.
         let sum = earlier.number.zip(figure.number).map(|(sum, more)| sum.checked_add(more));
         if !apart || sum == Some(None) {
             return Some(earlier.origin);
@@ -146,21 +151,21 @@ impl LongProtocol {
         None
     }
 
-    /// Every row, that of a figure or of a part of one.
+    /// All rows that contributed a figure or a part of one.
     pub(crate) fn rows(&self) -> Vec<Origin> {
         let figures = self.votes.iter().flatten().chain(self.accounts.iter().map(|(_, figure)| figure));
         figures.map(|figure| figure.origin).chain(self.more.iter().map(|(_, origin)| *origin)).collect()
     }
 }
 
-/// What a ballot says in a contest.
+/// A ballot's vote in one contest, or the reason it has none.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Mark {
-    /// A vote for the option at this place of the ballot paper.
+    /// A vote for the option at this index on the ballot paper.
     Vote(usize),
-    /// Several votes, where a voter has them: the place of each.
+    /// Several votes, as option indices, if a voter has more than one.
     Votes(Box<[usize]>),
-    /// A ranking, where ballots are counted in rounds. For its station it is its first preference.
+    /// A ranking, in a contest counted in rounds. Station counts use its first preference.
     Ranked(Arc<Ranking>),
     /// No mark.
     Blank,
@@ -171,15 +176,15 @@ pub(crate) enum Mark {
 }
 
 impl Mark {
-    /// The mark of a ballot with votes for the options at these places, one or more.
-    pub(crate) fn of_votes(places: &[usize]) -> Self {
+    /// The mark for one or more votes, given as option indices.
+    pub(crate) fn from_votes(places: &[usize]) -> Self {
         match places {
             [place] => Self::Vote(*place),
             places => Self::Votes(places.into()),
         }
     }
 
-    /// What it is to a station, which counts first preferences.
+    /// The mark as a station counts it: a ranking is reduced to its first preference.
     pub(crate) fn at_station(&self) -> Self {
         let Self::Ranked(ranking) = self else { return self.clone() };
         match (ranking.through.first(), ranking.end) {
@@ -190,17 +195,17 @@ impl Mark {
         }
     }
 
-    /// What marks for the options at these places are to a voter with so many votes.
-    pub(crate) fn of_marks(places: &[usize], votes_each: u64) -> Self {
+    /// Classifies marked option indices as blank, valid votes or overvoted, given the votes allowed per voter.
+    pub(crate) fn from_marks(places: &[usize], votes_each: u64) -> Self {
         match u64::try_from(places.len()) {
             Ok(0) => Self::Blank,
-            Ok(marks) if marks <= votes_each => Self::of_votes(places),
+            Ok(marks) if marks <= votes_each => Self::from_votes(places),
             _ => Self::Overvoted,
         }
     }
 }
 
-/// The ballots of a station.
+/// A station's running count of ballots in one contest.
 pub(crate) struct Tally {
     /// The station.
     pub located: Located,
@@ -214,48 +219,49 @@ pub(crate) struct Tally {
     pub invalid: u64,
     /// Ballots with more marks than the voter has votes.
     pub overvoted: u64,
-    /// Present where its ballots are counted in rounds.
-    pub rankings: Option<Box<RankingsHeld>>,
+    /// Set if the ballots are counted in rounds.
+    pub rankings: Option<Box<RankingChanges>>,
 }
 
-/// Rankings are added up by constituency, or memory would grow with every ballot. One tally of it holds them for all.
+/// The rankings to add to and subtract from a constituency. One of its tallies holds all additions, or memory would
+/// grow with every ballot.
 #[derive(Default)]
-pub(crate) struct RankingsHeld {
+pub(crate) struct RankingChanges {
     pub entered: Vec<(Arc<Ranking>, u64)>,
-    /// Those of this station that were taken out again.
+    /// This station's rankings that were subtracted again as duplicates.
     pub removed: Vec<(Arc<Ranking>, u64)>,
 }
 
 impl Tally {
-    /// No ballots yet, for a paper with this many options.
-    pub(crate) fn of_options(located: Located, options: usize) -> Self {
+    /// Creates an empty tally for a ballot paper with this many options.
+    pub(crate) fn new(located: Located, options: usize) -> Self {
         Self { located, votes: vec![0; options], valid: 0, blank: 0, invalid: 0, overvoted: 0, rankings: None }
     }
 
-    /// Enters ballots that all say the same.
+    /// Adds `ballots` ballots with the same mark.
     pub(crate) fn enter(&mut self, mark: &Mark, ballots: u64) {
-        self.each(mark, |number| *number = number.saturating_add(ballots));
+        self.for_each_counter(mark, |number| *number = number.saturating_add(ballots));
     }
 
-    /// Takes ballots out again; nothing where they were never entered.
+    /// Subtracts `ballots` ballots with this mark; `None` if they were never added.
     pub(crate) fn remove(&mut self, mark: &Mark, ballots: u64) -> Option<()> {
         if let Mark::Ranked(ranking) = mark {
             self.rankings.as_mut()?.removed.push((Arc::clone(ranking), ballots));
         }
         let mut all_there = true;
-        self.each(mark, |number| match number.checked_sub(ballots) {
+        self.for_each_counter(mark, |number| match number.checked_sub(ballots) {
             Some(rest) => *number = rest,
             None => all_there = false,
         });
         all_there.then_some(())
     }
 
-    /// Every number that a ballot is counted in.
-    fn each(&mut self, mark: &Mark, mut change: impl FnMut(&mut u64)) {
+    /// Calls `change` on every counter that a ballot with this mark contributes to.
+    fn for_each_counter(&mut self, mark: &Mark, mut change: impl FnMut(&mut u64)) {
         let places = match mark {
             Mark::Vote(place) => std::slice::from_ref(place),
             Mark::Votes(places) => places,
-            Mark::Ranked(_) => return self.each(&mark.at_station(), change),
+            Mark::Ranked(_) => return self.for_each_counter(&mark.at_station(), change),
             Mark::Blank => return change(&mut self.blank),
             Mark::Invalid => return change(&mut self.invalid),
             Mark::Overvoted => return change(&mut self.overvoted),
@@ -267,29 +273,30 @@ impl Tally {
     }
 }
 
-/// What tells a ballot from others.
+/// The key by which duplicate ballots are detected: ballot number or voter.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ToldBy {
+pub(crate) enum IdentifiedBy {
     Number,
-    /// Its voter, who is named nowhere in a result. Unless it is said which of a voter's answers is kept, a second one stops the certification.
+    /// The voter, who is never named in a result. A second answer blocks certification unless the form says which to
+    /// keep.
     Voter(Option<Keep>),
 }
 
 /// A numbered ballot, kept until the numbers of all files have been compared.
-pub(crate) struct Numbered {
-    /// Its number, or what tells its voter from others.
+pub(crate) struct NumberedBallot {
+    /// The ballot number or voter key.
     pub number: Box<[u8]>,
-    /// Which of the two it is.
-    pub told_by: ToldBy,
-    /// The place within which it is numbered; empty where numbers run through all places.
+    /// Whether `number` is a ballot number or a voter key.
+    pub identified_by: IdentifiedBy,
+    /// The scope within which the number is unique; empty if numbering is global.
     pub within: Box<[u8]>,
-    /// The column of its line in which the number stands, where that is known.
+    /// The column of the number within its line, if known.
     pub column: Option<u64>,
-    /// Its row.
+    /// The row's location.
     pub origin: Origin,
-    /// The contest, the first of those in its row: only ballots that have one in common can be the same.
+    /// The first contest in the row; only ballots of the same contest can be duplicates.
     pub contest: usize,
-    /// Which of the tallies of this use it is in, and what it says there.
+    /// The (tally index, mark) pairs that the ballot added to its reading.
     pub entered: Vec<(usize, Mark)>,
     /// How many ballots the row stands for.
     pub times: u64,
@@ -297,46 +304,46 @@ pub(crate) struct Numbered {
     pub whole: bool,
 }
 
-/// What one use of a file gives.
+/// A "reading": the protocols, tallies, rows set aside and findings from reading one file for one source.
 #[derive(Default)]
 pub(crate) struct SourceRows {
-    /// Which use.
+    /// Index into `Inputs::usages`.
     pub usage: usize,
-    /// Which column was taken for what.
+    /// The column mapping that was used.
     pub mapping: Option<Arc<Mapping>>,
-    /// Data rows that are the source's own.
+    /// The number of data rows that belong to the source.
     pub rows: u64,
-    /// For each data row whether it is the source's own, in their order; absent where all are.
+    /// For each data row, whether it belongs to the source; `None` if all do.
     pub selected: Option<Vec<bool>>,
     /// Protocols of one row each.
     pub protocols: Vec<Protocol>,
-    /// All stations of some contests, of which no other reading has any.
-    pub stations: BTreeMap<usize, Vec<Entry>>,
-    /// Protocols of a row a figure.
+    /// Finished stations by contest index, for contests in which no other reading has stations.
+    pub stations: BTreeMap<usize, Vec<StationEntry>>,
+    /// Long-layout protocols, with one row per figure.
     pub long: Vec<LongProtocol>,
-    /// Ballots.
+    /// Station tallies counted from ballots.
     pub tallies: Vec<Tally>,
-    /// The rows counted, where the tallies do not say it: those of all files of a source may be in one reading, and a row may have several
-    /// contests.
+    /// The number of rows counted, if the tallies do not give it: one reading may hold the tallies of all files of a
+    /// source, and a row may have several contests.
     pub counted_apart: Option<u64>,
     /// The contests in which voters ranked the options.
     pub ranked: BTreeSet<usize>,
     /// Numbered ballots; each is also in a tally.
-    pub numbered: Vec<Numbered>,
-    /// How many ballots each row stands for, while the rows are those of groups.
-    pub in_groups: Option<InGroups>,
-    /// Rows passed over, as told to; they are not among the data rows.
+    pub numbered: Vec<NumberedBallot>,
+    /// Set while each row represents a group of identical ballots.
+    pub in_groups: Option<GroupedRows>,
+    /// Rows skipped by the source's rules; they are not data rows.
     pub skipped: Skipped,
     /// Rows not counted.
-    pub aside: Vec<Aside>,
-    /// Doubts.
+    pub aside: Vec<SetAsideRow>,
+    /// The findings made while reading.
     pub findings: Vec<Finding>,
     /// Columns of numbers that a source of protocols does not use; absent for ballots.
     pub unused: Option<UnusedColumns>,
 }
 
 impl SourceRows {
-    /// Sets a row of a sheet aside and says why.
+    /// Sets a row of a sheet aside and records a blocking finding with the reason.
     pub(crate) fn refuse(
         &mut self,
         scope: &Scope,
@@ -345,10 +352,11 @@ impl SourceRows {
         about: (Option<usize>, Option<&str>),
         reason: &Reason,
     ) {
-        self.refuse_at(scope, CellPlace::of(sheet, place, reason.column), place, about, reason, None);
+        self.refuse_at(scope, CellPlace::new(sheet, place, reason.column), place, about, reason, None);
     }
 
-    /// Sets a row aside and says why, at a place; `row` is its text, where the bytes of its file are not kept.
+    /// Sets a row aside and records a blocking finding at the cell `at`. `row` is its text, if the file's bytes are not
+    /// kept.
     pub(crate) fn refuse_at(
         &mut self,
         scope: &Scope,
@@ -361,16 +369,16 @@ impl SourceRows {
         let (contest, station) = about;
         let station = station.and_then(|name| Id::new(name).ok());
         self.findings.push(refusal(scope, at, (contest, station.as_ref()), reason));
-        self.aside.push(Aside { origin: self.origin(place), code: reason.code, about: (contest, station), row });
+        self.aside.push(SetAsideRow { origin: self.origin(place), code: reason.code, about: (contest, station), row });
     }
 
-    /// A row of this use.
+    /// Identifies the row at `place` in this reading's file.
     pub(crate) fn origin(&self, place: RowPlace) -> Origin {
         Origin { usage: self.usage, place }
     }
 }
 
-/// The finding about a row that cannot be taken.
+/// Builds the blocking finding for a row that is set aside.
 fn refusal(scope: &Scope, at: CellPlace, about: (Option<usize>, Option<&Id>), reason: &Reason) -> Finding {
     let mut finding = Finding::new(reason.code, Severity::Blocking).at(at.place);
     finding.contest = about.0.map(|contest| scope.contest_id(contest).clone());
@@ -389,7 +397,7 @@ fn refusal(scope: &Scope, at: CellPlace, about: (Option<usize>, Option<&Id>), re
     finding
 }
 
-/// The reason a row is set aside whose cell holds no number that can be counted.
+/// The reason for setting aside a row whose cell is not a valid count: another number format, too large, or no number.
 pub fn not_a_number(column: usize, cell: &[u8]) -> Reason {
     let digits = !cell.is_empty() && cell.iter().all(u8::is_ascii_digit);
     if let Some(setting) = Numbers::setting_for(cell) {
@@ -399,20 +407,21 @@ pub fn not_a_number(column: usize, cell: &[u8]) -> Reason {
     Reason::at(code, column).text("cell", text(cell))
 }
 
-/// Whether a protocol has not come yet: it names its station, and perhaps what was known before the day of voting, and has no figure of
-/// the count. That is neither a station where nobody voted nor one whose votes are zero.
-pub(crate) fn without_figures(has_votes: bool, accounts: &[(Account, u64)]) -> bool {
+/// Whether a protocol is only a placeholder: it has no votes, and no accounts except those known before election day.
+/// That differs from a station where nobody voted or all votes are zero.
+pub(crate) fn is_placeholder(has_votes: bool, accounts: &[(Account, u64)]) -> bool {
     !has_votes && accounts.iter().all(|(account, _)| matches!(account, Account::OnList | Account::Received))
 }
 
-/// The reason a malformed row is set aside.
+/// The reason for setting a row aside if it is malformed; `None` if it is well-formed.
 #[inline]
 pub(crate) fn malformed(row: &Row) -> Option<Reason> {
     let (code, values) = row.malformed?.finding();
     Some(Reason { code, column: None, values })
 }
 
-/// Where a row belongs. What was understood of its contest and station stays in `contest` and `name` either way.
+/// Resolves a row's contest, station, constituency and region. `contest` and `name` keep whatever was determined, even
+/// on failure.
 pub(crate) fn locate(
     scope: &Scope,
     locator: &Locator,

@@ -1,17 +1,17 @@
-//! Totals that a file states itself: rows passed over for being sums must be those of its rows, or a figure is wrong somewhere.
+//! Checks a file's own total row, which is skipped in the count, against the sum of its station rows.
 
 use saylau_sheets::sheet::Row;
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 
 use crate::readers::source_rows::SourceRows;
-use crate::readers::wide::Columns;
+use crate::readers::wide::WideColumns;
 use crate::scope::Scope;
 
-/// Holds the one row of totals against the protocols that were read beside it; `place` says where a cell of a row stands. Of several such rows
-/// nobody knows which rows each is the sum of, and where a protocol could not be read none fits.
+/// Reports a finding if the single total among `rows` differs from the sum of the protocols read; `place` locates a
+/// cell. Does nothing with several totals, whose scope is unknown. Call it only if every protocol was read.
 pub(crate) fn compare<'r, At>(
     scope: &Scope,
-    columns: &Columns,
+    columns: &WideColumns,
     rows: impl Iterator<Item = (At, Row<'r>)>,
     place: impl Fn(At, usize) -> Place,
     reading: &mut SourceRows,

@@ -1,4 +1,4 @@
-//! Files that are unpacked or decoded on the way to the engine that counts ballots.
+//! Opens files for the ballot scanner, decompressing or decoding them on the way if necessary.
 
 use std::io::{self, Read};
 use std::path::PathBuf;
@@ -13,7 +13,7 @@ use saylau_sheets::opening::{Stamp, Wanted};
 
 use crate::grouped::Digests;
 
-/// How the counter opens a plain text. A file on disk it reads at several places at once.
+/// Tells the scanner how to open a plain text file. One on disk is given by path, so it can be read in parallel.
 pub(crate) fn plain(path: &InputPath) -> Again {
     if path.is_on_disk() {
         return Again::File(path.to_path_buf());
@@ -22,18 +22,18 @@ pub(crate) fn plain(path: &InputPath) -> Again {
     Again::Open(Arc::new(move || Ok(path.open()?)))
 }
 
-/// What is found out about such a file while it is read.
+/// Collects the digest and encoding of a file that is decompressed or decoded while the scanner reads it.
 #[derive(Default)]
 pub struct Unpacked(Mutex<Option<(Stamp, Option<ReadAs>)>>);
 
 impl Unpacked {
-    /// What opens a file, called `name` in messages, and what will be known of it.
+    /// Returns a function that opens the file, called `name` in messages, and a handle that receives its digest.
     #[expect(clippy::needless_pass_by_value, reason = "released so")]
     pub fn of(name: &str, path: PathBuf, wanted: &Wanted) -> (saylau_ballots::Open, Arc<Self>) {
         Self::with(name, InputPath::on_disk(&path), wanted, Digests::Wanted)
     }
 
-    /// The same, with a digest only if it is wanted.
+    /// Like [`Self::of`], but for any input path, and computes the digest only if it is wanted.
     pub(crate) fn with(
         name: &str,
         path: InputPath,
@@ -47,14 +47,14 @@ impl Unpacked {
             if digests == Digests::Unseen {
                 opened.stamp.forgo();
             }
-            // A second reading looks at a few rows only; the first one goes to the end and has the digest.
+            // Keep the first pass's stamp: it reads to the end and has the digest, while a second reads a few rows.
             told.0.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert((opened.stamp, opened.read_as));
             Ok(opened.text)
         };
         (Arc::new(open), found)
     }
 
-    /// The file as it was read; nothing if it was not read to its end.
+    /// The file's digest, length and encoding; `None` if it was not read to the end.
     pub fn file(&self) -> Option<ReadFile> {
         let found = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let (stamp, read_as) = found.as_ref()?;

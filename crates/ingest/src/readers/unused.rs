@@ -1,4 +1,4 @@
-//! Columns of numbers that no source uses: a figure nobody looks at may be the one that matters.
+//! Detects numeric columns that no source uses, since an ignored figure could matter.
 
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,43 +16,44 @@ use saylau_cvr::words::names_a_thing;
 use saylau_definition::Layout;
 use saylau_sheets::sheet::{Row, Sheet};
 
-/// Watches the columns of a file of protocols that its source does not use.
-pub(crate) struct Unused {
-    columns: Vec<Watched>,
-    /// Whether each protocol so far accounts for all of its ballots by the votes that are counted, so that there can be no others.
+/// Collects statistics on the columns of a protocol file that its source does not use.
+pub(crate) struct UnusedTracker {
+    columns: Vec<ColumnStats>,
+    /// Whether the counted votes explain all ballots in every protocol so far, so that no votes can be missing.
     all_accounted: bool,
 }
 
-/// Whether a cell is filled, and whether with a number.
-pub(crate) type Seen = (bool, bool);
+/// A cell's (is non-empty, is a whole number) flags.
+pub(crate) type CellKind = (bool, bool);
 
-/// A column that is not used.
-struct Watched {
+/// Running statistics on one unused column.
+struct ColumnStats {
     position: usize,
     filled: u64,
     numbers: u64,
-    /// Its cell in the last row that was looked at.
-    seen: Seen,
-    /// The figures it would add to each constituency as votes.
+    /// The kind of its cell in the last row observed.
+    seen: CellKind,
+    /// Its sum per contest and constituency: the votes it would add.
     votes: ByConstituency,
-    /// Whether each figure so far is the sum of the votes beside it.
+    /// Whether every figure so far equals the sum of its row's votes.
     is_sum: bool,
     last: Option<u64>,
-    /// Whether no figure so far is less than the one before, and whether none is more: codes are often in their order, votes hardly ever.
+    /// Whether the figures so far are [ascending, descending]. Codes are often sorted; votes hardly ever are.
     in_order: [bool; 2],
 }
 
 /// A number for each contest and constituency.
 pub(crate) type ByConstituency = BTreeMap<(usize, Id), u64>;
 
-/// So many figures in their order are no accident.
-const IN_ORDER: u64 = 5;
+/// A sorted column needs at least this many numbers to be taken for codes; fewer could be sorted by chance.
+const MIN_SORTED_NUMBERS: u64 = 5;
 
-impl Unused {
-    /// Watches all columns but those used. What their headers say is read at the end, of those that hold numbers: there may be a million.
+impl UnusedTracker {
+    /// Starts tracking all columns not in `used`. Headers are examined only at the end, and only for numeric columns,
+    /// as there may be a million.
     pub(crate) fn new(sheet: &Sheet, used: &[usize]) -> Self {
         let used: BTreeSet<usize> = used.iter().copied().collect();
-        let watched = |position: usize| Watched {
+        let watched = |position: usize| ColumnStats {
             position,
             filled: 0,
             numbers: 0,
@@ -66,8 +67,8 @@ impl Unused {
         Self { columns: free.map(watched).collect(), all_accounted: true }
     }
 
-    /// Looks at a row.
-    pub(crate) fn look(&mut self, row: &Row) {
+    /// Counts which unused cells of a row are filled and which are numbers.
+    pub(crate) fn observe(&mut self, row: &Row) {
         if row.malformed.is_some() {
             return;
         }
@@ -75,17 +76,17 @@ impl Unused {
             let cell = row.cell(column.position);
             column.seen = (!cell.is_empty(), row.whole_number(cell).is_some());
         }
-        self.look_again(&[]);
+        self.observe_similar(&[]);
     }
 
-    /// What that row has behind a column, from its end.
-    pub(crate) fn seen_behind(&self, column: usize) -> Vec<Seen> {
+    /// The kinds of the last observed row's unused cells to the right of `column`, rightmost first.
+    pub(crate) fn kinds_after(&self, column: usize) -> Vec<CellKind> {
         self.columns.iter().rev().take_while(|watched| watched.position > column).map(|watched| watched.seen).collect()
     }
 
-    /// Counts a row that begins as that one does and has another end.
+    /// Counts a row like the last one observed, except for its trailing cells `end`, given rightmost first.
     #[inline]
-    pub(crate) fn look_again(&mut self, end: &[Seen]) {
+    pub(crate) fn observe_similar(&mut self, end: &[CellKind]) {
         for (at, column) in self.columns.iter_mut().rev().enumerate() {
             let (filled, number) = *end.get(at).unwrap_or(&column.seen);
             column.filled += u64::from(filled);
@@ -93,15 +94,16 @@ impl Unused {
         }
     }
 
-    /// Looks whether the figures beside a protocol may be votes that it lacks, where a voter has one vote.
-    pub(crate) fn weigh(&mut self, row: &Row, protocol: &Protocol) {
+    /// Updates the evidence on whether a row's unused numbers could be votes missing from its protocol, assuming one
+    /// vote per voter.
+    pub(crate) fn assess_protocol(&mut self, row: &Row, protocol: &Protocol) {
         let votes = protocol.votes.iter().fold(0, |sum: u64, votes| sum.saturating_add(*votes));
         let Located { contest, constituency, .. } = &protocol.located;
-        self.weigh_figures(row, *contest, constituency, votes, &protocol.accounts);
+        self.assess_figures(row, *contest, constituency, votes, &protocol.accounts);
     }
 
-    /// The same of figures that are no protocol yet: the sum of the votes, and the accounts.
-    pub(crate) fn weigh_figures(
+    /// Updates the evidence on whether a row's unused numbers could be votes, given its total `votes` and accounts.
+    pub(crate) fn assess_figures(
         &mut self,
         row: &Row,
         contest: usize,
@@ -121,47 +123,49 @@ impl Unused {
         }
     }
 
-    /// The columns in which most of the filled cells are numbers, but for those whose header says that they number or name something: each with its name,
-    /// and what it would add as votes, where it may hold votes.
+    /// Returns the mostly numeric unused columns, except those whose header suggests an identifier or name. Columns
+    /// that may hold votes come with their sums.
     pub(crate) fn columns(self, sheet: &Sheet) -> UnusedColumns {
         let all_accounted = self.all_accounted;
         let numbers = self.columns.into_iter().filter(|column| column.numbers * 2 > column.filled);
         let named = numbers.map(|column| (sheet.column_name(column.position), column));
         let unused = named.filter(|(name, _)| !names_a_thing(name)).map(|(name, column)| {
-            let in_order = column.numbers >= IN_ORDER && column.in_order.contains(&true);
-            let is_none = all_accounted || in_order || column.is_sum || speaks_of_results(&name);
+            let in_order = column.numbers >= MIN_SORTED_NUMBERS && column.in_order.contains(&true);
+            let is_none = all_accounted || in_order || column.is_sum || has_only_election_terms(&name);
             ((column.position, name), (!is_none).then_some(column.votes))
         });
         unused.collect()
     }
 }
 
-/// Whether each word of a header is one of results, as in `Turnout %` or `Registered voters`; a party is called otherwise, at least in part.
-fn speaks_of_results(header: &str) -> bool {
+/// Whether a header consists only of election terms, such as `Turnout %` or `Registered voters`, and so is not a
+/// party's name.
+fn has_only_election_terms(header: &str) -> bool {
     let known = |word: &str| headers::read(word).is_some() || words::speaks_of_votes(word) || word == "%";
     let mut words = header.split(|c: char| !(c.is_alphabetic() || c == '%')).filter(|word| !word.is_empty()).peekable();
     words.peek().is_some() && words.all(known)
 }
 
-/// The columns of a file that a source does not use, each by its position and name; with what it would add as votes, where it may be votes.
+/// A file's unused columns by (index, name); those that may hold votes have their sums per constituency.
 pub(crate) type UnusedColumns = BTreeMap<(usize, String), Option<ByConstituency>>;
 
-/// The columns that no source of a file uses, with what they would add as votes in all files that have the same ones.
+/// The unused columns shared by a set of files, with their possible votes summed over those files.
 pub(crate) struct UnusedOfFiles<'a> {
-    /// The columns.
+    /// The unused columns.
     pub columns: UnusedColumns,
-    /// Whether the files have a column a station.
+    /// Whether the files are transposed, with one column per station.
     pub turned: bool,
-    /// The first of the files.
+    /// The path of the first file.
     pub first: &'a str,
-    /// How many there are.
+    /// The number of files.
     pub files: u64,
-    /// The positions of the columns that are used for options, and for accounts, 1 for the first.
+    /// The 1-based positions of the [option, account] columns in use.
     counted: [BTreeSet<usize>; 2],
 }
 
 impl UnusedOfFiles<'_> {
-    /// The positions of all choices, if these columns are choices as well. What stands between choices and was taken for an account is one, too.
+    /// The positions of all choice columns if `positions` were choices too. Account columns that lie between choices
+    /// are included.
     pub(crate) fn with_choices(&self, positions: &BTreeSet<usize>) -> BTreeSet<usize> {
         let [options, accounts] = &self.counted;
         let choices: BTreeSet<usize> = options.union(positions).copied().collect();
@@ -180,20 +184,24 @@ impl UnusedOfFiles<'_> {
                         *sum = sum.saturating_add(votes);
                     }
                 }
-                // What cannot be votes in one file is none in the others.
+                // A column that cannot be votes in one file is not votes in the others.
                 _ => *ours = None,
             }
         }
     }
 }
 
-/// The unused columns of all files, once for those that have the same ones: an election may have a file a station.
-pub(crate) fn of_files<'a>(scope: &Scope, inputs: &'a Inputs, readings: &[SourceRows]) -> Vec<UnusedOfFiles<'a>> {
+/// Finds the columns that no source uses, merging files with the same ones: an election may have a file per station.
+pub(crate) fn merge_across_files<'a>(
+    scope: &Scope,
+    inputs: &'a Inputs,
+    readings: &[SourceRows],
+) -> Vec<UnusedOfFiles<'a>> {
     let register = scope.settings.register.as_ref().map(|register| register.file.get_ref().as_str());
     let mut files: Vec<Option<UnusedOfFiles>> = inputs.files.iter().map(|_| None).collect();
     for reading in readings {
         let usage = inputs.usages[reading.usage];
-        // Ballots use the columns they are told to and have no figures beside them.
+        // Ballot files have no figures beyond their configured columns.
         let unused = reading.unused.clone().unwrap_or_default();
         let file = files[usage.file].get_or_insert_with(|| UnusedOfFiles {
             columns: unused.clone(),

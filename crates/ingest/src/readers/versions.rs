@@ -1,7 +1,7 @@
-//! Several versions of a station's protocol: which one is counted.
+//! Chooses which version of a station's protocol is counted.
 //!
-//! A station may hand in its protocol again, corrected. Which of two is valid is not for the program to guess: `election.toml`
-//! names the column, the order of its values and the rule. The other versions stay in the record as rows set aside.
+//! A station may submit a corrected protocol. The program does not guess which is valid: `election.toml` names the
+//! column, the order of its values and the rule. The other versions stay in the record as rows set aside.
 
 use crate::scope::Scope;
 use saylau_definition::{Choose, SourceSettings, Version, VersionOf, VersionSettings};
@@ -10,13 +10,13 @@ use saylau_sheets::reason::Reason;
 use saylau_sheets::sheet::{Row, Sheet, text};
 use saylau_tally::finding::Code;
 
-/// Where a source says the version of a row.
+/// Reads a row's protocol version, from a column or from the source's settings.
 pub(crate) struct Versions<'a> {
     settings: Option<(&'a VersionSettings, Option<usize>)>,
 }
 
 impl<'a> Versions<'a> {
-    /// Finds the column in a sheet.
+    /// Resolves the source's version column, if any, in a sheet.
     pub(crate) fn new(scope: &Scope, source: &'a SourceSettings, sheet: &Sheet) -> Result<Self, Error> {
         let Some(settings) = &source.versions else { return Ok(Self { settings: None }) };
         let column = match &settings.of {
@@ -26,13 +26,13 @@ impl<'a> Versions<'a> {
         Ok(Self { settings: Some((settings, column)) })
     }
 
-    /// The column that is looked at.
+    /// The index of the version column, if there is one.
     pub(crate) fn column(&self) -> Option<usize> {
         self.settings.and_then(|(_, column)| column)
     }
 
     /// The version of a row, where the source has versions.
-    pub(crate) fn of(&self, row: &Row) -> Result<Option<Version>, Reason> {
+    pub(crate) fn read_version(&self, row: &Row) -> Result<Option<Version>, Reason> {
         match self.settings {
             None | Some((VersionSettings { of: VersionOf::Column(_), .. }, None)) => Ok(None),
             Some((VersionSettings { of: VersionOf::Source(version), .. }, _)) => Ok(Some(version.clone())),
@@ -48,8 +48,8 @@ impl<'a> Versions<'a> {
     }
 }
 
-/// Which of several protocols of one station is counted: its place among them. `None` where they have the version that is asked
-/// for not at all. Of protocols with equal versions, and of those without, it is the first.
+/// The index of the protocol to count among a station's versions; `None` if the requested version is missing. Among
+/// equal or unversioned protocols the first wins.
 pub(crate) fn chosen(versions: &[Option<&Version>], choose: Option<&Choose>) -> Option<usize> {
     let (Some(choose), true) = (choose, versions.iter().all(Option::is_some)) else { return Some(0) };
     match choose {

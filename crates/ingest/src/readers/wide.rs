@@ -1,4 +1,4 @@
-//! Protocols with a row a station.
+//! Reads the wide layout: one row per station, one column per figure.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -14,9 +14,9 @@ use crate::readers::long::positions;
 use crate::readers::mapping;
 use crate::readers::option_columns::{OptionColumns, option_columns};
 use crate::readers::selection::Selection;
-use crate::readers::source_rows::{Origin, Protocol, SourceRows, malformed, not_a_number, without_figures};
+use crate::readers::source_rows::{Origin, Protocol, SourceRows, is_placeholder, malformed, not_a_number};
 use crate::readers::stated_total;
-use crate::readers::unused::Unused;
+use crate::readers::unused::UnusedTracker;
 use crate::readers::versions::Versions;
 use crate::scope::{Locator, Scope};
 use saylau_definition::{Layout, SourceSettings, WideLayout};
@@ -25,8 +25,8 @@ use saylau_sheets::error::Error;
 use saylau_sheets::reason::Reason;
 use saylau_sheets::sheet::{Row, Sheet};
 
-/// Which columns hold what.
-pub(crate) struct Columns<'a> {
+/// The resolved location, option, account and version columns of a wide table.
+pub(crate) struct WideColumns<'a> {
     locator: Locator,
     /// For each contest, its ballot papers; absent where this file holds no column for one of its options.
     options: Vec<Option<Vec<OptionColumns>>>,
@@ -35,8 +35,8 @@ pub(crate) struct Columns<'a> {
     empty_is_zero: bool,
 }
 
-impl<'a> Columns<'a> {
-    /// Finds the columns in a sheet.
+impl<'a> WideColumns<'a> {
+    /// Resolves a wide layout's columns against a sheet's header.
     pub(crate) fn new(
         scope: &Scope,
         source: &'a SourceSettings,
@@ -55,7 +55,7 @@ impl<'a> Columns<'a> {
         Ok(columns)
     }
 
-    /// What each column is taken for.
+    /// Builds the column mapping that the result reports.
     pub(crate) fn mapping(&self, scope: &Scope, source: &SourceSettings, sheet: &Sheet) -> Mapping {
         let mut mapping = mapping::begin(scope, source, sheet, &self.locator);
         mapping::enter(&mut mapping, sheet, Meaning::Version, self.versions.column());
@@ -68,7 +68,7 @@ impl<'a> Columns<'a> {
         mapping
     }
 
-    /// The first column of the station.
+    /// The index of the first column of the station's name.
     pub(crate) fn station_column(&self) -> Option<usize> {
         self.locator.station_column()
     }
@@ -80,11 +80,11 @@ impl<'a> Columns<'a> {
     }
 
     /// Whether rows may hold figures of this contest.
-    pub(crate) fn are_of(&self, contest: Option<usize>) -> bool {
+    pub(crate) fn may_hold_contest(&self, contest: Option<usize>) -> bool {
         self.locator.only_contest().is_none_or(|only| contest == Some(only))
     }
 
-    /// The contest and the columns of its options, where all rows are of one ballot paper and none is a version of another.
+    /// The contest and its option columns, if all rows share one ballot paper and there is no version column.
     pub(crate) fn only_paper(&self) -> Option<(usize, &[usize])> {
         let contest = self.locator.only_contest().filter(|_| self.versions.column().is_none())?;
         match self.options.get(contest)?.as_deref()? {
@@ -93,7 +93,7 @@ impl<'a> Columns<'a> {
         }
     }
 
-    /// Every column that is looked at.
+    /// The indices of all columns that are read.
     pub(crate) fn used(&self) -> Vec<usize> {
         let ballots = || self.options.iter().flatten().flatten();
         let on = ballots().flat_map(|ballot| ballot.on.iter().copied());
@@ -103,7 +103,7 @@ impl<'a> Columns<'a> {
     }
 }
 
-/// Reads every row of a file.
+/// Reads one protocol from each row of a wide sheet into `reading`.
 pub(crate) fn read(
     scope: &Scope,
     source: &SourceSettings,
@@ -113,13 +113,13 @@ pub(crate) fn read(
     let Layout::Wide(layout) = &source.layout else {
         return Err(Error::internal("not a wide source"));
     };
-    let columns = Columns::new(scope, source, layout, sheet)?;
+    let columns = WideColumns::new(scope, source, layout, sheet)?;
     let selection = Selection::new(scope, source, sheet, reading)?;
     let only = selection.conditions(sheet);
     reading.mapping = Some(Arc::new(Mapping { only, ..columns.mapping(scope, source, sheet) }));
     let not_votes = positions(scope, sheet, &source.not_votes)?;
     let used: Vec<usize> = selection.columns().chain(columns.used()).chain(not_votes).collect();
-    let mut unused = Unused::new(sheet, &used);
+    let mut unused = UnusedTracker::new(sheet, &used);
     let mut name = String::new();
     let mut refused = Vec::new();
     while let Some(row) = sheet.next_row()? {
@@ -127,13 +127,13 @@ pub(crate) fn read(
             continue;
         }
         reading.rows += 1;
-        unused.look(&row);
+        unused.observe(&row);
         let mut contest = None;
         name.clear();
         let origin = reading.origin(row.place);
         match protocol(scope, &columns, origin, &row, &mut contest, &mut name) {
             Ok(protocol) => {
-                unused.weigh(&row, &protocol);
+                unused.assess_protocol(&row, &protocol);
                 reading.protocols.push(protocol);
             }
             Err(reason) => refused.push((row.place, contest, (!name.is_empty()).then(|| name.clone()), reason)),
@@ -182,8 +182,13 @@ fn account_columns(
     Ok(found)
 }
 
-/// No column holds both votes and ballots accounted for.
-fn refuse_two_meanings(scope: &Scope, source: &SourceSettings, columns: &Columns, sheet: &Sheet) -> Result<(), Error> {
+/// Fails if a column is mapped both to an option and to a ballot account.
+fn refuse_two_meanings(
+    scope: &Scope,
+    source: &SourceSettings,
+    columns: &WideColumns,
+    sheet: &Sheet,
+) -> Result<(), Error> {
     let votes = columns.options.iter().flatten().flatten().flat_map(|ballot| &ballot.on);
     let accounts: Vec<usize> = columns.accounts.iter().flat_map(|(_, columns)| columns.clone()).collect();
     match votes.copied().find(|column| accounts.contains(column)) {
@@ -195,11 +200,11 @@ fn refuse_two_meanings(scope: &Scope, source: &SourceSettings, columns: &Columns
     }
 }
 
-/// The protocol that a row holds, or why it cannot be taken. What was understood of the contest and station stays in `contest` and
-/// `name` either way.
+/// Parses a row as a protocol, or returns the reason to set it aside. `contest` and `name` keep whatever was
+/// determined, even on failure.
 pub(crate) fn protocol(
     scope: &Scope,
-    columns: &Columns,
+    columns: &WideColumns,
     origin: Origin,
     row: &Row,
     contest: &mut Option<usize>,
@@ -215,9 +220,9 @@ pub(crate) fn protocol(
         return Err(Reason::new(Code::ContestUnknown).text("contest", scope.contest_id(of).as_str()));
     };
     let located = columns.locator.locate(scope, of, name, row)?;
-    let (version, accounts) = (columns.versions.of(row)?, accounts(&columns.accounts, row)?);
+    let (version, accounts) = (columns.versions.read_version(row)?, accounts(&columns.accounts, row)?);
     let ballot = &ballots[located.ballot];
-    if without_figures(ballot.on.iter().any(|column| !row.cell(*column).is_empty()), &accounts) {
+    if is_placeholder(ballot.on.iter().any(|column| !row.cell(*column).is_empty()), &accounts) {
         return Err(Reason::new(Code::ProtocolWithoutFigures).text("station", &*name));
     }
     let votes = votes(ballot, columns.empty_is_zero, &located.constituency, row)?;
@@ -245,8 +250,7 @@ fn votes(columns: &OptionColumns, empty_is_zero: bool, constituency: &Id, row: &
     Ok(votes)
 }
 
-/// The accounts a row reports. A line that is the sum of several columns is reported only if all of them are: a part is not
-/// the whole.
+/// Parses a row's ballot accounts. An account summed from several columns is reported only if all are filled.
 fn accounts(columns: &[(Account, Vec<usize>)], row: &Row) -> Result<Vec<(Account, u64)>, Reason> {
     let mut accounts = Vec::with_capacity(columns.len());
     for (account, columns) in columns {

@@ -1,34 +1,34 @@
-//! What was entered of ballots that others are like: once for each place, and once for each way of marking the paper.
+//! Caches counted ballots, once per place and once per pattern of marks, so that identical ballots are quick to add.
 
-use super::ranking::Piled;
+use super::ranking::RankingRef;
 use crate::readers::source_rows::Mark;
 
-/// What a ballot says in one contest.
+/// A ballot's interpreted vote in one contest.
 #[derive(Clone)]
-pub(super) struct Said {
-    /// The contest in the file and in the election, and the ballot paper whose places the mark has.
+pub(super) struct ContestVote {
+    /// The contest's index in the file and in the election, and the ballot paper that `mark` refers to.
     pub in_file: usize,
     pub contest: usize,
     pub ballot: usize,
-    /// What its station counts.
+    /// The mark as the station counts it: the first preference, for a ranking.
     pub mark: Mark,
-    /// Where it is counted in rounds.
-    pub piled: Option<Piled>,
-    pub doubts: Doubts,
+    /// The ranking, if the contest is counted in rounds.
+    pub piled: Option<RankingRef>,
+    pub doubts: WarningCounts,
 }
 
-/// Ballots that a warning tells of.
+/// Counts of the ballots that call for a warning.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Doubts {
-    /// Those with more marks than the voter is taken to have votes.
+pub(super) struct WarningCounts {
+    /// Ballots with more marks than the voter is assumed to have votes.
     pub overvoted: u64,
-    /// Those whose first rank is empty and a later one is not.
+    /// Ballots with an empty first rank and a later rank filled.
     pub skipped: u64,
-    /// Those whose marks count although nobody has decided on them.
+    /// Ballots whose marks count although they have not been adjudicated.
     pub undecided: u64,
 }
 
-impl Doubts {
+impl WarningCounts {
     pub(super) fn add(&mut self, other: Self) {
         self.overvoted += other.overvoted;
         self.skipped += other.skipped;
@@ -36,31 +36,33 @@ impl Doubts {
     }
 }
 
-/// Where a row belongs, and how many ballots it stands for.
+/// A row's place index, and the number of ballots it represents.
 #[derive(Clone, Copy)]
-pub(super) struct Whence {
+pub(super) struct BallotOrigin {
     pub place: usize,
     pub times: u64,
 }
 
+/// A cache of counted ballots, by place and by pattern of marks.
 #[derive(Default)]
-pub(super) struct Alike {
-    /// Of the last ballot, if all of it was counted.
-    pub last: Option<Whence>,
-    pub said: Vec<Said>,
-    places: Vec<Whence>,
-    papers: Vec<Box<[Said]>>,
+pub(super) struct BallotCache {
+    /// The origin of the last ballot, if it was counted in full.
+    pub last: Option<BallotOrigin>,
+    pub said: Vec<ContestVote>,
+    places: Vec<BallotOrigin>,
+    papers: Vec<Box<[ContestVote]>>,
 }
 
-impl Alike {
-    /// Keeps the last ballot under the numbers of its place and its paper, each a known one or the next. Says how many bytes that takes.
+impl BallotCache {
+    /// Caches the last ballot under a place index and a mark-pattern index, each existing or the next free one. Returns
+    /// the bytes used, or `None` if the ballot cannot be cached.
     pub(super) fn remember(&mut self, place: usize, paper: usize) -> Option<usize> {
         put(&mut self.places, place, self.last?);
         put(&mut self.papers, paper, self.said.as_slice().into());
         Some(size_of_val(&self.said[..]))
     }
 
-    pub(super) fn get(&self, place: usize, paper: usize) -> (Whence, &[Said]) {
+    pub(super) fn get(&self, place: usize, paper: usize) -> (BallotOrigin, &[ContestVote]) {
         (self.places[place], &self.papers[paper])
     }
 }

@@ -1,4 +1,4 @@
-//! Counts the ballots of an export for the contests of an election that are on them.
+//! Tallies the ballots of a cast vote record export for the contests of an election.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::Arc;
@@ -10,17 +10,17 @@ use saylau_tally::message::say;
 use saylau_tally::outcome::Value;
 use saylau_tally::text::{Id, visible};
 
-use super::alike::{Alike, Doubts, Said, Whence};
+use super::alike::{BallotCache, BallotOrigin, ContestVote, WarningCounts};
 use super::meaning::{meaning, without_void};
-use super::numbers::Numbers;
-use super::places::Places;
+use super::numbers::NumberFilter;
+use super::places::PlaceIndex;
 use super::ranking::{Rankings, ranking};
-use super::skip::Skip;
+use super::skip::SkipRules;
 use crate::grouped::Digests;
 use crate::inputs::Inputs;
 use crate::readers::mapping;
 use crate::readers::selection::Selection;
-use crate::readers::source_rows::{CellPlace, Mark, Numbered, SourceRows, Tally, ToldBy, malformed};
+use crate::readers::source_rows::{CellPlace, IdentifiedBy, Mark, NumberedBallot, SourceRows, Tally, malformed};
 use crate::scope::{Locator, Scope};
 use saylau_ballots::Scanner;
 use saylau_cvr::ballot::{Answer, Ballot, Choice, Contest, Needs, Take, folded};
@@ -33,27 +33,27 @@ use saylau_sheets::nearest::did_you_mean;
 use saylau_sheets::reason::Reason;
 use saylau_sheets::sheet::{RowPlace, Sheet, text};
 
-/// How many contests that nobody asked for a note names.
-const LISTED: usize = 20;
+/// The most contest names that a note or an error lists.
+const MAX_LISTED_CONTESTS: usize = 20;
 
-/// Counts ballots as they come.
-pub(super) struct Counting<'a> {
+/// Tallies the ballots of one export as its parser delivers them.
+pub(super) struct CvrCounter<'a> {
     scope: &'a Scope<'a>,
     source: &'a SourceSettings,
     contests_in_file: &'a ContestsInFile,
     choices: BTreeMap<String, String>,
     files: Vec<&'a str>,
-    columns: Option<Columns<'a>>,
-    /// For each contest of the file, what it is in the election.
-    contests: Vec<Option<Known<'a>>>,
+    columns: Option<CvrColumns<'a>>,
+    /// For each contest in the file, its match in the election, if any.
+    contests: Vec<Option<MatchedContest<'a>>>,
     tallies: Vec<Tally>,
     rankings: Rankings,
-    numbers: Numbers<'a>,
-    numbered: Vec<Numbered>,
-    /// What the last ballot says, and the tallies that it went to.
+    numbers: NumberFilter<'a>,
+    numbered: Vec<NumberedBallot>,
+    /// The (tally index, mark) pairs entered for the last ballot.
     entered: Vec<(usize, Mark)>,
-    alike: Alike,
-    refused: Vec<Refused>,
+    alike: BallotCache,
+    refused: Vec<RejectedBallot>,
     digests: Digests,
     scanner: Scanner,
     readings: Vec<SourceRows>,
@@ -62,31 +62,31 @@ pub(super) struct Counting<'a> {
     mapping: Option<Mapping>,
 }
 
-/// The columns that say where a ballot belongs.
-struct Columns<'a> {
-    places: Places,
+/// The columns that locate, select, number and skip ballots.
+struct CvrColumns<'a> {
+    places: PlaceIndex,
     selection: Selection<'a>,
     ballot: Option<usize>,
     within: Vec<usize>,
-    skip: Skip<'a>,
+    skip: SkipRules<'a>,
 }
 
-/// A contest of the election in the file.
-struct Known<'a> {
+/// A contest in the file that is matched to one in the election, with its option lookups and warning counts.
+struct MatchedContest<'a> {
     contest: usize,
     /// The options by their names on the ballot papers.
     named: HashMap<String, &'a Id>,
-    /// What stands for names written in.
+    /// The option that collects write-in votes.
     write_in: Option<&'a Id>,
-    /// The option of each choice that has come, where it is one.
+    /// The option matched to each of the file's choices seen so far, if any.
     options: Vec<Option<&'a Id>>,
-    /// Whether any ballot has a rank behind the first.
+    /// Whether any ballot has a rank other than the first.
     is_ranked: bool,
-    doubts: Doubts,
+    doubts: WarningCounts,
 }
 
-/// What cannot be counted of a ballot, and why.
-struct Refused {
+/// A ballot, or one contest on it, that cannot be counted, and the reason.
+struct RejectedBallot {
     file: usize,
     place: RowPlace,
     column: Option<u64>,
@@ -95,14 +95,14 @@ struct Refused {
     reason: Reason,
 }
 
-impl<'a> Counting<'a> {
-    /// Counts for the uses of the files of an export.
+impl<'a> CvrCounter<'a> {
+    /// Creates a counter for the files of one export, given by their `usages`.
     pub(super) fn new(
         scope: &'a Scope<'a>,
         source: &'a SourceSettings,
         inputs: &'a Inputs,
         usages: &[usize],
-        numbers: Numbers<'a>,
+        numbers: NumberFilter<'a>,
         (digests, scanner): (Digests, Scanner),
     ) -> Result<Self, Error> {
         let Layout::Cvr { contests, choices, .. } = &source.layout else {
@@ -118,7 +118,7 @@ impl<'a> Counting<'a> {
             scope,
             source,
             contests_in_file: contests,
-            // The names of choices come in one line, however the file breaks them.
+            // Choice names arrive on one line, even if the file has line breaks in them.
             choices: choices.iter().map(|(name, meant)| (folded(name), meant.clone())).chain(choices.clone()).collect(),
             files: usages.iter().map(|&usage| inputs.path(usage)).collect(),
             columns: None,
@@ -127,7 +127,7 @@ impl<'a> Counting<'a> {
             digests,
             scanner,
             entered: Vec::new(),
-            alike: Alike::default(),
+            alike: BallotCache::default(),
             tallies: Vec::new(),
             rankings: Rankings::default(),
             numbered: Vec::new(),
@@ -138,7 +138,8 @@ impl<'a> Counting<'a> {
         })
     }
 
-    /// A reading for each file, and the names of all contests that were found. In JSON and XML members have names and no positions.
+    /// Returns one reading per file and the names of all contests found. `of_members` is for JSON and XML, whose fields
+    /// have names but no column positions.
     pub(super) fn finish(mut self, of_members: bool) -> (Vec<SourceRows>, Vec<String>) {
         if let (Some(mapping), true) = (&mut self.mapping, of_members) {
             let only = mapping.only.iter_mut().map(|condition| &mut condition.column);
@@ -151,7 +152,7 @@ impl<'a> Counting<'a> {
             reading.mapping.clone_from(&mapping);
         }
         if let Some(first) = self.readings.first_mut() {
-            // The figures of all files are together; which reading holds them does not matter.
+            // All files' figures are merged, so it does not matter which reading holds them.
             self.rankings.finish(&mut self.tallies);
             first.tallies = self.tallies;
             first.numbered = self.numbered;
@@ -159,8 +160,8 @@ impl<'a> Counting<'a> {
         (self.readings, self.found)
     }
 
-    /// Finds out what the contests are that were not there before.
-    fn look_at(&mut self, contests: &[Contest]) -> Result<(), Error> {
+    /// Matches the file's newly seen contests to the election's; fails if two match the same one.
+    fn match_new_contests(&mut self, contests: &[Contest]) -> Result<(), Error> {
         for contest in &contests[self.contests.len()..] {
             let known = self.contest_of(contest);
             if let Some(position) = known
@@ -173,12 +174,13 @@ impl<'a> Counting<'a> {
                     contest.id
                 )));
             }
-            self.contests.push(known.map(|position| self.known(position)));
+            self.contests.push(known.map(|position| self.matched_contest(position)));
         }
         Ok(())
     }
 
-    /// The contest of the election that is meant: the one named in the source, else the one with this identifier or title.
+    /// The index of the election's contest for a contest in the file: as mapped in the source, or else by identifier or
+    /// title.
     fn contest_of(&self, contest: &Contest) -> Option<usize> {
         let ContestsInFile { positions, only, .. } = self.contests_in_file;
         let named = [&contest.id, &contest.name].into_iter().find_map(|name| positions.get(name));
@@ -196,7 +198,7 @@ impl<'a> Counting<'a> {
         })
     }
 
-    fn known(&self, contest: usize) -> Known<'a> {
+    fn matched_contest(&self, contest: usize) -> MatchedContest<'a> {
         let papers = (0..self.scope.ballots(contest)).flat_map(|ballot| self.scope.ballot(contest, ballot));
         let options: Vec<&'a BallotOption> = papers.collect();
         let names = options.iter().flat_map(|option| {
@@ -204,17 +206,17 @@ impl<'a> Counting<'a> {
             names.map(|name| (folded(name), &option.id))
         });
         let write_in = options.iter().find(|option| option.role == Role::WriteIn).map(|option| &option.id);
-        Known {
+        MatchedContest {
             contest,
             named: names.collect(),
             write_in,
             options: Vec::new(),
             is_ranked: false,
-            doubts: Doubts::default(),
+            doubts: WarningCounts::default(),
         }
     }
 
-    /// Enters what a ballot says in a contest; the tally it went to, and the mark.
+    /// Interprets a ballot's marks in one contest; returns the index of its station's tally and the mark to add.
     fn enter(&mut self, contests: &[Contest], answer: &Answer, ballot: &Ballot) -> Result<(usize, Mark), Reason> {
         let (scope, choices) = (self.scope, &self.choices);
         let Some(known) = &mut self.contests[answer.contest] else { return Err(Reason::new(Code::ContestUnknown)) };
@@ -224,13 +226,13 @@ impl<'a> Counting<'a> {
             known.is_ranked = true;
             self.readings[0].ranked.insert(contest);
         }
-        let Some(Columns { places, .. }) = &mut self.columns else { return Err(Reason::new(Code::ContestUnknown)) };
+        let Some(CvrColumns { places, .. }) = &mut self.columns else { return Err(Reason::new(Code::ContestUnknown)) };
         let tally = if let Some(tally) = *places.tally(contest) {
             tally
         } else {
             let located = places.locator.locate(scope, contest, &places.station, ballot.row)?;
             let options = scope.ballot(contest, located.ballot).len();
-            self.tallies.push(Tally::of_options(located, options));
+            self.tallies.push(Tally::new(located, options));
             *places.tally(contest).insert(self.tallies.len() - 1)
         };
         let of_file = &contests[answer.contest].choices;
@@ -250,7 +252,7 @@ impl<'a> Counting<'a> {
                 let called = [name.as_str(), id.as_str(), WRITE_IN].into_iter().find(|name| !name.is_empty());
                 return Err(Reason::new(Code::ChoiceUnknown).text("choice", called.unwrap_or_default()));
             };
-            scope.place_on_ballot(contest, located.ballot, option.as_str()).ok_or_else(|| {
+            scope.option_index(contest, located.ballot, option.as_str()).ok_or_else(|| {
                 let reason = Reason::new(Code::OptionNotOnBallot).option("option", option.clone());
                 reason.text("constituency", located.constituency.as_str())
             })
@@ -265,13 +267,13 @@ impl<'a> Counting<'a> {
             None => (meaning(marks, ours.votes_each, place_of)?, None),
         };
         let first = marks.votes.iter().map(|vote| vote.rank).min();
-        let doubts = Doubts {
+        let doubts = WarningCounts {
             overvoted: u64::from(mark == Mark::Overvoted && marks.verdict.is_none()),
             skipped: u64::from(first > Some(1) && marks.verdict.is_none()),
             undecided: u64::from(marks.undecided),
         };
         known.doubts.add(doubts);
-        self.alike.said.push(Said {
+        self.alike.said.push(ContestVote {
             in_file: answer.contest,
             contest,
             ballot: located.ballot,
@@ -282,38 +284,39 @@ impl<'a> Counting<'a> {
         Ok((tally, mark))
     }
 
-    /// The form, where its voters tell one ballot from another.
-    fn by_voters(&self) -> Option<&'a Form> {
+    /// The source's form settings, if answers are deduplicated by voter.
+    fn voter_form(&self) -> Option<&'a Form> {
         self.source.ballots.form.as_ref().filter(|form| !form.voter.is_empty() && form.keep != Some(Keep::Every))
     }
 
-    /// Keeps the ballot that was entered last, if another may have its voter or its `number`.
+    /// Records the ballot just entered for the duplicate check, if another may have the same voter or `number`.
     fn keep(&mut self, ballot: &Ballot, number: Option<&[u8]>, whole: bool) -> Result<(), Error> {
         let Some((first, _)) = self.entered.first() else { return Ok(()) };
         let own = self.tallies[*first].located.contest;
-        let form = self.by_voters();
+        let form = self.voter_form();
         let number =
             number.filter(|number| !number.is_empty() && (form.is_none() || self.source.ballots.distinct_numbers));
         let voter = form.map(|form| form.voter_of(ballot.row)).filter(|voter| !voter.is_empty());
-        // No text has this byte, and so no voter is taken for the number of a ballot.
+        // UTF-8 never uses this byte, so a voter cannot collide with a ballot number.
         let before: &[u8] = if self.source.ballots.distinct_numbers { &[0xfe] } else { &[] };
         let voter = voter.map(|voter| [before, voter.as_bytes()].concat());
-        // An answer replaces the whole of another, also where it leaves the first question open.
+        // An answer replaces a whole earlier answer, even if it skips the first question.
         let is_whole = form.is_some_and(|form| form.questions.iter().all(|question| question.contest.is_none()));
         let first = self.contests.iter().flatten().next().filter(|_| is_whole).map_or(own, |known| known.contest);
-        let by_voter = ToldBy::Voter(form.and_then(|form| form.keep));
-        for (key, told_by, contest) in [(voter.as_deref(), by_voter, first), (number, ToldBy::Number, own)] {
+        let by_voter = IdentifiedBy::Voter(form.and_then(|form| form.keep));
+        for (key, identified_by, contest) in [(voter.as_deref(), by_voter, first), (number, IdentifiedBy::Number, own)]
+        {
             let Some(key) = key else { continue };
             if !self.numbers.keeps(key)? {
                 continue;
             }
             let cells = self.columns.iter().flat_map(|columns| &columns.within).map(|at| ballot.row.cell(*at));
-            self.numbered.push(Numbered {
+            self.numbered.push(NumberedBallot {
                 number: key.into(),
-                told_by,
-                within: match told_by {
-                    ToldBy::Number => cells.flat_map(|cell| cell.iter().copied().chain([0xff])).collect(),
-                    ToldBy::Voter(_) => [0xfe].into(),
+                identified_by,
+                within: match identified_by {
+                    IdentifiedBy::Number => cells.flat_map(|cell| cell.iter().copied().chain([0xff])).collect(),
+                    IdentifiedBy::Voter(_) => [0xfe].into(),
                 },
                 column: None,
                 origin: self.readings[ballot.file].origin(ballot.row.place),
@@ -336,11 +339,11 @@ impl<'a> Counting<'a> {
         };
         let (place, column) = (ballot.row.place, ballot.column);
         let station = self.columns.as_ref().map(|columns| columns.places.station.clone()).unwrap_or_default();
-        self.refused.push(Refused { file: ballot.file, place, column, contest, station, reason });
+        self.refused.push(RejectedBallot { file: ballot.file, place, column, contest, station, reason });
     }
 
-    /// Refuses to count rounds for somebody who the file says has withdrawn.
-    fn withdrawn_are_known(&self, contest: &Contest, known: &Known<'a>) -> Result<(), Error> {
+    /// Fails if the file marks a candidate in a ranked contest as withdrawn but the election does not.
+    fn check_withdrawn(&self, contest: &Contest, known: &MatchedContest<'a>) -> Result<(), Error> {
         let ranked = self.scope.settings.election.contests[known.contest].ranked_reading().is_some();
         for &place in contest.withdrawn.iter().filter(|_| ranked) {
             let id = option(self.scope, &self.choices, known, &contest.choices[place]);
@@ -358,7 +361,7 @@ impl<'a> Counting<'a> {
         Ok(())
     }
 
-    /// What the files call everything, as a result tells it.
+    /// Builds the mapping that the result reports, from the file's columns, contests and choices to the election's.
     fn mapping(&self, sheet: &Sheet, contests: &[Contest]) -> Option<Mapping> {
         let columns = self.columns.as_ref()?;
         let mut mapping = mapping::begin(self.scope, self.source, sheet, &columns.places.locator);
@@ -381,11 +384,11 @@ impl<'a> Counting<'a> {
     }
 }
 
-/// The option that a choice stands for: as the source says, else by identifier or name.
+/// Resolves a choice in the file to an option: by the source's mapping, or else by identifier or name.
 fn option<'a>(
     scope: &Scope<'a>,
     choices: &BTreeMap<String, String>,
-    known: &Known<'a>,
+    known: &MatchedContest<'a>,
     choice: &Choice,
 ) -> Option<&'a Id> {
     let written = choice.write_in.then_some(WRITE_IN);
@@ -399,7 +402,7 @@ fn option<'a>(
         .or(known.write_in.filter(|_| choice.write_in))
 }
 
-impl Take for Counting<'_> {
+impl Take for CvrCounter<'_> {
     fn begin(&mut self, sheet: &Sheet, members: &[usize]) -> Result<(), Error> {
         let Layout::Cvr { ballot, .. } = &self.source.layout else {
             return Err(Error::internal("not a source of cast vote records"));
@@ -409,18 +412,18 @@ impl Take for Counting<'_> {
         let selection = Selection::new(self.scope, self.source, sheet, &mut none)?;
         let ballot = ballot.as_ref().map(|name| sheet.column(name, self.scope.file)).transpose()?;
         let within = self.source.ballots.within.iter().map(|name| sheet.column(name, self.scope.file));
-        let (within, skip) = (within.collect::<Result<_, _>>()?, Skip::new(self.source, sheet, self.scope.file)?);
-        self.columns = Some(Columns { places: Places::new(locator, members), selection, ballot, within, skip });
+        let (within, skip) = (within.collect::<Result<_, _>>()?, SkipRules::new(self.source, sheet, self.scope.file)?);
+        self.columns = Some(CvrColumns { places: PlaceIndex::new(locator, members), selection, ballot, within, skip });
         Ok(())
     }
 
     fn ballot(&mut self, contests: &[Contest], ballot: &Ballot) -> Result<(), Error> {
         self.alike.last = None;
         if contests.len() > self.contests.len() {
-            self.look_at(contests)?;
+            self.match_new_contests(contests)?;
         }
         let Some(columns) = &mut self.columns else { return Err(Error::internal("a ballot came before its header")) };
-        if columns.skip.passes_over(ballot.row, &mut self.readings[ballot.file].skipped) {
+        if columns.skip.skips(ballot.row, &mut self.readings[ballot.file].skipped) {
             return Ok(());
         }
         let wrong = malformed(ballot.row).or_else(|| ballot.answers.as_ref().err().cloned());
@@ -433,18 +436,18 @@ impl Take for Counting<'_> {
             return Ok(());
         }
         reading.rows += 1;
-        // Where the number is blacked out, ballots cannot be told apart.
+        // A redacted ballot number cannot be used to detect duplicates.
         let number = columns.ballot.map(|column| (column, ballot.row.cell(column)));
         let number =
             number.filter(|(_, number)| number.first().is_some_and(u8::is_ascii_digit) || !is_hidden(text(number)));
         let number = number.filter(|(_, number)| !(number.is_empty() && self.source.ballots.number_optional));
         let unnumbered = number.filter(|(_, number)| number.is_empty());
         let unnumbered = unnumbered.map(|(column, _)| Reason::at(Code::CellEmpty, column));
-        if let Some(reason) = wrong.or(columns.places.turn_to(ballot.row).err()).or(unnumbered) {
+        if let Some(reason) = wrong.or(columns.places.select_place(ballot.row).err()).or(unnumbered) {
             self.refuse(ballot, None, reason);
             return Ok(());
         }
-        let whence = Whence { place: columns.places.at, times: ballot.times };
+        let whence = BallotOrigin { place: columns.places.at, times: ballot.times };
         let is_told_apart = number.is_some() || columns.ballot.is_none();
         self.entered.clear();
         self.alike.said.clear();
@@ -469,7 +472,7 @@ impl Take for Counting<'_> {
     }
 
     fn needs(&self) -> Option<Needs> {
-        let columns = self.columns.as_ref().filter(|_| self.scanner != Scanner::Csv && self.by_voters().is_none())?;
+        let columns = self.columns.as_ref().filter(|_| self.scanner != Scanner::Csv && self.voter_form().is_none())?;
         let needed = columns
             .places
             .columns
@@ -487,13 +490,13 @@ impl Take for Counting<'_> {
     }
 
     fn again(&mut self, place: usize, paper: usize, number: &[u8]) -> Result<bool, Error> {
-        let Some(Columns { places, .. }) = &self.columns else { return Ok(false) };
-        let (Whence { place, times }, all) = self.alike.get(place, paper);
-        // The same marks are another vote on the ballot paper of another constituency.
-        let fits = |said: &Said| {
+        let Some(CvrColumns { places, .. }) = &self.columns else { return Ok(false) };
+        let (BallotOrigin { place, times }, all) = self.alike.get(place, paper);
+        // Identical marks mean a different vote on another constituency's ballot paper.
+        let fits = |said: &ContestVote| {
             places.known_tally(place, said.contest).is_some_and(|tally| {
                 self.tallies[tally].located.ballot == said.ballot
-                    && said.piled.is_none_or(|piled| self.rankings.is_of(piled, tally))
+                    && said.piled.is_none_or(|piled| self.rankings.belongs_to(piled, tally))
             })
         };
         if !all.iter().all(fits) || (!number.is_empty() && self.numbers.keeps(number)?) {
@@ -527,7 +530,7 @@ impl Take for Counting<'_> {
     }
 
     fn leave(&mut self, sheet: &Sheet) {
-        for Refused { file, place, column, contest, station, reason } in std::mem::take(&mut self.refused) {
+        for RejectedBallot { file, place, column, contest, station, reason } in std::mem::take(&mut self.refused) {
             let about = (contest, Some(station.as_str()).filter(|station| !station.is_empty()));
             let reading = &mut self.readings[file];
             if let Some(column) = column {
@@ -549,13 +552,13 @@ impl Take for Counting<'_> {
 
     fn end(&mut self, sheet: &Sheet, contests: &[Contest]) -> Result<(), Error> {
         self.numbers.finish()?;
-        self.look_at(contests)?;
+        self.match_new_contests(contests)?;
         let of_election = &self.scope.settings.election.contests;
         for (contest, known) in contests.iter().zip(&self.contests) {
             let Some(known) = known else { continue };
             let ours = &of_election[known.contest];
-            self.withdrawn_are_known(contest, known)?;
-            // Of ranked choices some files say how many there are.
+            self.check_withdrawn(contest, known)?;
+            // For ranked contests, some files give the number of ranks here.
             let ranked = contest.ranked || self.readings[0].ranked.contains(&known.contest);
             if let Some(votes) = contest.votes_each.filter(|votes| !ranked && *votes != ours.votes_each) {
                 let message = say!(
@@ -595,8 +598,8 @@ impl Take for Counting<'_> {
             .map(|(contest, _)| contest.name.as_str())
             .collect();
         if !passed.is_empty() {
-            let mut listed = passed.iter().copied().take(LISTED).collect::<Vec<_>>().join("; ");
-            if passed.len() > LISTED {
+            let mut listed = passed.iter().copied().take(MAX_LISTED_CONTESTS).collect::<Vec<_>>().join("; ");
+            if passed.len() > MAX_LISTED_CONTESTS {
                 listed.push_str("; …");
             }
             let place = Place { file: self.files[0].to_owned(), line: 1, column: None };
@@ -608,15 +611,15 @@ impl Take for Counting<'_> {
     }
 }
 
-/// Refuses a contest that the source names and no file has.
-pub(super) fn every_contest_is_there(scope: &Scope, source: &SourceSettings, found: &[String]) -> Result<(), Error> {
+/// Fails if the source names a contest that none of its files contains.
+pub(super) fn require_named_contests(scope: &Scope, source: &SourceSettings, found: &[String]) -> Result<(), Error> {
     let Layout::Cvr { contests, .. } = &source.layout else { return Ok(()) };
     let Some(missing) = contests.named.iter().find(|name| !found.contains(&folded(name.get_ref()))) else {
         return Ok(());
     };
     let listed: BTreeSet<&str> = found.iter().map(String::as_str).collect();
-    let list = listed.iter().take(LISTED).map(|name| format!("`{name}`")).collect::<Vec<_>>().join(", ");
-    let list = say!("the contests are: {list}{}", if listed.len() > LISTED { ", …" } else { "" });
+    let list = listed.iter().take(MAX_LISTED_CONTESTS).map(|name| format!("`{name}`")).collect::<Vec<_>>().join(", ");
+    let list = say!("the contests are: {list}{}", if listed.len() > MAX_LISTED_CONTESTS { ", …" } else { "" });
     let error = scope.file.complain(missing.span(), say!("the ballots have no contest `{}`", missing.get_ref()));
     let meant = did_you_mean(missing.get_ref(), listed.iter().copied());
     Err(error.help(say!("{meant}{list}")))

@@ -1,8 +1,8 @@
-//! What the marks of a ballot mean in a contest, whichever voting system wrote them down.
+//! Interprets a ballot's marks in one contest, independently of the voting system that recorded them.
 //!
-//! A ballot is valid with one vote or more, up to as many as the voter has. Of ranked ballots the first preferences are the votes. Where the
-//! first rank is empty the second one holds the first preference, as the places that vote so have it: one rank may be skipped, and two end the ballot.
-//! So a ballot with later ranks alone is blank.
+//! A ballot is valid with at least one vote and at most as many as the voter has. On ranked ballots the first
+//! preferences are the votes. As in the jurisdictions that use ranking, one skipped rank is allowed and two end the
+//! ballot: if the first rank is empty the second counts, and a ballot with only later ranks is blank.
 
 use crate::readers::source_rows::Mark;
 use saylau_cvr::ballot::{Marks, Verdict, Vote};
@@ -10,7 +10,8 @@ use saylau_definition::BallotRules;
 use saylau_sheets::reason::Reason;
 use saylau_tally::finding::Code;
 
-/// What the marks mean; `option` says the place on the ballot paper that a choice stands for.
+/// Classifies a ballot's marks as votes, blank, invalid or overvoted. `option` maps a choice in the file to its index
+/// on the ballot paper.
 pub(super) fn meaning(
     marks: &Marks,
     votes_each: u64,
@@ -26,7 +27,7 @@ pub(super) fn meaning(
         (0, None) if marks.voided => Ok(Mark::Invalid),
         (0, None) => Ok(Mark::Blank),
         _ if votes > votes_each => Ok(Mark::Overvoted),
-        // A file that counts a vote and denies it at once is for a person to decide.
+        // A record that both counts a vote and rejects it needs human adjudication.
         (_, Some(_)) => Err(Reason::new(Code::NotAdjudicated)),
         (1, None) => first().next().map_or(Ok(Mark::Blank), |vote| option(vote.choice).map(Mark::Vote)),
         (_, None) => {
@@ -35,12 +36,13 @@ pub(super) fn meaning(
                 let place = option(vote.choice)?;
                 places.extend((0..vote.number).map(|_| place));
             }
-            Ok(Mark::of_votes(&places))
+            Ok(Mark::from_votes(&places))
         }
     }
 }
 
-/// The marks without those for a choice that the source calls blank or invalid; nothing where they have none. `name` gives that of a choice which is no option.
+/// Removes marks for choices that the source declares blank or invalid; `None` if there are no such marks. `name`
+/// returns the name of a choice that is not an option.
 pub(super) fn without_void<'n>(
     marks: &Marks,
     rules: &BallotRules,
@@ -70,16 +72,16 @@ mod tests {
     #[test]
     fn a_ballot_is_valid_with_as_many_votes_as_the_voter_has_or_fewer() {
         assert_eq!(said(&[], 2, None), Ok(Mark::Blank));
-        assert_eq!(said(&[(3, 1)], 2, None), Ok(Mark::of_votes(&[3])));
-        assert_eq!(said(&[(3, 1), (0, 1)], 2, None), Ok(Mark::of_votes(&[3, 0])));
+        assert_eq!(said(&[(3, 1)], 2, None), Ok(Mark::from_votes(&[3])));
+        assert_eq!(said(&[(3, 1), (0, 1)], 2, None), Ok(Mark::from_votes(&[3, 0])));
         assert_eq!(said(&[(3, 1), (0, 1), (1, 1)], 2, None), Ok(Mark::Overvoted));
     }
 
     #[test]
     fn of_ranked_ballots_only_the_first_preference_is_a_vote() {
-        assert_eq!(said(&[(3, 1), (0, 2)], 1, None), Ok(Mark::of_votes(&[3])));
+        assert_eq!(said(&[(3, 1), (0, 2)], 1, None), Ok(Mark::from_votes(&[3])));
         assert_eq!(said(&[(3, 1), (0, 1)], 1, None), Ok(Mark::Overvoted));
-        assert_eq!(said(&[(0, 2), (3, 3)], 1, None), Ok(Mark::of_votes(&[0])));
+        assert_eq!(said(&[(0, 2), (3, 3)], 1, None), Ok(Mark::from_votes(&[0])));
         assert_eq!(said(&[(0, 2), (3, 2)], 1, None), Ok(Mark::Overvoted));
         assert_eq!(said(&[(0, 2)], 1, Some(Verdict::Overvoted)), Ok(Mark::Overvoted));
         assert_eq!(said(&[(0, 3)], 1, None), Ok(Mark::Blank));

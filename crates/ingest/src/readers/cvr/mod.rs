@@ -1,4 +1,4 @@
-//! Cast vote records: what the marks on the ballots of an export mean in the contests of an election, and how many there are.
+//! Reads cast vote records (CVRs): interprets and tallies the ballots that a voting system exports.
 
 mod alike;
 mod counting;
@@ -11,8 +11,8 @@ mod skip;
 use rayon::prelude::*;
 use saylau_tally::message::say;
 
-use self::counting::Counting;
-use self::numbers::{Keeping, Numbers};
+use self::counting::CvrCounter;
+use self::numbers::{NumberFilter, NumberRetention};
 use crate::grouped::{Digests, NUMBERS_IN_MEMORY};
 use crate::inputs::Inputs;
 use crate::load::Options;
@@ -26,10 +26,10 @@ use saylau_definition::{Layout, Purpose, SourceSettings, WithoutContest};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::folder::{Folder, ReadFile};
 
-/// Each use of a file, with the file as it was read.
+/// The (usage, file, rows) of each usage that was counted.
 type Counted = Vec<(usize, ReadFile, SourceRows)>;
 
-/// Counts the files of these sources.
+/// Tallies the cast vote records of `sources`, with a second pass if a ballot number is repeated.
 pub(crate) fn count(
     scope: &Scope,
     folder: &Folder,
@@ -39,32 +39,32 @@ pub(crate) fn count(
     digests: Digests,
 ) -> Result<Counted, Error> {
     let digests = if inputs.usages.len() > 1 { Digests::Wanted } else { digests };
-    let all = |keeping: Keeping, options: &Options| {
+    let all = |keeping: NumberRetention, options: &Options| {
         let each = sources.iter().map(|&source| count_source(scope, folder, inputs, source, keeping, options, digests));
         Ok(each.collect::<Result<Vec<_>, Error>>()?.into_iter().flatten().collect())
     };
     let is_other =
         |source: &SourceSettings| source.layout.is_of_ballots() && !matches!(source.layout, Layout::Cvr { .. });
     if sources.is_empty() || scope.settings.sources.iter().any(is_other) {
-        return all(Keeping::All, options);
+        return all(NumberRetention::All, options);
     }
     let seen = Seen::new(&Settings { memory_limit: NUMBERS_IN_MEMORY, ..Settings::default() });
-    let counted = all(Keeping::None(&seen), options)?;
+    let counted = all(NumberRetention::None(&seen), options)?;
     let twice = seen.twice().map_err(cannot_count)?;
     if twice.is_empty() {
         return Ok(counted);
     }
     drop(counted);
-    all(Keeping::Repeated(&twice), &Options { progress: None, ..*options })
+    all(NumberRetention::Repeated(&twice), &Options { progress: None, ..*options })
 }
 
-/// Counts the files of a source, in their order.
+/// Tallies the cast vote records of one source, returning them in file order.
 fn count_source(
     scope: &Scope,
     folder: &Folder,
     inputs: &Inputs,
     source: usize,
-    keeping: Keeping,
+    keeping: NumberRetention,
     options: &Options,
     digests: Digests,
 ) -> Result<Counted, Error> {
@@ -74,7 +74,7 @@ fn count_source(
     };
     let blank_without = without_contest.map(|without| without == WithoutContest::Blank);
     let series = if settings.purpose == Purpose::Check { source + 1 } else { 0 };
-    let usages = inputs.of_source(source);
+    let usages = inputs.usages_of(source);
     let paths = usages.iter().map(|&usage| folder.input(inputs.path(usage))).collect::<Result<Vec<_>, _>>()?;
     let form = settings.ballots.form.as_ref();
     let sets = match form {
@@ -90,8 +90,14 @@ fn count_source(
         let files: Vec<ExportInput> = set.iter().map(file).collect();
         let of_set: Vec<usize> = set.iter().map(|&at| usages[at]).collect();
         let first = files[0].name.clone();
-        let mut counting =
-            Counting::new(scope, settings, inputs, &of_set, Numbers::new(keeping, series), (digests, options.scanner))?;
+        let mut counting = CvrCounter::new(
+            scope,
+            settings,
+            inputs,
+            &of_set,
+            NumberFilter::new(keeping, series),
+            (digests, options.scanner),
+        )?;
         let wanted = &inputs.file(of_set[0]).opening;
         let Some((system, read)) = read_by(form, files, wanted, blank_without, &mut counting)? else {
             return Err(Error::new(ErrorKind::Setting, first, say!("no voting system that is known writes such a file"))
@@ -105,7 +111,7 @@ fn count_source(
             of_set.into_iter().zip(read).zip(readings).map(|((usage, file), reading)| (usage, file, reading));
         Ok((readings.collect::<Vec<_>>(), contests))
     };
-    // Of several errors the one in the first file is told, whichever thread met its own first.
+    // Report the error of the first file, whichever thread failed first.
     let counted: Vec<Result<_, Error>> = sets.par_iter().map(read_one).collect();
     let (mut all, mut found) = (Vec::new(), Vec::new());
     for one in counted {
@@ -113,6 +119,6 @@ fn count_source(
         all.extend(readings);
         found.extend(contests);
     }
-    counting::every_contest_is_there(scope, settings, &found)?;
+    counting::require_named_contests(scope, settings, &found)?;
     Ok(all)
 }

@@ -1,4 +1,4 @@
-//! The places that ballots come from, told by the cells that say it. Most ballots are of the place of the one before.
+//! Indexes the places that ballots come from by their location cells. Most ballots share the previous one's place.
 
 use rustc_hash::FxHashMap;
 use saylau_cvr::words::says_that_it_hides;
@@ -7,24 +7,24 @@ use saylau_sheets::sheet::{Row, text};
 
 use crate::scope::Locator;
 
-/// The places met so far.
-pub(super) struct Places {
+/// An index of the distinct places seen so far, with each one's tallies.
+pub(super) struct PlaceIndex {
     pub locator: Locator,
-    /// The columns that say where a ballot belongs, and all that stand beside the marks.
+    /// The columns that locate a ballot; `members` are all columns other than the marks.
     pub columns: Vec<usize>,
     members: Vec<usize>,
     known: FxHashMap<Vec<u8>, usize>,
-    /// For each place the tally of each contest of the election, as far as it has any.
+    /// For each place, the tally index of each contest that has one.
     tallies: Vec<Vec<Option<usize>>>,
-    /// The cells of the last ballot, unless they name no station, and room for those of the next.
+    /// The last ballot's location key (`None` if it names no station), and a buffer for the next one.
     last: Option<Vec<u8>>,
     next: Vec<u8>,
-    /// The place of the last ballot, and the name of its station.
+    /// The last ballot's place index and station name.
     pub at: usize,
     pub station: String,
 }
 
-impl Places {
+impl PlaceIndex {
     pub(super) fn new(locator: Locator, members: &[usize]) -> Self {
         Self {
             columns: locator.columns(),
@@ -39,8 +39,8 @@ impl Places {
         }
     }
 
-    /// Turns to the place of a ballot.
-    pub(super) fn turn_to(&mut self, row: &Row) -> Result<(), Reason> {
+    /// Makes this row's place the current one, adding it if it is new; fails if the row names no station.
+    pub(super) fn select_place(&mut self, row: &Row) -> Result<(), Reason> {
         self.next.clear();
         for &column in &self.columns {
             self.next.extend_from_slice(row.cell(column));
@@ -59,17 +59,17 @@ impl Places {
             return Ok(());
         };
         self.last = None;
-        // What hides the number of a ballot may hide its place too.
+        // A redaction of the ballot number may cover its place too; the redaction text then names the station.
         let hidden = self.members.iter().map(|&member| text(row.cell(member))).find(|cell| says_that_it_hides(cell));
         hidden.map(|hidden| hidden.clone_into(&mut self.station)).ok_or(reason)
     }
 
-    /// The tally of a contest at any place that was met, where it has one.
+    /// The tally index of a contest at the place with this index, if there is one.
     pub(super) fn known_tally(&self, place: usize, contest: usize) -> Option<usize> {
         *self.tallies[place].get(contest)?
     }
 
-    /// The tally of a contest at the place of the last ballot.
+    /// The slot for a contest's tally index at the current place.
     pub(super) fn tally(&mut self, contest: usize) -> &mut Option<usize> {
         let tallies = &mut self.tallies[self.at];
         if tallies.len() <= contest {

@@ -1,4 +1,4 @@
-//! The ranking on a ballot, where a contest is counted in rounds.
+//! Interprets and collects the rankings of contests that are counted in rounds.
 
 use std::sync::Arc;
 
@@ -12,81 +12,88 @@ use saylau_tally::text::Id;
 
 use crate::readers::source_rows::{Mark, Tally};
 
-/// The ballots of each constituency by their marks, so that each ranking is worked out and held once.
+/// Ballot counts per constituency and pattern of marks, so that each ranking is computed and stored once.
 #[derive(Default)]
 pub(super) struct Rankings {
     constituencies: FxHashMap<(usize, Id), usize>,
-    /// The constituency of each tally that has one here.
+    /// For each tally, the index of its constituency in `piles`, if it has rankings.
     of_tallies: Vec<Option<usize>>,
-    piles: Vec<Pile>,
+    piles: Vec<ConstituencyRankings>,
 }
 
-struct Pile {
+/// The distinct rankings of one constituency, each with its number of ballots.
+struct ConstituencyRankings {
     /// The first tally of the constituency.
     tally: usize,
     known: FxHashMap<Marks, usize>,
     ballots: Vec<(Arc<Ranking>, u64)>,
 }
 
-/// A ranking in its constituency.
+/// A handle to one stored ranking: the constituency's index and the ranking's index in it.
 #[derive(Clone, Copy)]
-pub(super) struct Piled {
+pub(super) struct RankingRef {
     pile: usize,
     at: usize,
 }
 
 impl Rankings {
-    /// Adds so many `ballots` with these marks to the constituency of the tally at a place. New marks are what `read` makes of them.
+    /// Adds `ballots` with these marks to the constituency of `tally`, whose index is `at`. `read` is called only for
+    /// marks not seen before.
     pub(super) fn add(
         &mut self,
         (at, tally): (usize, &Tally),
         (marks, ballots): (&Marks, u64),
         read: impl FnOnce() -> Result<Ranking, Reason>,
-    ) -> Result<(Mark, Piled), Reason> {
+    ) -> Result<(Mark, RankingRef), Reason> {
         if self.of_tallies.len() <= at {
             self.of_tallies.resize(at + 1, None);
         }
         let pile = *self.of_tallies[at].get_or_insert_with(|| {
             *self.constituencies.entry((tally.located.contest, tally.located.constituency.clone())).or_insert_with(
                 || {
-                    self.piles.push(Pile { tally: at, known: FxHashMap::default(), ballots: Vec::new() });
+                    self.piles.push(ConstituencyRankings {
+                        tally: at,
+                        known: FxHashMap::default(),
+                        ballots: Vec::new(),
+                    });
                     self.piles.len() - 1
                 },
             )
         });
-        let Pile { known, ballots: all, .. } = &mut self.piles[pile];
+        let ConstituencyRankings { known, ballots: all, .. } = &mut self.piles[pile];
         let at = known.get(marks).copied().unwrap_or(all.len());
         if at == all.len() {
             all.push((Arc::new(read()?), 0));
             known.insert(marks.clone(), at);
         }
         let mark = Mark::Ranked(Arc::clone(&all[at].0));
-        self.add_again(Piled { pile, at }, ballots);
-        Ok((mark, Piled { pile, at }))
+        self.add_again(RankingRef { pile, at }, ballots);
+        Ok((mark, RankingRef { pile, at }))
     }
 
-    /// Whether a ranking is of the constituency of a tally.
-    pub(super) fn is_of(&self, piled: Piled, tally: usize) -> bool {
+    /// Whether a stored ranking belongs to the constituency of the tally with this index.
+    pub(super) fn belongs_to(&self, piled: RankingRef, tally: usize) -> bool {
         self.of_tallies.get(tally) == Some(&Some(piled.pile))
     }
 
-    pub(super) fn add_again(&mut self, Piled { pile, at }: Piled, ballots: u64) {
+    pub(super) fn add_again(&mut self, RankingRef { pile, at }: RankingRef, ballots: u64) {
         let (_, sum) = &mut self.piles[pile].ballots[at];
         *sum = sum.saturating_add(ballots);
     }
 
-    /// Hands them to the tallies.
+    /// Moves each constituency's rankings into its first tally, and marks its other tallies as ranked.
     pub(super) fn finish(self, tallies: &mut [Tally]) {
         for (tally, _) in tallies.iter_mut().zip(self.of_tallies).filter(|(_, pile)| pile.is_some()) {
             tally.rankings.get_or_insert_default();
         }
-        for Pile { tally, ballots, .. } in self.piles {
+        for ConstituencyRankings { tally, ballots, .. } in self.piles {
             tallies[tally].rankings.get_or_insert_default().entered = ballots;
         }
     }
 }
 
-/// What the marks mean by the rule of the contest; `option` says the place on the ballot `paper` that a choice stands for.
+/// Converts a ballot's marks into a ranking under the contest's rules. `option` maps a choice in the file to its index
+/// on the ballot `paper`.
 pub(super) fn ranking(
     marks: &Marks,
     (reading, paper): (Reading, &[BallotOption]),
@@ -94,7 +101,7 @@ pub(super) fn ranking(
 ) -> Result<Ranking, Reason> {
     let votes = || marks.votes.iter().filter(|vote| vote.number > 0).map(|vote| (vote.rank, Some(vote.choice)));
     let mut all = Vec::with_capacity(marks.votes.len() + marks.passed_over.len());
-    // Some files give the rank 0 to those whom the voter left out.
+    // Some files give rank 0 to candidates whom the voter did not rank.
     for (rank, choice) in votes().chain(marks.passed_over.iter().copied()).filter(|(rank, _)| *rank > 0) {
         all.push(AtRank { rank, option: choice.map(&option).transpose()? });
     }
@@ -102,9 +109,9 @@ pub(super) fn ranking(
         |mark: &AtRank| mark.option.is_none() || all.iter().any(|other| other.rank == mark.rank && other != mark);
     let nobody = |end| Ranking { through: Vec::new(), end };
     let ranking = match marks.verdict {
-        // Where the marks show the overvote, the rule says what becomes of it.
+        // If the marks themselves show the overvote, the contest's rule handles it.
         Some(Verdict::Overvoted) if all.iter().any(is_overvote) => None,
-        // A file that counts a vote and denies it at once is for a person to decide.
+        // A record that both counts a vote and rejects it needs human adjudication.
         Some(Verdict::Overvoted) if votes().next().is_some() => return Err(Reason::new(Code::NotAdjudicated)),
         Some(Verdict::Invalid) if votes().any(|(rank, _)| rank == 1) => return Err(Reason::new(Code::NotAdjudicated)),
         Some(Verdict::Overvoted) => Some(nobody(End::Overvote)),
