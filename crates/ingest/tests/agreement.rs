@@ -1,4 +1,4 @@
-//! What must not matter does not: the layout, the split into files, their order, the number of threads.
+//! The result does not depend on the layout, the split into files, their order or the number of threads.
 
 use std::fmt::Write as _;
 
@@ -49,7 +49,7 @@ fn load_files(toml: &str, files: &[String], threads: usize) -> Loaded {
     load(folder(&all).path(), &Options { threads: Some(threads), ..Options::default() }).unwrap()
 }
 
-/// The findings without their places, which the split into files does change.
+/// The findings without their locations, which do depend on the split into files.
 fn without_places(loaded: &Loaded) -> Vec<Finding> {
     let mut findings: Vec<Finding> =
         loaded.findings.iter().map(|finding| Finding { place: None, ..finding.clone() }).collect();
@@ -99,7 +99,7 @@ proptest! {
         bytes in prop::collection::vec(prop::sample::select(b"1,2\"\n\r;a \xd0\x90\0".to_vec()), 0..200),
         layout in prop::sample::select(vec!["wide", "long"]),
     ) {
-        // Which letters they are is asked where nobody says it.
+        // Without a declared encoding, loading asks for one.
         let options = if layout == "wide" { "options = { a = 2, b = 3, c = 4 }\n" } else { "" };
         let toml = source(layout, &format!("encoding = \"utf-8\"\n{options}"));
         let mut csv = b"station,option,votes,x\n".to_vec();
@@ -107,11 +107,11 @@ proptest! {
         let dir = crate::folder::folder_of_bytes(&[("election.toml", toml.as_bytes()), ("1.csv", &csv)]);
         let loaded = load(dir.path(), &Options { threads: Some(1), ..Options::default() }).unwrap();
         let mut reference = csv::ReaderBuilder::new().flexible(true).from_reader(csv.as_slice());
-        // A row of a station without a filled cell is none.
+        // A row without any filled cell is not a data row.
         let filled = |row: &csv::ByteRecord| row.iter().any(|cell| !cell.trim_ascii().is_empty());
         let reference = reference.byte_records().map(Result::unwrap).filter(filled).count();
         let source = loaded.sources.iter().find(|source| source.path == "1.csv").unwrap();
-        // That crate lets a quote that is not closed swallow the rows up to the next one.
+        // The `csv` crate lets an unclosed quote swallow the rows up to the next quote.
         let unclosed = loaded.set_aside.iter().any(|row| row.code == "quote-unclosed");
         prop_assert!(unclosed || source.rows_read == reference as u64, "{} rows of {reference}", source.rows_read);
         prop_assert_eq!(source.rows_read, source.rows_counted + source.rows_set_aside);
@@ -141,7 +141,7 @@ proptest! {
             let dir = folder(&[("election.toml", &toml), ("1.csv", &first), ("2.csv", &second)]);
             let mut loaded = load(dir.path(), &Options { threads: Some(threads), scanner, ..Options::default() }).unwrap();
             loaded.sources.retain(|source| source.path != "election.toml");
-            // Only what was held in memory can show its lines, and one of the three reads the region too.
+            // Only files held in memory can show their lines, and one of the three also reads the region.
             loaded.lines.clear();
             loaded.mappings.clear();
             // The reader of single rows names the contest and the station of a row set aside where it knows them.

@@ -1,4 +1,4 @@
-//! Ballots, one a row: with a choice named, and with marks in columns.
+//! Files with one ballot per row: a named choice, or marks in columns.
 
 use crate::folder::{LISTS, findings, loaded, rows, votes};
 use saylau_ingest::Loaded;
@@ -6,7 +6,7 @@ use saylau_sheets::error::ErrorKind;
 use saylau_tally::count::Account;
 use saylau_tally::outcome::Value;
 
-/// The lists from ballots that name a choice, with these lines in the source.
+/// Loads the list election from ballots that name a choice, with `source` added to the source's settings.
 fn choices(source: &str, csv: &str) -> Loaded {
     let toml = format!(
         "{LISTS}[[source]]\nkind = \"ballots\"\nlayout = \"choice\"\nfiles = [\"*.csv\"]\ncontest = \"lists\"\n{source}\n"
@@ -85,7 +85,7 @@ marks = { blank = ["-"], invalid = ["бүлінген"], overvoted = [], separat
     assert_eq!(accounts.map(|one| account(&loaded, one)), [3, 1, 1]);
 }
 
-/// The same ballots, with and without a column that only the reader of single rows understands.
+/// Ballots count alike with and without a column that forces the row-by-row reader.
 #[test]
 fn ballots_that_need_a_region_are_read_like_those_that_do_not() {
     let csv = "ballot,station,choice,region\n1,1,a,\n2,1,b,\n3,2,,\n3,2,c,\n4,2,a|c,\n5,2,z,\n6,,a,\n7,1\n,1,a,\n";
@@ -169,7 +169,7 @@ fn a_file_of_ballots_that_cannot_be_read_is_told() {
     assert_eq!(kind("ballot,station,choice,choice\n1,1,a,b\n"), ErrorKind::ColumnRepeated);
 }
 
-/// Ballots with a mark in the column of an option.
+/// Loads the list election from ballots with one mark column per option.
 fn marks(source: &str, csv: &str) -> Loaded {
     let toml = format!(
         "{LISTS}[[source]]\nkind = \"ballots\"\nlayout = \"marks\"\nfiles = [\"b.csv\"]\ncontest = \"lists\"\n{source}\n"

@@ -9,7 +9,7 @@ fn place(error: &Error) -> (ErrorKind, &str, usize, usize) {
     (error.kind(), error.file(), error.line().unwrap_or(0), error.column().unwrap_or(0))
 }
 
-/// The error of the lists with this `p.csv`.
+/// The error from loading the list election with this `p.csv`.
 fn of_csv(csv: &[u8]) -> Error {
     let toml = format!("{LISTS}{WIDE}");
     let dir = folder_of_bytes(&[("election.toml", toml.as_bytes()), ("p.csv", csv)]);
@@ -21,7 +21,7 @@ fn of_toml(toml: &str) -> Error {
     error(&[("election.toml", toml), ("p.csv", "station,a,b,c\n1,1,2,3\n")])
 }
 
-/// The error of the lists with one text of `election.toml` replaced.
+/// The error from loading the list election with `from` replaced by `to` in `election.toml`.
 fn replaced(from: &str, to: &str) -> Error {
     let toml = format!("{LISTS}{WIDE}");
     assert!(toml.contains(from), "{from}");
@@ -207,7 +207,7 @@ fn a_value_of_a_wrong_type_is_told_with_its_place() {
     assert_eq!(wrong("layout = \"wide\"", "layout = \"wide\"\ndelimiter = \":\""), (11, 13));
 }
 
-/// Each pair of texts and the line and column of the complaint about the second one.
+/// Each case is a text, its faulty replacement, and the line and column of the resulting error.
 #[test]
 fn what_contradicts_itself_is_told_with_its_place() {
     let options = "option = [{ id = \"a\" }, { id = \"b\" }, { id = \"c\" }]";
@@ -323,7 +323,7 @@ fn an_election_without_a_contest_is_an_error() {
     assert_eq!((error.message(), error.line(), error.column()), ("the election has no contest", Some(1), Some(6)));
 }
 
-/// A custom contest with this rule.
+/// The error from loading a custom contest with this rule.
 fn rule(rule: &str) -> Error {
     let toml = format!("{LISTS}[contest.rule]\n{rule}").replace("majilis-list", "custom");
     of_toml(&toml)

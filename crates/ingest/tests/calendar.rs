@@ -1,4 +1,4 @@
-//! The table `calendar` of `election.toml`: the day of the election held against the dates around it.
+//! The `calendar` table of `election.toml`: the election date is checked against the dates around it.
 
 use crate::folder::{LISTS, WIDE, error, findings, loaded};
 use saylau_sheets::error::Error;

@@ -1,4 +1,4 @@
-//! The commission of `election.toml`: read, and refused where nobody could sign by it.
+//! The commission in `election.toml`: it is parsed, and rejected if it could not sign a result.
 
 use crate::folder::{LISTS, WIDE, folder};
 use saylau_ingest::{Loaded, Options, load};
@@ -12,10 +12,10 @@ const SK_ED: &str = include_str!("../../record/tests/signatures/sk-ed.pub");
 const SK_P256: &str = include_str!("../../record/tests/signatures/sk-p256.pub");
 const RSA: &str = include_str!("../../record/tests/signatures/rsa.pub");
 
-/// The identity of the curve, a point of order one: one and the same signature is true of everything.
+/// A weak Ed25519 key: the curve's identity point, for which one signature verifies every message.
 const WEAK: &str = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAEAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
 
-/// The same point, in the form of a key that lives in a hardware token.
+/// Rewrites a public key line in the format of a key held in a hardware token.
 fn in_a_token(line: &str) -> String {
     let point = PublicKey::read(line).unwrap().point().to_vec();
     let mut wire = Vec::new();

@@ -1,4 +1,4 @@
-//! Corrections are made in the order of their lines, and one that does not fit is an error at its place.
+//! Corrections are applied in line order, and one that does not match is an error at its cell.
 
 use crate::folder::{LISTS, WIDE, folder};
 use saylau_ingest::{Loaded, Options, load};

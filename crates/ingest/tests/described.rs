@@ -1,4 +1,4 @@
-//! Files that a description reads by itself, each in the layout of a publisher. The sums are added up by hand.
+//! Described tables in various publishers' layouts. The expected sums are worked out by hand.
 
 use std::collections::BTreeMap;
 
@@ -37,7 +37,7 @@ fn sums(loaded: &Loaded) -> BTreeMap<String, u64> {
     sums_of(loaded, "nation")
 }
 
-/// Code, line and column of what stops a certification.
+/// The code, line and column of each blocking finding.
 fn blocking(loaded: &Loaded) -> Vec<(&str, u64, u64)> {
     let blocking = loaded.findings.iter().filter(|finding| finding.severity == Severity::Blocking);
     let of =
@@ -49,7 +49,7 @@ fn expected<const N: usize>(figures: [(&str, u64); N]) -> BTreeMap<String, u64> 
     figures.into_iter().map(|(name, figure)| (name.to_owned(), figure)).collect()
 }
 
-/// Three rows of headers, one part of the country above its parts, and the whole at the end.
+/// A table with a three-row header, a subtotal above its rows, and the grand total at the end.
 const NESTED: &str = "\
 Results of the nation;;;;;;
 ;;;;;;
@@ -218,12 +218,12 @@ fn tables_below_each_other_of_which_some_go_on() {
     assert_eq!(sums(&loaded), expected([("Doe", 6), ("Roe", 10), ("Poe", 0)]));
     assert_eq!(loaded.election.contests[1].id.as_str(), "Question 1");
     assert_eq!(blocking(&loaded), []);
-    // A station without figures is no title.
+    // A station without figures is not mistaken for a title.
     assert_eq!(
         blocking(&count(&table.replace("1,9,5,4", "1,,,"))),
         [("total-not-of-rows", 7, 0), ("total-not-of-rows", 7, 0)]
     );
-    // The total of each table is held against its own rows.
+    // Each table's total is checked against its own rows.
     assert_eq!(blocking(&count(&table.replace("16,8,1", "16,9,1"))), [("total-not-of-rows", 17, 0)]);
 }
 
@@ -348,7 +348,7 @@ fn rows_that_look_like_earlier_ones_give_what_they_give_when_each_is_taken_apart
             }
             text += &(cells.join(",") + ["\n", "\r\n"][below(2)]);
         }
-        // Where `lines` is said, every row is taken apart.
+        // Setting `lines` turns off the row cache, so every row is parsed.
         let [known, apart] = ["", "lines = \"2-\""].map(|lines| {
 let source = format!("files = \"r.csv\"\n{lines}\ndrop = {{ Name = \"Total\" }}\ncolumns = {{ station = 2, choice = 3, votes = 4 }}");
 let mut loaded = described(&source, &[("r.csv", &text)]);

@@ -1,4 +1,4 @@
-//! Folders of elections written for one test.
+//! Helpers that write a temporary election folder for a test and load it.
 
 use std::fs;
 
@@ -16,7 +16,7 @@ kind = "majilis-list"
 option = [{ id = "a" }, { id = "b" }, { id = "c" }]
 "#;
 
-/// A source of protocols with a row a station in `p.csv`, without accounts; tables for it may follow.
+/// A wide-layout source that reads `p.csv`, without accounts; its sub-tables may follow.
 pub const WIDE: &str = r#"[[source]]
 kind = "protocols"
 layout = "wide"
@@ -25,13 +25,13 @@ contest = "lists"
 columns.station = "station"
 "#;
 
-/// A folder with these files.
+/// Creates a temporary folder with these (name, text) files.
 pub fn folder(files: &[(&str, &str)]) -> TempDir {
     let bytes: Vec<(&str, &[u8])> = files.iter().map(|(name, text)| (*name, text.as_bytes())).collect();
     folder_of_bytes(&bytes)
 }
 
-/// A folder with these files.
+/// Creates a temporary folder with these (name, bytes) files.
 pub fn folder_of_bytes(files: &[(&str, &[u8])]) -> TempDir {
     let dir = tempfile::tempdir().unwrap();
     for (name, bytes) in files {
@@ -47,19 +47,19 @@ pub fn loaded(files: &[(&str, &str)]) -> Loaded {
     load(folder(files).path(), &Options::default()).unwrap()
 }
 
-/// Loads the lists from `p.csv`.
+/// Loads the list election with this text as `p.csv`.
 pub fn lists(csv: &str) -> Loaded {
     lists_of_bytes(csv.as_bytes())
 }
 
-/// Loads the lists from the bytes of `p.csv`.
+/// Loads the list election with these bytes as `p.csv`.
 pub fn lists_of_bytes(csv: &[u8]) -> Loaded {
     let toml = format!("{LISTS}{WIDE}");
     let dir = folder_of_bytes(&[("election.toml", toml.as_bytes()), ("p.csv", csv)]);
     load(dir.path(), &Options::default()).unwrap()
 }
 
-/// Fails to load a folder with these files.
+/// Loads a folder with these files and returns the error that is expected.
 pub fn error(files: &[(&str, &str)]) -> Error {
     load(folder(files).path(), &Options::default()).unwrap_err()
 }
@@ -72,8 +72,8 @@ pub fn votes(loaded: &Loaded) -> Vec<u64> {
     votes.fold(first, |sum, more| sum.iter().zip(&more).map(|(a, b)| a + b).collect())
 }
 
-/// Code, line and column of each finding; line 0 for those without a place, column 0 for those about a whole line. The note
-/// that nothing lets the votes be checked is left out, since most of these protocols hold nothing but votes.
+/// The code, line and column of each finding; line 0 if it has no location, column 0 for a whole line. The note on
+/// unverifiable votes is left out, since most of these protocols hold nothing but votes.
 pub fn findings(loaded: &Loaded) -> Vec<(&str, u64, u64)> {
     loaded
         .findings

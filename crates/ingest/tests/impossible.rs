@@ -1,4 +1,5 @@
-//! What cannot be stops a certification: too many ballots, electors, regions or constituencies, and a runoff with fewer stations than its first round.
+//! Impossible figures block certification: too many ballots, electors, regions or constituencies, and a runoff with
+//! fewer stations than its first round.
 
 use crate::folder::loaded;
 use crate::unstated::{ANSWERS, PAIR, read, toml};
@@ -25,7 +26,7 @@ fn found(contest: &str, table: &str) -> Vec<String> {
     blocking(&read("2004-09-19", &format!("{contest}\n{PAIR}"), table))
 }
 
-/// A table with so many places, each of one station.
+/// A CSV table with `number` places named in `column`, each with one station.
 fn places(column: &str, number: u64) -> String {
     let rows = (1..=number).map(|place| format!("p{place},{place},{},{place}\n", place * place + 100));
     format!("{column},station,a,b\n{}", rows.collect::<Vec<_>>().concat())

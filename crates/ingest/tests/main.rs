@@ -1,4 +1,4 @@
-//! Folders of elections: what is read, what is doubted, what is refused.
+//! Integration tests of loading election folders: counts, findings and errors.
 
 // In a test an unwrap that fails is a failed test.
 #![allow(clippy::unwrap_used)]

@@ -1,4 +1,5 @@
-//! A result says of every figure which column it was read from. What is expected is written from the files of the fixtures by eye.
+//! A result reports which column each figure was read from. The expected mappings are written by hand from the
+//! fixtures.
 
 use std::path::Path;
 

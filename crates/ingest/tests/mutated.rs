@@ -1,6 +1,7 @@
-//! One sound folder, and several hundred made of it by one mistake each: every one of them is told by its code and its place.
+//! Makes several hundred folders from one valid folder, with one mistake each, and checks that each mistake is reported
+//! with the right code and location.
 //!
-//! What a mistake must be told as is worked out here from the place where it was made, and from what `docs/reference/election-toml.md` and
+//! The expected report is derived from where the mistake was made, and from what `docs/reference/election-toml.md` and
 //! `docs/reference/findings.md` promise.
 
 use crate::folder::folder_of_bytes;
@@ -164,7 +165,7 @@ fn cells(text: &str, delimiter: char) -> Vec<(usize, usize, String)> {
     lines.flat_map(of_line).collect()
 }
 
-/// The text with the cell that begins there replaced.
+/// Replaces the cell that starts at this line and column with `new`.
 fn with_cell(text: &str, line: usize, column: usize, cell: &str, new: &str) -> String {
     let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
     let old = &lines[line - 1];
@@ -173,7 +174,7 @@ fn with_cell(text: &str, line: usize, column: usize, cell: &str, new: &str) -> S
     lines.join("\n") + "\n"
 }
 
-/// Whether a finding of this code stands at this place.
+/// Whether there is a finding with this code at this file, line and column.
 fn stands(loaded: &Loaded, code: &str, file: &str, line: usize, column: Option<usize>) -> bool {
     loaded.findings.iter().any(|finding| {
         finding.place.as_ref().is_some_and(|place| {
@@ -378,7 +379,7 @@ fn a_row_of_the_register_that_cannot_be_right_is_told_in_its_cell() {
     }
 }
 
-/// What must hold of every folder, whatever is in it.
+/// Asserts the invariant for any folder: a mistake is reported, or everything is counted.
 fn is_told_or_counted_whole(outcome: Result<Loaded, Error>, what: &str) {
     match outcome {
         Err(error) => assert!(!error.to_string().is_empty() && error.kind() != ErrorKind::Internal, "{what}: {error}"),

@@ -1,4 +1,4 @@
-//! Protocols as they come: what is read, and what is set aside with which place.
+//! Reading protocols: which rows are counted, and which are set aside with what location.
 
 use crate::folder::{LISTS, WIDE, findings, folder, folder_of_bytes, lists, lists_of_bytes, loaded, rows, votes};
 use saylau_ingest::{Loaded, Options, load};
@@ -6,12 +6,12 @@ use saylau_tally::count::Account;
 use saylau_tally::finding::Severity;
 use saylau_tally::outcome::Value;
 
-/// The first value of this name that a finding speaks of.
+/// The first value with this name among the findings.
 fn said(loaded: &Loaded, name: &str) -> Value {
     loaded.findings.iter().find_map(|finding| finding.values.get(name)).unwrap().clone()
 }
 
-/// One good row, one bad one, one good row: only the bad one is set aside, for this reason at this place.
+/// Asserts that of a bad `row` between two good ones only it is set aside, with this code and column.
 fn only_the_bad_row_is_set_aside(row: &str, code: &str, column: u64) {
     let loaded = lists(&format!("station,a,b,c\n1,10,20,30\n{row}\n3,1,2,3\n"));
     assert_eq!(findings(&loaded), [(code, 3, column)], "{row}");
@@ -221,7 +221,7 @@ fn regions_are_as_found_and_sorted_unless_they_are_listed() {
     assert_eq!(findings(&listed), [("stations-without-region", 0, 0), ("region-unknown", 3, 3)]);
 }
 
-/// The lists in the long layout.
+/// The `election.toml` of the list election in the long layout.
 fn long(more: &str) -> String {
     format!(
         r#"{LISTS}
@@ -261,7 +261,7 @@ fn a_figure_that_stands_twice_is_counted_where_it_stands_first() {
 fn a_station_without_a_figure_for_every_option_is_set_aside_whole() {
     let csv = "station,party,votes\n1,a,10\n1,b,20\n1,c,30\n2,a,1\n2,b,x\n2,c,3\n3,a,1\n3,z,1\n3,b,5\n3,c,6\n";
     let loaded = loaded(&[("election.toml", &long("")), ("p.csv", csv)]);
-    // The figure that cannot be read is told once, and not as one that is missing too.
+    // The unreadable figure is reported once, and not also as missing.
     assert_eq!(findings(&loaded), [("votes-not-a-number", 6, 5), ("option-unknown", 9, 3)]);
     assert_eq!((votes(&loaded), rows(&loaded, "p.csv")), (vec![11, 25, 36], (10, 6, 4)));
 }
@@ -414,7 +414,7 @@ fn columns_of_numbers_that_no_source_uses_are_told_once_a_file() {
     let loaded = lists(csv);
     assert_eq!(findings(&loaded), [("columns-unused", 1, 0)]);
     assert_eq!(said(&loaded, "columns"), Value::Text("total, seats".to_owned()));
-    // What one of two sources of the file uses is used.
+    // A column counts as used if either source of the file uses it.
     let again = WIDE.replace("contest = \"lists\"", "contest = \"lists\"\nuse = \"check\"");
     let toml = format!("{LISTS}{WIDE}{again}accounts = {{ valid = \"total\" }}\n");
     let loaded = crate::folder::loaded(&[("election.toml", &toml), ("p.csv", "station,total,x,a,b,c\n1,6,6,1,2,3\n")]);
@@ -429,7 +429,8 @@ fn of_many_columns_that_are_not_used_the_first_twenty_are_listed() {
     assert_eq!(said(&lists(&csv), "columns"), Value::Text(listed));
 }
 
-/// The severity of the doubt that a column beside the options may be votes; `header` is its header, and the first column names the station.
+/// The severity of the finding that an extra column with this `header` may hold votes. The first column names the
+/// station.
 fn may_be_votes(header: &str, rows: &str, more: &str) -> Option<Severity> {
     let toml = format!(
         "id = \"t\"\ndate = 2024-06-09\ntitle = \"T\"\n[[contest]]\nid = \"lists\"\nkind = \"custom\"\nrule = {{ rule = \"plurality\", seats = 1 }}\noption = [{{ id = \"a\" }}, {{ id = \"b\" }}]\n{WIDE}{more}"
@@ -446,7 +447,7 @@ fn a_column_that_nobody_counts_stops_the_count_where_it_could_change_who_wins() 
     assert_eq!(may_be_votes("Village Voice", rows, ""), Some(Severity::Blocking));
     let few = "1,11,20,10,\n2,1,20,10,\n3,12,20,10,\n";
     assert_eq!(may_be_votes("Village Voice", few, ""), Some(Severity::Warning));
-    // Somebody has said what it is.
+    // The column is declared not to be votes.
     assert_eq!(may_be_votes("Village Voice", rows, "not_votes = 2\n"), None);
     let accepted = "[[acceptance]]\ncode = \"columns-unused\"\nauthor = \"The commission\"\ndate = 2024-06-10\nreason = \"Inhabitants.\"\n";
     assert_eq!(may_be_votes("Village Voice", rows, accepted), None);
@@ -458,7 +459,7 @@ fn a_column_that_cannot_be_votes_stops_nothing() {
     for header in ["Turnout %", "Registered voters", "Code", "Явка"] {
         assert_eq!(may_be_votes(header, rows, ""), None, "{header}");
     }
-    // The valid ballots are all accounted for; the column is the sum of the votes; it is in the order of the rows, as codes are.
+    // Not votes: all valid ballots are accounted for; the column is the sum of the votes; it is sorted, as codes are.
     let accounted = "1,31,20,10,30\n2,12,20,10,30\n3,42,20,10,30\n";
     assert_eq!(may_be_votes("x", accounted, ""), None);
     assert_eq!(may_be_votes("x", "1,30,20,10,\n2,31,20,11,\n3,7,5,2,\n", ""), None);

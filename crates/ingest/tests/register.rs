@@ -1,11 +1,11 @@
-//! Counts held against a register of stations, and against other sources.
+//! Counts are checked against a register of stations and against cross-check sources.
 
 use crate::folder::{LISTS, WIDE, findings, loaded, rows, votes};
 use saylau_ingest::Loaded;
 use saylau_tally::count::Account;
 use saylau_tally::outcome::Value;
 
-/// The lists with a register.
+/// Loads the list election with `stations` as its register.
 fn registered(stations: &str, csv: &str) -> Loaded {
     let register = "[register]\nfile = \"s.csv\"\ncolumns = { station = \"station\", region = \"region\", on_list = \"voters\" }\n";
     let toml = format!("{LISTS}{WIDE}columns.region = \"region\"\n{register}");

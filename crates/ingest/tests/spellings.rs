@@ -1,4 +1,4 @@
-//! Folders that earlier releases read are read the same, however their keys are spelt today.
+//! Folders that use the key spellings of earlier releases still load identically.
 
 use std::fs;
 use std::path::Path;
