@@ -411,7 +411,7 @@ fn every_row_is_accounted_for(inputs: &Inputs, rows: &[RowCounts], assembled: &A
         *by_contest.entry(row.about.0).or_default() += 1;
     }
     for (usage, aside) in aside.into_iter().enumerate() {
-        // One row may be set aside in several contests, and a carriage return alone begins another row on the same line.
+        // A row may be set aside in several contests, and a lone carriage return starts a new row on the same line.
         let aside: u64 = aside.values().filter_map(|by_contest| by_contest.values().max()).sum();
         let (read, taken) = (rows[usage].read, assembled.taken[usage]);
         if read != taken + aside {
