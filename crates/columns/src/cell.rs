@@ -57,7 +57,7 @@ pub fn read(cell: &str) -> (Written, Option<u64>) {
 }
 
 /// Placeholders for a number that is redacted or unknown.
-const NOT_TOLD: [&str; 9] = ["*", "-", "–", "—", "redacted", "n/a", "н/д", "нет данных", "деректер жоқ"];
+const PLACEHOLDERS: [&str; 9] = ["*", "-", "–", "—", "redacted", "n/a", "н/д", "нет данных", "деректер жоқ"];
 
 /// Whether a non-numeric cell was meant as a number: digits with a footnote mark, a letter mistyped for a digit
 /// (`12O`), or a placeholder such as `n/a`.
@@ -66,7 +66,7 @@ pub fn stands_for_a_number(cell: &str) -> bool {
     let digits = cell.split(['*', '†', '‡', '¹', '²', '³', '(', '[']).next().unwrap_or_default();
     let typed = digits.replace(['o', 'о'], "0").replace(['l', 'і', 'i', '|'], "1");
     let begins = cell.starts_with(|first: char| first.is_ascii_digit());
-    NOT_TOLD.contains(&cell.as_str()) || (begins && read(&typed).1.is_some() && read(&cell).0 == Written::Text)
+    PLACEHOLDERS.contains(&cell.as_str()) || (begins && read(&typed).1.is_some() && read(&cell).0 == Written::Text)
 }
 
 /// Whether a character is white space, including the no-break, narrow and thin spaces used as thousands separators.

@@ -14,10 +14,10 @@ pub const VALUES_KEPT: usize = 4096;
 pub const DISTINCT_COUNTED: usize = 65_536;
 
 /// The most distinct values in a column of ballot marks (`0`, `1`, `x`, `X` and the like).
-const MARKS: usize = 4;
+const MAX_MARK_VALUES: usize = 4;
 
 /// How many characters of a value are kept and shown.
-const SHOWN: usize = 120;
+const SHOWN_CHARS: usize = 120;
 
 /// The type of the values in a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -119,6 +119,12 @@ struct Value {
 /// How many examples of a column are shown.
 const EXAMPLES: usize = 3;
 
+/// The percentage of filled cells that decides a column's type; the rest may be typos.
+const TYPE_PERCENT: u64 = 95;
+
+/// The lower percentage of numbers that suffices if the header says votes.
+const VOTES_TYPE_PERCENT: u64 = 75;
+
 impl Profile {
     /// Records a cell and returns its comparison key: its number, or else a hash of its text. `None` for a blank cell.
     pub fn look(&mut self, text: &str, line: u64) -> Option<u64> {
@@ -133,7 +139,7 @@ impl Profile {
             return None;
         }
         let digest = digest(text);
-        let compared = compared_as(number, digest);
+        let compared = comparison_key(number, digest);
         let value = Value { written, number, line, times: 1, at: self.values.len(), compared };
         if self.hashes.is_empty() {
             if self.examples.len() < EXAMPLES {
@@ -222,14 +228,17 @@ impl Profile {
         let whole = if whole > 0 && whole >= hidden { whole + hidden } else { whole };
         if filled == 0 {
             ColumnType::Empty
-        } else if self.hashes.is_empty() && values.len() <= MARKS && values.iter().all(|(value, _)| is_mark(value)) {
+        } else if self.hashes.is_empty()
+            && values.len() <= MAX_MARK_VALUES
+            && values.iter().all(|(value, _)| is_mark(value))
+        {
             ColumnType::Marks
-        } else if whole * 20 >= filled * 19 || (votes && whole * 4 >= filled * 3) {
+        } else if whole * 100 >= filled * TYPE_PERCENT || (votes && whole * 100 >= filled * VOTES_TYPE_PERCENT) {
             // A few typos, such as a letter `O` for a zero, do not turn a votes column into text.
             ColumnType::Numbers
-        } else if (whole + other) * 20 >= filled * 19 {
+        } else if (whole + other) * 100 >= filled * TYPE_PERCENT {
             ColumnType::OtherNumbers
-        } else if of(|written| *written == Written::Date) * 20 >= filled * 19 {
+        } else if of(|written| *written == Written::Date) * 100 >= filled * TYPE_PERCENT {
             ColumnType::Dates
         } else {
             ColumnType::Text
@@ -259,10 +268,10 @@ pub fn among_figures(columns: &mut [Column]) {
 
 /// The comparison key of a non-blank cell: its number, or else a hash of its text.
 pub fn comparable(text: &str) -> u64 {
-    compared_as(cell::read(text).1, digest(text))
+    comparison_key(cell::read(text).1, digest(text))
 }
 
-fn compared_as(number: Option<u64>, digest: u64) -> u64 {
+fn comparison_key(number: Option<u64>, digest: u64) -> u64 {
     // `u64::MAX` is reserved for blank cells.
     number.unwrap_or(digest).min(u64::MAX - 1)
 }
@@ -276,7 +285,7 @@ fn digest(text: &str) -> u64 {
 
 /// Truncates a long text for display, ending it with `…`.
 pub fn shortened(text: &str) -> String {
-    match text.char_indices().nth(SHOWN) {
+    match text.char_indices().nth(SHOWN_CHARS) {
         Some((at, _)) => format!("{}…", &text[..at]),
         None => text.to_owned(),
     }

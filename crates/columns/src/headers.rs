@@ -57,10 +57,10 @@ pub enum Says {
 }
 
 /// The parsed rules of `headers.txt`, which documents their syntax.
-static HEADERS: LazyLock<Headers> = LazyLock::new(|| Headers::new(include_str!("headers.txt")));
+static HEADERS: LazyLock<HeaderRules> = LazyLock::new(|| HeaderRules::new(include_str!("headers.txt")));
 
 #[derive(Default)]
-struct Headers {
+struct HeaderRules {
     /// The meanings of headers that match as a whole.
     whole: HashMap<&'static str, Says>,
     rules: Vec<Rule>,
@@ -78,7 +78,7 @@ struct Rule {
     none: Vec<Finder<'static>>,
 }
 
-impl Headers {
+impl HeaderRules {
     fn new(text: &'static str) -> Self {
         let mut headers = Self::default();
         for line in text.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
@@ -191,10 +191,10 @@ fn is_person(text: &str) -> bool {
 
 /// Classifies a header; `None` if no rule matches.
 pub fn read(header: &str) -> Option<Says> {
-    if header.is_empty() || header.len() > words::LONGEST || is_person(header) {
+    if header.is_empty() || header.len() > words::MAX_HEADER_BYTES || is_person(header) {
         return None;
     }
-    let plain = plain(header);
+    let plain = normalise(header);
     if let Some(account) = Account::from_name(&plain.trim().replace(' ', "_")) {
         return Some(Says::Account(account));
     }
@@ -243,7 +243,7 @@ pub fn ballot_number(header: &str) -> Option<&str> {
 
 /// Normalises a header for keyword search: lower case, with one space between words and at each end. Camel case is
 /// split, so `TotalVotes` is two words.
-fn plain(header: &str) -> String {
+fn normalise(header: &str) -> String {
     let mut apart = String::with_capacity(header.len() + 2);
     let mut letters = header.chars().peekable();
     while let Some(letter) = letters.next() {

@@ -47,20 +47,23 @@ pub enum Account {
 }
 
 /// The longest header in bytes, with room for the sentences of a protocol. Longer texts are skipped to save time.
-pub(crate) const LONGEST: usize = 4096;
+pub(crate) const MAX_HEADER_BYTES: usize = 4096;
 
 /// The longest word, in bytes, that may be a compound of two known words.
-const TWO_WORDS: usize = 128;
+const MAX_COMPOUND_BYTES: usize = 128;
 
 /// Normalises a text and drops generic words such as `name` or `number`: `Party name` becomes `party`.
 pub fn bare(text: &str) -> String {
     WORDS.bare(&norm(text))
 }
 
+/// A cell with more bytes is a sentence, not the label of an account line.
+const MAX_ACCOUNT_BYTES: usize = 120;
+
 /// The line of the ballot account that a whole cell names, such as [`Account::Invalid`] for `spoilt`, `spoilt votes` or
 /// `bulletins nuls`.
 pub fn account(text: &str) -> Option<Account> {
-    if text.is_empty() || text.len() > 120 || text.bytes().all(|byte| byte.is_ascii_digit()) {
+    if text.is_empty() || text.len() > MAX_ACCOUNT_BYTES || text.bytes().all(|byte| byte.is_ascii_digit()) {
         return None;
     }
     // A star would vanish in normalisation, so it cannot be looked up.
@@ -86,31 +89,40 @@ fn account_of(said: &str) -> Option<Account> {
     words.accounts.get(&rest).copied().filter(|account| matches!(account, Account::Invalid | Account::Valid))
 }
 
+/// A part of a header is a translation only if the whole has fewer than this many times its words.
+const MAX_WORD_RATIO: usize = 6;
+
 /// The normalised variants of a header to look up: the whole and each half of a bilingual one, each also without
 /// generic words and without years.
-fn halves(header: &str) -> impl Iterator<Item = String> {
+fn lookup_variants(header: &str) -> impl Iterator<Item = String> {
     // Joining two tables in a program such as R yields `Total.x` and `Total.y`.
     let header = header.strip_suffix(".x").or_else(|| header.strip_suffix(".y")).unwrap_or(header);
     // A part counts as a translation only if it is not much shorter than the rest.
-    let is_half = move |part: &&str| 6 * part.split_whitespace().count() > header.split_whitespace().count();
+    let is_half =
+        move |part: &&str| MAX_WORD_RATIO * part.split_whitespace().count() > header.split_whitespace().count();
     let parts = header.split(['/', '|', '\\']).chain(header.split(" - ")).filter(is_half);
-    let parts = std::iter::once(header).chain(parts).chain(in_two_scripts(header).into_iter().flatten());
-    let undated = |said: &str| said.split(' ').filter(|word| !is_one_year(word)).collect::<Vec<_>>().join(" ");
+    let parts = std::iter::once(header).chain(parts).chain(split_by_script(header).into_iter().flatten());
+    let undated = |said: &str| said.split(' ').filter(|word| !is_year(word)).collect::<Vec<_>>().join(" ");
     parts.flat_map(move |part| [norm(part), bare(part), undated(&norm(part))])
 }
 
+/// A text of up to this many bytes may be an abbreviation or a chance part of another word, and is not matched as a
+/// part.
+const MAX_ABBREVIATION_BYTES: usize = 3;
+
 /// Splits a bilingual header where a non-Latin script gives way to Latin: `所得票數 Votes obtained`.
-fn in_two_scripts(header: &str) -> Option<[&str; 2]> {
+fn split_by_script(header: &str) -> Option<[&str; 2]> {
     let is_other = |letter: char| letter.is_alphabetic() && letter > '\u{36f}';
     let (other, latin) = header.split_at(header.find(|letter: char| letter.is_ascii_alphabetic())?);
     let apart = other.contains(is_other) && other.ends_with(char::is_whitespace) && !latin.contains(is_other);
     // Drop a remark in parentheses, which may name the language.
-    (apart && latin.len() > 3).then(|| [other, latin].map(|half| half.split('(').next().unwrap_or(half)))
+    (apart && latin.len() > MAX_ABBREVIATION_BYTES)
+        .then(|| [other, latin].map(|half| half.split('(').next().unwrap_or(half)))
 }
 
 /// The meaning of a phrase that consists of known words only, such as `votes for candidate`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Made {
+enum PhraseMeaning {
     Votes,
     Account(Account),
 }
@@ -127,7 +139,7 @@ enum Part {
 
 fn part(word: &str) -> Option<Part> {
     let words = &*WORDS;
-    if Word::Kind.has(word) || Word::Joint.has(word) || is_one_year(word) {
+    if Word::Kind.has(word) || Word::Joint.has(word) || is_year(word) {
         return Some(Part::Nothing);
     }
     if Word::Share.has(word) {
@@ -149,14 +161,14 @@ fn part(word: &str) -> Option<Part> {
 }
 
 /// Classifies a normalised header whose words are all known, splitting compounds such as `candidatevotes`.
-fn made(said: &str) -> Option<Made> {
+fn phrase_meaning(said: &str) -> Option<PhraseMeaning> {
     let mut parts = Vec::new();
     for word in said.split(' ') {
         if let Some(part) = part(word) {
             parts.push(part);
             continue;
         }
-        if word.len() > TWO_WORDS {
+        if word.len() > MAX_COMPOUND_BYTES {
             return None;
         }
         let split = word.char_indices().map(|(at, _)| word.split_at(at)).find_map(|(one, other)| {
@@ -181,18 +193,18 @@ fn made(said: &str) -> Option<Made> {
     if let Some(account) = order.into_iter().find(|account| accounts.contains(account)) {
         return (parts.iter().filter(|part| **part != Part::Nothing).count()
             > usize::from(account > Account::Valid || !has_total(said)))
-        .then_some(Made::Account(account));
+        .then_some(PhraseMeaning::Account(account));
     }
-    (votes && parts.len() > 1).then_some(Made::Votes)
+    (votes && parts.len() > 1).then_some(PhraseMeaning::Votes)
 }
 
 /// The role of a column, if its whole header is known.
 pub fn header(header: &str) -> Option<Header> {
-    if header.is_empty() || header.len() > LONGEST {
+    if header.is_empty() || header.len() > MAX_HEADER_BYTES {
         return None;
     }
     let words = &WORDS.headers;
-    if let Some(found) = halves(header).find_map(|said| words.get(&said).copied()) {
+    if let Some(found) = lookup_variants(header).find_map(|said| words.get(&said).copied()) {
         return Some(found);
     }
     // All words may have the same meaning: `candidate or option`.
@@ -203,19 +215,19 @@ pub fn header(header: &str) -> Option<Header> {
     {
         return Some(first);
     }
-    if made(&norm(header)) == Some(Made::Votes) {
+    if phrase_meaning(&norm(header)) == Some(PhraseMeaning::Votes) {
         return Some(Header::Votes);
     }
     // Strip a generic word from a compound: `constituencyname`.
-    let kinds = || Word::Kind.all().filter(|kind| kind.len() > 3);
-    let known = |word: &str| words.get(word).copied().filter(|_| word.len() > 3);
+    let kinds = || Word::Kind.all().filter(|kind| kind.len() > MAX_ABBREVIATION_BYTES);
+    let known = |word: &str| words.get(word).copied().filter(|_| word.len() > MAX_ABBREVIATION_BYTES);
     let whole = || kinds().flat_map(|kind| [said.strip_suffix(kind), said.strip_prefix(kind)]).flatten();
     if said.contains(' ') { None } else { whole().find_map(known) }
 }
 
 /// The line of the ballot account that a whole header names, such as registered voters or invalid ballots.
 pub fn header_account(header: &str) -> Option<Account> {
-    if header.len() > LONGEST {
+    if header.len() > MAX_HEADER_BYTES {
         return None;
     }
     // Drop the number of a protocol line: `3. Ballots issued`.
@@ -227,12 +239,12 @@ pub fn header_account(header: &str) -> Option<Account> {
     if is_hourly(&said) {
         return Some(Account::Part);
     }
-    if let Some(account) = numbered(&said) {
+    if let Some(account) = account_of_number_phrase(&said) {
         return Some(account);
     }
-    let known = halves(header).filter(|said| !said.is_empty()).find_map(|said| account_of(&said));
-    known.or_else(|| match made(&norm(header)) {
-        Some(Made::Account(account)) => Some(account),
+    let known = lookup_variants(header).filter(|said| !said.is_empty()).find_map(|said| account_of(&said));
+    known.or_else(|| match phrase_meaning(&norm(header)) {
+        Some(PhraseMeaning::Account(account)) => Some(account),
         _ => None,
     })
 }
@@ -245,7 +257,7 @@ pub fn is_header(text: &str) -> bool {
 
 /// Whether a text names a voting method, such as `mail` or `mail votes`.
 pub fn is_way(text: &str) -> bool {
-    if text.len() > LONGEST {
+    if text.len() > MAX_HEADER_BYTES {
         return false;
     }
     let said = bare(text);
@@ -261,7 +273,7 @@ pub fn is_way(text: &str) -> bool {
 
 /// Whether a whole header means abstentions: registered voters who did not vote.
 pub fn is_away(header: &str) -> bool {
-    halves(header).any(|said| Word::Away.has(&said))
+    lookup_variants(header).any(|said| Word::Away.has(&said))
 }
 
 /// Whether a header means constituency or district. Those are contests, or places if all have the same candidates.
@@ -286,7 +298,9 @@ pub fn count_number(header: &str) -> Option<usize> {
 /// Whether a header is something followed by a word for votes, with or without a space: `obamavote`.
 pub fn ends_in_votes(header: &str) -> bool {
     let said = norm(header);
-    Word::Thing.all().any(|thing| thing.len() > 3 && said.len() > thing.len() && said.ends_with(thing))
+    Word::Thing
+        .all()
+        .any(|thing| thing.len() > MAX_ABBREVIATION_BYTES && said.len() > thing.len() && said.ends_with(thing))
 }
 
 /// Whether two headers share a word for a candidate, as `candidate_id` and `candidate_label` do.
@@ -299,7 +313,7 @@ pub fn name_one_choice(one: &str, other: &str) -> bool {
 
 /// The first year that occurs as a word in a header.
 pub fn year_of(header: &str) -> Option<String> {
-    norm(header).split(' ').find(|word| is_one_year(word)).map(str::to_owned)
+    norm(header).split(' ').find(|word| is_year(word)).map(str::to_owned)
 }
 
 /// The year or the round of an election that a header names, as `votes_2016` and `votos_segundo_turno` do.
@@ -311,7 +325,7 @@ pub fn election_of(header: &str) -> Option<String> {
 }
 
 /// Whether a word is a year, with or without a month: `2016`, `201603`.
-fn is_one_year(word: &str) -> bool {
+fn is_year(word: &str) -> bool {
     matches!(word.len(), 4 | 6)
         && word.bytes().all(|byte| byte.is_ascii_digit())
         && ["18", "19", "20"].contains(&&word[..2])
@@ -346,7 +360,7 @@ pub fn ends_in_total(text: &str) -> bool {
 
 /// The account line named by a phrase such as `Number of voters on the lists`. No candidate has such a name, but
 /// `Number of votes for …` may be a candidate's column and gives `None`.
-fn numbered(said: &str) -> Option<Account> {
+fn account_of_number_phrase(said: &str) -> Option<Account> {
     let words: Vec<&str> = said.split(' ').collect();
     let [first, .., last] = words[..] else { return None };
     let is_votes = |word: &&str| WORDS.headers.get(*word) == Some(&Header::Votes);
@@ -388,10 +402,14 @@ pub fn is_name(header: &str) -> bool {
     !norm(header).split(' ').any(|word| known(word.trim_end_matches(|last: char| last.is_ascii_digit())))
 }
 
+/// An account word of up to this many bytes is too short to be a hint within a longer header.
+const MAX_AMBIGUOUS_BYTES: usize = 4;
+
 /// Whether a header contains a word for voters or for a kind of ballots.
 pub fn hints_at_account(header: &str) -> bool {
-    let counts =
-        |word: &str| word.len() > 4 && WORDS.accounts.get(word).is_some_and(|account| *account <= Account::Part);
+    let counts = |word: &str| {
+        word.len() > MAX_AMBIGUOUS_BYTES && WORDS.accounts.get(word).is_some_and(|account| *account <= Account::Part)
+    };
     norm(header).split(' ').any(|word| counts(word) || Word::Hint.all().any(|hint| word.starts_with(hint)))
 }
 
@@ -408,9 +426,12 @@ pub fn names_choice(header: &str) -> bool {
     parts.contains(&Part::Choice) && !parts.iter().any(|part| matches!(part, Part::Account(_)))
 }
 
+/// An official's title must be among this many first words of a signature.
+const SIGNATURE_WORDS: usize = 3;
+
 /// Whether a cell starts the signature block below a protocol, by naming an official such as the chair.
 pub fn is_signature(cell: &str) -> bool {
-    norm(cell).split(' ').take(3).any(|word| Word::Signer.has(word))
+    norm(cell).split(' ').take(SIGNATURE_WORDS).any(|word| Word::Signer.has(word))
 }
 
 /// Whether a header contains a word for men or women.
@@ -451,9 +472,12 @@ pub fn is_flag(text: &str) -> bool {
     is_answer(text) || Word::Flag.is(text)
 }
 
+/// Placeholders for missing values are shorter than this, so longer cells need no lookup.
+const PLACEHOLDER_BYTES: usize = 24;
+
 /// Whether a cell is empty or a placeholder for a missing value, such as `n/a`.
 pub fn is_nothing(cell: &str) -> bool {
-    cell.is_empty() || (cell.len() < 24 && Word::Nothing.has(&cell.to_lowercase()))
+    cell.is_empty() || (cell.len() < PLACEHOLDER_BYTES && Word::Nothing.has(&cell.to_lowercase()))
 }
 
 #[cfg(test)]

@@ -4,7 +4,7 @@
 
 use saylau_tally::message::Message;
 
-use self::Run::{Any, Long, Open, Wide};
+use self::CheckFn::{Any, Long, Open, Wide};
 use crate::forms::Proposal;
 use crate::invariants::Doubt;
 use crate::objections::{any, long, registered, wide};
@@ -14,11 +14,11 @@ use crate::{files, rivals};
 /// A named check of a proposed reading.
 struct Check {
     name: &'static str,
-    run: Run,
+    run: CheckFn,
 }
 
 /// The function behind a check, tagged with the readings it applies to.
-enum Run {
+enum CheckFn {
     /// An objection that applies to every reading.
     Any(fn(&Table, &Proposal) -> Option<Message>),
     /// An objection to a long table (a row per choice); `Wide` is for a row per place. Both are skipped if the user
@@ -39,48 +39,51 @@ pub(crate) const INVARIANTS: &str = "invariants";
 /// All checks in order of priority: only the first objection found is reported.
 const CHECKS: &[Check] = &[
     Check { name: "form", run: Any(|_, proposal| proposal.why.clone()) },
-    Check { name: "lost-letters", run: Any(any::lost_letters) },
+    Check { name: "lost-letters", run: Any(any::garbled_names) },
     Check { name: "no-header", run: Any(any::no_header) },
     Check { name: "mostly-empty", run: Any(any::mostly_empty) },
     Check { name: "fractions", run: Any(any::fractions) },
     Check { name: "many-set-aside", run: Any(any::many_set_aside) },
     Check { name: "sums-of-places", run: Any(|_, proposal| proposal.judged.open.clone()) },
     Check { name: "too-large", run: Any(any::too_large) },
-    Check { name: "crowd", run: Any(any::crowd) },
+    Check { name: "crowd", run: Any(any::too_many_candidates) },
     Check { name: "same-for-all", run: Long(long::same_for_all) },
     Check { name: "repeated", run: Long(long::repeated) },
     Check { name: "flags", run: Long(long::flags) },
     Check { name: "other-votes", run: Long(long::other_votes) },
-    Check { name: "other-ways", run: Long(long::other_ways) },
-    Check { name: "lacks-rivals", run: Long(long::lacks_rivals) },
+    Check { name: "other-ways", run: Long(long::other_voting_methods) },
+    Check { name: "lacks-rivals", run: Long(long::winner_may_be_missing) },
     Check { name: "unopposed", run: Long(long::unopposed) },
     Check { name: "two-tables", run: Long(long::two_tables) },
     Check { name: "interleaved", run: Long(long::interleaved) },
-    Check { name: "other-totals", run: Long(long::other_totals) },
+    Check { name: "other-totals", run: Long(long::shares_of_different_totals) },
     Check { name: "registered-in-rows", run: Long(registered) },
     Check { name: "ranks", run: Wide(wide::ranks) },
     Check { name: "ages", run: Wide(wide::ages) },
     Check { name: "counts-voters", run: Wide(wide::counts_voters) },
     Check { name: "above-voters", run: Wide(wide::above_voters) },
-    Check { name: "called-votes", run: Wide(wide::called_votes) },
-    Check { name: "nobody-away", run: Wide(wide::nobody_away) },
-    Check { name: "no-total", run: Wide(wide::no_total) },
+    Check { name: "called-votes", run: Wide(wide::ignores_vote_columns) },
+    Check { name: "nobody-away", run: Wide(wide::full_turnout) },
+    Check { name: "no-total", run: Wide(wide::total_may_be_choice) },
     Check { name: "rows-of-people", run: Wide(wide::rows_of_people) },
-    Check { name: "by-rank", run: Wide(wide::by_rank) },
-    Check { name: "numbered", run: Wide(wide::numbered) },
-    Check { name: "no-whole-numbers", run: Wide(wide::no_whole_numbers) },
+    Check { name: "by-rank", run: Wide(wide::looks_like_winner_and_runner_up) },
+    Check { name: "numbered", run: Wide(wide::numbered_headers) },
+    Check { name: "no-whole-numbers", run: Wide(wide::rounded_neighbour) },
     Check { name: "percentages", run: Wide(wide::percentages) },
     Check { name: "registered-in-columns", run: Wide(registered) },
-    Check { name: "places-in-several-files", run: Open(|table, proposal| files::again(table, &proposal.judged.facts)) },
-    Check { name: "no-rival", run: Open(rivals::no_rival) },
-    Check { name: "unread", run: Open(rivals::unread) },
+    Check {
+        name: "places-in-several-files",
+        run: Open(|table, proposal| files::places_in_several_files(table, &proposal.judged.facts)),
+    },
+    Check { name: "no-rival", run: Open(rivals::leader_may_be_total) },
+    Check { name: "unread", run: Open(rivals::unused_contest_column) },
     Check { name: "same-voters", run: Open(rivals::same_voters) },
     Check { name: "alliances", run: Open(rivals::alliances) },
-    Check { name: "all-alone", run: Open(rivals::all_alone) },
+    Check { name: "all-alone", run: Open(rivals::all_unopposed) },
     Check { name: "namesakes", run: Open(rivals::namesakes) },
-    Check { name: "lines-apart", run: Open(rivals::lines_apart) },
-    Check { name: "one-title", run: Open(rivals::one_title) },
-    Check { name: "winners-alone", run: Open(rivals::winners_alone) },
+    Check { name: "lines-apart", run: Open(rivals::contest_per_line) },
+    Check { name: "one-title", run: Open(rivals::repeated_title) },
+    Check { name: "winners-alone", run: Open(rivals::only_winners_listed) },
     Check { name: "held-twice", run: Open(rivals::held_twice) },
 ];
 

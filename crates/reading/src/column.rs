@@ -7,10 +7,10 @@ use rayon::prelude::*;
 use rustc_hash::FxHashMap;
 
 pub use self::groups::Groups;
-use self::written::{Written, holds_year, is_time, written};
+use self::written::{NumberFormat, holds_year, is_time, parse_number};
 
 use crate::parties;
-use crate::tolerance::{BULK, HALF, NEARLY_ALL, NEGLIGIBLE, THIRD, THREE_QUARTERS, ratio};
+use crate::tolerance::{BULK, HALF, NEARLY_ALL, NEGLIGIBLE, Ratio, THIRD, THREE_QUARTERS, percent, ratio};
 use crate::words::{self, Account, Header, Word};
 use crate::{ROWS, index};
 
@@ -79,6 +79,42 @@ pub struct Column {
     spoilt: Vec<u32>,
 }
 
+/// The share of filled cells that must be numbers for a column to be numeric rather than text.
+const NUMERIC_SHARE: Ratio = percent(60);
+
+/// One fraction in this many cells may be a typo in a column of counts; more make it a column of shares.
+const CELLS_PER_STRAY_FRACTION: usize = 10;
+
+/// In up to this many cells, counts may look like years or serial numbers by chance.
+const FEW_CELLS: usize = 4;
+
+/// In up to this many rows, counts may have equal lengths or repeat by chance.
+const SHORT_COLUMN: usize = 20;
+
+/// Counts often have equal lengths of up to this many digits; longer numbers of one length suggest codes.
+const MAX_COUNT_DIGITS: usize = 4;
+
+/// A column of offices has fewer distinct values than this.
+const OFFICES_LIMIT: usize = 20;
+
+/// Numbers that all have this many digits or more are codes, not votes.
+const CODE_DIGITS: usize = 8;
+
+/// Up to this many rows may hold the same count by chance.
+const MAX_TIED_ROWS: usize = 5;
+
+/// Counts up to this repeat from row to row by chance.
+const MAX_SMALL_COUNT: u64 = 7;
+
+/// Up to this many rows of zeros and ones may be real counts rather than flags.
+const MAX_TINY_COUNT_ROWS: usize = 10;
+
+/// Round numbers are below this.
+const ROUND_NUMBER_LIMIT: u64 = 10;
+
+/// An election has fewer rounds than this.
+const ROUNDS_LIMIT: usize = 6;
+
 impl Column {
     /// Builds a column from its dictionary-encoded cells, and infers its type and role from them and its header.
     pub fn new(at: usize, name: String, above: String, cells: Vec<u32>, texts: Vec<Box<str>>) -> Self {
@@ -89,13 +125,13 @@ impl Column {
         let nothing: Vec<bool> = texts.iter().map(|text| words::is_nothing(text)).collect();
         let there = |code: &usize| times[*code] > 0 && !nothing[*code];
         let filled: usize = (0..texts.len()).filter(there).map(|code| times[code]).sum();
-        let written: Vec<Written> = texts.iter().map(|text| written(text)).collect();
+        let written: Vec<NumberFormat> = texts.iter().map(|text| parse_number(text)).collect();
         let count = |of: &dyn Fn(usize) -> bool| -> usize {
             (0..texts.len()).filter(there).filter(|&code| of(code)).map(|code| times[code]).sum()
         };
-        let mut whole = count(&|code| matches!(written[code], Written::Whole(_)));
-        let dots = count(&|code| matches!(written[code], Written::Dotted(_)));
-        let mut broken = count(&|code| written[code] == Written::Broken);
+        let mut whole = count(&|code| matches!(written[code], NumberFormat::Whole(_)));
+        let dots = count(&|code| matches!(written[code], NumberFormat::Dotted(_)));
+        let mut broken = count(&|code| written[code] == NumberFormat::NotACount);
         // A dot is a thousands separator if there is `1.234` and `987`, but never `1234`.
         let long = |code: usize| texts[code].len() > 3 && texts[code].bytes().all(|byte| byte.is_ascii_digit());
         let dotted = dots > 0 && broken == 0 && count(&long) == 0;
@@ -104,24 +140,27 @@ impl Column {
         } else {
             broken += dots;
         }
-        let most =
-            written.iter().filter_map(|one| if let Written::Whole(number) = one { Some(*number) } else { None }).max();
+        let most = written
+            .iter()
+            .filter_map(|one| if let NumberFormat::Whole(number) = one { Some(*number) } else { None })
+            .max();
         let kind = if filled == 0 {
             Kind::Empty
         } else if (whole > 0
             && (name.trim() == "%" || (above == "%" && most <= Some(100)) || (name.contains('%') && most <= Some(100))))
-            || (broken > (filled / 10).max(usize::from(filled > 2)) && 5 * (whole + broken) >= 3 * filled)
+            || (broken > (filled / CELLS_PER_STRAY_FRACTION).max(usize::from(filled > 2))
+                && ratio(whole + broken, filled) >= NUMERIC_SHARE)
         {
             Kind::Share
-        } else if 5 * whole >= 3 * filled {
+        } else if ratio(whole, filled) >= NUMERIC_SHARE {
             Kind::Figure
         } else {
             Kind::Text
         };
         let figures = written.iter().zip(&nothing).map(|(written, nothing)| match written {
             _ if *nothing => Figure::Nothing,
-            Written::Whole(number) => Figure::Whole(*number),
-            Written::Dotted(number) if dotted => Figure::Whole(*number),
+            NumberFormat::Whole(number) => Figure::Whole(*number),
+            NumberFormat::Dotted(number) if dotted => Figure::Whole(*number),
             _ => Figure::Odd,
         });
         let figures: Vec<Figure> = figures.collect();
@@ -135,21 +174,21 @@ impl Column {
         } else {
             // District numbers may look like years.
             let hours = filled > 1 && used().all(|text| text.contains(':') && is_time(text));
-            hours || (filled > 4 && words::header(&name) != Some(Header::Place) && used().all(is_time))
+            hours || (filled > FEW_CELLS && words::header(&name) != Some(Header::Place) && used().all(is_time))
         };
         let zeros = count(&|code| {
             let text = texts[code].as_bytes();
             text.len() > 1 && text[0] == b'0' && text.iter().all(u8::is_ascii_digit)
         });
         let length = used().next().map_or(0, str::len);
-        let codes = filled > 20
-            && length > 4
+        let codes = filled > SHORT_COLUMN
+            && length > MAX_COUNT_DIGITS
             && used().all(|text| text.len() == length)
-            && !counts(&name)
-            && !counts(&above)
+            && !header_mentions_counts(&name)
+            && !header_mentions_counts(&above)
             && !parties::is_party(&name);
         let mut column = Self {
-            spelling: usual(&same, &times),
+            spelling: usual_spellings(&same, &times),
             header: words::header(&name),
             account: words::header_account(&name),
             at,
@@ -172,10 +211,10 @@ impl Column {
             column.header = Some(Header::Contest);
         }
         if kind == Kind::Figure {
-            column.head_figures();
+            column.revise_numeric_role();
             let unknown = column.header.is_none() && column.account.is_none();
-            column.numbering = (unknown && column.stays())
-                || column.steps()
+            column.numbering = (unknown && column.repeats_previous_row())
+                || column.is_serial()
                 || (ratio(zeros, filled) > NEGLIGIBLE && column.header != Some(Header::Votes))
                 || codes
                 || time
@@ -185,8 +224,8 @@ impl Column {
     }
 
     /// Revises the role of a numeric column, since some headers mean something else above numbers.
-    fn head_figures(&mut self) {
-        if self.header != Some(Header::Votes) && !words::is_header(&self.name) && !self.has_mark() {
+    fn revise_numeric_role(&mut self) {
+        if self.header != Some(Header::Votes) && !words::is_header(&self.name) && !self.has_identifier_header() {
             self.header = None; // `La Liste` is no list where it has figures.
         }
         if matches!(self.account, Some(Account::Ballots | Account::Electors)) {
@@ -273,32 +312,32 @@ impl Column {
 
     /// Whether the column has a few distinct values, at least half of which are known offices, such as mayor.
     pub(crate) fn holds_offices(&self) -> bool {
-        (2..20).contains(&self.distinct)
+        (2..OFFICES_LIMIT).contains(&self.distinct)
             && ratio(self.texts.iter().filter(|text| Word::Office.is(text)).count(), self.distinct) >= HALF
     }
 
     /// Whether the header marks the numbers as identifiers, as `Precinct_name` and `Ward no.` do.
-    fn has_mark(&self) -> bool {
+    fn has_identifier_header(&self) -> bool {
         words::norm(&self.name).split(' ').any(|word| Word::Mark.has(word) || word == "name")
     }
 
     /// Whether a column taken for codes may hold votes after all: only the equal length of its numbers suggests codes,
     /// and they rise and fall and hardly repeat.
-    fn may_count(&self) -> bool {
+    fn may_be_votes_after_all(&self) -> bool {
         let rows = self.cells.len();
         let falls = || (1..rows).filter(|&row| self.number(row) < self.number(row - 1)).count();
         self.numbering
             && self.header.is_none()
             && !self.time
-            && !self.has_mark()
+            && !self.has_identifier_header()
             && ratio(self.distinct, rows) > NEARLY_ALL
             && ratio(falls(), rows) > THIRD
-            && self.texts[1..].iter().all(|text| !text.starts_with('0') && text.len() < 8)
+            && self.texts[1..].iter().all(|text| !text.starts_with('0') && text.len() < CODE_DIGITS)
     }
 
     /// Whether every row holds the same number, which votes never do.
     fn is_constant(&self) -> bool {
-        self.distinct == 1 && self.filled > 5 && self.filled == self.cells.len() && self.number(0) > 2
+        self.distinct == 1 && self.filled > MAX_TIED_ROWS && self.filled == self.cells.len() && self.number(0) > 2
     }
 
     /// Whether the column's values differ only in their numbers, as `ED 71` and `ED 72` do.
@@ -326,14 +365,14 @@ impl Column {
 
     /// Whether most numbers repeat the one in the row above, as the identifier of a group of rows does. Small numbers
     /// are ignored, since they repeat by chance.
-    fn stays(&self) -> bool {
+    fn repeats_previous_row(&self) -> bool {
         let pairs = || (1..self.cells.len()).map(|row| (self.number(row - 1), self.number(row)));
-        let same = pairs().filter(|(before, number)| before == number && *number > 7).count();
-        self.distinct > 1 && self.cells.len() > 20 && ratio(same, self.cells.len()) > THREE_QUARTERS
+        let same = pairs().filter(|(before, number)| before == number && *number > MAX_SMALL_COUNT).count();
+        self.distinct > 1 && self.cells.len() > SHORT_COLUMN && ratio(same, self.cells.len()) > THREE_QUARTERS
     }
 
     /// Whether the column is a serial number: most values are one more than the previous one.
-    fn steps(&self) -> bool {
+    fn is_serial(&self) -> bool {
         let (mut before, mut pairs, mut steps) = (None, 0_usize, 0_usize);
         for row in 0..self.cells.len() {
             if let Figure::Whole(number) = self.figure(row) {
@@ -345,7 +384,7 @@ impl Column {
             }
         }
         // Votes may count up by chance over a few rows, so require more rows where the column may hold votes.
-        pairs > if self.at < 2 || self.header.is_some() || self.number(0) < 2 { 1 } else { 4 }
+        pairs > if self.at < 2 || self.header.is_some() || self.number(0) < 2 { 1 } else { FEW_CELLS }
             && ratio(steps, pairs) >= BULK
     }
 
@@ -376,7 +415,7 @@ impl Column {
 
     /// Whether the cell in a row is a number that cannot be a count: a fraction such as 12.5, a percentage, a negative.
     pub fn is_part(&self, row: usize) -> bool {
-        written(self.text(row)) == Written::Broken
+        parse_number(self.text(row)) == NumberFormat::NotACount
     }
 
     /// The whole number in a row; 0 if the cell is empty or malformed.
@@ -401,14 +440,14 @@ impl Column {
 
     /// Whether the column has many rows and holds only zeros, ones and blanks.
     pub(crate) fn is_flag(&self) -> bool {
-        self.cells.len() > 10
+        self.cells.len() > MAX_TINY_COUNT_ROWS
             && self.figures.iter().all(|figure| matches!(figure, Figure::Nothing | Figure::Whole(0 | 1)))
     }
 
     /// Whether the column may number the rounds of an election: it has a few distinct one-digit numbers.
     pub fn is_round(&self) -> bool {
-        let small = |row| self.number(row) < 10;
-        self.kind == Kind::Figure && (2..6).contains(&self.distinct) && (0..self.cells.len()).all(small)
+        let small = |row| self.number(row) < ROUND_NUMBER_LIMIT;
+        self.kind == Kind::Figure && (2..ROUNDS_LIMIT).contains(&self.distinct) && (0..self.cells.len()).all(small)
     }
 
     /// For each row, whether its cell is a word for a total.
@@ -455,7 +494,7 @@ impl Column {
                         && words::bare(&other.name) != words::bare(&self.name)
                 })
         };
-        if self.may_count() || is_surname() {
+        if self.may_be_votes_after_all() || is_surname() {
             return Code::Maybe;
         }
         if self.numbering || self.header.is_some_and(|header| header != Header::Votes) || words::is_header(&self.name) {
@@ -491,13 +530,13 @@ impl Columns for [&Column] {
 }
 
 /// For each text, the index of the first text that is the same name in any spelling; 0 for a missing value.
-fn same_names(texts: &[Box<str>], written: &[Written], nothing: &[bool]) -> Vec<u32> {
+fn same_names(texts: &[Box<str>], written: &[NumberFormat], nothing: &[bool]) -> Vec<u32> {
     let mut keys: FxHashMap<String, u32> = FxHashMap::default();
     let mut same: Vec<u32> = Vec::with_capacity(texts.len());
     for (code, text) in texts.iter().enumerate() {
         let number = index(code);
         // Plain digits have only one spelling.
-        let plain = matches!(written[code], Written::Whole(_)) && text.bytes().all(|byte| byte.is_ascii_digit());
+        let plain = matches!(written[code], NumberFormat::Whole(_)) && text.bytes().all(|byte| byte.is_ascii_digit());
         let first = if plain || nothing[code] { number } else { *keys.entry(words::key(text)).or_insert(number) };
         same.push(if nothing[code] { 0 } else { first });
     }
@@ -505,7 +544,7 @@ fn same_names(texts: &[Box<str>], written: &[Written], nothing: &[bool]) -> Vec<
 }
 
 /// For the first text of each name, the index of that name's most frequent spelling.
-fn usual(same: &[u32], times: &[usize]) -> Vec<u32> {
+fn usual_spellings(same: &[u32], times: &[usize]) -> Vec<u32> {
     let mut usual = same.to_vec();
     for (code, first) in same.iter().enumerate() {
         let best = &mut usual[*first as usize];
@@ -528,7 +567,7 @@ pub enum Code {
 }
 
 /// Whether a header mentions votes or ballots, so that numbers of equal length are not taken for codes.
-fn counts(header: &str) -> bool {
+fn header_mentions_counts(header: &str) -> bool {
     let votes = |word| words::header(word) == Some(Header::Votes);
     words::header_account(header).is_some() || words::norm(header).split(' ').any(votes)
 }

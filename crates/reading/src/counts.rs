@@ -10,7 +10,7 @@ use crate::tolerance::{HALF, NEGLIGIBLE, Tolerance, ratio};
 use crate::words::{self, Header, Word};
 
 /// The rows selected as the one count, with a note that tells the user why the others are dropped.
-struct Counted {
+struct Selection {
     rows: Vec<bool>,
     note: Message,
     /// The index of the version column, which is blanked once the latest rows are selected.
@@ -20,8 +20,8 @@ struct Counted {
 /// Reduces a table with several counts of the same votes to one: the last report, the latest version, or the first
 /// preferences.
 pub(crate) fn one_count(table: Table) -> Table {
-    match grown(&table).or_else(|| corrected(&table)).or_else(|| first_preferences(&table)) {
-        Some(counted) => only(table, counted),
+    match last_report(&table).or_else(|| latest_version(&table)).or_else(|| first_preferences(&table)) {
+        Some(counted) => keep_selected(table, counted),
         None => table,
     }
 }
@@ -32,12 +32,12 @@ impl Table {
     #[doc(hidden)]
     pub fn latest(self, versions: usize) -> Option<Self> {
         let counted = latest(&self, &self.columns[versions])?;
-        Some(only(self, counted))
+        Some(keep_selected(self, counted))
     }
 }
 
 /// Keeps the selected rows and classifies the other lines as [`Class::OtherCount`].
-fn only(table: Table, Counted { rows, note, told }: Counted) -> Table {
+fn keep_selected(table: Table, Selection { rows, note, told }: Selection) -> Table {
     let kept: Vec<usize> = (0..table.rows()).filter(|row| rows[*row]).collect();
     let of_kept = |column: &Column| {
         let cells = kept.iter().map(|&row| if told == Some(column.at) { 0 } else { column.cells[row] }).collect();
@@ -53,7 +53,7 @@ fn only(table: Table, Counted { rows, note, told }: Counted) -> Table {
 
 /// Groups rows by what they report on (place, contest, choice), ignoring the version column `but` and any column
 /// equivalent to it, such as a translation.
-fn whom(table: &Table, but: &Column) -> Groups {
+fn subjects(table: &Table, but: &Column) -> Groups {
     let counts = Groups::by(&[but], table.rows());
     let names = |column: &&Column| {
         let place = column.header.is_some_and(|header| header != Header::Votes);
@@ -66,7 +66,7 @@ fn whom(table: &Table, but: &Column) -> Groups {
 }
 
 /// Marks the rows with the highest `rank` in each group. `order` lists the rows sorted by group.
-fn last(whom: &Groups, order: &[usize], rank: impl Fn(usize) -> u64) -> Vec<bool> {
+fn highest_ranked(whom: &Groups, order: &[usize], rank: impl Fn(usize) -> u64) -> Vec<bool> {
     let mut rows = vec![false; order.len()];
     for run in order.chunk_by(|one, next| whom.of[*one] == whom.of[*next]) {
         let most = run.iter().map(|&row| rank(row)).max();
@@ -78,9 +78,9 @@ fn last(whom: &Groups, order: &[usize], rank: impl Fn(usize) -> u64) -> Vec<bool
 }
 
 /// Selects the last report for each subject, if the table has timestamps and its figures hardly ever fall over time.
-fn grown(table: &Table) -> Option<Counted> {
+fn last_report(table: &Table) -> Option<Selection> {
     let hours = table.columns.iter().find(|column| column.hours() && column.distinct > 1)?;
-    let whom = whom(table, hours);
+    let whom = subjects(table, hours);
     let times: Vec<String> = hours.texts.iter().map(|text| sortable(text)).collect::<Option<_>>()?;
     let mut order: Vec<usize> = (0..table.rows()).collect();
     order.sort_by_key(|&row| (whom.of[row], &times[hours.cells[row] as usize]));
@@ -104,7 +104,7 @@ fn grown(table: &Table) -> Option<Counted> {
         place[*row] = at;
     }
     let note = say!("of votes reported at several times (“{}”) only the last count", hours.name);
-    Some(Counted { rows: last(&whom, &order, |row| place[row]), note, told: None })
+    Some(Selection { rows: highest_ranked(&whom, &order, |row| place[row]), note, told: None })
 }
 
 /// Rewrites a timestamp so that it sorts chronologically. `None` if day and month are ambiguous, as in `3/4/2024`.
@@ -119,7 +119,7 @@ fn sortable(time: &str) -> Option<String> {
 }
 
 /// Finds a version column and selects the latest version of each row; `None` if no row is superseded.
-fn corrected(table: &Table) -> Option<Counted> {
+fn latest_version(table: &Table) -> Option<Selection> {
     let known = |column: &Column| {
         column.kind == Kind::Text
             && column.texts[1..].iter().all(|text| words::is_nothing(text) || words::finality(text).is_some())
@@ -134,7 +134,7 @@ fn is_day(text: &str) -> bool {
 }
 
 /// Selects the latest version of each row by a column of numbers, dates, or words such as `final`.
-fn latest(table: &Table, versions: &Column) -> Option<Counted> {
+fn latest(table: &Table, versions: &Column) -> Option<Selection> {
     let mut days: Vec<String> =
         versions.texts.iter().filter(|text| is_day(text)).filter_map(|text| sortable(text)).collect();
     days.sort_unstable();
@@ -151,15 +151,15 @@ fn latest(table: &Table, versions: &Column) -> Option<Counted> {
     if !(0..table.rows()).all(|row| ranks[versions.cells[row] as usize].is_some()) {
         return None;
     }
-    let whom = whom(table, versions);
+    let whom = subjects(table, versions);
     let mut order: Vec<usize> = (0..table.rows()).collect();
     order.sort_by_key(|&row| whom.of[row]);
     let note = say!("of several versions (“{}”) only the latest counts", versions.name);
-    Some(Counted { rows: last(&whom, &order, rank), note, told: Some(versions.at) })
+    Some(Selection { rows: highest_ranked(&whom, &order, rank), note, told: Some(versions.at) })
 }
 
 /// Selects the rows of the first round, if most candidates have a row in several rounds of a transferable-vote count.
-fn first_preferences(table: &Table) -> Option<Counted> {
+fn first_preferences(table: &Table) -> Option<Selection> {
     let is_count =
         |column: &&Column| column.kind == Kind::Figure && Word::Count.heads(&column.name) && column.distinct > 1;
     let counts = table.columns.iter().find(is_count)?;
@@ -175,5 +175,5 @@ fn first_preferences(table: &Table) -> Option<Counted> {
     let several = ratio(times.iter().filter(|times| **times > 1).count(), times.len()) > HALF;
     let rows: Vec<bool> = (0..table.rows()).map(|row| counts.number(row) == first).collect();
     let note = say!("“{}” {first} counts, the first preferences. Later counts move these votes on.", counts.name);
-    (several && first < 2).then_some(Counted { rows, note, told: None })
+    (several && first < 2).then_some(Selection { rows, note, told: None })
 }

@@ -14,7 +14,7 @@ use crate::tolerance::{HALF, ratio};
 use crate::words::Header;
 
 /// The header of the added column that holds each row's file name.
-const FILE: &str = "file";
+const FILE_HEADER: &str = "file";
 
 /// One of the source files of a table.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -43,7 +43,7 @@ impl Table {
             let lines = grid.last_line();
             let mut table = Self::unfinished(grid, &name);
             if before > 0 {
-                table.move_down(before);
+                table.offset_lines(before);
             }
             before += lines;
             match groups.iter_mut().find(|group| belong_together(&group[0], &table)) {
@@ -61,17 +61,17 @@ impl Table {
     }
 
     /// Formats a line number for a message, with the file name if there are several files.
-    pub(crate) fn said(&self, line: u64) -> String {
+    pub(crate) fn line_label(&self, line: u64) -> String {
         let (file, line) = self.place(line);
         if self.files.len() > 1 { format!("{line} ({})", self.files[file].name) } else { line.to_string() }
     }
 
     /// The added column of file names, if the table joins several files.
     pub fn file_column(&self) -> Option<&Column> {
-        self.columns.iter().rfind(|column| self.files.len() > 1 && column.name == FILE)
+        self.columns.iter().rfind(|column| self.files.len() > 1 && column.name == FILE_HEADER)
     }
 
-    fn move_down(&mut self, lines: u64) {
+    fn offset_lines(&mut self, lines: u64) {
         self.lines.iter_mut().for_each(|line| *line += lines);
         self.others.iter_mut().for_each(|(line, _)| *line += lines);
         self.head_line.iter_mut().for_each(|line| *line += lines);
@@ -105,7 +105,7 @@ fn join(mut tables: Vec<Table>) -> Table {
         return tables.remove(0);
     }
     let rows: usize = tables.iter().map(Table::rows).sum();
-    let mut columns: Vec<Joined> = Vec::new();
+    let mut columns: Vec<JoinedColumn> = Vec::new();
     let mut first = 0;
     for table in &tables {
         let mut taken = FxHashSet::default();
@@ -114,7 +114,7 @@ fn join(mut tables: Vec<Table>) -> Table {
                 !taken.contains(&at) && (known.above.as_str(), known.name.as_str()) == name(column)
             });
             let at = known.unwrap_or_else(|| {
-                columns.push(Joined::new(column));
+                columns.push(JoinedColumn::new(column));
                 columns.len() - 1
             });
             taken.insert(at);
@@ -138,7 +138,13 @@ fn join(mut tables: Vec<Table>) -> Table {
         all.counts = all.counts.or(table.counts);
     }
     let names = std::iter::once("").chain(all.files.iter().map(|file| stem(&file.name)));
-    columns.push(Column::new(columns.len(), FILE.to_owned(), String::new(), of_files, names.map(Into::into).collect()));
+    columns.push(Column::new(
+        columns.len(),
+        FILE_HEADER.to_owned(),
+        String::new(),
+        of_files,
+        names.map(Into::into).collect(),
+    ));
     Table { columns, ..all }
 }
 
@@ -149,7 +155,7 @@ fn stem(name: &str) -> &str {
 }
 
 /// A column under construction that concatenates the matching columns of several files.
-struct Joined {
+struct JoinedColumn {
     above: String,
     name: String,
     header: Option<Header>,
@@ -159,7 +165,7 @@ struct Joined {
     codes: FxHashMap<Box<str>, u32>,
 }
 
-impl Joined {
+impl JoinedColumn {
     fn new(column: &Column) -> Self {
         Self {
             above: column.above.clone(),
@@ -199,7 +205,7 @@ impl Joined {
 }
 
 /// Asks whether place names that recur in several files are different places or updated figures for the same ones.
-pub(crate) fn again(table: &Table, facts: &Facts) -> Option<Doubt> {
+pub(crate) fn places_in_several_files(table: &Table, facts: &Facts) -> Option<Doubt> {
     let file = table.file_column()?;
     let Places { columns, rows } = &facts.places;
     let at = columns.iter().position(|column| column.at == file.at)?;

@@ -18,9 +18,9 @@ mod wide;
 
 pub use self::ballots::ballot_a_row;
 pub(crate) use self::choice_columns::contested;
-pub(crate) use self::evidence::bounds;
+pub(crate) use self::evidence::is_upper_bound;
 pub use self::long::{Choice, figure_a_row};
-pub(crate) use self::several::counts_all;
+pub(crate) use self::several::repeats_over_rows;
 pub use self::wide::place_a_row;
 
 use saylau_tally::message::{Message, say};
@@ -30,7 +30,7 @@ use crate::facts::{Facts, Name};
 use crate::grid::{Aside, Class};
 use crate::invariants::{Judged, judge};
 use crate::table::Table;
-use crate::tolerance::{BULK, ratio};
+use crate::tolerance::{BULK, HALF, NEARLY_ALL, Ratio, percent, ratio};
 use crate::words::{self, Header, Word};
 
 /// The strength of the evidence for a reading, from weakest to strongest.
@@ -99,8 +99,8 @@ pub struct Proposal<'t> {
 }
 
 impl<'t> Proposal<'t> {
-    fn new(proof: Proof, votes: Votes, says: Message, roles: Roles, gathered: Gathered<'t>) -> Self {
-        let Gathered { facts, aside, missing } = gathered;
+    fn new(proof: Proof, votes: Votes, says: Message, roles: Roles, gathered: Extracted<'t>) -> Self {
+        let Extracted { facts, aside, missing } = gathered;
         let mut judged = judge(facts);
         judged.classes.extend(aside);
         Self { proof, votes, says, roles, judged, missing, why: None }
@@ -111,7 +111,7 @@ impl<'t> Proposal<'t> {
 pub type Missing = (usize, Option<(u32, usize)>);
 
 /// The figures extracted from a table, with the excluded rows and empty cells, before the invariants are applied.
-struct Gathered<'t> {
+struct Extracted<'t> {
     facts: Facts<'t>,
     aside: Vec<(u32, Class)>,
     missing: Missing,
@@ -119,7 +119,7 @@ struct Gathered<'t> {
 
 /// Scans vote columns for rows to set aside because of a malformed number, and for empty cells in the rows where a
 /// figure is `expected`.
-fn gaps(table: &Table, columns: &[&Column], expected: impl Fn(usize) -> bool) -> (Vec<(u32, Class)>, Missing) {
+fn scan_gaps(table: &Table, columns: &[&Column], expected: impl Fn(usize) -> bool) -> (Vec<(u32, Class)>, Missing) {
     let columns: Vec<&Column> = columns.iter().copied().filter(|column| column.has_gaps()).collect();
     let (mut aside, mut missing, mut first) = (Vec::new(), 0, None);
     for (row, number) in (0..table.rows()).zip(0_u32..).take_while(|_| !columns.is_empty()) {
@@ -141,33 +141,37 @@ fn is_among(rows: &[(u32, Class)], row: u32) -> bool {
 
 /// Whether a district column names places rather than contests: choices that stand in most districts hold nearly all
 /// votes. `votes` yields (row, choice, votes).
-fn is_alike(column: &Column, votes: &mut dyn Iterator<Item = (usize, u32, u64)>) -> bool {
+fn districts_are_places(column: &Column, votes: &mut dyn Iterator<Item = (usize, u32, u64)>) -> bool {
     Word::District.heads(&column.name)
         && column.distinct > 2
-        && have_tenths(&standing(column, votes), column.distinct / 2 + 1, 9)
+        && widespread_choices_exceed(&districts_per_choice(column, votes), column.distinct / 2 + 1, NEARLY_ALL)
 }
 
 /// Whether a constituency column names parts of one contest. A candidate stands in only one constituency, so it does if
 /// candidates who appear in several hold nearly all votes. `offices`: the table has several offices.
-fn is_alike_for_people(column: &Column, offices: bool, votes: &mut dyn Iterator<Item = (usize, u32, u64)>) -> bool {
+fn constituencies_are_places(
+    column: &Column,
+    offices: bool,
+    votes: &mut dyn Iterator<Item = (usize, u32, u64)>,
+) -> bool {
     if !words::is_constituency(&column.name) || column.distinct < 2 {
         return false;
     }
-    let standing = standing(column, votes);
+    let standing = districts_per_choice(column, votes);
     // A mayor stands in all districts, while councillors stand in one each.
-    have_tenths(&standing, 2, 9)
-        || (offices && column.distinct > 2 && have_tenths(&standing, column.distinct / 2 + 1, 5))
+    widespread_choices_exceed(&standing, 2, NEARLY_ALL)
+        || (offices && column.distinct > 2 && widespread_choices_exceed(&standing, column.distinct / 2 + 1, HALF))
 }
 
 /// Whether a constituency column has a total row, which suggests that the constituencies form one contest.
-fn has_whole(column: &Column) -> bool {
+fn has_total_row(column: &Column) -> bool {
     column.kind == Kind::Text
         && words::is_constituency(&column.name)
         && column.texts.iter().any(|text| words::account(text) == Some(words::Account::Total))
 }
 
 /// For each choice, the number of districts in which it has votes, and its total. `votes` yields (row, choice, votes).
-fn standing(column: &Column, votes: &mut dyn Iterator<Item = (usize, u32, u64)>) -> Vec<(usize, u128)> {
+fn districts_per_choice(column: &Column, votes: &mut dyn Iterator<Item = (usize, u32, u64)>) -> Vec<(usize, u128)> {
     let mut stands: rustc_hash::FxHashMap<u32, (rustc_hash::FxHashSet<u32>, u128)> = rustc_hash::FxHashMap::default();
     for (row, choice, figure) in votes.filter(|(.., figure)| *figure > 0) {
         let (districts, size) = stands.entry(choice).or_default();
@@ -178,9 +182,9 @@ fn standing(column: &Column, votes: &mut dyn Iterator<Item = (usize, u32, u64)>)
 }
 
 /// Whether the choices that stand in at least `districts` districts hold more than `share` of all votes.
-fn have_tenths(standing: &[(usize, u128)], districts: usize, tenths: u128) -> bool {
+fn widespread_choices_exceed(standing: &[(usize, u128)], districts: usize, share: Ratio) -> bool {
     let votes = |least: usize| standing.iter().filter(|(at, _)| *at >= least).map(|(_, size)| size).sum::<u128>();
-    10 * votes(districts) > tenths * votes(0)
+    ratio(votes(districts), votes(0)) > share
 }
 
 /// The title of a row's contest, from these columns. An office such as `Registered voters` is marked as an account
@@ -201,7 +205,7 @@ fn title(columns: &[&Column], row: usize) -> Name {
 }
 
 /// The question of which report counts, if one of the contest columns holds timestamps.
-fn versions(contests: &[&Column]) -> Option<Message> {
+fn repeated_reports_question(contests: &[&Column]) -> Option<Message> {
     let hours = contests.iter().find(|column| column.hours())?;
     Some(say!("The same places appear again at another time (“{}”). Which of them count?", hours.name))
 }
@@ -214,9 +218,15 @@ fn is(column: &Column, headers: &[Header]) -> bool {
     column.header.is_some_and(|header| headers.contains(&header))
 }
 
+/// Contests have the same voters if the lowest turnout is at least this share of the highest.
+const SIMILAR_TURNOUT: Ratio = percent(70);
+
+/// In up to this many places, turnouts may be similar by chance.
+const FEW_PLACES: usize = 3;
+
 /// Whether most places have a similar turnout in each of their contests. `sums` yields (place, total votes) for each
 /// contest of each place.
-fn as_many_vote_again(places: usize, sums: impl Iterator<Item = (u32, u64)>) -> bool {
+fn similar_turnout(places: usize, sums: impl Iterator<Item = (u32, u64)>) -> bool {
     // For each place: the lowest turnout, the highest, and the number of contests.
     let mut turnouts = vec![(u64::MAX, 0_u64, 0_u32); places];
     for (place, sum) in sums {
@@ -224,6 +234,6 @@ fn as_many_vote_again(places: usize, sums: impl Iterator<Item = (u32, u64)>) -> 
         (*least, *most, *times) = (sum.min(*least), sum.max(*most), *times + 1);
     }
     turnouts.retain(|(.., times)| *times > 1);
-    let alike = turnouts.iter().filter(|(least, most, _)| 10 * u128::from(*least) >= 7 * u128::from(*most)).count();
-    turnouts.len() > 3 && ratio(alike, turnouts.len()) > BULK
+    let alike = turnouts.iter().filter(|(least, most, _)| ratio(least, most) >= SIMILAR_TURNOUT).count();
+    turnouts.len() > FEW_PLACES && ratio(alike, turnouts.len()) > BULK
 }

@@ -15,11 +15,11 @@ use crate::index;
 const DELIMITERS: [u8; 4] = *b",;\t|";
 
 /// The size in bytes of a block of input.
-const BLOCK: usize = 1 << 20;
+const BLOCK_BYTES: usize = 1 << 20;
 /// The number of blocks parsed in parallel.
-const ROUND: usize = 4;
+const PARALLEL_BLOCKS: usize = 4;
 /// The most columns accepted; a wider file is not a table of results.
-const COLUMNS: usize = 20_000;
+const MAX_COLUMNS: usize = 20_000;
 /// The number of rows sampled to detect the delimiter.
 const ROWS_TRIED: u128 = 1000;
 
@@ -36,7 +36,7 @@ pub enum Class {
     Copy,
     /// Ballots or voters that count for no choice, such as blank ballots.
     Account,
-    /// The same votes at another stage of their count.
+    /// Votes from another stage of the count, such as an interim report.
     OtherCount,
     /// Percentages of the figures in another line.
     Shares,
@@ -65,16 +65,16 @@ pub enum Aside {
 
 /// Maps cell texts to their dictionary codes.
 #[derive(Default)]
-struct Codes {
+struct Dictionary {
     long: FxHashMap<Box<[u8]>, u32>,
     /// The codes of short texts, such as most numbers, keyed by their bytes packed into an integer.
     short: FxHashMap<u64, u32>,
 }
 
 /// Texts shorter than this many bytes are packed into a `u64`.
-const SHORT: usize = 8;
+const PACKED_BYTES: usize = 8;
 
-impl Codes {
+impl Dictionary {
     /// Packs a short text and its length into a unique integer, reading both ends with possibly overlapping loads.
     fn number(text: &[u8]) -> u64 {
         let length = text.len();
@@ -90,11 +90,11 @@ impl Codes {
 
     #[inline]
     fn get(&self, text: &[u8]) -> Option<u32> {
-        if text.len() < SHORT { self.short.get(&Self::number(text)) } else { self.long.get(text) }.copied()
+        if text.len() < PACKED_BYTES { self.short.get(&Self::number(text)) } else { self.long.get(text) }.copied()
     }
 
     fn insert(&mut self, text: &[u8], code: u32) {
-        if text.len() < SHORT {
+        if text.len() < PACKED_BYTES {
             self.short.insert(Self::number(text), code)
         } else {
             self.long.insert(text.into(), code)
@@ -104,8 +104,8 @@ impl Codes {
 
 /// A dictionary-encoded column under construction: each distinct text once, and a code for each row.
 #[derive(Default)]
-pub(crate) struct Store {
-    codes: Codes,
+pub(crate) struct ColumnBuilder {
+    codes: Dictionary,
     pub(crate) texts: Vec<Box<str>>,
     pub(crate) cells: Vec<u32>,
     /// A cache for long texts: the last code and, in `next`, the code that last followed each code.
@@ -113,7 +113,7 @@ pub(crate) struct Store {
     next: Vec<u32>,
 }
 
-impl Store {
+impl ColumnBuilder {
     #[inline]
     pub(crate) fn push(&mut self, row: usize, cell: &[u8]) {
         if cell.is_empty() {
@@ -122,7 +122,7 @@ impl Store {
         if self.cells.len() != row {
             self.cells.resize(row, 0);
         }
-        if cell.len() < SHORT {
+        if cell.len() < PACKED_BYTES {
             let code = self.code_of(cell);
             return self.cells.push(code);
         }
@@ -236,7 +236,7 @@ fn clean(cell: &str) -> Cow<'_, str> {
 /// The raw cells of a file, stored column by column, with the line number of each row.
 #[derive(Default)]
 pub struct Grid {
-    pub(crate) stores: Vec<Store>,
+    pub(crate) stores: Vec<ColumnBuilder>,
     /// The (row, line) of each row that is not on the line right after the previous row.
     jumps: Vec<(usize, u64)>,
     /// The number of cells in each row.
@@ -253,7 +253,7 @@ impl Grid {
     /// blocks run in parallel.
     pub fn read(mut text: impl Read + Send, delimiter: Option<u8>) -> io::Result<Self> {
         let mut head = Vec::new();
-        let cut = (&mut text).take(BLOCK as u64).read_to_end(&mut head)? == BLOCK;
+        let cut = (&mut text).take(BLOCK_BYTES as u64).read_to_end(&mut head)? == BLOCK_BYTES;
         let head = head.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&head);
         let mut block = head[..head.iter().rposition(|byte| cut && *byte == b'\n').unwrap_or(head.len())].to_vec();
         mend_line_ends(&mut block);
@@ -263,12 +263,16 @@ impl Grid {
         }
         let delimiter = delimiter.unwrap_or_else(|| self::delimiter(&block));
         let mut blocks = Blocks::new(head.chain(text), delimiter);
-        let mut fill = |round: &mut [Vec<u8>]| round.iter_mut().try_for_each(|block| blocks.read(block, BLOCK));
-        let (mut round, mut next) = (vec![Vec::new(); ROUND], vec![Vec::new(); ROUND]);
+        let mut fill = |round: &mut [Vec<u8>]| round.iter_mut().try_for_each(|block| blocks.read(block, BLOCK_BYTES));
+        let (mut round, mut next) = (vec![Vec::new(); PARALLEL_BLOCKS], vec![Vec::new(); PARALLEL_BLOCKS]);
         fill(&mut round)?;
         mend_line_ends(&mut round[0]);
         let part = |block: &Vec<u8>| {
-            if quoted { Self::of_block(&without_quotes(block), delimiter) } else { Self::of_block(block, delimiter) }
+            if quoted {
+                Self::parse_block(&without_quotes(block), delimiter)
+            } else {
+                Self::parse_block(block, delimiter)
+            }
         };
         let (mut grid, mut lines, mut parts) = (Self::default(), 0, Vec::new());
         while !(round[0].is_empty() && parts.is_empty()) {
@@ -287,11 +291,11 @@ impl Grid {
     }
 
     /// Parses one block into a grid, and also returns the number of line ends in it.
-    fn of_block(block: &[u8], delimiter: u8) -> io::Result<(Self, u64)> {
+    fn parse_block(block: &[u8], delimiter: u8) -> io::Result<(Self, u64)> {
         let (mut grid, mut records, mut record) =
             (Self::default(), Records::new(block, delimiter, 1), Record::default());
         while let Some(place) = records.next(&mut record) {
-            if record.len() > COLUMNS {
+            if record.len() > MAX_COLUMNS {
                 return Err(io::ErrorKind::FileTooLarge.into());
             }
             grid.push(place.line, &record);
@@ -307,9 +311,9 @@ impl Grid {
         }
         let rows = self.rows();
         self.widths.extend(other.widths);
-        self.stores.resize_with(self.stores.len().max(other.stores.len()), Store::default);
+        self.stores.resize_with(self.stores.len().max(other.stores.len()), ColumnBuilder::default);
         self.stores.iter_mut().zip(other.stores).for_each(|(store, other)| store.append(rows, &other));
-        other.jumps.into_iter().for_each(|(row, line)| self.stands(rows + row, line + lines));
+        other.jumps.into_iter().for_each(|(row, line)| self.record_line(rows + row, line + lines));
     }
 
     /// The number of empty lines, computed as the lines that start no row.
@@ -323,7 +327,7 @@ impl Grid {
     }
 
     /// Records the line number of a new row.
-    fn stands(&mut self, row: usize, line: u64) {
+    fn record_line(&mut self, row: usize, line: u64) {
         if self.jumps.last().is_none_or(|(first, at)| at + (row - first) as u64 != line) {
             self.jumps.push((row, line));
         }
@@ -333,12 +337,12 @@ impl Grid {
     pub fn push(&mut self, line: u64, cells: &Record) {
         let row = self.rows();
         if self.stores.len() < cells.len() {
-            self.stores.resize_with(cells.len(), Store::default);
+            self.stores.resize_with(cells.len(), ColumnBuilder::default);
         }
         for (at, (store, cell)) in self.stores.iter_mut().zip(cells.iter()).enumerate() {
             if at < cells.repeated() { store.repeat(row) } else { store.push(row, cell) }
         }
-        self.stands(row, line);
+        self.record_line(row, line);
         self.widths.push(u16::try_from(cells.len()).unwrap_or(u16::MAX));
     }
 
@@ -380,10 +384,13 @@ fn within_quotes(line: &[u8]) -> Option<Vec<u8>> {
     (cell.iter().filter(|byte| DELIMITERS.contains(byte)).count() > 1).then_some(cell)
 }
 
+/// The number of lines sampled to detect rows wrapped in quotes.
+const LINES_TRIED: usize = 1000;
+
 /// Whether every sampled line is a whole row wrapped in quotes, and some of them contain numbers.
 fn is_quoted(text: &[u8]) -> bool {
     let lines = text.split(|byte| *byte == b'\n').filter(|line| !line.trim_ascii().is_empty());
-    let rows: Vec<_> = lines.take(1000).map(within_quotes).collect::<Option<_>>().unwrap_or_default();
+    let rows: Vec<_> = lines.take(LINES_TRIED).map(within_quotes).collect::<Option<_>>().unwrap_or_default();
     let mut cells = rows.iter().skip(1).flat_map(|row| row.split(|byte| DELIMITERS.contains(byte)));
     cells.any(|cell| !cell.is_empty() && cell.iter().all(u8::is_ascii_digit))
 }
@@ -427,7 +434,7 @@ mod tests {
     #[test]
     fn rows_keep_their_lines_through_blocks_and_gaps() {
         let (mut text, mut lines, mut line) = (String::new(), Vec::new(), 1);
-        for row in 0..BLOCK / 100 {
+        for row in 0..BLOCK_BYTES / 100 {
             lines.push(line);
             let (cell, more) = [("a", 1), ("\"b\nb\"", 2), ("c\n\n", 3), ("d", 1), ("e", 1)][row % 5];
             text.extend(["x".repeat(250).as_str(), ",", cell, "\n"]);
@@ -442,10 +449,10 @@ mod tests {
 
     #[test]
     fn short_texts_have_numbers_of_their_own() {
-        let texts = (0..SHORT).flat_map(|length| {
+        let texts = (0..PACKED_BYTES).flat_map(|length| {
             (0..1_u8 << length).map(move |ones| (0..length).map(|at| (ones >> at & 1) * 0xff).collect::<Vec<u8>>())
         });
-        let numbers: std::collections::BTreeSet<u64> = texts.map(|text| Codes::number(&text)).collect();
-        assert_eq!(numbers.len(), (1 << SHORT) - 1);
+        let numbers: std::collections::BTreeSet<u64> = texts.map(|text| Dictionary::number(&text)).collect();
+        assert_eq!(numbers.len(), (1 << PACKED_BYTES) - 1);
     }
 }

@@ -28,7 +28,7 @@ pub struct ColumnHints {
 
 impl ColumnHints {
     /// The indices of the columns that the user gave this role.
-    pub(crate) fn of(&self, what: Is) -> impl Iterator<Item = usize> {
+    pub(crate) fn columns_with(&self, what: Is) -> impl Iterator<Item = usize> {
         self.columns.iter().filter(move |(_, is)| *is == what).map(|(at, _)| *at)
     }
 
@@ -44,12 +44,12 @@ impl ColumnHints {
 
     /// Whether the hints name a choice column but no vote column, which means that each row is a ballot.
     pub fn lists_ballots(&self) -> bool {
-        !self.says_votes() && self.of(Is::Header(Header::Choice)).next().is_some()
+        !self.says_votes() && self.columns_with(Is::Header(Header::Choice)).next().is_some()
     }
 
     /// Whether the hints name any column of votes.
     pub(crate) fn says_votes(&self) -> bool {
-        self.of(Is::Option).chain(self.of(Is::Header(Header::Votes))).next().is_some()
+        self.columns_with(Is::Option).chain(self.columns_with(Is::Header(Header::Votes))).next().is_some()
     }
 }
 
@@ -61,12 +61,12 @@ impl Table {
         for column in &mut self.columns {
             let of_column = told.columns.iter().rfind(|(at, _)| *at == column.at).map(|(_, is)| *is);
             match of_column {
-                Some(is) => column.tell(is),
+                Some(is) => column.assign_role(is),
                 // Other columns lose a role that the user assigned elsewhere, except place: several columns may name
                 // that.
-                None if column
-                    .header
-                    .is_some_and(|header| header != Header::Place && told.of(Is::Header(header)).next().is_some()) =>
+                None if column.header.is_some_and(|header| {
+                    header != Header::Place && told.columns_with(Is::Header(header)).next().is_some()
+                }) =>
                 {
                     column.header = None;
                 }
@@ -78,11 +78,11 @@ impl Table {
 
     /// The columns that the user gave this role.
     pub(crate) fn named(&self, header: Header) -> Vec<&Column> {
-        self.told.of(Is::Header(header)).filter_map(|at| self.columns.get(at)).collect()
+        self.told.columns_with(Is::Header(header)).filter_map(|at| self.columns.get(at)).collect()
     }
 
     /// Corrects the guessed place and contest columns by the user's hints, and returns whether anything changed.
-    pub(crate) fn obey<'t>(&'t self, places: &mut Vec<&'t Column>, contests: &mut Vec<&'t Column>) -> bool {
+    pub(crate) fn apply_hints<'t>(&'t self, places: &mut Vec<&'t Column>, contests: &mut Vec<&'t Column>) -> bool {
         let positions = |columns: &[&Column]| columns.iter().map(|column| column.at).collect::<Vec<_>>();
         let before = (positions(places), positions(contests));
         places.retain(|column| {
@@ -98,7 +98,7 @@ impl Table {
 }
 
 impl Column {
-    fn tell(&mut self, is: Is) {
+    fn assign_role(&mut self, is: Is) {
         (self.header, self.account, self.answers) = (None, None, false);
         match is {
             Is::Header(header) => {

@@ -24,10 +24,10 @@ use crate::words::{Account, Word};
 use crate::{ROWS, index};
 
 /// A table with up to this many rows is taken to be typed by hand.
-const LISTED: u32 = 100;
+const HAND_TYPED_ROWS: u32 = 100;
 
 /// Up to this many rows may repeat a place by mistake without raising a question.
-const FEW: usize = 3;
+const FEW_REPEATS: usize = 3;
 
 /// The totals of one contest.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -217,20 +217,26 @@ pub fn judge(facts: Facts<'_>) -> Judged<'_> {
     };
     if !judged.facts.ballots {
         if !judged.facts.namesakes {
-            judged.once();
+            judged.remove_duplicates();
         }
-        judged.without_sums_of_contests();
-        judged.without_sums();
+        judged.remove_total_contests();
+        judged.remove_total_places();
     }
 
-    judged.without_accounts();
+    judged.sum_contests();
     judged
 }
+
+/// With up to this much evidence, equal figures are taken for chance.
+const SUSPECTED_COPY_EVIDENCE: u64 = 4 * BIT;
+
+/// With more evidence than this, repeated figures are copies and not chance.
+const COPY_EVIDENCE: u64 = 24 * BIT;
 
 impl Judged<'_> {
     /// Removes duplicates, so that each (place, contest, choice) counts once. Equal figures are copies; different ones
     /// are parts to add up, unless a polling station repeats, whose later rows are set aside.
-    fn once(&mut self) {
+    fn remove_duplicates(&mut self) {
         let Facts { list, places, .. } = &self.facts;
         let station = places.station();
         // In a wide table, a polling station has one row with all its votes.
@@ -263,7 +269,7 @@ impl Judged<'_> {
             let fact = |at: usize| &list[group[at].1 as usize];
             if (1..group.len()).any(|at| fact(at).figure != fact(0).figure) {
                 if !poll {
-                    return self.blocks_again();
+                    return self.remove_repeated_runs();
                 }
                 if station.is_some_and(|station| places.code(fact(0).place, station) == 0) {
                     continue;
@@ -279,14 +285,14 @@ impl Judged<'_> {
         }
         if other > 0 {
             // In a large table, something else is likely to distinguish the rows.
-            if station.is_none() && list.last().is_some_and(|fact| fact.row > LISTED) {
+            if station.is_none() && list.last().is_some_and(|fact| fact.row > HAND_TYPED_ROWS) {
                 return;
             }
             // In a long layout where most keys repeat, the repeats are parts and stay.
             if wide || other < once {
-                let gone = self.leave(Class::SetAside(Aside::Again), |fact| again.contains(&fact.row));
+                let gone = self.remove_facts(Class::SetAside(Aside::Again), |fact| again.contains(&fact.row));
                 // A mistake happens once or twice; many repeats may be different places with the same names.
-                if again.len() > FEW {
+                if again.len() > FEW_REPEATS {
                     let question = say!(
                         "{} {0|row has|rows have} the place of an earlier row and other figures. Are they other places?",
                         again.len()
@@ -296,14 +302,14 @@ impl Judged<'_> {
                 }
             }
             if wide {
-                self.leave(Class::Copy, |fact| same.contains(&fact.row));
+                self.remove_facts(Class::Copy, |fact| same.contains(&fact.row));
             }
             return;
         }
         // Small figures may be equal by chance.
-        let Some((first, again)) = first.filter(|_| weight > 4 * BIT || once == 0) else { return };
+        let Some((first, again)) = first.filter(|_| weight > SUSPECTED_COPY_EVIDENCE || once == 0) else { return };
         // They are certainly copies if every figure repeats, or too many for a mistake.
-        let are_copies = weight > 24 * BIT || once == 0;
+        let are_copies = weight > COPY_EVIDENCE || once == 0;
         let mut repeated = vec![false; list.len()];
         for group in order.chunk_by(|one, other| one.0 == other.0) {
             for (_, at) in &group[1..] {
@@ -312,7 +318,7 @@ impl Judged<'_> {
         }
         let class = if poll && !are_copies { Class::SetAside(Aside::Again) } else { Class::Copy };
         let mut repeated = repeated.into_iter();
-        let gone = self.leave(class, |_| repeated.next() == Some(true));
+        let gone = self.remove_facts(class, |_| repeated.next() == Some(true));
         let (first, again) = (first + 1, again + 1);
         if are_copies {
             self.notes.push(say!("{copies} {copies|figure appears|figures appear} twice, first in rows {first} and {again}; each counts once"));
@@ -327,11 +333,11 @@ impl Judged<'_> {
 
     /// Removes runs of three large figures that repeat an earlier run, and asks about them. Among the unnamed parts of
     /// a place one figure may repeat by chance, but three in a row do not.
-    fn blocks_again(&mut self) {
+    fn remove_repeated_runs(&mut self) {
         let list = &self.facts.list;
         let (mut seen, mut repeated) = (FxHashSet::default(), vec![false; list.len()]);
         for (at, run) in list.windows(3).enumerate() {
-            let is_large = run.iter().map(|fact| bits(fact.figure)).sum::<u64>() > 24 * BIT;
+            let is_large = run.iter().map(|fact| bits(fact.figure)).sum::<u64>() > COPY_EVIDENCE;
             if is_large
                 && !seen.insert(
                     [run[0], run[1], run[2]]
@@ -346,7 +352,7 @@ impl Judged<'_> {
         };
         if ratio(votes(true), votes(false)) > TRACE {
             let mut repeated = repeated.into_iter();
-            let gone = self.leave(Class::Copy, |_| repeated.next() == Some(true));
+            let gone = self.remove_facts(Class::Copy, |_| repeated.next() == Some(true));
             let question = say!(
                 "{} {0|figure repeats an earlier one|figures repeat earlier ones}, row after row. Do they count only once?",
                 gone.len()
@@ -359,7 +365,7 @@ impl Judged<'_> {
     }
 
     /// Removes and returns the facts for which `out` is true. Rows that have no facts left get `class`.
-    fn leave(&mut self, class: Class, mut out: impl FnMut(&Fact) -> bool) -> Vec<Fact> {
+    fn remove_facts(&mut self, class: Class, mut out: impl FnMut(&Fact) -> bool) -> Vec<Fact> {
         let mut gone = Vec::new();
         self.facts.list.retain(|fact| {
             let leaves = out(fact);

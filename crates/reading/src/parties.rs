@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use crate::tolerance::{HALF, THIRD, ratio};
+use crate::tolerance::{HALF, Ratio, THIRD, percent, ratio};
 use crate::words;
 
 /// Maps each normalised name to the labels of the lists in `parties.txt` that contain it.
@@ -25,12 +25,12 @@ static NAMES: LazyLock<FxHashMap<String, Vec<&'static str>>> = LazyLock::new(|| 
 
 /// Whether enough of these names, and at least two, are known parties of one country.
 pub fn are_parties<'n>(names: impl Iterator<Item = &'n str>) -> bool {
-    line_of(names).is_some_and(|line| !line.ends_with(" people"))
+    best_list(names).is_some_and(|line| !line.ends_with(" people"))
 }
 
 /// Whether enough of these names, and at least two, are known presidential candidates of one country.
 pub fn are_people<'n>(names: impl Iterator<Item = &'n str>) -> bool {
-    line_of(names).is_some_and(|line| line.ends_with(" people"))
+    best_list(names).is_some_and(|line| line.ends_with(" people"))
 }
 
 /// Whether a whole text is the name of a known party in any country.
@@ -38,8 +38,20 @@ pub fn is_party(text: &str) -> bool {
     NAMES.get(&words::norm(text)).into_iter().flatten().any(|line| !line.ends_with(" people"))
 }
 
+/// This many known names identify a list even as a minority.
+const MANY_MATCHES: usize = 5;
+
+/// Even many matches must be more than this share of the names.
+const MIN_MATCHED_SHARE: Ratio = percent(25);
+
+/// Matches with more letters than this in total are strong evidence.
+const LONG_MATCH_LETTERS: usize = 20;
+
+/// Matches with up to this many letters in total may be chance.
+const CHANCE_MATCH_LETTERS: usize = 5;
+
 /// The label of the list in `parties.txt` that matches the most of these names, if it matches enough of them.
-fn line_of<'n>(names: impl Iterator<Item = &'n str>) -> Option<&'static str> {
+fn best_list<'n>(names: impl Iterator<Item = &'n str>) -> Option<&'static str> {
     // For each list, count the matches and their letters: two short abbreviations may match by chance.
     let (mut all, mut known) = (0, FxHashMap::<&str, (usize, usize)>::default());
     let mut seen = FxHashSet::default();
@@ -54,9 +66,9 @@ fn line_of<'n>(names: impl Iterator<Item = &'n str>) -> Option<&'static str> {
     }
     let ((most, letters), line) = known.into_iter().map(|(line, found)| (found, line)).max()?;
     let many = (most > 1 && (ratio(most, all) > HALF || (2 * most == all && line.ends_with(" people"))))
-        || (most > 4 && 4 * most > all)
-        || (letters > 20 && ratio(most, all) > THIRD);
-    (letters > 5 && many).then_some(line)
+        || (most >= MANY_MATCHES && ratio(most, all) > MIN_MATCHED_SHARE)
+        || (letters > LONG_MATCH_LETTERS && ratio(most, all) > THIRD);
+    (letters > CHANCE_MATCH_LETTERS && many).then_some(line)
 }
 
 #[cfg(test)]

@@ -10,7 +10,7 @@ use crate::tolerance::{ALL_BUT_SLIPS, FEW, HALF, Tolerance, ratio};
 use crate::words::{self, Account, Header, Word};
 
 /// The most rows of a two-column table that is taken for a plain list of candidates.
-const LISTED: usize = 100;
+const MAX_LIST_ROWS: usize = 100;
 
 /// The text columns with no known role: no recognised header, and no codes, dates or links.
 fn unknown(table: &Table) -> impl Iterator<Item = &Column> {
@@ -40,7 +40,7 @@ fn choice(table: &Table) -> Choice<'_> {
         let tells = |column: &&Column| {
             ratio(column.distinct, coded.distinct) > HALF && by_code.determines(column, Tolerance::ButForSlips)
         };
-        // The same number may mean another candidate in another district.
+        // One number may mean different candidates in different districts.
         let beside = |column: &&Column| {
             words::name_one_choice(&column.name, &coded.name)
                 && Groups::by(&[column], rows).determines(coded, Tolerance::Mostly)
@@ -98,7 +98,7 @@ fn choice(table: &Table) -> Choice<'_> {
 
 /// Collects the proposed readings of a table from all layouts that may apply.
 pub(crate) fn proposals(table: &Table) -> Vec<Proposal<'_>> {
-    if table.told.of(Is::Option).next().is_some() {
+    if table.told.columns_with(Is::Option).next().is_some() {
         return place_a_row(table);
     }
     let (rows, choice) = (table.rows(), choice(table));
@@ -129,7 +129,7 @@ pub(crate) fn proposals(table: &Table) -> Vec<Proposal<'_>> {
         let is_votes = |at: &usize| words::is_header(&table.columns[*at].name);
         found.retain(|proposal| !proposal.roles.choices.iter().any(is_votes));
         if !found.iter().any(|proposal| proposal.proof == Proof::Headers) {
-            let named = nameless(table, &texts);
+            let named = unlabelled_choice_readings(table, &texts);
             found = if named.is_empty() { found } else { named };
         }
     }
@@ -140,7 +140,7 @@ pub(crate) fn proposals(table: &Table) -> Vec<Proposal<'_>> {
 
 /// Proposes long readings in which one of these unrecognised text columns names the choices. Each needs the user's
 /// confirmation unless the column is the only clear candidate.
-fn nameless<'t>(table: &'t Table, texts: &[&'t Column]) -> Vec<Proposal<'t>> {
+fn unlabelled_choice_readings<'t>(table: &'t Table, texts: &[&'t Column]) -> Vec<Proposal<'t>> {
     let rows = table.rows();
     let groups: Vec<Groups> = texts.iter().map(|column| Groups::by(&[column], rows)).collect();
     let coarser = |at: usize| {
@@ -175,7 +175,7 @@ fn nameless<'t>(table: &'t Table, texts: &[&'t Column]) -> Vec<Proposal<'t>> {
     let only =
         table.columns.iter().filter(|column| column.kind != Kind::Share && ratio(column.filled, rows) > HALF).count()
             == 2
-            && rows <= LISTED;
+            && rows <= MAX_LIST_ROWS;
     for column in finest {
         // A `name` column next to a place column holds candidates or parties.
         let clear = alone

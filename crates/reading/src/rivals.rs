@@ -13,18 +13,22 @@ use crate::invariants::{Change, Doubt, Sums};
 use crate::parties;
 use crate::table::Table;
 use crate::tolerance::{
-    A_LITTLE_MORE, ALL_BUT_SLIPS, BULK, FEW, FIFTH, HALF, NEARLY_ALL, TWO_THIRDS, Tolerance, ratio,
+    A_LITTLE_MORE, ALL_BUT_SLIPS, BULK, FEW, FIFTH, HALF, NEARLY_ALL, Ratio, THREE_QUARTERS, TWO_THIRDS, Tolerance,
+    percent, ratio,
 };
 use crate::words::{self, Account, Header, Word};
 
 /// The most facts that a check examines.
-const LOOKED_AT: usize = 100_000;
+const MAX_FACTS: usize = 100_000;
+
+/// A referendum has fewer options than this, even with a total among them.
+const REFERENDUM_ROWS_LIMIT: usize = 6;
 
 /// Asks whether a contest's leader is really a total or the number of voters: its name contains `total`, or it suggests
 /// voters and the figures agree. A word in a name alone decides nothing.
-pub(crate) fn no_rival(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
+pub(crate) fn leader_may_be_total(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
     let names = &judged.facts.choices;
-    if judged.facts.stated || judged.facts.ballots || table.told.of(Is::Option).next().is_some() {
+    if judged.facts.stated || judged.facts.ballots || table.told.columns_with(Is::Option).next().is_some() {
         return None;
     }
     let is_total = |choice: u32| {
@@ -49,13 +53,13 @@ pub(crate) fn no_rival(table: &Table, Proposal { judged, roles, .. }: &Proposal)
     // Voters are never fewer than the votes of a place, but a party with half of the votes often is.
     let is_outvoted = |contest: u32, leader: u32| {
         let mut places: BTreeMap<u32, [u128; 2]> = BTreeMap::new();
-        let facts = judged.facts.list.iter().take(LOOKED_AT).filter(|fact| fact.contest == contest);
+        let facts = judged.facts.list.iter().take(MAX_FACTS).filter(|fact| fact.contest == contest);
         for fact in facts.filter(|fact| fact.choice == leader || (judged.facts.is_choice(fact) && !hints(fact.choice)))
         {
             places.entry(fact.place).or_default()[usize::from(fact.choice == leader)] += u128::from(fact.figure);
         }
         // Allow a small shortfall: turnout may have been recorded before the polls closed.
-        let fewer = places.values().filter(|[others, own]| 10 * own < 9 * others).count();
+        let fewer = places.values().filter(|[others, own]| ratio(own, others) < NEARLY_ALL).count();
         fewer > 1 && ratio(fewer, places.len()) > FIFTH
     };
     let (mut first, mut suspects) = (None, FxHashSet::default());
@@ -82,7 +86,7 @@ pub(crate) fn no_rival(table: &Table, Proposal { judged, roles, .. }: &Proposal)
                 &|choice| choice == leader
             }
             _ if hints(leader) && counts_them(of(&|choice| !hints(choice))) && !is_outvoted(*contest, leader) => &hints,
-            _ if options.len() < 6 && counts_them(of(&answers)) => &|choice| choice == leader,
+            _ if options.len() < REFERENDUM_ROWS_LIMIT && counts_them(of(&answers)) => &|choice| choice == leader,
             _ => continue,
         };
         first.get_or_insert(leader);
@@ -120,23 +124,26 @@ pub(crate) fn namesakes(table: &Table, Proposal { judged, roles, .. }: &Proposal
     Some(Doubt {
         question: say!(
             "“{name}” is also in line {}. Is it the same candidate?",
-            table.said(table.lines[own[1].row as usize])
+            table.line_label(table.lines[own[1].row as usize])
         ),
         answers: vec![(say!("yes"), Change::None), (say!("no"), Change::Renamed(apart))],
     })
 }
 
+/// With at least this many candidates per figure, most appear only once.
+const ONE_ROW_EACH: Ratio = percent(70);
+
 /// Asks whether each line of an unpivoted table is a contest of its own, if no column distinguishes the lines.
-pub(crate) fn lines_apart(table: &Table, Proposal { judged, .. }: &Proposal) -> Option<Doubt> {
+pub(crate) fn contest_per_line(table: &Table, Proposal { judged, .. }: &Proposal) -> Option<Doubt> {
     let ([contest], 1) = (&judged.contests[..], judged.facts.places.count()) else { return None };
     if !table.has_people_side_by_side()
         || table.lines.first() == table.lines.last()
-        || 10 * contest.options.len() < 7 * judged.facts.list.len()
+        || ratio(contest.options.len(), judged.facts.list.len()) < ONE_ROW_EACH
     {
         return None;
     }
     let lines = table.lines.chunk_by(|one, next| one == next);
-    let names = lines.clone().map(|rows| table.said(rows[0])).collect();
+    let names = lines.clone().map(|rows| table.line_label(rows[0])).collect();
     let rows = lines.zip(0..).flat_map(|(rows, line)| rows.iter().map(move |_| line)).collect();
     Some(Doubt {
         question: say!("Does every row have a result of its own?"),
@@ -144,9 +151,12 @@ pub(crate) fn lines_apart(table: &Table, Proposal { judged, .. }: &Proposal) -> 
     })
 }
 
+/// Contests are contiguous if their rows form fewer runs than this, relative to their number.
+const CONTIGUOUS_RUNS: Ratio = percent(105);
+
 /// Asks whether a contest title that reappears later with other candidates is another contest: constituencies in two
 /// regions may share a name. Applies if each candidate has one row and contests are contiguous.
-pub(crate) fn one_title(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
+pub(crate) fn repeated_title(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
     let list = &judged.facts.list;
     let people: usize = judged.contests.iter().map(|contest| contest.options.len() + contest.accounts.len()).sum();
     if roles.votes.is_empty() || ratio(people, list.len()) < NEARLY_ALL {
@@ -160,12 +170,12 @@ pub(crate) fn one_title(table: &Table, Proposal { judged, roles, .. }: &Proposal
         }
         first.get_or_insert(run[0]);
     }
-    let first = first.filter(|_| 20 * runs().count() < 21 * judged.contests.len())?;
+    let first = first.filter(|_| ratio(runs().count(), judged.contests.len()) < CONTIGUOUS_RUNS)?;
     Some(Doubt {
         question: say!(
             "“{}” appears again in line {}, with other candidates. Is it another election?",
             judged.facts.contests[first.contest as usize].text,
-            table.said(table.lines[first.row as usize])
+            table.line_label(table.lines[first.row as usize])
         ),
         answers: vec![
             (say!("yes"), Change::RowsApart(rows, vec![String::new(), "(2)".to_owned()])),
@@ -174,26 +184,32 @@ pub(crate) fn one_title(table: &Table, Proposal { judged, roles, .. }: &Proposal
     })
 }
 
+/// The fewest rows that suggest a list of winners.
+const MIN_WINNERS: usize = 10;
+
 /// Asks whether the constituency column names contests, if each constituency has a single row: the table may list only
 /// the winners.
-pub(crate) fn winners_alone(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
+pub(crate) fn only_winners_listed(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
     let is_left = |column: &&Column| words::is_constituency(&column.name) && !roles.contests.contains(&column.at);
     let column = table.columns.iter().filter(is_left).max_by_key(|column| column.distinct)?;
     let list = &judged.facts.list;
-    if roles.votes.is_empty() || !(10..LOOKED_AT).contains(&list.len()) {
+    if roles.votes.is_empty() || !(MIN_WINNERS..MAX_FACTS).contains(&list.len()) {
         return None;
     }
     let seats: FxHashSet<_> = list.iter().map(|fact| (fact.contest, column.name_code(fact.row as usize))).collect();
     let people: usize = judged.contests.iter().map(|contest| contest.options.len()).sum();
     (ratio(seats.len().min(people), list.len()) > ALL_BUT_SLIPS)
-        .then(|| names_contests(column, Change::None, Change::by(column)))
+        .then(|| contest_column_doubt(column, Change::None, Change::by(column)))
 }
+
+/// Up to this many repeated figures are mistakes rather than a second election.
+const FEW_REPEATS: usize = 4;
 
 /// Asks whether a column separates two elections, such as in one year: it distinguishes repeated choices in a few
 /// contests and is constant within the others.
 pub(crate) fn held_twice(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
     let list = &judged.facts.list;
-    if roles.votes.is_empty() || judged.contests.len() < 3 || list.len() > LOOKED_AT {
+    if roles.votes.is_empty() || judged.contests.len() < 3 || list.len() > MAX_FACTS {
         return None;
     }
     let contests = judged.contests.len();
@@ -201,7 +217,7 @@ pub(crate) fn held_twice(table: &Table, Proposal { judged, roles, .. }: &Proposa
         let keys = list.iter().map(|fact| (fact.contest, fact.place, fact.choice, fact.part, value(fact)));
         keys.collect::<FxHashSet<_>>().len()
     };
-    let known = Some(figures(&|_| 0)).filter(|known| known + 4 < list.len())?;
+    let known = Some(figures(&|_| 0)).filter(|known| known + FEW_REPEATS < list.len())?;
     let may_tell = |column: &&Column| {
         (2..=contests).contains(&column.distinct)
             && ratio(column.filled, table.rows()) > NEARLY_ALL
@@ -210,26 +226,26 @@ pub(crate) fn held_twice(table: &Table, Proposal { judged, roles, .. }: &Proposa
     let tells = |column: &&Column| {
         let value = |fact: &Fact| column.name_code(fact.row as usize);
         let parts: FxHashSet<_> = list.iter().map(|fact| (fact.contest, value(fact))).collect();
-        3 * parts.len() <= 4 * contests && figures(&value) > known + 4
+        ratio(contests, parts.len()) >= THREE_QUARTERS && figures(&value) > known + FEW_REPEATS
     };
     let column = table.columns.iter().filter(may_tell).find(tells)?;
-    Some(names_contests(column, Change::None, Change::by(column)))
+    Some(contest_column_doubt(column, Change::None, Change::by(column)))
 }
 
 /// Asks whether the contest column really names contests, if each has one candidate: an office listed after a name may
 /// be the one that the candidate holds.
-pub(crate) fn all_alone(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
+pub(crate) fn all_unopposed(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
     let [at] = roles.contests[..] else { return None };
     let alone = judged.contests.len() > 1
         && judged.contests.iter().all(|contest| contest.options.len() < 2)
         && at > roles.choices[0]
         && !table.columns[at].holds_offices()
         && !table.told.is(&table.columns[at], Header::Contest);
-    alone.then(|| names_contests(&table.columns[at], Change::Together, Change::None))
+    alone.then(|| contest_column_doubt(&table.columns[at], Change::Together, Change::None))
 }
 
 /// Builds the question whether a column names contests, with the effects of `no` (the default) and `yes`.
-fn names_contests(column: &Column, no: Change, yes: Change) -> Doubt {
+fn contest_column_doubt(column: &Column, no: Change, yes: Change) -> Doubt {
     Doubt {
         question: say!("Does “{}” name several elections?", column.name),
         answers: vec![(say!("no"), no), (say!("yes"), yes)],
@@ -247,6 +263,15 @@ fn largest_two(figures: impl Iterator<Item = (u32, u32, u64)>) -> Vec<(u128, u12
     sums.chunk_by(|one, next| one.0 == next.0).filter_map(last_two).collect()
 }
 
+/// In up to this many places, turnouts may be similar by chance.
+const FEW_PLACES: usize = 10;
+
+/// Turnouts up to this may be nearly equal by chance.
+const FEW_VOTES: u128 = 100;
+
+/// A voter votes in fewer contests than this that one column distinguishes.
+const BALLOT_PAPERS_LIMIT: usize = 10;
+
 /// Asks whether a place column of a wide table names contests, if the rows it separates have nearly equal turnout: the
 /// same voters may have voted for a mayor and for a council.
 pub(crate) fn same_voters(table: &Table, Proposal { judged, roles, .. }: &Proposal) -> Option<Doubt> {
@@ -254,19 +279,21 @@ pub(crate) fn same_voters(table: &Table, Proposal { judged, roles, .. }: &Propos
     let tells = |column: &&&Column| {
         let others = places.iter().copied().filter(|other| other.at != column.at).chain(table.at(&roles.contests));
         let groups = Groups::by(&others.collect::<Vec<_>>(), table.rows());
-        let facts = judged.facts.list.iter().take(if groups.count() + 10 < table.rows() { LOOKED_AT } else { 0 });
+        let facts =
+            judged.facts.list.iter().take(if groups.count() + FEW_PLACES < table.rows() { MAX_FACTS } else { 0 });
         let pairs = largest_two(
             facts.map(|fact| (groups.of[fact.row as usize], column.name_code(fact.row as usize), fact.figure)),
         );
-        let alike = pairs.iter().filter(|(first, second)| *first > 100 && ratio(second, first) > ALL_BUT_SLIPS).count();
-        alike > 10 && ratio(alike, pairs.len()) > BULK
+        let alike =
+            pairs.iter().filter(|(first, second)| *first > FEW_VOTES && ratio(second, first) > ALL_BUT_SLIPS).count();
+        alike > FEW_PLACES && ratio(alike, pairs.len()) > BULK
     };
     let few = |column: &&&Column| {
-        (2..10).contains(&column.distinct) && !roles.contests.contains(&column.at) && !column.by_sex()
+        (2..BALLOT_PAPERS_LIMIT).contains(&column.distinct) && !roles.contests.contains(&column.at) && !column.by_sex()
     };
     let column =
         places.iter().filter(|_| roles.votes.is_empty() && judged.contests.len() == 1).filter(few).find(tells)?;
-    Some(names_contests(column, Change::None, Change::by(column)))
+    Some(contest_column_doubt(column, Change::None, Change::by(column)))
 }
 
 /// Asks whether an unlabelled contest column names alliances instead. Both have their own choices, but the totals of
@@ -277,24 +304,31 @@ pub(crate) fn alliances(table: &Table, Proposal { judged, roles, .. }: &Proposal
         return None;
     }
     (vote_alike(&judged.facts, |fact| fact.contest) == Some(false))
-        .then(|| names_contests(column, Change::Together, Change::None))
+        .then(|| contest_column_doubt(column, Change::Together, Change::None))
 }
 
 /// Whether the two largest groups have similar vote totals in most places; `None` if few places have several groups.
 fn vote_alike(facts: &Facts, group: impl Fn(&Fact) -> u32) -> Option<bool> {
-    let pairs = largest_two(facts.list.iter().take(LOOKED_AT).map(|fact| (fact.place, group(fact), fact.figure)));
+    let pairs = largest_two(facts.list.iter().take(MAX_FACTS).map(|fact| (fact.place, group(fact), fact.figure)));
     let alike = pairs.iter().filter(|(first, second)| ratio(second, first) > BULK).count();
-    (pairs.len() > 10 && ratio(pairs.len(), facts.places.count()) > HALF).then_some(ratio(alike, pairs.len()) > HALF)
+    (pairs.len() > FEW_PLACES && ratio(pairs.len(), facts.places.count()) > HALF)
+        .then_some(ratio(alike, pairs.len()) > HALF)
 }
 
+/// District numbers have more than this many rows per value; counts repeat less.
+const ROWS_PER_DISTRICT: usize = 4;
+
+/// With over this many times as many winners as choices or contests, the rows are separate contests.
+const WINNERS_PER_CHOICE: usize = 3;
+
 /// Asks whether a column that the reading does not use names contests.
-pub(crate) fn unread(table: &Table, proposal: &Proposal) -> Option<Doubt> {
+pub(crate) fn unused_contest_column(table: &Table, proposal: &Proposal) -> Option<Doubt> {
     let Roles { choices, votes, places, contests, .. } = &proposal.roles;
     let is_unread = |column: &&Column| {
         // A district number repeats, and is empty for offices without districts.
         let numbers = column.kind == Kind::Figure
             && ratio(column.filled, table.rows()) < NEARLY_ALL
-            && 4 * column.distinct < column.filled;
+            && ROWS_PER_DISTRICT * column.distinct < column.filled;
         (column.kind == Kind::Text || numbers)
             && !column.time
             && column.distinct > 1
@@ -305,17 +339,17 @@ pub(crate) fn unread(table: &Table, proposal: &Proposal) -> Option<Doubt> {
         // In a wide table, a different winner in most rows means that each row is a contest.
         unread.find(|column| {
             Word::Winner.heads(&column.name)
-                && column.distinct > 3 * choices.len().max(proposal.judged.contests.len())
+                && column.distinct > WINNERS_PER_CHOICE * choices.len().max(proposal.judged.contests.len())
                 && ratio(column.distinct, table.rows()) > HALF
         })
     } else {
         unread.find(|column| {
             may_name_offices(column)
-                && (groups_rivals(table, proposal, column) || divides(&proposal.judged.facts, column))
+                && (groups_look_like_contests(table, proposal, column) || divides(&proposal.judged.facts, column))
         })
     }?;
     let apart = if votes.is_empty() { Change::PlacesApart(Vec::new()) } else { Change::by(column) };
-    Some(names_contests(column, Change::None, apart))
+    Some(contest_column_doubt(column, Change::None, apart))
 }
 
 fn may_name_offices(column: &Column) -> bool {
@@ -329,7 +363,7 @@ fn may_name_offices(column: &Column) -> bool {
 
 /// Whether a column partitions both the places and the choices of some contests, as districts do.
 fn divides(facts: &Facts, column: &Column) -> bool {
-    let list = || facts.list.iter().filter(|fact| fact.figure > 0 && facts.is_choice(fact)).take(LOOKED_AT);
+    let list = || facts.list.iter().filter(|fact| fact.figure > 0 && facts.is_choice(fact)).take(MAX_FACTS);
     // Count the distinct keys over all contests, without and with the column's value.
     let count = |of: fn(&Fact) -> u32| {
         let with: FxHashSet<_> =
@@ -345,10 +379,13 @@ fn divides(facts: &Facts, column: &Column) -> bool {
         && choices > parts
 }
 
+/// Groups are separate contests only if a choice is in fewer of them than this on average.
+const GROUPS_PER_CHOICE: Ratio = percent(120);
+
 /// Whether a column divides the choices into groups that look like separate contests, rather than alliances of parties
 /// or winners and losers.
-fn groups_rivals(table: &Table, Proposal { judged, .. }: &Proposal, column: &Column) -> bool {
-    let facts: Vec<_> = judged.facts.list.iter().filter(|fact| judged.facts.is_choice(fact)).take(LOOKED_AT).collect();
+fn groups_look_like_contests(table: &Table, Proposal { judged, .. }: &Proposal, column: &Column) -> bool {
+    let facts: Vec<_> = judged.facts.list.iter().filter(|fact| judged.facts.is_choice(fact)).take(MAX_FACTS).collect();
     let value = |row: u32| column.name_code(row as usize);
     let mut groups: BTreeMap<u32, BTreeMap<u32, BTreeMap<u32, u128>>> = BTreeMap::new();
     for fact in facts.iter().filter(|fact| value(fact.row) > 0) {
@@ -363,7 +400,7 @@ fn groups_rivals(table: &Table, Proposal { judged, .. }: &Proposal, column: &Col
             rivals.filter_map(|votes| Some((*votes.values().max()?, *votes.values().min()?))).collect();
         ranges.sort_unstable();
         ratio(ranges.len(), groups.len()) > TWO_THIRDS
-            && 10 * groups.values().map(BTreeMap::len).sum::<usize>() < 12 * standing
+            && ratio(groups.values().map(BTreeMap::len).sum::<usize>(), standing) < GROUPS_PER_CHOICE
             && matches!(ranges[..], [.., (second, _), (first, last)] if second > last && ratio(second, first) > FIFTH)
     };
     let mut runs: Vec<_> = facts.iter().map(|fact| (fact.contest, fact.place, value(fact.row))).collect();

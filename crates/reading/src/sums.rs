@@ -21,9 +21,12 @@ pub fn bits(figure: u64) -> u64 {
     u64::from(whole) * BIT + if whole < 4 { rest << (4 - whole) } else { rest >> (whole - 4) }
 }
 
+/// A stated total may be off by one vote in this many.
+const VOTES_PER_ERROR: u128 = 30;
+
 /// Whether `figure` may be the total of `votes`, with or without the `invalid` ballots, allowing for a small error.
 pub(crate) fn may_be_total(figure: u128, votes: u128, invalid: u128) -> bool {
-    (votes - votes / 30..=votes + invalid + votes / 30).contains(&figure)
+    (votes - votes / VOTES_PER_ERROR..=votes + invalid + votes / VOTES_PER_ERROR).contains(&figure)
 }
 
 /// A column that is the sum of a run of adjacent columns. Indices refer to the slice given to [`of_columns`].
@@ -45,10 +48,22 @@ impl Sum {
 }
 
 /// The number of rows sampled for candidate sums, which are then verified on all rows.
-const TRIED: usize = 40;
+const SAMPLED_ROWS: usize = 40;
 
 /// The budget of column runs to try, which shrinks the sample for very wide tables.
-const RUNS: usize = 40_000_000;
+const MAX_RUNS: usize = 40_000_000;
+
+/// The approximate number of rows from which the sample is drawn.
+const ROWS_SCANNED: usize = 4000;
+
+/// The sampled rows that are spread evenly over the table; the rest are the fullest rows.
+const SPREAD_ROWS: usize = 16;
+
+/// The fewest rows sampled, however wide the table.
+const MIN_SAMPLE: usize = 6;
+
+/// The most candidate sums that are verified on all rows.
+const MAX_CANDIDATES: usize = 400;
 
 /// Finds the columns that are the sum of a run of adjacent ones: exactly in many rows, and within 2 % in nearly all.
 /// Rows are tested one by one, so a wrong row spoils nothing.
@@ -60,11 +75,12 @@ pub fn of_columns(columns: &[&Column]) -> Vec<Sum> {
             && figures().filter(|figure| matches!(figure, Figure::Whole(_))).take(2).count() > 1
     };
     let filled = |row: usize| columns.iter().filter(|column| column.number(row) > 0).count();
-    let mut fullest: Vec<usize> = (0..rows).step_by((rows / 4000).max(1)).filter(fits).collect();
-    let mut sample: Vec<usize> = fullest.iter().step_by((fullest.len() / 16).max(1)).take(16).copied().collect();
+    let mut fullest: Vec<usize> = (0..rows).step_by((rows / ROWS_SCANNED).max(1)).filter(fits).collect();
+    let mut sample: Vec<usize> =
+        fullest.iter().step_by((fullest.len() / SPREAD_ROWS).max(1)).take(SPREAD_ROWS).copied().collect();
     fullest.sort_by_key(|&row| std::cmp::Reverse(filled(row)));
-    sample.splice(0..0, fullest.into_iter().take(TRIED - 16));
-    sample.truncate((RUNS / (columns.len() * columns.len()).max(1)).max(6));
+    sample.splice(0..0, fullest.into_iter().take(SAMPLED_ROWS - SPREAD_ROWS));
+    sample.truncate((MAX_RUNS / (columns.len() * columns.len()).max(1)).max(MIN_SAMPLE));
     let mut found: FxHashMap<(usize, usize, usize), usize> = FxHashMap::default();
     for &row in &sample {
         let figures: Vec<u64> = columns.iter().map(|column| column.number(row)).collect();
@@ -90,14 +106,20 @@ pub fn of_columns(columns: &[&Column]) -> Vec<Sum> {
     }
     let mut found: Vec<_> = found.into_iter().filter(|(_, times)| ratio(times, sample.len()) >= FIFTH).collect();
     found.sort_unstable_by_key(|(run, times)| (std::cmp::Reverse(*times), *run));
-    found.truncate(400);
+    found.truncate(MAX_CANDIDATES);
     let tried = found.into_iter().map(|((total, first, last), _)| Sum { total, first, last }).collect();
-    settled(held(columns, rows, tried, &fits))
+    best_runs(verify_sums(columns, rows, tried, &fits))
 }
+
+/// The evidence that proves a sum, however many columns were tried.
+const ENOUGH_EVIDENCE: u64 = 18 * BIT;
+
+/// The evidence needed for a sum, before allowing for the number of runs tried.
+const BASE_EVIDENCE: u64 = 10 * BIT;
 
 /// Verifies candidate sums on all rows that `fits` accepts. Returns those that hold, each with its number of exact
 /// rows.
-fn held(columns: &[&Column], rows: usize, tried: Vec<Sum>, fits: &dyn Fn(&usize) -> bool) -> Vec<(Sum, usize)> {
+fn verify_sums(columns: &[&Column], rows: usize, tried: Vec<Sum>, fits: &dyn Fn(&usize) -> bool) -> Vec<(Sum, usize)> {
     struct Trial {
         sum: Sum,
         held: usize,
@@ -127,7 +149,7 @@ fn held(columns: &[&Column], rows: usize, tried: Vec<Sum>, fits: &dyn Fn(&usize)
             trial.near += usize::from(ratio(apart, u128::from(figure)) <= NEGLIGIBLE);
             if apart == 0 {
                 trial.held += 1;
-                if trial.weight < 18 * BIT && trial.seen.insert(figure) {
+                if trial.weight < ENOUGH_EVIDENCE && trial.seen.insert(figure) {
                     trial.weight += bits(figure);
                 }
             }
@@ -135,7 +157,7 @@ fn held(columns: &[&Column], rows: usize, tried: Vec<Sum>, fits: &dyn Fn(&usize)
     }
     // More columns mean more runs tried, and so more evidence required.
     let size = u64::try_from(columns.len()).unwrap_or(u64::MAX);
-    let needed = (10 * BIT + bits(size.saturating_pow(3) / 6)).min(18 * BIT);
+    let needed = (BASE_EVIDENCE + bits(size.saturating_pow(3) / 6)).min(ENOUGH_EVIDENCE);
     let proven = |trial: &Trial| {
         let parts = trial.sum.parts().filter(|&part| there[part]).count();
         ratio(trial.held, compared) >= FIFTH
@@ -147,7 +169,7 @@ fn held(columns: &[&Column], rows: usize, tried: Vec<Sum>, fits: &dyn Fn(&usize)
 }
 
 /// Drops coincidental sums, and keeps the best of the overlapping runs for each total.
-fn settled(runs: Vec<(Sum, usize)>) -> Vec<Sum> {
+fn best_runs(runs: Vec<(Sum, usize)>) -> Vec<Sum> {
     // No sum contains both a subtotal and its parts; such a "subtotal" is a choice that matches by chance.
     let within =
         |sum: &Sum, other: &Sum| other.first <= sum.total.min(sum.first) && sum.total.max(sum.last) <= other.last;

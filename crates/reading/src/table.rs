@@ -10,12 +10,12 @@ use rayon::prelude::*;
 
 use saylau_tally::message::Message;
 
-use self::names::{few_are_invalid, headings, mark_answers, name_the_fuller};
-use self::sorting::Sorting;
+use self::names::{headings, mark_answers, move_merged_headers, reclassify_large_invalid};
+use self::sorting::RowClassifier;
 use crate::column::{Column, Figure, Groups, Kind};
 use crate::counts::one_count;
 use crate::files::File;
-use crate::grid::{Class, Grid, Store};
+use crate::grid::{Class, ColumnBuilder, Grid};
 use crate::hints::ColumnHints;
 use crate::parties;
 use crate::tolerance::{ALL_BUT_SLIPS, FEW, THIRD, TWO_THIRDS, Tolerance, ratio};
@@ -71,6 +71,12 @@ pub struct Table {
     pub told: ColumnHints,
 }
 
+/// A party column has fewer distinct values than this.
+const PARTIES_LIMIT: usize = 1000;
+
+/// In fewer rows than this, ballots may fail to repeat by chance.
+const MIN_LIST_ROWS: usize = 12;
+
 impl Table {
     /// Builds a table from the cells of a file. The file name is used only in messages.
     pub fn of(grid: Grid, file: &str) -> Self {
@@ -79,15 +85,15 @@ impl Table {
 
     /// Builds a table with the columns as they are in the file, before unpivoting, selecting a count or applying hints.
     pub(crate) fn unfinished(grid: Grid, file: &str) -> Self {
-        let upright = turned::upright(&grid);
+        let upright = turned::transpose(&grid);
         let turned = upright.is_some();
         let mut grid = upright.unwrap_or(grid);
-        let (mut rows, mut body) = Sorting::new(&grid);
-        let (head, numeric) = rows.top(&mut body);
+        let (mut rows, mut body) = RowClassifier::new(&grid);
+        let (head, numeric) = rows.take_header(&mut body);
         rows.without_figures_beyond(&mut body, &head);
         rows.without_signatures(&mut body, &numeric);
         let (data, titles) = rows.data(body, &head, &numeric);
-        let Sorting { width, mut others, blank, .. } = rows;
+        let RowClassifier { width, mut others, blank, .. } = rows;
         let texts = |row: &usize| grid.row(*row, width).into_iter().map(str::to_owned).collect();
         let head_texts: Vec<Vec<String>> = head.iter().map(texts).collect();
         let (names, grouped) = headings(&head_texts, width);
@@ -100,16 +106,16 @@ impl Table {
             .map(|(line, _)| words::norm(&grid.row(grid.row_in(*line), width).join(" ")));
         let above = above.collect::<Vec<_>>().join(" ");
         let stores = std::mem::take(&mut grid.stores).into_par_iter().zip(names).enumerate();
-        let column = |(at, (store, (above, name))): (usize, (Store, _))| {
+        let column = |(at, (store, (above, name))): (usize, (ColumnBuilder, _))| {
             let (cells, texts) = store.of_rows(&data);
             Column::new(at, name, above, cells, texts)
         };
         let mut columns: Vec<Column> = stores.map(column).collect();
         fill_down(&mut columns);
-        name_the_fuller(&mut columns);
-        columns.extend(section(width, data.len(), &titles));
+        move_merged_headers(&mut columns);
+        columns.extend(section_column(width, data.len(), &titles));
         mark_answers(&mut columns);
-        few_are_invalid(&mut columns);
+        reclassify_large_invalid(&mut columns);
         let says = |word: &str| above.split(' ').any(|other| other == word);
         let general = ["general", "special", "runoff"].into_iter().any(says);
         let is_other = above.split(' ').any(|word| words::is_seats(word) || words::is_beside_votes(word));
@@ -170,9 +176,9 @@ impl Table {
         let holds_parties = |column: &&mut Column| {
             column.kind == Kind::Text
                 && column.header.is_none()
-                && (2..1000).contains(&column.distinct)
+                && (2..PARTIES_LIMIT).contains(&column.distinct)
                 && rivals(column)
-                && parties::are_parties(usual(column, rows).into_iter())
+                && parties::are_parties(common_names(column, rows).into_iter())
         };
         let mut found: Vec<&mut Column> = self.columns.iter_mut().filter(holds_parties).collect();
         match &mut found[..] {
@@ -202,7 +208,7 @@ impl Table {
     pub fn of_rows(self, rows: &[usize]) -> Self {
         let mut columns: Vec<Column> = self.columns.iter().map(|column| column.of_rows(rows)).collect();
         mark_answers(&mut columns);
-        few_are_invalid(&mut columns);
+        reclassify_large_invalid(&mut columns);
         self.rebuilt(columns, rows)
     }
 
@@ -238,7 +244,7 @@ impl Table {
             self.columns.iter().filter(|column| column.header.is_some_and(|one| wanted.contains(&one))).collect()
         };
         let rows = self.rows();
-        if rows < 12 || !headed(&[Header::Ballot, Header::Votes]).is_empty() {
+        if rows < MIN_LIST_ROWS || !headed(&[Header::Ballot, Header::Votes]).is_empty() {
             return false;
         }
         let names = Groups::by(&headed(&[Header::Choice, Header::Party, Header::List]), rows);
@@ -261,10 +267,16 @@ impl Table {
     }
 }
 
+/// The fewest lines of a protocol: two account lines and two candidates.
+const MIN_PROTOCOL_LINES: usize = 4;
+
+/// A protocol has fewer lines than this, including all candidates.
+const PROTOCOL_LINES_LIMIT: usize = 1000;
+
 /// Whether a column lists the lines of a results protocol: account lines, including valid or invalid ballots, mixed
 /// with candidates.
 pub(crate) fn holds_lines(column: &Column) -> bool {
-    if column.kind != Kind::Text || !(4..1000).contains(&column.distinct) {
+    if column.kind != Kind::Text || !(MIN_PROTOCOL_LINES..PROTOCOL_LINES_LIMIT).contains(&column.distinct) {
         return false;
     }
     let names = || column.texts.iter().filter(|text| !words::is_nothing(text));
@@ -275,7 +287,7 @@ pub(crate) fn holds_lines(column: &Column) -> bool {
 }
 
 /// The common names of a column: those at least a tenth as frequent as the most frequent one.
-fn usual(column: &Column, rows: usize) -> Vec<&str> {
+fn common_names(column: &Column, rows: usize) -> Vec<&str> {
     let names = Groups::by(&[column], rows);
     let mut times = vec![0_usize; names.count()];
     for name in names.of.iter() {
@@ -319,7 +331,7 @@ fn fill_down(columns: &mut [Column]) {
 
 /// Builds a place column, with index `at`, from the titles of stacked sections, given as (first row, title). `None` if
 /// there are not several.
-fn section(at: usize, rows: usize, titles: &[(usize, String)]) -> Option<Column> {
+fn section_column(at: usize, rows: usize, titles: &[(usize, String)]) -> Option<Column> {
     let texts = std::iter::once("".into()).chain(titles.iter().map(|(_, title)| title.as_str().into()));
     let mut cells = Vec::with_capacity(rows);
     for (number, next) in (1..=titles.len()).zip(titles.iter().skip(1).map(|(start, _)| *start).chain([rows])) {

@@ -31,6 +31,8 @@ pub(crate) const BULK: Ratio = Ratio(4, 5);
 pub(crate) const NEARLY_ALL: Ratio = Ratio(9, 10);
 /// 95 %: everything but typing errors.
 pub(crate) const ALL_BUT_SLIPS: Ratio = Ratio(19, 20);
+/// 98 %: the complement of [`NEGLIGIBLE`].
+pub(crate) const ALL_BUT_NEGLIGIBLE: Ratio = Ratio(49, 50);
 /// 110 %: how far a total may exceed its parts because of invalid ballots.
 pub(crate) const A_LITTLE_MORE: Ratio = Ratio(11, 10);
 
@@ -69,6 +71,12 @@ impl<A: Amount + Copy> Amount for &A {
     }
 }
 
+/// A threshold given in percent.
+pub(crate) const fn percent(hundredths: u128) -> Ratio {
+    Ratio(hundredths, 100)
+}
+
+/// The fraction `part / whole`, for comparison with a threshold.
 pub(crate) fn ratio(part: impl Amount, whole: impl Amount) -> Ratio {
     Ratio(part.wide(), whole.wide())
 }

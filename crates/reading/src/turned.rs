@@ -6,14 +6,14 @@ use crate::grid::Grid;
 use crate::words::{self, Account, Header, Word};
 
 /// The number of leading columns that may hold the labels of the protocol lines.
-const NAMES_AMONG: usize = 4;
+const LABEL_COLUMNS: usize = 4;
 
 /// The most rows in a protocol, including all candidates.
 const MOST_LINES: usize = 1000;
 
 /// Transposes a grid that has a column per place; `None` for any other grid. Each new row's line number is the number
 /// of its original column.
-pub(crate) fn upright(grid: &Grid) -> Option<Grid> {
+pub(crate) fn transpose(grid: &Grid) -> Option<Grid> {
     let width = grid.stores.len();
     let rows: Vec<usize> = (0..grid.rows())
         .filter(|&row| grid.stores.iter().any(|store| store.code(row) > 0))
@@ -23,7 +23,7 @@ pub(crate) fn upright(grid: &Grid) -> Option<Grid> {
         return None;
     }
     let (names, places) =
-        (0..width.min(NAMES_AMONG)).chain([width - 1]).find_map(|at| Some((at, places(grid, &rows, at)?)))?;
+        (0..width.min(LABEL_COLUMNS)).chain([width - 1]).find_map(|at| Some((at, places(grid, &rows, at)?)))?;
     // A place's name may be in a cell merged over several columns; carry it over, except into totals.
     let names_places =
         |row: &usize| matches!(words::header(grid.stores[names].text(*row)), Some(Header::Place | Header::Contest));
@@ -51,6 +51,9 @@ pub(crate) fn upright(grid: &Grid) -> Option<Grid> {
     Some(upright)
 }
 
+/// A column without numbers and with this many texts holds remarks, not a place.
+const MIN_REMARKS: usize = 3;
+
 /// The indices of the place columns, if column `at` labels protocol lines: at least two different account lines, each
 /// once and with numbers in its row.
 fn places(grid: &Grid, rows: &[usize], at: usize) -> Option<Vec<usize>> {
@@ -75,7 +78,7 @@ fn places(grid: &Grid, rows: &[usize], at: usize) -> Option<Vec<usize>> {
     let is_place = |other: &usize| {
         let cells = || named.iter().map(|(_, row)| text(*row, *other));
         cells().any(is_number)
-            || rows.iter().filter(|row| text(**row, *other).contains(char::is_alphabetic)).count() < 3
+            || rows.iter().filter(|row| text(**row, *other).contains(char::is_alphabetic)).count() < MIN_REMARKS
     };
     let places: Vec<usize> =
         if at + 1 == grid.stores.len() { 0..at } else { at + 1..grid.stores.len() }.filter(is_place).collect();

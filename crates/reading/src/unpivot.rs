@@ -1,20 +1,20 @@
 //! Unpivots rows that list several candidates side by side, each with columns for a name and votes.
 
 use crate::column::{Column, Kind};
-use crate::grid::Store;
+use crate::grid::ColumnBuilder;
 use crate::table::Table;
 use crate::tolerance::{HALF, ratio};
 use crate::words::{self, Header, Word};
 
 /// Gives each candidate listed side by side a row of their own. Any other table is returned unchanged.
 pub(crate) fn side_by_side(mut table: Table) -> Table {
-    name_again(&mut table.columns);
+    name_trailing_columns(&mut table.columns);
     let ways = [Heading::by_number, Heading::by_first_word, Heading::by_last_word]
         .map(|told| table.columns.iter().map(|column| told(&column.name)).collect::<Vec<Heading>>());
     let found = ways.iter().find_map(|names| repeated(names, &table.columns).map(|found| (found, names)));
-    let alike = found.map(|(Repeated { start, size, times, last }, names)| {
+    let alike = found.map(|(RepeatedGroup { start, size, times, last }, names)| {
         let end = start + (times - 1) * size + last;
-        People {
+        CandidateColumns {
             each: (start..end).step_by(size).map(|first| (first..end.min(first + size)).collect()).collect(),
             names: names[start..start + size].iter().map(|name| name.text.clone()).collect(),
             rest: (0..start).chain(end..names.len()).collect(),
@@ -23,7 +23,7 @@ pub(crate) fn side_by_side(mut table: Table) -> Table {
     let blocks = ways.iter().find_map(|names| in_blocks(names, &table.columns));
     // On a tie the last layout wins, since it keeps more columns per candidate.
     let most = paired(&table.columns).into_iter().chain(blocks).chain(alike).max_by_key(|people| people.each.len());
-    let Some(People { each, names, rest }) = most else { return table };
+    let Some(CandidateColumns { each, names, rest }) = most else { return table };
     let mut rows = Vec::new();
     let mut groups = Vec::new();
     for row in 0..table.rows() {
@@ -41,7 +41,7 @@ pub(crate) fn side_by_side(mut table: Table) -> Table {
         columns.push(Column::new(columns.len(), column.name.clone(), String::new(), cells, column.texts.clone()));
     }
     for (at, name) in names.iter().enumerate() {
-        let mut store = Store::default();
+        let mut store = ColumnBuilder::default();
         for (new, (&row, group)) in rows.iter().zip(&groups).enumerate() {
             if let Some(at) = group.get(at) {
                 store.push(new, table.columns[*at].text(row).as_bytes());
@@ -61,7 +61,7 @@ pub(crate) fn side_by_side(mut table: Table) -> Table {
 }
 
 /// The column layout of a table with candidates side by side.
-struct People {
+struct CandidateColumns {
     /// For each candidate, the indices of their columns, in the same order for all.
     each: Vec<Vec<usize>>,
     /// The headers of those columns after unpivoting.
@@ -71,7 +71,7 @@ struct People {
 }
 
 /// Detects the layout with all names first and then all votes: `name_1`, `name_2`, `votes_1`, `votes_2`.
-fn in_blocks(names: &[Heading], columns: &[Column]) -> Option<People> {
+fn in_blocks(names: &[Heading], columns: &[Column]) -> Option<CandidateColumns> {
     let names: Vec<(usize, &Heading)> = names.iter().enumerate().collect();
     let kind = |run: &[(usize, &Heading)]| columns[run[0].0].kind;
     let mut runs = names.chunk_by(|(_, one), (_, next)| !one.text.is_empty() && next.follows(one, 1));
@@ -85,11 +85,11 @@ fn in_blocks(names: &[Heading], columns: &[Column]) -> Option<People> {
     }
     // Require a votes block: towns and regions have names and numbers too.
     let holds_votes =
-        |Heading { text, mark }: &Heading| *mark == Mark::Number(1) || words::header(text) == Some(Header::Votes);
+        |Heading { text, mark }: &Heading| *mark == Tag::Number(1) || words::header(text) == Some(Header::Votes);
     blocks.iter().find(|block| kind(block) == Kind::Figure && holds_votes(block[0].1))?;
     let each: Vec<Vec<usize>> =
         (0..people.len()).map(|one| blocks.iter().map(|block| block[one].0).collect()).collect();
-    Some(People {
+    Some(CandidateColumns {
         names: blocks.iter().map(|block| block[0].1.text.clone()).collect(),
         rest: (0..columns.len()).filter(|at| !each.iter().any(|one| one.contains(at))).collect(),
         each,
@@ -98,7 +98,7 @@ fn in_blocks(names: &[Heading], columns: &[Column]) -> Option<People> {
 
 /// Detects candidates whose headers follow no pattern, by pairing each votes column with a name column since the
 /// previous one.
-fn paired(columns: &[Column]) -> Option<People> {
+fn paired(columns: &[Column]) -> Option<CandidateColumns> {
     let is_name = |column: &&Column| {
         column.kind == Kind::Text
             && (words::names_choice(&column.name)
@@ -127,12 +127,12 @@ fn paired(columns: &[Column]) -> Option<People> {
             || (column.at < first && (column.kind == Kind::Figure || (column.header.is_none() && !is_name(column))))
     };
     let rest = columns.iter().filter(of_row).map(|column| column.at).collect();
-    Some(People { each, names: vec!["candidate".to_owned(), "votes".to_owned()], rest })
+    Some(CandidateColumns { each, names: vec!["candidate".to_owned(), "votes".to_owned()], rest })
 }
 
 /// Names the unnamed trailing columns by repeating the last group of headers, if their types repeat too: only the first
 /// candidate's columns have headers.
-fn name_again(columns: &mut [Column]) {
+fn name_trailing_columns(columns: &mut [Column]) {
     let Some(last) = columns.iter().rposition(|column| !column.name.is_empty()) else { return };
     let (named, all) = (last + 1, columns.len());
     let alike = |size: &usize| {
@@ -164,7 +164,7 @@ fn texts_of(start: usize, size: usize, columns: &[Column]) -> Vec<usize> {
 }
 
 /// A repeating group of headers: its first column, its size, the number of repeats, and the size of the last repeat.
-struct Repeated {
+struct RepeatedGroup {
     start: usize,
     size: usize,
     times: usize,
@@ -172,11 +172,11 @@ struct Repeated {
 }
 
 /// The most columns per candidate. Trying every group size would be quadratic in the number of columns.
-const OF_ONE: usize = 64;
+const MAX_CANDIDATE_COLUMNS: usize = 64;
 
 /// Finds a repeating group of headers that has both a text column and a numeric one.
-fn repeated(names: &[Heading], columns: &[Column]) -> Option<Repeated> {
-    for size in 2..=OF_ONE.min(names.len() / 2) {
+fn repeated(names: &[Heading], columns: &[Column]) -> Option<RepeatedGroup> {
+    for size in 2..=MAX_CANDIDATE_COLUMNS.min(names.len() / 2) {
         for start in 0..=names.len() - 2 * size {
             let group = &names[start..start + size];
             let again = |times: usize| {
@@ -185,8 +185,8 @@ fn repeated(names: &[Heading], columns: &[Column]) -> Option<Repeated> {
             };
             if group[0] == group[1]
                 || !again(1)
-                || !told_apart(group)
-                || !told_apart(&names[start + size..start + 2 * size])
+                || !is_consistently_tagged(group)
+                || !is_consistently_tagged(&names[start + size..start + 2 * size])
             {
                 continue;
             }
@@ -201,9 +201,9 @@ fn repeated(names: &[Heading], columns: &[Column]) -> Option<Repeated> {
                     columns[start + at].kind == Kind::Text || columns[start + at].header == Some(Header::Votes)
                 };
                 return Some(if last > 1 && !(last..size).any(whole) {
-                    Repeated { start, size, times: times + 1, last }
+                    RepeatedGroup { start, size, times: times + 1, last }
                 } else {
-                    Repeated { start, size, times, last: size }
+                    RepeatedGroup { start, size, times, last: size }
                 });
             }
         }
@@ -213,10 +213,10 @@ fn repeated(names: &[Heading], columns: &[Column]) -> Option<Repeated> {
 
 /// Whether a group of headers is consistent: if tagged by a word, all have the same tag and one is a votes column. That
 /// excludes towns and regions, which have names and numbers too.
-fn told_apart(group: &[Heading]) -> bool {
-    let Mark::Word(first) = &group[0].mark else { return true };
+fn is_consistently_tagged(group: &[Heading]) -> bool {
+    let Tag::Word(first) = &group[0].mark else { return true };
     let votes = |name: &Heading| words::header(&name.text) == Some(Header::Votes);
-    group.iter().all(|name| name.mark == Mark::Word(first.clone())) && group.iter().any(votes)
+    group.iter().all(|name| name.mark == Tag::Word(first.clone())) && group.iter().any(votes)
 }
 
 /// A header split into its stem and the tag that distinguishes it from its repeats: `Name 1` and `Name 2`, `win_votes`
@@ -224,11 +224,11 @@ fn told_apart(group: &[Heading]) -> bool {
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Heading {
     text: String,
-    mark: Mark,
+    mark: Tag,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Mark {
+enum Tag {
     None,
     Number(usize),
     Word(String),
@@ -237,14 +237,14 @@ enum Mark {
 impl Heading {
     fn by_number(name: &str) -> Self {
         let is_digit = |letter: char| letter.is_ascii_digit();
-        let plain = || Self { text: name.to_owned(), mark: Mark::None };
+        let plain = || Self { text: name.to_owned(), mark: Tag::None };
         let Some(end) = name.rfind(is_digit) else { return plain() };
         let start = name[..end]
             .rfind(|letter| !is_digit(letter))
             .map_or(0, |before| before + name[before..].chars().next().map_or(0, char::len_utf8));
         let text = [name[..start].trim_end_matches(['_', ' ', '.', '-']), &name[end + 1..]].concat();
         match name[start..=end].parse() {
-            Ok(number) if !text.is_empty() => Self { text, mark: Mark::Number(number) },
+            Ok(number) if !text.is_empty() => Self { text, mark: Tag::Number(number) },
             _ => plain(),
         }
     }
@@ -263,8 +263,8 @@ impl Heading {
 
     fn by_word(parts: Option<(&str, &str)>, name: &str) -> Self {
         match parts.filter(|(word, _)| !word.bytes().any(|byte| byte.is_ascii_digit())) {
-            Some((word, text)) => Self { text: text.to_owned(), mark: Mark::Word(word.to_owned()) },
-            None => Self { text: name.to_owned(), mark: Mark::None },
+            Some((word, text)) => Self { text: text.to_owned(), mark: Tag::Word(word.to_owned()) },
+            None => Self { text: name.to_owned(), mark: Tag::None },
         }
     }
 
@@ -273,9 +273,9 @@ impl Heading {
     fn follows(&self, first: &Self, times: usize) -> bool {
         self.text == first.text
             && match (&self.mark, &first.mark) {
-                (Mark::Number(number), Mark::Number(first)) => *number == first + times,
-                (Mark::Word(word), Mark::Word(first)) => word != first,
-                (Mark::None, Mark::None) => true,
+                (Tag::Number(number), Tag::Number(first)) => *number == first + times,
+                (Tag::Word(word), Tag::Word(first)) => word != first,
+                (Tag::None, Tag::None) => true,
                 _ => false,
             }
     }

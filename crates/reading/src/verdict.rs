@@ -79,11 +79,11 @@ pub fn checked(table: &Table) -> Checked<'_> {
     }
     let found = proposals(table);
     let Some(best) = found.iter().map(|proposal| proposal.proof).max() else {
-        return ask(table, open(table), Vec::new());
+        return ask(table, no_reading_question(table), Vec::new());
     };
     let mut rivals: Vec<Proposal> = Vec::new();
     for proposal in found.into_iter().filter(|proposal| proposal.proof == best) {
-        if rivals.iter().all(|other| figures(&other.judged) != figures(&proposal.judged)) {
+        if rivals.iter().all(|other| sorted_totals(&other.judged) != sorted_totals(&proposal.judged)) {
             rivals.push(proposal);
         }
     }
@@ -93,7 +93,7 @@ pub fn checked(table: &Table) -> Checked<'_> {
             if are_ballots { say!("Which column holds the votes?") } else { say!("How should this table be read?") };
         return ask(table, question, rivals);
     }
-    rivals.pop().map_or_else(|| ask(table, open(table), Vec::new()), |only| examine(table, only))
+    rivals.pop().map_or_else(|| ask(table, no_reading_question(table), Vec::new()), |only| examine(table, only))
 }
 
 /// Runs the checks on the best proposal. Accepts it, unless there is an objection or a doubt whose answer changes the
@@ -118,7 +118,7 @@ fn examine<'t>(table: &'t Table, mut proposal: Proposal<'t>) -> Checked<'t> {
     }
     let (objected, why) = checks::objection(table, &proposal).unzip();
     let asks = |why: &Message| why.to_string().ends_with('?');
-    let whole = whole_alone(table, &proposal);
+    let whole = grand_total_reading(table, &proposal);
     let mut open = open.into_iter();
     let Some((check, doubt, given)) = open.next() else {
         let reading = Reading::new(table, proposal);
@@ -143,7 +143,7 @@ fn examine<'t>(table: &'t Table, mut proposal: Proposal<'t>) -> Checked<'t> {
     let row = doubt.answers.iter().find_map(|(_, change)| change.row(&proposal.judged.facts));
     let readings = given.into_iter().map(|(answer, mut judged)| {
         judged.notes.extend(others.iter().cloned());
-        Reading::of(table, &proposal, judged, answer)
+        Reading::for_answer(table, &proposal, judged, answer)
     });
     let text = said.into_iter().fold(doubt.question, |question, why| say!("{why} {question}"));
     let question =
@@ -151,9 +151,15 @@ fn examine<'t>(table: &'t Table, mut proposal: Proposal<'t>) -> Checked<'t> {
     Checked { verdict: Verdict::Ask(question), check }
 }
 
+/// Among more places than this, a very large one is unlikely to be a real place.
+const MANY_PLACES: usize = 50;
+
+/// A grand total has more than one in this many of all votes, since a table has fewer levels of places.
+const MAX_LEVELS: u128 = 8;
+
 /// If subtotals are unresolved in a table of many places, the alternative reading that counts only the largest place,
 /// as the grand total.
-fn whole_alone<'t>(table: &Table, proposal: &Proposal<'t>) -> Option<Reading<'t>> {
+fn grand_total_reading<'t>(table: &Table, proposal: &Proposal<'t>) -> Option<Reading<'t>> {
     let Judged { facts, open: Some(_), .. } = &proposal.judged else { return None };
     let mut sizes = vec![0_u128; facts.places.count()];
     for fact in &facts.list {
@@ -161,8 +167,8 @@ fn whole_alone<'t>(table: &Table, proposal: &Proposal<'t>) -> Option<Reading<'t>
     }
     let (place, size) = (0..).zip(&sizes).max_by_key(|(_, size)| **size)?;
     let answer = say!("only “{}” counts, as the whole of all other places", facts.places.name(place));
-    (sizes.len() > 50 && 8 * size > sizes.iter().sum())
-        .then(|| Reading::of(table, proposal, judge(Change::OnlyPlace(place).of(facts)), answer))
+    (sizes.len() > MANY_PLACES && MAX_LEVELS * size > sizes.iter().sum())
+        .then(|| Reading::for_answer(table, proposal, judge(Change::OnlyPlace(place).of(facts)), answer))
 }
 
 fn ask<'t>(table: &Table, text: Message, proposals: Vec<Proposal<'t>>) -> Checked<'t> {
@@ -173,7 +179,7 @@ fn ask<'t>(table: &Table, text: Message, proposals: Vec<Proposal<'t>>) -> Checke
 
 /// The question for a table without any reading: it points to a malformed votes column, or lists the columns with an
 /// example each.
-fn open(table: &Table) -> Message {
+fn no_reading_question(table: &Table) -> Message {
     let example = |column: &Column| {
         let cell = (0..table.rows()).map(|row| column.text(row)).find(|cell| !cell.is_empty()).unwrap_or_default();
         cell.chars().take(30).collect::<String>()
@@ -195,12 +201,12 @@ fn open(table: &Table) -> Message {
             "“{}” holds “{}” in line {}, which is not a number of votes. Correct it and count the file again.",
             column.name,
             column.text(row),
-            table.said(table.lines[row])
+            table.line_label(table.lines[row])
         );
     }
     let some = table.columns.iter().filter(|column| column.kind != Kind::Empty).take(12);
     let columns = some.map(|column| format!("“{}” ({})", column.name, example(column))).collect::<Vec<_>>().join(", ");
-    match table.head_line.map(|line| table.said(line)) {
+    match table.head_line.map(|line| table.line_label(line)) {
         Some(line) => say!(
             "Which column names the choices, and which holds their votes? Line {line} is read as the header. The columns, with an example each: {columns}"
         ),
@@ -212,7 +218,7 @@ fn open(table: &Table) -> Message {
 
 /// The sorted non-zero vote totals of each contest, without names, for telling whether two readings give the same
 /// result.
-fn figures(judged: &Judged) -> Vec<Vec<u64>> {
+fn sorted_totals(judged: &Judged) -> Vec<Vec<u64>> {
     let votes = judged.contests.iter().map(|contest| {
         let mut votes: Vec<u64> = contest.options.iter().map(|(_, votes)| *votes).filter(|votes| *votes > 0).collect();
         votes.sort_unstable();

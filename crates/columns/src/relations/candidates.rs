@@ -4,37 +4,47 @@ use std::collections::HashMap;
 use std::hash::{BuildHasherDefault, Hasher};
 
 use super::Terms;
-use super::exact::Numbers;
+use super::exact::NumericColumns;
 
 /// The number of random samples.
-const DRAWS: u64 = 20;
+const SAMPLES: u64 = 20;
 
 /// The number of uniformly random rows in each sample.
-const ROWS: u64 = 7;
+const RANDOM_ROWS: u64 = 7;
 
 /// The number of extra rows in each sample that are chosen for a non-zero cell in a given column.
-const WITNESSES: u64 = 4;
+const NON_ZERO_ROWS: u64 = 4;
 
 /// The most candidate equations from one sample; more would be coincidences.
-const MOST_A_DRAW: usize = 20_000;
+const MAX_CANDIDATES_PER_SAMPLE: usize = 20_000;
 
 /// The approximate number of rows on which a candidate is screened before it is tested on all rows.
-const TRIED_ON: usize = 1024;
+const SCREENED_ROWS: usize = 1024;
+
+/// The fewest non-zero rows that count as evidence for a candidate equation.
+const MIN_SCREENED_ROWS: u64 = 3;
+
+/// A candidate passes screening with at most one exception in this many rows.
+const SCREENED_ROWS_PER_EXCEPTION: u64 = 20;
 
 /// Candidate equations that hold in nearly all screened rows, those with the fewest terms first.
-pub(super) fn find(numbers: &Numbers) -> Vec<Terms> {
+pub(super) fn find(numbers: &NumericColumns) -> Vec<Terms> {
     let mut found: HashMap<Terms, u64> = HashMap::new();
-    for draw in 0..DRAWS {
-        for terms in Draw::new(numbers, draw).candidates() {
+    for draw in 0..SAMPLES {
+        for terms in Sample::new(numbers, draw).candidates() {
             *found.entry(terms).or_default() += 1;
         }
     }
-    let step = numbers.rows().div_ceil(TRIED_ON);
+    let step = numbers.rows().div_ceil(SCREENED_ROWS);
     let mut tried: Vec<(usize, u64, Terms)> = found
         .into_keys()
         .filter_map(|terms| {
-            let (rows, exceptions) = numbers.tally(&terms, (0..numbers.rows()).step_by(step));
-            (rows >= 3 && exceptions * 20 <= rows).then_some((terms.len(), exceptions, terms))
+            let (rows, exceptions) = numbers.count_exceptions(&terms, (0..numbers.rows()).step_by(step));
+            (rows >= MIN_SCREENED_ROWS && exceptions * SCREENED_ROWS_PER_EXCEPTION <= rows).then_some((
+                terms.len(),
+                exceptions,
+                terms,
+            ))
         })
         .collect();
     tried.sort_unstable();
@@ -42,36 +52,37 @@ pub(super) fn find(numbers: &Numbers) -> Vec<Terms> {
 }
 
 /// One random sample of rows, with each column reduced to a fingerprint: a randomly weighted sum of its cells.
-struct Draw {
+struct Sample {
     /// The columns to combine: those that are not all zero in the sample, and only the first of equal ones.
     columns: Vec<usize>,
     /// The fingerprint of each of `columns`.
-    stands: Vec<u64>,
+    fingerprints: Vec<u64>,
     equal: Vec<(usize, usize)>,
-    pairs: HashMap<u64, Vec<(usize, usize)>, BuildHasherDefault<AsIs>>,
+    pairs: HashMap<u64, Vec<(usize, usize)>, BuildHasherDefault<FingerprintHasher>>,
 }
 
-impl Draw {
-    fn new(numbers: &Numbers, draw: u64) -> Self {
-        let rows = rows(numbers, draw);
+impl Sample {
+    fn new(numbers: &NumericColumns, draw: u64) -> Self {
+        let rows = sample_rows(numbers, draw);
         let weights: Vec<u64> = (0..).map(|row| mix(draw << 32 | row) | 1).take(rows.len()).collect();
-        let mut drawn = Self { columns: Vec::new(), stands: Vec::new(), equal: Vec::new(), pairs: HashMap::default() };
+        let mut drawn =
+            Self { columns: Vec::new(), fingerprints: Vec::new(), equal: Vec::new(), pairs: HashMap::default() };
         for column in 0..numbers.len() {
             let cells = rows.iter().map(|&row| numbers.at(column, row));
-            let stands =
+            let fingerprint =
                 cells.zip(&weights).fold(0_u64, |sum, (cell, weight)| sum.wrapping_add(cell.wrapping_mul(*weight)));
-            match drawn.stands.iter().position(|other| *other == stands) {
-                _ if stands == 0 => {}
+            match drawn.fingerprints.iter().position(|other| *other == fingerprint) {
+                _ if fingerprint == 0 => {}
                 Some(same) => drawn.equal.push((drawn.columns[same], column)),
                 None => {
                     drawn.columns.push(column);
-                    drawn.stands.push(stands);
+                    drawn.fingerprints.push(fingerprint);
                 }
             }
         }
-        for a in 0..drawn.stands.len() {
-            for b in a + 1..drawn.stands.len() {
-                let sum = drawn.stands[a].wrapping_add(drawn.stands[b]);
+        for a in 0..drawn.fingerprints.len() {
+            for b in a + 1..drawn.fingerprints.len() {
+                let sum = drawn.fingerprints[a].wrapping_add(drawn.fingerprints[b]);
                 drawn.pairs.entry(sum).or_default().push((a, b));
             }
         }
@@ -80,41 +91,41 @@ impl Draw {
 
     fn candidates(&self) -> Vec<Terms> {
         let mut found: Vec<Terms> = self.equal.iter().map(|&(a, b)| vec![(a, 1), (b, -1)]).collect();
-        self.pairs_that_are_one(&mut found);
-        self.pairs_that_are_two(&mut found);
-        self.runs(&mut found);
-        self.triples(&mut found);
+        self.find_one_equals_two(&mut found);
+        self.find_two_equals_two(&mut found);
+        self.find_with_runs(&mut found);
+        self.find_one_equals_three(&mut found);
         found
     }
 
     /// Finds equations of the form `a = b + c`.
-    fn pairs_that_are_one(&self, found: &mut Vec<Terms>) {
-        for (a, &sum) in self.stands.iter().enumerate() {
+    fn find_one_equals_two(&self, found: &mut Vec<Terms>) {
+        for (a, &sum) in self.fingerprints.iter().enumerate() {
             for &(b, c) in self.pairs.get(&sum).into_iter().flatten() {
-                self.tell(found, &[a], &[b, c]);
+                self.push_equation(found, &[a], &[b, c]);
             }
         }
     }
 
     /// Finds equations of the form `a + b = c + d`.
-    fn pairs_that_are_two(&self, found: &mut Vec<Terms>) {
-        for a in 0..self.stands.len() {
-            for b in a + 1..self.stands.len() {
-                let sum = self.stands[a].wrapping_add(self.stands[b]);
+    fn find_two_equals_two(&self, found: &mut Vec<Terms>) {
+        for a in 0..self.fingerprints.len() {
+            for b in a + 1..self.fingerprints.len() {
+                let sum = self.fingerprints[a].wrapping_add(self.fingerprints[b]);
                 for &(c, d) in self.pairs.get(&sum).into_iter().flatten().filter(|pair| **pair > (a, b)) {
-                    self.tell(found, &[a, b], &[c, d]);
+                    self.push_equation(found, &[a, b], &[c, d]);
                 }
             }
         }
     }
 
     /// Finds equations of the form `a = b + c + d`.
-    fn triples(&self, found: &mut Vec<Terms>) {
-        for (a, &sum) in self.stands.iter().enumerate() {
-            for (b, &first) in self.stands.iter().enumerate() {
+    fn find_one_equals_three(&self, found: &mut Vec<Terms>) {
+        for (a, &sum) in self.fingerprints.iter().enumerate() {
+            for (b, &first) in self.fingerprints.iter().enumerate() {
                 for &(c, d) in self.pairs.get(&sum.wrapping_sub(first)).into_iter().flatten().filter(|pair| pair.0 > b)
                 {
-                    self.tell(found, &[a], &[b, c, d]);
+                    self.push_equation(found, &[a], &[b, c, d]);
                 }
             }
         }
@@ -122,32 +133,32 @@ impl Draw {
 
     /// Finds equations with a run of adjacent columns, which are often the parts of a total: `run = a`, `run = a + b`,
     /// `run + c = a`, `run + c = a + b`.
-    fn runs(&self, found: &mut Vec<Terms>) {
-        let ones: HashMap<u64, usize, BuildHasherDefault<AsIs>> =
-            self.stands.iter().enumerate().map(|(at, &sum)| (sum, at)).collect();
-        for start in 0..self.stands.len() {
+    fn find_with_runs(&self, found: &mut Vec<Terms>) {
+        let ones: HashMap<u64, usize, BuildHasherDefault<FingerprintHasher>> =
+            self.fingerprints.iter().enumerate().map(|(at, &sum)| (sum, at)).collect();
+        for start in 0..self.fingerprints.len() {
             let mut run: Vec<usize> = vec![start];
-            let mut sum = self.stands[start];
-            for end in start + 1..self.stands.len() {
+            let mut sum = self.fingerprints[start];
+            for end in start + 1..self.fingerprints.len() {
                 run.push(end);
-                sum = sum.wrapping_add(self.stands[end]);
+                sum = sum.wrapping_add(self.fingerprints[end]);
                 if run.len() < 3 {
                     continue;
                 }
                 if let Some(&a) = ones.get(&sum) {
-                    self.tell(found, &[a], &run);
+                    self.push_equation(found, &[a], &run);
                 }
                 for &(a, b) in self.pairs.get(&sum).into_iter().flatten() {
-                    self.tell(found, &[a, b], &run);
+                    self.push_equation(found, &[a, b], &run);
                 }
-                for c in (0..self.stands.len()).filter(|c| !(start..=end).contains(c)) {
-                    let with = sum.wrapping_add(self.stands[c]);
+                for c in (0..self.fingerprints.len()).filter(|c| !(start..=end).contains(c)) {
+                    let with = sum.wrapping_add(self.fingerprints[c]);
                     run.push(c);
                     if let Some(&a) = ones.get(&with) {
-                        self.tell(found, &[a], &run);
+                        self.push_equation(found, &[a], &run);
                     }
                     for &(a, b) in self.pairs.get(&with).into_iter().flatten() {
-                        self.tell(found, &[a, b], &run);
+                        self.push_equation(found, &[a, b], &run);
                     }
                     run.pop();
                 }
@@ -156,8 +167,8 @@ impl Draw {
     }
 
     /// Adds the equation `left = right` to `found`, unless a column is on both sides or `found` is full.
-    fn tell(&self, found: &mut Vec<Terms>, left: &[usize], right: &[usize]) {
-        if found.len() >= MOST_A_DRAW || left.iter().any(|column| right.contains(column)) {
+    fn push_equation(&self, found: &mut Vec<Terms>, left: &[usize], right: &[usize]) {
+        if found.len() >= MAX_CANDIDATES_PER_SAMPLE || left.iter().any(|column| right.contains(column)) {
             return;
         }
         let side = |side: &[usize], sign: i8| side.iter().map(|&at| (self.columns[at], sign)).collect::<Terms>();
@@ -176,16 +187,16 @@ impl Draw {
 
 /// Picks the rows of sample number `draw`: some at random, and some with a non-zero cell in a given column, so that
 /// sparse columns are represented.
-fn rows(numbers: &Numbers, draw: u64) -> Vec<usize> {
+fn sample_rows(numbers: &NumericColumns, draw: u64) -> Vec<usize> {
     let length = u64::try_from(numbers.rows()).unwrap_or(u64::MAX);
     let any = |number: u64| usize::try_from(mix(draw << 16 | number) % length.max(1)).unwrap_or(0);
-    let mut rows: Vec<usize> = (0..ROWS).map(any).collect();
+    let mut rows: Vec<usize> = (0..RANDOM_ROWS).map(any).collect();
     if numbers.len() == 0 {
         return rows;
     }
-    for witness in 0..WITNESSES {
-        let column = usize::try_from(draw * WITNESSES + witness).unwrap_or(0) % numbers.len();
-        let start = any(ROWS + witness);
+    for witness in 0..NON_ZERO_ROWS {
+        let column = usize::try_from(draw * NON_ZERO_ROWS + witness).unwrap_or(0) % numbers.len();
+        let start = any(RANDOM_ROWS + witness);
         let behind = (start..numbers.rows()).chain(0..start);
         rows.extend(behind.into_iter().find(|&row| numbers.at(column, row) != 0));
     }
@@ -202,9 +213,9 @@ fn mix(number: u64) -> u64 {
 
 /// A cheap hasher for fingerprints, which are random already.
 #[derive(Default)]
-struct AsIs(u64);
+struct FingerprintHasher(u64);
 
-impl Hasher for AsIs {
+impl Hasher for FingerprintHasher {
     fn finish(&self) -> u64 {
         self.0
     }

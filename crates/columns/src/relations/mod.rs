@@ -12,7 +12,7 @@ mod exact;
 mod order;
 mod span;
 
-use self::exact::{Held, Numbers};
+use self::exact::{Equation, NumericColumns};
 use super::matrix::{At, Matrix};
 
 /// The most columns that are searched for relations.
@@ -22,10 +22,10 @@ pub const COLUMNS_COMPARED: usize = 128;
 const FEW_ROWS: usize = 8;
 
 /// The most equations that are reported.
-const MOST_TOLD: usize = 40;
+const MAX_REPORTED: usize = 40;
 
 /// The most candidate equations that are verified on every row.
-const MOST_TRIED: usize = 400;
+const MAX_VERIFIED: usize = 400;
 
 /// A relation between columns of numbers.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -77,10 +77,10 @@ pub fn find(matrix: &Matrix, columns: &[usize]) -> Vec<Found> {
     if matrix.rows() < 2 {
         return Vec::new();
     }
-    let numbers = Numbers::new(matrix, &columns[..columns.len().min(COLUMNS_COMPARED)]);
-    let sums = sums(&numbers);
+    let numbers = NumericColumns::new(matrix, &columns[..columns.len().min(COLUMNS_COMPARED)]);
+    let sums = find_equations(&numbers);
     let orders = if matrix.rows() < FEW_ROWS { Vec::new() } else { order::find(&numbers, &sums) };
-    let told = sums.into_iter().map(|held| equal(&numbers, &held)).chain(orders);
+    let told = sums.into_iter().map(|held| to_relation(&numbers, &held)).chain(orders);
     told.map(|found| Found {
         left: found.left.iter().map(|&at| numbers.ids[at]).collect(),
         right: found.right.iter().map(|&at| numbers.ids[at]).collect(),
@@ -90,23 +90,23 @@ pub fn find(matrix: &Matrix, columns: &[usize]) -> Vec<Found> {
 }
 
 /// The equations that hold, those with the fewest terms first, without any that follow from earlier ones.
-fn sums(numbers: &Numbers) -> Vec<Held> {
-    let mut accepted: Vec<Held> = Vec::new();
+fn find_equations(numbers: &NumericColumns) -> Vec<Equation> {
+    let mut accepted: Vec<Equation> = Vec::new();
     let mut span = span::Span::default();
     let mut tried = 0;
     for terms in candidates::find(numbers) {
-        if accepted.len() == MOST_TOLD || tried == MOST_TRIED {
+        if accepted.len() == MAX_REPORTED || tried == MAX_VERIFIED {
             break;
         }
-        if span.holds(&terms) {
+        if span.implies(&terms) {
             continue;
         }
         tried += 1;
-        let Some(held) = exact::hold(numbers, &terms) else { continue };
-        if numbers.rows() < FEW_ROWS && !is_telling(numbers, &held) {
+        let Some(held) = exact::verify(numbers, &terms) else { continue };
+        if numbers.rows() < FEW_ROWS && !is_significant(numbers, &held) {
             continue;
         }
-        if span.holds(&held.terms) || accepted.iter().any(|other| is_the_same_but_worse(&held, other)) {
+        if span.implies(&held.terms) || accepted.iter().any(|other| is_noisy_variant_of(&held, other)) {
             continue;
         }
         span.add(&held.terms);
@@ -116,22 +116,25 @@ fn sums(numbers: &Numbers) -> Vec<Held> {
     accepted
 }
 
+/// The bits of evidence required beyond those that the choice of columns could explain.
+const SAFETY_BITS: usize = 8;
+
 /// Whether an equation over few rows is unlikely to be a coincidence: it has no exception, and its numbers have more
 /// bits in total than it takes to choose the columns.
-fn is_telling(numbers: &Numbers, held: &Held) -> bool {
+fn is_significant(numbers: &NumericColumns, held: &Equation) -> bool {
     let largest = |row| held.terms.iter().map(|(column, _)| numbers.at(*column, row)).max().unwrap_or(0);
     let digits: u32 = (0..numbers.rows()).filter_map(|row| largest(row).checked_ilog2()).sum();
-    held.exceptions == 0 && digits as usize >= 2 * numbers.len() + 8
+    held.exceptions == 0 && digits as usize >= 2 * numbers.len() + SAFETY_BITS
 }
 
 /// Whether an equation shares most of its terms with `other` but has more exceptions, so its other terms are noise.
-fn is_the_same_but_worse(held: &Held, other: &Held) -> bool {
+fn is_noisy_variant_of(held: &Equation, other: &Equation) -> bool {
     let shared = |sign: i8| held.terms.iter().filter(|(at, s)| other.terms.contains(&(*at, s * sign))).count();
     held.exceptions > other.exceptions && shared(1).max(shared(-1)) * 3 >= held.terms.len() * 2
 }
 
 /// Converts an equation to a [`Found`], with the side that has fewer columns on the left.
-fn equal(numbers: &Numbers, held: &Held) -> Found {
+fn to_relation(numbers: &NumericColumns, held: &Equation) -> Found {
     let side = |sign: i8| held.terms.iter().filter(|(_, s)| *s == sign).map(|(at, _)| *at).collect::<Vec<_>>();
     let (plus, minus) = (side(1), side(-1));
     let (left, right) = if plus.len() <= minus.len() { (plus, minus) } else { (minus, plus) };

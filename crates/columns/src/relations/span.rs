@@ -18,7 +18,7 @@ pub(super) struct Span {
 
 impl Span {
     /// Whether an equation follows from those added so far.
-    pub(super) fn holds(&self, terms: &Terms) -> bool {
+    pub(super) fn implies(&self, terms: &Terms) -> bool {
         self.reduce(terms).is_empty()
     }
 
@@ -86,8 +86,8 @@ mod tests {
         let mut span = Span::default();
         span.add(&vec![(0, 1), (1, -1), (2, -1)]);
         span.add(&vec![(1, 1), (3, -1), (4, -1)]);
-        assert!(span.holds(&vec![(0, 1), (2, -1), (3, -1), (4, -1)]));
-        assert!(span.holds(&vec![(0, -1), (1, 1), (2, 1)]));
-        assert!(!span.holds(&vec![(0, 1), (3, -1), (4, -1)]));
+        assert!(span.implies(&vec![(0, 1), (2, -1), (3, -1), (4, -1)]));
+        assert!(span.implies(&vec![(0, -1), (1, 1), (2, 1)]));
+        assert!(!span.implies(&vec![(0, 1), (3, -1), (4, -1)]));
     }
 }

@@ -8,6 +8,7 @@ use rayon::prelude::*;
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::Column;
+use crate::tolerance::{Ratio, percent, ratio};
 use crate::{ROWS, index};
 
 /// A partition of rows into groups, numbered from 0 in order of their first rows.
@@ -18,6 +19,9 @@ pub struct Groups {
     /// The first row of each group.
     pub first: Vec<u32>,
 }
+
+/// Rows are sorted by group if they form fewer runs than this, relative to the number of groups.
+const SORTED_RUNS_PER_GROUP: Ratio = percent(150);
 
 impl Groups {
     /// A single group that contains all rows.
@@ -31,7 +35,7 @@ impl Groups {
         // Start with the column that has the most distinct names: it often determines the others.
         columns.sort_by_key(|column| Reverse(column.distinct));
         let [finest, others @ ..] = &columns[..] else { return Self::one(rows) };
-        let groups = Self::listed(rows, finest.texts.len(), |row| finest.name_code(row));
+        let groups = Self::by_dense_key(rows, finest.texts.len(), |row| finest.name_code(row));
         others.iter().fold(groups, |groups, column| groups.and(column))
     }
 
@@ -41,32 +45,32 @@ impl Groups {
         if column.filled == 0 {
             return self.clone();
         }
-        self.numbered(column.texts.len(), |row| column.name_code(row))
+        self.split_by_key(column.texts.len(), |row| column.name_code(row))
     }
 
     /// Intersects two groupings: rows stay together only if they share a group in both.
     #[must_use]
     pub fn with(&self, other: &Self) -> Self {
         let (fine, coarse) = if self.count() < other.count() { (other, self) } else { (self, other) };
-        if coarse.count() == 1 { fine.clone() } else { fine.numbered(coarse.count(), |row| coarse.of[row]) }
+        if coarse.count() == 1 { fine.clone() } else { fine.split_by_key(coarse.count(), |row| coarse.of[row]) }
     }
 
     pub(crate) fn split(&self, value: impl Fn(usize) -> u32 + Sync) -> Self {
         let values = self.rows().map(&value).max().map_or(0, |most| most as usize + 1);
-        self.numbered(values, value)
+        self.split_by_key(values, value)
     }
 
     /// Subdivides the groups by a key for each row, which must be less than `values`.
-    fn numbered(&self, values: usize, value: impl Fn(usize) -> u32 + Sync) -> Self {
+    fn split_by_key(&self, values: usize, value: impl Fn(usize) -> u32 + Sync) -> Self {
         let rows = self.of.len();
         if self.count() == rows || !self.rows().any(|row| self.differs(row, &value)) {
             return self.clone();
         }
         if let Some(pairs) = self.count().checked_mul(values).filter(|pairs| *pairs <= (2 * rows).max(1 << 12)) {
-            return Self::listed(rows, pairs, |row| self.of[row] * index(values) + value(row));
+            return Self::by_dense_key(rows, pairs, |row| self.of[row] * index(values) + value(row));
         }
         let mut first = Vec::new();
-        let mut known = Pairs { last: vec![u32::MAX; self.count()], ..Pairs::default() };
+        let mut known = PairNumbers { last: vec![u32::MAX; self.count()], ..PairNumbers::default() };
         let mut last = (u32::MAX, u32::MAX, 0);
         let of = self.of.iter().enumerate().map(|(row, &group)| {
             let value = value(row);
@@ -85,7 +89,7 @@ impl Groups {
     }
 
     /// Groups rows by a key less than `values`, using a dense lookup table of that size.
-    fn listed(rows: usize, values: usize, value: impl Fn(usize) -> u32 + Sync) -> Self {
+    fn by_dense_key(rows: usize, values: usize, value: impl Fn(usize) -> u32 + Sync) -> Self {
         let mut of: Vec<u32> = (0..rows).into_par_iter().with_min_len(ROWS).map(&value).collect();
         let (mut numbers, mut first) = (vec![u32::MAX; values], Vec::new());
         for (value, row) in of.iter_mut().zip(0..) {
@@ -122,7 +126,7 @@ impl Groups {
 
     /// Whether the rows of most groups are contiguous.
     pub fn are_sorted(&self) -> bool {
-        2 * self.of.chunk_by(|one, next| one == next).count() < 3 * self.count()
+        ratio(self.of.chunk_by(|one, next| one == next).count(), self.count()) < SORTED_RUNS_PER_GROUP
     }
 
     /// The number of groups.
@@ -167,7 +171,7 @@ impl Groups {
 /// Assigns consecutive numbers to (group, value) pairs. Most groups have few values, so each has a short linked list;
 /// further pairs go to a hash map.
 #[derive(Default)]
-struct Pairs {
+struct PairNumbers {
     /// For each group, the number of its latest pair: the head of its list.
     last: Vec<u32>,
     /// For each pair, its value and the number of the previous pair of its group.
@@ -176,13 +180,13 @@ struct Pairs {
 }
 
 /// The longest list that is searched before falling back to the hash map.
-const LISTED: usize = 16;
+const MAX_LIST_LENGTH: usize = 16;
 
-impl Pairs {
+impl PairNumbers {
     /// Returns the number of a pair, assigning `next` if the pair is new.
     fn number(&mut self, group: u32, value: u32, next: u32) -> u32 {
         let mut at = self.last[group as usize];
-        for _ in 0..LISTED {
+        for _ in 0..MAX_LIST_LENGTH {
             let Some(&(known, before)) = self.listed.get(at as usize) else {
                 self.listed.push((value, std::mem::replace(&mut self.last[group as usize], next)));
                 return next;

@@ -2,18 +2,18 @@
 
 /// The numeric format of a cell.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Written {
+pub(super) enum NumberFormat {
     /// An unambiguous whole number.
     Whole(u64),
     /// `1.234`, which is 1234 in some countries and a decimal in others.
     Dotted(u64),
     /// A number that cannot be a count: a fraction, a percentage, a negative or a rounded number.
-    Broken,
+    NotACount,
     Text,
 }
 
 /// Parses a cell as a number, allowing thousands separators, non-Latin digits and scientific notation.
-pub(super) fn written(text: &str) -> Written {
+pub(super) fn parse_number(text: &str) -> NumberFormat {
     let full_width: String;
     let text = if text.is_ascii() {
         text
@@ -21,12 +21,12 @@ pub(super) fn written(text: &str) -> Written {
         full_width = text.chars().map(plain_digit).collect();
         &full_width
     };
-    let Some(first) = text.bytes().next() else { return Written::Text };
+    let Some(first) = text.bytes().next() else { return NumberFormat::Text };
     if !first.is_ascii_digit() && !matches!(first, b'-' | b'.' | b',') {
-        return Written::Text;
+        return NumberFormat::Text;
     }
     if let Some(number) = digits(text).or_else(|| text.strip_suffix('.').and_then(digits)) {
-        return Written::Whole(number);
+        return NumberFormat::Whole(number);
     }
     let (body, percent) = match text.strip_suffix('%') {
         Some(rest) => (rest.strip_suffix(' ').unwrap_or(rest), true),
@@ -34,39 +34,39 @@ pub(super) fn written(text: &str) -> Written {
     };
     let unsigned = body.strip_prefix('-').unwrap_or(body);
     if percent || unsigned.len() < body.len() {
-        return if fraction(unsigned).is_some() || digits(unsigned).is_some() {
-            Written::Broken
+        return if split_decimal(unsigned).is_some() || digits(unsigned).is_some() {
+            NumberFormat::NotACount
         } else {
-            Written::Text
+            NumberFormat::Text
         };
     }
-    if let Some(number) = groups(text, &[' ', ',', '\'', '’']).or_else(|| lakhs(text)) {
-        return Written::Whole(number);
+    if let Some(number) = parse_grouped(text, &[' ', ',', '\'', '’']).or_else(|| parse_lakhs(text)) {
+        return NumberFormat::Whole(number);
     }
-    if let Some(number) = groups(text, &['.']) {
-        return Written::Dotted(number);
+    if let Some(number) = parse_grouped(text, &['.']) {
+        return NumberFormat::Dotted(number);
     }
     // Statistics programs write `1e3` and `1e+05`.
     let short = text.split_once('e').map(|(digits, power)| (digits, power.strip_prefix('+').unwrap_or(power)));
-    if let Some(number) = text.split_once('E').or(short).and_then(|(digits, power)| with_power(digits, power)) {
-        return Written::Whole(number);
+    if let Some(number) = text.split_once('E').or(short).and_then(|(digits, power)| parse_scientific(digits, power)) {
+        return NumberFormat::Whole(number);
     }
     if let Some((number, power)) = text.split_once("E+")
         && number.find('.') == Some(1)
         && power.parse() == Ok(number.len() - 2)
     {
-        return with_power(number, power).map_or(Written::Text, Written::Whole);
+        return parse_scientific(number, power).map_or(NumberFormat::Text, NumberFormat::Whole);
     }
     // Spreadsheets round to `1.34E+05`, which has lost digits. `1.34E+02` is exact and was handled above.
     let short = text.split_once("E+").or_else(|| text.split_once("E-"));
-    if short
-        .is_some_and(|(digit, power)| digits(power).is_some() && (fraction(digit).is_some() || digits(digit).is_some()))
-    {
-        return Written::Broken;
+    if short.is_some_and(|(digit, power)| {
+        digits(power).is_some() && (split_decimal(digit).is_some() || digits(digit).is_some())
+    }) {
+        return NumberFormat::NotACount;
     }
-    match fraction(text) {
-        Some((whole, behind)) => near_whole(whole, behind).map_or(Written::Broken, Written::Whole),
-        None => Written::Text,
+    match split_decimal(text) {
+        Some((whole, behind)) => near_whole(whole, behind).map_or(NumberFormat::NotACount, NumberFormat::Whole),
+        None => NumberFormat::Text,
     }
 }
 
@@ -95,7 +95,7 @@ fn digits(text: &str) -> Option<u64> {
 }
 
 /// Parses a number whose groups of three digits are separated by one of `marks`.
-fn groups(text: &str, marks: &[char]) -> Option<u64> {
+fn parse_grouped(text: &str, marks: &[char]) -> Option<u64> {
     let mut parts = text.split(marks);
     let first = parts.next().filter(|first| (1..=3).contains(&first.len()))?;
     let mut number = digits(first)?;
@@ -108,7 +108,7 @@ fn groups(text: &str, marks: &[char]) -> Option<u64> {
 }
 
 /// Parses a number with Indian digit grouping: `1,41,99,375`.
-fn lakhs(text: &str) -> Option<u64> {
+fn parse_lakhs(text: &str) -> Option<u64> {
     let parts: Vec<&str> = text.split(',').collect();
     let [first, pairs @ .., last] = &parts[..] else { return None };
     let fits = (1..3).contains(&first.len()) && pairs.iter().all(|pair| pair.len() == 2) && last.len() == 3;
@@ -116,7 +116,7 @@ fn lakhs(text: &str) -> Option<u64> {
 }
 
 /// Parses scientific notation, given mantissa and exponent, if the value is a whole number: `1.1289335E7`.
-fn with_power(number: &str, power: &str) -> Option<u64> {
+fn parse_scientific(number: &str, power: &str) -> Option<u64> {
     let (whole, behind) = number.split_once('.').unwrap_or((number, ""));
     let power: usize = power.parse().ok().filter(|_| power.bytes().all(|byte| byte.is_ascii_digit()))?;
     let behind = behind.trim_end_matches('0');
@@ -124,7 +124,7 @@ fn with_power(number: &str, power: &str) -> Option<u64> {
 }
 
 /// Splits a decimal into the digits before and after its decimal point or comma.
-fn fraction(text: &str) -> Option<(&str, &str)> {
+fn split_decimal(text: &str) -> Option<(&str, &str)> {
     let (whole, behind) = text.split_once(['.', ','])?;
     let is_digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());
     (is_digits(whole) && !behind.is_empty() && is_digits(behind)).then_some((whole, behind))

@@ -4,14 +4,29 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_tally::message::{Message, say};
 
-use super::{Gathered, Proof, Proposal, Roles, Votes, is, positions, title};
+use super::{Extracted, Proof, Proposal, Roles, Votes, is, positions, title};
 use crate::column::{Column, Groups, Kind};
 use crate::facts::{Fact, Facts, Name, Places};
 use crate::grid::Class;
 use crate::index;
 use crate::table::Table;
-use crate::tolerance::{ALL_BUT_SLIPS, FEW, HALF, NEARLY_ALL, THREE_QUARTERS, ratio};
+use crate::tolerance::{ALL_BUT_SLIPS, FEW, HALF, NEARLY_ALL, Ratio, THREE_QUARTERS, percent, ratio};
 use crate::words::{self, Account, Header};
+
+/// An account column with more distinct numbers than this holds counts, not labels of ballots.
+const MAX_LABEL_VALUES: usize = 20;
+
+/// In up to this many ballots, a text may be unique per row by chance.
+const FEW_ROWS: usize = 10;
+
+/// A referendum question has fewer distinct answers than this.
+const ANSWERS_LIMIT: usize = 6;
+
+/// With this many columns or more, a table with a question is a survey rather than ballots.
+const SURVEY_COLUMNS: usize = 5;
+
+/// A column with up to this many values may hold the choices, however few the rows.
+const FEW_CHOICES: usize = 3;
 
 /// Proposes readings in which each row is a ballot and one column holds the choice made.
 pub fn ballot_a_row<'t>(table: &'t Table) -> Vec<Proposal<'t>> {
@@ -24,7 +39,7 @@ pub fn ballot_a_row<'t>(table: &'t Table) -> Vec<Proposal<'t>> {
             column.header == Some(Header::Votes)
                 || (!votes && unknown(column) && !(column.is_flag() && words::is_way(&column.name)))
                 || (column.account.is_some_and(|account| account != Account::Other)
-                    && column.distinct > 20
+                    && column.distinct > MAX_LABEL_VALUES
                     && !column.coded())
         }
         // Vote counts may be rounded beyond use: `1.3E+03`.
@@ -36,7 +51,7 @@ pub fn ballot_a_row<'t>(table: &'t Table) -> Vec<Proposal<'t>> {
         column.kind == Kind::Text
             && unknown(column)
             && !column.time
-            && rows > 10
+            && rows > FEW_ROWS
             && ratio(column.distinct, rows) > NEARLY_ALL
     };
     if table.has_people_side_by_side()
@@ -51,15 +66,17 @@ pub fn ballot_a_row<'t>(table: &'t Table) -> Vec<Proposal<'t>> {
             let is_answer: Vec<bool> = column.texts.iter().map(|text| words::is_answer(text)).collect();
             column.cells.iter().filter(|cell| is_answer[**cell as usize]).count()
         };
-        column.name.ends_with('?') && column.distinct < 6 && ratio(answers(), column.filled) > NEARLY_ALL
+        column.name.ends_with('?') && column.distinct < ANSWERS_LIMIT && ratio(answers(), column.filled) > NEARLY_ALL
     };
     // A question column counts only if it is the only one: several are several contests, and a survey has more columns.
-    let only = texts.iter().filter(|column| column.header.is_none()).count() == 1 && table.columns.len() < 5;
+    let only =
+        texts.iter().filter(|column| column.header.is_none()).count() == 1 && table.columns.len() < SURVEY_COLUMNS;
     let is_named = |column: &&Column| is(column, &[Header::Choice, Header::Votes]) || (only && is_question(column));
     let named: Vec<&Column> = texts.iter().copied().filter(is_named).collect();
-    let repeats =
-        |column: &&Column| !is(column, &[Header::Place, Header::Ballot]) && column.distinct <= (rows / 2).max(3);
-    let ranks = ranked(table, &texts);
+    let repeats = |column: &&Column| {
+        !is(column, &[Header::Place, Header::Ballot]) && column.distinct <= (rows / 2).max(FEW_CHOICES)
+    };
+    let ranks = preference_columns(table, &texts);
     let (proof, chosen) = if let Some(first) = ranks.first() {
         (Proof::Headers, vec![*first])
     } else if named.is_empty() {
@@ -69,7 +86,7 @@ pub fn ballot_a_row<'t>(table: &'t Table) -> Vec<Proposal<'t>> {
     };
     let read = |column: &'t Column| {
         let contests = texts.iter().copied().filter(|other| other.at != column.at && is(other, &[Header::Contest]));
-        ballots(table, proof, column, &contests.collect::<Vec<_>>(), !ranks.is_empty())
+        read_ballots(table, proof, column, &contests.collect::<Vec<_>>(), !ranks.is_empty())
     };
     let mut found: Vec<Proposal> = chosen.into_iter().filter_map(read).collect();
     if let [first, ..] = &ranks[..] {
@@ -85,16 +102,24 @@ pub fn ballot_a_row<'t>(table: &'t Table) -> Vec<Proposal<'t>> {
 }
 
 /// The number of rows sampled to detect ranked ballots; also the most distinct cells checked for several names.
-const LOOKED_AT: usize = 2000;
+const SAMPLE_SIZE: usize = 2000;
+
+/// The fewest ballots that show a ranking.
+const MIN_RANKED_BALLOTS: usize = 10;
+
+/// A preference column has fewer distinct names than this.
+const RANKED_NAMES_LIMIT: usize = 200;
 
 /// Finds the preference columns of ranked ballots: three or more consecutive text columns with the same names, where
 /// hardly any row repeats a name. Empty if there are none.
-fn ranked<'t>(table: &Table, texts: &[&'t Column]) -> Vec<&'t Column> {
-    let rows = table.rows().min(LOOKED_AT);
+fn preference_columns<'t>(table: &Table, texts: &[&'t Column]) -> Vec<&'t Column> {
+    let rows = table.rows().min(SAMPLE_SIZE);
     let names = |column: &Column| -> BTreeSet<String> {
         (0..rows).map(|row| words::key(column.name_of(row))).filter(|name| !name.is_empty()).collect()
     };
-    for (at, first) in texts.iter().enumerate().filter(|(_, first)| rows > 9 && first.distinct < 200) {
+    for (at, first) in
+        texts.iter().enumerate().filter(|(_, first)| rows >= MIN_RANKED_BALLOTS && first.distinct < RANKED_NAMES_LIMIT)
+    {
         let known = names(first);
         let alike = |column: &&&Column| {
             let others = names(column);
@@ -115,22 +140,25 @@ fn ranked<'t>(table: &Table, texts: &[&'t Column]) -> Vec<&'t Column> {
 
 /// Splits each cell that lists several names (at `|` or `;`), if at least half of them occur in other cells too. Any
 /// other cell gives an empty list.
-fn several(cells: &[Name]) -> Vec<Vec<String>> {
+fn split_names(cells: &[Name]) -> Vec<Vec<String>> {
     let parts = |cell: &Name| cell.text.split(['|', ';']).map(|name| name.trim().to_owned()).collect::<Vec<_>>();
     let all: Vec<Vec<String>> = cells.iter().map(parts).collect();
     let elsewhere = |name: &&String| all.iter().flatten().filter(|other| other == name).count() > 1;
     let holds =
         |names: &Vec<String>| names.len() > 1 && ratio(names.iter().filter(elsewhere).count(), names.len()) >= HALF;
-    all.iter().map(|names| if all.len() < LOOKED_AT && holds(names) { names.clone() } else { Vec::new() }).collect()
+    all.iter().map(|names| if all.len() < SAMPLE_SIZE && holds(names) { names.clone() } else { Vec::new() }).collect()
 }
+
+/// Up to one ballot in this many may be an overvote; more mean that voters have several votes.
+const BALLOTS_PER_OVERVOTE: usize = 10;
 
 /// Handles ballots that name several choices. If they are common, each name counts as a vote and a note is returned; if
 /// they are rare, or the ballots are `ranked`, they are invalid overvotes.
-fn take_apart(facts: &mut Facts, ranked: bool) -> Option<Message> {
+fn split_multiple_votes(facts: &mut Facts, ranked: bool) -> Option<Message> {
     let Facts { list, choices, .. } = facts;
-    let several = several(choices);
+    let several = split_names(choices);
     let ballots = list.iter().filter(|fact| !several[fact.choice as usize].is_empty()).count();
-    if ranked || ballots <= (list.len() / 10).max(2) {
+    if ranked || ballots <= (list.len() / BALLOTS_PER_OVERVOTE).max(2) {
         for (choice, _) in choices.iter_mut().zip(&several).filter(|(_, names)| !names.is_empty()) {
             choice.account = Some(Account::Invalid);
         }
@@ -156,7 +184,7 @@ fn take_apart(facts: &mut Facts, ranked: bool) -> Option<Message> {
 }
 
 /// A note if a few ballots duplicate an earlier one's number and every other column, apart from the choice.
-fn numbers_again(table: &Table, choice: &Column) -> Option<Message> {
+fn duplicate_ballots_note(table: &Table, choice: &Column) -> Option<Message> {
     let rows = table.rows();
     table.columns.iter().find(|column| column.header == Some(Header::Ballot) && column.filled == rows)?;
     let others: Vec<&Column> = table.columns.iter().filter(|column| column.at != choice.at).collect();
@@ -165,7 +193,10 @@ fn numbers_again(table: &Table, choice: &Column) -> Option<Message> {
         .then(|| say!("{again} {again|ballot has|ballots have} the number of an earlier one; all are counted"))
 }
 
-fn ballots<'t>(
+/// With fewer rows per choice than this, a table is a list of names rather than of ballots.
+const MIN_BALLOTS_PER_CHOICE: Ratio = percent(150);
+
+fn read_ballots<'t>(
     table: &'t Table,
     proof: Proof,
     column: &'t Column,
@@ -187,7 +218,7 @@ fn ballots<'t>(
     // Without ballot numbers or yes/no answers, choices must repeat; otherwise this is a list of names.
     let numbered = table.columns.iter().any(|column| column.header == Some(Header::Ballot));
     let answers = column.header == Some(Header::Votes) && (0..rows).all(|row| words::is_answer(column.text(row)));
-    if !numbered && !answers && 2 * list.len() < 3 * choices.with(&contests).count() {
+    if !numbered && !answers && ratio(list.len(), choices.with(&contests).count()) < MIN_BALLOTS_PER_CHOICE {
         return None;
     }
     let names = choices.first.iter().map(|&row| Name::new(column.name_of(row as usize))).collect();
@@ -201,11 +232,12 @@ fn ballots<'t>(
         stated: false,
         namesakes: false,
     };
-    let several = take_apart(&mut facts, ranked);
+    let several = split_multiple_votes(&mut facts, ranked);
     let says = say!("a row is a ballot, and “{}” says what was chosen", column.name);
     let roles = Roles { choices: vec![column.at], contests: positions(headed), ..Roles::default() };
-    let mut proposal = Proposal::new(proof, Votes::Ballots, says, roles, Gathered { facts, aside, missing: (0, None) });
-    proposal.judged.notes.extend(several.into_iter().chain(numbers_again(table, column)));
+    let mut proposal =
+        Proposal::new(proof, Votes::Ballots, says, roles, Extracted { facts, aside, missing: (0, None) });
+    proposal.judged.notes.extend(several.into_iter().chain(duplicate_ballots_note(table, column)));
     // Lists of donations or posts name candidates too, but ballots have few other descriptive columns.
     let is_other = |other: &&Column| {
         other.at != column.at

@@ -6,29 +6,50 @@ use std::collections::BTreeSet;
 use saylau_tally::message::{Message, say};
 
 use super::Proof;
-use super::choice_columns::{Group, Is, contested};
+use super::choice_columns::{ContestColumns, Role, contested};
 use crate::column::{Code, Column, Columns, Kind};
 use crate::shares;
 use crate::table::Table;
-use crate::tolerance::{ALL_BUT_SLIPS, FIFTH, HALF, NEGLIGIBLE, RARE, THIRD, ratio};
+use crate::tolerance::{ALL_BUT_SLIPS, FIFTH, HALF, NEARLY_ALL, NEGLIGIBLE, RARE, Ratio, THIRD, percent, ratio};
 use crate::words::{self, Account, Header, Word};
 
 /// The supposed choice columns of a wide table with their context, to be checked for plausibility.
-pub(super) struct Doubts<'t, 'c> {
+pub(super) struct ChoiceChecks<'t, 'c> {
     pub table: &'t Table,
     /// All numeric columns.
     pub figures: &'c [&'t Column],
     /// The role of each of `figures`.
-    pub kinds: &'c [Is],
+    pub kinds: &'c [Role],
     /// The supposed choice columns.
     pub columns: &'c [&'t Column],
     /// The supposed choice columns, grouped by contest.
-    pub groups: &'c [Group<'t>],
+    pub groups: &'c [ContestColumns<'t>],
     /// Whether there is any evidence that the figures are votes.
     pub clear: bool,
 }
 
-impl Doubts<'_, '_> {
+/// Up to this many rows may hold the same count by chance.
+const MAX_TIED_ROWS: usize = 5;
+
+/// A column this many times smaller than another is negligible next to it.
+const TINY_FACTOR: u128 = 200;
+
+/// In up to this many rows, it means nothing that one column always leads.
+const MAX_ROWS_LED_BY_CHANCE: usize = 20;
+
+/// With fewer voters than this, every one of them may have cast a valid vote.
+const MIN_VOTERS: u128 = 1000;
+
+/// The most columns in a breakdown of voters, such as by age or sex.
+const MAX_VOTER_GROUPS: usize = 6;
+
+/// Votes at this share of the registered voters or more contradict them; late registrations explain less.
+const TOO_MANY_VOTES: Ratio = percent(105);
+
+/// A column that looks like codes may still be a choice if it is less than this many times the largest choice.
+const CODE_SIZE_FACTOR: u128 = 20;
+
+impl ChoiceChecks<'_, '_> {
     /// The first reason to doubt that the columns are choices or that their figures are votes.
     pub(super) fn why(&self, proof: Proof) -> Option<Message> {
         let above = shared_words(self.columns);
@@ -43,7 +64,7 @@ impl Doubts<'_, '_> {
         let titled = account.is_some() || !(votes || proven || (self.clear && words::is_name(&above)));
         let title = || titled.then(|| say!("“{above}” stands above them all."));
         if proof < Proof::Sums {
-            return self.unproven().or_else(title);
+            return self.doubt_without_sum().or_else(title);
         }
         // A column of spoilt ballots shows that this is an election.
         let spoilt = self.kinds.iter().any(|kind| kind.account() == Some(Account::Invalid));
@@ -56,12 +77,12 @@ impl Doubts<'_, '_> {
 
     /// A reason to doubt choices that no exact sum confirms: a stated total contradicts them, or they look like account
     /// lines or other statistics.
-    fn unproven(&self) -> Option<Message> {
+    fn doubt_without_sum(&self) -> Option<Message> {
         let (first, last) = (self.columns[0].at, self.columns[self.columns.len() - 1].at);
         let texts = self.table.columns[first..last].iter().any(|column| column.kind == Kind::Text);
-        let constant = |column: &&Column| column.filled > 5 && column.distinct == 1 && column.whole() > 0;
+        let constant = |column: &&Column| column.filled > MAX_TIED_ROWS && column.distinct == 1 && column.whole() > 0;
         let headed = matches!(words::header(&shared_words(self.columns)), Some(Header::Votes | Header::Party));
-        let account = |group: &Group| {
+        let account = |group: &ContestColumns| {
             // A write-in column shows that these are candidates.
             group.columns.len() > 2
                 && !group.columns.iter().any(|column| Word::Unnamed.heads(&column.name))
@@ -92,7 +113,7 @@ impl Doubts<'_, '_> {
 
     /// A reason to think that the columns are not competing choices, for use when nothing else shows that they are
     /// votes. Polling stations also report voters by age and ballots by post.
-    pub(super) fn no_rivals(&self, proof: Proof) -> Option<Message> {
+    pub(super) fn not_competing(&self, proof: Proof) -> Option<Message> {
         let mut columns = self.columns.to_vec();
         columns.sort_by_cached_key(|column| Reverse(column.whole()));
         let [first, second, ref rest @ ..] = columns[..] else { return None };
@@ -104,7 +125,7 @@ impl Doubts<'_, '_> {
             return Some(say!("“{}” is never more than “{}”, so it may be a part of it.", second.name, first.name));
         }
         if proof < Proof::Sums
-            && 200 * second.whole() < first.whole()
+            && TINY_FACTOR * second.whole() < first.whole()
             && !self.table.has(&[Account::Valid, Account::Invalid])
         {
             return Some(say!("They add up to no stated figure and look like lines of an account."));
@@ -129,7 +150,7 @@ impl Doubts<'_, '_> {
     fn is_within(&self, part: &Column, whole: &Column) -> bool {
         let rows = self.table.rows();
         let is_code = whole.name.contains('_') || whole.name.starts_with(char::is_lowercase);
-        rows > 20
+        rows > MAX_ROWS_LED_BY_CHANCE
             && (0..rows).all(|row| part.number(row) <= whole.number(row))
             && (is_code || shares::is_part_of(self.table, part, whole))
     }
@@ -138,7 +159,10 @@ impl Doubts<'_, '_> {
     /// be groups of voters.
     fn groups_of_voters(&self) -> Option<Message> {
         let all = self.columns.whole();
-        if all < 1000 || self.columns.len() > 6 || self.table.has(&[Account::Valid, Account::Invalid]) {
+        if all < MIN_VOTERS
+            || self.columns.len() > MAX_VOTER_GROUPS
+            || self.table.has(&[Account::Valid, Account::Invalid])
+        {
             return None;
         }
         let is_sum = |column: &&&Column| {
@@ -152,24 +176,24 @@ impl Doubts<'_, '_> {
 
     /// An objection if another column contradicts the choices: it is a total that they do not match, or a supposed code
     /// that may be one more choice.
-    fn contradicts(&self, column: &Column, kind: Is) -> Option<Message> {
+    fn contradicts(&self, column: &Column, kind: Role) -> Option<Message> {
         match kind {
-            Is::Code(Code::Maybe) if !self.clear || self.is_like_them(column) => {
+            Role::Code(Code::Maybe) if !self.clear || self.is_like_them(column) => {
                 let all: BTreeSet<usize> = self.columns.iter().chain([&column]).map(|column| column.at + 1).collect();
                 let all = all.iter().map(usize::to_string).collect::<Vec<_>>().join(",");
                 Some(say!("“{}” may be one more of them. If so, add --column option={all}.", column.name))
             }
-            Is::Account(Account::Electors) if column.whole() > 0 && !words::is_away(&column.name) => {
+            Role::Account(Account::Electors) if column.whole() > 0 && !words::is_away(&column.name) => {
                 let (all, electors) = (self.columns.whole(), column.whole());
-                let apart = ratio(all, electors) <= RARE || 20 * all >= 21 * electors;
+                let apart = ratio(all, electors) <= RARE || ratio(all, electors) >= TOO_MANY_VOTES;
                 (all > 0 && apart).then(|| say!("They make more or far less than “{}”.", column.name))
             }
             // A small arithmetic error in the source is no contradiction.
-            Is::Account(Account::Valid | Account::Ballots) if self.nearly_make(column) => None,
-            Is::Account(Account::Valid) if lacks_losers(self.columns, column) => None,
-            Is::Account(Account::Valid | Account::Ballots) if self.has_several_votes(column) => None,
+            Role::Account(Account::Valid | Account::Ballots) if self.nearly_make(column) => None,
+            Role::Account(Account::Valid) if only_losers_missing(self.columns, column) => None,
+            Role::Account(Account::Valid | Account::Ballots) if self.has_several_votes(column) => None,
             // The choices cannot have more votes than the total.
-            Is::Account(account @ (Account::Valid | Account::Ballots | Account::Total)) => {
+            Role::Account(account @ (Account::Valid | Account::Ballots | Account::Total)) => {
                 let stated = (0..self.table.rows()).filter(|&row| column.number(row) > 0);
                 let pairs: Vec<_> = stated.map(|row| (self.columns.sum_in(row), column.number(row), row)).collect();
                 let each = self.table.told.votes_each.unwrap_or(1);
@@ -177,7 +201,7 @@ impl Doubts<'_, '_> {
                     *sum > said.saturating_mul(each) || (account == Account::Valid && each == 1 && sum != said)
                 });
                 let (sum, said, row) = off.clone().next().filter(|_| ratio(off.count(), pairs.len()) > FIFTH)?;
-                let line = self.table.said(self.table.lines[*row]);
+                let line = self.table.line_label(self.table.lines[*row]);
                 Some(say!("“{}” says {said} where they make {sum}, in line {line}.", column.name))
             }
             _ => None,
@@ -188,12 +212,12 @@ impl Doubts<'_, '_> {
     fn is_like_them(&self, column: &Column) -> bool {
         let sizes = || self.columns.iter().map(|column| column.whole());
         let (one, all) = (column.whole(), sizes().sum::<u128>());
-        ratio(one, all) > RARE && one < if column.numbering { 20 } else { 2 } * sizes().max().unwrap_or(0)
+        ratio(one, all) > RARE && one < if column.numbering { CODE_SIZE_FACTOR } else { 2 } * sizes().max().unwrap_or(0)
     }
 
     /// Notes for the user: where the valid votes differ slightly from the sum of the choices, and whether voters have
     /// several votes.
-    pub(super) fn slips(&self) -> Vec<Message> {
+    pub(super) fn notes(&self) -> Vec<Message> {
         let several = self.figures.iter().zip(self.kinds).find(|(column, kind)| {
             matches!(kind.account(), Some(Account::Valid | Account::Ballots))
                 && !self.nearly_make(column)
@@ -206,9 +230,9 @@ impl Doubts<'_, '_> {
             .iter()
             .zip(self.kinds)
             .filter(|(column, kind)| kind.account() == Some(Account::Valid) && self.nearly_make(column));
-        let slip = |(column, _): (&&Column, &Is)| {
+        let slip = |(column, _): (&&Column, &Role)| {
             let row = (0..self.table.rows()).find(|&row| self.columns.sum_in(row) != column.number(row))?;
-            let (line, said) = (self.table.said(self.table.lines[row]), column.number(row));
+            let (line, said) = (self.table.line_label(self.table.lines[row]), column.number(row));
             Some(say!("“{}” says {said} in line {line} where they make {}", column.name, self.columns.sum_in(row)))
         };
         stated.filter_map(slip).chain(several).collect()
@@ -252,7 +276,10 @@ impl Doubts<'_, '_> {
             }
         }
         let all: u128 = (0..rows).map(|row| u128::from(self.columns.sum_in(row))).sum();
-        rows > 1 && self.is_protocol() && self.several_votes(ballots) && 10 * all < 9 * contests * ballots.whole()
+        rows > 1
+            && self.is_protocol()
+            && self.several_votes(ballots)
+            && ratio(all, contests * ballots.whole()) < NEARLY_ALL
     }
 
     /// Whether no choice exceeds the ballots in any row, while all choices together nearly reach or exceed them.
@@ -277,6 +304,12 @@ fn are_no_names(one: &Column, other: &Column) -> bool {
         || (is_group(one) && is_group(other))
 }
 
+/// In up to this many rows, a close rival may stay behind by chance.
+const MAX_ROWS_NESTED_BY_CHANCE: usize = 30;
+
+/// A rival with more than this share of the leader's votes would lead somewhere.
+const CLOSE_IN_SIZE: Ratio = percent(70);
+
 /// Whether a column close in size to the largest never exceeds it, as turnout never exceeds registered voters. Close
 /// rivals would each lead somewhere.
 fn nested(columns: &[&Column]) -> bool {
@@ -285,7 +318,7 @@ fn nested(columns: &[&Column]) -> bool {
         let there = (0..rows).filter(|&row| small.number(row) > 0 && large.number(row) > 0);
         let (all, held) = there
             .fold((0, 0), |(all, held), row| (all + 1, held + usize::from(small.number(row) <= large.number(row))));
-        all > 30 && held == all && 10 * small.whole() > 7 * large.whole()
+        all > MAX_ROWS_NESTED_BY_CHANCE && held == all && ratio(small.whole(), large.whole()) > CLOSE_IN_SIZE
     };
     let largest = columns.iter().max_by_key(|column| column.whole());
     largest.is_some_and(|large| columns.iter().any(|small| small.at != large.at && within(small, large)))
@@ -293,7 +326,7 @@ fn nested(columns: &[&Column]) -> bool {
 
 /// Whether any choices missing from the table must be losers: the valid votes not accounted for are fewer than the
 /// leader's and less than half of all.
-pub(super) fn lacks_losers(choices: &[&Column], valid: &Column) -> bool {
+pub(super) fn only_losers_missing(choices: &[&Column], valid: &Column) -> bool {
     let mut lack = 0_u128;
     for row in 0..valid.cells.len() {
         let sum = u128::from(choices.sum_in(row));
@@ -312,13 +345,19 @@ pub(super) fn are_namesakes(one: &Column, other: &Column) -> bool {
     one.name == other.name && (0..one.cells.len()).any(|row| one.number(row) > 0 && other.number(row) > 0)
 }
 
+/// From this many choices on, tiny lists may share a name.
+const LONG_BALLOT: usize = 20;
+
 /// An objection if two choice columns of one contest have the same header: a heading above may distinguish them.
-pub(super) fn same_names(groups: &[Group]) -> Option<Message> {
-    let again = |group: &Group| {
+pub(super) fn same_names(groups: &[ContestColumns]) -> Option<Message> {
+    let again = |group: &ContestColumns| {
         // On a long ballot, ignore tiny lists, which may all be called `Independents`.
         let all = group.columns.whole();
-        let mut columns: Vec<_> =
-            group.columns.iter().filter(|column| group.columns.len() < 20 || 200 * column.whole() > all).collect();
+        let mut columns: Vec<_> = group
+            .columns
+            .iter()
+            .filter(|column| group.columns.len() < LONG_BALLOT || TINY_FACTOR * column.whole() > all)
+            .collect();
         columns.sort_by(|one, other| one.name.cmp(&other.name));
         columns.windows(2).find(|pair| are_namesakes(pair[0], pair[1])).map(|pair| pair[0].name.clone())
     };

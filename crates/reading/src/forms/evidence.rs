@@ -6,7 +6,7 @@ use super::doubts::{own_words, shared_words};
 use crate::column::{Column, Columns, Kind};
 use crate::parties;
 use crate::table::{Counts, Table};
-use crate::tolerance::{ALL_BUT_SLIPS, FEW, HALF, RARE, ratio};
+use crate::tolerance::{ALL_BUT_SLIPS, FEW, HALF, RARE, Ratio, ratio};
 use crate::words::{self, Header, Word};
 
 /// Whether the columns are evidently competitors: their headers are known parties or include write-ins, or a winner
@@ -17,26 +17,35 @@ pub(super) fn are_rivals(table: &Table, columns: &[&Column]) -> bool {
         || shows_winners(table, columns)
 }
 
+/// All rows together are too large for seats if they would fill more than this many parliaments.
+const MAX_PARLIAMENTS: u64 = 20;
+
 /// Whether the figures are too large to be seats.
 pub(super) fn counts_many(table: &Table, columns: &[&Column]) -> bool {
     /// More seats than any parliament has.
     const SEATS: u64 = 3000;
     // A single polling station may have few voters, so also test the sum of all rows.
     let all = || (0..table.rows()).fold(0_u64, |all, row| all.saturating_add(columns.sum_in(row)));
-    (0..table.rows()).any(|row| columns.sum_in(row) > SEATS) || all() > 20 * SEATS
+    (0..table.rows()).any(|row| columns.sum_in(row) > SEATS) || all() > MAX_PARLIAMENTS * SEATS
 }
+
+/// The fewest rows in which an upper bound is more than chance.
+const MIN_BOUNDED_ROWS: usize = 4;
 
 /// Whether `column` bounds the smaller ones among `others` as ballots bound votes: it is at least their sum in every
 /// row, and overall that sum is at least `min_share` of it.
-pub(crate) fn bounds(column: &Column, others: &[&Column], twentieths: u128) -> bool {
+pub(crate) fn is_upper_bound(column: &Column, others: &[&Column], min_share: Ratio) -> bool {
     let whole = column.whole();
     let smaller: Vec<&Column> = others.iter().copied().filter(|other| other.whole() < whole).collect();
     let rows = column.cells.len();
-    rows > 3
+    rows >= MIN_BOUNDED_ROWS
         && smaller.len() > 1
-        && 20 * smaller.whole() >= twentieths * whole
+        && ratio(smaller.whole(), whole) >= min_share
         && (0..rows).all(|row| smaller.sum_in(row) <= column.number(row))
 }
+
+/// A table of results has fewer unknown text columns than its choices plus this many.
+const SPARE_TEXT_COLUMNS: usize = 3;
 
 /// Whether the table's title shows that these columns are votes: it mentions an election, the rows are places, and the
 /// headers look like names, not terms or numbers such as ages. Among dozens of headers, one may be an exception.
@@ -57,7 +66,8 @@ pub(super) fn by_title(table: &Table, columns: &[&Column]) -> bool {
     };
     let is_other = |column: &Column| column.kind == Kind::Text && column.header.is_none();
     // A table of results has few other text columns.
-    let is_plain = || table.columns.iter().filter(|column| is_other(column)).count() < columns.len() + 3;
+    let is_plain =
+        || table.columns.iter().filter(|column| is_other(column)).count() < columns.len() + SPARE_TEXT_COLUMNS;
     table.counts == Some(Counts::Votes)
         && table.columns.iter().any(names_rows)
         && ratio(columns.iter().filter(|column| !is_name(column)).count(), columns.len()) < RARE
@@ -90,6 +100,9 @@ pub(super) fn are_parties(columns: &[&Column]) -> bool {
         || (ratio(beside.len(), columns.len()) > HALF && known(&beside))
 }
 
+/// The fewest rows in which agreement with a winner column is more than chance.
+const MIN_WINNER_ROWS: usize = 10;
+
 /// Whether a winner column agrees with these columns: each of its names nearly always goes with the same leading
 /// column.
 fn shows_winners(table: &Table, columns: &[&Column]) -> bool {
@@ -114,7 +127,7 @@ fn shows_winners(table: &Table, columns: &[&Column]) -> bool {
         usual.retain(|_, (times, _)| *times > 1);
         let firsts: BTreeSet<usize> = usual.values().map(|(_, first)| *first).collect();
         let held: usize = usual.values().map(|(times, _)| times).sum();
-        all > 9 && ratio(held, all) >= ALL_BUT_SLIPS && firsts.len() > 1 && firsts.len() == usual.len()
+        all >= MIN_WINNER_ROWS && ratio(held, all) >= ALL_BUT_SLIPS && firsts.len() > 1 && firsts.len() == usual.len()
     };
     let named = |column: &&Column| column.kind == Kind::Text && Word::Winner.heads(&column.name);
     table.columns.iter().filter(named).any(shows)

@@ -4,25 +4,25 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_tally::message::say;
 
-use super::choice_columns::{Group, Is, Side, grouped, sides, vote_alike};
-use super::doubts::lacks_losers;
+use super::choice_columns::{ContestColumns, Hypothesis, Role, grouped, hypotheses, vote_alike};
+use super::doubts::only_losers_missing;
 use super::wide::read;
 use super::{Proof, Proposal};
 use crate::column::{Code, Column, Columns, Kind};
 use crate::table::Table;
-use crate::tolerance::{ALL_BUT_SLIPS, FIFTH, NEGLIGIBLE, TRACE, ratio};
+use crate::tolerance::{ALL_BUT_SLIPS, BULK, FIFTH, NEGLIGIBLE, Ratio, TRACE, percent, ratio};
 use crate::words::{self, Account, Header, Word};
 
 /// The year in each column's header, if every possible choice has one and several years have several choices. Each year
 /// is then a separate election with its own account lines.
-pub(super) fn years(figures: &[&Column], kinds: &[Is]) -> Option<Vec<String>> {
+pub(super) fn column_years(figures: &[&Column], kinds: &[Role]) -> Option<Vec<String>> {
     let years: Vec<String> = figures.iter().map(|column| words::year_of(&column.name).unwrap_or_default()).collect();
     let open = || {
         years
             .iter()
             .zip(kinds)
             .zip(figures)
-            .filter(|((_, kind), column)| **kind == Is::Open && column.kind == Kind::Figure)
+            .filter(|((_, kind), column)| **kind == Role::Open && column.kind == Kind::Figure)
     };
     let mut times: BTreeMap<&str, usize> = BTreeMap::new();
     for ((year, _), _) in open() {
@@ -31,11 +31,14 @@ pub(super) fn years(figures: &[&Column], kinds: &[Is]) -> Option<Vec<String>> {
     (times.len() > 1 && !times.contains_key("") && times.values().all(|times| *times > 1)).then_some(years)
 }
 
+/// A run of choices belongs to a total if it makes up at least this share of it.
+const MIN_SHARE_OF_TOTAL: Ratio = percent(70);
+
 /// For each column, the header of the total it belongs to, if several totals each adjoin a run of columns that makes up
 /// most of them. Each total is then a separate election.
-pub(super) fn totals(figures: &[&Column], kinds: &[Is]) -> Option<Vec<String>> {
+pub(super) fn column_totals(figures: &[&Column], kinds: &[Role]) -> Option<Vec<String>> {
     let is_total = |at: usize| matches!(kinds[at].account(), Some(Account::Total | Account::Valid | Account::Ballots));
-    let is_open = |at: usize| kinds[at] == Is::Open && figures[at].kind == Kind::Figure;
+    let is_open = |at: usize| kinds[at] == Role::Open && figures[at].kind == Kind::Figure;
     let used: Vec<usize> = (0..figures.len()).filter(|&at| is_total(at) || is_open(at)).collect();
     let first = is_total(*used.first()?);
     let mut of: Vec<String> = vec![String::new(); figures.len()];
@@ -46,7 +49,7 @@ pub(super) fn totals(figures: &[&Column], kinds: &[Is]) -> Option<Vec<String>> {
         let sum = |row: usize| run.iter().fold(0_u64, |sum, &at| sum.saturating_add(figures[at].number(row)));
         let most = |row: &usize| {
             let (sum, all) = (sum(*row), figures[total].number(*row));
-            sum <= all && 10 * u128::from(sum) >= 7 * u128::from(all)
+            sum <= all && ratio(sum, all) >= MIN_SHARE_OF_TOTAL
         };
         let fits = run.len() > 1 && ratio((0..rows).filter(most).count(), rows) > ALL_BUT_SLIPS;
         for at in run.drain(..).chain([total]) {
@@ -73,9 +76,12 @@ pub(super) fn totals(figures: &[&Column], kinds: &[Is]) -> Option<Vec<String>> {
     (found > 1 && run.is_empty()).then_some(of)
 }
 
+/// Alternating columns must start within this many numeric columns.
+const MAX_LEADING_COLUMNS: usize = 60;
+
 /// For each column, the header of the total it belongs to, if the last columns alternate between two totals, as with a
 /// first and a second vote for each party.
-pub(super) fn in_turn(figures: &[&Column], kinds: &[Is]) -> Option<Vec<String>> {
+pub(super) fn alternating_totals(figures: &[&Column], kinds: &[Role]) -> Option<Vec<String>> {
     let rows = figures.first()?.cells.len();
     let sizes: Vec<u128> = figures.iter().map(|column| column.whole()).collect();
     let turn = |first: usize| (first..figures.len()).step_by(2);
@@ -86,10 +92,10 @@ pub(super) fn in_turn(figures: &[&Column], kinds: &[Is]) -> Option<Vec<String>> 
             |at: &usize| sizes[*at] == size && (0..rows).all(|row| made(row) == u128::from(figures[*at].number(row)));
         (0..first)
             .find(is_total)
-            .filter(|_| rows > 2 && turn(first).filter(|at| sizes[*at] > 0 && kinds[*at] == Is::Open).count() > 2)
+            .filter(|_| rows > 2 && turn(first).filter(|at| sizes[*at] > 0 && kinds[*at] == Role::Open).count() > 2)
     };
-    let both =
-        (2..figures.len().min(60)).find_map(|first| Some([(first, total(first)?), (first + 1, total(first + 1)?)]))?;
+    let both = (2..figures.len().min(MAX_LEADING_COLUMNS))
+        .find_map(|first| Some([(first, total(first)?), (first + 1, total(first + 1)?)]))?;
     let mut of = vec![String::new(); figures.len()];
     for (first, total) in both {
         turn(first).chain([total]).for_each(|at| of[at].clone_from(&figures[total].name));
@@ -97,30 +103,39 @@ pub(super) fn in_turn(figures: &[&Column], kinds: &[Is]) -> Option<Vec<String>> 
     (figures[both[0].1].name != figures[both[1].1].name).then_some(of)
 }
 
+/// A group with up to this many votes may match a total by chance.
+const FEW_VOTES: u128 = 1000;
+
 /// Finds contests whose headers differ only in a tag, the first or last word: `SPD_1` and `SPD_2`, `list_ash` and
 /// `district_ash`. One contest must add up to a total column; each other must too, or have a similar turnout. `found`
 /// are the untagged hypotheses, which may confirm that the figures are votes.
-pub(super) fn tagged<'t>(figures: &[&'t Column], kinds: &[Is], found: &[Side]) -> Option<Side<'t>> {
-    let is_open = |(column, kind): &(&&Column, &Is)| {
-        column.kind == Kind::Figure && matches!(kind, Is::Open | Is::Code(Code::Maybe))
+pub(super) fn tagged_contests<'t>(
+    figures: &[&'t Column],
+    kinds: &[Role],
+    found: &[Hypothesis],
+) -> Option<Hypothesis<'t>> {
+    let is_open = |(column, kind): &(&&Column, &Role)| {
+        column.kind == Kind::Figure && matches!(kind, Role::Open | Role::Code(Code::Maybe))
     };
     let open: Vec<&Column> = figures.iter().zip(kinds).filter(is_open).map(|(column, _)| *column).collect();
     // Small lists may be numbered alike without being a contest, so compare with the largest column.
     let most = open.iter().map(|column| column.whole()).max()?;
-    let total = |group: &Group| {
+    let total = |group: &ContestColumns| {
         let (size, rows) = (group.columns.whole(), group.columns[0].cells.len());
         let makes = |total: &&&Column| {
             ratio(total.whole().abs_diff(size), size) < NEGLIGIBLE
-                && 5 * (0..rows)
-                    .filter(|row| total.number(*row) > 0 && total.number(*row) == group.columns.sum_in(*row))
-                    .count()
-                    > 4 * rows
+                && ratio(
+                    (0..rows)
+                        .filter(|row| total.number(*row) > 0 && total.number(*row) == group.columns.sum_in(*row))
+                        .count(),
+                    rows,
+                ) > BULK
         };
-        figures.iter().find(makes).copied().filter(|_| rows > 2 && size > 1000 && ratio(size, most) > FIFTH)
+        figures.iter().find(makes).copied().filter(|_| rows > 2 && size > FEW_VOTES && ratio(size, most) > FIFTH)
     };
     [true, false].into_iter().find_map(|last| {
         let all = by_tag(&open, last);
-        let is_part = |group: &Group| {
+        let is_part = |group: &ContestColumns| {
             words::is_way(&group.title) || words::has_total(&group.title) || words::is_of_sex(&group.title)
         };
         let together: u128 = all.iter().map(|group| group.columns.whole()).sum();
@@ -134,7 +149,7 @@ pub(super) fn tagged<'t>(figures: &[&'t Column], kinds: &[Is], found: &[Side]) -
         }
         let totals: Vec<Option<&Column>> = all.iter().map(total).collect();
         let proven = all[totals.iter().position(Option::is_some)?].clone();
-        let is_proven = |side: &Side| side.known && side.groups[0].columns.whole() == proven.columns.whole();
+        let is_proven = |side: &Hypothesis| side.known && side.groups[0].columns.whole() == proven.columns.whole();
         let known = found.iter().any(is_proven)
             || totals
                 .iter()
@@ -144,14 +159,14 @@ pub(super) fn tagged<'t>(figures: &[&'t Column], kinds: &[Is], found: &[Side]) -
             .into_iter()
             .zip(totals)
             .filter(|(group, total)| total.is_some() || vote_alike(&[proven.clone(), group.clone()]));
-        let groups: Vec<Group> = groups.map(|(group, _)| group).collect();
-        (groups.len() > 1).then_some(Side { proof: Proof::Sums, groups, known, spare: None })
+        let groups: Vec<ContestColumns> = groups.map(|(group, _)| group).collect();
+        (groups.len() > 1).then_some(Hypothesis { proof: Proof::Sums, groups, known, spare: None })
     })
 }
 
 /// Groups columns by the last word of their headers (the first, unless `last`), keeping the groups that have at least
 /// three choice names in common with another.
-fn by_tag<'t>(columns: &[&'t Column], last: bool) -> Vec<Group<'t>> {
+fn by_tag<'t>(columns: &[&'t Column], last: bool) -> Vec<ContestColumns<'t>> {
     let split = |column: &Column| {
         let said = words::norm(&column.name);
         let number = said.trim_end_matches(|letter: char| letter.is_ascii_digit()).len();
@@ -166,7 +181,7 @@ fn by_tag<'t>(columns: &[&'t Column], last: bool) -> Vec<Group<'t>> {
     }
     let mut groups = grouped(tagged);
     names.retain(|tag, names| names.len() > 2 && !words::is_before(tag));
-    groups.retain(|Group { title, .. }| {
+    groups.retain(|ContestColumns { title, .. }| {
         names
             .get(title)
             .is_some_and(|own| names.iter().any(|(tag, others)| tag != title && own.intersection(others).count() > 2))
@@ -178,7 +193,7 @@ fn by_tag<'t>(columns: &[&'t Column], last: bool) -> Vec<Group<'t>> {
 pub(super) fn below_headings<'t>(
     table: &'t Table,
     figures: &[&'t Column],
-    kinds: &[Is],
+    kinds: &[Role],
     above: &[String],
 ) -> Vec<Proposal<'t>> {
     let mut titles: Vec<&str> = Vec::new();
@@ -219,7 +234,7 @@ pub(super) fn below_headings<'t>(
         titles.clone_from(&before);
     }
     let alone = titles.len() == 1;
-    let mut all = Side { proof: Proof::Sums, groups: Vec::new(), known: true, spare: None };
+    let mut all = Hypothesis { proof: Proof::Sums, groups: Vec::new(), known: true, spare: None };
     let mut named = titles.iter().filter(|title| !title.is_empty() && below(title).len() > 1).peekable();
     let called_votes = named.peek().is_some() && named.all(|title| words::header(title) == Some(Header::Votes));
     let mut spare = None;
@@ -230,13 +245,14 @@ pub(super) fn below_headings<'t>(
             continue;
         }
         let columns: Vec<&Column> = part.iter().map(|&at| figures[at]).collect();
-        let of_part: Vec<Is> = part.iter().map(|&at| kinds[at]).collect();
-        let Some(side) = sides(&columns, &of_part).into_iter().next() else { continue };
+        let of_part: Vec<Role> = part.iter().map(|&at| kinds[at]).collect();
+        let Some(side) = hypotheses(&columns, &of_part).into_iter().next() else { continue };
         let accounts = of_part.iter().filter_map(|kind| kind.account());
         all.known &= side.known || accounts.into_iter().any(|account| account < Account::Total);
         let stated = columns.iter().find(|column| column.account == Some(Account::Valid));
         let lacks = |stated: &&&Column| {
-            side.proof < Proof::Sums && !side.groups.first().is_some_and(|group| lacks_losers(&group.columns, stated))
+            side.proof < Proof::Sums
+                && !side.groups.first().is_some_and(|group| only_losers_missing(&group.columns, stated))
         };
         if let Some(stated) = stated.filter(lacks) {
             unread.push(say!("“{title}” isn't counted: its columns don't add up to “{}”", stated.name));
@@ -244,7 +260,7 @@ pub(super) fn below_headings<'t>(
             continue;
         }
         all.proof = all.proof.min(side.proof);
-        all.groups.extend(side.groups.into_iter().map(|group| Group {
+        all.groups.extend(side.groups.into_iter().map(|group| ContestColumns {
             title: if alone { group.title } else { format!("{title} {}", group.title).trim().to_owned() },
             columns: group.columns,
         }));
@@ -253,9 +269,9 @@ pub(super) fn below_headings<'t>(
     let partly = all.groups.is_empty();
     if partly {
         let Some(groups) = spare else { return Vec::new() };
-        all = Side { proof: Proof::Shape, groups, known: all.known, spare: None };
+        all = Hypothesis { proof: Proof::Shape, groups, known: all.known, spare: None };
     }
-    let open = vec![Is::Open; figures.len()];
+    let open = vec![Role::Open; figures.len()];
     let mut found: Vec<Proposal> = read(table, figures, &open, all).into_iter().collect();
     for proposal in &mut found {
         if partly {

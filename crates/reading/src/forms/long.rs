@@ -6,37 +6,39 @@ use std::collections::BTreeSet;
 use rayon::prelude::*;
 use saylau_tally::message::{Message, say};
 
-use super::context_columns::Around;
+use super::context_columns::ContextColumns;
 use super::doubts::{own_words, shared_words};
 use super::evidence::counts_many;
-use super::names::{lines_among, numbers_among, party_alone};
+use super::names::{handle_stray_numbers, mark_protocol_lines, name_party_votes};
 use super::primaries::{Primary, primary};
-use super::several::{counts_all, join, side_by_side};
+use super::several::{join, repeats_over_rows, side_by_side};
 use super::unheaded::unheaded;
-use super::{Gathered, Proof, Proposal, Roles, Votes, gaps, is, is_among, positions, title, versions};
+use super::{
+    Extracted, Proof, Proposal, Roles, Votes, is, is_among, positions, repeated_reports_question, scan_gaps, title,
+};
 use crate::column::{Column, Columns, Figure, Groups, Kind};
 use crate::facts::{Fact, Facts, Name, Places};
 use crate::grid::{Aside, Class};
 use crate::hints::Is;
 use crate::invariants::{Change, Doubt, Judged};
 use crate::table::{Counts, Table, holds_lines};
-use crate::tolerance::{FEW, HALF, NEARLY_ALL, THIRD, Tolerance, ratio};
+use crate::tolerance::{FEW, HALF, NEARLY_ALL, Ratio, THIRD, Tolerance, percent, ratio};
 use crate::words::{self, Account, Header, Word};
 use crate::{index, sums};
 
 /// With this many numeric columns or more, a long table is not searched for sums.
-const SUMMED: usize = 400;
+const SUMMED_COLUMNS_LIMIT: usize = 400;
 
 /// From this many numeric columns with distinct names on, they are taken for places rather than measures.
-const PLACES: usize = 10;
+const MIN_PLACE_COLUMNS: usize = 10;
 
 /// The most columns that are proposed as the votes when no header singles one out.
 pub(super) const PROPOSED: usize = 5;
 
 /// The number of leading rows tested first in a large table, to avoid a full scan.
-const FIRST: usize = 100_000;
+const LEADING_ROWS: usize = 100_000;
 /// The most candidates plausible in one contest without party lists.
-const CROWD: usize = 60;
+const MAX_CANDIDATES: usize = 60;
 
 /// The columns that identify the choice in a long table.
 #[derive(Clone, Default)]
@@ -50,13 +52,13 @@ pub struct Choice<'t> {
 /// Proposes readings of a long table, in which each row names its choice and the votes are one column or the sum of
 /// several.
 pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> Vec<Proposal<'t>> {
-    let reader = Reader { table, choice, figures: figures(table, &choice.named) };
+    let reader = LongReader { table, choice, figures: figures(table, &choice.named) };
     let told = table.named(Header::Votes);
     if !told.is_empty() {
         return reader.read(&told, proof, Votes::Header).into_iter().collect();
     }
     let figures = &reader.figures;
-    let said = reader.said();
+    let said = reader.headed_as_votes();
     let one =
         |votes: &'t Column, by: Votes| -> Vec<Proposal> { reader.read(&[votes], proof, by).into_iter().collect() };
     let found = LazyCell::new(|| sums_among(figures));
@@ -99,7 +101,7 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
         None if proof == Proof::Headers
             && sum.total == sum.last + 1
             && sum.last > sum.first + 1
-            && table.rows() < CROWD
+            && table.rows() < MAX_CANDIDATES
             && table.columns.iter().all(|column| {
                 (column.kind != Kind::Text && !column.coded()) || is(column, &[Header::Choice, Header::Party])
             }) =>
@@ -112,8 +114,8 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
         return one(figures[sum.total], Votes::Sum);
     }
     // A breakdown by sex has both men and women. If only one header matches, it is a name.
-    let one_sex =
-        figures.len() >= PLACES && figures.iter().filter(|column| words::is_of_sex(&column.name)).count() == 1;
+    let one_sex = figures.len() >= MIN_PLACE_COLUMNS
+        && figures.iter().filter(|column| words::is_of_sex(&column.name)).count() == 1;
     let is_open = |column: &&Column| {
         column.account.is_none()
             || (column.account == Some(Account::Part) && words::is_way(&column.name))
@@ -150,7 +152,7 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
     if votes.len() > 1 && people && are_numbered_places(&votes) {
         // The columns are places: `Ward 1`, `Ward 2`.
         let beside = |mut proposal: Proposal<'t>| {
-            total_beside(&mut proposal, &votes, figures, &choice.named);
+            check_total_column(&mut proposal, &votes, figures, &choice.named);
             proposal
         };
         return reader.read(&votes, proof, Votes::Stations).map(beside).into_iter().collect();
@@ -164,7 +166,7 @@ pub fn figure_a_row<'t>(table: &'t Table, choice: &Choice<'t>, proof: Proof) -> 
 
 /// The sums among these columns; empty if there are too many columns to search.
 fn sums_among(figures: &[&Column]) -> Vec<sums::Sum> {
-    if (2..SUMMED).contains(&figures.len()) { sums::of_columns(figures) } else { Vec::new() }
+    if (2..SUMMED_COLUMNS_LIMIT).contains(&figures.len()) { sums::of_columns(figures) } else { Vec::new() }
 }
 
 /// Finds a total column of which the columns headed as votes (`said`) are less than half, as postal votes are next to
@@ -173,7 +175,7 @@ fn total_of<'t>(said: &[&Column], figures: &[&'t Column], sums: &[sums::Sum]) ->
     let holds = |sum: &&sums::Sum| {
         let total = figures[sum.total];
         total.account == Some(Account::Total)
-            && !(said.is_empty() || counts_all(total))
+            && !(said.is_empty() || repeats_over_rows(total))
             && sum.parts().count() > 2
             && said.iter().all(|votes| sum.parts().any(|part| figures[part].at == votes.at))
             && ratio(said.whole(), total.whole()) < HALF
@@ -188,7 +190,7 @@ fn with_more_ways<'t>(ways: &[&Column], figures: &[&'t Column]) -> Option<&'t Co
     let made = |row| u128::from(ways.sum_in(row));
     figures.iter().copied().find(|total| {
         total.account == Some(Account::Total)
-            && !counts_all(total)
+            && !repeats_over_rows(total)
             && (0..total.cells.len()).all(|row| made(row) <= total.number(row).into())
     })
 }
@@ -203,7 +205,7 @@ fn is_protocol(votes: &Column, figures: &[&Column]) -> bool {
         };
         (column.account == Some(Account::Invalid) || (column.account == Some(Account::Ballots) && holds_valid()))
             && ratio((0..rows).filter(|row| column.number(*row) > 0).count(), rows) > HALF
-            && !counts_all(column)
+            && !repeats_over_rows(column)
     };
     votes.account == Some(Account::Valid) && figures.iter().any(of_row)
 }
@@ -227,7 +229,7 @@ fn sentence(votes: &[&Column], called: &[&Column], contests: &[&Column]) -> Mess
 
 /// Compares a total column with the sum of the place columns. A mismatch adds a note to the proposal, or a question if
 /// it changes the leader.
-fn total_beside(proposal: &mut Proposal, places: &[&Column], figures: &[&Column], named: &[&Column]) {
+fn check_total_column(proposal: &mut Proposal, places: &[&Column], figures: &[&Column], named: &[&Column]) {
     let Some(total) = figures.iter().find(|column| column.account == Some(Account::Total)) else { return };
     let sum = |row: usize| places.sum_in(row);
     let rows = || 0..total.cells.len();
@@ -250,14 +252,16 @@ fn total_beside(proposal: &mut Proposal, places: &[&Column], figures: &[&Column]
 /// If there are many vote columns with distinct proper names, which makes them places, returns the evidence that their
 /// figures are votes.
 fn names_places(table: &Table, votes: &[&Column], choices: &[&Column]) -> Option<Votes> {
-    let shared = shared_words(votes.get(..).filter(|votes| votes.len() >= PLACES)?);
+    let shared = shared_words(votes.get(..).filter(|votes| votes.len() >= MIN_PLACE_COLUMNS)?);
     let of_votes =
         words::header(&shared) == Some(Header::Votes) || words::header_account(&shared) == Some(Account::Valid);
     let own: Vec<String> = votes.iter().map(|column| own_words(&column.name, &shared)).collect();
     // Columns for questions or days differ only in their numbers.
     let letters: BTreeSet<String> = own.iter().map(|own| own.replace(char::is_numeric, "")).collect();
-    let named = 10 * own.iter().filter(|own| !(own.chars().any(char::is_alphabetic) && words::is_name(own))).count()
-        < own.len()
+    let named = ratio(
+        own.iter().filter(|own| !(own.chars().any(char::is_alphabetic) && words::is_name(own))).count(),
+        own.len(),
+    ) < FEW
         && ratio(letters.len(), own.len()) > THIRD;
     let by = if of_votes { Votes::Header } else { Votes::Election };
     // A row for spoilt ballots shows that this is an election.
@@ -271,7 +275,7 @@ fn names_places(table: &Table, votes: &[&Column], choices: &[&Column]) -> Option
 }
 
 /// Proposes one contest per vote column, if the headers name different years or rounds: `votes_2016` and `votes_2020`.
-fn elections_side_by_side<'t>(reader: &Reader<'t, '_>, votes: &[&'t Column], proof: Proof) -> Option<Proposal<'t>> {
+fn elections_side_by_side<'t>(reader: &LongReader<'t, '_>, votes: &[&'t Column], proof: Proof) -> Option<Proposal<'t>> {
     let election = |column: &&Column| {
         let said = format!("{} {}", column.above, column.name);
         words::election_of(&said).map(|election| if column.above.is_empty() { election } else { said })
@@ -300,6 +304,9 @@ fn is_of(votes: &Column, choice: &[&Column]) -> bool {
         .any(|word| choice.iter().any(|column| words::norm(&column.name).split(' ').any(|other| other == word)))
 }
 
+/// With this many places per row, most have one row, so a constant figure within them shows nothing.
+const MOSTLY_SINGLE_ROWS: Ratio = percent(70);
+
 /// The numeric columns that may hold a choice's votes: neither codes nor figures that are constant within a place.
 fn figures<'t>(table: &'t Table, choice: &[&Column]) -> Vec<&'t Column> {
     let rows = table.rows();
@@ -313,12 +320,12 @@ fn figures<'t>(table: &'t Table, choice: &[&Column]) -> Vec<&'t Column> {
     let headed = table.columns.iter().filter(|column| column.time || is(column, &[Header::Place, Header::Contest]));
     let headed: Vec<&Column> = headed.collect();
     // Fast path: if every column varies within places in the first rows, skip the full scan.
-    let first = Groups::by(&headed, rows.min(FIRST));
-    if rows > FIRST && !figures.iter().any(|column| first.determines(column, Tolerance::Loosely)) {
+    let first = Groups::by(&headed, rows.min(LEADING_ROWS));
+    if rows > LEADING_ROWS && !figures.iter().any(|column| first.determines(column, Tolerance::Loosely)) {
         return figures;
     }
     let places = Groups::by(&headed, rows);
-    if 10 * places.count() >= 7 * rows || places.count() < 2 {
+    if ratio(places.count(), rows) >= MOSTLY_SINGLE_ROWS || places.count() < 2 {
         return figures;
     }
     // A figure that is equal for all choices of a place describes the place.
@@ -326,13 +333,19 @@ fn figures<'t>(table: &'t Table, choice: &[&Column]) -> Vec<&'t Column> {
 }
 
 /// Builds readings of a long table whose choice columns are known, by inferring the roles of the other columns.
-pub(super) struct Reader<'t, 'c> {
+pub(super) struct LongReader<'t, 'c> {
     pub table: &'t Table,
     pub choice: &'c Choice<'t>,
     pub figures: Vec<&'t Column>,
 }
 
-impl<'t> Reader<'t, '_> {
+/// Up to this many contests may all have a single choice by chance.
+const FEW_CONTESTS: usize = 3;
+
+/// A column names choices only if at least this share of the places has several of its values.
+const MIN_CONTESTED_SHARE: Ratio = percent(30);
+
+impl<'t> LongReader<'t, '_> {
     /// Whether several headers name whose votes they hold, as `Labour votes` does, which suggests a wide table.
     fn names_votes(&self) -> bool {
         let own = |column: &&&Column| words::speaks_of_votes(&column.name) && column.header.is_none();
@@ -344,12 +357,12 @@ impl<'t> Reader<'t, '_> {
     pub(super) fn called(&self) -> Vec<&'t Column> {
         let text = |column: &&Column| column.kind == Kind::Text && !column.coded();
         let called: Vec<&Column> = self.choice.named.iter().copied().filter(text).collect();
-        let told = self.table.told.of(Is::Header(Header::Choice)).next().is_some();
+        let told = self.table.told.columns_with(Is::Header(Header::Choice)).next().is_some();
         if called.is_empty() || told { self.choice.named.clone() } else { called }
     }
 
     /// The columns whose headers say that they hold each choice's votes.
-    fn said(&self) -> Vec<&'t Column> {
+    fn headed_as_votes(&self) -> Vec<&'t Column> {
         let is_votes = |column: &&Column| column.header == Some(Header::Votes);
         let of_choice = |column: &&Column| {
             column.header.is_none()
@@ -371,8 +384,8 @@ impl<'t> Reader<'t, '_> {
             said.push(votes);
         }
         // A figure repeated for all candidates is a contest total, not a candidate's votes.
-        if said.len() > 1 && !said.iter().all(|votes| counts_all(votes)) {
-            said.retain(|votes| !counts_all(votes));
+        if said.len() > 1 && !said.iter().all(|votes| repeats_over_rows(votes)) {
+            said.retain(|votes| !repeats_over_rows(votes));
         }
         // A choice's votes are in every row; a contest total may be in the first row only.
         let full = |column: &Column| ratio(column.filled, self.table.rows()) > NEARLY_ALL;
@@ -393,7 +406,7 @@ impl<'t> Reader<'t, '_> {
 
     /// Whether to count by party list instead of by candidate: candidates of one list have the same votes in each
     /// place, most votes go to names that are on several lists, or a single contest has too many candidates.
-    fn votes_of_lists(&self, votes: &Column, around: &Around, people: &Groups) -> bool {
+    fn votes_of_lists(&self, votes: &Column, around: &ContextColumns, people: &Groups) -> bool {
         if self.choice.lists.is_empty()
             || self.choice.named.iter().any(|column| self.table.told.is(column, Header::Choice))
         {
@@ -405,7 +418,7 @@ impl<'t> Reader<'t, '_> {
         let other = places.several(|row| u32::try_from(votes.number(row)).unwrap_or(u32::MAX));
         let several = places.several(|row| people.of[row]);
         let own = several.iter().zip(&other).filter(|(several, other)| **several && **other).count();
-        let crowd = around.contests.is_empty() && people.count() > CROWD;
+        let crowd = around.contests.is_empty() && people.count() > MAX_CANDIDATES;
         // A name such as `Unapportioned` is on every list and is not a person.
         let everywhere = people.several(|row| lists.of[row]);
         let (mut all, mut shared) = (0_u128, 0_u128);
@@ -438,27 +451,29 @@ impl<'t> Reader<'t, '_> {
     fn has_rivals(&self, proposal: &Proposal, headed: bool, told: bool) -> bool {
         let sizes = proposal.judged.contests.iter().map(|contest| contest.options.len()).filter(|size| *size > 0);
         let (all, several) = sizes.fold((0, 0), |(all, several), size| (all + 1, several + usize::from(size > 1)));
-        let are_alone = several == 0 && all > 3 && !told && self.names_votes();
+        let are_alone = several == 0 && all > FEW_CONTESTS && !told && self.names_votes();
         all > 0 && (ratio(several, all) >= FEW || headed) && !are_alone
     }
 
+    /// Builds the reading in which a choice's votes are the sum of the `votes` columns; `None` if too few choices have
+    /// an opponent. `by` is the evidence that the figures are votes.
     pub(super) fn read(&self, votes: &[&'t Column], proof: Proof, by: Votes) -> Option<Proposal<'t>> {
         let rows = self.table.rows();
         let mut called = self.called();
         let mut names = Groups::by(&called, rows);
-        let mut around = self.around(votes[0], &called, &names);
+        let mut around = self.context_columns(votes[0], &called, &names);
         if self.votes_of_lists(votes[0], &around, &names) {
             called = self.choice.lists.iter().copied().chain(std::mem::take(&mut around.parties)).collect();
             names = Groups::by(&called, rows);
         }
-        let again = self.votes_again(votes[0], &around, &names);
+        let again = self.second_vote_column(votes[0], &around, &names);
         around.contests.extend(again);
         let mut contests = Groups::by(&around.contests, rows);
-        let mut apart_by = self.apart_by(votes[0], &mut contests, &mut around, &names);
+        let mut apart_by = self.split_by_region(votes[0], &mut contests, &mut around, &names);
         self.more_places(&mut around, votes[0], &contests, &names);
         let apart = || {
-            self.ranked_apart(&contests, &names)
-                .or_else(|| Some(vec![self.one_of_each_party(&contests, &around, &names)?]))
+            self.split_by_winners(&contests, &names)
+                .or_else(|| Some(vec![self.constituency_column(&contests, &around, &names)?]))
         };
         let ((apart, parties), mut places) =
             rayon::join(|| (apart(), Groups::by(&around.parties, rows)), || Groups::by(&around.places, rows));
@@ -466,26 +481,21 @@ impl<'t> Reader<'t, '_> {
             contests = contests.and(column);
             around.contests.push(column);
         }
-        if self.table.obey(&mut around.places, &mut around.contests) {
+        if self.table.apply_hints(&mut around.places, &mut around.contests) {
             (places, contests) = (Groups::by(&around.places, rows), Groups::by(&around.contests, rows));
             apart_by.clear();
         }
         let mut choices: Vec<Name> = names.first.iter().map(|&row| name_in(&called, row)).collect();
-        lines_among(&mut choices);
-        let numbers = numbers_among(&called, &names, &mut choices);
-        let labels: Vec<String> = parties.first.iter().map(|&row| said(&around.parties, row)).collect();
+        mark_protocol_lines(&mut choices);
+        let numbers = handle_stray_numbers(&called, &names, &mut choices);
+        let labels: Vec<String> = parties.first.iter().map(|&row| joined_names(&around.parties, row)).collect();
         let counted = |row: usize| votes.iter().any(|column| column.figure(row) != Figure::Nothing);
-        party_alone(&mut names, &mut choices, &contests, &parties, &labels, counted);
-        // Choices compete within a place; a column with one value per place only describes the place.
-        let lack_rivals = || {
-            let rivals = places.with(&contests).several(|row| names.of[row]);
-            rivals.len() > 3 && 10 * rivals.iter().filter(|several| **several).count() < 3 * rivals.len()
-        };
+        name_party_votes(&mut names, &mut choices, &contests, &parties, &labels, counted);
         // A candidate for an office may be unopposed.
         let told = self.table.told.says_votes() && !self.table.named(Header::Choice).is_empty();
         let headed = told
             || (by == Votes::Header && around.contests.iter().any(|column| column.header == Some(Header::Contest)));
-        if !headed && lack_rivals() {
+        if !headed && lack_rivals(&places, &contests, &names) {
             return None;
         }
         let mut apart = false;
@@ -501,7 +511,7 @@ impl<'t> Reader<'t, '_> {
         }
         let parts = if around.parties.is_empty() { Groups::one(rows) } else { parties };
         let has_choice = |row: usize| !choices[names.of[row] as usize].text.is_empty();
-        let (mut aside, missing) = gaps(self.table, votes, has_choice);
+        let (mut aside, missing) = scan_gaps(self.table, votes, has_choice);
         aside.extend(numbers.into_iter().map(|row| (row, Class::SetAside(Aside::Number(called[0].at)))));
         aside.extend(self.lines(&called).into_iter().map(|row| (row, Class::Account)));
         aside.sort_by_key(|(row, _)| *row);
@@ -526,7 +536,7 @@ impl<'t> Reader<'t, '_> {
             places: Places::new(around.places.clone(), &places),
             contests: contests.first.iter().map(|&row| called_in(row as usize)).collect(),
             choices,
-            parts: parts.first.iter().map(|&row| said(&around.parties, row)).collect(),
+            parts: parts.first.iter().map(|&row| joined_names(&around.parties, row)).collect(),
             ..Facts::default()
         };
         let says = sentence(votes, &called, &around.contests);
@@ -537,19 +547,26 @@ impl<'t> Reader<'t, '_> {
             contests: positions(&around.contests),
             regions: apart_by.iter().map(|(column, _)| column.at).collect(),
         };
-        let mut proposal = Proposal::new(proof, by, says, roles, Gathered { facts, aside, missing });
+        let mut proposal = Proposal::new(proof, by, says, roles, Extracted { facts, aside, missing });
         if !self.has_rivals(&proposal, headed, told) {
             return None;
         }
-        proposal.why = versions(&around.contests);
+        proposal.why = repeated_reports_question(&around.contests);
         proposal.judged.doubts.splice(0..0, self.stages(|| contests.with(&places).with(&names).with(&parts), &around));
-        doubt(&mut proposal.judged, &around.contests, apart);
+        add_doubts(&mut proposal.judged, &around.contests, apart);
         Some(proposal)
     }
 }
 
+/// Whether most places have only one name per contest. Choices compete within a place, so such names only describe it.
+fn lack_rivals(places: &Groups, contests: &Groups, names: &Groups) -> bool {
+    let rivals = places.with(contests).several(|row| names.of[row]);
+    rivals.len() > FEW_CONTESTS
+        && ratio(rivals.iter().filter(|several| **several).count(), rivals.len()) < MIN_CONTESTED_SHARE
+}
+
 /// Adds the doubts of a long reading: a possible primary (if `apart`), candidates who never meet, and namesakes.
-fn doubt(judged: &mut Judged, contests: &[&Column], apart: bool) {
+fn add_doubts(judged: &mut Judged, contests: &[&Column], apart: bool) {
     let offices = contests.iter().any(|column| is(column, &[Header::Contest]) && !words::is_constituency(&column.name));
     let primary = apart.then(|| Doubt {
         question: say!("Does each party vote for itself here, as in a primary?"),
@@ -560,7 +577,7 @@ fn doubt(judged: &mut Judged, contests: &[&Column], apart: bool) {
 }
 
 /// The non-empty names in these columns of a row, joined by spaces.
-fn said(columns: &[&Column], row: u32) -> String {
+fn joined_names(columns: &[&Column], row: u32) -> String {
     let cells = columns.iter().map(|column| column.name_of(row as usize)).filter(|cell| !cell.is_empty());
     cells.collect::<Vec<_>>().join(" ")
 }
@@ -571,7 +588,7 @@ fn quoted(columns: &[&Column]) -> String {
 
 /// The choice name in a row, marked as invalid ballots if the user declared it spoilt.
 fn name_in(called: &[&Column], row: u32) -> Name {
-    let mut name = Name::new(said(called, row));
+    let mut name = Name::new(joined_names(called, row));
     if called.iter().any(|column| column.is_spoilt(row as usize)) {
         name.account = Some(Account::Invalid);
         if name.text.is_empty() {

@@ -8,14 +8,18 @@ use crate::index;
 use crate::tolerance::{NEGLIGIBLE, ratio};
 use crate::words::{self, Account, Header};
 
+/// A protocol has fewer lines than this, including all candidates.
+const PROTOCOL_LINES_LIMIT: usize = 1000;
+
 /// Marks the choices that are protocol lines, such as `No of rejected votes`, as account lines, if at least two of them
 /// count voters or ballots.
-pub(super) fn lines_among(choices: &mut [Name]) {
+pub(super) fn mark_protocol_lines(choices: &mut [Name]) {
     let line = |name: &Name| {
         let votes = || (words::header(&name.text) == Some(Header::Votes)).then_some(Account::Ballots);
         name.account.or_else(|| words::header_account(&name.text)).or_else(votes)
     };
-    let lines: Vec<Option<Account>> = if choices.len() < 1000 { choices.iter().map(line).collect() } else { return };
+    let lines: Vec<Option<Account>> =
+        if choices.len() < PROTOCOL_LINES_LIMIT { choices.iter().map(line).collect() } else { return };
     let of_ballots = |line: &&Option<Account>| line.is_some_and(|account| account < Account::Part);
     if lines.iter().filter(of_ballots).nth(1).is_some() {
         for (choice, line) in choices.iter_mut().zip(lines) {
@@ -24,9 +28,12 @@ pub(super) fn lines_among(choices: &mut [Name]) {
     }
 }
 
+/// A shorter table is treated as this long, so that it may have a stray number or two as well.
+const MIN_ROWS_ASSUMED: usize = 100;
+
 /// Handles numbers in a column of names. If they are rare, they are errors and their rows are returned; if common, they
 /// are other figures, such as each district's voters, and are marked as account lines.
-pub(super) fn numbers_among(called: &[&Column], names: &Groups, choices: &mut [Name]) -> Vec<u32> {
+pub(super) fn handle_stray_numbers(called: &[&Column], names: &Groups, choices: &mut [Name]) -> Vec<u32> {
     if called.iter().any(|column| column.kind != Kind::Text) {
         return Vec::new();
     }
@@ -38,7 +45,7 @@ pub(super) fn numbers_among(called: &[&Column], names: &Groups, choices: &mut [N
         (0_u32..).zip(choices.iter()).filter(|(_, choice)| is_number(choice)).map(|(at, _)| at).collect();
     let rows = (0..).zip(names.of.iter()).take_while(|_| !found.is_empty()).filter(|(_, name)| found.contains(name));
     let rows: Vec<u32> = rows.map(|(row, _)| row).collect();
-    if ratio(rows.len(), names.of.len().max(100)) <= NEGLIGIBLE {
+    if ratio(rows.len(), names.of.len().max(MIN_ROWS_ASSUMED)) <= NEGLIGIBLE {
         return rows;
     }
     for at in found {
@@ -48,7 +55,7 @@ pub(super) fn numbers_among(called: &[&Column], names: &Groups, choices: &mut [N
 }
 
 /// Names a row that has a party but no candidate after its party, if the contest has such rows for several parties.
-pub(super) fn party_alone(
+pub(super) fn name_party_votes(
     names: &mut Groups,
     choices: &mut Vec<Name>,
     contests: &Groups,

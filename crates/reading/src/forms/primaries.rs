@@ -8,7 +8,7 @@ use super::title;
 use crate::column::{Column, Groups};
 use crate::facts::Name;
 use crate::index;
-use crate::tolerance::{FEW, HALF, ratio};
+use crate::tolerance::{FEW, HALF, Ratio, percent, ratio};
 use crate::words::{self, Word};
 
 /// Whether a table holds a primary, with one contest per party.
@@ -18,6 +18,12 @@ pub(super) enum Primary {
     Perhaps,
     No,
 }
+
+/// The most parties of a contest that are compared with the others.
+const PARTIES_COMPARED: usize = 20;
+
+/// If more than this share of the parties has several candidates in a contest, it may be a primary.
+const PRIMARY_SHARE: Ratio = percent(15);
 
 /// Detects a primary: parties have several candidates each, and share write-ins or have their own spoilt ballots.
 /// `said` is what the table's title says. Contests whose `titles` mention several seats are discounted, since parties
@@ -72,7 +78,7 @@ pub(super) fn primary(
         let parties: Vec<&BTreeSet<u32>> = parties.values().collect();
         // If each party has its own spoilt ballots, its voters vote separately.
         let spoilt = parties.iter().filter(|names| own_ballots(names)).take(2).count() > 1;
-        let common = parties.iter().enumerate().take(20).any(|(at, one)| {
+        let common = parties.iter().enumerate().take(PARTIES_COMPARED).any(|(at, one)| {
             parties[at + 1..].iter().any(|other| !one.is_disjoint(other) && own(one, other) && own(other, one))
         });
         // `Other` has several candidates in any election, so require more than one such party.
@@ -83,9 +89,9 @@ pub(super) fn primary(
             perhaps |= spoilt;
         }
     }
-    match 20 * several > 3 * all {
+    match ratio(several, all) > PRIMARY_SHARE {
         true if said == Some(true) => Primary::Yes,
-        true if 20 * holding_several > 3 * holding && ratio(holding, all) > FEW => Primary::Perhaps,
+        true if ratio(holding_several, holding) > PRIMARY_SHARE && ratio(holding, all) > FEW => Primary::Perhaps,
         _ if perhaps => Primary::Perhaps,
         _ => Primary::No,
     }

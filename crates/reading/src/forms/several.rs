@@ -10,7 +10,7 @@ use crate::invariants::Sums;
 use crate::tolerance::{HALF, ratio};
 
 /// Whether a column mostly repeats its number over consecutive rows, as a contest total next to each choice does.
-pub(crate) fn counts_all(column: &Column) -> bool {
+pub(crate) fn repeats_over_rows(column: &Column) -> bool {
     let rows: Vec<usize> = (0..column.cells.len()).filter(|&row| column.number(row) > 0).collect();
     ratio(rows.chunk_by(|one, next| column.number(*one) == column.number(*next)).count(), rows.len()) <= HALF
 }

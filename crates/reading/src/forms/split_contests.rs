@@ -3,23 +3,43 @@
 use rustc_hash::FxHashSet;
 use saylau_tally::message::say;
 
-use super::as_many_vote_again;
-use super::context_columns::{Around, is_stage, tells_who_won};
-use super::long::Reader;
+use super::context_columns::{ContextColumns, is_stage, tells_who_won};
+use super::long::LongReader;
+use super::similar_turnout;
 use crate::column::{Column, Groups, Kind};
 use crate::invariants::{Change, Doubt};
-use crate::tolerance::{A_LITTLE_MORE, ALL_BUT_SLIPS, HALF, NEARLY_ALL, THREE_QUARTERS, TWO_THIRDS, Tolerance, ratio};
+use crate::tolerance::{
+    A_LITTLE_MORE, ALL_BUT_SLIPS, BULK, HALF, NEARLY_ALL, Ratio, THREE_QUARTERS, TWO_THIRDS, Tolerance, percent, ratio,
+};
 use crate::words::{self, Account, Header, Word};
 
-impl<'t> Reader<'t, '_> {
+/// The most separate votes, such as for a candidate and a list, that one column distinguishes.
+const MAX_VOTES_PER_VOTER: usize = 5;
+
+/// The fewest repeated rows that suggest a second vote or round rather than a mistake.
+const MIN_REPEATS: usize = 4;
+
+/// Contests split by an outcome column must average this many candidates, and half as many if split by ranks.
+const CANDIDATES_PER_CONTEST: usize = 3;
+
+/// Up to this many groups may be in order by chance.
+const FEW_CONTESTS: usize = 20;
+
+/// The fewest candidates from which constituencies are inferred.
+const MIN_CANDIDATES: usize = 20;
+
+/// A numeric column may number constituencies if it has more than this many candidates per value.
+const CANDIDATES_PER_NUMBER: usize = 4;
+
+impl<'t> LongReader<'t, '_> {
     /// Splits a contest by region if each region has its own candidates: Ohio's first district is not Iowa's, and each
     /// county has a sheriff. Updates `contests` and `around`, and returns the region columns that split only some
     /// contests, each with a mask of the affected rows.
-    pub(super) fn apart_by(
+    pub(super) fn split_by_region(
         &self,
         votes: &Column,
         contests: &mut Groups,
-        around: &mut Around<'t>,
+        around: &mut ContextColumns<'t>,
         names: &Groups,
     ) -> Vec<(&'t Column, Vec<bool>)> {
         let rows = self.table.rows();
@@ -32,7 +52,7 @@ impl<'t> Reader<'t, '_> {
         let mut standing = contests.with(names);
         for region in regions {
             let everywhere = standing.several(|row| region.name_code(row));
-            let mut held = vec![Held::default(); contests.count()];
+            let mut held = vec![RegionalSpread::default(); contests.count()];
             if !everywhere.contains(&false) {
                 continue;
             }
@@ -78,20 +98,25 @@ impl<'t> Reader<'t, '_> {
 
     /// Finds a column that separates two votes by the same voters, such as for a candidate and for a list: its values
     /// have a similar turnout in each place, which voting methods do not.
-    pub(super) fn votes_again(&self, votes: &Column, around: &Around<'t>, names: &Groups) -> Option<&'t Column> {
+    pub(super) fn second_vote_column(
+        &self,
+        votes: &Column,
+        around: &ContextColumns<'t>,
+        names: &Groups,
+    ) -> Option<&'t Column> {
         let rows = self.table.rows();
         // Referendum questions all have the same answers, so there may be many of them.
         let answers = self.called().iter().all(|column| {
             let is_answer = |row: &u32| words::is_answer(column.text(*row as usize));
             ratio(names.first.iter().filter(|row| is_answer(row)).count(), names.count()) > HALF
         });
-        let few = if answers { rows } else { 5 };
+        let few = if answers { rows } else { MAX_VOTES_PER_VOTER };
         let free = |column: &&Column| {
             (column.kind == Kind::Text || column.is_round())
                 && (2..=few).contains(&column.distinct)
                 && column.header.is_none()
                 && column.account.is_none()
-                && !self.is_read(around, column)
+                && !self.has_role(around, column)
                 && !is_stage(column)
                 && !column.texts[1..].iter().all(|text| words::is_way(text))
                 && !column.by_sex()
@@ -102,7 +127,7 @@ impl<'t> Reader<'t, '_> {
         let used: Vec<&Column> = around.places.iter().chain(&around.contests).chain(parties).copied().collect();
         let groups = Groups::by(&used, rows);
         let choices = groups.with(names);
-        if choices.count() + 4 > rows {
+        if choices.count() + MIN_REPEATS > rows {
             return None;
         }
         let tells = |column: &&Column| {
@@ -116,16 +141,16 @@ impl<'t> Reader<'t, '_> {
             }
             let of_places = parts.first.iter().map(|&row| groups.of[row as usize]).zip(sums);
             let again = once.count() - choices.count();
-            again > 3
+            again >= MIN_REPEATS
                 && ratio(told.count() - choices.count(), again) > NEARLY_ALL
-                && as_many_vote_again(groups.count(), of_places)
+                && similar_turnout(groups.count(), of_places)
         };
         self.table.columns.iter().filter(free).find(tells)
     }
 
     /// If a rank or outcome column shows several winners in one contest, finds the column, or the adjacent pair such as
     /// office and district, that splits it into contests with one winner each.
-    pub(super) fn ranked_apart(&self, contests: &Groups, names: &Groups) -> Option<Vec<&'t Column>> {
+    pub(super) fn split_by_winners(&self, contests: &Groups, names: &Groups) -> Option<Vec<&'t Column>> {
         let rows = self.table.rows();
         let is_rank = |column: &&Column| column.kind == Kind::Figure && Word::Rank.heads(&column.name);
         let says = |column: &&Column| column.kind == Kind::Text && tells_who_won(column);
@@ -158,11 +183,15 @@ impl<'t> Reader<'t, '_> {
         }
         let others: Vec<&Column> =
             columns().filter(|column| column.at != ranks.at && column.distinct > 1 && is_own(column)).collect();
-        let several = |groups: &Groups| 3 * groups.count() <= if is_rank(&ranks) { 2 * people } else { people };
+        let several = |groups: &Groups| {
+            CANDIDATES_PER_CONTEST * groups.count() <= if is_rank(&ranks) { 2 * people } else { people }
+        };
         // A pair of columns must also match the order of the rows, which rules out coincidence.
         let tell = |groups: &Groups, columns: &[&Column]| match columns {
             [_] => several(groups),
-            _ => ratio(groups.count(), people) <= THREE_QUARTERS && groups.count() > 20 && groups.are_sorted(),
+            _ => {
+                ratio(groups.count(), people) <= THREE_QUARTERS && groups.count() > FEW_CONTESTS && groups.are_sorted()
+            }
         };
         [1, 2].into_iter().find_map(|size| {
             let all = others.windows(size).map(|columns| (contests.with(&Groups::by(columns, rows)), columns));
@@ -173,7 +202,12 @@ impl<'t> Reader<'t, '_> {
 
     /// If parties have several candidates in a contest, finds the constituency column: rows are sorted by it, and each
     /// party has one candidate per value.
-    pub(super) fn one_of_each_party(&self, contests: &Groups, around: &Around, names: &Groups) -> Option<&'t Column> {
+    pub(super) fn constituency_column(
+        &self,
+        contests: &Groups,
+        around: &ContextColumns,
+        names: &Groups,
+    ) -> Option<&'t Column> {
         let party = around.parties.first()?;
         let mut standing: Vec<usize> = contests.with(names).first.iter().map(|row| *row as usize).collect();
         let people = standing.len();
@@ -181,11 +215,13 @@ impl<'t> Reader<'t, '_> {
         let parties = |groups: &Groups| {
             standing.iter().map(|&row| (groups.of[row], party.name_code(row))).collect::<FxHashSet<_>>().len()
         };
-        if standing.len() < 20 || ratio(parties(contests), standing.len()) > TWO_THIRDS {
+        if standing.len() < MIN_CANDIDATES || ratio(parties(contests), standing.len()) > TWO_THIRDS {
             return None;
         }
         let may_name = |column: &&Column| {
-            let numbers = column.kind == Kind::Figure && column.account.is_none() && 4 * column.distinct < people;
+            let numbers = column.kind == Kind::Figure
+                && column.account.is_none()
+                && CANDIDATES_PER_NUMBER * column.distinct < people;
             column.distinct > 1
                 && (column.kind == Kind::Text
                     || matches!(column.header, Some(Header::Contest | Header::Place))
@@ -193,7 +229,7 @@ impl<'t> Reader<'t, '_> {
         };
         let tells = |(groups, _): &(Groups, &Column)| {
             ratio(groups.count(), people) <= HALF
-                && 10 * parties(groups) > 8 * standing.len()
+                && ratio(parties(groups), standing.len()) > BULK
                 && groups.are_sorted()
                 && ratio(groups.with(names).count(), people) < A_LITTLE_MORE
         };
@@ -205,8 +241,8 @@ impl<'t> Reader<'t, '_> {
     }
 
     /// Asks whether rows that differ only in a counting stage or round are separate counts or parts to add up.
-    pub(super) fn stages(&self, groups: impl Fn() -> Groups, around: &Around) -> Option<Doubt> {
-        let may_tell = |column: &&Column| !self.is_read(around, column) && (is_stage(column) || column.is_round());
+    pub(super) fn stages(&self, groups: impl Fn() -> Groups, around: &ContextColumns) -> Option<Doubt> {
+        let may_tell = |column: &&Column| !self.has_role(around, column) && (is_stage(column) || column.is_round());
         let groups = self.table.columns.iter().find(may_tell).map(|_| groups())?;
         let again = self.table.rows() - groups.count();
         if again == 0 {
@@ -214,9 +250,9 @@ impl<'t> Reader<'t, '_> {
         }
         let tells = |column: &Column| ratio(groups.and(column).count() - groups.count(), again) > NEARLY_ALL;
         // Voting methods have names, so small numbers suggest rounds.
-        let round = |column: &Column| again > 3 && column.is_round() && column.account.is_none();
+        let round = |column: &Column| again >= MIN_REPEATS && column.is_round() && column.account.is_none();
         let is_told =
-            |column: &&Column| !self.is_read(around, column) && (is_stage(column) || round(column)) && tells(column);
+            |column: &&Column| !self.has_role(around, column) && (is_stage(column) || round(column)) && tells(column);
         let column = self.table.columns.iter().find(is_told)?;
         Some(Doubt {
             question: say!(
@@ -233,7 +269,7 @@ impl<'t> Reader<'t, '_> {
 
 /// For one contest: its votes, candidates and regions, and the votes and candidates confined to one region (`own_`).
 #[derive(Clone, Default)]
-struct Held {
+struct RegionalSpread {
     own_votes: u128,
     votes: u128,
     own_people: usize,
@@ -241,15 +277,22 @@ struct Held {
     regions: usize,
 }
 
-impl Held {
+/// More than this share of the candidates must be confined to one region; the rest may be namesakes or write-ins.
+const LOCAL_CANDIDATES: Ratio = percent(70);
+
+/// With more candidates per region than this, most have an opponent.
+const CANDIDATES_PER_REGION: Ratio = percent(150);
+
+impl RegionalSpread {
     /// Whether each region has its own contest. Some names may recur across regions, unless the regions are polling
     /// stations (`poll`).
     fn by_region(&self, poll: bool) -> bool {
         let nearly_all = ratio(self.own_votes, self.votes) > ALL_BUT_SLIPS;
-        let most = ratio(self.own_votes, self.votes) > HALF && 10 * self.own_people > 7 * self.people;
+        let most = ratio(self.own_votes, self.votes) > HALF && ratio(self.own_people, self.people) > LOCAL_CANDIDATES;
         let alone = nearly_all && ratio(self.own_people, self.people) > ALL_BUT_SLIPS;
         self.regions > 1
-            && (2 * self.people > 3 * self.regions || (alone && ratio(self.people, self.regions) > A_LITTLE_MORE))
+            && (ratio(self.people, self.regions) > CANDIDATES_PER_REGION
+                || (alone && ratio(self.people, self.regions) > A_LITTLE_MORE))
             && (alone || (!poll && (nearly_all || most)))
     }
 }

@@ -11,7 +11,10 @@ use crate::invariants::{Change, Doubt, Judged};
 use crate::words::{self, Account, Word};
 
 /// The most words in the name of a voting method.
-const WORDS: usize = 2;
+const MAX_METHOD_WORDS: usize = 2;
+
+/// A coalition has votes next to all its members in more than one of this many of its rows.
+const ROWS_PER_OVERLAP: usize = 4;
 
 /// Asks whether parties form a coalition, if a column such as `A_B_C` appears next to `A`, `B` and `C`.
 pub(super) fn joint(columns: &[&Column], facts: &Facts) -> Option<Doubt> {
@@ -27,7 +30,8 @@ pub(super) fn joint(columns: &[&Column], facts: &Facts) -> Option<Doubt> {
     // `Soc Lab` is a separate party if it has votes where `Soc` has none.
     let beside = |(at, members): &(usize, Vec<usize>)| {
         let rows = || (0..columns[*at].cells.len()).filter(|row| columns[*at].number(*row) > 0);
-        4 * rows().filter(|row| members.iter().all(|member| columns[*member].number(*row) > 0)).count() > rows().count()
+        ROWS_PER_OVERLAP * rows().filter(|row| members.iter().all(|member| columns[*member].number(*row) > 0)).count()
+            > rows().count()
     };
     let joint: Vec<(usize, Vec<usize>)> =
         names.iter().enumerate().filter_map(|(at, name)| Some((at, members(name)?))).filter(beside).collect();
@@ -47,7 +51,7 @@ pub(super) fn joint(columns: &[&Column], facts: &Facts) -> Option<Doubt> {
 }
 
 /// Asks whether `Ann Ash (Democratic)` and `Ann Ash (Working Families)` are one candidate with a column per party.
-pub(super) fn one_name(columns: &[&Column], facts: &Facts) -> Option<Doubt> {
+pub(super) fn candidate_of_several_parties(columns: &[&Column], facts: &Facts) -> Option<Doubt> {
     let person = |column: &Column| {
         Some(words::key(column.name.strip_suffix(')')?.split_once('(')?.0)).filter(|name| name.contains(' '))
     };
@@ -67,16 +71,16 @@ pub(super) fn one_name(columns: &[&Column], facts: &Facts) -> Option<Doubt> {
 
 /// Asks whether to add up columns whose headers combine every prefix with every suffix: `Ash_M`, `Ash_F`, `Birch_M`,
 /// `Birch_F`. Either half may be the choice.
-pub(super) fn in_parts(Judged { contests, facts, .. }: &Judged) -> Option<Doubt> {
+pub(super) fn choices_in_parts(Judged { contests, facts, .. }: &Judged) -> Option<Doubt> {
     let choices: BTreeSet<u32> =
         contests.iter().flat_map(|contest| &contest.options).map(|(choice, _)| *choice).collect();
     let text = |choice: &u32| facts.choices[*choice as usize].text.as_str();
-    // The same columns may hold the votes of several years.
+    // One set of columns may hold the votes of several years.
     let one_paper = contests.iter().all(|contest| contest.options.len() == choices.len());
     let is_total = |word: &str| words::account(word) == Some(Account::Total);
     let are_parts = |words: &BTreeSet<&str>| words.iter().all(|word| is_part(word) || is_total(word));
     let (all, ends_differ) =
-        (1..=WORDS).flat_map(|words| [(words, true), (words, false)]).find_map(|(words, from_end)| {
+        (1..=MAX_METHOD_WORDS).flat_map(|words| [(words, true), (words, false)]).find_map(|(words, from_end)| {
             let all: Vec<_> =
                 choices.iter().map(|choice| halves(text(choice), words, from_end)).collect::<Option<_>>()?;
             let (names, ends): (BTreeSet<&str>, BTreeSet<&str>) = all.iter().copied().unzip();

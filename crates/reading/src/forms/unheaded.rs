@@ -3,7 +3,7 @@
 use saylau_tally::message::say;
 
 use super::evidence::counts_many;
-use super::long::{PROPOSED, Reader};
+use super::long::{LongReader, PROPOSED};
 use super::{Proof, Proposal, Votes};
 use crate::column::Column;
 use crate::shares;
@@ -12,9 +12,9 @@ use crate::words::{self, Account, Header, Word};
 
 /// Proposes the one column that other evidence shows to hold votes, or else readings of the `open` columns that the
 /// user must confirm.
-pub(super) fn unheaded<'t>(reader: &Reader<'t, '_>, open: &[&'t Column], proof: Proof) -> Vec<Proposal<'t>> {
+pub(super) fn unheaded<'t>(reader: &LongReader<'t, '_>, open: &[&'t Column], proof: Proof) -> Vec<Proposal<'t>> {
     let unsaid = |column: &Column| say!("No header says that the figures in “{}” are votes.", column.name);
-    if let Some(votes) = shown(reader, open).filter(|votes| counts_many(reader.table, &[votes]))
+    if let Some(votes) = infer_votes_column(reader, open).filter(|votes| counts_many(reader.table, &[votes]))
         && let Some(mut proposal) = reader.read(&[votes], proof, Votes::Election)
     {
         proposal.judged.notes.extend((!words::speaks_of_votes(&votes.name)).then(|| unsaid(votes)));
@@ -37,7 +37,10 @@ pub(super) fn unheaded<'t>(reader: &Reader<'t, '_>, open: &[&'t Column], proof: 
 
 /// Infers the votes column: the only numeric one under an election title, one with a generic header such as `value`
 /// next to candidates, or the one that a percentage column is computed from.
-fn shown<'t>(Reader { table, choice, figures }: &Reader<'t, '_>, open: &[&'t Column]) -> Option<&'t Column> {
+fn infer_votes_column<'t>(
+    LongReader { table, choice, figures }: &LongReader<'t, '_>,
+    open: &[&'t Column],
+) -> Option<&'t Column> {
     let all_are = |header| choice.named.iter().all(|column| column.header == Some(header));
     // Amounts of money are not votes.
     if table.columns.iter().any(|column| Word::Money.is_in(&column.name)) {

@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 
 use saylau_tally::message::say;
 
-use super::choice_columns::{Group, Is, Side, sides};
-use super::doubts::{Doubts, are_namesakes, own_words, same_names, shared_words};
-use super::evidence::{are_rivals, bounds, by_title};
-use super::headings::{below_headings, in_turn, tagged, totals, years};
-use super::together::{contests_of_parts, in_parts, joint, one_name};
+use super::choice_columns::{ContestColumns, Hypothesis, Role, hypotheses};
+use super::doubts::{ChoiceChecks, are_namesakes, own_words, same_names, shared_words};
+use super::evidence::{are_rivals, by_title, is_upper_bound};
+use super::headings::{alternating_totals, below_headings, column_totals, column_years, tagged_contests};
+use super::together::{candidate_of_several_parties, choices_in_parts, contests_of_parts, joint};
 use super::{
-    Gathered, Proof, Proposal, Roles, Votes, as_many_vote_again, gaps, has_whole, is, is_alike, is_among, positions,
-    title, versions,
+    Extracted, Proof, Proposal, Roles, Votes, districts_are_places, has_total_row, is, is_among, positions,
+    repeated_reports_question, scan_gaps, similar_turnout, title,
 };
 use crate::column::{Code, Column, Columns, Figure, Groups, Kind};
 use crate::facts::{Fact, Facts, Name, Places};
@@ -22,11 +22,14 @@ use crate::invariants::{Change, Doubt, Judged, judge};
 use crate::parties;
 use crate::sums::may_be_total;
 use crate::table::{Counts, Table};
-use crate::tolerance::{BULK, FEW, HALF, NEARLY_ALL, THIRD, THREE_QUARTERS, Tolerance, ratio};
+use crate::tolerance::{BULK, FEW, HALF, NEARLY_ALL, Ratio, THIRD, THREE_QUARTERS, Tolerance, percent, ratio};
 use crate::words::{self, Account, Header, Word};
 
 /// A table with this many rows or more is not a list of referendum questions.
-const QUESTIONS: usize = 2000;
+const QUESTIONS_LIMIT: usize = 2000;
+
+/// A voters column is genuine if the smaller columns add up to at least this share of it.
+const NEARLY_THE_VOTERS: Ratio = percent(85);
 
 /// Proposes readings of a wide table, with a row per place and a column per choice. If the same words repeat under
 /// every heading, there are several contests.
@@ -43,7 +46,7 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
                 || (column.kind == Kind::Empty && !column.name.is_empty() && column.header.is_none())
         })
         .collect();
-    let mut kinds: Vec<Is> = figures
+    let mut kinds: Vec<Role> = figures
         .iter()
         .map(|column| {
             // A heading "valid votes" over several columns spans the choices and is not an account line.
@@ -51,9 +54,9 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
             let said = || words::header_account(&column.above).filter(|said| *said != Account::Valid || !shared());
             let above = || if table.grouped { None } else { said() };
             match (column.account, column.code(&table.columns)) {
-                (Some(account), _) => Is::Account(account),
-                (None, code @ (Code::Yes | Code::Maybe)) => Is::Code(code),
-                (None, Code::No) => above().map_or(Is::Open, Is::Account),
+                (Some(account), _) => Role::Account(account),
+                (None, code @ (Code::Yes | Code::Maybe)) => Role::Code(code),
+                (None, Code::No) => above().map_or(Role::Open, Role::Account),
             }
         })
         .collect();
@@ -61,11 +64,11 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
     let of_sex = |column: &Column| words::is_of_sex(&column.name);
     if figures.iter().filter(|column| of_sex(column)).count() == 1 {
         for (_, kind) in figures.iter().zip(&mut kinds).filter(|(column, _)| of_sex(column)) {
-            *kind = Is::Open;
+            *kind = Role::Open;
         }
     }
     // Voters are at least as many as any choice's votes. If they are fewer, the header is a name.
-    let open = figures.iter().zip(&kinds).filter(|(_, kind)| **kind == Is::Open);
+    let open = figures.iter().zip(&kinds).filter(|(_, kind)| **kind == Role::Open);
     let invalid =
         figures.iter().filter(|column| column.account == Some(Account::Invalid)).map(|column| column.whole()).sum();
     let all = open.clone().map(|(column, _)| column.whole()).sum();
@@ -76,22 +79,26 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
         rows.filter_map(|row| Some(u128::from(first?.number(row)))).sum()
     };
     for (column, kind) in figures.iter().zip(&mut kinds) {
-        let voters = matches!(kind, Is::Account(Account::Electors | Account::Ballots))
+        let voters = matches!(kind, Role::Account(Account::Electors | Account::Ballots))
             && column.whole() > 0
             && !words::is_away(&column.name);
         let told = table.told.columns.iter().any(|(at, _)| *at == column.at);
         let is_party = || Word::Together.is(&column.name) && !may_be_total(column.whole(), all, invalid);
         if !told
             && column.kind == Kind::Figure
-            && ((voters && !table.grouped && column.whole() < most(column) && !bounds(column, &others, 17))
+            && ((voters
+                && !table.grouped
+                && column.whole() < most(column)
+                && !is_upper_bound(column, &others, NEARLY_THE_VOTERS))
                 || is_party())
         {
-            *kind = Is::Open;
+            *kind = Role::Open;
         }
     }
-    let told: Vec<&Column> = table.told.of(hints::Is::Option).filter_map(|at| table.columns.get(at)).collect();
+    let told: Vec<&Column> =
+        table.told.columns_with(hints::Is::Option).filter_map(|at| table.columns.get(at)).collect();
     if !told.is_empty() {
-        let found = read(table, &figures, &kinds, Side::of(Proof::Headers, told, true));
+        let found = read(table, &figures, &kinds, Hypothesis::single_contest(Proof::Headers, told, true));
         return found.into_iter().map(|one| Proposal { why: None, votes: Votes::Header, ..one }).collect();
     }
     if table.grouped {
@@ -99,17 +106,17 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
         return below_headings(table, &figures, &kinds, &above);
     }
     let mut found = Vec::new();
-    let apart = years(&figures, &kinds).or_else(|| {
-        found = sides(&figures, &kinds);
+    let apart = column_years(&figures, &kinds).or_else(|| {
+        found = hypotheses(&figures, &kinds);
         // A column that the user declared to be invalid ballots is never a candidate, however large.
         let is_invalid =
             |column: &&Column| table.told.columns.contains(&(column.at, hints::Is::Account(Account::Invalid)));
         found.retain(|side| !side.groups.iter().flat_map(|group| &group.columns).any(is_invalid));
-        if let Some(side) = tagged(&figures, &kinds, &found) {
+        if let Some(side) = tagged_contests(&figures, &kinds, &found) {
             found = vec![side];
         }
         let proven = found.iter().any(|side| side.proof == Proof::Sums);
-        if proven { None } else { totals(&figures, &kinds).or_else(|| in_turn(&figures, &kinds)) }
+        if proven { None } else { column_totals(&figures, &kinds).or_else(|| alternating_totals(&figures, &kinds)) }
     });
     if let Some(years) = apart {
         let dated: Vec<usize> = (0..figures.len()).filter(|at| !years[*at].is_empty()).collect();
@@ -119,25 +126,28 @@ pub fn place_a_row(table: &Table) -> Vec<Proposal<'_>> {
         return below_headings(table, &columns, &kinds, &years);
     }
     // Among equally good sums, prefer those whose parts are all headed as votes.
-    let headed = |side: &Side| words::header(&shared_words(&side.groups[0].columns)) == Some(Header::Votes);
+    let headed = |side: &Hypothesis| words::header(&shared_words(&side.groups[0].columns)) == Some(Header::Votes);
     if found.iter().any(headed) {
         found.retain(headed);
     }
     if found.is_empty() {
-        found.extend(alone(table, &figures, &kinds));
+        found.extend(unopposed_candidate(table, &figures, &kinds));
     }
     found.into_iter().filter_map(|side| read(table, &figures, &kinds, side)).collect()
 }
 
+/// A column with up to this many votes is too small to be taken for an unopposed candidate.
+const FEW_VOTES: u128 = 100;
+
 /// Finds an unopposed candidate: one column that holds all valid votes, or the only numeric column of polling stations
 /// under an election title.
-fn alone<'t>(table: &Table, figures: &[&'t Column], kinds: &[Is]) -> Option<Side<'t>> {
-    let is_open = |(column, kind): &(&&Column, &Is)| **kind == Is::Open && column.kind == Kind::Figure;
+fn unopposed_candidate<'t>(table: &Table, figures: &[&'t Column], kinds: &[Role]) -> Option<Hypothesis<'t>> {
+    let is_open = |(column, kind): &(&&Column, &Role)| **kind == Role::Open && column.kind == Kind::Figure;
     let open: Vec<&Column> = figures.iter().zip(kinds).filter(is_open).map(|(column, _)| *column).collect();
     // The other columns must be account lines, which are never smaller.
     let (&one, others) = open.split_last()?;
     let is_line = |other: &&Column| (0..table.rows()).all(|row| other.number(row) >= one.number(row));
-    if !(others.is_empty() || (others.iter().all(is_line) && words::is_name(&one.name) && one.whole() > 100)) {
+    if !(others.is_empty() || (others.iter().all(is_line) && words::is_name(&one.name) && one.whole() > FEW_VOTES)) {
         return None;
     }
     let invalid: Vec<&Column> =
@@ -153,19 +163,28 @@ fn alone<'t>(table: &Table, figures: &[&'t Column], kinds: &[Is]) -> Option<Side
     let stations = table.has_stations();
     let counted = figures.iter().filter(|column| column.kind == Kind::Figure).count();
     let only = counted == 1 && stations && table.counts == Some(Counts::Votes) && words::is_name(&one.name);
-    let groups = vec![Group { title: String::new(), columns: vec![one] }];
-    (all_valid || only).then_some(Side { proof: Proof::Headers, groups, known: true, spare: None })
+    let groups = vec![ContestColumns { title: String::new(), columns: vec![one] }];
+    (all_valid || only).then_some(Hypothesis { proof: Proof::Headers, groups, known: true, spare: None })
 }
+
+/// In up to this many rows, a column of counts may be unique by chance and does not identify places.
+const SHORT_TABLE: usize = 20;
+
+/// With fewer rows than this, nothing shows whether they are places, and they are assumed to be.
+const MIN_ROWS: usize = 4;
+
+/// Two columns cross if more than this share of all combinations of their values occurs.
+const CROSSED_SHARE: Ratio = percent(25);
 
 /// Whether each row is a distinct place, identified by a unique column, by the place columns together, or by nested
 /// names such as region and town. Two columns that occur in all combinations are places and choices of a long table
 /// instead. `first` is the first choice column.
-fn one_row_each(table: &Table, first: &Column, proof: Proof) -> bool {
+fn rows_are_places(table: &Table, first: &Column, proof: Proof) -> bool {
     let all_rows = table.rows();
     let names = table.columns.iter().filter(|column| {
         column.kind == Kind::Text
             || column.coded()
-            || (column.kind == Kind::Figure && column.at < first.at && all_rows > 20)
+            || (column.kind == Kind::Figure && column.at < first.at && all_rows > SHORT_TABLE)
     });
     let names: Vec<&Column> = names.collect();
     // Every district may have a row called `Total`.
@@ -175,7 +194,7 @@ fn one_row_each(table: &Table, first: &Column, proof: Proof) -> bool {
         table.columns.iter().filter(|column| is(column, &[Header::Place, Header::Contest])).collect();
     let differs = |count: usize| ratio(count, rows) > NEARLY_ALL;
     let by = |columns: &[&Column]| Groups::by(columns, all_rows).count();
-    if rows < 4
+    if rows < MIN_ROWS
         || names.into_iter().any(|column| differs(column.distinct))
         || (!headed.is_empty() && differs(by(&headed) + 1))
         || (table.versions.is_some() && headed.iter().any(|column| Word::Poll.heads(&column.name)))
@@ -193,7 +212,7 @@ fn one_row_each(table: &Table, first: &Column, proof: Proof) -> bool {
             && {
                 let has_both = |row: &&u32| [one, other].iter().all(|column| column.name_code(**row as usize) > 0);
 let pairs = Groups::by(&[one, other], all_rows).first.iter().filter(has_both).count();
-                4 * pairs > one.distinct * other.distinct && 3 * pairs > 4 * one.distinct.max(other.distinct)
+                ratio(pairs, one.distinct * other.distinct) > CROSSED_SHARE && ratio(one.distinct.max(other.distinct), pairs) < THREE_QUARTERS
             }
     };
     let tells = |column: &&Column| {
@@ -229,9 +248,15 @@ let pairs = Groups::by(&[one, other], all_rows).first.iter().filter(has_both).co
     !needed.iter().enumerate().any(|(at, one)| needed[at + 1..].iter().any(|other| cross(one, other)))
 }
 
+/// The most contests that an unlabelled column may distinguish.
+const MAX_CONTESTS: usize = 30;
+
+/// In up to this many places, turnouts may be similar by chance.
+const FEW_PLACES: usize = 3;
+
 /// Finds a column that separates contests with the same voters, such as for president and for deputies: its values have
 /// a similar turnout in each place, which voting methods do not.
-fn votes_again<'t>(table: &'t Table, choices: &[&Column]) -> Option<&'t Column> {
+fn second_vote_column<'t>(table: &'t Table, choices: &[&Column]) -> Option<&'t Column> {
     let rows = table.rows();
     // `1` and `2` may mean the first and the second vote.
     let numbers = |column: &Column| {
@@ -249,7 +274,7 @@ fn votes_again<'t>(table: &'t Table, choices: &[&Column]) -> Option<&'t Column> 
         (column.kind == Kind::Text || numbers(column))
             && column.header != Some(Header::Place)
             && !words::is_constituency(&column.name)
-            && (2..=30).contains(&column.distinct)
+            && (2..=MAX_CONTESTS).contains(&column.distinct)
             && !column.by_sex()
     };
     let tells = |column: &&Column| {
@@ -258,7 +283,7 @@ fn votes_again<'t>(table: &'t Table, choices: &[&Column]) -> Option<&'t Column> 
         let others: Vec<&Column> =
             names.iter().copied().filter(|other| !own.determines(other, Tolerance::Exactly)).collect();
         let places = Groups::by(&others, rows);
-        let everywhere = 4 * rows > places.count() * column.distinct && places.count() > 3;
+        let everywhere = ratio(rows, places.count() * column.distinct) > CROSSED_SHARE && places.count() > FEW_PLACES;
         if !everywhere
             || ratio(places.count(), rows) > NEARLY_ALL
             || ratio(places.and(column).count(), rows) <= NEARLY_ALL
@@ -266,18 +291,24 @@ fn votes_again<'t>(table: &'t Table, choices: &[&Column]) -> Option<&'t Column> 
             return false;
         }
         let sum = |row| choices.sum_in(row);
-        as_many_vote_again(places.count(), places.of.iter().enumerate().map(|(row, place)| (*place, sum(row))))
+        similar_turnout(places.count(), places.of.iter().enumerate().map(|(row, place)| (*place, sum(row))))
     };
     names.iter().filter(few).copied().find(tells)
 }
 
+/// Up to this many jumps in turnout between rows do not show that the rows are towns.
+const FEW_JUMPS: usize = 30;
+
+/// A column may name the questions if it has at least this many rows per value.
+const MIN_PLACES_PER_QUESTION: usize = 3;
+
 /// Asks whether each row of a yes/no table is a separate question or a place, if no header says which.
-fn questions(table: &Table, proposal: &Proposal) -> Option<Doubt> {
+fn question_per_row_doubt(table: &Table, proposal: &Proposal) -> Option<Doubt> {
     let Proposal { roles, judged, .. } = proposal;
     let columns = table.at(&roles.choices);
     let shared = shared_words(&columns);
     let names: Vec<String> = columns.iter().map(|column| words::norm(&column.name)).collect();
-    let beginning = |name: &str| names.iter().map(|other| same_beginning(name, other)).min().unwrap_or(0);
+    let beginning = |name: &str| names.iter().map(|other| common_prefix_len(name, other)).min().unwrap_or(0);
     // `Yes` and `No`, or `yes votes` and `no votes`, or `peopleyes` and `peopleno`.
     let is_answer = |name: &&String| {
         words::is_answer(&own_words(name, &shared)) || words::is_answer(name.split_at(beginning(name)).1)
@@ -290,7 +321,7 @@ fn questions(table: &Table, proposal: &Proposal) -> Option<Doubt> {
     let again = || ratio(Groups::by(&places, table.rows()).count(), table.rows()) < NEARLY_ALL;
     let open = places.is_empty() || (others.iter().any(asked_about) && again());
     // Separate questions would have no total row.
-    let several = (2..QUESTIONS).contains(&judged.facts.places.count())
+    let several = (2..QUESTIONS_LIMIT).contains(&judged.facts.places.count())
         && roles.contests.is_empty()
         && !judged.classes.iter().any(|(_, class)| *class == Class::Total);
     // Turnout is steady across questions put to the same voters, but jumps between towns.
@@ -298,11 +329,11 @@ fn questions(table: &Table, proposal: &Proposal) -> Option<Doubt> {
     let jumps = (1..table.rows())
         .filter(|&row| ratio(sum(row).min(sum(row - 1)), sum(row).max(sum(row - 1))) < THREE_QUARTERS)
         .count();
-    let towns = jumps > 30
+    let towns = jumps > FEW_JUMPS
         && ratio(jumps, table.rows()) > HALF
         && table.columns.iter().all(|column| !column.time || column.hours())
         && table.has(&[Account::Invalid]);
-    let repeated = others.iter().find(|column| (2..=table.rows() / 3).contains(&column.distinct));
+    let repeated = others.iter().find(|column| (2..=table.rows() / MIN_PLACES_PER_QUESTION).contains(&column.distinct));
     (open && several && !towns && names.iter().filter(is_answer).count() > 1).then(|| Doubt {
         question: say!("Is every row a question of its own?"),
         answers: [(say!("yes"), Change::PlacesApart(Vec::new())), (say!("no, a place"), Change::None)]
@@ -313,13 +344,19 @@ fn questions(table: &Table, proposal: &Proposal) -> Option<Doubt> {
 }
 
 /// The length in bytes of the common prefix of two texts.
-fn same_beginning(one: &str, other: &str) -> usize {
+fn common_prefix_len(one: &str, other: &str) -> usize {
     let alike = one.chars().zip(other.chars()).take_while(|(one, other)| one == other);
     alike.map(|(letter, _)| letter.len_utf8()).sum()
 }
 
+/// A district number within a region has fewer digits than this.
+const DISTRICT_DIGITS_LIMIT: usize = 4;
+
 /// Finds the place columns and the contest columns of a wide table, in that order.
-fn names<'t>(table: &'t Table, groups: &[Group<'t>]) -> (Vec<&'t Column>, Vec<&'t Column>) {
+fn place_and_contest_columns<'t>(
+    table: &'t Table,
+    groups: &[ContestColumns<'t>],
+) -> (Vec<&'t Column>, Vec<&'t Column>) {
     let rows = table.rows();
     let is_choice =
         |column: &Column| groups.iter().flat_map(|group| &group.columns).any(|choice| choice.at == column.at);
@@ -352,8 +389,8 @@ fn names<'t>(table: &'t Table, groups: &[Group<'t>]) -> (Vec<&'t Column>, Vec<&'
         table.told.is(column, Header::Contest)
             || (column.header == Some(Header::Contest)
                 && !is_place(column)
-                && !has_whole(column)
-                && !is_alike(column, &mut votes()))
+                && !has_total_row(column)
+                && !districts_are_places(column, &mut votes()))
     };
     let mut contests: Vec<&Column> = places.iter().copied().filter(decides).collect();
     let single = |column: &Column| ratio(column.distinct, rows) > NEARLY_ALL;
@@ -365,8 +402,10 @@ fn names<'t>(table: &'t Table, groups: &[Group<'t>]) -> (Vec<&'t Column>, Vec<&'
                 && !single(column)
                 && ratio(Groups::by(&[*column, district], rows).count(), rows) > NEARLY_ALL
         };
-        let numbers =
-            district.texts.iter().all(|text| text.len() < 4 && text.bytes().all(|byte| byte.is_ascii_digit()));
+        let numbers = district
+            .texts
+            .iter()
+            .all(|text| text.len() < DISTRICT_DIGITS_LIMIT && text.bytes().all(|byte| byte.is_ascii_digit()));
         // A district's region comes in an earlier column; later columns may be its stations.
         let labels = district.texts[1..].iter().all(|text| text.contains(char::is_numeric));
         if labels && words::is_constituency(&district.name) && !single(district) {
@@ -388,7 +427,7 @@ fn names<'t>(table: &'t Table, groups: &[Group<'t>]) -> (Vec<&'t Column>, Vec<&'
 }
 
 /// Whether a column's values refer to the choices in the header, as a winner column's do.
-fn names_choices(column: &Column, groups: &[Group]) -> bool {
+fn names_choices(column: &Column, groups: &[ContestColumns]) -> bool {
     let known: BTreeSet<String> =
         groups.iter().flat_map(|group| &group.columns).map(|choice| words::norm(&choice.name)).collect();
     let there = || column.texts.iter().filter(|text| !words::is_nothing(text));
@@ -400,10 +439,15 @@ fn names_choices(column: &Column, groups: &[Group]) -> bool {
 }
 
 /// Extracts the facts of a wide table, with one contest for each column group and each value of the `contests` columns.
-fn gather<'t>(table: &'t Table, groups: &[Group<'t>], places: &[&'t Column], contests: &[&Column]) -> Gathered<'t> {
+fn gather<'t>(
+    table: &'t Table,
+    groups: &[ContestColumns<'t>],
+    places: &[&'t Column],
+    contests: &[&Column],
+) -> Extracted<'t> {
     let rows = table.rows();
     let (by_place, by_contest) = (Groups::by(places, rows), Groups::by(contests, rows));
-    let in_group = |group: &Group| -> Vec<Name> {
+    let in_group = |group: &ContestColumns| -> Vec<Name> {
         // Append the group's heading as it is: its meaning was examined earlier.
         let named = |&row: &u32| {
             let said = title(contests, row as usize);
@@ -432,7 +476,7 @@ fn gather<'t>(table: &'t Table, groups: &[Group<'t>], places: &[&'t Column], con
         }
     }
     let mut list = Vec::with_capacity(rows * columns.len());
-    let (aside, missing) = gaps(table, &columns, |_| true);
+    let (aside, missing) = scan_gaps(table, &columns, |_| true);
     for (row, number) in (0..rows).zip(0_u32..).filter(|(_, row)| !is_among(&aside, *row)) {
         for (column, &(first, choice)) in columns.iter().zip(&meant) {
             if let Figure::Whole(figure) = column.figure(row) {
@@ -449,26 +493,38 @@ fn gather<'t>(table: &'t Table, groups: &[Group<'t>], places: &[&'t Column], con
         parts: vec![String::new()],
         ..Facts::default()
     };
-    Gathered { facts, aside, missing }
+    Extracted { facts, aside, missing }
 }
+
+/// With up to this many votes, candidates may never share a place by chance.
+const SPARSE_VOTES: u128 = 1000;
+
+/// From this many dates on, the rows may be separate referendums without asking.
+const MIN_VOTING_DAYS: usize = 10;
 
 /// Builds the wide reading for one hypothesis about the choice columns, with its evidence and doubts; `None` if the
 /// rows are not places.
-pub(super) fn read<'t>(table: &'t Table, figures: &[&'t Column], kinds: &[Is], side: Side<'t>) -> Option<Proposal<'t>> {
-    let Side { proof, groups, known, spare } = side;
-    let votes_again = if proof == Proof::Sums || groups[0].columns.iter().any(|column| column.answers) {
-        votes_again(table, &groups[0].columns)
+pub(super) fn read<'t>(
+    table: &'t Table,
+    figures: &[&'t Column],
+    kinds: &[Role],
+    side: Hypothesis<'t>,
+) -> Option<Proposal<'t>> {
+    let Hypothesis { proof, groups, known, spare } = side;
+    let second_vote_column = if proof == Proof::Sums || groups[0].columns.iter().any(|column| column.answers) {
+        second_vote_column(table, &groups[0].columns)
     } else {
         None
     };
-    if votes_again.is_none() && !table.told.says_votes() && !one_row_each(table, groups[0].columns[0], proof) {
+    if second_vote_column.is_none() && !table.told.says_votes() && !rows_are_places(table, groups[0].columns[0], proof)
+    {
         return None;
     }
-    let (mut places, mut contests) = names(table, &groups);
-    contests.extend(votes_again.filter(|column| contests.iter().all(|contest| contest.at != column.at)));
-    table.obey(&mut places, &mut contests);
+    let (mut places, mut contests) = place_and_contest_columns(table, &groups);
+    contests.extend(second_vote_column.filter(|column| contests.iter().all(|contest| contest.at != column.at)));
+    table.apply_hints(&mut places, &mut contests);
     let mut gathered = gather(table, &groups, &places, &contests);
-    gathered.facts.stated = proof == Proof::Sums || table.told.of(hints::Is::Option).next().is_some();
+    gathered.facts.stated = proof == Proof::Sums || table.told.columns_with(hints::Is::Option).next().is_some();
     if gathered.facts.list.is_empty() || gathered.facts.choices.is_empty() {
         return None;
     }
@@ -501,15 +557,15 @@ pub(super) fn read<'t>(table: &'t Table, figures: &[&'t Column], kinds: &[Is], s
     let mut proposal = Proposal::new(proof, votes, says, roles, gathered);
     let doubts = [
         joint(&columns, &proposal.judged.facts),
-        one_name(&columns, &proposal.judged.facts),
-        in_parts(&proposal.judged).or_else(|| contests_of_parts(&proposal.judged)),
-        proposal.judged.never_meet().filter(|_| columns.whole() > 1000),
+        candidate_of_several_parties(&columns, &proposal.judged.facts),
+        choices_in_parts(&proposal.judged).or_else(|| contests_of_parts(&proposal.judged)),
+        proposal.judged.never_meet().filter(|_| columns.whole() > SPARSE_VOTES),
     ];
     proposal.judged.doubts.extend(doubts.into_iter().flatten());
     // All places vote on one day, so many dates mean that each row is a question.
     let days = table.columns.iter().find(|column| column.time).map_or(0, |column| column.distinct);
-    match questions(table, &proposal) {
-        Some(_) if days > 9 && ratio(days, table.rows()) > THIRD => {
+    match question_per_row_doubt(table, &proposal) {
+        Some(_) if days >= MIN_VOTING_DAYS && ratio(days, table.rows()) > THIRD => {
             let judged = judge(Change::PlacesApart(Vec::new()).of(&proposal.judged.facts));
             proposal.judged = Judged { classes: proposal.judged.classes, notes: proposal.judged.notes, ..judged };
         }
@@ -521,19 +577,19 @@ pub(super) fn read<'t>(table: &'t Table, figures: &[&'t Column], kinds: &[Is], s
         .filter(|column| column.answers && (!contests.is_empty() || !words::is_answer(&column.name)))
         .count()
         > 1;
-    // The same parties under several offices also show that these are votes.
+    // Parties that recur under several offices also show that these are votes.
     let party =
         |column: &&Column| words::norm(&column.name).rsplit(' ').next().is_some_and(|word| Word::Primary.is(word));
     let answers = answers || (groups.len() > 1 && columns.iter().all(party));
     let said = known || headed || rivals || answers;
     let clear = said || stations || election;
-    let doubts = Doubts { table, figures, kinds, columns: &columns, groups: &groups, clear };
+    let doubts = ChoiceChecks { table, figures, kinds, columns: &columns, groups: &groups, clear };
     let left_out = || spare.map(|name| say!("They add up, no header says to what, and “{name}” is left out."));
-    proposal.why = versions(&contests)
+    proposal.why = repeated_reports_question(&contests)
         .or_else(|| doubts.why(proof))
         .or_else(left_out)
         .or_else(|| same_names(&groups))
-        .or_else(|| if said { None } else { doubts.no_rivals(proof) });
-    proposal.judged.notes.extend(doubts.slips());
+        .or_else(|| if said { None } else { doubts.not_competing(proof) });
+    proposal.judged.notes.extend(doubts.notes());
     Some(proposal)
 }

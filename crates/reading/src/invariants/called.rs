@@ -12,14 +12,14 @@ use super::regions::Regions;
 use super::{Change, Doubt, Judged, Misfit};
 use crate::facts::{Fact, Facts};
 use crate::index;
-use crate::tolerance::{FEW, HALF, NEGLIGIBLE, ratio};
+use crate::tolerance::{FEW, HALF, NEGLIGIBLE, Ratio, percent, ratio};
 use crate::words::{self, Account};
 
 /// If more places than this lack a name, they are not totals but places with one name level less.
-const BLANK: usize = 100;
+const MAX_UNNAMED_TOTALS: usize = 100;
 
 /// The places whose labels suggest that they are totals.
-struct Odd {
+struct SuspectedTotals {
     /// Places with a cell that is a word for a total.
     called: BTreeSet<u32>,
     /// Places with an empty cell in a column that most places fill.
@@ -34,7 +34,7 @@ struct Odd {
 
 /// How a suspected total compares with the sum of the other places in its region; `size` is all its votes.
 #[derive(Default)]
-struct Held {
+struct RegionMatch {
     size: u64,
     /// The votes in figures that match that sum within 2 %.
     right: u64,
@@ -57,8 +57,14 @@ fn is_like_others(facts: &Facts, place: u32) -> bool {
     sizes.iter().any(|size| size / 2 > sizes[place as usize]) && (0..names.columns.len()).any(is_own)
 }
 
-impl Odd {
-    fn of(facts: &Facts, written: BTreeSet<u32>, sums: &BTreeSet<u32>) -> Option<Self> {
+/// A figure roughly matches the sum of its region if it is above this share of it and below `NEAR_TO`.
+const NEAR_FROM: Ratio = percent(70);
+
+/// The upper end of a rough match; see `NEAR_FROM`.
+const NEAR_TO: Ratio = percent(140);
+
+impl SuspectedTotals {
+    fn find(facts: &Facts, written: BTreeSet<u32>, sums: &BTreeSet<u32>) -> Option<Self> {
         let names = &facts.places;
         let width = names.columns.len();
         let is_total = |text: &str| words::account(text) == Some(Account::Total);
@@ -93,7 +99,7 @@ impl Odd {
     }
 
     /// Compares each suspected total with the sum of the other places in its region.
-    fn held(&self, facts: &Facts) -> BTreeMap<u32, Held> {
+    fn compare_with_regions(&self, facts: &Facts) -> BTreeMap<u32, RegionMatch> {
         let regions = Regions::new(self.regions.values().map(|region| (region.clone(), region.as_slice())).collect());
         let mut others: FxHashMap<(&[u32], u32, u32), u64> = FxHashMap::default();
         let mut own: BTreeMap<(u32, u32, u32), u64> = BTreeMap::new();
@@ -104,13 +110,13 @@ impl Odd {
                 continue;
             }
             if of_place.0 != fact.place {
-                of_place = (fact.place, regions.around(&facts.places, fact.place));
+                of_place = (fact.place, regions.containing(&facts.places, fact.place));
             }
             for region in &of_place.1 {
                 add(others.entry((region, fact.contest, fact.choice)).or_default(), fact.figure);
             }
         }
-        let mut held: BTreeMap<u32, Held> = BTreeMap::new();
+        let mut held: BTreeMap<u32, RegionMatch> = BTreeMap::new();
         for ((place, contest, choice), figure) in own {
             let other = others.get(&(self.regions[&place].as_slice(), contest, choice)).copied().unwrap_or(0);
             let one = held.entry(place).or_default();
@@ -119,8 +125,7 @@ impl Odd {
             if ratio(u128::from(figure.abs_diff(other)), u128::from(figure)) <= NEGLIGIBLE {
                 add(&mut one.right, figure);
             }
-            let (figure_tenfold, other) = (10 * u128::from(figure), u128::from(other));
-            if 7 * other < figure_tenfold && figure_tenfold < 14 * other {
+            if ratio(figure, other) > NEAR_FROM && ratio(figure, other) < NEAR_TO {
                 add(&mut one.near, figure);
             }
         }
@@ -131,10 +136,12 @@ impl Odd {
 impl Judged<'_> {
     /// Removes and returns the places labelled as totals, and unnamed places that prove to be totals. Mismatches raise
     /// a question. `sums` are the totals already found.
-    pub(super) fn called(&mut self, sums: &[Fact]) -> Vec<Fact> {
+    pub(super) fn remove_labelled_totals(&mut self, sums: &[Fact]) -> Vec<Fact> {
         let found = sums.iter().map(|fact| fact.place).collect();
-        let Some(mut odd) = Odd::of(&self.facts, self.written_as(&found), &found) else { return Vec::new() };
-        let held = odd.held(&self.facts);
+        let Some(mut odd) = SuspectedTotals::find(&self.facts, self.labelled_like(&found), &found) else {
+            return Vec::new();
+        };
+        let held = odd.compare_with_regions(&self.facts);
         if odd.called.len() == 1 {
             odd.called.retain(|place| {
                 ratio(held[place].near, held[place].size) > HALF || !is_like_others(&self.facts, *place)
@@ -161,7 +168,7 @@ impl Judged<'_> {
             });
         }
         // An unnamed place far from the sum of the others is just a place without a name; ask only if it is near.
-        if odd.blank.len() <= BLANK && odd.blank.difference(&sums).any(near) {
+        if odd.blank.len() <= MAX_UNNAMED_TOTALS && odd.blank.difference(&sums).any(near) {
             let without = Change::WithoutPlaces(odd.blank.iter().copied().collect());
             self.doubts.push(Doubt {
                 question: say!("Some votes are in rows without a place. Should they be added to the others?"),
@@ -172,15 +179,15 @@ impl Judged<'_> {
         let whole = left.iter().find(|place| {
             (left.len() == 1 || !off.contains(place)) && odd.regions[place].iter().all(|code| *code == 0)
         });
-        self.misfit = whole.and_then(|place| self.slip(*place, &left));
+        self.misfit = whole.and_then(|place| self.first_misfit(*place, &left));
         if let Some((total, Misfit { choice, said, made })) = whole.zip(self.misfit.as_ref()) {
             self.notes.push(say!("{} says {said} for “{choice}”, and the places make {made}", self.quoted(*total)));
         }
-        self.leave_places(&left)
+        self.remove_places(&left)
     }
 
     /// The first choice for which the place `total` differs from the sum of all places not in `without`.
-    fn slip(&self, total: u32, without: &BTreeSet<u32>) -> Option<Misfit> {
+    fn first_misfit(&self, total: u32, without: &BTreeSet<u32>) -> Option<Misfit> {
         let mut sums: BTreeMap<(u32, u32), (Option<u64>, u64)> = BTreeMap::new();
         for fact in &self.facts.list {
             let (said, made) = sums.entry((fact.contest, fact.choice)).or_default();

@@ -14,13 +14,13 @@ use crate::tolerance::{HALF, NEARLY_ALL, RARE, TRACE, ratio};
 use crate::words::{self, Account, Word};
 
 /// The factor by which a missing or extra digit changes a figure.
-const MISTYPED: u64 = 10;
+const DIGIT_FACTOR: u64 = 10;
 
 /// The most choices per contest that are compared pairwise.
-const COMPARED: usize = 60;
+const MAX_COMPARED: usize = 60;
 
 /// One choice's total in a contest, with a fingerprint of its figures (`print`) and their evidence in bits (`weight`).
-struct Choice {
+struct ChoiceTotal {
     contest: u32,
     number: u32,
     votes: u64,
@@ -30,11 +30,14 @@ struct Choice {
     place: Option<u32>,
 }
 
-impl Choice {
+impl ChoiceTotal {
     fn without(&self) -> Change {
         Change::WithoutChoices([(self.contest, self.number)].into_iter().collect())
     }
 }
+
+/// A name with this many times fewer votes than another cannot matter for the result.
+const HOPELESS_FACTOR: u64 = 5;
 
 impl Judged<'_> {
     /// Asks whether two choices are spellings of one name: one contains the other's words, and they never share a
@@ -67,7 +70,7 @@ impl Judged<'_> {
         let some: Vec<_> = usual.map(|(key, places)| (*key, words_of(key.1), places)).collect();
         let mut joined: FxHashMap<(u32, u32), u32> = FxHashMap::default();
         for contest in some.chunk_by(|(one, ..), (other, ..)| one.0 == other.0) {
-            let contest = &contest[..contest.len().min(COMPARED)];
+            let contest = &contest[..contest.len().min(MAX_COMPARED)];
             for (at, (one, words, places)) in contest.iter().enumerate() {
                 for (other, others, elsewhere) in &contest[at + 1..] {
                     let named = !words.is_empty() && !others.is_empty();
@@ -75,12 +78,15 @@ impl Judged<'_> {
                     let joint = || {
                         [(words, others), (others, words)].into_iter().any(|(all, part)| {
                             let third = |(_, third, _): &(_, String, _)| {
-                                third != part && third != all && holds(all, third) && !holds(part, third)
+                                third != part
+                                    && third != all
+                                    && contains_words(all, third)
+                                    && !contains_words(part, third)
                             };
                             contest.iter().any(third)
                         })
                     };
-                    let alike = named && (holds(words, others) || holds(others, words));
+                    let alike = named && (contains_words(words, others) || contains_words(others, words));
                     // Two spellings of one name together cover nearly every place.
                     let everywhere = || {
                         let held = all.get(&one.0).map_or(0, FxHashSet::len);
@@ -126,7 +132,7 @@ impl Judged<'_> {
                 let own = parties.map(|(_, votes)| *votes).max().unwrap_or(0);
                 own < *all
                     && options.iter().any(|(other, votes)| other != choice && (own..=*all).contains(votes))
-                    && options.iter().all(|(_, votes)| votes / 5 < *all)
+                    && options.iter().all(|(_, votes)| votes / HOPELESS_FACTOR < *all)
             })
         })?;
         let name = &choices[*choice as usize].text;
@@ -141,19 +147,19 @@ impl Judged<'_> {
     }
 
     /// Computes each contest's totals, keeping account lines and sums of other choices out of the choices.
-    pub(super) fn without_accounts(&mut self) {
-        let (found, spellings) = rayon::join(|| summed(&self.facts), || self.spellings());
+    pub(super) fn sum_contests(&mut self) {
+        let (found, spellings) = rayon::join(|| choice_totals(&self.facts), || self.spellings());
         self.doubts.extend(spellings);
         let all: u128 = found.iter().map(|choice| u128::from(choice.votes)).sum();
         let groups = || found.chunk_by(|one, other| one.contest == other.contest);
         // A table that has total rows usually has one in every contest.
         let (several, with_sum) = groups().filter(|group| group.len() > 2).fold((0, 0), |(all, with), group| {
-            let rest: Vec<&Choice> = group.iter().collect();
-            (all + 1, with + usize::from(total(&self.facts, &rest).is_some()))
+            let rest: Vec<&ChoiceTotal> = group.iter().collect();
+            (all + 1, with + usize::from(total_among_choices(&self.facts, &rest).is_some()))
         });
         let usual = ratio(with_sum, several) >= HALF;
         for group in groups() {
-            let (sums, doubts) = contest(&self.facts, group, all, usual);
+            let (sums, doubts) = sum_contest(&self.facts, group, all, usual);
             self.contests.push(sums);
             self.doubts.extend(doubts);
         }
@@ -161,7 +167,7 @@ impl Judged<'_> {
 }
 
 /// Whether the name `all` contains every word of `part`.
-fn holds(all: &str, part: &str) -> bool {
+fn contains_words(all: &str, part: &str) -> bool {
     part.split(' ').all(|word| all.split(' ').any(|one| one == word))
 }
 
@@ -176,16 +182,16 @@ fn with_names_alike(facts: &Facts) -> Vec<bool> {
     }
     let names: Vec<String> = facts.choices.iter().map(|choice| words::norm(&choice.text)).collect();
     let alike = |all: &FxHashSet<usize>| {
-        all.iter().any(|one| all.iter().any(|other| one != other && holds(&names[*one], &names[*other])))
+        all.iter().any(|one| all.iter().any(|other| one != other && contains_words(&names[*one], &names[*other])))
     };
-    standing.iter().map(|all| all.len() > COMPARED || alike(all)).collect()
+    standing.iter().map(|all| all.len() > MAX_COMPARED || alike(all)).collect()
 }
 
 /// Totals each choice of each contest, grouped by contest and in order of first occurrence.
-fn summed(facts: &Facts) -> Vec<Choice> {
+fn choice_totals(facts: &Facts) -> Vec<ChoiceTotal> {
     let marks = Marks::default();
     let mut at: FxHashMap<(u32, u32), usize> = FxHashMap::default();
-    let mut found: Vec<Choice> = Vec::new();
+    let mut found: Vec<ChoiceTotal> = Vec::new();
     let mut mark = (u32::MAX, 0);
     // Cache each choice's last lookup: most choices stand in one contest only.
     let mut last = vec![(u32::MAX, 0); facts.choices.len()];
@@ -196,7 +202,7 @@ fn summed(facts: &Facts) -> Vec<Choice> {
         }
         let at = last.1;
         if at == found.len() {
-            found.push(Choice {
+            found.push(ChoiceTotal {
                 contest: fact.contest,
                 number: fact.choice,
                 votes: 0,
@@ -225,68 +231,86 @@ fn summed(facts: &Facts) -> Vec<Choice> {
     found
 }
 
+/// The evidence needed to take a choice for the total, before allowing for the number of choices.
+const TOTAL_EVIDENCE: u64 = 11 * BIT;
+
 /// Finds a choice that is really a total: in every place it equals the sum of the others, with or without invalid
 /// ballots.
-fn total<'c>(facts: &Facts, rest: &[&'c Choice]) -> Option<&'c Choice> {
-    let name = |choice: &Choice| &facts.choices[choice.number as usize];
-    let people: Vec<&&Choice> =
+fn total_among_choices<'c>(facts: &Facts, rest: &[&'c ChoiceTotal]) -> Option<&'c ChoiceTotal> {
+    let name = |choice: &ChoiceTotal| &facts.choices[choice.number as usize];
+    let people: Vec<&&ChoiceTotal> =
         rest.iter().filter(|choice| name(choice).account.is_none() && choice.votes > 0).collect();
     if people.len() < 3 || facts.ballots || facts.stated {
         return None;
     }
     let print =
-        |choices: &mut dyn Iterator<Item = &&Choice>| choices.fold(0_u128, |sum, one| sum.wrapping_add(one.print));
-    let ballots = |choice: &&&Choice| {
+        |choices: &mut dyn Iterator<Item = &&ChoiceTotal>| choices.fold(0_u128, |sum, one| sum.wrapping_add(one.print));
+    let ballots = |choice: &&&ChoiceTotal| {
         !matches!(name(choice).account, Some(Account::Electors | Account::Ballots | Account::Total))
     };
     let sums = [print(&mut people.iter().copied()), print(&mut rest.iter().filter(ballots))];
-    let needed = 11 * BIT + bits(2 * u64::try_from(people.len()).unwrap_or(u64::MAX / 2));
-    let is_sum = |choice: &&&&Choice| choice.weight >= needed && sums.contains(&choice.print.wrapping_mul(2));
+    let needed = TOTAL_EVIDENCE + bits(2 * u64::try_from(people.len()).unwrap_or(u64::MAX / 2));
+    let is_sum = |choice: &&&&ChoiceTotal| choice.weight >= needed && sums.contains(&choice.print.wrapping_mul(2));
     people.iter().find(is_sum).map(|choice| **choice)
 }
 
+/// A figure up to this may be the sum of two others by chance.
+const FEW_VOTES: u64 = 100;
+
 /// The last of `options`, if the others descend and it exceeds them, being their sum, the sum of `all` other rows, or
 /// the absolute majority.
-fn below_the_rest<'c>(options: &[&'c Choice], all: &[&Choice]) -> Option<&'c Choice> {
+fn trailing_total<'c>(options: &[&'c ChoiceTotal], all: &[&ChoiceTotal]) -> Option<&'c ChoiceTotal> {
     let (last, above) = options.split_last().filter(|(last, above)| {
-        above.len() > if last.votes > 100 { 1 } else { 2 }
+        above.len() > if last.votes > FEW_VOTES { 1 } else { 2 }
             && above.is_sorted_by(|one, next| one.votes >= next.votes)
             && above[0].votes < last.votes
     })?;
-    let sum = |choices: &[&Choice]| choices.iter().map(|choice| u128::from(choice.votes)).sum::<u128>();
+    let sum = |choices: &[&ChoiceTotal]| choices.iter().map(|choice| u128::from(choice.votes)).sum::<u128>();
     let own = u128::from(last.votes);
     ([sum(above), sum(all) - own, sum(above) / 2 + 1].contains(&own)).then_some(last)
 }
 
 /// The question whether a choice is the sum of others, introduced by `reason`.
-fn is_sum(choice: &Choice, reason: &Message) -> Doubt {
+fn sum_doubt(choice: &ChoiceTotal, reason: &Message) -> Doubt {
     Doubt {
         question: say!("{reason} Is it their sum?"),
         answers: vec![(say!("no, a choice"), Change::None), (say!("yes"), choice.without())],
     }
 }
 
+/// The evidence needed to ask about a choice of which the others are a multiple.
+const MULTIPLE_EVIDENCE: u64 = 20 * BIT;
+
+/// Multiples below this are tried.
+const MULTIPLES_LIMIT: u128 = 6;
+
+/// The evidence needed to ask about a single subtotal among the choices.
+const SUBTOTAL_EVIDENCE: u64 = 40 * BIT;
+
 /// Asks about choices that may be subtotals of other choices, such as alliances.
-fn sums_of_some(facts: &Facts, options: &[&Choice]) -> Vec<Doubt> {
-    let name = |choice: &Choice| &facts.choices[choice.number as usize];
+fn sums_of_some(facts: &Facts, options: &[&ChoiceTotal]) -> Vec<Doubt> {
+    let name = |choice: &ChoiceTotal| &facts.choices[choice.number as usize];
     let mut doubts = Vec::new();
     // If the others are listed two or more times over, they add up to a multiple of their total.
     let all = options.iter().fold(0_u128, |sum, choice| sum.wrapping_add(choice.print));
-    let several = |choice: &&&Choice| {
-        choice.weight > 20 * BIT && (3..6_u128).any(|times| choice.print.wrapping_mul(times) == all)
+    let several = |choice: &&&ChoiceTotal| {
+        choice.weight > MULTIPLE_EVIDENCE && (3..MULTIPLES_LIMIT).any(|times| choice.print.wrapping_mul(times) == all)
     };
     if let Some(choice) = options.iter().find(several).filter(|_| options.len() > 3 && !facts.ballots) {
-        doubts.push(is_sum(
+        doubts.push(sum_doubt(
             choice,
             &say!("All others together have a multiple of the votes of “{}”.", name(choice).text),
         ));
     }
     if options.len() > 3 && !facts.ballots && !facts.stated {
         let prints: Vec<u128> = options.iter().map(|choice| choice.print).collect();
-        let sums: Vec<&Choice> = of_runs(&prints, 2).into_iter().map(|at| options[at]).collect();
-        for total in sums.iter().filter(|total| total.weight > 40 * BIT) {
+        let sums: Vec<&ChoiceTotal> = of_runs(&prints, 2).into_iter().map(|at| options[at]).collect();
+        for total in sums.iter().filter(|total| total.weight > SUBTOTAL_EVIDENCE) {
             let called = &name(total).text;
-            doubts.push(is_sum(total, &say!("“{called}” has in every place as many votes as other choices together.")));
+            doubts.push(sum_doubt(
+                total,
+                &say!("“{called}” has in every place as many votes as other choices together."),
+            ));
         }
         if doubts.is_empty() && sums.len() > 1 {
             doubts.extend(subtotals(facts, options, &prints, &sums));
@@ -295,20 +319,26 @@ fn sums_of_some(facts: &Facts, options: &[&Choice]) -> Vec<Doubt> {
     doubts
 }
 
+/// The evidence needed to ask about subtotals that cover all choices.
+const ALL_LISTS_EVIDENCE: u64 = 20 * BIT;
+
+/// The evidence needed to ask about several subtotals, before allowing for the runs tried.
+const SOME_LISTS_EVIDENCE: u64 = 12 * BIT;
+
 /// Asks whether `sums`, several choices that each equal the sum of their neighbours, are list subtotals next to their
 /// candidates. One such match may be chance; several are not.
-fn subtotals(facts: &Facts, options: &[&Choice], prints: &[u128], sums: &[&Choice]) -> Option<Doubt> {
-    let votes = |choices: &[&Choice]| choices.iter().map(|choice| u128::from(choice.votes)).sum::<u128>();
-    let weight = |choices: &[&Choice]| choices.iter().map(|choice| choice.weight).sum::<u64>();
+fn subtotals(facts: &Facts, options: &[&ChoiceTotal], prints: &[u128], sums: &[&ChoiceTotal]) -> Option<Doubt> {
+    let votes = |choices: &[&ChoiceTotal]| choices.iter().map(|choice| u128::from(choice.votes)).sum::<u128>();
+    let weight = |choices: &[&ChoiceTotal]| choices.iter().map(|choice| choice.weight).sum::<u64>();
     let tries = 2 * bits(options.len() as u64) * sums.len() as u64;
     // A list may have a single candidate.
-    let all: Vec<&Choice> = of_runs(prints, 1).into_iter().map(|at| options[at]).collect();
+    let all: Vec<&ChoiceTotal> = of_runs(prints, 1).into_iter().map(|at| options[at]).collect();
     let all = Some(all).filter(|all| 2 * votes(all) == votes(options));
-    if weight(sums) < if all.is_some() { 20 * BIT } else { 12 * BIT + tries } {
+    if weight(sums) < if all.is_some() { ALL_LISTS_EVIDENCE } else { SOME_LISTS_EVIDENCE + tries } {
         return None;
     }
     let [one, other] = [0, 1].map(|at| &facts.choices[sums[at].number as usize].text);
-    let keys = |choices: &[&Choice]| choices.iter().map(|choice| (choice.contest, choice.number)).collect();
+    let keys = |choices: &[&ChoiceTotal]| choices.iter().map(|choice| (choice.contest, choice.number)).collect();
     let (found, every): (FxHashSet<_>, FxHashSet<_>) = (keys(all.as_deref().unwrap_or(sums)), keys(options));
     let only = all.map(|_| (say!("yes, and only the sums count"), Change::WithoutChoices(&every - &found)));
     let answers = [(say!("yes, and they are not counted"), Change::WithoutChoices(found))].into_iter().chain(only);
@@ -318,12 +348,15 @@ fn subtotals(facts: &Facts, options: &[&Choice], prints: &[u128], sums: &[&Choic
     })
 }
 
+/// Votes without a name are ignored up to one in this many of the whole table.
+const VOTES_PER_NAMELESS_VOTE: u128 = 1000;
+
 /// Splits one contest's totals into choices and account lines, and collects doubts about them. `all` is the sum over
 /// all contests, and `usual` says whether most contests have a total among their choices.
-fn contest(facts: &Facts, group: &[Choice], all: u128, usual: bool) -> (Sums, Vec<Doubt>) {
+fn sum_contest(facts: &Facts, group: &[ChoiceTotal], all: u128, usual: bool) -> (Sums, Vec<Doubt>) {
     let number = group[0].contest;
     let title = &facts.contests[number as usize];
-    let name = |choice: &Choice| &facts.choices[choice.number as usize];
+    let name = |choice: &ChoiceTotal| &facts.choices[choice.number as usize];
     let nobody = matches!(title.account, Some(Account::Electors | Account::Ballots | Account::Invalid));
     if nobody || group.iter().all(|choice| name(choice).text.is_empty()) {
         let votes = group.iter().fold(0_u64, |sum, choice| sum.saturating_add(choice.votes));
@@ -331,10 +364,11 @@ fn contest(facts: &Facts, group: &[Choice], all: u128, usual: bool) -> (Sums, Ve
         return (Sums { contest: number, options: Vec::new(), accounts }, Vec::new());
     }
     let mut doubts = Vec::new();
-    let (rest, nameless): (Vec<&Choice>, Vec<&Choice>) = group.iter().partition(|choice| !name(choice).text.is_empty());
-    let sum = |choices: &[&Choice]| choices.iter().map(|choice| u128::from(choice.votes)).sum::<u128>();
+    let (rest, nameless): (Vec<&ChoiceTotal>, Vec<&ChoiceTotal>) =
+        group.iter().partition(|choice| !name(choice).text.is_empty());
+    let sum = |choices: &[&ChoiceTotal]| choices.iter().map(|choice| u128::from(choice.votes)).sum::<u128>();
     let (named, votes) = (sum(&rest), sum(&nameless));
-    if votes > 0 && votes != named && ratio(votes, named) > TRACE && 1000 * votes > all {
+    if votes > 0 && votes != named && ratio(votes, named) > TRACE && VOTES_PER_NAMELESS_VOTE * votes > all {
         let contest = &title.text;
         let question = if contest.is_empty() {
             say!("{votes} {votes|vote has|votes have} no name, beside {named} with one. Whose are they?")
@@ -363,7 +397,7 @@ fn contest(facts: &Facts, group: &[Choice], all: u128, usual: bool) -> (Sums, Ve
         .filter(|choice| name(choice).account == Some(Account::Invalid))
         .map(|choice| u128::from(choice.votes))
         .sum();
-    let is_account = |choice: &Choice| {
+    let is_account = |choice: &ChoiceTotal| {
         let account = name(choice).account.filter(|_| !(clear_only && Word::Unclear.is(&name(choice).text)))?;
         if account == Account::Total
             && Word::Together.is(&name(choice).text)
@@ -374,25 +408,26 @@ fn contest(facts: &Facts, group: &[Choice], all: u128, usual: bool) -> (Sums, Ve
         // Voters are at least as many as any choice's votes. If they are fewer, the label is a name, or the figure of a
         // protocol line is mistyped.
         let fits = !matches!(account, Account::Electors | Account::Ballots) || choice.votes >= most;
-        let is_line =
-            || matches!(headers::read(&name(choice).text), Some(Says::Account(_))) && choice.votes >= most / MISTYPED;
+        let is_line = || {
+            matches!(headers::read(&name(choice).text), Some(Says::Account(_))) && choice.votes >= most / DIGIT_FACTOR
+        };
         (fits || is_line() || Word::Away.is(&name(choice).text)).then_some(account)
     };
-    let mut total = total(facts, &rest);
+    let mut total = total_among_choices(facts, &rest);
     // In a single place, one choice may equal the sum of the others by chance.
     let in_one_place = group[0].place.is_some() && group.iter().all(|choice| choice.place == group[0].place);
     if let Some(choice) = total.filter(|_| in_one_place) {
         if usual {
-            doubts.push(is_sum(choice, &say!("“{}” has as many votes as all others together.", name(choice).text)));
+            doubts.push(sum_doubt(choice, &say!("“{}” has as many votes as all others together.", name(choice).text)));
         }
         total = None;
     }
-    let options: Vec<&Choice> = rest
+    let options: Vec<&ChoiceTotal> = rest
         .iter()
         .copied()
         .filter(|choice| is_account(choice).is_none() && total.is_none_or(|total| !std::ptr::eq(total, *choice)))
         .collect();
-    if let Some(choice) = below_the_rest(&options, &rest)
+    if let Some(choice) = trailing_total(&options, &rest)
         .filter(|_| in_one_place && doubts.is_empty() && facts.contests.len() == 1 && !facts.stated)
     {
         doubts.push(Doubt {
@@ -401,7 +436,7 @@ fn contest(facts: &Facts, group: &[Choice], all: u128, usual: bool) -> (Sums, Ve
         });
     }
     doubts.extend(sums_of_some(facts, &options));
-    let short = |choice: &&&Choice| {
+    let short = |choice: &&&ChoiceTotal| {
         is_account(choice) == Some(Account::Electors)
             && u128::from(choice.votes) < together
             && !Word::Away.is(&name(choice).text)

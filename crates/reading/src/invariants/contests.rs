@@ -8,9 +8,15 @@ use super::{Change, Doubt, Judged};
 use crate::sums::{BIT, Marks, bits, of_runs};
 use crate::words::Word;
 
+/// The evidence needed to take a contest for a total, before allowing for the runs tried.
+const TOTAL_EVIDENCE: u64 = 17 * BIT;
+
+/// A candidate with this many times fewer votes than the leader does not suggest another contest.
+const MINOR_FACTOR: u64 = 10;
+
 impl Judged<'_> {
     /// If every contest is a single row, removes the rows that are sums of others, which would otherwise get a winner.
-    pub(super) fn without_sums_of_contests(&mut self) {
+    pub(super) fn remove_total_contests(&mut self) {
         let marks = Marks::default();
         // For each contest: its first fact, its fingerprint and its evidence in bits.
         let mut contests = vec![(None, 0_u128, 0); self.facts.contests.len()];
@@ -22,11 +28,11 @@ impl Judged<'_> {
             *print = print.wrapping_add(marks.of(fact.choice).wrapping_mul(fact.figure.into()));
             *weight += bits(fact.figure);
         }
-        let needed = 17 * BIT + 2 * bits(contests.len() as u64);
+        let needed = TOTAL_EVIDENCE + 2 * bits(contests.len() as u64);
         let prints: Vec<u128> = contests.iter().map(|(_, print, _)| *print).collect();
         let sums = of_runs(&prints, 2).into_iter().map(|at| contests[at]).filter(|(.., weight)| *weight > needed);
         let places: BTreeSet<u32> = sums.filter_map(|(first, ..)| Some(first?.place)).collect();
-        self.leave_places(&places);
+        self.remove_places(&places);
     }
 
     /// Asks whether a single contest is really several, if its places form groups that have no candidate in common.
@@ -42,15 +48,15 @@ impl Judged<'_> {
             .filter(|fact| fact.figure > 0 && facts.is_choice(fact) && !everywhere[fact.choice as usize])
         {
             let [one, other] = [*homes[fact.choice as usize].get_or_insert(fact.place), fact.place]
-                .map(|place| group(&mut first, place));
+                .map(|place| find_root(&mut first, place));
             first[one.max(other) as usize] = one.min(other);
         }
-        let groups: Vec<u32> = (0..).take(first.len()).map(|place| group(&mut first, place)).collect();
+        let groups: Vec<u32> = (0..).take(first.len()).map(|place| find_root(&mut first, place)).collect();
         let home = |choice: u32| homes[choice as usize].map(|place| groups[place as usize]);
         let (leader, most) = *contest.options.iter().max_by_key(|(_, votes)| *votes)?;
         let others =
             contest.options.iter().filter(|(choice, _)| home(*choice).is_some() && home(*choice) != home(leader));
-        let (other, _) = *others.max_by_key(|(_, votes)| *votes).filter(|(_, votes)| *votes > most / 10)?;
+        let (other, _) = *others.max_by_key(|(_, votes)| *votes).filter(|(_, votes)| *votes > most / MINOR_FACTOR)?;
         contest.options.iter().filter(|(choice, _)| home(*choice) == home(leader)).nth(1)?;
         let [leader, other] = [leader, other].map(|choice| &facts.choices[choice as usize].text);
         Some(Doubt {
@@ -61,7 +67,7 @@ impl Judged<'_> {
 }
 
 /// The root of a place in the union-find forest `first`, with path halving.
-fn group(first: &mut [u32], mut place: u32) -> u32 {
+fn find_root(first: &mut [u32], mut place: u32) -> u32 {
     while first[place as usize] != place {
         first[place as usize] = first[first[place as usize] as usize];
         place = first[place as usize];

@@ -9,10 +9,13 @@ use crate::facts::Fact;
 use crate::grid::Class;
 use crate::sums::Marks;
 
+/// Vote shares are the same if they differ by less than this many thousandths.
+const SHARE_GAP_PER_MILLE: u128 = 10;
+
 impl Judged<'_> {
     /// Keeps only the largest place and returns true, if several levels of places each add up to it exactly and all
     /// places together have its vote shares. `totals` are the facts removed earlier.
-    pub(super) fn divisions(&mut self, totals: &[Fact]) -> bool {
+    pub(super) fn keep_national_total(&mut self, totals: &[Fact]) -> bool {
         let (facts, marks) = (&self.facts, Marks::default());
         let all = || facts.list.iter().chain(totals).filter(|fact| facts.is_choice(fact));
         let mut places: BTreeMap<u32, (u128, u128)> = BTreeMap::new();
@@ -46,7 +49,8 @@ impl Judged<'_> {
                 u128::from(fact.figure);
         }
         let alike = |[others, own]: &[u128; 2]| {
-            (*own > 0 || *others == 0) && (1000 * (own + others) / together).abs_diff(1000 * own / size) < 10
+            (*own > 0 || *others == 0)
+                && (1000 * (own + others) / together).abs_diff(1000 * own / size) < SHARE_GAP_PER_MILLE
         };
         if size == 0 || divisions.len() < 2 || !apart.values().all(alike) {
             return false;
@@ -55,7 +59,7 @@ impl Judged<'_> {
         self.facts.list.extend(totals);
         self.facts.list.sort_by_key(|fact| fact.row);
         self.classes.retain(|(_, class)| *class != Class::Total);
-        self.leave(Class::Total, |fact| fact.place != whole);
+        self.remove_facts(Class::Total, |fact| fact.place != whole);
         self.notes = vec![say!("{} is the whole of all other places, which are not added", self.quoted(whole))];
         (self.open, self.misfit, self.doubts) = (None, None, Vec::new());
         true

@@ -32,7 +32,7 @@ pub(super) fn add(sum: &mut u64, figure: u64) {
 }
 
 /// A mismatch with a stated total: the difference, (place, contest, choice), the stated figure and the computed one.
-type Apart = (u64, (u32, u32, u32), u64, u64);
+type Mismatch = (u64, (u32, u32, u32), u64, u64);
 
 /// Whether stated and computed totals, keyed by (region, contest, choice), give the same leader in every contest.
 fn same_leaders(stated: &BTreeMap<(u32, u32, u32), u64>, made: &FxHashMap<(u32, u32, u32), u64>) -> bool {
@@ -47,32 +47,32 @@ fn same_leaders(stated: &BTreeMap<(u32, u32, u32), u64>, made: &FxHashMap<(u32, 
 
 /// The votes of one place in one contest, as a fingerprint (`print`) and their evidence in bits (`weight`).
 #[derive(Clone, Copy)]
-pub(super) struct Standing {
+pub(super) struct PlaceFingerprint {
     pub contest: u32,
     pub place: u32,
     pub print: u128,
     pub weight: u64,
 }
 
-impl Standing {
+impl PlaceFingerprint {
     fn with(self, more: Self) -> Self {
         Self { print: self.print.wrapping_add(more.print), weight: self.weight + more.weight, ..self }
     }
 }
 
 /// Fingerprints each place in each contest, grouped by contest and with places in order of first occurrence.
-fn standings(facts: &Facts, marks: &Marks) -> Vec<Standing> {
+fn place_fingerprints(facts: &Facts, marks: &Marks) -> Vec<PlaceFingerprint> {
     let mark: Vec<u128> = (0..facts.choices.len()).map(|choice| marks.of(index(choice))).collect();
     let of_run = |run: &[Fact]| {
         let votes = run.iter().filter(|fact| facts.is_choice(fact));
         votes
-            .map(|&Fact { contest, place, choice, figure, .. }| Standing {
+            .map(|&Fact { contest, place, choice, figure, .. }| PlaceFingerprint {
                 contest,
                 place,
                 print: mark[choice as usize].wrapping_mul(figure.into()),
                 weight: bits(figure),
             })
-            .reduce(Standing::with)
+            .reduce(PlaceFingerprint::with)
     };
     let runs = facts.list.par_chunk_by(|one, next| (one.contest, one.place) == (next.contest, next.place));
     let runs = runs.filter_map(of_run).collect_vec_list();
@@ -80,7 +80,7 @@ fn standings(facts: &Facts, marks: &Marks) -> Vec<Standing> {
     runs.into_iter().flatten().for_each(|run| of_contests[run.contest as usize].push(run));
     // For each place, its latest index in `found`, which may belong to an earlier contest.
     let mut at = vec![usize::MAX; facts.places.count()];
-    let mut found: Vec<Standing> = Vec::with_capacity(of_contests.iter().map(Vec::len).sum());
+    let mut found: Vec<PlaceFingerprint> = Vec::with_capacity(of_contests.iter().map(Vec::len).sum());
     for run in of_contests.into_iter().flatten() {
         let at = &mut at[run.place as usize];
         if let Some(known) = found.get_mut(*at).filter(|known| known.contest == run.contest) {
@@ -108,59 +108,92 @@ fn called_subtotals(Places { columns, rows }: &Places) -> Vec<bool> {
 
 /// A cache of place fingerprints, keyed by the number of facts: it is recomputed only after facts were removed.
 #[derive(Default)]
-struct Standings(usize, Vec<Standing>);
+struct FingerprintCache(usize, Vec<PlaceFingerprint>);
 
-impl Standings {
-    fn of(&mut self, facts: &Facts) -> &[Standing] {
+impl FingerprintCache {
+    fn get(&mut self, facts: &Facts) -> &[PlaceFingerprint] {
         if self.0 != facts.list.len() {
-            *self = Self(facts.list.len(), standings(facts, &Marks::default()));
+            *self = Self(facts.list.len(), place_fingerprints(facts, &Marks::default()));
         }
         &self.1
     }
 }
 
+/// The fewest totals that show a pattern, such as further levels or a common label.
+const MIN_TOTALS: usize = 3;
+
+/// The evidence needed to take a place for a total.
+const TOTAL_EVIDENCE: u64 = 17 * BIT;
+
+/// The base evidence for a total in a table with few places, where few runs are tried.
+const SMALL_TABLE_EVIDENCE: u64 = 10 * BIT;
+
+/// With more subtotals than this, their sizes show how large an ordinary place can be.
+const MANY_TOTALS: usize = 20;
+
+/// The places match a total if they are off by at most one vote in this many.
+const VOTES_PER_MISMATCH: u128 = 200;
+
+/// A table lists its votes under fewer divisions than this.
+const DIVISIONS_LIMIT: u128 = 7;
+
+/// The evidence needed that votes are listed several times over, before allowing for the number of places.
+const REPEAT_EVIDENCE: u64 = 20 * BIT;
+
+/// The votes by which a grand total may exceed its parts on top of the relative margin, for tiny choices.
+const SLACK_VOTES: u64 = 5;
+
+/// Among more places than this, no real one outvotes all others together.
+const MANY_PLACES: usize = 20;
+
+/// Among up to this many places, a real one may be as large as all others together.
+const FEW_PLACES: usize = 10;
+
+/// The evidence from exactly matching choices that is needed to ask about a grand total.
+const PARTIAL_MATCH_EVIDENCE: u64 = 12 * BIT;
+
 impl Judged<'_> {
     /// Removes the places that are totals of others, and checks the remaining places against those totals.
-    pub(super) fn without_sums(&mut self) {
-        let mut known = Standings::default();
-        let (named, _) = rayon::join(|| called_subtotals(&self.facts.places), || known.of(&self.facts));
-        let mut totals = self.subtotals(&named, known.of(&self.facts));
+    pub(super) fn remove_total_places(&mut self) {
+        let mut known = FingerprintCache::default();
+        let (named, _) = rayon::join(|| called_subtotals(&self.facts.places), || known.get(&self.facts));
+        let mut totals = self.subtotals(&named, known.get(&self.facts));
         let subtotals = totals.iter().map(|fact| fact.place).collect();
         for level in 0..LEVELS {
-            let found = self.sums(known.of(&self.facts), level > 0);
+            let found = self.find_total_places(known.get(&self.facts), level > 0);
             if found.is_empty() {
                 break;
             }
-            let few = found.len() < 3;
-            totals.extend(self.leave_places(&found));
+            let few = found.len() < MIN_TOTALS;
+            totals.extend(self.remove_places(&found));
             if few && level == 0 {
                 break;
             }
         }
         let proven = totals.iter().map(|fact| fact.place).collect();
-        totals.extend(self.called(&totals));
-        totals.extend(self.written_as_sums(&totals));
-        totals.extend(self.again(known.of(&self.facts)));
-        totals.extend(self.levels(known.of(&self.facts)));
-        self.twins(known.of(&self.facts));
-        self.alike(known.of(&self.facts));
-        self.small_sums(known.of(&self.facts));
-        self.remarks();
-        self.open = self.like_sums(&totals);
-        self.larger(&totals);
-        self.reached(&totals, &proven, &subtotals);
-        if self.open.is_some() && self.make_one_of(&totals) {
+        totals.extend(self.remove_labelled_totals(&totals));
+        totals.extend(self.remove_labelled_like_totals(&totals));
+        totals.extend(self.remove_repeated_divisions(known.get(&self.facts)));
+        totals.extend(self.keep_grand_total(known.get(&self.facts)));
+        self.ask_about_twins(known.get(&self.facts));
+        self.ask_about_repeated_figures(known.get(&self.facts));
+        self.ask_about_small_sums(known.get(&self.facts));
+        self.ask_about_remarks();
+        self.open = self.unnamed_like_totals(&totals);
+        self.check_larger_places(&totals);
+        self.check_region_totals(&totals, &proven, &subtotals);
+        if self.open.is_some() && self.add_up_to_one_of(&totals) {
             self.open = None;
         }
-        if self.open.is_some() && self.divisions(&totals) {
+        if self.open.is_some() && self.keep_national_total(&totals) {
             return;
         }
-        self.whole();
+        self.check_largest_place();
     }
 
     /// Whether the remaining places add up exactly to one of these totals, for every choice of every contest. If so,
     /// none of them is a subtotal and none is missing.
-    fn make_one_of(&self, totals: &[Fact]) -> bool {
+    fn add_up_to_one_of(&self, totals: &[Fact]) -> bool {
         let marks = Marks::default();
         let print =
             |fact: &Fact| marks.of(fact.contest).wrapping_mul(marks.of(!fact.choice)).wrapping_mul(fact.figure.into());
@@ -171,12 +204,12 @@ impl Judged<'_> {
             let (sum, weight) = stated.entry(fact.place).or_default();
             (*sum, *weight) = (sum.wrapping_add(print(fact)), *weight + bits(fact.figure));
         }
-        stated.values().any(|(sum, weight)| *sum == all && *weight > 17 * BIT)
+        stated.values().any(|(sum, weight)| *sum == all && *weight > TOTAL_EVIDENCE)
     }
 
     /// Removes and returns the places labelled as subtotals (`named`) that equal the sum of the rows since the previous
     /// one.
-    fn subtotals(&mut self, named: &[bool], standings: &[Standing]) -> Vec<Fact> {
+    fn subtotals(&mut self, named: &[bool], standings: &[PlaceFingerprint]) -> Vec<Fact> {
         let (mut found, mut off) = (BTreeSet::new(), BTreeSet::new());
         for contest in standings.chunk_by(|one, other| one.contest == other.contest) {
             let mut above = 0_u128;
@@ -189,12 +222,12 @@ impl Judged<'_> {
                 above = 0;
             }
         }
-        self.leave_places(&(&found - &off))
+        self.remove_places(&(&found - &off))
     }
 
     /// Raises a question if undetected totals may remain: the places exceed the only total, or several are larger than
     /// nearly all subtotals found. Provinces that sum towns may be listed next to towns that sum villages.
-    fn larger(&mut self, totals: &[Fact]) {
+    fn check_larger_places(&mut self, totals: &[Fact]) {
         if totals.is_empty() {
             return;
         }
@@ -228,7 +261,7 @@ impl Judged<'_> {
             });
         }
         // There is nothing to ask if the places add up to the largest total, or to all totals together.
-        if sums.len() > 20
+        if sums.len() > MANY_TOTALS
             && larger.len() > 2
             && sizes.last().is_none_or(|whole| u128::from(*whole) != all)
             && sizes.iter().map(|size| u128::from(*size)).sum::<u128>() != all
@@ -243,7 +276,7 @@ impl Judged<'_> {
 
     /// A question about remaining places that leave the same name column empty as most totals do, if they hold over a
     /// tenth of the votes.
-    fn like_sums(&self, totals: &[Fact]) -> Option<Message> {
+    fn unnamed_like_totals(&self, totals: &[Fact]) -> Option<Message> {
         let Facts { places, list, .. } = &self.facts;
         let sums: BTreeSet<u32> = totals.iter().map(|fact| fact.place).collect();
         let marks_sums = |at: &usize| {
@@ -266,7 +299,7 @@ impl Judged<'_> {
         })
     }
 
-    pub(super) fn leave_places(&mut self, places: &BTreeSet<u32>) -> Vec<Fact> {
+    pub(super) fn remove_places(&mut self, places: &BTreeSet<u32>) -> Vec<Fact> {
         if places.is_empty() {
             return Vec::new();
         }
@@ -274,7 +307,7 @@ impl Judged<'_> {
         let mut names = places.iter().take(3).map(name).collect::<Vec<_>>().join(", ");
         names += if places.len() > 3 { ", …" } else { "" };
         self.notes.push(say!("{} {0|sum|sums} of other places {0|is|are} not added ({names})", places.len()));
-        self.leave(Class::Total, |fact| places.contains(&fact.place))
+        self.remove_facts(Class::Total, |fact| places.contains(&fact.place))
     }
 
     pub(super) fn quoted(&self, place: u32) -> Message {
@@ -284,7 +317,7 @@ impl Judged<'_> {
 
     /// Finds the places that equal the sum of a run of neighbours, or of all others. On later passes (`again`) a run
     /// may be one place, such as a town's only precinct, if the total's name is contained in the previous place's.
-    fn sums(&self, standings: &[Standing], again: bool) -> BTreeSet<u32> {
+    fn find_total_places(&self, standings: &[PlaceFingerprint], again: bool) -> BTreeSet<u32> {
         let places = self.facts.places.count();
         let (mut agree, mut stated) = (vec![0_u64; places], vec![0_u64; places]);
         let mut after: FxHashMap<u32, Option<u32>> = FxHashMap::default();
@@ -300,7 +333,7 @@ impl Judged<'_> {
                 before = Some(standing.place);
             }
         }
-        let totals = |contest: &[Standing]| {
+        let totals = |contest: &[PlaceFingerprint]| {
             let prints: Vec<u128> = contest.iter().map(|standing| standing.print).collect();
             of_runs(&prints, if again { 1 } else { 2 }).into_iter().map(|at| contest[at]).collect::<Vec<_>>()
         };
@@ -316,7 +349,7 @@ impl Judged<'_> {
             part.split(' ').all(|word| whole.split(' ').any(|other| other == word))
         };
         // Each place is tried against each run of others, so more places need more evidence.
-        let needed = (17 * BIT + bits(there)).min(10 * BIT + 2 * bits(there));
+        let needed = (TOTAL_EVIDENCE + bits(there)).min(SMALL_TABLE_EVIDENCE + 2 * bits(there));
         let is_total = |place: &u32| {
             let agreed = agree[*place as usize];
             agreed > 0
@@ -329,8 +362,8 @@ impl Judged<'_> {
 
     /// Removes and returns the places labelled like the known `totals`, if the remaining places then add up to the
     /// largest total.
-    fn written_as_sums(&mut self, totals: &[Fact]) -> Vec<Fact> {
-        let alike = self.written_as(&totals.iter().map(|fact| fact.place).collect());
+    fn remove_labelled_like_totals(&mut self, totals: &[Fact]) -> Vec<Fact> {
+        let alike = self.labelled_like(&totals.iter().map(|fact| fact.place).collect());
         let of_alike = self.facts.list.iter().filter(|fact| alike.contains(&fact.place));
         if alike.is_empty() || of_alike.clone().next().is_none() {
             return Vec::new();
@@ -354,14 +387,14 @@ impl Judged<'_> {
         let (apart, all) = sums.into_values().fold((0_u128, 0_u128), |(apart, all), (said, made)| {
             (apart + u128::from(said.abs_diff(made)), all + u128::from(said))
         });
-        if 200 * apart > all { Vec::new() } else { self.leave_places(&alike) }
+        if VOTES_PER_MISMATCH * apart > all { Vec::new() } else { self.remove_places(&alike) }
     }
 
     /// The remaining places that have the cells (or empty cells) common to nearly all `totals`. Empty if they outnumber
     /// the totals.
-    pub(super) fn written_as(&self, totals: &BTreeSet<u32>) -> BTreeSet<u32> {
+    pub(super) fn labelled_like(&self, totals: &BTreeSet<u32>) -> BTreeSet<u32> {
         let names = &self.facts.places;
-        if totals.len() < 3 {
+        if totals.len() < MIN_TOTALS {
             return BTreeSet::new();
         }
         let usual = |at: usize| {
@@ -380,7 +413,7 @@ impl Judged<'_> {
 
     /// Removes and returns votes that are listed again under another division, such as by city after by precinct. The
     /// run with the most places is kept.
-    fn again(&mut self, standings: &[Standing]) -> Vec<Fact> {
+    fn remove_repeated_divisions(&mut self, standings: &[PlaceFingerprint]) -> Vec<Fact> {
         let weights = LazyCell::new(|| {
             let mut votes: FxHashMap<u32, BTreeMap<u32, u64>> = FxHashMap::default();
             for fact in self.facts.list.iter().filter(|fact| self.facts.is_choice(fact)) {
@@ -390,7 +423,7 @@ impl Judged<'_> {
         });
         let mut twice: FxHashSet<(u32, u32)> = FxHashSet::default();
         for contest in standings.chunk_by(|one, other| one.contest == other.contest) {
-            let places: Vec<&Standing> = contest.iter().filter(|standing| standing.print != 0).collect();
+            let places: Vec<&PlaceFingerprint> = contest.iter().filter(|standing| standing.print != 0).collect();
             // Maps each prefix sum of the fingerprints to its position.
             let reached = LazyCell::new(|| {
                 let (mut reached, mut running) = (FxHashMap::from_iter([(0, 0)]), 0_u128);
@@ -401,7 +434,7 @@ impl Judged<'_> {
                 reached
             });
             let running = places.iter().fold(0_u128, |sum, standing| sum.wrapping_add(standing.print));
-            for parts in 2..7_u128 {
+            for parts in 2..DIVISIONS_LIMIT {
                 // Look for a prefix that, multiplied by `parts`, equals the whole.
                 let mut share = 0_u128;
                 let first = places.iter().position(|standing| {
@@ -413,7 +446,8 @@ impl Judged<'_> {
                     (0..=parts).map(|part| reached.get(&share.wrapping_mul(part)).copied()).collect();
                 let all = weights.get(&contest[0].contest).into_iter().flat_map(BTreeMap::values);
                 let weight: u64 = all.map(|votes| bits(votes / u64::try_from(parts).unwrap_or(6))).sum();
-                let enough = u64::try_from(parts - 1).unwrap_or(1) * weight > 20 * BIT + bits(places.len() as u64);
+                let enough =
+                    u64::try_from(parts - 1).unwrap_or(1) * weight > REPEAT_EVIDENCE + bits(places.len() as u64);
                 if let Some(cuts) = cuts.filter(|_| enough) {
                     let finest = cuts.windows(2).max_by_key(|run| run[1] - run[0]).map_or(0..0, |run| run[0]..run[1]);
                     let out = places.iter().enumerate().filter(|(at, _)| !finest.contains(at));
@@ -427,17 +461,17 @@ impl Judged<'_> {
             return Vec::new();
         }
         self.notes.push(say!("the same votes appear again under other places; they count once"));
-        self.leave(Class::Total, |fact| twice.contains(&(fact.contest, fact.place)))
+        self.remove_facts(Class::Total, |fact| twice.contains(&(fact.contest, fact.place)))
     }
 
     /// Keeps only the grand total of a table that lists several levels (nation, states, districts) in any order, and
     /// returns the removed facts. It is the place of which all places together are an exact multiple, for every choice.
-    fn levels(&mut self, standings: &[Standing]) -> Vec<Fact> {
+    fn keep_grand_total(&mut self, standings: &[PlaceFingerprint]) -> Vec<Fact> {
         let mut wholes: FxHashMap<u32, u32> = FxHashMap::default();
         for contest in standings.chunk_by(|one, other| one.contest == other.contest) {
             let all = contest.iter().fold(0_u128, |sum, standing| sum.wrapping_add(standing.print));
-            let needed = 20 * BIT + bits(contest.len() as u64);
-            let is_whole = |standing: &&Standing| {
+            let needed = REPEAT_EVIDENCE + bits(contest.len() as u64);
+            let is_whole = |standing: &&PlaceFingerprint| {
                 standing.weight > needed && (3..=MOST_LEVELS).any(|levels| standing.print.wrapping_mul(levels) == all)
             };
             let Some(whole) = contest.iter().find(is_whole) else { return Vec::new() };
@@ -445,12 +479,12 @@ impl Judged<'_> {
         }
         let Some(&place) = wholes.values().min() else { return Vec::new() };
         self.notes.push(say!("{} is the whole of all other places, which are not added", self.quoted(place)));
-        self.leave(Class::Total, |fact| wholes.get(&fact.contest) != Some(&fact.place))
+        self.remove_facts(Class::Total, |fact| wholes.get(&fact.contest) != Some(&fact.place))
     }
 
     /// Checks that the remaining places of each region add up to its row labelled as a total. A mismatch gives a note
     /// or a question. `proven` totals were found by arithmetic; `subtotals` are skipped.
-    fn reached(&mut self, totals: &[Fact], proven: &BTreeSet<u32>, subtotals: &BTreeSet<u32>) {
+    fn check_region_totals(&mut self, totals: &[Fact], proven: &BTreeSet<u32>, subtotals: &BTreeSet<u32>) {
         if totals.is_empty() {
             return;
         }
@@ -498,7 +532,7 @@ impl Judged<'_> {
         let mut all = 0_u128;
         for fact in self.facts.list.iter().filter(|fact| self.facts.is_choice(fact)) {
             if of_place.0 != fact.place {
-                of_place = (fact.place, regions.around(names, fact.place));
+                of_place = (fact.place, regions.containing(names, fact.place));
             }
             for &region in &of_place.1 {
                 add(made.entry((region, fact.contest, fact.choice)).or_default(), fact.figure);
@@ -509,7 +543,7 @@ impl Judged<'_> {
             add(everywhere.entry((fact.contest, fact.choice)).or_default(), fact.figure);
         }
         let mut off = 0_u128;
-        let mut worst: Option<Apart> = None;
+        let mut worst: Option<Mismatch> = None;
         for (key, said) in &stated {
             // A choice that only the total has is an account line.
             let makes = made.get(key).copied();
@@ -553,7 +587,7 @@ impl Judged<'_> {
 
     /// Checks whether the largest place is an inexact grand total: about the sum of all others, for every choice. If it
     /// matches within 1 % it alone is counted; on weaker evidence the user is asked.
-    fn whole(&mut self) {
+    fn check_largest_place(&mut self) {
         let mut sizes = vec![None; self.facts.places.count()];
         // For each contest: all its votes, and those of the largest place.
         let mut of_contests = vec![[0_u128; 2]; self.facts.contests.len()];
@@ -599,29 +633,31 @@ impl Judged<'_> {
             let (own, rest) = sums.entry((fact.contest, fact.choice)).or_default();
             add(if fact.place == top { own } else { rest }, fact.figure);
         }
-        let over = |(own, rest): &(u64, u64)| rest <= own && 10 * u128::from(*own) <= 11 * u128::from(*rest) + 50;
+        let over =
+            |(own, rest): &(u64, u64)| rest <= own && ratio(own.saturating_sub(SLACK_VOTES), rest) <= A_LITTLE_MORE;
         // If many places are missing, the grand total exceeds the sum of the rest.
         let (most, all) = sums.values().fold((0_u128, 0_u128), |(most, all), (own, rest)| {
             let size = u128::from(*own) + u128::from(*rest);
             (most + if rest <= own { size } else { 0 }, all + size)
         });
-        let above_many = of_place.len() > 20 && ratio(most, all) > NEARLY_ALL;
+        let above_many = of_place.len() > MANY_PLACES && ratio(most, all) > NEARLY_ALL;
         // About as large as all others and with similar shares: the nation next to its regions, or another count of
         // them.
         let apart: u128 = sums.values().map(|(own, rest)| u128::from(own.abs_diff(*rest))).sum();
-        let like_all = of_place.len() > 10 && ratio(apart, all) < RARE;
+        let like_all = of_place.len() > FEW_PLACES && ratio(apart, all) < RARE;
         // A match within 1 % for every choice is no coincidence; the difference is late votes.
         let near =
             |(own, rest): &(u64, u64)| ratio(u128::from(own.abs_diff(*rest)), u128::from(*own.max(rest))) <= TRACE;
         let large = || sums.values().filter(|(own, rest)| ratio(u128::from(*own) + u128::from(*rest), all) > TRACE);
-        if of_place.len() > 10 && large().count() > 2 && large().all(near) {
+        if of_place.len() > FEW_PLACES && large().count() > 2 && large().all(near) {
             self.notes.push(say!("{} is the whole of all other places, which are not added", self.quoted(top)));
-            self.leave(Class::Total, |fact| fact.place != top && both.contains(&fact.contest));
+            self.remove_facts(Class::Total, |fact| fact.place != top && both.contains(&fact.contest));
             return;
         }
         // The sum may be exact for some choices and miscalculated for others.
-        let exact = sums.values().filter(|(own, rest)| own == rest).map(|(own, _)| bits(*own)).sum::<u64>() > 12 * BIT
-            && of_place.len() > 10;
+        let exact = sums.values().filter(|(own, rest)| own == rest).map(|(own, _)| bits(*own)).sum::<u64>()
+            > PARTIAL_MATCH_EVIDENCE
+            && of_place.len() > FEW_PLACES;
         if sums.len() > 1 && (exact || above_many || like_all || sums.values().all(over)) {
             self.may_be_whole(top);
         }

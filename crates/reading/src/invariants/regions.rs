@@ -18,7 +18,7 @@ impl<T: Copy> Regions<T> {
     }
 
     /// The values of all regions that contain a place.
-    pub(super) fn around(&self, names: &Places, place: u32) -> Vec<T> {
+    pub(super) fn containing(&self, names: &Places, place: u32) -> Vec<T> {
         let cell = |(at, on): (usize, &bool)| if *on { names.code(place, at) } else { 0 };
         let region = |mask: &Vec<bool>| mask.iter().enumerate().map(cell).collect::<Vec<u32>>();
         self.masks.iter().filter_map(|mask| self.known.get(&region(mask)).copied()).collect()

@@ -2,7 +2,7 @@
 
 use saylau_tally::message::{Message, say};
 
-use super::wide::above_all;
+use super::wide::suspected_total_column;
 use super::{choices, unexplained};
 use crate::column::{Column, Columns, Kind};
 use crate::forms::{Proposal, contested};
@@ -13,18 +13,21 @@ use crate::words::{self, Account, Header, Word};
 /// Collects the warnings to show with a reading that is accepted.
 pub(crate) fn cautions(table: &Table, proposal: &Proposal) -> Vec<Message> {
     if !proposal.roles.votes.is_empty() || proposal.judged.facts.ballots {
-        return [without_poll, second_vote, by_list].iter().filter_map(|caution| caution(table, proposal)).collect();
+        return [unopposed_seats, second_vote, counted_by_list]
+            .iter()
+            .filter_map(|caution| caution(table, proposal))
+            .collect();
     }
     let ends = [proposal.roles.choices.first(), proposal.roles.choices.last()];
-    let first =
-        above_all(table, proposal).filter(|column| ends.contains(&Some(&column.at)) && !table.told.says_votes());
+    let first = suspected_total_column(table, proposal)
+        .filter(|column| ends.contains(&Some(&column.at)) && !table.told.says_votes());
     let first = first.map(|Column { name, at, .. }| {
         say!(
             "“{name}” has more than all others together in every row; if it counts voters, add --column none={}",
             at + 1
         )
     });
-    first.into_iter().chain(left_out(table, proposal)).chain(without_votes(table, proposal)).collect()
+    first.into_iter().chain(uncounted_columns(table, proposal)).chain(unreported_places(table, proposal)).collect()
 }
 
 /// Warns of another votes column of similar size that is sometimes larger and sometimes smaller than the counted one,
@@ -50,7 +53,7 @@ fn second_vote(table: &Table, proposal: &Proposal) -> Option<Message> {
 }
 
 /// Warns that votes were added up by party list although candidates are named: which of them wins depends on the law.
-fn by_list(table: &Table, proposal: &Proposal) -> Option<Message> {
+fn counted_by_list(table: &Table, proposal: &Proposal) -> Option<Message> {
     let people =
         table.columns.iter().filter(|column| column.header == Some(Header::Choice) && column.kind == Kind::Text);
     let people = people.map(|column| (column.at + 1).to_string()).collect::<Vec<_>>().join(",");
@@ -64,15 +67,15 @@ fn by_list(table: &Table, proposal: &Proposal) -> Option<Message> {
 }
 
 /// Warns that unopposed seats, which have no votes to count, are missing from the result.
-fn without_poll(table: &Table, proposal: &Proposal) -> Option<Message> {
+fn unopposed_seats(table: &Table, proposal: &Proposal) -> Option<Message> {
     let votes = &table.columns[*proposal.roles.votes.first().filter(|_| proposal.missing.0 > 0)?];
     let says: Vec<bool> = votes.texts.iter().map(|text| Word::Unopposed.is(text)).collect();
-    let line = table.said(table.lines[votes.cells.iter().position(|cell| says[*cell as usize])?]);
+    let line = table.line_label(table.lines[votes.cells.iter().position(|cell| says[*cell as usize])?]);
     Some(say!("seats filled without a poll are not in the result; the first is in line {line}"))
 }
 
 /// Warns of uncounted columns that have proper names and compete like votes: they may be another contest.
-fn left_out(table: &Table, proposal: &Proposal) -> Option<Message> {
+fn uncounted_columns(table: &Table, proposal: &Proposal) -> Option<Message> {
     let (choices, mut others) = (choices(table, proposal), unexplained(table, proposal));
     let all = choices.whole();
     let sums: Vec<u128> = proposal
@@ -98,11 +101,11 @@ fn left_out(table: &Table, proposal: &Proposal) -> Option<Message> {
 
 /// Warns of places with registered voters but no votes, which may not have reported yet, if their voters could overturn
 /// the lead.
-fn without_votes(table: &Table, proposal: &Proposal) -> Option<Message> {
+fn unreported_places(table: &Table, proposal: &Proposal) -> Option<Message> {
     let ([contest], choices) = (&proposal.judged.contests[..], choices(table, proposal)) else { return None };
     let electors = table.columns.iter().find(|column| column.account == Some(Account::Electors))?;
     let is_empty = |row: &usize| electors.number(*row) > 0 && choices.iter().all(|column| column.number(*row) == 0);
-    let line = table.said(table.lines[(0..table.rows()).find(is_empty)?]);
+    let line = table.line_label(table.lines[(0..table.rows()).find(is_empty)?]);
     let voters = (0..table.rows()).filter(is_empty).fold(0_u64, |sum, row| sum.saturating_add(electors.number(row)));
     let mut sums: Vec<u64> = contest.options.iter().map(|(_, sum)| *sum).collect();
     sums.sort_unstable();

@@ -4,6 +4,9 @@ use crate::column::{Column, Kind};
 use crate::tolerance::{HALF, THIRD, ratio};
 use crate::words::{self, Account, Header, Word};
 
+/// The top header row is a title if each of its cells spans more than this many names.
+const NAMES_PER_TITLE: usize = 3;
+
 /// Returns the (heading, name) of each column, and whether the same names repeat under every heading, in which case the
 /// two are swapped. A heading extends to the right over empty cells.
 pub(super) fn headings(head: &[Vec<String>], width: usize) -> (Vec<(String, String)>, bool) {
@@ -46,7 +49,7 @@ pub(super) fn headings(head: &[Vec<String>], width: usize) -> (Vec<(String, Stri
     };
     let twice = grouped && ratio(different(|path| path.len() - 2), different(|_| 0)) > HALF;
     // One title may span all names.
-    let titled = twice && different(|path| path.len() - 2) > 3 * different(|_| 0);
+    let titled = twice && different(|path| path.len() - 2) > NAMES_PER_TITLE * different(|_| 0);
     let named = paths.into_iter().map(|mut path| {
         if titled && path.len() > 2 {
             let name = path.remove(path.len() - 2);
@@ -76,7 +79,7 @@ fn by_way(names: &[&str]) -> bool {
 
 /// Moves a header that was merged over two text columns to the one with more distinct values: `Candidates` may span a
 /// star for the elected and the names.
-pub(super) fn name_the_fuller(columns: &mut [Column]) {
+pub(super) fn move_merged_headers(columns: &mut [Column]) {
     for at in 1..columns.len() {
         let (left, right) = (&columns[at - 1], &columns[at]);
         let texts = right.kind == Kind::Text && matches!(left.kind, Kind::Text | Kind::Empty);
@@ -118,9 +121,12 @@ pub(super) fn mark_answers(columns: &mut [Column]) {
     }
 }
 
+/// Of up to this many ballots, nearly all may really be invalid.
+const FEW_BALLOTS: u128 = 1000;
+
 /// Reclassifies a supposed invalid-ballots column as a total if it holds nearly all ballots: `Not spoilt` contains the
 /// same word as `Spoilt`.
-pub(super) fn few_are_invalid(columns: &mut [Column]) {
+pub(super) fn reclassify_large_invalid(columns: &mut [Column]) {
     let most = |accounts: &[Account]| {
         columns
             .iter()
@@ -130,7 +136,7 @@ pub(super) fn few_are_invalid(columns: &mut [Column]) {
     };
     let Some(ballots) = most(&[Account::Invalid])
         .and_then(|_| most(&[Account::Ballots, Account::Total]))
-        .filter(|ballots| *ballots > 1000)
+        .filter(|ballots| *ballots > FEW_BALLOTS)
     else {
         return;
     };

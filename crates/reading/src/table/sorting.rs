@@ -6,13 +6,13 @@ use rayon::prelude::*;
 use saylau_columns::column::is_mark;
 use saylau_tally::titles::titled;
 
-use super::uneven::in_steps;
-use crate::grid::{Aside, Class, Grid, Store};
-use crate::tolerance::{FEW, FIFTH, HALF, TWO_THIRDS, ratio};
+use super::uneven::stepped_widths;
+use crate::grid::{Aside, Class, ColumnBuilder, Grid};
+use crate::tolerance::{ALL_BUT_NEGLIGIBLE, FEW, FIFTH, HALF, Ratio, TWO_THIRDS, percent, ratio};
 use crate::{ROWS, words};
 
 /// The state of classifying the rows of a grid.
-pub(super) struct Sorting<'g> {
+pub(super) struct RowClassifier<'g> {
     pub grid: &'g Grid,
     /// The table's width: the usual number of cells in a row.
     pub width: usize,
@@ -26,8 +26,8 @@ pub(super) struct Sorting<'g> {
 impl Grid {
     /// The table's width and the range of its header rows. A table without numbers has its first row as the header.
     pub fn outline(&self) -> (usize, Range<usize>) {
-        let (mut rows, mut body) = Sorting::new(self);
-        let (head, numeric) = rows.top(&mut body);
+        let (mut rows, mut body) = RowClassifier::new(self);
+        let (head, numeric) = rows.take_header(&mut body);
         let data = body.first().copied().unwrap_or(self.rows());
         let last = rows.others.iter().filter(|(_, class)| *class == Class::Header).map(|(line, _)| *line).max();
         let header = match head.first().zip(last) {
@@ -38,7 +38,25 @@ impl Grid {
     }
 }
 
-impl<'g> Sorting<'g> {
+/// A row with less than this percentage of the table's width does not fit it.
+const MIN_WIDTH_PERCENT: usize = 70;
+
+/// The most rows in a header.
+const MAX_HEADER_ROWS: usize = 5;
+
+/// The fewest cells 1, 2, 3, … that are column numbers rather than votes.
+const MIN_NUMBERED_COLUMNS: usize = 4;
+
+/// A row with numbers in more than this share of the numeric columns looks like data.
+const MAX_NUMBERS_IN_HEADER: Ratio = percent(30);
+
+/// A row that labels more than this share of the numeric columns is a further header row.
+const SUBHEADER_SHARE: Ratio = percent(40);
+
+/// The fewest titles that divide a table into sections without a repeated header.
+const MIN_SECTIONS: usize = 3;
+
+impl<'g> RowClassifier<'g> {
     /// Determines the table's width, and returns the classifier with the rows of about that width.
     pub(super) fn new(grid: &'g Grid) -> (Self, Vec<usize>) {
         let mut filled = vec![0_u16; grid.rows()];
@@ -61,9 +79,13 @@ impl<'g> Sorting<'g> {
         // Rows may end at their last candidate, while the header is as wide as the longest of them.
         let header = grid.widths.iter().map(|cells| usize::from(*cells)).find(|cells| *cells >= width);
         let width = header
-            .filter(|cells| widths[*cells] > 2 && ratio(widths[*cells], widths[width]) > FEW && 7 * cells <= 10 * width)
+            .filter(|cells| {
+                widths[*cells] > 2
+                    && ratio(widths[*cells], widths[width]) > FEW
+                    && MIN_WIDTH_PERCENT * cells <= 100 * width
+            })
             .unwrap_or(width);
-        let (fewest, width) = in_steps(&widths).unwrap_or(((7 * width).div_ceil(10), width));
+        let (fewest, width) = stepped_widths(&widths).unwrap_or(((MIN_WIDTH_PERCENT * width).div_ceil(100), width));
         let mut sorting = Self { grid, width, filled, others: Vec::new(), blank: grid.blank() };
         let fits = |row: &usize| {
             let cells = usize::from(grid.widths[*row]);
@@ -71,7 +93,7 @@ impl<'g> Sorting<'g> {
             sorting.filled[*row] > 0 && !(cells > width && beyond()) && cells >= fewest
         };
         let mut body: Vec<usize> = (0..grid.rows()).into_par_iter().with_min_len(ROWS).collect();
-        let odd = taken_out(&mut body, |row| !fits(row));
+        let odd = extract_rows(&mut body, |row| !fits(row));
         for (before, row) in odd {
             if sorting.filled[row] == 0 {
                 sorting.blank += 1;
@@ -91,7 +113,7 @@ impl<'g> Sorting<'g> {
     }
 
     /// Removes titles, header rows and percentage rows from `body`. Returns the header rows and the numeric columns.
-    pub(super) fn top(&mut self, body: &mut Vec<usize>) -> (Vec<usize>, Vec<usize>) {
+    pub(super) fn take_header(&mut self, body: &mut Vec<usize>) -> (Vec<usize>, Vec<usize>) {
         self.without_shares(body);
         let numeric = numeric(self.grid, body, self.width);
         self.with_long_remarks(body, &numeric);
@@ -109,7 +131,7 @@ impl<'g> Sorting<'g> {
         };
         let stores = &self.grid.stores[..self.width.min(self.grid.stores.len())];
         // Test each distinct text once rather than in every row.
-        let of_store = |store: &Store| store.texts.iter().map(|text| is_share(text)).collect::<Vec<bool>>();
+        let of_store = |store: &ColumnBuilder| store.texts.iter().map(|text| is_share(text)).collect::<Vec<bool>>();
         let texts: Vec<Vec<bool>> = stores.iter().map(of_store).collect();
         if !texts.iter().flatten().any(|share| *share) {
             return;
@@ -135,13 +157,14 @@ impl<'g> Sorting<'g> {
         while self.width > 1
             && next + 1 < body.len()
             && (next < preamble
-                || (self.filled[body[next]] <= few && !self.stands_above(body[next], body[next + 1], numeric)))
+                || (self.filled[body[next]] <= few && !self.is_spanning_header(body[next], body[next + 1], numeric)))
         {
             self.others.push((self.grid.line(body[next]), Class::Note));
             next += 1;
         }
         let mut head: Vec<usize> = Vec::new();
-        while next + 1 < body.len() && head.len() < 5 && self.is_head(&head, &body[next..], numeric) {
+        while next + 1 < body.len() && head.len() < MAX_HEADER_ROWS && self.is_header_row(&head, &body[next..], numeric)
+        {
             self.others.push((self.grid.line(body[next]), Class::Header));
             head.push(body[next]);
             next += 1;
@@ -156,7 +179,7 @@ impl<'g> Sorting<'g> {
 
     /// Whether a sparse row is an upper header row, with names that span the numeric columns of row `next`: `ANN HILL`
     /// above her voting methods.
-    fn stands_above(&self, row: usize, next: usize, numeric: &[usize]) -> bool {
+    fn is_spanning_header(&self, row: usize, next: usize, numeric: &[usize]) -> bool {
         let (names, below) = (self.grid.row(row, self.width), self.grid.row(next, self.width));
         let filled = || (0..self.width).filter(|at| !names[*at].is_empty());
         let above = |at: usize| {
@@ -172,13 +195,13 @@ impl<'g> Sorting<'g> {
     fn numbers_columns(&self, row: usize) -> bool {
         let cells = self.grid.row(row, self.width).into_iter().filter(|cell| !cell.is_empty());
         let cells: Vec<&str> = cells.collect();
-        cells.len() > 3
+        cells.len() >= MIN_NUMBERED_COLUMNS
             && ratio(cells.len(), self.width) > HALF
             && cells.iter().zip(1_usize..).all(|(cell, number)| *cell == number.to_string())
     }
 
     /// Whether the first of `rows` is a header row, given the header rows `above` it.
-    fn is_head(&self, above: &[usize], rows: &[usize], numeric: &[usize]) -> bool {
+    fn is_header_row(&self, above: &[usize], rows: &[usize], numeric: &[usize]) -> bool {
         let cells = self.grid.row(rows[0], self.width);
         let digits = numeric.iter().filter(|&&at| looks_like_number(cells[at])).count();
         let there = numeric.iter().filter(|&&at| !cells[at].is_empty()).count();
@@ -201,7 +224,8 @@ impl<'g> Sorting<'g> {
         // A header may contain numbers, such as of lists, if it also has two words above numeric columns, or if they
         // are years.
         let years = || above.is_empty() && (self.are_years(rows, numeric) || heads_names() || heads_sizes());
-        if 10 * digits > 3 * numeric.len() && (!above.is_empty() || there < digits + 2) && !years() {
+        if ratio(digits, numeric.len()) > MAX_NUMBERS_IN_HEADER && (!above.is_empty() || there < digits + 2) && !years()
+        {
             return false;
         }
         let again = |at: usize| {
@@ -231,7 +255,11 @@ impl<'g> Sorting<'g> {
             // The row names exactly the columns that have no name yet.
             let fills =
                 || digits == 0 && there > 0 && (0..self.width).all(|at| names[at].is_empty() != cells[at].is_empty());
-            return gaps && ((numeric.len() > 2 && 10 * there > 4 * numeric.len()) || all() || merged() || fills());
+            return gaps
+                && ((numeric.len() > 2 && ratio(there, numeric.len()) > SUBHEADER_SHARE)
+                    || all()
+                    || merged()
+                    || fills());
         }
         !numeric.is_empty() || !(0..self.width).any(again)
     }
@@ -248,7 +276,7 @@ impl<'g> Sorting<'g> {
             !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
         };
         let wider = body.iter().filter(|row| beyond(row)).count();
-        if ratio(wider, body.len()) > FEW && 50 * wider < 49 * body.len() {
+        if ratio(wider, body.len()) > FEW && ratio(wider, body.len()) < ALL_BUT_NEGLIGIBLE {
             let lines = body.iter().filter(|row| beyond(row)).map(|&row| self.grid.line(row));
             self.others.extend(lines.map(|line| (line, Class::SetAside(Aside::Figures))));
             body.retain(|row| !beyond(row));
@@ -282,7 +310,7 @@ impl<'g> Sorting<'g> {
     // A lone number is a station without figures.
     && !(numeric.first() == Some(&0) && looks_like_number(grid.stores[0].text(row)))
         };
-        let odd = taken_out(&mut body, |row| is_head(*row) || is_title(*row));
+        let odd = extract_rows(&mut body, |row| is_head(*row) || is_title(*row));
         let (mut data, mut alone) = (0, Vec::new());
         for (before, row) in odd.into_iter().map(|(before, row)| (before, Some(row))).chain([(body.len(), None)]) {
             if before > data {
@@ -304,7 +332,7 @@ impl<'g> Sorting<'g> {
             }
         }
         // A single remark in the middle does not divide the table into sections.
-        if !sections && (titles.len() < 3 || titles[0].1.is_empty()) {
+        if !sections && (titles.len() < MIN_SECTIONS || titles[0].1.is_empty()) {
             titles.clear();
             self.with_empty_stations(&mut body, &alone, head);
         }
@@ -313,7 +341,7 @@ impl<'g> Sorting<'g> {
 }
 
 /// Removes the rows for which `is_odd` is true, and returns each as (number of kept rows before it, row).
-fn taken_out(rows: &mut Vec<usize>, is_odd: impl Fn(&usize) -> bool + Sync) -> Vec<(usize, usize)> {
+fn extract_rows(rows: &mut Vec<usize>, is_odd: impl Fn(&usize) -> bool + Sync) -> Vec<(usize, usize)> {
     let places: Vec<usize> = rows.par_iter().with_min_len(ROWS).positions(&is_odd).collect();
     let odd: Vec<(usize, usize)> = places.iter().enumerate().map(|(gone, at)| (at - gone, rows[*at])).collect();
     if !odd.is_empty() {
@@ -333,6 +361,15 @@ pub(super) fn looks_like_number(cell: &str) -> bool {
         && cell.bytes().all(|byte| byte.is_ascii_digit() || matches!(byte, b'.' | b','))
 }
 
+/// The approximate number of rows sampled to find the numeric columns.
+const SAMPLED_ROWS: usize = 500;
+
+/// The number of leading rows that are always in the sample.
+const LEADING_ROWS: usize = 20;
+
+/// In fewer rows than this, header rows would distort the sample.
+const SHORT_TABLE: usize = 40;
+
 /// The indices of the columns that hold mostly numbers, judged from a sample of the rows `full`.
 fn numeric(grid: &Grid, full: &[usize], width: usize) -> Vec<usize> {
     // Skip repeats of the header, as in concatenated files.
@@ -342,11 +379,11 @@ fn numeric(grid: &Grid, full: &[usize], width: usize) -> Vec<usize> {
             row != first && (0..width).all(|at| grid.stores[at].code(row) == grid.stores[at].code(first))
         })
     };
-    let step = (full.len() / 500).max(1);
-    let sample = full.iter().take(20).chain(full.iter().skip(20).step_by(step));
+    let step = (full.len() / SAMPLED_ROWS).max(1);
+    let sample = full.iter().take(LEADING_ROWS).chain(full.iter().skip(LEADING_ROWS).step_by(step));
     let sample: Vec<usize> = sample.copied().filter(|row| !again(*row)).collect();
     // In a short table, skip the upper half, which may be headers.
-    let sample = &sample[if sample.len() < 40 { sample.len() / 2 } else { 0 }..];
+    let sample = &sample[if sample.len() < SHORT_TABLE { sample.len() / 2 } else { 0 }..];
     let holds = |at: &usize| {
         let cells = || sample.iter().map(|&row| grid.stores[*at].text(row));
         let filled = cells().filter(|cell| !cell.is_empty()).count();

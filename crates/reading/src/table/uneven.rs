@@ -2,12 +2,27 @@
 
 use std::collections::BTreeMap;
 
-use super::sorting::{Sorting, looks_like_number};
+use super::sorting::{RowClassifier, looks_like_number};
 use crate::grid::{Aside, Class};
 use crate::tolerance::{HALF, ratio};
 use crate::words::{self, Word};
 
-impl Sorting<'_> {
+/// A name format is usual if more than one data row in this many has it.
+const ROWS_PER_LOOKALIKE: usize = 4;
+
+/// The number of leading rows searched for a header after a preamble.
+const PREAMBLE_ROWS: usize = 30;
+
+/// The most filled cells in a row of the preamble.
+const MAX_PREAMBLE_CELLS: u16 = 3;
+
+/// The number of rows below a supposed header of years that are checked for more years.
+const ROWS_BELOW_YEARS: usize = 9;
+
+/// Fewer than one cell in this many below a header of years may look like a year.
+const CELLS_PER_YEAR: usize = 4;
+
+impl RowClassifier<'_> {
     /// Restores to `body` the rows that are too long only because their last text cell contains unquoted delimiters.
     pub(super) fn with_long_remarks(&mut self, body: &mut Vec<usize>, numeric: &[usize]) {
         let Some(last) = self.width.checked_sub(1).filter(|last| numeric.len() > 2 && !numeric.contains(last)) else {
@@ -77,7 +92,7 @@ impl Sorting<'_> {
             self.filled[row - 1] > 0
                 && grid.line(row - 1) + 1 == grid.line(*row)
                 && words::account(name(*row)).is_none()
-                && shapes.get(&shape(*row)).is_some_and(|alike| *alike > 1 && 4 * alike > data.len())
+                && shapes.get(&shape(*row)).is_some_and(|alike| *alike > 1 && ROWS_PER_LOOKALIKE * alike > data.len())
         };
         let found: Vec<usize> = alone.iter().copied().filter(is_station).collect();
         self.others.retain(|(line, _)| found.binary_search_by_key(line, |row| grid.line(*row)).is_err());
@@ -113,7 +128,11 @@ impl Sorting<'_> {
                 && cells.iter().all(|cell| !cell.is_empty() && !looks_like_number(cell))
                 && body[..*at].iter().all(|row| self.grid.stores[0].code(*row) > 0)
         };
-        body.iter().take(30).position(|row| self.filled[*row] > 3).filter(is_header).unwrap_or(0)
+        body.iter()
+            .take(PREAMBLE_ROWS)
+            .position(|row| self.filled[*row] > MAX_PREAMBLE_CELLS)
+            .filter(is_header)
+            .unwrap_or(0)
     }
 
     /// Takes the note just above the data row `first` as the header, if it has known header words. Its width may
@@ -138,19 +157,22 @@ impl Sorting<'_> {
             cell.len() == 4 && matches!(&cell.as_bytes()[..2], b"18" | b"19" | b"20") && looks_like_number(cell)
         };
         let years = |row: usize| numeric.iter().filter(|&&at| year(self.grid.stores[at].text(row))).count();
-        let below = || rows[1..].iter().take(9);
+        let below = || rows[1..].iter().take(ROWS_BELOW_YEARS);
         numeric.len() > 1
             && years(rows[0]) == numeric.len()
-            && below().map(|&row| years(row)).sum::<usize>() * 4 < below().count() * numeric.len()
+            && below().map(|&row| years(row)).sum::<usize>() * CELLS_PER_YEAR < below().count() * numeric.len()
     }
 }
 
+/// The fewest distinct row widths that show a regular step.
+const MIN_WIDTHS: usize = 5;
+
 /// The minimum and maximum row width, if widths differ by whole blocks of three or more cells, as when each row ends at
 /// its last candidate. `rows` is a histogram of widths.
-pub(super) fn in_steps(rows: &[usize]) -> Option<(usize, usize)> {
+pub(super) fn stepped_widths(rows: &[usize]) -> Option<(usize, usize)> {
     let widths: Vec<usize> = (0..rows.len()).filter(|width| rows[*width] > 0).collect();
     let step = widths.windows(2).map(|pair| pair[1] - pair[0]).min().filter(|step| *step > 2)?;
     let (least, most) = (*widths.first()?, *widths.last()?);
-    (widths.len() > 4 && least > step && widths.iter().all(|width| (width - least) % step == 0))
+    (widths.len() >= MIN_WIDTHS && least > step && widths.iter().all(|width| (width - least) % step == 0))
         .then_some((least, most))
 }

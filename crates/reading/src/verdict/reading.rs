@@ -65,7 +65,7 @@ impl Contest {
 
 impl<'t> Reading<'t> {
     /// The reading that results from one answer to a doubt; `judged` holds the figures after that answer.
-    pub(super) fn of(table: &Table, proposal: &Proposal<'t>, judged: Judged<'t>, answer: Message) -> Self {
+    pub(super) fn for_answer(table: &Table, proposal: &Proposal<'t>, judged: Judged<'t>, answer: Message) -> Self {
         let classes = proposal.judged.classes.iter().chain(&judged.classes).copied().collect();
         Self::new(
             table,
