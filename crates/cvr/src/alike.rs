@@ -1,7 +1,10 @@
-//! Rows that are like earlier ones. A million ballots come from some thousand places and are marked in some thousand ways, so a row is cut into its
-//! place and its paper, and where both are known it is counted without being read.
+//! A row cache that counts repeated kinds of table rows without parsing them.
 //!
-//! The paper is the bytes from the first mark to the last. The place is all other cells, of numbers and times only what stands before their digits.
+//! A million ballots come from a few thousand places and are marked in a few thousand ways. So each row is split into
+//! two cache keys, and a row whose keys are both known is counted from the cache:
+//!
+//! The *paper* key is the bytes from the first mark column to the last. The *place* key is all other cells, with serial
+//! numbers and timestamps reduced to the prefix before their digits.
 
 use std::ops::Range;
 
@@ -11,46 +14,48 @@ use saylau_sheets::error::Error;
 use saylau_sheets::sheet::{Row, Sheet, text};
 
 use super::ballot::{Needs, Take};
-use super::words::begins_as_a_sum;
+use super::words::may_label_total;
 
-/// So many bytes are spent on places and papers, and each takes about so many beside its cells.
-const ROOM: usize = 64 << 20;
-const ENTRY: usize = 96;
+/// The memory budget, in bytes, for cached place and paper keys.
+const CACHE_BYTES: usize = 64 << 20;
+/// The estimated bytes that a cache entry takes in addition to its key.
+const ENTRY_OVERHEAD: usize = 96;
 
-/// Places or papers, numbered in the order in which they came.
-pub(crate) type Numbered = FxHashMap<Box<[u8]>, usize>;
+/// Maps place or paper keys to ids, assigned in order of first appearance.
+pub(crate) type KeyIds = FxHashMap<Box<[u8]>, usize>;
 
-/// How the rows of a table are cut.
-pub(crate) struct Cut {
+/// The column layout needed to split a table row into its place key, paper key and ballot number.
+pub(crate) struct RowSplitter {
     delimiter: u8,
     width: usize,
-    /// The first and the last column of the marks.
+    /// The indices of the first and last mark columns.
     marks: (usize, usize),
-    /// The other columns, and whether all of a cell is needed.
-    beside: Vec<(usize, bool)>,
+    /// The remaining columns, each with whether its whole cell (not just its prefix) goes into the place key.
+    other_columns: Vec<(usize, bool)>,
     number: Option<usize>,
 }
 
-/// A block of whole rows, and those of them that may be like others.
+/// A chunk of a table that ends at a row boundary, with the cache keys of the rows that could be split.
 #[derive(Default)]
 pub(crate) struct Block {
     pub text: Vec<u8>,
-    rows: Vec<Skimmed>,
-    /// The places of the rows, each once for all that follow one another.
+    rows: Vec<ScannedRow>,
+    /// The rows' place keys, concatenated. Consecutive rows with equal keys share one copy.
     places: Vec<u8>,
 }
 
-/// Where the parts of a row stand.
-struct Skimmed {
+/// The byte ranges of a row and of its cache keys within a [`Block`].
+struct ScannedRow {
     row: Span,
     marks: Span,
     number: Span,
-    /// In [`Block::places`].
+    /// The range of the place key in [`Block::places`].
     place: Span,
-    /// Unless it is new, or was when the block was skimmed.
+    /// The id of the paper key, if it was already cached when the block was scanned.
     paper: Option<u32>,
 }
 
+/// A compact byte range: start and end offsets.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 struct Span(u32, u32);
 
@@ -60,31 +65,33 @@ impl Span {
         Self(bytes.start as u32, bytes.end as u32)
     }
 
-    fn of(self, text: &[u8]) -> &[u8] {
+    fn slice(self, text: &[u8]) -> &[u8] {
         &text[self.0 as usize..self.1 as usize]
     }
 }
 
-/// The cells of a row before its marks, or behind them.
-struct Side {
+/// The bytes of a row either before or after its mark columns.
+struct RowSide {
     bytes: Range<usize>,
-    /// A bit for each of the first bytes whose digits are no part of the place.
+    /// A bit mask over the first 64 bytes: set where a digit belongs to a serial number, and so not to the place key.
     serial: u64,
 }
 
-impl Side {
-    fn leave_out(&mut self, cell: Range<usize>) {
+impl RowSide {
+    /// Flags the bytes of `cell` as a serial number, whose digits may differ between rows of one place.
+    fn mark_serial(&mut self, cell: Range<usize>) {
         let below = |at: usize| if at - self.bytes.start < 64 { (1 << (at - self.bytes.start)) - 1 } else { u64::MAX };
         self.serial |= below(cell.end) & !below(cell.start);
     }
 
-    /// Whether the side of another row differs in nothing but such digits, as in most rows that follow each other. The text goes on behind both.
+    /// Whether the range `other` equals this side except for serial-number digits, as in most consecutive rows.
+    /// Compares eight bytes at a time, so `text` must be padded after both ranges.
     #[inline(always)]
-    fn is_like(&self, text: &[u8], other: &Range<usize>) -> bool {
+    fn equals_ignoring_serials(&self, text: &[u8], other: &Range<usize>) -> bool {
         const ONES: u64 = u64::from_le_bytes([1; 8]);
         const LOW: u64 = ONES * 0x7f;
         let word = |at: usize| text[at..].first_chunk().map_or(0, |word| u64::from_le_bytes(*word));
-        // These have the highest bit of each byte set that is no digit, or not zero.
+        // `no_digits` sets the high bit of each byte that is not a digit; `filled` of each byte that is not zero.
         let no_digits = |word: u64| ((word & LOW ^ (ONES * 0x30)) + ONES * 0x76) | word;
         let filled = |word: u64| (((word & LOW) + LOW) | word) & !LOW;
         let (length, mut at, mut serial) = (other.len(), 0, self.serial);
@@ -100,54 +107,56 @@ impl Side {
     }
 }
 
-impl Cut {
-    /// Nothing where a column that is needed stands among the marks.
+impl RowSplitter {
+    /// Creates a splitter for rows of `width` cells. Returns `None` if a needed column lies among the mark columns, or
+    /// if the marks or the ballot number are out of range.
     pub(crate) fn new(delimiter: u8, width: usize, marks: (usize, usize), needs: &Needs) -> Option<Self> {
         let is_beside = |column: &usize| !(marks.0..=marks.1).contains(column);
-        let beside = (0..width).filter(is_beside).map(|column| (column, needs.columns.contains(&column))).collect();
+        let other_columns =
+            (0..width).filter(is_beside).map(|column| (column, needs.columns.contains(&column))).collect();
         let number = needs.number;
         (marks.0 <= marks.1 && marks.1 < width && number.is_none_or(|number| number < width))
-            .then_some(Self { delimiter, width, marks, beside, number })
+            .then_some(Self { delimiter, width, marks, other_columns, number })
             .filter(|_| needs.columns.iter().chain(&number).all(is_beside))
     }
 
-    /// Finds the parts of the rows of a block, and their `papers`. Any thread may do this.
-    pub(crate) fn skim(&self, Block { text, rows, places }: &mut Block, papers: &Numbered) {
-        let (length, mut place, mut last) = (text.len(), Span::default(), None::<[Side; 2]>);
+    /// Splits each row of a block into its cache keys and looks up the paper key in `papers`. Runs on any thread.
+    pub(crate) fn scan_block(&self, Block { text, rows, places }: &mut Block, papers: &KeyIds) {
+        let (length, mut place, mut last) = (text.len(), Span::default(), None::<[RowSide; 2]>);
         text.resize(length + PADDING, 0);
         scan(text, self.delimiter, self.width, |line| {
             let (row, marks) = (line.span(0, self.width - 1), line.span(self.marks.0, self.marks.1));
             let sides = [row.start..marks.start, marks.end..row.end];
-            if !last
-                .as_ref()
-                .is_some_and(|[before, behind]| before.is_like(text, &sides[0]) && behind.is_like(text, &sides[1]))
-            {
+            if !last.as_ref().is_some_and(|[before, behind]| {
+                before.equals_ignoring_serials(text, &sides[0]) && behind.equals_ignoring_serials(text, &sides[1])
+            }) {
                 let start = places.len();
-                last = Some(self.write_place(text, line, sides, places));
-                if place.of(places) == &places[start..] {
+                last = Some(self.write_place_key(text, line, sides, places));
+                if place.slice(places) == &places[start..] {
                     places.truncate(start);
                 } else {
                     place = Span::new(start..places.len());
                 }
             }
-            let number = Span::new(self.number.map_or(0..0, |column| bare(text, line.span(column, column))));
+            let number = Span::new(self.number.map_or(0..0, |column| unquoted_range(text, line.span(column, column))));
             let paper = papers.get(&text[marks.clone()]).and_then(|paper| u32::try_from(*paper).ok());
-            rows.push(Skimmed { row: Span::new(row), marks: Span::new(marks), number, place, paper });
+            rows.push(ScannedRow { row: Span::new(row), marks: Span::new(marks), number, place, paper });
         });
         text.truncate(length);
     }
 
-    /// Writes the place of a row whose cells stand at these `sides` of its marks.
+    /// Appends a row's place key to `place`. Returns the `sides` around the marks with their serial numbers flagged,
+    /// for comparison with the next row.
     #[inline(never)]
-    fn write_place(&self, text: &[u8], line: &Line, sides: [Range<usize>; 2], place: &mut Vec<u8>) -> [Side; 2] {
-        let mut sides = sides.map(|bytes| Side { bytes, serial: 0 });
-        for &(column, is_needed) in &self.beside {
+    fn write_place_key(&self, text: &[u8], line: &Line, sides: [Range<usize>; 2], place: &mut Vec<u8>) -> [RowSide; 2] {
+        let mut sides = sides.map(|bytes| RowSide { bytes, serial: 0 });
+        for &(column, is_needed) in &self.other_columns {
             let bytes = line.span(column, column);
             let cell = &text[bytes.clone()];
-            if let Some((stem, is_quoted)) = if is_needed { None } else { stem(cell) } {
+            if let Some((stem, is_quoted)) = if is_needed { None } else { serial_prefix(cell) } {
                 place.extend_from_slice(stem);
                 place.extend([b'0', if is_quoted { b'"' } else { b'0' }, b'\n']);
-                sides[usize::from(column > self.marks.1)].leave_out(bytes);
+                sides[usize::from(column > self.marks.1)].mark_serial(bytes);
             } else {
                 place.extend_from_slice(cell);
                 place.push(b'\n');
@@ -156,23 +165,27 @@ impl Cut {
         sides
     }
 
-    /// Whether the place of a row says the same beside any paper, and its paper beside any place. Sums, empty rows and the header are told by both.
-    fn is_ordinary(&self, row: &Row, headers: &[String]) -> bool {
+    /// Whether a row's place and paper can be cached independently of each other. They cannot for totals, empty rows
+    /// and repeated headers, which are recognised from the whole row, nor for malformed rows.
+    fn is_cacheable(&self, row: &Row, headers: &[String]) -> bool {
         let is_odd = |(column, header): (usize, &String)| {
             let cell = text(row.cell(column));
-            begins_as_a_sum(cell) || (!cell.is_empty() && cell == header)
+            may_label_total(cell) || (!cell.is_empty() && cell == header)
         };
         row.malformed.is_none()
-            && (self.beside.is_empty()
-                || self.beside.iter().any(|(column, _)| !text(row.cell(*column)).trim().is_empty()))
+            && (self.other_columns.is_empty()
+                || self.other_columns.iter().any(|(column, _)| !text(row.cell(*column)).trim().is_empty()))
             && !headers.iter().enumerate().any(is_odd)
     }
 }
 
-/// What stands before the digits of a number or a time, and whether a quote ends it. Only its beginning can make a sum of a row or hide it, unless it
-/// says `10 ballots`; and the letters that a UUID begins with are no word.
+/// For a cell that looks like a serial number or timestamp, returns the prefix before its first digit and whether the
+/// cell ends with a quote.
+///
+/// Only the prefix can mark a row as a total or as redacted. The exception is `10 ballots`, so a cell with an `s` after
+/// a digit gives `None`. A prefix of hex letters, as in a UUID, is not a word and is dropped.
 #[inline]
-fn stem(cell: &[u8]) -> Option<(&[u8], bool)> {
+fn serial_prefix(cell: &[u8]) -> Option<(&[u8], bool)> {
     let inner = cell.strip_suffix(b"\"");
     let (stem, digits) = inner.unwrap_or(cell).split_at(cell.iter().position(u8::is_ascii_digit)?);
     let is_serial = |byte: &u8| (b' '..=b'~').contains(byte) && !matches!(byte, b'"' | b's' | b'S');
@@ -181,9 +194,9 @@ fn stem(cell: &[u8]) -> Option<(&[u8], bool)> {
     digits.iter().all(is_serial).then_some((stem, inner.is_some()))
 }
 
-/// A cell without the quotes and spaces around it.
+/// Narrows the byte range of a cell to exclude surrounding quotes (`"…"` or `="…"`) and spaces.
 #[inline]
-fn bare(text: &[u8], cell: Range<usize>) -> Range<usize> {
+fn unquoted_range(text: &[u8], cell: Range<usize>) -> Range<usize> {
     let (before, after) = match &text[cell.clone()] {
         [b'=', b'"', .., b'"'] => return cell.start + 2..cell.end - 1,
         [b'"', .., b'"'] => (1, 1),
@@ -202,33 +215,34 @@ impl Block {
     }
 }
 
-/// What the thread that counts has met.
-pub(crate) struct Met {
-    places: Numbered,
-    /// The papers that the other threads do not know yet.
-    pub fresh: Numbered,
-    room: usize,
+/// The place and paper keys that the counting thread has cached, and the remaining memory budget.
+pub(crate) struct RowCache {
+    places: KeyIds,
+    /// The paper keys not yet shared with the scanning threads.
+    pub fresh: KeyIds,
+    bytes_left: usize,
 }
 
-impl Default for Met {
+impl Default for RowCache {
     fn default() -> Self {
-        Self { places: Numbered::default(), fresh: Numbered::default(), room: ROOM }
+        Self { places: KeyIds::default(), fresh: KeyIds::default(), bytes_left: CACHE_BYTES }
     }
 }
 
-/// Gives a row to whoever takes ballots, and says whether others may be counted by its likeness.
-pub(crate) trait Reader: FnMut(&Row, &mut dyn Take) -> Result<bool, Error> {}
-impl<F: FnMut(&Row, &mut dyn Take) -> Result<bool, Error>> Reader for F {}
+/// A callback that parses a row, passes its ballot to the consumer, and returns whether the row may be cached.
+pub(crate) trait RowReader: FnMut(&Row, &mut dyn Take) -> Result<bool, Error> {}
+impl<F: FnMut(&Row, &mut dyn Take) -> Result<bool, Error>> RowReader for F {}
 
-impl Met {
-    /// Counts the rows of a block in their order: by their likeness where they have one, and else as `read` makes them out of the `sheet`.
-    pub(crate) fn count(
+impl RowCache {
+    /// Counts a block's rows in order: from the cache if both keys are known, else by parsing the row from `sheet` and
+    /// calling `read`.
+    pub(crate) fn count_block(
         &mut self,
-        (cut, papers): (&Cut, &Numbered),
+        (splitter, papers): (&RowSplitter, &KeyIds),
         Block { text, rows, places }: &Block,
         sheet: &mut Sheet,
         take: &mut dyn Take,
-        read: &mut impl Reader,
+        read: &mut impl RowReader,
     ) -> Result<(), Error> {
         let (mut done, mut last, headers) = (0, None, sheet.headers().to_vec());
         for row in rows {
@@ -239,11 +253,11 @@ impl Met {
                 sheet.next_row()?.map(|row| read(&row, take)).transpose()?;
                 done = text.len() - sheet.unread();
             }
-            // A quoted cell of several lines has taken it in.
+            // This line was part of a multi-line quoted cell that has already been read.
             if done > start {
                 continue;
             }
-            let (cells, marks, number) = (row.place.of(places), row.marks.of(text), row.number.of(text));
+            let (cells, marks, number) = (row.place.slice(places), row.marks.slice(text), row.number.slice(text));
             let place = last
                 .filter(|(span, _)| *span == row.place)
                 .map(|(_, place)| place)
@@ -262,20 +276,20 @@ impl Met {
             sheet.skip_to(start);
             let Some(whole) = sheet.next_row()? else { break };
             let is_like = read(&whole, take)?
-                && self.room > 0
+                && self.bytes_left > 0
                 && Span::new(whole.place.start..whole.place.end) == row.row
-                && cut.number.is_none_or(|column| whole.cell(column) == number)
-                && cut.is_ordinary(&whole, &headers);
+                && splitter.number.is_none_or(|column| whole.cell(column) == number)
+                && splitter.is_cacheable(&whole, &headers);
             done = text.len() - sheet.unread();
             let numbers = (place.unwrap_or(self.places.len()), paper.unwrap_or(papers.len() + self.fresh.len()));
             let Some(held) = is_like.then(|| take.remember(numbers.0, numbers.1)).flatten() else { continue };
             if place.is_none() {
                 self.places.insert(cells.into(), numbers.0);
-                self.room = self.room.saturating_sub(cells.len() + ENTRY);
+                self.bytes_left = self.bytes_left.saturating_sub(cells.len() + ENTRY_OVERHEAD);
             }
             if paper.is_none() {
                 self.fresh.insert(marks.into(), numbers.1);
-                self.room = self.room.saturating_sub(marks.len() + ENTRY + held);
+                self.bytes_left = self.bytes_left.saturating_sub(marks.len() + ENTRY_OVERHEAD + held);
             }
         }
         sheet.skip_to(done);

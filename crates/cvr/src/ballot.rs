@@ -1,4 +1,4 @@
-//! Ballots as the files of every voting system give them: where one comes from, and its marks in each contest that is on it.
+//! The format-independent ballot model (contests, choices, marks) and the [`Take`] trait that consumes ballots.
 
 use saylau_sheets::error::Error;
 use saylau_sheets::sheet::{Row, Sheet};
@@ -6,40 +6,40 @@ use saylau_sheets::sheet::{Row, Sheet};
 use saylau_sheets::reason::Reason;
 use saylau_tally::message::Message;
 
-/// A contest as a file has it.
+/// A contest as an export defines it.
 #[derive(Clone, Debug, Default)]
 pub struct Contest {
-    /// What it is called.
+    /// The contest's name.
     pub name: String,
-    /// What tells it from others of the same name: its whole title, or its identifier.
+    /// The full title or identifier, which distinguishes contests of the same name.
     pub id: String,
-    /// How many votes a voter has, where the file says it.
+    /// How many votes each voter may cast, if the file states it.
     pub votes_each: Option<u64>,
-    /// The most votes on a ballot, where the file does not say how many there may be and lets nobody give too many.
+    /// The most votes seen on one ballot, for formats that do not state the limit but prevent overvotes.
     pub votes_found: Option<u64>,
     /// Whether voters rank the choices.
     pub ranked: bool,
-    /// How many seats it fills, where the file says it.
+    /// The number of seats to fill, if the file states it.
     pub seats: Option<u64>,
-    /// The choices that have withdrawn, by their places, where the file says it.
+    /// Indices into `choices` of the candidates that the file lists as withdrawn.
     pub withdrawn: Vec<usize>,
-    /// The choices; in some files more are found as the ballots are read.
+    /// The contest's choices. In some formats the list grows as ballots are read.
     pub choices: Vec<Choice>,
 }
 
-/// A choice of a contest.
+/// A candidate or option in a contest.
 #[derive(Clone, Debug, Default)]
 pub struct Choice {
-    /// What it is called; empty for a line that has no name.
+    /// The choice's name; empty for an unnamed write-in line.
     pub name: String,
-    /// Its identifier, where it has one.
+    /// The choice's identifier in the file; empty if it has none.
     pub id: String,
-    /// Whether it stands for names that voters wrote in.
+    /// Whether the choice is a write-in.
     pub write_in: bool,
 }
 
 impl Choice {
-    /// A choice of this name.
+    /// Creates a choice without an identifier, flagged as a write-in if `name` is a write-in label.
     pub fn named(name: &str) -> Self {
         Self { name: name.to_owned(), id: String::new(), write_in: is_write_in(name) }
     }
@@ -47,124 +47,129 @@ impl Choice {
 
 /// A ballot, or one sheet of it.
 pub struct Ballot<'a> {
-    /// The file it stands in, of those of the export.
+    /// The index, among the export's files, of the file that contains the ballot.
     pub file: usize,
-    /// The cells that say where it comes from, and its place.
+    /// The row with the ballot's origin cells (number, precinct and so on) and its position in the file.
     pub row: &'a Row<'a>,
-    /// Where it begins in its line; absent for a row of a table.
+    /// The character column at which the record starts in its line; `None` for a table row.
     pub column: Option<u64>,
-    /// How many ballots with the same marks it stands for.
+    /// How many identical ballots this record represents.
     pub times: u64,
-    /// Its contests; or why none of them can be told.
+    /// One answer per contest on the ballot, or the reason why the whole ballot is unreadable.
     pub answers: Result<&'a [Answer], Reason>,
 }
 
-/// What a ballot holds in a contest that is on it.
+/// A ballot's marks in one of its contests.
 #[derive(Clone, Debug)]
 pub struct Answer {
-    /// The contest, by its place among those of the file.
+    /// The index of the contest in the export's contest list.
     pub contest: usize,
-    /// The marks; or why they cannot be told.
+    /// The marks, or the reason why they are unreadable.
     pub marks: Result<Marks, Reason>,
 }
 
-/// The marks in a contest.
+/// The marks of one ballot in one contest.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Marks {
-    /// Those that count.
+    /// The marks that count as votes.
     pub votes: Vec<Vote>,
-    /// Ranked marks that the file gives as no vote, and that a count in rounds has to see: each rank with its choice, or with none where the
-    /// file says only that the rank has several marks.
+    /// Ranked marks that the file does not count but a ranked tabulation must see, as (rank, choice index). The choice
+    /// is `None` if the file only says that the rank is overvoted.
     pub passed_over: Vec<(u64, Option<usize>)>,
-    /// Whether there is one that does not.
+    /// Whether the contest has a mark that does not count.
     pub voided: bool,
-    /// What the voting system itself makes of them, where that is no vote.
+    /// The voting system's own ruling, if it rejected the marks.
     pub verdict: Option<Verdict>,
-    /// Whether nobody has decided yet that they count, as in files that have marks as they were scanned.
+    /// Whether the marks are raw scanner output that has not been adjudicated.
     pub undecided: bool,
 }
 
-/// A mark that counts.
+/// A mark that counts as a vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Vote {
-    /// The choice, by its place in the contest.
+    /// The index of the choice in its contest.
     pub choice: usize,
-    /// The rank, 1 for the first and where nothing is ranked.
+    /// The rank: 1 for a first preference, and in unranked contests.
     pub rank: u64,
-    /// How many votes it is.
+    /// The number of votes or points that the mark gives.
     pub number: u64,
 }
 
-/// What a voting system says of marks that are no vote.
+/// Why a voting system rejected a ballot's marks in a contest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Verdict {
-    /// There are more than the voter has votes.
+    /// The voter marked more choices than allowed.
     Overvoted,
-    /// A rule makes them void.
+    /// An election rule voids the marks.
     Invalid,
 }
 
-/// What is read of a row beside its marks.
+/// The columns that a consumer reads from a table row in addition to the marks.
 #[doc(hidden)]
 #[derive(Default)]
 pub struct Needs {
-    /// The columns that tell places apart.
+    /// The columns whose values distinguish places, such as the precinct.
     pub columns: Vec<usize>,
-    /// That of the ballot's number.
+    /// The column with the ballot number.
     pub number: Option<usize>,
 }
 
-/// Takes the ballots of an export, one after another.
+/// A consumer that receives the ballots of an export one at a time.
 pub trait Take {
-    /// Before the first ballot: the header of the columns, and those of them that say where a ballot comes from.
+    /// Called before the first ballot. `sheet` has the headers, and `members` indexes the origin columns, which say
+    /// where a ballot comes from (number, precinct and so on).
     fn begin(&mut self, sheet: &Sheet, members: &[usize]) -> Result<(), Error>;
 
-    /// A ballot, and the contests that are known so far.
+    /// Called for each ballot, with the contests discovered so far.
     fn ballot(&mut self, contests: &[Contest], ballot: &Ballot) -> Result<(), Error>;
 
-    /// What it reads of the rows of a table, if it can count some by their likeness to earlier ones.
+    /// Opts in to the row cache by naming the columns that this consumer reads. With `None`, every row is parsed.
     #[doc(hidden)]
     fn needs(&self) -> Option<Needs> {
         None
     }
 
-    /// Others may be like the last ballot: its place and its paper have these numbers, each a known one or the next. Says how many bytes it keeps of
-    /// the paper; nothing where it has to see those others.
+    /// Asks the consumer to cache the last ballot under the ids of its place (origin cells) and paper (mark cells).
+    /// Each id is either known or the next unused one.
+    ///
+    /// Returns the bytes stored for the paper, or `None` if such rows must still be parsed in full.
     #[doc(hidden)]
     fn remember(&mut self, _place: usize, _paper: usize) -> Option<usize> {
         None
     }
 
-    /// A ballot with a place and a paper that were remembered, and its number. Says whether that was enough to count it.
+    /// Counts a ballot from its number and the ids of a place and paper cached by [`Take::remember`]. Returns `false`
+    /// if the row must be parsed in full instead.
     #[doc(hidden)]
     fn again(&mut self, _place: usize, _paper: usize, _number: &[u8]) -> Result<bool, Error> {
         Ok(false)
     }
 
-    /// Whether anybody will see the digest of a table.
+    /// Whether the consumer needs a table's SHA-256 digest. If not, hashing is skipped.
     #[doc(hidden)]
     fn needs_digest(&self) -> bool {
         true
     }
 
-    /// Whether the second revision of the readers is wanted. An election that was stored before it keeps its figures.
+    /// Whether to apply revision 2 of the reading rules. Elections stored under revision 1 keep their results.
     #[doc(hidden)]
     fn is_revised(&self) -> bool {
         true
     }
 
-    /// Something in the file that a person should know of before its election is drafted.
+    /// Receives a warning about the file that the user should see before an election is drafted from it.
     #[doc(hidden)]
     fn doubt(&mut self, _: Message) {}
 
-    /// After some rows of a table: their places refer to this sheet, whose text is gone afterwards.
+    /// Called after each block of table rows: the last chance to resolve their positions in this sheet, whose text is
+    /// then discarded.
     fn leave(&mut self, _: &Sheet) {}
 
-    /// After the last ballot: all contests.
+    /// Called after the last ballot, with the complete list of contests.
     fn end(&mut self, sheet: &Sheet, contests: &[Contest]) -> Result<(), Error>;
 }
 
-/// Whether a choice stands for names written in, whoever they are.
+/// Whether `name` is a generic write-in label such as `Write-in 2` or `UWI`, rather than a candidate's name.
 pub fn is_write_in(name: &str) -> bool {
     let letters: String = name.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase).collect();
     let letters = letters.trim_end_matches(|c: char| c.is_ascii_digit());
@@ -173,7 +178,7 @@ pub fn is_write_in(name: &str) -> bool {
     matches!(rest, "writein" | "writeins" | "uwi")
 }
 
-/// A text in one line, with one space where there are several.
+/// Trims `text` and collapses each run of whitespace, including line breaks, into one space.
 pub fn folded(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }

@@ -1,19 +1,35 @@
-//! Which columns with marks are the boxes of a ballot paper.
+//! Decides which columns of marks belong to candidates.
 //!
-//! A header may be a word about ballots and a surname as well: `Box`, `Page`, `Ward`. The marks tell which it is. Those of a candidate stand where
-//! no other candidate has one; those of a postal ballot stand beside any.
+//! A header such as `Box`, `Page` or `Ward` may be ballot metadata or a surname, and the marks tell which. A
+//! candidate's marks fall in rows where no other candidate is marked; a flag such as "postal" occurs beside any
+//! candidate.
+
+/// The share, in tenths, of a column's marks that must be lone (in rows with no other candidate marked) for it to be a
+/// candidate rather than a flag.
+const MIN_LONE_TENTHS: usize = 8;
+
+/// The share of rows, in tenths, that counts as nearly all. A candidate in a multi-vote contest is marked in nearly all
+/// otherwise blank rows; a column marked in nearly all rows of the table is a flag.
+const NEARLY_ALL_TENTHS: usize = 9;
+
+/// The fewest otherwise blank rows that a column must fill for this to indicate a candidate rather than chance.
+const MIN_LONE_MARKS: usize = 3;
+
+/// One unreadable cell in this many passes as a typo. More suggest that the column does not hold marks.
+const CELLS_PER_TYPO: usize = 10;
 
 /// A column that holds marks.
 pub struct Marked {
-    /// Its position, 0 for the first.
+    /// The column's zero-based index.
     pub column: usize,
-    /// Whether its header is a word about ballots, voters or places.
+    /// Whether the header is a metadata word about ballots, voters or places.
     pub is_word: bool,
-    /// Whether each row has a mark in it.
+    /// For each row, whether this column is marked.
     pub rows: Vec<bool>,
 }
 
-/// The positions of the columns that are of candidates.
+/// Returns the indices of the candidate columns. A column headed by a metadata word is included only if it is next to a
+/// candidate's column and its marks behave like a candidate's.
 pub fn of_candidates(columns: &[Marked]) -> Vec<usize> {
     let names: Vec<&Marked> = columns.iter().filter(|one| !one.is_word).collect();
     let rows = columns.first().map_or(0, |first| first.rows.len());
@@ -21,14 +37,19 @@ pub fn of_candidates(columns: &[Marked]) -> Vec<usize> {
     let is_surname = |one: &Marked| {
         let marks = one.rows.iter().filter(|marked| **marked).count();
         let alone = blank.iter().filter(|&&row| one.rows[row]).count();
-        // Where a voter has several votes, hardly a ballot is blank but for this column.
-        let fills = alone > 2 && 10 * alone >= 9 * blank.len() && 10 * marks < 9 * rows;
-        names.iter().any(|name| name.column.abs_diff(one.column) == 1) && alone > 0 && (5 * alone >= 4 * marks || fills)
+        // In a multi-vote contest, a candidate shows by being marked on nearly all otherwise blank ballots.
+        let fills = alone >= MIN_LONE_MARKS
+            && 10 * alone >= NEARLY_ALL_TENTHS * blank.len()
+            && 10 * marks < NEARLY_ALL_TENTHS * rows;
+        names.iter().any(|name| name.column.abs_diff(one.column) == 1)
+            && alone > 0
+            && (10 * alone >= MIN_LONE_TENTHS * marks || fills)
     };
     columns.iter().filter(|one| !one.is_word || is_surname(one)).map(|one| one.column).collect()
 }
 
-/// Whether so few of the `filled` cells of a candidate's column are `odd` that they spoil their own ballots, and no others.
+/// Whether the `odd` (unreadable) cells among a column's `filled` cells are rare enough to be typos, which spoil only
+/// their own ballots and do not disqualify the column.
 pub fn is_slip(odd: usize, filled: usize) -> bool {
-    odd == 0 || (odd < filled && odd <= filled.div_ceil(10))
+    odd == 0 || (odd < filled && odd <= filled.div_ceil(CELLS_PER_TYPO))
 }

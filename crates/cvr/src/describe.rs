@@ -1,9 +1,9 @@
-//! What an export of cast vote records holds, for somebody who has not described it yet.
+//! Summarises an export (system, contests, ballot origins) so that an election can be drafted from it.
 
 use csv::{Writer, WriterBuilder};
 
 use super::ballot::{Ballot, Contest, Needs, Take};
-use super::sums::{Beside, Summing, Sums};
+use super::sums::{Beside, Sums, SumsBuilder};
 use super::{ExportFile, ExportInput, System, read_by};
 use saylau_sheets::error::Error;
 use saylau_sheets::folder::ReadFile;
@@ -13,64 +13,65 @@ use saylau_sheets::opening::Wanted;
 use saylau_sheets::sheet::Sheet;
 use saylau_tally::message::Message;
 
-/// What an export holds.
+/// A summary of an export's contents.
 pub struct Described {
-    /// Who wrote it.
+    /// The voting system that wrote the export.
     pub system: System,
     /// The contests and their choices.
     pub contests: Vec<FileContest>,
-    /// What says where each ballot comes from, as a table with a header: of very many ballots only the first.
+    /// The ballots' origin columns (number, precinct and so on) as CSV with a header; truncated for large exports.
     pub members: Vec<u8>,
-    /// The files as they were read.
+    /// The digest and length of each file read.
     pub read: Vec<ReadFile>,
 }
 
-/// A contest on the ballots of an export.
+/// A summary of one contest that appears on an export's ballots.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FileContest {
-    /// Its name in the file.
+    /// The contest's name in the file, or its identifier if several contests share the name.
     pub name: String,
-    /// How many votes a voter has in it.
+    /// How many votes each voter may cast.
     pub votes_each: u64,
-    /// Whether that is only the most that a ballot has.
+    /// Whether `votes_each` is inferred from the most votes on one ballot, rather than stated by the file.
     pub votes_found: bool,
     /// Whether voters rank the choices.
     pub ranked: bool,
-    /// How many seats it fills, where the file says it.
+    /// The number of seats to fill, if the file states it.
     pub seats: Option<u64>,
-    /// The choices that have withdrawn, where the file says it.
+    /// The names of the candidates that the file lists as withdrawn.
     pub withdrawn: Vec<String>,
-    /// Its choices, each once, in the order of the file where it lists them; at the end [`WRITE_IN`] for names that voters wrote in.
+    /// The distinct choice names, in the file's order if it has one, followed by [`WRITE_IN`] if there are write-ins.
     pub choices: Vec<String>,
 }
 
-/// The choice that stands for all names that voters wrote in.
+/// The name of the single choice under which all write-ins are grouped.
 pub const WRITE_IN: &str = "Write-in";
 
-/// The header of the numbers that ballots get here.
-const NUMBER: &str = "№";
+/// The header of the running ballot number that is generated when an export has no origin columns.
+const NUMBER_HEADER: &str = "№";
 
-/// Reads the files of an export to their end, and keeps up to `most` bytes of what says where its ballots come from. Nothing where they are
-/// no cast vote records.
+/// Reads a whole export and summarises it, keeping about `most` bytes of the ballots' origin columns. Returns `None` if
+/// the files are not cast vote records.
 pub fn describe(files: Vec<ExportFile>, wanted: &Wanted, most: u64) -> Result<Option<Described>, Error> {
-    Ok(surveyed(None, super::export::on_disk(files), wanted, (most, true), &|_, _| Vec::new())?
+    Ok(run_survey(None, super::export::on_disk(files), wanted, (most, true), &|_, _| Vec::new())?
         .map(|survey| survey.described))
 }
 
-/// What an export holds, and how much of it.
+/// An export's summary together with its ballot count, vote sums and warnings.
 #[doc(hidden)]
 pub struct Survey {
     pub described: Described,
-    /// How many ballots there are, also behind those whose members are kept.
+    /// The number of ballot records, including those beyond the sample in [`Described::members`].
     pub ballots: u64,
     pub sums: Sums,
-    /// The names of the contest and the choice for each choice of the sums. That of no choice is empty.
+    /// The (contest, choice) names for each entry of [`Sums::choices`]. The choice is empty for "no vote".
     pub names: Vec<(String, String)>,
-    /// What the reader has to warn of.
+    /// The reader's warnings about the file.
     pub doubts: Vec<Message>,
 }
 
-/// The same as [`describe`], also of a form, with the sums of its ballots by the cells `beside` their marks. The digest of a table is left empty.
+/// Summarises an export or a form like [`describe`], and also sums its votes grouped by the columns that `beside`
+/// selects. A table's digest is left empty.
 #[doc(hidden)]
 pub fn survey(
     form: Option<&Form>,
@@ -79,10 +80,11 @@ pub fn survey(
     most: u64,
     beside: Beside,
 ) -> Result<Option<Survey>, Error> {
-    surveyed(form, files, wanted, (most, false), beside)
+    run_survey(form, files, wanted, (most, false), beside)
 }
 
-fn surveyed(
+/// Implements [`describe`] and [`survey`]: reads all ballots and builds the summary.
+fn run_survey(
     form: Option<&Form>,
     files: Vec<ExportInput>,
     wanted: &Wanted,
@@ -91,7 +93,7 @@ fn surveyed(
 ) -> Result<Option<Survey>, Error> {
     let most = usize::try_from(most).unwrap_or(usize::MAX);
     let table = WriterBuilder::new().from_writer(Vec::new());
-    let mut describing = Describing {
+    let mut surveyor = Surveyor {
         members: Vec::new(),
         table,
         most,
@@ -99,30 +101,34 @@ fn surveyed(
         ballots: 0,
         was_read: false,
         filled: Vec::new(),
-        met: Vec::new(),
+        seen_contests: Vec::new(),
         contests: Vec::new(),
         beside,
-        summing: Summing::default(),
+        summing: SumsBuilder::default(),
         doubts: Vec::new(),
     };
-    let Some((system, read)) = read_by(form, files, wanted, None, &mut describing)? else { return Ok(None) };
-    let Describing { table, contests, met, ballots, doubts, summing: Summing { sums, .. }, .. } = describing;
+    let Some((system, read)) = read_by(form, files, wanted, None, &mut surveyor)? else { return Ok(None) };
+    let Surveyor { table, contests, seen_contests, ballots, doubts, summing: SumsBuilder { sums, .. }, .. } = surveyor;
     let members = table.into_inner().map_err(|_| Error::internal("a table cannot be written to memory"))?;
     let namesakes = |name: &str| contests.iter().filter(|contest| contest.name == name).count();
-    // Systems list the contests of a whole state; who counts these ballots has nothing of those that are on none.
-    let on_ballots =
-        contests.iter().enumerate().filter(|(at, _)| met.is_empty() || met.get(*at).is_some_and(Option::is_some));
+    // An export may list a whole state's contests; drop those that are on none of these ballots.
+    let on_ballots = contests
+        .iter()
+        .enumerate()
+        .filter(|(at, _)| seen_contests.is_empty() || seen_contests.get(*at).is_some_and(Option::is_some));
     let names = |&(contest, choice): &(usize, Option<usize>)| {
         let Contest { name, id, choices, .. } = &contests[contest];
         let choice = choice.map(|at| if choices[at].write_in { WRITE_IN } else { &choices[at].name });
         (if namesakes(name) == 1 { name } else { id }.clone(), choice.unwrap_or_default().to_owned())
     };
     let names = sums.choices.iter().map(names).collect();
-    let contests = on_ballots.map(|(_, contest)| of_file(system, contest, namesakes(&contest.name) == 1)).collect();
+    let contests =
+        on_ballots.map(|(_, contest)| summarise_contest(system, contest, namesakes(&contest.name) == 1)).collect();
     Ok(Some(Survey { described: Described { system, contests, members, read }, ballots, sums, names, doubts }))
 }
 
-fn of_file(system: System, contest: &Contest, only: bool) -> FileContest {
+/// Builds the summary of a contest. `only` says that its name is unique; otherwise its identifier serves as the name.
+fn summarise_contest(system: System, contest: &Contest, only: bool) -> FileContest {
     let mut choices: Vec<String> = Vec::new();
     let named = contest.choices.iter().filter(|choice| !choice.write_in && !choice.name.is_empty());
     for choice in named {
@@ -131,7 +137,7 @@ fn of_file(system: System, contest: &Contest, only: bool) -> FileContest {
         }
     }
     if matches!(system, System::Ess | System::Hart | System::List) {
-        // These files list nobody, and whose ballot comes first says nothing.
+        // These formats have no candidate list, and the order of first appearance is arbitrary.
         choices.sort_by(|a, b| natural(a, b));
     }
     if contest.choices.iter().any(|choice| choice.write_in) {
@@ -149,48 +155,49 @@ fn of_file(system: System, contest: &Contest, only: bool) -> FileContest {
     }
 }
 
-struct Describing<'b> {
+/// The ballot consumer that collects a [`Survey`].
+struct Surveyor<'b> {
     members: Vec<usize>,
     table: Writer<Vec<u8>>,
     most: usize,
     needs_digest: bool,
     ballots: u64,
-    /// Whether the marks of the last ballot could be told.
+    /// Whether the last ballot was readable.
     was_read: bool,
-    /// The members that no ballot in the table lacks.
+    /// The origin columns that are non-empty in every ballot of the sample.
     filled: Vec<usize>,
-    /// For each contest that is on some ballot, whether any ranks its choices.
-    met: Vec<Option<bool>>,
+    /// By contest index: `None` if no ballot has the contest, else whether any ballot ranks its choices.
+    seen_contests: Vec<Option<bool>>,
     contests: Vec<Contest>,
     beside: Beside<'b>,
-    summing: Summing,
+    summing: SumsBuilder,
     doubts: Vec<Message>,
 }
 
-impl Describing<'_> {
+impl Surveyor<'_> {
     fn write<'c>(&mut self, cells: impl Iterator<Item = &'c [u8]>) -> Result<(), Error> {
         self.table.write_record(cells).map_err(|_| Error::internal("a table cannot be written to memory"))
     }
 }
 
-impl Take for Describing<'_> {
+impl Take for Surveyor<'_> {
     fn begin(&mut self, sheet: &Sheet, members: &[usize]) -> Result<(), Error> {
         (self.members, self.filled) = (members.to_vec(), members.to_vec());
         if self.summing.sums.headers.is_empty() {
             self.summing.begin(sheet.headers(), members, self.beside);
         }
         let names: Vec<&str> = members.iter().map(|&column| sheet.headers()[column].as_str()).collect();
-        // Where nothing says where ballots come from, they are numbered, so that it is seen how many there are.
-        self.write(names.iter().copied().chain(names.is_empty().then_some(NUMBER)).map(str::as_bytes))
+        // Without origin columns, number the ballots so that the sample still shows how many there are.
+        self.write(names.iter().copied().chain(names.is_empty().then_some(NUMBER_HEADER)).map(str::as_bytes))
     }
 
     fn ballot(&mut self, _: &[Contest], ballot: &Ballot) -> Result<(), Error> {
         self.was_read = ballot.answers.is_ok();
         for answer in ballot.answers.as_ref().map(|answers| *answers).unwrap_or_default() {
-            if self.met.len() <= answer.contest {
-                self.met.resize(answer.contest + 1, None);
+            if self.seen_contests.len() <= answer.contest {
+                self.seen_contests.resize(answer.contest + 1, None);
             }
-            let is_ranked = self.met[answer.contest].get_or_insert(false);
+            let is_ranked = self.seen_contests[answer.contest].get_or_insert(false);
             let votes = answer.marks.as_ref().map(|marks| marks.votes.as_slice()).unwrap_or_default();
             *is_ranked = *is_ranked || votes.iter().any(|vote| vote.rank != 1);
         }
@@ -200,7 +207,8 @@ impl Take for Describing<'_> {
         self.ballots += 1;
         self.summing.add(ballot);
         let (held, is_filled) = (self.table.get_ref().len(), |column: &usize| !ballot.row.cell(*column).is_empty());
-        // A member that late ballots lack can be neither their number nor their station, so some of them are kept too.
+        // A column that is empty in later ballots cannot be the ballot number or station, so such ballots are sampled
+        // even past the limit, up to twice its size.
         if held <= self.most {
             self.filled.retain(is_filled);
         } else if held / 2 > self.most || self.filled.iter().all(is_filled) {
@@ -239,7 +247,7 @@ impl Take for Describing<'_> {
 
     fn end(&mut self, _: &Sheet, contests: &[Contest]) -> Result<(), Error> {
         let ranked = |(at, contest): (usize, &Contest)| Contest {
-            ranked: contest.ranked || self.met.get(at) == Some(&Some(true)),
+            ranked: contest.ranked || self.seen_contests.get(at) == Some(&Some(true)),
             ..contest.clone()
         };
         self.contests = contests.iter().enumerate().map(ranked).collect();

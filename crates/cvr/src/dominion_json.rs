@@ -1,7 +1,8 @@
-//! Cast vote records of Dominion as JSON: files of ballots, `CvrExport*.json`, beside manifests that say what their numbers mean.
+//! Reads Dominion's JSON export: ballot files (`CvrExport*.json`) and manifests that map their ids to names.
 //!
-//! A ballot that people looked at again stands twice, as scanned and as modified; the current one counts. Of its marks those count that
-//! are votes by the system's own word. Some exports say so of first preferences alone: what is not a vote there was not counted in the first round.
+//! An adjudicated ballot has two versions, as scanned and as modified, and the current one counts. Its marks count if
+//! Dominion flags them `IsVote`. Some exports flag only first preferences; there an unflagged mark was merely not
+//! counted in the first round.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -10,24 +11,26 @@ use saylau_tally::message::say;
 use serde::Deserialize;
 
 use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Verdict, Vote, folded, is_write_in};
-use super::counted::Position;
 use super::export::Parts;
 use super::json::Scalar;
-use super::{header, json, place};
+use super::position::Position;
+use super::{header_only_file, json, row_place};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::reason::Reason;
 use saylau_sheets::sheet::{Shape, Sheet};
 
+/// The names under which a ballot's origin fields are exposed as columns.
 const MEMBERS: [&str; 7] =
     ["TabulatorNum", "BatchId", "RecordId", "ImprintedId", "CountingGroup", "PrecinctPortion", "BallotType"];
 
-/// What the system writes at a contest that is not the voter's, and at marks of a rank that has too many; and the numbers that both have.
+/// The names and default ids of two outstack conditions (Dominion's ballot flags): a contest in which the voter is not
+/// eligible, and a mark at an overvoted rank.
 const CONDITIONS: [(&str, i64); 2] = [("InvalidContest", 7), ("OvervotedRanking", 9)];
 
-/// An entry of a manifest; most have only the first two members.
+/// An entry of a manifest. Most manifests have only `id` and `description`.
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
-struct Entry {
+struct ManifestEntry {
     id: i64,
     #[serde(default)]
     description: String,
@@ -38,6 +41,7 @@ struct Entry {
     kind: Option<String>,
 }
 
+/// One ballot's record, which Dominion calls a session.
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
 struct Session {
@@ -45,20 +49,20 @@ struct Session {
     batch_id: Scalar,
     record_id: Scalar,
     counting_group_id: Option<i64>,
-    original: Option<State>,
-    modified: Option<State>,
+    original: Option<BallotVersion>,
+    modified: Option<BallotVersion>,
 }
 
-/// A ballot as it was scanned, or as people corrected it.
+/// One version of a ballot: as scanned, or as adjudicated.
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
-struct State {
+struct BallotVersion {
     precinct_portion_id: Option<i64>,
     ballot_type_id: Option<i64>,
     is_current: bool,
     #[serde(default)]
     cards: Vec<Card>,
-    // Older versions have no cards.
+    // Older Dominion versions list contests directly, without cards.
     #[serde(default)]
     contests: Vec<MarkedContest>,
 }
@@ -94,78 +98,79 @@ struct Mark {
 }
 
 impl Mark {
-    /// Whether it is a vote by the system's own word.
+    /// Whether Dominion flags the mark as a vote. Without that flag, any unambiguous mark is one.
     fn is_vote(&self) -> bool {
         self.is_vote.unwrap_or(!self.is_ambiguous)
     }
 
-    /// Whether it has a rank behind the first.
-    fn is_behind(&self) -> bool {
+    /// Whether the mark ranks its candidate second or lower.
+    fn is_later_preference(&self) -> bool {
         self.rank > Some(1)
     }
 }
 
 impl Session {
-    /// What is to be counted of it.
-    fn current(&self) -> Option<&State> {
+    /// The version of the ballot that counts: the one flagged as current, preferring the adjudicated one.
+    fn current(&self) -> Option<&BallotVersion> {
         [&self.modified, &self.original].into_iter().flatten().find(|state| state.is_current)
     }
 }
 
-impl State {
+impl BallotVersion {
     fn contests(&self) -> impl Iterator<Item = &MarkedContest> {
         self.cards.iter().flat_map(|card| &card.contests).chain(&self.contests)
     }
 }
 
-/// Reads every ballot.
+/// Streams the ballots of a Dominion JSON export to `take`.
 pub(crate) fn read(parts: &mut Parts, take: &mut dyn Take) -> Result<(), Error> {
-    let exports: Vec<usize> = (0..parts.len()).filter(|&part| is_of_ballots(parts.name(part))).collect();
-    let mut names = Names::read(parts)?;
-    let header = header(parts.name(exports.first().copied().unwrap_or(0)), &MEMBERS);
+    let exports: Vec<usize> = (0..parts.len()).filter(|&part| is_ballot_file(parts.name(part))).collect();
+    let mut manifests = Manifests::read(parts)?;
+    let header = header_only_file(parts.name(exports.first().copied().unwrap_or(0)), &MEMBERS);
     let sheet = Sheet::open(&header, Shape { delimiter: b',', header_rows: 1 })?;
     take.begin(&sheet, &(0..MEMBERS.len()).collect::<Vec<_>>())?;
-    let mut held = Vec::new();
+    let mut deferred = Vec::new();
     for part in exports {
         let file = parts.file(part);
-        json::each(parts, part, "Sessions", &mut |session: Session, at| {
-            if names.must_see_all(&session) {
-                held.push((session, (file, at)));
+        json::for_each_element(parts, part, "Sessions", &mut |session: Session, at| {
+            if manifests.must_defer(&session) {
+                deferred.push((session, (file, at)));
                 return Ok(());
             }
-            names.ballot(&session, &sheet, (file, at), take)
+            manifests.emit_ballot(&session, &sheet, (file, at), take)
         })?;
     }
-    for (session, at) in held {
-        names.ballot(&session, &sheet, at, take)?;
+    for (session, at) in deferred {
+        manifests.emit_ballot(&session, &sheet, at, take)?;
     }
-    take.end(&sheet, &names.contests)
+    take.end(&sheet, &manifests.contests)
 }
 
-fn is_of_ballots(name: &str) -> bool {
+/// Whether `name` is a JSON file of ballots, rather than a manifest or the configuration.
+fn is_ballot_file(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
     name.strip_suffix(".json").is_some_and(|name| !name.ends_with("manifest") && !name.ends_with("configuration"))
 }
 
-/// What the manifests say.
-struct Names {
+/// Lookup tables from the manifests, which resolve the ids in ballot records.
+struct Manifests {
     contests: Vec<Contest>,
-    places: HashMap<i64, usize>,
+    contest_indices: HashMap<i64, usize>,
     candidates: HashMap<i64, (usize, usize)>,
-    /// What the system writes at contests that are not the voter's, and at ranks with too many marks.
+    /// The ids of the two outstack conditions in [`CONDITIONS`], in that order.
     conditions: [BTreeSet<i64>; 2],
-    /// The ranked contests in which marks behind the first rank are votes too.
-    votes_behind: BTreeSet<usize>,
+    /// The ranked contests in which some later preference was flagged as a vote.
+    later_votes_flagged: BTreeSet<usize>,
     groups: BTreeMap<i64, String>,
     portions: BTreeMap<i64, String>,
     types: BTreeMap<i64, String>,
 }
 
-impl Names {
+impl Manifests {
     fn read(parts: &mut Parts) -> Result<Self, Error> {
-        let (mut contests, mut places, mut candidates) = (Vec::new(), HashMap::new(), HashMap::new());
-        for entry in entries(parts, "ContestManifest.json", true)? {
-            places.insert(entry.id, contests.len());
+        let (mut contests, mut contest_indices, mut candidates) = (Vec::new(), HashMap::new(), HashMap::new());
+        for entry in read_manifest(parts, "ContestManifest.json", true)? {
+            contest_indices.insert(entry.id, contests.len());
             let ranked = entry.num_of_ranks > Some(1);
             contests.push(Contest {
                 name: folded(&entry.description),
@@ -175,8 +180,8 @@ impl Names {
                 ..Contest::default()
             });
         }
-        for entry in entries(parts, "CandidateManifest.json", true)? {
-            let Some(&contest) = entry.contest_id.and_then(|id| places.get(&id)) else { continue };
+        for entry in read_manifest(parts, "CandidateManifest.json", true)? {
+            let Some(&contest) = entry.contest_id.and_then(|id| contest_indices.get(&id)) else { continue };
             let contest_of: &mut Contest = &mut contests[contest];
             candidates.insert(entry.id, (contest, contest_of.choices.len()));
             let name = folded(&entry.description);
@@ -185,7 +190,7 @@ impl Names {
             contest_of.choices.push(Choice { name, id: entry.id.to_string(), write_in });
         }
         let mut described = |manifest| -> Result<BTreeMap<i64, String>, Error> {
-            Ok(entries(parts, manifest, false)?.into_iter().map(|entry| (entry.id, entry.description)).collect())
+            Ok(read_manifest(parts, manifest, false)?.into_iter().map(|entry| (entry.id, entry.description)).collect())
         };
         let groups = described("CountingGroupManifest.json")?;
         let portions = described("PrecinctPortionManifest.json")?;
@@ -195,42 +200,47 @@ impl Names {
             let called = conditions.iter().filter(|(_, description)| *description == name).map(|(id, _)| *id);
             called.chain((!conditions.contains_key(&usual)).then_some(usual)).collect()
         });
-        let votes_behind = BTreeSet::new();
-        Ok(Self { contests, places, candidates, conditions, votes_behind, groups, portions, types })
+        let later_votes_flagged = BTreeSet::new();
+        Ok(Self { contests, contest_indices, candidates, conditions, later_votes_flagged, groups, portions, types })
     }
 
-    /// The contest that is meant; nothing for one that the manifest does not have, for nobody can tell what it is, and for one that is not the voter's.
-    fn contest(&self, marked: &MarkedContest) -> Option<usize> {
-        let not_his = marked.outstack_condition_ids.iter().any(|id| self.conditions[0].contains(id));
-        self.places.get(&marked.id).copied().filter(|_| !not_his)
+    /// The index of a marked contest; `None` if the manifest does not define it or the voter is not eligible in it.
+    fn contest_index(&self, marked: &MarkedContest) -> Option<usize> {
+        let is_ineligible = marked.outstack_condition_ids.iter().any(|id| self.conditions[0].contains(id));
+        self.contest_indices.get(&marked.id).copied().filter(|_| !is_ineligible)
     }
 
-    /// Whether a mark stands at a rank that has too many. Versions that do not say it of marks say it of the contest.
+    /// Whether a mark is at an overvoted rank. Versions without per-mark conditions use the contest's overvotes.
     fn is_overvoted(&self, contest: &MarkedContest, mark: &Mark) -> bool {
         let said = mark.outstack_condition_ids.as_ref();
         said.map_or(contest.overvotes > 0, |ids| ids.iter().any(|id| self.conditions[1].contains(id)))
     }
 
-    /// Whether a ballot can only be understood once all are known: its first rank is empty, and nothing tells yet whether marks behind it may be votes.
-    fn must_see_all(&mut self, session: &Session) -> bool {
+    /// Whether a ballot must be deferred until all are read: its first rank is empty, and it is not yet known whether
+    /// the export flags later preferences as votes. Also records the contests in which this ballot shows that it does.
+    fn must_defer(&mut self, session: &Session) -> bool {
         let mut waits = false;
-        for marked in session.current().into_iter().flat_map(State::contests) {
-            let Some(contest) = self.contest(marked).filter(|&contest| self.contests[contest].ranked) else { continue };
-            if self.votes_behind.contains(&contest) {
+        for marked in session.current().into_iter().flat_map(BallotVersion::contests) {
+            let Some(contest) = self.contest_index(marked).filter(|&contest| self.contests[contest].ranked) else {
+                continue;
+            };
+            if self.later_votes_flagged.contains(&contest) {
                 continue;
             }
-            if marked.marks.iter().any(|mark| mark.is_behind() && mark.is_vote()) {
-                self.votes_behind.insert(contest);
+            if marked.marks.iter().any(|mark| mark.is_later_preference() && mark.is_vote()) {
+                self.later_votes_flagged.insert(contest);
                 continue;
             }
             let seen = || marked.marks.iter().filter(|mark| !mark.is_ambiguous);
-            let first = seen().any(|mark| !mark.is_behind() && (mark.is_vote() || self.is_overvoted(marked, mark)));
-            waits |= !first && seen().any(Mark::is_behind);
+            let first =
+                seen().any(|mark| !mark.is_later_preference() && (mark.is_vote() || self.is_overvoted(marked, mark)));
+            waits |= !first && seen().any(Mark::is_later_preference);
         }
         waits
     }
 
-    fn ballot(
+    /// Converts a session to a [`Ballot`] and passes it to `take`.
+    fn emit_ballot(
         &self,
         session: &Session,
         sheet: &Sheet,
@@ -240,8 +250,8 @@ impl Names {
         let Session { tabulator_id, batch_id, record_id, .. } = session;
         let current = session.current();
         let id = format!("{}-{}-{}", tabulator_id.0, batch_id.0, record_id.0);
-        // Where the number is blacked out, ballots of a batch cannot be told apart.
-        let told = record_id.0.bytes().all(|byte| byte.is_ascii_digit());
+        // If the record id is redacted, the ballots of a batch have no unique id.
+        let has_record_id = record_id.0.bytes().all(|byte| byte.is_ascii_digit());
         let name = |names: &BTreeMap<i64, String>, id: Option<i64>| {
             id.map_or_else(String::new, |id| names.get(&id).cloned().unwrap_or_else(|| id.to_string()))
         };
@@ -249,14 +259,14 @@ impl Names {
             tabulator_id.0.clone(),
             batch_id.0.clone(),
             record_id.0.clone(),
-            if told { id.clone() } else { String::new() },
+            if has_record_id { id.clone() } else { String::new() },
             name(&self.groups, session.counting_group_id),
             name(&self.portions, current.and_then(|state| state.precinct_portion_id)),
             name(&self.types, current.and_then(|state| state.ballot_type_id)),
         ]
         .iter()
         .collect();
-        let row = sheet.row_of(&cells, place(at));
+        let row = sheet.row_of(&cells, row_place(at));
         let answers =
             current.map(|state| state.contests().filter_map(|contest| self.answer(contest)).collect::<Vec<_>>());
         let missing = || Reason::new(Code::SnapshotMissing).text("snapshot", "");
@@ -264,19 +274,19 @@ impl Names {
         take.ballot(&self.contests, &Ballot { file, row: &row, column: Some(at.column), times: 1, answers })
     }
 
-    /// The marks in a contest; nothing where it is none of the voter's.
+    /// Converts a ballot's marks in one contest; `None` if the contest is unknown or the voter is not eligible.
     fn answer(&self, marked: &MarkedContest) -> Option<Answer> {
-        let contest = self.contest(marked)?;
+        let contest = self.contest_index(marked)?;
         let ranked = self.contests[contest].ranked;
         let mut marks = Marks::default();
         for mark in &marked.marks {
-            // Where no mark behind the first rank is a vote, that only says which ones were counted at first.
+            // If no later preference is ever flagged as a vote, the flag only shows what counted in round one.
             let at_its_rank = || {
-                let not_counted_yet = mark.is_behind() && !self.votes_behind.contains(&contest);
+                let not_counted_yet = mark.is_later_preference() && !self.later_votes_flagged.contains(&contest);
                 ranked && !mark.is_ambiguous && (not_counted_yet || self.is_overvoted(marked, mark))
             };
             if !mark.is_vote() && !at_its_rank() {
-                // A line so faint that it is none is no mark that a rule makes void.
+                // An ambiguous mark is too faint to be a mark at all, so it is not a voided one.
                 marks.voided |= !ranked && !mark.is_ambiguous;
                 let choice = self.candidates.get(&mark.candidate_id).filter(|(of, _)| *of == contest);
                 let seen = mark.rank.zip(choice).filter(|_| ranked && !mark.is_ambiguous);
@@ -290,15 +300,15 @@ impl Names {
             };
             marks.votes.push(Vote { choice, rank: mark.rank.filter(|_| ranked).unwrap_or(1), number: 1 });
         }
-        // In a ranked contest any rank may have too many marks, and the marks themselves tell which.
+        // In a ranked contest any rank may be overvoted, and the marks themselves show which.
         let overvoted = marked.overvotes > 0 && (!ranked || marks.votes.is_empty());
         marks.verdict = overvoted.then_some(Verdict::Overvoted);
         Some(Answer { contest, marks: Ok(marks) })
     }
 }
 
-/// The list in a manifest; empty where there is none and it is not needed.
-fn entries(parts: &mut Parts, manifest: &str, needed: bool) -> Result<Vec<Entry>, Error> {
+/// Reads the entries of the file named `manifest`. A missing file is an error if `needed`, else an empty list.
+fn read_manifest(parts: &mut Parts, manifest: &str, needed: bool) -> Result<Vec<ManifestEntry>, Error> {
     let named = |name: &str| {
         let before = name.strip_suffix(manifest);
         before.is_some_and(|before| !before.ends_with(|c: char| c.is_alphabetic()))
@@ -314,7 +324,7 @@ fn entries(parts: &mut Parts, manifest: &str, needed: bool) -> Result<Vec<Entry>
         };
     };
     let mut entries = Vec::new();
-    json::each(parts, part, "List", &mut |entry, _| {
+    json::for_each_element(parts, part, "List", &mut |entry, _| {
         entries.push(entry);
         Ok(())
     })?;

@@ -1,71 +1,71 @@
-//! Where the elements of a long list in JSON begin and end.
+//! Splits a large JSON array into its elements, so that each can be parsed from memory.
 //!
-//! A parser that is handed one byte after another is slow. So the text is cut into its elements first, which takes no more than the brackets and quotes,
-//! and each of them is parsed from memory. What is wrong in the text is told elsewhere: here it is only noticed.
+//! Parsing byte by byte from a reader is slow, while splitting needs only brackets and quotes. Syntax errors are only
+//! detected here; the `json` module diagnoses them.
 
 use std::io::BufRead;
 
 use saylau_tally::message::say;
 use serde::de::DeserializeOwned;
 
-use super::counted::{Position, Watch};
 use super::export::Failure;
 use super::json::failure;
+use super::position::{Position, PositionHandle};
 use saylau_sheets::error::Error;
 
-/// Hands on every element of the list that a member of the whole object is, each with its place.
-pub(crate) fn each<T: DeserializeOwned>(
+/// Deserializes each element of the array under the top-level key `member`, and passes it to `take` with its position.
+pub(crate) fn for_each_element<T: DeserializeOwned>(
     reader: &mut impl BufRead,
-    watch: &Watch,
+    watch: &PositionHandle,
     member: &str,
     take: &mut dyn FnMut(T, Position) -> Result<(), Error>,
 ) -> Result<(), Failure> {
     let mut text = Vec::new();
     expect(reader, b'{')?;
-    let mut next = token(reader)?;
+    let mut next = next_byte(reader)?;
     while next != b'}' {
         text.clear();
-        value(reader, next, &mut text)?;
+        read_value(reader, next, &mut text)?;
         let is_it =
             next == b'"' && text.strip_prefix(b"\"").and_then(|key| key.strip_suffix(b"\"")) == Some(member.as_bytes());
         expect(reader, b':')?;
-        next = token(reader)?;
+        next = next_byte(reader)?;
         if is_it && next == b'[' {
-            next = token(reader)?;
+            next = next_byte(reader)?;
             while next != b']' {
                 let at = watch.last();
                 text.clear();
-                value(reader, next, &mut text)?;
+                read_value(reader, next, &mut text)?;
                 take(serde_json::from_slice(&text).map_err(failure)?, at)?;
-                next = separator(reader, b']')?;
+                next = after_value(reader, b']')?;
             }
         } else if is_it {
-            return Err(wrong());
+            return Err(syntax_error());
         } else {
             text.clear();
-            value(reader, next, &mut text)?;
+            read_value(reader, next, &mut text)?;
         }
-        next = separator(reader, b'}')?;
+        next = after_value(reader, b'}')?;
     }
     let behind = |byte: &u8| !byte.is_ascii_whitespace();
     loop {
         let bytes = reader.fill_buf().map_err(Failure::Unreadable)?;
         match (bytes.len(), bytes.iter().any(behind)) {
             (0, _) => return Ok(()),
-            (_, true) => return Err(wrong()),
+            (_, true) => return Err(syntax_error()),
             (length, false) => reader.consume(length),
         }
     }
 }
 
-fn wrong() -> Failure {
-    Failure::Wrong(say!("this is no list of cast vote records"))
+fn syntax_error() -> Failure {
+    Failure::Malformed(say!("this is no list of cast vote records"))
 }
 
-/// The next byte that is no white space.
-fn token(reader: &mut impl BufRead) -> Result<u8, Failure> {
+/// Consumes and returns the next non-whitespace byte.
+fn next_byte(reader: &mut impl BufRead) -> Result<u8, Failure> {
     loop {
-        let byte = *reader.fill_buf().map_err(Failure::Unreadable)?.first().ok_or_else(wrong)?;
+        let byte = *reader.fill_buf().map_err(Failure::Unreadable)?.first().ok_or_else(syntax_error)?;
         reader.consume(1);
         if !byte.is_ascii_whitespace() {
             return Ok(byte);
@@ -74,27 +74,27 @@ fn token(reader: &mut impl BufRead) -> Result<u8, Failure> {
 }
 
 fn expect(reader: &mut impl BufRead, wanted: u8) -> Result<(), Failure> {
-    if token(reader)? == wanted { Ok(()) } else { Err(wrong()) }
+    if next_byte(reader)? == wanted { Ok(()) } else { Err(syntax_error()) }
 }
 
-/// What follows a value: the beginning of the next one, or the end of them all.
-fn separator(reader: &mut impl BufRead, end: u8) -> Result<u8, Failure> {
-    match token(reader)? {
-        b',' => token(reader).and_then(|next| if next == end { Err(wrong()) } else { Ok(next) }),
+/// Consumes the comma or closing bracket after a value. Returns the first byte of the next value, or `end`.
+fn after_value(reader: &mut impl BufRead, end: u8) -> Result<u8, Failure> {
+    match next_byte(reader)? {
+        b',' => next_byte(reader).and_then(|next| if next == end { Err(syntax_error()) } else { Ok(next) }),
         byte if byte == end => Ok(end),
-        _ => Err(wrong()),
+        _ => Err(syntax_error()),
     }
 }
 
-/// Reads a value to its end; its first byte is read already.
-fn value(reader: &mut impl BufRead, first: u8, text: &mut Vec<u8>) -> Result<(), Failure> {
+/// Appends the raw bytes of one JSON value to `text`, given its already consumed `first` byte.
+fn read_value(reader: &mut impl BufRead, first: u8, text: &mut Vec<u8>) -> Result<(), Failure> {
     text.push(first);
     let (mut depth, mut quoted, mut escaped) = (usize::from(matches!(first, b'{' | b'[')), first == b'"', false);
     let is_word = depth == 0 && !quoted;
     loop {
         let bytes = reader.fill_buf().map_err(Failure::Unreadable)?;
         if bytes.is_empty() {
-            return Err(wrong());
+            return Err(syntax_error());
         }
         let end = bytes.iter().position(|&byte| {
             if quoted {
@@ -109,7 +109,7 @@ fn value(reader: &mut impl BufRead, first: u8, text: &mut Vec<u8>) -> Result<(),
                 b'}' | b']' if !is_word => depth -= 1,
                 _ => {}
             }
-            // A number or a word ends before whatever follows it.
+            // A number or literal has no closing byte: it ends before the next delimiter or space.
             if is_word { matches!(byte, b',' | b'}' | b']') || byte.is_ascii_whitespace() } else { depth == 0 }
         });
         let read = end.map_or(bytes.len(), |end| if is_word { end } else { end + 1 });
@@ -127,17 +127,17 @@ mod tests {
 
     use serde_json::Value;
 
-    use super::super::counted::Counted;
+    use super::super::position::TrackingReader;
     use super::*;
 
     fn elements(text: &str) -> Option<Vec<(Value, u64)>> {
-        let (mut reader, watch) = Counted::new(text.as_bytes()).unwrap();
+        let (mut reader, watch) = TrackingReader::new(text.as_bytes()).unwrap();
         let mut found = Vec::new();
         let mut take = |value: Value, at: Position| {
             found.push((value, at.offset));
             Ok(())
         };
-        let read = each(&mut reader.by_ref(), &watch, "CVR", &mut take);
+        let read = for_each_element(&mut reader.by_ref(), &watch, "CVR", &mut take);
         read.is_ok().then_some(found)
     }
 

@@ -1,4 +1,4 @@
-//! The files of an export: one, several of a folder that belong together, or those in an archive.
+//! Groups input files into exports and reads their parts: one file, related files in a folder, or archive members.
 
 use std::collections::BTreeMap;
 use std::io::{self, Read};
@@ -9,20 +9,20 @@ use saylau_sheets::input::{InputPath, Store};
 use saylau_sheets::opening::{self, Members, Opened, Wanted};
 use saylau_tally::message::{Message, say};
 
-use super::counted::{Counted, Watch};
+use super::position::{PositionHandle, TrackingReader};
 use super::{System, clear_ballot};
 use saylau_sheets::folder::ReadFile;
 
-/// How much of a file is looked at to see what it is.
-const HEAD: u64 = 4096;
+/// How many bytes at the start of a file are sampled to detect its format.
+const SAMPLE_BYTES: u64 = 4096;
 
 /// A file of an export.
 pub struct ExportFile {
-    /// What it is called in messages.
+    /// The file's name in messages.
     pub name: String,
-    /// Where it lies.
+    /// The file's path on disk.
     pub path: PathBuf,
-    /// Its text from the beginning, where it is open already.
+    /// The file's stream, positioned at the start, if it is already open.
     pub opened: Option<Opened>,
 }
 
@@ -34,6 +34,7 @@ pub struct ExportInput {
     pub opened: Option<Opened>,
 }
 
+/// Converts files on disk to [`ExportInput`]s.
 pub(crate) fn on_disk(files: Vec<ExportFile>) -> Vec<ExportInput> {
     let store = Store::default();
     files
@@ -42,8 +43,10 @@ pub(crate) fn on_disk(files: Vec<ExportFile>) -> Vec<ExportInput> {
         .collect()
 }
 
-/// The files that belong together, as places in `paths`, in the order of the first of each group. Hart and the format of NIST may have a file a ballot,
-/// Dominion has files of ballots beside those that say what their numbers mean, and so has Clear Ballot; any other file stands alone.
+/// Groups `paths` into exports, as lists of indices ordered by their first file.
+///
+/// Hart and NIST exports may have one file per ballot, and Dominion and Clear Ballot put lookup files next to the
+/// ballots. Any other file is an export by itself.
 pub fn sets(paths: &[&Path]) -> Vec<Vec<usize>> {
     sets_of(&paths.iter().copied().map(InputPath::on_disk).collect::<Vec<_>>())
 }
@@ -54,20 +57,20 @@ pub fn sets_of(paths: &[InputPath]) -> Vec<Vec<usize>> {
     let mut begun: BTreeMap<(Option<&Path>, System), usize> = BTreeMap::new();
     let mut names = Vec::new();
     for (at, path) in paths.iter().enumerate() {
-        let head = head_of(path).unwrap_or_default();
-        if clear_ballot::lists_names(&head) {
+        let head = read_head(path).unwrap_or_default();
+        if clear_ballot::is_lookup_table(&head) {
             names.push(at);
             continue;
         }
-        let system = system_of(&path.to_string_lossy(), &head);
-        // Each ballot may have a folder of its own.
+        let system = detect_system(&path.to_string_lossy(), &head);
+        // NIST exports may have one folder per ballot, so they are not grouped by folder.
         let folder = path.parent().filter(|_| system != Some(System::Nist));
         let set = system.map(|system| *begun.entry((folder, system)).or_insert(sets.len()));
         match set.and_then(|set| sets.get_mut(set)) {
             Some(set) => set.push(at),
             None => sets.push(vec![at]),
         }
-        if head.contains(clear_ballot::CHOICE) {
+        if head.contains(clear_ballot::CHOICE_PREFIX) {
             begun.entry((path.parent(), System::ClearBallot)).or_insert(sets.len() - 1);
         }
     }
@@ -81,22 +84,22 @@ pub fn sets_of(paths: &[InputPath]) -> Vec<Vec<usize>> {
     sets
 }
 
-/// Whether a file only says what the numbers in the ballots beside it mean, which their header says too.
-pub(crate) fn lists_names(file: &ExportInput) -> bool {
-    head_of(&file.path).is_ok_and(|head| clear_ballot::lists_names(&head))
+/// Whether `file` is a Clear Ballot lookup table, which only repeats names that the ballots' header also has.
+pub(crate) fn is_lookup_table(file: &ExportInput) -> bool {
+    read_head(&file.path).is_ok_and(|head| clear_ballot::is_lookup_table(&head))
 }
 
-fn head_of(path: &InputPath) -> io::Result<String> {
+fn read_head(path: &InputPath) -> io::Result<String> {
     let mut head = Vec::new();
-    // Whatever is no ordinary file can be read only once.
+    // Do not sample pipes and other special files, which can be read only once.
     if path.is_file() {
-        path.open()?.take(HEAD).read_to_end(&mut head)?;
+        path.open()?.take(SAMPLE_BYTES).read_to_end(&mut head)?;
     }
     Ok(String::from_utf8_lossy(&head).into_owned())
 }
 
-/// The system that writes such a file as one of several; nothing for a file that stands alone.
-fn system_of(name: &str, head: &str) -> Option<System> {
+/// Detects a JSON or XML format whose exports may span several files, from one file's name and first bytes.
+fn detect_system(name: &str, head: &str) -> Option<System> {
     let head = head.trim_start_matches('\u{feff}').trim_start();
     let holds = |words: &[&str]| words.iter().any(|word| head.contains(word));
     let beside = || name.ends_with("Manifest.json") || name.ends_with("Configuration.json");
@@ -111,11 +114,11 @@ fn system_of(name: &str, head: &str) -> Option<System> {
 
 /// Why a file could not be read to its end.
 pub(crate) enum Failure {
-    /// Its bytes cannot be read.
+    /// An I/O error occurred.
     Unreadable(io::Error),
-    /// It is not what it should be, at the place that was read last.
-    Wrong(Message),
-    /// Whoever takes the ballots refused one.
+    /// The content is malformed at the position read last.
+    Malformed(Message),
+    /// The ballot consumer returned an error.
     Stopped(Error),
 }
 
@@ -125,10 +128,10 @@ impl From<Error> for Failure {
     }
 }
 
-/// What the parts of an export are read with.
-pub(crate) type Source<'r> = Counted<&'r mut (dyn Read + 'r)>;
+/// The position-tracking reader over one part of an export.
+pub(crate) type Source<'r> = TrackingReader<&'r mut (dyn Read + 'r)>;
 
-/// The parts of an export that is no table: files, or members of an archive.
+/// Uniform access to the parts of an export, which are either its files or the members of its archive.
 pub(crate) struct Parts<'a> {
     files: &'a [ExportInput],
     wanted: &'a Wanted,
@@ -137,7 +140,7 @@ pub(crate) struct Parts<'a> {
 }
 
 impl<'a> Parts<'a> {
-    /// The parts of an export.
+    /// Opens `files` as parts; a single archive is expanded into its members.
     pub(crate) fn open(files: &'a [ExportInput], wanted: &'a Wanted) -> Result<Self, Error> {
         let members = match files {
             [file] if is_archive(file, wanted)? => Some(Members::open_input(&file.name, &file.path, wanted)?),
@@ -146,17 +149,17 @@ impl<'a> Parts<'a> {
         Ok(Self { files, wanted, members, read: files.iter().map(|_| None).collect() })
     }
 
-    /// Whether they are members of an archive.
+    /// Whether the parts are members of an archive.
     pub(crate) fn is_archive(&self) -> bool {
         self.members.is_some()
     }
 
-    /// How many parts there are.
+    /// The number of parts.
     pub(crate) fn len(&self) -> usize {
         self.members.as_ref().map_or(self.files.len(), Members::len)
     }
 
-    /// The name of a part.
+    /// The file or member name of the part with this index.
     pub(crate) fn name(&self, part: usize) -> &str {
         self.members.as_ref().map_or_else(|| self.files[part].name.as_str(), |members| members.name(part))
     }
@@ -166,22 +169,23 @@ impl<'a> Parts<'a> {
         self.files.first().map_or("", |file| file.name.as_str())
     }
 
-    /// The file that a part stands in.
+    /// The index of the input file that contains `part`; always 0 for an archive.
     pub(crate) fn file(&self, part: usize) -> usize {
         if self.members.is_some() { 0 } else { part }
     }
 
-    /// The system that writes such parts; nothing where it is not known by the first that is no picture.
+    /// Detects the JSON or XML format from the first file, or from the first recognisable member of an archive, which
+    /// may also hold images.
     pub(crate) fn system(&mut self) -> Result<Option<System>, Error> {
         for part in 0..self.len() {
             let mut head = String::new();
             self.parse(part, |reader, _| {
                 let mut bytes = Vec::new();
-                reader.take(HEAD).read_to_end(&mut bytes).map_err(Failure::Unreadable)?;
+                reader.take(SAMPLE_BYTES).read_to_end(&mut bytes).map_err(Failure::Unreadable)?;
                 head = String::from_utf8_lossy(&bytes).into_owned();
                 Ok(())
             })?;
-            let found = system_of(self.name(part), &head);
+            let found = detect_system(self.name(part), &head);
             if found.is_some() || self.members.is_none() {
                 return Ok(found);
             }
@@ -189,19 +193,19 @@ impl<'a> Parts<'a> {
         Ok(None)
     }
 
-    /// Reads a part to its end.
+    /// Runs `parse` on a part and reads the part to its end. Fails if a file has changed since an earlier pass.
     pub(crate) fn parse<T>(
         &mut self,
         part: usize,
-        parse: impl FnOnce(&mut Source, &Watch) -> Result<T, Failure>,
+        parse: impl FnOnce(&mut Source, &PositionHandle) -> Result<T, Failure>,
     ) -> Result<T, Error> {
         if let Some(members) = &mut self.members {
             let name = format!("{}/{}", self.files[0].name, members.name(part));
-            return parsed(&name, &mut members.read(part)?, parse);
+            return parse_to_end(&name, &mut members.read(part)?, parse);
         }
         let file = &self.files[part];
         let mut opened = file.path.stream(&file.name, self.wanted)?;
-        let value = parsed(&file.name, &mut opened.text, parse)?;
+        let value = parse_to_end(&file.name, &mut opened.text, parse)?;
         let digest = opened.stamp.take().ok_or_else(|| Error::internal("a file was read without its digest"))?;
         let read = ReadFile { sha256: digest.sha256, length: digest.length, read_as: opened.read_as, bytes: None };
         if self.read[part].as_ref().is_some_and(|before| before.sha256 != read.sha256) {
@@ -216,7 +220,7 @@ impl<'a> Parts<'a> {
         Ok(value)
     }
 
-    /// The files as they were read.
+    /// Returns the digest and length of every input file, reading those that have not been read yet.
     pub(crate) fn finish(mut self) -> Result<Vec<ReadFile>, Error> {
         if let Some(members) = &self.members {
             let digest = members.digest().clone();
@@ -225,7 +229,7 @@ impl<'a> Parts<'a> {
             return Ok(vec![ReadFile { sha256: digest.sha256, length: digest.length, read_as, bytes: None }]);
         }
         for part in 0..self.files.len() {
-            // What nobody needed to look at is named in the result too.
+            // The result lists every input file, even one that no reader needed.
             if self.read[part].is_none() {
                 self.parse(part, |_, _| Ok(()))?;
             }
@@ -234,21 +238,22 @@ impl<'a> Parts<'a> {
     }
 }
 
-/// Whether a file is an archive with several files in it that belong together.
+/// Whether `file` is an archive of several related files. It is not if `wanted` selects one sheet or member.
 pub(crate) fn is_archive(file: &ExportInput, wanted: &Wanted) -> Result<bool, Error> {
     Ok(wanted.sheet.is_none() && file.path.is_file() && Members::names_in(&file.name, &file.path, wanted)?.is_some())
 }
 
-fn parsed<T>(
+/// Runs `parse` on `text`, then drains the rest. A syntax error is reported with the file's `name` and the position.
+fn parse_to_end<T>(
     name: &str,
     text: &mut dyn Read,
-    parse: impl FnOnce(&mut Source, &Watch) -> Result<T, Failure>,
+    parse: impl FnOnce(&mut Source, &PositionHandle) -> Result<T, Failure>,
 ) -> Result<T, Error> {
     let unreadable = |error| opening::explain(name, error);
-    let (mut reader, watch) = Counted::new(text).map_err(unreadable)?;
+    let (mut reader, watch) = TrackingReader::new(text).map_err(unreadable)?;
     let value = parse(&mut reader, &watch).map_err(|failure| match failure {
         Failure::Unreadable(error) => unreadable(error),
-        Failure::Wrong(message) => Error::new(ErrorKind::Syntax, name, message)
+        Failure::Malformed(message) => Error::new(ErrorKind::Syntax, name, message)
             .spot(watch.spot())
             .help(say!("cast vote records as the voting system exports them are wanted here")),
         Failure::Stopped(error) => error,

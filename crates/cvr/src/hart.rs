@@ -1,8 +1,8 @@
-//! Cast vote records of Hart Verity: an XML file for each sheet of a ballot.
+//! Reads Hart Verity exports, which have one XML file per ballot sheet.
 //!
-//! Only marked choices are listed, beside the number of votes left over. So how many votes a voter has is found from the two
-//! together, and the choices are known once all files are read. In a ranked contest a mark says its rank by its place: `0100` is the
-//! second.
+//! A file lists only the marked choices and the number of undervotes. So the votes per voter are the sum of the two,
+//! and the choices are known only after all files are read. In a ranked contest the position of a `1` gives the rank:
+//! `0100` is second.
 
 use saylau_tally::finding::Code;
 use std::collections::HashMap;
@@ -12,13 +12,14 @@ use serde::de::IgnoredAny;
 use serde_json::{Map, Value};
 
 use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Verdict, Vote, folded};
-use super::counted::Position;
 use super::export::Parts;
-use super::{header, place, xml};
+use super::position::Position;
+use super::{header_only_file, row_place, xml};
 use saylau_sheets::error::Error;
 use saylau_sheets::reason::Reason;
 use saylau_sheets::sheet::{Shape, Sheet};
 
+/// The names under which a ballot's origin fields are exposed as columns.
 const MEMBERS: [&str; 6] = ["CvrGuid", "PrecinctSplit", "BatchNumber", "BatchSequence", "SheetNumber", "Party"];
 
 #[derive(Deserialize)]
@@ -55,11 +56,12 @@ struct MarkedContest {
     id: String,
     options: Options,
     undervotes: Option<String>,
-    /// Present, and empty, where there are too many marks.
+    /// Present, and empty, if the contest is overvoted.
     overvoted: Option<String>,
-    /// Present where nobody voted in a contest that may be another party's.
+    /// Present if there is no vote in a contest that may belong to another party's primary.
     no_vote: Option<IgnoredAny>,
-    /// What else there is. An element called invalid stands where the marks are void, with those of several parties or with the vote for a whole party.
+    /// All other child elements. One named `Invalid…` voids the marks, because they span several parties or conflict
+    /// with a straight-party vote.
     #[serde(flatten)]
     others: Map<String, Value>,
 }
@@ -92,53 +94,54 @@ struct WriteIn {
     write_in_data_status: String,
 }
 
-/// Reads every ballot.
+/// Streams the ballots of a Hart Verity export to `take`.
 pub(crate) fn read(parts: &mut Parts, take: &mut dyn Take) -> Result<(), Error> {
-    let header = header(parts.name(0), &MEMBERS);
+    let header = header_only_file(parts.name(0), &MEMBERS);
     let sheet = Sheet::open(&header, Shape { delimiter: b',', header_rows: 1 })?;
     take.begin(&sheet, &(0..MEMBERS.len()).collect::<Vec<_>>())?;
-    let mut seen = Seen::default();
+    let mut registry = ContestRegistry::default();
     for part in 0..parts.len() {
-        // Pictures of what was written in, and signatures, lie beside the ballots.
+        // Skip the write-in images and signature files stored next to the ballots.
         let name = parts.name(part).to_ascii_lowercase();
         if name.strip_suffix(".xml").is_none_or(|name| name.strip_suffix(".sig").is_some()) {
             continue;
         }
         let cvr: Cvr = parts.parse(part, |reader, watch| {
             let mut members = Map::new();
-            xml::walk(reader, watch, "Cvr", |_| true, &mut |name, value, _| {
+            xml::for_each_child(reader, watch, "Cvr", |_| true, &mut |name, value, _| {
                 members.insert(name.to_owned(), value);
                 Ok(())
             })?;
-            xml::of(Value::Object(members))
+            xml::deserialize(Value::Object(members))
         })?;
-        let his = cvr.contests.contest.iter().filter(|contest| contest.no_vote.is_none());
-        let answers: Vec<Answer> = his.map(|contest| seen.answer(contest)).collect();
+        let eligible = cvr.contests.contest.iter().filter(|contest| contest.no_vote.is_none());
+        let answers: Vec<Answer> = eligible.map(|contest| registry.answer(contest)).collect();
         let Cvr { guid, precinct_split, batch_number, batch_sequence, sheet_number, party, .. } = &cvr;
         let members = [guid, &precinct_split.name, batch_number, batch_sequence, sheet_number, &party.name];
         let cells = members.iter().collect();
-        let row = sheet.row_of(&cells, place(Position { offset: 0, line: 1, column: 1 }));
+        let row = sheet.row_of(&cells, row_place(Position { offset: 0, line: 1, column: 1 }));
         let file = parts.file(part);
-        // Such a ballot counts once it is found that its voter had a vote, and the record does not tell it.
+        // A provisional ballot counts only if its voter is found eligible, which the record does not say.
         let provisional = !cvr.provisional_code.is_empty();
         let answers = if provisional { Err(Reason::new(Code::NotAdjudicated)) } else { Ok(answers.as_slice()) };
-        take.ballot(&seen.contests, &Ballot { file, row: &row, column: None, times: 1, answers })?;
+        take.ballot(&registry.contests, &Ballot { file, row: &row, column: None, times: 1, answers })?;
     }
-    take.end(&sheet, &seen.contests)
+    take.end(&sheet, &registry.contests)
 }
 
-/// The contests and choices that were seen so far.
+/// The contests and choices discovered so far, indexed by id or name.
 #[derive(Default)]
-struct Seen {
+struct ContestRegistry {
     contests: Vec<Contest>,
-    places: HashMap<String, usize>,
+    contest_indices: HashMap<String, usize>,
     choices: HashMap<(usize, String), usize>,
 }
 
-impl Seen {
+impl ContestRegistry {
+    /// Converts a ballot's marks in one contest, registering the contest and its choices if they are new.
     fn answer(&mut self, marked: &MarkedContest) -> Answer {
         let id = if marked.id.is_empty() { &marked.name } else { &marked.id };
-        let contest = *self.places.entry(id.clone()).or_insert_with(|| {
+        let contest = *self.contest_indices.entry(id.clone()).or_insert_with(|| {
             self.contests.push(Contest { name: folded(&marked.name), id: id.clone(), ..Contest::default() });
             self.contests.len() - 1
         });
@@ -149,13 +152,13 @@ impl Seen {
                 marks.voided = true;
                 continue;
             }
-            let choice = self.choice(contest, option);
+            let choice = self.choice_index(contest, option);
             let ranks = (1..).zip(option.value.bytes()).filter(|(_, mark)| *mark == b'1');
             marks.votes.extend(ranks.map(|(rank, _)| Vote { choice, rank, number: 1 }));
             self.contests[contest].ranked |= option.value.len() > 1;
         }
         let contest_seen = &mut self.contests[contest];
-        // In a ranked contest any rank may have too many marks, and the marks themselves tell which.
+        // In a ranked contest any rank may be overvoted, and the marks themselves show which.
         marks.verdict = match (marked.overvoted.is_some() && !contest_seen.ranked, marked.is_void()) {
             (true, _) => Some(Verdict::Overvoted),
             (false, true) => Some(Verdict::Invalid),
@@ -171,14 +174,15 @@ impl Seen {
         Answer { contest, marks: Ok(marks) }
     }
 
-    fn choice(&mut self, contest: usize, option: &MarkedOption) -> usize {
+    /// The index of the marked choice in `contest`, which is added if it is new.
+    fn choice_index(&mut self, contest: usize, option: &MarkedOption) -> usize {
         let write_in = option.write_in_data.as_ref();
         let name = match write_in {
             Some(data) if option.name.is_empty() && data.text.trim().is_empty() => "Write-in".to_owned(),
             Some(data) if option.name.is_empty() => folded(&data.text),
             _ => folded(&option.name),
         };
-        // Each line for a name has an identifier of its own, and says nothing of who is written there.
+        // A write-in's id identifies the line on the ballot, not the person, so write-ins are keyed by name.
         let id = if write_in.is_some() { String::new() } else { option.id.clone() };
         let key = if id.is_empty() { name.clone() } else { id.clone() };
         *self.choices.entry((contest, key)).or_insert_with(|| {

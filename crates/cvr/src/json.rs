@@ -1,4 +1,4 @@
-//! Lists in JSON that are too long to be held in memory: one of their elements at a time. And texts that may be numbers.
+//! JSON helpers: streaming over arrays too large for memory, and values that may be either strings or numbers.
 
 use std::fmt;
 use std::io::Read;
@@ -8,13 +8,14 @@ use saylau_tally::message::Message;
 use serde::de::{DeserializeOwned, DeserializeSeed, IgnoredAny, MapAccess, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 
-use super::counted::Position;
 use super::elements;
 use super::export::{Failure, Parts};
+use super::position::Position;
 use saylau_sheets::error::Error;
 
-/// Hands on every element of the list that a member of the whole object is, each with its place.
-pub(crate) fn each<T: DeserializeOwned>(
+/// Deserializes each element of the array under the top-level key `member` of a part, and passes it to `take` with its
+/// position. After a syntax error, reparses the part to locate the error.
+pub(crate) fn for_each_element<T: DeserializeOwned>(
     parts: &mut Parts,
     part: usize,
     member: &'static str,
@@ -22,34 +23,35 @@ pub(crate) fn each<T: DeserializeOwned>(
 ) -> Result<(), Error> {
     let mut wrong = false;
     let read = parts.parse(part, |reader, watch| {
-        let read = elements::each(reader, watch, member, take);
-        wrong = matches!(read, Err(Failure::Wrong(_)));
+        let read = elements::for_each_element(reader, watch, member, take);
+        wrong = matches!(read, Err(Failure::Malformed(_)));
         read
     });
     if wrong {
-        // A parser that looks at every byte is slow, and knows what is wrong and where.
-        parts.parse(part, |reader, _| fault::<T>(reader, member))?;
+        // The byte-by-byte parser is slow, but reports exactly what is wrong and where.
+        parts.parse(part, |reader, _| find_error::<T>(reader, member))?;
     }
     read
 }
 
-fn fault<T: DeserializeOwned>(reader: impl Read, member: &'static str) -> Result<(), Failure> {
+/// Parses the whole document byte by byte, only to find its first error.
+fn find_error<T: DeserializeOwned>(reader: impl Read, member: &'static str) -> Result<(), Failure> {
     let mut json = serde_json::Deserializer::from_reader(reader);
-    let whole = Whole { member, of: PhantomData::<T> };
+    let whole = ArrayChecker { member, element: PhantomData::<T> };
     json.deserialize_map(whole).and_then(|()| json.end()).map_err(failure)
 }
 
-/// What a parser says, without the place that is told by whoever watched the bytes.
+/// Converts a JSON error to a [`Failure`], dropping its line and column because the reader tracks the position.
 pub(crate) fn failure(error: serde_json::Error) -> Failure {
     if error.is_io() {
         return Failure::Unreadable(error.into());
     }
     let message = error.to_string();
     let message = message.rsplit_once(" at line ").map_or(message.as_str(), |(message, _)| message);
-    Failure::Wrong(Message::same(message))
+    Failure::Malformed(Message::same(message))
 }
 
-/// A text or a number, as it is written: writers differ in which they take for numbers.
+/// A JSON string, number or boolean, kept as text because exporters disagree on which fields are numbers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Scalar(pub String);
 
@@ -87,13 +89,13 @@ impl<'de> Deserialize<'de> for Scalar {
     }
 }
 
-/// The whole object, of which only the list of a member is looked at.
-struct Whole<T> {
+/// A visitor that checks that the top-level key `member` holds an array of `T`, and ignores all other keys.
+struct ArrayChecker<T> {
     member: &'static str,
-    of: PhantomData<T>,
+    element: PhantomData<T>,
 }
 
-impl<'de, T: DeserializeOwned> Visitor<'de> for Whole<T> {
+impl<'de, T: DeserializeOwned> Visitor<'de> for ArrayChecker<T> {
     type Value = ();
 
     fn expecting(&self, f: &mut fmt::Formatter) -> fmt::Result {
@@ -103,7 +105,7 @@ impl<'de, T: DeserializeOwned> Visitor<'de> for Whole<T> {
     fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<(), A::Error> {
         while let Some(key) = map.next_key::<String>()? {
             if key == self.member {
-                map.next_value_seed(Each(&mut |_: T| {}))?;
+                map.next_value_seed(ForEach(&mut |_: T| {}))?;
             } else {
                 map.next_value::<IgnoredAny>()?;
             }
@@ -112,10 +114,10 @@ impl<'de, T: DeserializeOwned> Visitor<'de> for Whole<T> {
     }
 }
 
-/// Does something with each element of a list, of which only one is in memory at a time.
-pub(crate) struct Each<'a, T>(pub &'a mut dyn FnMut(T));
+/// A deserializer seed that calls a function on each element of an array, with only one in memory at a time.
+pub(crate) struct ForEach<'a, T>(pub &'a mut dyn FnMut(T));
 
-impl<'de, T: DeserializeOwned> DeserializeSeed<'de> for Each<'_, T> {
+impl<'de, T: DeserializeOwned> DeserializeSeed<'de> for ForEach<'_, T> {
     type Value = ();
 
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<(), D::Error> {
@@ -123,7 +125,7 @@ impl<'de, T: DeserializeOwned> DeserializeSeed<'de> for Each<'_, T> {
     }
 }
 
-impl<'de, T: DeserializeOwned> Visitor<'de> for Each<'_, T> {
+impl<'de, T: DeserializeOwned> Visitor<'de> for ForEach<'_, T> {
     type Value = ();
 
     fn expecting(&self, f: &mut fmt::Formatter) -> fmt::Result {

@@ -1,11 +1,8 @@
-//! Cast vote records: the files of any voting system become ballots, one after another.
-//!
-//! In goes an export as its system wrote it: a table, JSON or XML, one file, several that belong together, or an archive of them. What a file is shows in
-//! it, not in its name. Out come its contests and, for whoever implements [`ballot::Take`], each ballot with where it comes from and the marks on it.
-//! Whether marks are a vote is not known here.
-//!
-//! Begin with [`read`]. Each system has a module that says which marks stand on a ballot: `dominion_csv`, `dominion_json`, `ess`, `clear_ballot`, `hart`,
-//! `nist`; `form` has the answers of a form that is described, and `blt`, `lists` and `ranks` other ballots that no voting system wrote. [`describe`](describe()) tells what an export holds.
+//! Reads cast vote records (CVRs), the ballot-by-ballot exports of voting systems, from CSV, JSON, XML or an archive,
+//! and detects the format from the content, not the file name. It streams each ballot, with its origin and its marks,
+//! to a [`ballot::Take`], and leaves it to that consumer to decide whether the marks are a valid vote. Begin with
+//! [`read`], which dispatches to one module per format, or with [`describe`](describe()), which lists the contests of
+//! an export.
 //!
 //! ```
 //! use saylau_cvr::{ExportFile, describe};
@@ -21,11 +18,9 @@
 
 mod alike;
 pub mod ballot;
-mod blacked;
 mod blt;
 pub mod boxes;
 mod clear_ballot;
-mod counted;
 pub mod describe;
 mod dominion_csv;
 mod dominion_json;
@@ -38,7 +33,9 @@ mod json;
 mod lists;
 mod mark_rows;
 mod nist;
+mod position;
 mod ranks;
+mod redaction;
 mod rows;
 #[doc(hidden)]
 pub mod sums;
@@ -56,12 +53,12 @@ use saylau_sheets::opening::{self, Opened, Wanted, explain};
 use saylau_sheets::sheet::RowPlace;
 
 use self::ballot::Take;
-use self::counted::Position;
 pub use self::describe::{Described, describe};
 pub use self::export::{ExportFile, sets};
 #[doc(hidden)]
 pub use self::export::{ExportInput, sets_of};
-use self::export::{Parts, is_archive, lists_names};
+use self::export::{Parts, is_archive, is_lookup_table};
+use self::position::Position;
 use self::rows::Rows;
 pub use saylau_tally::titles::votes_in;
 
@@ -69,34 +66,34 @@ pub use saylau_tally::titles::votes_in;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum System {
-    /// The common data format of NIST, SP 1500-103, in JSON or XML.
+    /// The NIST SP 1500-103 common data format, in JSON or XML.
     Nist,
-    /// The tables of Dominion.
+    /// Dominion's CSV export.
     DominionCsv,
-    /// The folder of JSON files of Dominion.
+    /// Dominion's export as a folder of JSON files.
     DominionJson,
-    /// The tables of ES&S.
+    /// ES&S's table export.
     Ess,
-    /// The tables of Clear Ballot.
+    /// Clear Ballot's CSV export.
     ClearBallot,
-    /// Hart Verity, a file a ballot.
+    /// Hart Verity's export, with one XML file per ballot sheet.
     Hart,
-    /// The tables of Qualtrics, with a column a candidate and his rank in the cell.
+    /// A Qualtrics survey table, with one column per candidate and the rank in the cell.
     Qualtrics,
-    /// A list of ballots that a form gathered or somebody typed.
+    /// A table of ballots collected by an online form or typed by hand.
     List,
-    /// BLT, the format of programs for the single transferable vote.
+    /// BLT, the file format of single transferable vote (STV) programs.
     Blt,
 }
 
 impl System {
-    /// Whether a column with this header says how many ballots a row stands for.
+    /// Whether, in this system's tables, `header` names the column with the number of ballots that a row represents.
     #[doc(hidden)]
     pub fn counts_ballots_in(self, header: &str) -> bool {
         self == Self::Ess && ess::is_count(header)
     }
 
-    /// Its name for people.
+    /// The system's display name.
     pub fn name(self) -> &'static str {
         match self {
             Self::Nist => "NIST SP 1500-103",
@@ -110,42 +107,52 @@ impl System {
         }
     }
 
-    /// Whether its files have members with names, and no columns.
+    /// Whether the format has records with named fields rather than table columns.
     pub fn has_members(self) -> bool {
         matches!(self, Self::Nist | Self::DominionJson | Self::Hart | Self::Blt)
     }
 }
 
-/// Words at the beginning of JSON and XML that show cast vote records.
+/// Strings that identify a JSON or XML file as cast vote records when they occur near its start.
 pub const BEGINNINGS: [&str; 3] = ["CastVoteRecordReport", "<Cvr", "\"Sessions\""];
 
-/// Whether a text that begins so is an export of cast vote records in a table. `is_line` tells headers of what stands in results beside the votes. A list
-/// that a person has `described` is read as he says.
+/// Whether `beginning`, the start of a file, is a table of cast vote records or a BLT file.
+///
+/// `is_line` recognises the labels of a results protocol's lines other than votes, so that results are not mistaken for
+/// rankings. A generic ballot list does not qualify if the user has `described` it, as that description wins.
 pub fn is_table(beginning: &str, described: bool, is_line: impl Fn(&str) -> bool) -> bool {
-    if blt::is_one(beginning) {
+    if blt::is_blt(beginning) {
         return true;
     }
     table::recognise(beginning.as_bytes()).is_some_and(|(system, separator)| match system {
         System::List => !described,
         System::Qualtrics => {
-            // A printed protocol names its lines in the first column.
+            // A printed results protocol has its line labels in the first column.
             let first = beginning
                 .lines()
-                .take(10)
-                .filter_map(|line| table::header(line.as_bytes(), separator).into_iter().next());
-            let names = table::header(beginning.as_bytes(), separator).into_iter();
+                .take(PROTOCOL_LABEL_LINES)
+                .filter_map(|line| table::header_row(line.as_bytes(), separator).into_iter().next());
+            let names = table::header_row(beginning.as_bytes(), separator).into_iter();
             !names.chain(first.filter(|cell| cell.trim_end().ends_with(':'))).any(|name| is_line(&name))
         }
         _ => true,
     })
 }
 
-/// How much of a text is looked at to see which system wrote it.
-const HEAD: u64 = 256 << 10;
+/// How many leading lines are searched for the labels of a results protocol, which rule out ranked ballots.
+const PROTOCOL_LABEL_LINES: usize = 10;
 
-/// Reads the ballots of an export. Nothing where its files are no cast vote records; else the system, and the files as they were read.
+/// How many leading bytes are searched for the `{` or `<` that distinguishes JSON and XML from a table.
+const NOTATION_BYTES: usize = 64;
+
+/// How many bytes at the start of a file are sampled to detect its format.
+const SAMPLE_BYTES: u64 = 256 << 10;
+
+/// Streams the ballots of an export to `take`. Returns the detected system and the digests of the files read, or `None`
+/// if the files are not cast vote records.
 ///
-/// `blank_without` says of files in the format of NIST whether a ballot that lacks a contest was left blank in it, or came on a paper without it.
+/// `blank_without` applies to NIST files, when a record omits a contest: `true` means that the voter left the contest
+/// blank, `false` that it was not on the ballot.
 pub fn read(
     files: Vec<ExportFile>,
     wanted: &Wanted,
@@ -155,13 +162,14 @@ pub fn read(
     read_export(export::on_disk(files), wanted, blank_without, take)
 }
 
+/// Implements [`read`] for inputs that need not be on disk.
 fn read_export(
     mut files: Vec<ExportInput>,
     wanted: &Wanted,
     blank_without: Option<bool>,
     take: &mut dyn Take,
 ) -> Result<Option<(System, Vec<ReadFile>)>, Error> {
-    if files.len() > 1 && lists_names(&files[1]) {
+    if files.len() > 1 && is_lookup_table(&files[1]) {
         let beside = files.split_off(1);
         let Some((system, mut ballots)) = read_export(files, wanted, blank_without, take)? else { return Ok(None) };
         ballots.extend(Parts::open(&beside, wanted)?.finish()?);
@@ -176,11 +184,13 @@ fn read_export(
             stamp.forgo();
         }
         let mut head = Vec::new();
-        (&mut text).take(HEAD).read_to_end(&mut head).map_err(|error| explain(&file.name, error))?;
-        let first =
-            String::from_utf8_lossy(&head[..head.len().min(64)]).trim_start_matches('\u{feff}').trim().to_owned();
+        (&mut text).take(SAMPLE_BYTES).read_to_end(&mut head).map_err(|error| explain(&file.name, error))?;
+        let first = String::from_utf8_lossy(&head[..head.len().min(NOTATION_BYTES)])
+            .trim_start_matches('\u{feff}')
+            .trim()
+            .to_owned();
         if !first.starts_with(['{', '<']) {
-            let system = if blt::is_one(&String::from_utf8_lossy(&head)) {
+            let system = if blt::is_blt(&String::from_utf8_lossy(&head)) {
                 blt::read(&file.name, &opening::read_whole(&file.name, head.chain(text), wanted)?, take)?;
                 System::Blt
             } else {
@@ -198,7 +208,7 @@ fn read_export(
     let system = match parts.system()? {
         Some(system) => system,
         None if parts.is_archive() => {
-            let Some((system, separator, content)) = table::joined(&mut parts, wanted)? else { return Ok(None) };
+            let Some((system, separator, content)) = table::concatenate(&mut parts, wanted)? else { return Ok(None) };
             let (first, rest) = Rows::open(parts.file_name(), content.as_slice(), separator, None)?;
             table::read(system, separator, &first, rest, wanted, take)?;
             return Ok(Some((system, parts.finish()?)));
@@ -213,7 +223,8 @@ fn read_export(
     Ok(Some((system, parts.finish()?)))
 }
 
-/// Reads the answers of a form, which is one file; or, where there is no description of one, does what [`read`] does.
+/// Reads a single file of form responses as `form` describes it. Without a description, or with several files, detects
+/// the format as [`read`] does.
 #[doc(hidden)]
 pub fn read_by(
     form: Option<&Form>,
@@ -228,14 +239,14 @@ pub fn read_by(
     }
 }
 
-/// The names of members as the header of a file.
-fn header(path: &str, members: &[&str]) -> Bytes {
+/// Builds an in-memory CSV file with only a header row of `members`, so that record fields can be treated as columns.
+fn header_only_file(path: &str, members: &[&str]) -> Bytes {
     let content = format!("{}\n", members.join(",")).into_bytes();
     Bytes { path: path.to_owned(), content, ..Bytes::default() }
 }
 
-/// The place of a record as that of a row.
-fn place(at: Position) -> RowPlace {
+/// Converts a record's position in a JSON or XML file to an empty row range at that line and offset.
+fn row_place(at: Position) -> RowPlace {
     let start = usize::try_from(at.offset).unwrap_or(usize::MAX);
     RowPlace { line: at.line, start, end: start }
 }

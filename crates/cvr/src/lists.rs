@@ -1,70 +1,91 @@
-//! Lists of ballots that a form gathered, a clerk typed or a parliament published: a row a ballot, with a column a contest and in it the name or the
-//! answer that was chosen, or with a column a candidate and a mark in it.
+//! Reads generic ballot lists, as collected by a form, typed by a clerk or published by a parliament. Each row is a
+//! ballot. A *name column* holds the candidate or answer chosen in a contest; a *mark column* belongs to one candidate.
 //!
-//! No two of them have the same header. They are known by a column about the voter or his ballot, and their contests by a few texts that come
-//! again and again. Whatever stands beside, who voted above all, is no business of anybody who counts: it is not even looked at.
+//! Such lists have no standard header, so heuristics recognise them by a column about the voter or ballot, and their
+//! contests by a few values that repeat. Other columns, above all the voter's identity, are irrelevant to the count and
+//! are not read.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, folded};
 use super::boxes::{self, Marked, is_slip};
-use super::ess::Cells;
-use super::rows::{Papers, Rows};
-use super::table::{Columns, answer, is_header};
+use super::ess::NameColumns;
+use super::rows::{AnswerCache, Rows};
+use super::table::{MarkLayout, is_header, read_answer};
 use super::words::{
-    comes_of_a_form, is_about_a_voter, is_abstention, is_answer, is_beside, is_fate, is_marked, is_one_of, is_total,
-    names_the_choice, no_choice, speaks_of_sums, speaks_of_votes,
+    is_abstention, is_answer, is_beside, is_choice_header, is_fate, is_form_header, is_in_word_list, is_marked,
+    is_total, is_voter_header, mentions_votes, no_choice, starts_with_sum_word,
 };
 use super::{dominion_csv, ess};
 use saylau_sheets::error::Error;
 use saylau_sheets::sheet::{Row, Sheet, text};
 use saylau_tally::titles::votes_in;
 
-/// So many rows are looked at.
-pub(crate) const LOOKED_AT: usize = 1000;
+/// How many rows are sampled to detect a table's layout.
+pub(crate) const SAMPLE_ROWS: usize = 1000;
 
-/// So many ballots show by themselves that they are some.
-const ENOUGH: usize = 10;
+/// The fewest rows that identify a table as ballots when repeating names are the only evidence.
+const MIN_BALLOTS: usize = 10;
 
-/// What separates several names in one cell.
+/// The most non-empty cells in a title row above the header: the election's name and a software version.
+const MAX_TITLE_CELLS: usize = 2;
+
+/// With fewer text cells than this, one repeated value is enough to suggest a name column.
+const SMALL_SAMPLE: usize = 20;
+
+/// How often, on average, each text must occur in a larger sample. Candidates' names repeat; voters' names do not.
+const MIN_MEAN_REPEATS: usize = 2;
+
+/// More than this many thirds of the parts of split cells must recur in other cells. This distinguishes a list of names
+/// from a single name that contains the separator, such as `Doe, Jane`.
+const RECURRING_THIRDS: usize = 2;
+
+/// A cell without a digit in this many leading bytes is taken for text, which spares most cells a full check.
+const NUMBER_PROBE_BYTES: usize = 4;
+
+/// The separators between several names in one cell. The first implies a ranking.
 const SEPARATORS: [&str; 3] = [" > ", ";", ", "];
 
-/// The contest of candidates above whom nothing stands.
-pub(crate) const ONLY: &str = "contest";
+/// The default contest name, for candidates whose headers name no contest.
+pub(crate) const DEFAULT_CONTEST: &str = "contest";
 
-/// What the columns of a list are for.
-pub(crate) struct List {
-    /// How many rows come before the ballots.
+/// The detected layout of a generic ballot list.
+pub(crate) struct ListLayout {
+    /// The number of rows before the first ballot.
     pub header_rows: usize,
-    /// The names of the columns.
+    /// The column headers.
     pub names: Vec<String>,
-    /// The contests with a column a candidate, and those columns.
-    columns: Columns,
-    /// Those of them whose boxes a form had: it takes no more marks than a voter has votes.
-    checked: BTreeSet<String>,
-    /// The contests with a column a contest, and that one.
-    answers: Vec<(Contest, Cells)>,
-    /// The rows before the ballots, which stand there again where files were put behind each other.
+    /// The contests with one mark column per candidate.
+    columns: MarkLayout,
+    /// The ids of the contests that came from a form's checkboxes, and so cannot be overvoted.
+    checkbox_contests: BTreeSet<String>,
+    /// The contests whose cells hold names or answers, each with the reader for its columns.
+    answers: Vec<(Contest, NameColumns)>,
+    /// The title and header rows, kept to recognise their repetition in concatenated files.
     above: Vec<Vec<String>>,
 }
 
-/// The beginning of a list.
-struct Beginning<'r> {
+/// The header and first ballot rows of a list, from which its layout is inferred.
+struct Sample<'r> {
     header: &'r [String],
-    /// The names of candidates, where they have a row of their own below the contests.
+    /// A second header row with candidate names below the contest titles, if there is one.
     candidates: Option<&'r [String]>,
     ballots: Vec<&'r [String]>,
 }
 
-/// A list that begins with these rows; nothing where they are something else, or ballots so plain that they need no description.
-pub(crate) fn of(rows: &[Vec<String>]) -> Option<List> {
+/// Infers the layout of a ballot list from its first rows. Returns `None` if they are not ballots, or are plain ballots
+/// that can be read without this module.
+pub(crate) fn detect_layout(rows: &[Vec<String>]) -> Option<ListLayout> {
     let filled = |row: &Vec<String>| row.iter().filter(|cell| !cell.is_empty()).count();
-    // The name of the election and the version of a system have a row with few cells.
-    let titles = rows.windows(2).take_while(|pair| filled(&pair[0]) < 3 && filled(&pair[0]) < filled(&pair[1])).count();
+    // Title rows, with the election's name or a software version, have few cells.
+    let titles = rows
+        .windows(2)
+        .take_while(|pair| filled(&pair[0]) <= MAX_TITLE_CELLS && filled(&pair[0]) < filled(&pair[1]))
+        .count();
     let (header, below) = rows.get(titles..)?.split_first().filter(|(header, _)| header.len() > 1)?;
-    let goes_on = |row: &&Vec<String>| {
+    let continues_header = |row: &&Vec<String>| {
         let is_text = |cell: &String| cell.is_empty() || (is_text(cell) && cell.chars().count() > 1);
-        // Below the name of a candidate stands no other name. A ballot that lacks its number says what others say.
+        // A candidate's column has marks below it, not names. A ballot without a number repeats others' values.
         let is_chosen = |(column, cell): (usize, &String)| {
             let numbered = || below.iter().filter(|row| row.first().is_some_and(|first| !first.is_empty()));
             let others = || numbered().filter_map(|row| row.get(column)).filter(|other| is_marked(other).is_none());
@@ -76,41 +97,41 @@ pub(crate) fn of(rows: &[Vec<String>]) -> Option<List> {
             && row.iter().all(is_text)
             && !row.iter().enumerate().any(is_chosen)
     };
-    let more = below.iter().take_while(goes_on).count();
+    let more = below.iter().take_while(continues_header).count();
     let (above, below_them) = rows.split_at(titles + 1 + more);
     let ballots = below_them
         .iter()
         .filter(|row| is_ballot(row.iter().map(String::as_str)) && !above.contains(row))
         .map(Vec::as_slice);
-    let beginning =
-        Beginning { header, candidates: (more > 0).then(|| below[0].as_slice()), ballots: ballots.collect() };
+    let sample = Sample { header, candidates: (more > 0).then(|| below[0].as_slice()), ballots: ballots.collect() };
     let header_rows = above.len();
-    let (columns, answers) = beginning.contests()?;
-    let in_words = |column: &usize| beginning.cells(*column).any(|cell| is_answer(cell) || is_marked(cell).is_none());
-    let checked = (0..header.len()).filter(in_words).filter_map(|column| beginning.candidate(column));
-    let checked = checked.map(|(contest, _)| folded(contest)).collect();
-    Some(List { header_rows, names: header.clone(), columns, checked, answers, above: above.to_vec() })
+    let (columns, answers) = sample.detect_contests()?;
+    let in_words = |column: &usize| sample.cells(*column).any(|cell| is_answer(cell) || is_marked(cell).is_none());
+    let checkbox_contests = (0..header.len()).filter(in_words).filter_map(|column| sample.candidate(column));
+    let checkbox_contests = checkbox_contests.map(|(contest, _)| folded(contest)).collect();
+    Some(ListLayout { header_rows, names: header.clone(), columns, checkbox_contests, answers, above: above.to_vec() })
 }
 
-/// Whether a row is a ballot: an empty one is none, nor are sums below the ballots, `Total ballots,7`.
+/// Whether `cells` form a ballot, rather than an empty row or a totals row such as `Total ballots,7`.
 fn is_ballot<'c>(cells: impl Iterator<Item = &'c str>) -> bool {
     let mut filled = cells.map(str::trim).filter(|cell| !cell.is_empty());
     let Some(first) = filled.next() else { return false };
-    // A station may be called `Summer Hall`.
+    // Require numbers too, as a station may be called `Summer Hall`.
     let are_sums = |cells: Vec<&str>| {
         cells.iter().all(|cell| is_number(cell))
             && (cells.len() < 2 || cells.iter().any(|cell| is_marked(cell).is_none()))
     };
-    !(is_total(first.as_bytes()) || (speaks_of_sums(first) && are_sums(filled.collect())))
+    !(is_total(first.as_bytes()) || (starts_with_sum_word(first) && are_sums(filled.collect())))
 }
 
-/// The same of a row. No word for a sum begins with a digit, or with most letters.
+/// Whether `row` is a ballot, rather than an empty row or a totals row. As a fast path, it accepts a row whose first
+/// byte cannot start "grand", "sum" or "total".
 pub(crate) fn is_ballot_row(row: &Row) -> bool {
     let is_plain = |first: &u8| first.is_ascii_alphanumeric() && !b"gst".contains(&first.to_ascii_lowercase());
     row.cells.get(0).and_then(<[u8]>::first).is_some_and(is_plain) || is_ballot(row.cells.iter().map(text))
 }
 
-/// Whether a cell holds words: numbers, days, addresses and keys are none.
+/// Whether `cell` is mostly letters, unlike a number, date, email address or generated key.
 fn is_text(cell: &str) -> bool {
     let digits = cell.chars().filter(char::is_ascii_digit).count();
     cell.chars().filter(|letter| letter.is_alphabetic()).count() > digits && !cell.contains('@')
@@ -120,54 +141,60 @@ fn is_number(cell: &str) -> bool {
     !cell.is_empty() && cell.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// Whether a header is that of the number of a ballot or of a place.
-fn tells_the_place(header: &str) -> bool {
-    ["ballot", "station", "place"].iter().any(|words| is_one_of(header, words))
+/// Whether `header` names a ballot number, polling station or region.
+fn is_origin_header(header: &str) -> bool {
+    ["ballot", "station", "place"].iter().any(|words| is_in_word_list(header, words))
 }
 
-/// The contest and the candidate in the header of a column with marks: `MAYOR||JANE DOE||DEM`, `Whom do you choose? [Jane Doe]`, `Mayor - Jane Doe`.
-pub(crate) fn candidate(header: &str) -> Option<(&str, &str)> {
+/// Splits a mark column's header into contest and candidate. Accepts `MAYOR||JANE DOE||DEM`,
+/// `Whom do you choose? [Jane Doe]` and `Mayor - Jane Doe`.
+pub(crate) fn split_candidate_header(header: &str) -> Option<(&str, &str)> {
     if let Some((contest, name)) = header.split_once("||") {
         return Some((contest, name.split("||").next().unwrap_or(name)));
     }
     header.strip_suffix(']').and_then(|header| header.rsplit_once(" [")).or_else(|| header.split_once(" - "))
 }
 
-impl<'r> Beginning<'r> {
+impl<'r> Sample<'r> {
+    /// The non-empty cells of `column` in the sampled ballots.
     fn cells(&self, column: usize) -> impl Iterator<Item = &'r str> {
         let cells = self.ballots.iter().filter_map(move |row| row.get(column));
         cells.map(String::as_str).filter(|cell| !cell.is_empty())
     }
 
-    /// The contest and the candidate of a column, where something above it says both.
+    /// The contest and candidate of `column`, if its header rows name both.
     fn candidate(&self, column: usize) -> Option<(&'r str, &'r str)> {
         let below = self.candidates.and_then(|names| names.get(column)).filter(|name| !name.is_empty());
-        let Some(name) = below else { return candidate(&self.header[column]) };
-        // Merged cells leave the title to the first of their columns.
+        let Some(name) = below else { return split_candidate_header(&self.header[column]) };
+        // With merged cells, only a contest's first column has its title.
         let title = self.header[..=column].iter().rfind(|title| !title.is_empty())?;
         Some((title, name))
     }
 
-    /// Whether the header of a column is a word about ballots or voters, and names no candidate.
-    fn is_beside(&self, column: usize) -> bool {
+    /// Whether the header of `column` describes ballot or voter metadata rather than a candidate.
+    fn is_metadata(&self, column: usize) -> bool {
         is_beside(&self.header[column]) && self.candidate(column).is_none()
     }
 
-    /// The columns of candidates, and those of contests.
-    fn contests(&self) -> Option<(Columns, Vec<(Contest, Cells)>)> {
-        // Rows that name their contest are marks, and no ballots.
-        if self.header.iter().any(|name| is_one_of(name, "contest")) {
+    /// Finds the contests with mark columns and those with name columns; `None` if the rows are not ballots, or are
+    /// plain ones.
+    fn detect_contests(&self) -> Option<(MarkLayout, Vec<(Contest, NameColumns)>)> {
+        // A contest column means one row per mark, not one per ballot.
+        if self.header.iter().any(|name| is_in_word_list(name, "contest")) {
             return None;
         }
-        let free: Vec<usize> = (0..self.header.len()).filter(|&column| !self.is_beside(column)).collect();
-        let marked = self.marked(&free);
-        let mut named: Vec<usize> =
-            free.iter().copied().filter(|column| self.comes_again(*column) && !marked.contains(column)).collect();
-        // Beside the choice of a ballot nothing else is one.
-        if let Some(&choice) = named.iter().find(|&&column| names_the_choice(&self.header[column])) {
+        let free: Vec<usize> = (0..self.header.len()).filter(|&column| !self.is_metadata(column)).collect();
+        let marked = self.mark_columns(&free);
+        let mut named: Vec<usize> = free
+            .iter()
+            .copied()
+            .filter(|column| self.has_repeating_texts(*column) && !marked.contains(column))
+            .collect();
+        // If a column is explicitly headed as the choice, it is the only name column.
+        if let Some(&choice) = named.iter().find(|&&column| is_choice_header(&self.header[column])) {
             named = vec![choice];
         }
-        // A column without a name belongs to the contest before it.
+        // An unnamed column is kept only if it continues the preceding contest.
         let named = named.into_iter().fold(Vec::new(), |mut named: Vec<usize>, column| {
             let follows = named.last().is_some_and(|last| last + 1 == column);
             named.extend((follows || !ess::is_unnamed(&self.header[column])).then_some(column));
@@ -176,55 +203,58 @@ impl<'r> Beginning<'r> {
         if (named.is_empty() && marked.is_empty()) || !self.are_ballots(&free, &named) {
             return None;
         }
-        let (mut contests, mut cells) = ess::contests(self.header, &named);
+        let (mut contests, mut cells) = ess::group_contests(self.header, &named);
         for (contest, cells) in contests.iter_mut().zip(&mut cells) {
-            self.look_at(contest, cells);
+            self.learn_choices(contest, cells);
         }
-        // A column that is called a choice does not say of what.
+        // A generic header such as `Choice` is not a contest name.
         if let ([only], true) = (contests.as_mut_slice(), marked.is_empty())
-            && names_the_choice(&only.name)
+            && is_choice_header(&only.name)
         {
-            (only.name, only.id) = (ONLY.to_owned(), ONLY.to_owned());
+            (only.name, only.id) = (DEFAULT_CONTEST.to_owned(), DEFAULT_CONTEST.to_owned());
         }
         if self.is_plain(&marked, &named) && cells.iter().all(|cells| cells.separator.is_none()) {
             return None;
         }
-        Some((self.columns(&marked), contests.into_iter().zip(cells).collect()))
+        Some((self.mark_layout(&marked), contests.into_iter().zip(cells).collect()))
     }
 
-    /// Whether anything shows that the rows are ballots: somebody who votes, a question, the number of a ballot, or answers.
+    /// Whether there is evidence that the rows are ballots: a voter or ballot number column, a question as a header, or
+    /// yes/no answers. `free` indexes the non-metadata columns, `named` the name columns.
     fn are_ballots(&self, free: &[usize], named: &[usize]) -> bool {
         let any = |fits: &dyn Fn(&str) -> bool| self.header.iter().any(|name| fits(name));
         let is_figure = |cell: &str| is_number(cell) && !matches!(cell, "0" | "1");
         let counts = |column: &usize| self.cells(*column).all(is_number) && self.cells(*column).any(is_figure);
         let figures: Vec<usize> = free.iter().copied().filter(counts).collect();
         if !figures.is_empty() {
-            // Only a form is known to ask for numbers that are no votes, and those who send in protocols fill in forms too.
-            return any(&comes_of_a_form)
+            // Numbers suggest results, unless a form asked for them. Results are submitted by form too, so the numeric
+            // columns must be few and not headed as votes.
+            return any(&is_form_header)
                 && figures.len() <= named.len()
-                && !figures.iter().any(|&column| speaks_of_votes(&self.header[column]));
+                && !figures.iter().any(|&column| mentions_votes(&self.header[column]));
         }
         let is_title = |&column: &usize| self.cells(column).all(|cell| cell != self.header[column]);
-        // Where nothing stands but names that come again and again, nothing else can be a ballot.
+        // A table with nothing but columns of repeating names can only be ballots.
         let titled = self.header.iter().filter(|name| name.contains(char::is_alphabetic)).count();
         let alone =
-            named.len() > 1 && named.len() == titled && named.iter().all(is_title) && self.ballots.len() >= ENOUGH;
-        // Stations and those who stand have answers beside them too.
+            named.len() > 1 && named.len() == titled && named.iter().all(is_title) && self.ballots.len() >= MIN_BALLOTS;
+        // Tables of stations or candidates can have yes/no columns too.
         let of_others = |column: usize| {
             let name = &self.header[column];
-            is_one_of(name, "station") || (names_the_choice(name) && !named.contains(&column))
+            is_in_word_list(name, "station") || (is_choice_header(name) && !named.contains(&column))
         };
         let answered = || named.iter().any(|&column| self.cells(column).all(is_answer));
-        any(&is_about_a_voter)
-            || any(&|name| is_one_of(name, "ballot"))
+        any(&is_voter_header)
+            || any(&|name| is_in_word_list(name, "ballot"))
             || named.iter().any(|&column| self.header[column].ends_with('?'))
             || alone
-            || named.iter().any(|&column| names_the_choice(&self.header[column]) && self.separator(column) == Some(";"))
+            || named.iter().any(|&column| is_choice_header(&self.header[column]) && self.separator(column) == Some(";"))
             || (answered() && !(0..self.header.len()).any(of_others))
     }
 
-    /// The columns with a mark for a candidate.
-    fn marked(&self, free: &[usize]) -> Vec<usize> {
+    /// The indices of the mark columns, each of which belongs to one candidate. `free` indexes the non-metadata
+    /// columns.
+    fn mark_columns(&self, free: &[usize]) -> Vec<usize> {
         let holds_marks = |column: usize| {
             let name = self.candidate(column).map(|(_, name)| name);
             let odd = self.cells(column).filter(|cell| is_marked(cell).is_none() && Some(*cell) != name).count();
@@ -233,7 +263,7 @@ impl<'r> Beginning<'r> {
         let marks = |column: usize| {
             let is_marked = |cell: &String| !cell.is_empty() && is_marked(cell) != Some(false);
             let rows = self.ballots.iter().map(|row| row.get(column).is_some_and(is_marked)).collect();
-            Marked { column, is_word: self.is_beside(column), rows }
+            Marked { column, is_word: self.is_metadata(column), rows }
         };
         let may_be = |column: &usize| holds_marks(*column) && !is_fate(&self.header[*column]);
         let all = boxes::of_candidates(&(0..self.header.len()).filter(may_be).map(marks).collect::<Vec<_>>());
@@ -250,7 +280,7 @@ impl<'r> Beginning<'r> {
         if others.len() < 2 {
             return of_contests;
         }
-        // Where somebody says no, yes is an answer to the question above it; and so it is where nobody leaves a cell empty.
+        // "Yes" is an answer rather than a tick if others answer "no", or if no cell is left empty.
         let says = |column: usize, wanted: bool| {
             self.cells(column).any(|cell| is_answer(cell) && is_marked(cell) == Some(wanted))
         };
@@ -265,24 +295,26 @@ impl<'r> Beginning<'r> {
         if boxes.len() < 2 { of_contests } else { [of_contests, boxes].concat() }
     }
 
-    /// Whether a few texts come again and again in a column, as names and answers do and voters do not.
-    fn comes_again(&self, column: usize) -> bool {
+    /// Whether `column` mostly holds a few repeating texts, as candidate names and answers do but voters' names do not.
+    fn has_repeating_texts(&self, column: usize) -> bool {
         let cells: Vec<&str> = self.cells(column).collect();
         let texts: BTreeSet<String> =
             cells.iter().filter(|cell| is_text(cell)).map(|cell| cell.to_lowercase()).collect();
         let written = cells.iter().filter(|cell| is_text(cell)).count();
-        // Of the contest of a small place few ballots may tell; the number of a record shows that they are ballots all the same.
-        let of_system = || self.header.iter().any(|name| is_one_of(name, "cvr"));
-        let few = if written < 20 { texts.len() < written } else { texts.len() * 2 <= written };
+        // A local contest may be on too few ballots to repeat, but a CVR number shows that these are ballots.
+        let of_system = || self.header.iter().any(|name| is_in_word_list(name, "cvr"));
+        let few =
+            if written < SMALL_SAMPLE { texts.len() < written } else { texts.len() * MIN_MEAN_REPEATS <= written };
         written * 2 > cells.len()
             && (few || self.separator(column).is_some() || (written * 2 <= self.ballots.len() && of_system()))
     }
 
-    /// Whether nothing but a ballot's number and place stands beside marks of the usual sort or one choice, in one spelling each.
+    /// Whether the list is plain: apart from ballot numbers and places, it has only standard marks (`0`, `1`, `x`) or
+    /// one name column with consistent capitalisation.
     fn is_plain(&self, marked: &[usize], named: &[usize]) -> bool {
         let told = |column: usize| {
             let name = &self.header[column];
-            (marked.contains(&column) && !self.is_beside(column)) || named.contains(&column) || tells_the_place(name)
+            (marked.contains(&column) && !self.is_metadata(column)) || named.contains(&column) || is_origin_header(name)
         };
         let usual = |column: &usize| {
             self.candidate(*column).is_none() && self.cells(*column).all(|cell| matches!(cell, "0" | "1" | "x" | "X"))
@@ -298,58 +330,63 @@ impl<'r> Beginning<'r> {
             && (named.is_empty() || (named.len() == 1 && marked.is_empty()))
     }
 
-    /// The columns of candidates. They are entered as the rows of a header that has their contests above them.
-    fn columns(&self, marked: &[usize]) -> Columns {
+    /// Builds the layout of the `marked` columns, by rewriting their headers as Dominion's contest and choice rows.
+    fn mark_layout(&self, marked: &[usize]) -> MarkLayout {
         let (mut titles, mut names) = (vec![String::new(); self.header.len()], vec![String::new(); self.header.len()]);
         for &column in marked {
-            let (title, name) = self.candidate(column).unwrap_or((ONLY, &self.header[column]));
+            let (title, name) = self.candidate(column).unwrap_or((DEFAULT_CONTEST, &self.header[column]));
             (titles[column], names[column]) = (title.to_owned(), name.to_owned());
         }
-        let mut columns = dominion_csv::columns(&titles, Some(&names), self.header);
-        // The number of a ballot and its places are all that anybody may know of where it comes from.
-        columns.members = (0..self.header.len()).filter(|&column| tells_the_place(&self.header[column])).collect();
+        let mut columns = dominion_csv::layout_from_rows(&titles, Some(&names), self.header);
+        // Expose only the ballot number and places as origin columns, never the voter's identity.
+        columns.members = (0..self.header.len()).filter(|&column| is_origin_header(&self.header[column])).collect();
         columns
     }
 
-    /// Finds out how the names in the columns of a contest are usually spelled, and whether a cell has several.
-    fn look_at(&self, contest: &mut Contest, cells: &mut Cells) {
+    /// Adds the sampled names to `contest` in their usual spelling, and configures `cells` for lists of names, rankings
+    /// and abstentions.
+    fn learn_choices(&self, contest: &mut Contest, cells: &mut NameColumns) {
         let separator = cells.positions().find_map(|column| self.separator(column));
         cells.separator = separator;
-        cells.in_order = separator.is_some() && cells.positions().all(|column| self.is_in_order(column, separator));
+        cells.in_order = separator.is_some() && cells.positions().all(|column| self.is_ranking(column, separator));
         contest.ranked |= cells.in_order;
         let mut spellings: BTreeMap<String, BTreeMap<&str, usize>> = BTreeMap::new();
         for cell in cells.positions().flat_map(|column| self.cells(column)) {
-            for name in separator.map_or_else(|| vec![cell], |separator| parts(cell, separator)) {
+            for name in separator.map_or_else(|| vec![cell], |separator| split_names(cell, separator)) {
                 if no_choice(name).is_none() && !is_number(name) {
                     *spellings.entry(folded(name).to_lowercase()).or_default().entry(name).or_default() += 1;
                 }
             }
         }
-        // Where people are voted for, an abstention is a ballot without a choice; where a question is answered it is an answer.
+        // An abstention is a blank ballot in a contest between people, but an answer to a question.
         let of_people = spellings.values().flat_map(BTreeMap::keys).any(|name| !is_answer(name));
         let alone: BTreeSet<String> = spellings.keys().cloned().collect();
-        spellings.retain(|name, _| ess::together(name, |part| alone.contains(part)).is_none());
+        spellings.retain(|name, _| ess::split_tie(name, |part| alone.contains(part)).is_none());
         for written in spellings.into_values() {
             if of_people && written.keys().all(|name| is_abstention(name)) {
                 for name in written.keys() {
-                    cells.take_for_blank(name);
+                    cells.treat_as_blank(name);
                 }
                 continue;
             }
-            let usual =
-                written.iter().max_by_key(|(name, times)| (is_a_name(name), **times)).map(|(name, _)| folded(name));
+            let usual = written
+                .iter()
+                .max_by_key(|(name, times)| (is_capitalised(name), **times))
+                .map(|(name, _)| folded(name));
             contest.choices.extend(usual.map(|name| Choice::named(&name)));
         }
     }
 
-    /// What separates the names in the cells of a column: something does where most of them stand in other cells too, alone or at another place.
+    /// Detects the separator in a column whose cells list several names. It is accepted if most of the parts also occur
+    /// in other cells, alone or in another position.
     fn separator(&self, column: usize) -> Option<&'static str> {
         let cells: BTreeSet<&str> = self.cells(column).collect();
         SEPARATORS.into_iter().find(|separator| {
             if !cells.iter().any(|cell| cell.contains(separator)) {
                 return false;
             }
-            let lists: Vec<(&str, Vec<&str>)> = cells.iter().map(|cell| (*cell, parts(cell, separator))).collect();
+            let lists: Vec<(&str, Vec<&str>)> =
+                cells.iter().map(|cell| (*cell, split_names(cell, separator))).collect();
             let joined = || lists.iter().filter(|(cell, _)| cell.contains(separator)).map(|(_, parts)| parts);
             let behind: BTreeSet<&str> = joined().flat_map(|parts| parts.iter().skip(1).copied()).collect();
             let mut cells_with: BTreeMap<&str, usize> = BTreeMap::new();
@@ -360,49 +397,52 @@ impl<'r> Beginning<'r> {
             let several = votes_in(&self.header[column]).is_some_and(|votes| votes > 1);
             (lists.iter().filter_map(|(_, parts)| parts.first()).any(|first| behind.contains(first))
                 || all.iter().any(|part| cells.contains(part)))
-                && (several || all.iter().filter(|part| cells_with[**part] > 1).count() * 3 > all.len() * 2)
+                && (several
+                    || all.iter().filter(|part| cells_with[**part] > 1).count() * 3 > all.len() * RECURRING_THIRDS)
         })
     }
 
-    /// Whether the names in the cells of a column stand in the order of preference: all of them stand in nearly every cell, and not in one order.
-    fn is_in_order(&self, column: usize, separator: Option<&'static str>) -> bool {
+    /// Whether the name lists in `column` are rankings: they are separated by ` > `, or all have the same names in
+    /// varying order.
+    fn is_ranking(&self, column: usize, separator: Option<&'static str>) -> bool {
         let Some(separator) = separator else { return false };
-        let orders: BTreeSet<Vec<&str>> = self.cells(column).map(|cell| parts(cell, separator)).collect();
+        let orders: BTreeSet<Vec<&str>> = self.cells(column).map(|cell| split_names(cell, separator)).collect();
         let sets: BTreeSet<BTreeSet<&str>> = orders.iter().map(|order| order.iter().copied().collect()).collect();
         separator == SEPARATORS[0] || (sets.len() == 1 && orders.len() > 1)
     }
 }
 
-/// The names in a cell.
-fn parts<'c>(cell: &'c str, separator: &str) -> Vec<&'c str> {
+/// Splits `cell` at `separator` into trimmed, non-empty names.
+fn split_names<'c>(cell: &'c str, separator: &str) -> Vec<&'c str> {
     cell.split(separator).map(str::trim).filter(|part| !part.is_empty()).collect()
 }
 
-/// Whether a text is written as names are: `Jane Doe`, and neither `jane doe` nor `JANE DOE`.
-fn is_a_name(text: &str) -> bool {
+/// Whether `text` is capitalised like a name: `Jane Doe`, but not `jane doe` or `JANE DOE`.
+fn is_capitalised(text: &str) -> bool {
     text.starts_with(char::is_uppercase) && text.chars().any(char::is_lowercase)
 }
 
-/// Reads every ballot.
-pub(crate) fn read(list: List, mut sheet: Sheet, rest: Rows, take: &mut dyn Take) -> Result<(), Error> {
-    let List { columns: Columns { members, mut contests, marks }, answers, checked, above, .. } = list;
+/// Streams the ballots of a list with the detected layout to `take`.
+pub(crate) fn read(list: ListLayout, mut sheet: Sheet, rest: Rows, take: &mut dyn Take) -> Result<(), Error> {
+    let ListLayout { columns: MarkLayout { members, mut contests, marks }, answers, checkbox_contests, above, .. } =
+        list;
     let of_names = contests.len();
-    let (named, mut cells): (Vec<Contest>, Vec<Cells>) = answers.into_iter().unzip();
+    let (named, mut cells): (Vec<Contest>, Vec<NameColumns>) = answers.into_iter().unzip();
     contests.extend(named);
-    // What stands alone on a ballot is on every one.
+    // A list's only contest is on every ballot, so an empty cell is a blank vote.
     let only = contests.len() == 1;
     take.begin(&sheet, &members)?;
     let mut most = vec![0; marks.len()];
     let of_marks = marks.iter().flatten().map(|mark| mark.column);
-    let mut papers = Papers::new(of_marks.chain(cells.iter().flat_map(Cells::positions)));
-    rest.read(&mut sheet, (papers.columns(), &[]), take, |row: &Row, take: &mut dyn Take| {
+    let mut cache = AnswerCache::new(of_marks.chain(cells.iter().flat_map(NameColumns::positions)));
+    rest.read(&mut sheet, (cache.columns(), &[]), take, |row: &Row, take: &mut dyn Take| {
         let is_one = is_ballot_row(row) && !above.iter().any(|header| is_header(row, header));
-        if !is_one || is_sum(row, &contests[of_names..], &cells) {
+        if !is_one || is_candidate_total(row, &contests[of_names..], &cells) {
             return Ok(false);
         }
-        let answers = papers.answers(row, |all| {
+        let answers = cache.answers(row, |all| {
             for (at, marks) in marks.iter().enumerate() {
-                all.extend(answer(at, &contests[at], marks, row));
+                all.extend(read_answer(at, &contests[at], marks, row));
             }
             for (at, cells) in (of_names..).zip(&mut cells) {
                 all.extend(cells.marks(&mut contests[at], row).map(|marks| Answer { contest: at, marks: Ok(marks) }));
@@ -417,25 +457,28 @@ pub(crate) fn read(list: List, mut sheet: Sheet, rest: Rows, take: &mut dyn Take
             }
         });
         take.ballot(&contests, &Ballot { file: 0, row, column: None, times: 1, answers: Ok(answers) })?;
-        // Beside another first cell, a figure may be a sum.
-        Ok(!cells.iter().any(|cells| has_figure(row, cells)))
+        // Do not cache a row with a number: with another first cell it could be a totals row.
+        Ok(!cells.iter().any(|cells| has_number(row, cells)))
     })?;
     for (contest, cells) in contests[of_names..].iter_mut().zip(&cells) {
-        cells.count_votes(contest);
+        cells.set_vote_limits(contest);
     }
-    for (contest, most) in contests.iter_mut().zip(most).filter(|(contest, _)| checked.contains(&contest.id)) {
+    for (contest, most) in contests.iter_mut().zip(most).filter(|(contest, _)| checkbox_contests.contains(&contest.id))
+    {
         contest.votes_found = u64::try_from(most).ok().filter(|most| *most > 1);
     }
     take.end(&sheet, &contests)
 }
 
-/// Whether a row is what somebody counted by hand for one of those who stand: `Jane Doe,5`.
-fn is_sum(row: &Row, named: &[Contest], cells: &[Cells]) -> bool {
+/// Whether `row` is a hand-made total for one candidate, such as `Jane Doe,5`.
+fn is_candidate_total(row: &Row, named: &[Contest], cells: &[NameColumns]) -> bool {
     let is_first = |choice: &Choice| choice.name.to_lowercase() == folded(text(row.cell(0))).to_lowercase();
-    named.iter().zip(cells).any(|(contest, cells)| has_figure(row, cells) && contest.choices.iter().any(is_first))
+    named.iter().zip(cells).any(|(contest, cells)| has_number(row, cells) && contest.choices.iter().any(is_first))
 }
 
-fn has_figure(row: &Row, cells: &Cells) -> bool {
-    let is_figure = |cell: &[u8]| cell.iter().take(4).any(u8::is_ascii_digit) && is_number(text(cell).trim());
+/// Whether `row` has a number in any of a contest's name columns.
+fn has_number(row: &Row, cells: &NameColumns) -> bool {
+    let is_figure =
+        |cell: &[u8]| cell.iter().take(NUMBER_PROBE_BYTES).any(u8::is_ascii_digit) && is_number(text(cell).trim());
     cells.positions().any(|column| is_figure(row.cell(column)))
 }

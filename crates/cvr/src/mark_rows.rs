@@ -1,17 +1,23 @@
-//! Ballots in several rows, one for each mark, as counties and parliaments publish them: the number of the ballot stands there again, and beside the
-//! candidate may stand whether he was chosen, or his rank. Where a row is the vote of a deputy on a bill, it is a ballot of its own.
+//! Reads long-format tables with one row per mark, as counties and parliaments publish them.
+//!
+//! The rows of a ballot repeat its number, and may give each candidate's rank or whether the candidate was marked. In a
+//! roll call, each row is one deputy's vote on a bill and a ballot by itself.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Verdict, Vote, folded};
-use super::lists::ONLY;
-use super::words::{NoChoice, is_about_a_voter, is_marked, is_one_of, names_the_choice, no_choice};
+use super::lists::DEFAULT_CONTEST;
+use super::words::{NoChoice, is_choice_header, is_in_word_list, is_marked, is_voter_header, no_choice};
 use saylau_sheets::error::Error;
 use saylau_sheets::sheet::{Row, Sheet, text};
 
-/// What the columns are for.
-pub(crate) struct Columns {
-    /// That of the number by which the rows of a ballot are put together; absent where each row is one.
+/// Without a rank or "marked" column, at least one in this many ballots of a contest must span several rows. Fewer are
+/// taken for ballot numbers repeated by mistake.
+const MULTI_ROW_ONE_IN: usize = 3;
+
+/// The column indices of a table with one row per mark.
+pub(crate) struct LongLayout {
+    /// The ballot number column, which groups rows into ballots; `None` if each row is a ballot.
     number: Option<usize>,
     station: Option<usize>,
     contest: Option<usize>,
@@ -20,16 +26,16 @@ pub(crate) struct Columns {
     rank: Option<usize>,
 }
 
-/// What the columns are for; nothing where no ballot has several rows.
-pub(crate) fn of(rows: &[Vec<String>]) -> Option<Columns> {
+/// Detects a table with one row per mark, or a roll call, from its header and first rows; `None` if it is neither.
+pub(crate) fn detect_layout(rows: &[Vec<String>]) -> Option<LongLayout> {
     let (header, rows) = rows.split_first()?;
-    let called = |sort| header.iter().position(|name| is_one_of(name, sort));
+    let called = |sort| header.iter().position(|name| is_in_word_list(name, sort));
     let cells = |column: usize| rows.iter().filter_map(move |row| row.get(column)).filter(|cell| !cell.is_empty());
     let is_text = |column: &usize| cells(*column).any(|cell| cell.chars().any(char::is_alphabetic));
     let names = |column: &usize| {
-        names_the_choice(&header[*column]) || header[*column].replace(' ', "").eq_ignore_ascii_case("candidatename")
+        is_choice_header(&header[*column]) || header[*column].replace(' ', "").eq_ignore_ascii_case("candidatename")
     };
-    let columns = Columns {
+    let columns = LongLayout {
         number: called("ballot").or_else(|| called("paper")),
         station: called("station"),
         contest: called("contest"),
@@ -38,15 +44,16 @@ pub(crate) fn of(rows: &[Vec<String>]) -> Option<Columns> {
         rank: called("rank").filter(|&column| cells(column).all(|cell| cell.parse::<u64>().is_ok())),
     };
     if columns.number.is_some() {
-        return columns.has_several(rows).then_some(columns);
+        return columns.has_multi_row_ballots(rows).then_some(columns);
     }
-    let contest = called("bill").filter(|_| header.iter().any(|name| is_about_a_voter(name)))?;
-    Some(Columns { contest: Some(contest), marked: None, rank: None, ..columns })
+    let contest = called("bill").filter(|_| header.iter().any(|name| is_voter_header(name)))?;
+    Some(LongLayout { contest: Some(contest), marked: None, rank: None, ..columns })
 }
 
-impl Columns {
-    /// Whether marks of one ballot stand in several rows. Without a rank or a word for each a few ballots may stand there twice by mistake.
-    fn has_several(&self, rows: &[Vec<String>]) -> bool {
+impl LongLayout {
+    /// Whether ballots span several of the sampled `rows`. Without a rank or "marked" column, many must do so, as a few
+    /// repeated numbers may be mistakes.
+    fn has_multi_row_ballots(&self, rows: &[Vec<String>]) -> bool {
         let cell = |row: &'_ [String], column: Option<usize>| {
             column.and_then(|column| row.get(column)).cloned().unwrap_or_default()
         };
@@ -62,11 +69,13 @@ impl Columns {
             *several += usize::from(choices.len() > 1);
         }
         let said = self.marked.is_some() || self.rank.is_some();
-        ballots.values().any(|(all, several)| *several > 0 && (said || (self.contest.is_some() && several * 3 >= *all)))
+        ballots.values().any(|(all, several)| {
+            *several > 0 && (said || (self.contest.is_some() && several * MULTI_ROW_ONE_IN >= *all))
+        })
     }
 
-    /// What the rows of one ballot have in common.
-    fn key(&self, row: &Row, at: usize) -> (Vec<u8>, Vec<u8>) {
+    /// The key that groups rows into a ballot: its number (or else the row index `at`) and its station.
+    fn ballot_key(&self, row: &Row, at: usize) -> (Vec<u8>, Vec<u8>) {
         let cell = |column: Option<usize>| column.map(|column| row.cell(column).to_vec()).unwrap_or_default();
         (
             self.number.map_or_else(|| at.to_string().into_bytes(), |column| row.cell(column).to_vec()),
@@ -75,17 +84,18 @@ impl Columns {
     }
 }
 
-/// The ballots, each with its contests and their marks.
+/// The contests found so far, and each ballot's marks by contest index.
 #[derive(Default)]
-struct Found {
+struct BallotCollector {
     contests: Vec<Contest>,
     known: HashMap<String, usize>,
     ballots: HashMap<(Vec<u8>, Vec<u8>), BTreeMap<usize, Marks>>,
 }
 
-impl Found {
-    fn add(&mut self, columns: &Columns, row: &Row, at: usize) {
-        let name = columns.contest.map_or_else(|| ONLY.to_owned(), |column| folded(text(row.cell(column))));
+impl BallotCollector {
+    /// Adds the mark in `row`, whose index is `at`, to its ballot, registering a new contest or choice.
+    fn add(&mut self, columns: &LongLayout, row: &Row, at: usize) {
+        let name = columns.contest.map_or_else(|| DEFAULT_CONTEST.to_owned(), |column| folded(text(row.cell(column))));
         let contest = *self.known.entry(name.to_lowercase()).or_insert_with(|| {
             self.contests.push(Contest {
                 id: name.clone(),
@@ -95,7 +105,7 @@ impl Found {
             });
             self.contests.len() - 1
         });
-        let marks = self.ballots.entry(columns.key(row, at)).or_default().entry(contest).or_default();
+        let marks = self.ballots.entry(columns.ballot_key(row, at)).or_default().entry(contest).or_default();
         let choice = folded(text(row.cell(columns.choice)));
         if let Some(said) = no_choice(&choice) {
             if said == NoChoice::Invalid {
@@ -123,17 +133,18 @@ impl Found {
     }
 }
 
-/// Reads every ballot: the rows are gone through once for their marks, and once more for the places of the ballots.
-pub(crate) fn read(columns: &Columns, mut marks: Sheet, mut sheet: Sheet, take: &mut dyn Take) -> Result<(), Error> {
-    let mut found = Found::default();
+/// Passes the table's ballots to `take` in two passes: `marks` is read to collect the marks, then `sheet` to emit each
+/// ballot at its first row.
+pub(crate) fn read(columns: &LongLayout, mut marks: Sheet, mut sheet: Sheet, take: &mut dyn Take) -> Result<(), Error> {
+    let mut collector = BallotCollector::default();
     let mut at = 0;
     while let Some(row) = marks.next_row()? {
         if row.malformed.is_none() {
-            found.add(columns, &row, at);
+            collector.add(columns, &row, at);
         }
         at += 1;
     }
-    let Found { mut contests, mut ballots, .. } = found;
+    let BallotCollector { mut contests, mut ballots, .. } = collector;
     for (at, contest) in contests.iter_mut().enumerate() {
         let most = ballots.values().filter_map(|ballot| ballot.get(&at)).map(|marks| marks.votes.len()).max();
         let most = most.and_then(|most| u64::try_from(most).ok());
@@ -143,7 +154,7 @@ pub(crate) fn read(columns: &Columns, mut marks: Sheet, mut sheet: Sheet, take: 
     take.begin(&sheet, &members)?;
     at = 0;
     while let Some(row) = sheet.next_row()? {
-        let ballot = ballots.remove(&columns.key(&row, at));
+        let ballot = ballots.remove(&columns.ballot_key(&row, at));
         at += 1;
         if ballot.is_none() && row.malformed.is_none() {
             continue;

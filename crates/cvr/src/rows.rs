@@ -1,4 +1,5 @@
-//! The rows of a table of any length: some blocks are counted while the next are read and skimmed, and what a ballot says is worked out once for all like it.
+//! Streams a table of any length in blocks, counting some while other threads read and scan the next. Ballots with
+//! identical mark cells are interpreted only once.
 
 use std::io::Read;
 use std::ops::Range;
@@ -11,20 +12,24 @@ use saylau_sheets::opening::{Wanted, explain, read_whole};
 use saylau_sheets::sheet::{Row, Sheet};
 use saylau_tally::finding::ReadAs;
 
-use super::alike::{Block, Cut, Met, Numbered, Reader};
+use super::alike::{Block, KeyIds, RowCache, RowReader, RowSplitter};
 use super::ballot::{Answer, Take};
 
-/// So many bytes stay in the cache between being read and being counted.
-const BLOCK: usize = 512 << 10;
+/// The block size in bytes, small enough to stay in the CPU cache between reading and counting.
+const BLOCK_BYTES: usize = 512 << 10;
 
-/// The beginning has at least so many lines, which is more than any reader looks at beforehand.
-const LINES: usize = 4000;
+/// The fewest lines in a table's first chunk, which is more than any reader samples.
+const FIRST_CHUNK_LINES: usize = 4000;
 
-/// So many bytes are spent on remembering ballots, and each takes about so many beside its cells and marks.
-const ROOM: usize = 32 << 20;
-const ENTRY: usize = 128;
+/// The size at which the first chunk ends even with too few lines, so that very long lines cannot exhaust memory.
+const MAX_FIRST_CHUNK_BYTES: usize = 64 * BLOCK_BYTES;
 
-/// The rows behind the beginning of a table.
+/// The memory budget, in bytes, of an [`AnswerCache`].
+const CACHE_BYTES: usize = 32 << 20;
+/// The estimated bytes that a cache entry takes in addition to its cells and marks.
+const ENTRY_OVERHEAD: usize = 128;
+
+/// The unread rows of a table, after its first chunk.
 pub(crate) struct Rows<'t> {
     path: String,
     separator: u8,
@@ -32,7 +37,7 @@ pub(crate) struct Rows<'t> {
 }
 
 impl<'t> Rows<'t> {
-    /// The beginning of a text, and the rest.
+    /// Reads the first chunk of `text`, which is enough to detect the layout, and returns it with the remaining rows.
     pub(crate) fn open(
         path: &str,
         text: impl Read + Send + 't,
@@ -45,67 +50,75 @@ impl<'t> Rows<'t> {
             rest.fill(&mut block)?;
             content.extend_from_slice(&block);
             lines += memchr::memchr_iter(b'\n', &block).count();
-            if block.is_empty() || (lines > LINES && content.len() > BLOCK) || content.len() > 64 * BLOCK {
+            if block.is_empty()
+                || (lines > FIRST_CHUNK_LINES && content.len() > BLOCK_BYTES)
+                || content.len() > MAX_FIRST_CHUNK_BYTES
+            {
                 return Ok((Bytes { path: path.to_owned(), content, read_as, ..Bytes::default() }, rest));
             }
         }
     }
 
     fn fill(&mut self, block: &mut Vec<u8>) -> Result<(), Error> {
-        self.blocks.read(block, BLOCK).map_err(|error| explain(&self.path, error))
+        self.blocks.read(block, BLOCK_BYTES).map_err(|error| explain(&self.path, error))
     }
 
-    /// The whole text, for a reader that goes through it twice.
-    pub(crate) fn whole(self, first: &Bytes, wanted: &Wanted) -> Result<Bytes, Error> {
+    /// Joins the `first` chunk and all remaining rows in memory, for readers that need two passes.
+    pub(crate) fn read_all(self, first: &Bytes, wanted: &Wanted) -> Result<Bytes, Error> {
         let content = read_whole(&self.path, first.content.as_slice().chain(self.blocks.rest()), wanted)?;
         Ok(Bytes { path: self.path, content, read_as: first.read_as.clone(), ..Bytes::default() })
     }
 
-    /// Counts every row, from those of the `sheet` that the beginning was opened as. `read` looks at the marks between two columns, and at those
-    /// that are `needed` beside them.
+    /// Counts every row: first those of `sheet`, the first chunk, then the rest, using the row cache if possible.
+    ///
+    /// `read` parses one row. The cache must know what it depends on: `marks` is the first and last mark column, and
+    /// `needed` lists any other columns.
     pub(crate) fn read(
         mut self,
         sheet: &mut Sheet,
         (marks, needed): ((usize, usize), &[usize]),
         take: &mut dyn Take,
-        mut read: impl Reader,
+        mut read: impl RowReader,
     ) -> Result<(), Error> {
-        rest(sheet, take, &mut read)?;
-        let cut = take.needs().zip(sheet.width()).and_then(|(mut needs, width)| {
+        read_remaining(sheet, take, &mut read)?;
+        let splitter = take.needs().zip(sheet.width()).and_then(|(mut needs, width)| {
             needs.columns.extend_from_slice(needed);
-            Cut::new(self.separator, width, marks, &needs)
+            RowSplitter::new(self.separator, width, marks, &needs)
         });
         let blocks = || std::iter::repeat_with(Block::default).take(2 * rayon::current_num_threads()).collect();
         let (mut now, mut next): (Vec<Block>, Vec<Block>) = (blocks(), blocks());
-        let (mut papers, mut met, mut filled) = (Numbered::default(), Met::default(), Ok(true));
+        let (mut papers, mut row_cache, mut filled) = (KeyIds::default(), RowCache::default(), Ok(true));
         loop {
             let goes_on = matches!(filled, Ok(true));
-            let (rows, filling, into, cut, known) = (&mut self, &mut filled, &mut next, cut.as_ref(), &papers);
+            let (rows, filling, into, splitter, known) =
+                (&mut self, &mut filled, &mut next, splitter.as_ref(), &papers);
             rayon::in_place_scope(|scope| {
                 if goes_on {
-                    scope.spawn(move |scope| *filling = rows.fill_all(into, cut, known, scope));
+                    scope.spawn(move |scope| *filling = rows.fill_all(into, splitter, known, scope));
                 }
                 now.iter().filter(|block| !block.text.is_empty()).try_for_each(|block| {
                     sheet.go_on(&block.text, |sheet| {
-                        cut.iter().try_for_each(|cut| met.count((cut, known), block, sheet, take, &mut read))?;
-                        rest(sheet, take, &mut read)
+                        splitter.iter().try_for_each(|splitter| {
+                            row_cache.count_block((splitter, known), block, sheet, take, &mut read)
+                        })?;
+                        read_remaining(sheet, take, &mut read)
                     })
                 })
             })?;
             if !goes_on {
                 return filled.map(drop);
             }
-            papers.extend(std::mem::take(&mut met.fresh));
+            papers.extend(std::mem::take(&mut row_cache.fresh));
             std::mem::swap(&mut now, &mut next);
         }
     }
 
-    /// Reads the next blocks and has them skimmed. Says whether others may follow.
+    /// Reads the next `blocks` and spawns a scan of each. Returns `false` at the end of the table.
     fn fill_all<'s>(
         &mut self,
         blocks: &'s mut [Block],
-        cut: Option<&'s Cut>,
-        papers: &'s Numbered,
+        splitter: Option<&'s RowSplitter>,
+        papers: &'s KeyIds,
         scope: &rayon::Scope<'s>,
     ) -> Result<bool, Error> {
         blocks.iter_mut().for_each(Block::clear);
@@ -114,16 +127,16 @@ impl<'t> Rows<'t> {
             if block.text.is_empty() {
                 return Ok(false);
             }
-            if let Some(cut) = cut {
-                scope.spawn(|_| cut.skim(block, papers));
+            if let Some(splitter) = splitter {
+                scope.spawn(|_| splitter.scan_block(block, papers));
             }
         }
         Ok(true)
     }
 }
 
-/// Reads the rows that are left of a sheet.
-fn rest(sheet: &mut Sheet, take: &mut dyn Take, read: &mut impl Reader) -> Result<(), Error> {
+/// Calls `read` on each remaining row of `sheet`, then tells `take` that the sheet's text is about to be discarded.
+fn read_remaining(sheet: &mut Sheet, take: &mut dyn Take, read: &mut impl RowReader) -> Result<(), Error> {
     while let Some(row) = sheet.next_row()? {
         read(&row, take)?;
     }
@@ -131,30 +144,30 @@ fn rest(sheet: &mut Sheet, take: &mut dyn Take, read: &mut impl Reader) -> Resul
     Ok(())
 }
 
-/// What ballots say, by the cells of their contests.
-pub(crate) struct Papers {
+/// A cache of parsed answers, keyed by the raw bytes of a row's contest columns.
+pub(crate) struct AnswerCache {
     columns: (usize, usize),
-    /// Where the answers of each stand among those `kept`.
+    /// Maps a row's contest cells to the range of its answers in `kept`.
     known: FxHashMap<Box<[u8]>, Range<usize>>,
     kept: Vec<Answer>,
-    /// So many more bytes may be kept. Where ballots have dozens of contests, hardly two are the same.
-    room: usize,
+    /// The remaining memory budget in bytes. With dozens of contests, hardly any two ballots are identical.
+    bytes_left: usize,
     fresh: Vec<Answer>,
 }
 
-impl Papers {
-    /// For contests in these columns.
+impl AnswerCache {
+    /// Creates an empty cache keyed on the span from the lowest to the highest of `columns`.
     pub(crate) fn new(columns: impl Iterator<Item = usize>) -> Self {
         let columns = columns.fold((usize::MAX, 0), |(first, last), column| (column.min(first), column.max(last)));
-        Self { columns, known: FxHashMap::default(), kept: Vec::new(), room: ROOM, fresh: Vec::new() }
+        Self { columns, known: FxHashMap::default(), kept: Vec::new(), bytes_left: CACHE_BYTES, fresh: Vec::new() }
     }
 
-    /// The first and the last of the columns.
+    /// The indices of the first and last contest columns.
     pub(crate) fn columns(&self) -> (usize, usize) {
         self.columns
     }
 
-    /// The answers of a row. Unless the same cells came before, they are what `read` makes of them.
+    /// Returns the answers for `row`: cached if the same contest cells occurred before, else computed by `read`.
     #[inline]
     pub(crate) fn answers(&mut self, row: &Row, read: impl FnOnce(&mut Vec<Answer>)) -> &[Answer] {
         let cells = row.cells.span(self.columns.0, self.columns.1).filter(|_| row.malformed.is_none());
@@ -164,9 +177,11 @@ impl Papers {
         self.fresh.clear();
         read(&mut self.fresh);
         let votes = |answer: &Answer| answer.marks.as_ref().map_or(0, |marks| size_of_val(&marks.votes[..]));
-        let held = size_of_val(&self.fresh[..]) + self.fresh.iter().map(votes).sum::<usize>() + ENTRY;
-        if let Some((cells, room)) = cells.and_then(|cells| Some((cells, self.room.checked_sub(held + cells.len())?))) {
-            self.room = room;
+        let held = size_of_val(&self.fresh[..]) + self.fresh.iter().map(votes).sum::<usize>() + ENTRY_OVERHEAD;
+        if let Some((cells, bytes_left)) =
+            cells.and_then(|cells| Some((cells, self.bytes_left.checked_sub(held + cells.len())?)))
+        {
+            self.bytes_left = bytes_left;
             self.known.insert(cells.into(), self.kept.len()..self.kept.len() + self.fresh.len());
             self.kept.extend_from_slice(&self.fresh);
         }

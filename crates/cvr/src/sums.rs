@@ -1,91 +1,96 @@
-//! The ballots of an export or a form, added up by the cells beside their marks. Whoever drafts their election sees every place and status in them.
+//! Sums the votes of an export or form, grouped by metadata columns, so that the code that drafts an election sees
+//! every place and ballot status.
 
 use rustc_hash::FxHashMap;
 use saylau_sheets::sheet::text;
 
 use super::ballot::Ballot;
 
-/// A column with more values is left out, unless it is wanted whole: it holds numbers of ballots, times or remarks.
-const FEW: usize = 12;
+/// The most distinct values tracked in a column, unless all are requested. A column with more holds ballot numbers,
+/// timestamps or remarks.
+const MAX_DISTINCT_VALUES: usize = 12;
 
-/// Which columns of a sheet with these headers and members are looked at, each with whether all its values are wanted.
+/// A callback that picks the columns to group by, given the headers and the origin columns. It returns each column's
+/// index and whether to keep all its values, however many.
 pub type Beside<'b> = &'b dyn Fn(&[String], &[usize]) -> Vec<(usize, bool)>;
 
-/// Ballots by their cells and choices.
+/// Ballot and vote counts per choice, grouped by the values of selected columns.
 #[derive(Clone, Default)]
 pub struct Sums {
     /// All headers of the sheet.
     pub headers: Vec<String>,
-    /// The columns that say where a ballot comes from.
+    /// The indices of the origin columns, which say where a ballot comes from.
     pub members: Vec<usize>,
-    /// The columns that were looked at.
+    /// The columns that the ballots are grouped by.
     pub columns: Vec<Cells>,
-    /// Each contest with one of its choices, by their places in the file; no choice stands for the ballots without a vote.
+    /// The (contest index, choice index) pairs that are counted. A choice of `None` counts ballots without a vote.
     pub choices: Vec<(usize, Option<usize>)>,
-    /// The ballots that have the same cells.
+    /// One group per distinct combination of values in `columns`.
     pub places: Vec<Place>,
 }
 
-/// The values of one column.
+/// The distinct values of one grouping column.
 #[derive(Clone)]
 pub struct Cells {
-    /// Its position, 0 for the first.
+    /// The column's zero-based index.
     pub at: usize,
-    /// Its values; none where they are too many.
+    /// The distinct values in order of appearance; empty if there were too many.
     pub values: Vec<String>,
     codes: Option<FxHashMap<Box<[u8]>, usize>>,
     is_wanted: bool,
 }
 
-/// Ballots with the same cells.
+/// The counts for one group of ballots that agree in all grouping columns.
 #[derive(Clone)]
 pub struct Place {
-    /// For each column the place of their cell among its values.
+    /// For each grouping column, the index of this group's value in [`Cells::values`].
     pub codes: Vec<usize>,
-    /// How many they are.
+    /// The number of ballot records in the group, ignoring their weights.
     pub rows: u64,
-    /// For each choice: on how many of them it is marked, and its votes. Later preferences are no votes.
+    /// For each entry of [`Sums::choices`]: the records that mark it, and its votes, which exclude later preferences.
     pub marked: Vec<(u64, u64)>,
 }
 
-/// The choices of one ballot, each with its votes.
-type Paper = Vec<(usize, u64)>;
+/// One ballot's marks, as (index into [`Sums::choices`], votes).
+type BallotVotes = Vec<(usize, u64)>;
 
-/// Adds ballots up as they come.
+/// Accumulates [`Sums`] one ballot at a time.
 #[derive(Default)]
-pub(crate) struct Summing {
+pub(crate) struct SumsBuilder {
     pub sums: Sums,
     choices: FxHashMap<(usize, Option<usize>), usize>,
     places: FxHashMap<Vec<usize>, usize>,
     codes: Vec<usize>,
-    /// The place, the weight and the paper of the last ballot, and of those that others may be like.
-    last: ((usize, u64), Paper),
+    /// The last ballot's (group index, weight) and marks. The next two fields keep these by row cache id.
+    last: ((usize, u64), BallotVotes),
     known_places: Vec<(usize, u64)>,
-    known_papers: Vec<Paper>,
+    known_papers: Vec<BallotVotes>,
 }
 
-impl Summing {
+impl SumsBuilder {
+    /// Stores the headers and origin columns, and lets `beside` pick the grouping columns.
     pub(crate) fn begin(&mut self, headers: &[String], members: &[usize], beside: Beside) {
         let cells = |(at, is_wanted)| Cells { at, values: Vec::new(), codes: Some(FxHashMap::default()), is_wanted };
         self.sums.columns = beside(headers, members).into_iter().map(cells).collect();
         (self.sums.headers, self.sums.members) = (headers.to_vec(), members.to_vec());
     }
 
-    /// The columns whose values are still told apart.
+    /// The indices of the grouping columns that have not been dropped for having too many values.
     pub(crate) fn columns(&self) -> Vec<usize> {
         self.sums.columns.iter().filter(|cells| cells.codes.is_some()).map(|cells| cells.at).collect()
     }
 
+    /// Adds a ballot's votes to its group, creating the group if it is new.
     pub(crate) fn add(&mut self, ballot: &Ballot) {
         self.codes.clear();
-        self.codes.extend(self.sums.columns.iter_mut().map(|cells| cells.code(ballot.row.cell(cells.at))));
+        self.codes.extend(self.sums.columns.iter_mut().map(|cells| cells.intern(ballot.row.cell(cells.at))));
         let place = self.places.get(&self.codes).copied().unwrap_or_else(|| {
             self.sums.places.push(Place { codes: self.codes.clone(), rows: 0, marked: Vec::new() });
             self.places.insert(self.codes.clone(), self.sums.places.len() - 1);
             self.sums.places.len() - 1
         });
-        let (whence, paper) = &mut self.last;
-        *whence = (place, ballot.times);
+        let (origin, paper) = &mut self.last;
+        *origin = (place, ballot.times);
         paper.clear();
         for answer in ballot.answers.as_ref().map(|answers| *answers).unwrap_or_default() {
             let votes = answer.marks.as_ref().map(|marks| marks.votes.as_slice()).unwrap_or_default();
@@ -98,29 +103,32 @@ impl Summing {
                 paper.push((at, number));
             }
         }
-        self.sums.places[place].enter(paper, ballot.times);
+        self.sums.places[place].add_ballot(paper, ballot.times);
     }
 
-    /// Keeps the last ballot under the numbers of its place and its paper, each a known one or the next. Says how many bytes that takes.
+    /// Caches the last ballot under its `place` and `paper` ids, each either known or the next unused one. Returns the
+    /// size of its marks in bytes.
     pub(crate) fn remember(&mut self, place: usize, paper: usize) -> usize {
         self.known_places.extend((place == self.known_places.len()).then_some(self.last.0));
         self.known_papers.extend((paper == self.known_papers.len()).then(|| self.last.1.clone()));
         size_of_val(&self.last.1[..])
     }
 
+    /// Adds a ballot from the `place` and `paper` ids cached by [`Self::remember`].
     pub(crate) fn again(&mut self, place: usize, paper: usize) {
         let (place, times) = self.known_places[place];
-        self.sums.places[place].enter(&self.known_papers[paper], times);
+        self.sums.places[place].add_ballot(&self.known_papers[paper], times);
     }
 }
 
 impl Cells {
-    fn code(&mut self, cell: &[u8]) -> usize {
+    /// Interns `cell` and returns its index in `values`. Once the column has too many values, always returns 0.
+    fn intern(&mut self, cell: &[u8]) -> usize {
         let Some(codes) = &mut self.codes else { return 0 };
         if let Some(code) = codes.get(cell) {
             return *code;
         }
-        if codes.len() == FEW && !self.is_wanted {
+        if codes.len() == MAX_DISTINCT_VALUES && !self.is_wanted {
             (self.codes, self.values) = (None, Vec::new());
             return 0;
         }
@@ -131,7 +139,8 @@ impl Cells {
 }
 
 impl Place {
-    fn enter(&mut self, paper: &Paper, times: u64) {
+    /// Adds one record with these marks and the weight `times` to the group.
+    fn add_ballot(&mut self, paper: &BallotVotes, times: u64) {
         self.rows += 1;
         for &(choice, number) in paper {
             if self.marked.len() <= choice {

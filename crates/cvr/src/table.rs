@@ -1,16 +1,17 @@
-//! Tables of ballots, a row a ballot: told by their header, and read where a choice, or a choice and its rank, has a column with marks.
+//! Detects the format and delimiter of a CSV table of ballots, and reads the formats that have one mark column per
+//! choice, or per choice and rank.
 
 use std::ops::Range;
 
 use csv::{ByteRecord, ReaderBuilder};
 
 use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Vote};
-use super::blacked::{Blacked, Blacking};
 use super::dominion_csv::{self, Header};
 use super::export::Parts;
-use super::rows::{Papers, Rows};
-use super::words::{ballots_together, is_marked, is_total};
-use super::{HEAD, System, clear_ballot, ess, lists, mark_rows, ranks};
+use super::redaction::{RedactedBallots, RedactionRule};
+use super::rows::{AnswerCache, Rows};
+use super::words::{is_marked, is_total, merged_ballot_count};
+use super::{SAMPLE_BYTES, System, clear_ballot, ess, lists, mark_rows, ranks};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::folder::Bytes;
 use saylau_sheets::opening::{MOST_TEXT, Wanted, read_whole};
@@ -21,27 +22,27 @@ use saylau_tally::finding::Code;
 use saylau_tally::message::say;
 use saylau_tally::outcome::Value;
 
-/// The separators that a table may have; the exports themselves have commas.
+/// The delimiters to try, in order. Voting systems themselves use commas.
 const SEPARATORS: [u8; 4] = *b",;\t|";
 
-/// The system that writes a table which begins so, and its separator.
+/// Detects the voting system and delimiter from a table's first bytes; `None` if it is not a table of ballots.
 pub(crate) fn recognise(head: &[u8]) -> Option<(System, u8)> {
     SEPARATORS.into_iter().find_map(|separator| {
-        let header = rows(head, separator, dominion_csv::MOST_ROWS);
-        // What separates nothing makes no table.
+        let header = parse_rows(head, separator, dominion_csv::MAX_HEADER_ROWS);
+        // A delimiter that splits no row is the wrong one.
         if header.iter().all(|row| row.len() < 2) {
             return None;
         }
-        let table = &header[titles(&header)..];
-        let system = if dominion_csv::header(&header).is_some() {
+        let table = &header[count_title_rows(&header)..];
+        let system = if dominion_csv::parse_header(&header).is_some() {
             System::DominionCsv
-        } else if clear_ballot::columns(table).is_some() {
+        } else if clear_ballot::detect_layout(table).is_some() {
             System::ClearBallot
-        } else if ess::is_one(table, || rows(head, separator, usize::MAX)) {
+        } else if ess::is_ess_table(table, || parse_rows(head, separator, usize::MAX)) {
             System::Ess
         } else {
-            let first = beginning(head, separator);
-            if ranks::columns(&first[titles(&header).min(first.len())..]).is_some() {
+            let first = sample_rows(head, separator);
+            if ranks::detect_layout(&first[count_title_rows(&header).min(first.len())..]).is_some() {
                 System::Qualtrics
             } else if is_list(&first) {
                 System::List
@@ -53,55 +54,58 @@ pub(crate) fn recognise(head: &[u8]) -> Option<(System, u8)> {
     })
 }
 
-/// Whether these rows begin a list of ballots that no voting system wrote.
+/// Whether `rows` are the start of a generic ballot list, with one row per ballot or per mark.
 fn is_list(rows: &[Vec<String>]) -> bool {
-    mark_rows::of(rows).is_some() || lists::of(rows).is_some()
+    mark_rows::detect_layout(rows).is_some() || lists::detect_layout(rows).is_some()
 }
 
-/// The first rows of a text by which ballots are known that no voting system wrote: the same ones, however much of it there is.
-fn beginning(text: &[u8], separator: u8) -> Vec<Vec<String>> {
-    let most = usize::try_from(HEAD).unwrap_or(usize::MAX);
+/// Parses the sample of rows used to detect generic ballot tables. It is limited to the first [`SAMPLE_BYTES`], so
+/// detection and reading see the same rows however much of `text` is loaded.
+fn sample_rows(text: &[u8], separator: u8) -> Vec<Vec<String>> {
+    let most = usize::try_from(SAMPLE_BYTES).unwrap_or(usize::MAX);
     let end = if text.len() < most {
         text.len()
     } else {
         text[..most].iter().rposition(|byte| *byte == b'\n').unwrap_or(most)
     };
-    rows(&text[..end], separator, lists::LOOKED_AT)
+    parse_rows(&text[..end], separator, lists::SAMPLE_ROWS)
 }
 
-/// The header of a table with one row of it.
-pub(crate) fn header(head: &[u8], separator: u8) -> Vec<String> {
-    let first = rows(head, separator, dominion_csv::MOST_ROWS);
-    first.get(titles(&first)).cloned().unwrap_or_default()
+/// The header row of a table with a single-row header, skipping any title rows.
+pub(crate) fn header_row(head: &[u8], separator: u8) -> Vec<String> {
+    let first = parse_rows(head, separator, dominion_csv::MAX_HEADER_ROWS);
+    first.get(count_title_rows(&first)).cloned().unwrap_or_default()
 }
 
-/// How many rows above the header name the election or the day: they have one filled cell at most.
-fn titles(first: &[Vec<String>]) -> usize {
+/// Counts the leading title rows (election name, date), which have at most one non-empty cell.
+fn count_title_rows(first: &[Vec<String>]) -> usize {
     first.iter().take_while(|row| row.iter().filter(|cell| !cell.is_empty()).count() < 2).count()
 }
 
-/// The first rows of a text, without the spaces around their cells.
-pub(crate) fn rows(text: &[u8], separator: u8, most: usize) -> Vec<Vec<String>> {
+/// Parses up to `most` CSV rows from the start of `text`, with each cell trimmed.
+pub(crate) fn parse_rows(text: &[u8], separator: u8, most: usize) -> Vec<Vec<String>> {
     let text = text.strip_prefix("\u{feff}".as_bytes()).unwrap_or(text);
     let mut reader = ReaderBuilder::new().delimiter(separator).has_headers(false).flexible(true).from_reader(text);
-    let cells = |row: ByteRecord| row.iter().map(|cell| plain(&String::from_utf8_lossy(cell)).to_owned()).collect();
+    let cells =
+        |row: ByteRecord| row.iter().map(|cell| clean_cell(&String::from_utf8_lossy(cell)).to_owned()).collect();
     reader.byte_records().map_while(Result::ok).take(most).map(cells).collect()
 }
 
-/// A cell without spaces around it, and without what makes a spreadsheet take it for text: `="17"`.
-fn plain(cell: &str) -> &str {
+/// Trims a cell and removes the `="17"` wrapper that makes spreadsheets treat a value as text.
+fn clean_cell(cell: &str) -> &str {
     let cell = cell.trim();
     cell.strip_prefix("=\"").and_then(|cell| cell.strip_suffix('"')).unwrap_or(cell)
 }
 
-/// How many rows the header of a table has that begins so.
-fn header_rows(system: System, first: &[Vec<String>]) -> usize {
-    let of_dominion = (system == System::DominionCsv).then(|| dominion_csv::header(first)).flatten();
-    of_dominion.map_or_else(|| titles(first) + 1, |header| header.rows)
+/// The number of title and header rows before the first ballot, given a table's `first` rows.
+fn count_header_rows(system: System, first: &[Vec<String>]) -> usize {
+    let of_dominion = (system == System::DominionCsv).then(|| dominion_csv::parse_header(first)).flatten();
+    of_dominion.map_or_else(|| count_title_rows(first) + 1, |header| header.rows)
 }
 
-/// The tables of an archive as one, as a system writes one for each batch: their headers are the same. Nothing where they are something else.
-pub(crate) fn joined(parts: &mut Parts, wanted: &Wanted) -> Result<Option<(System, u8, Vec<u8>)>, Error> {
+/// Concatenates an archive's per-batch tables under one header, and returns the system, delimiter and text. Returns
+/// `None` unless all are ballot tables with the same header; fails if two hold identical ballots.
+pub(crate) fn concatenate(parts: &mut Parts, wanted: &Wanted) -> Result<Option<(System, u8, Vec<u8>)>, Error> {
     let mut all = Vec::new();
     let mut before: Option<(System, u8, Vec<Vec<String>>)> = None;
     let mut batches: Vec<(usize, Range<usize>)> = Vec::new();
@@ -110,14 +114,14 @@ pub(crate) fn joined(parts: &mut Parts, wanted: &Wanted) -> Result<Option<(Syste
         let left = wanted.max_bytes.unwrap_or(MOST_TEXT).saturating_sub(u64::try_from(all.len()).unwrap_or(u64::MAX));
         let left = Wanted { max_bytes: Some(left), ..Wanted::default() };
         let text = parts.parse(part, |reader, _| Ok(read_whole(&name, reader, &left)?))?;
-        let head = &text[..usize::try_from(HEAD).unwrap_or(usize::MAX).min(text.len())];
-        if clear_ballot::lists_names(&String::from_utf8_lossy(head)) {
+        let head = &text[..usize::try_from(SAMPLE_BYTES).unwrap_or(usize::MAX).min(text.len())];
+        if clear_ballot::is_lookup_table(&String::from_utf8_lossy(head)) {
             continue;
         }
         let Some((system, separator)) = recognise(head) else { return Ok(None) };
-        let mut header = rows(&text, separator, dominion_csv::MOST_ROWS);
-        header.truncate(header_rows(system, &header));
-        let ballots = &text[behind(&text, separator, header.len())..];
+        let mut header = parse_rows(&text, separator, dominion_csv::MAX_HEADER_ROWS);
+        header.truncate(count_header_rows(system, &header));
+        let ballots = &text[offset_after_rows(&text, separator, header.len())..];
         let table = (system, separator, header);
         if before.is_none() {
             all.extend_from_slice(&text[..text.len() - ballots.len()]);
@@ -138,17 +142,20 @@ pub(crate) fn joined(parts: &mut Parts, wanted: &Wanted) -> Result<Option<(Syste
     Ok(before.map(|(system, separator, _)| (system, separator, all)))
 }
 
-/// Where the text goes on behind so many rows.
-fn behind(text: &[u8], separator: u8, header_rows: usize) -> usize {
+/// The byte offset of the first row after `header_rows` rows.
+fn offset_after_rows(text: &[u8], separator: u8, header_rows: usize) -> usize {
     let mut reader = ReaderBuilder::new().delimiter(separator).has_headers(false).flexible(true).from_reader(text);
     let rows = reader.byte_records().map_while(Result::ok);
     let next = rows.skip(header_rows).find_map(|row| row.position().map(csv::Position::byte));
     next.and_then(|next| usize::try_from(next).ok()).unwrap_or(text.len())
 }
 
-/// Refuses a header with more titles than any ballot has cells: one that has a comma in it was taken apart, and all behind it would be of another contest.
-fn every_title_is_whole(path: &str, rows: &[Vec<String>]) -> Result<(), Error> {
-    let Some((header, ballots)) = rows.get(titles(rows)..).and_then(<[_]>::split_first) else { return Ok(()) };
+/// Fails if the header has more titles than any sampled row has cells. An unquoted comma has then split a title, which
+/// would shift all later columns to the wrong contest.
+fn check_header_width(path: &str, rows: &[Vec<String>]) -> Result<(), Error> {
+    let Some((header, ballots)) = rows.get(count_title_rows(rows)..).and_then(<[_]>::split_first) else {
+        return Ok(());
+    };
     let named = header.iter().rposition(|name| !name.is_empty()).map_or(0, |last| last + 1);
     let most = ballots.iter().map(Vec::len).max().unwrap_or(named);
     if named <= most {
@@ -159,8 +166,8 @@ fn every_title_is_whole(path: &str, rows: &[Vec<String>]) -> Result<(), Error> {
         .help(say!("a title with a comma in it belongs in quotes: \"Levy, 2 mills\"")))
 }
 
-/// The header with one more cell, where every row ends with a separator and it doesn't.
-pub(crate) fn widened(mut header: Vec<String>, rows: &[Vec<String>]) -> Vec<String> {
+/// Appends an empty cell to `header` if every row ends with a trailing delimiter that the header lacks.
+pub(crate) fn pad_header(mut header: Vec<String>, rows: &[Vec<String>]) -> Vec<String> {
     let is_longer = |row: &Vec<String>| row.len() == header.len() + 1 && row[header.len()].is_empty();
     if rows.len() > 1 && rows.iter().all(is_longer) {
         header.push(String::new());
@@ -168,22 +175,23 @@ pub(crate) fn widened(mut header: Vec<String>, rows: &[Vec<String>]) -> Vec<Stri
     header
 }
 
-/// Whether a row is the header again, as it is where files were put behind each other.
+/// Whether `row` repeats `header`, as happens in concatenated files.
 pub(crate) fn is_header(row: &Row, header: &[String]) -> bool {
-    // Nearly every row shows by its first byte that it is none.
+    // Fast path: the first byte rules out nearly every row.
     let may_be =
         |first: &u8| !first.is_ascii_graphic() || header.first().is_none_or(|name| name.bytes().next() == Some(*first));
     row.cell(0).first().is_none_or(may_be)
         && header.iter().enumerate().all(|(at, name)| text(row.cell(at)).trim() == name)
 }
 
-/// The beginning of a table as a sheet.
+/// Opens `bytes` as a [`Sheet`] that skips `header_rows` rows and unwraps cells such as `="17"`.
 pub(crate) fn open(bytes: &Bytes, separator: u8, header_rows: usize) -> Result<Sheet<'_>, Error> {
     let shape = Shape { delimiter: separator, header_rows: u64::try_from(header_rows).unwrap_or(u64::MAX) };
     Ok(Sheet::open(bytes, shape)?.with_cells(Cells::FormulaText))
 }
 
-/// Reads every row of a table that begins with these `bytes`.
+/// Streams the ballots of a table in the format `system` to `take`. `bytes` is its first chunk and `rest` the
+/// remainder.
 pub(crate) fn read(
     system: System,
     separator: u8,
@@ -192,108 +200,111 @@ pub(crate) fn read(
     wanted: &Wanted,
     take: &mut dyn Take,
 ) -> Result<(), Error> {
-    every_title_is_whole(&bytes.path, &beginning(&bytes.content, separator))?;
-    let first = rows(&bytes.content, separator, dominion_csv::MOST_ROWS);
+    check_header_width(&bytes.path, &sample_rows(&bytes.content, separator))?;
+    let first = parse_rows(&bytes.content, separator, dominion_csv::MAX_HEADER_ROWS);
     let unknown = || Error::internal("a header is not the one it was recognised by");
-    let titles = titles(&first);
+    let titles = count_title_rows(&first);
     let table = &first[titles..];
-    let own = || widened(table.first().cloned().unwrap_or_default(), table.get(1..).unwrap_or_default());
+    let own = || pad_header(table.first().cloned().unwrap_or_default(), table.get(1..).unwrap_or_default());
     if system == System::List {
-        let first = beginning(&bytes.content, separator);
-        if let Some(columns) = mark_rows::of(&first) {
-            let whole = rest.whole(bytes, wanted)?;
+        let first = sample_rows(&bytes.content, separator);
+        if let Some(columns) = mark_rows::detect_layout(&first) {
+            let whole = rest.read_all(bytes, wanted)?;
             let sheet = open(&whole, separator, 1)?.with_headers(&first[0], 1);
             return mark_rows::read(&columns, sheet.clone(), sheet, take);
         }
-        let list = lists::of(&first).ok_or_else(unknown)?;
-        let names = widened(list.names.clone(), &first[list.header_rows..]);
+        let list = lists::detect_layout(&first).ok_or_else(unknown)?;
+        let names = pad_header(list.names.clone(), &first[list.header_rows..]);
         let sheet = open(bytes, separator, list.header_rows)?.with_headers(&names, 1);
         return lists::read(list, sheet, rest, take);
     }
     let (header_rows, names, columns) = match system {
         System::DominionCsv => {
-            let Header { rows, names, columns } = dominion_csv::header(&first).ok_or_else(unknown)?;
+            let Header { rows, names, columns } = dominion_csv::parse_header(&first).ok_or_else(unknown)?;
             (rows, names, Some(columns))
         }
-        System::ClearBallot => (titles + 1, own(), clear_ballot::columns(table)),
+        System::ClearBallot => (titles + 1, own(), clear_ballot::detect_layout(table)),
         System::Qualtrics => {
-            let first = beginning(&bytes.content, separator);
-            (titles + 1, own(), ranks::columns(&first[titles.min(first.len())..]))
+            let first = sample_rows(&bytes.content, separator);
+            (titles + 1, own(), ranks::detect_layout(&first[titles.min(first.len())..]))
         }
         _ => (titles + 1, own(), None),
     };
-    // Cells behind the last column that means anything may be missing.
+    // A row may omit the cells after the last meaningful column.
     let filled = names.iter().rposition(|name| !name.is_empty()).map_or(0, |last| last + 1);
-    // Some programs leave out the empty cells at the end of a row; then it has those of the ballot itself.
+    // Some programs drop trailing empty cells, so an ES&S row needs only its origin columns.
     let least = if system == System::Ess { ess::first_contest(&names).min(filled) } else { filled };
     let marked = columns.iter().flat_map(|columns| columns.marks.iter().flatten()).map(|mark| mark.column + 1).max();
     let least = marked.unwrap_or(0).max(least);
     let mut sheet = open(bytes, separator, header_rows)?.with_headers(&names, least);
     let Some(columns) = columns else { return ess::read(table, sheet, rest, take) };
     take.begin(&sheet, &columns.members)?;
-    let status = (system == System::ClearBallot).then(|| clear_ballot::Status::of(&names));
+    let status = (system == System::ClearBallot).then(|| clear_ballot::StatusColumns::from_header(&names));
     let of_marks: Vec<usize> = columns.marks.iter().flatten().map(|mark| mark.column).collect();
-    let mut papers = Papers::new(of_marks.iter().copied());
+    let mut cache = AnswerCache::new(of_marks.iter().copied());
     let has_ones = || {
         let is_one =
             |row: &Vec<String>| of_marks.iter().any(|at| row.get(*at).is_some_and(|cell| cell.starts_with('1')));
-        beginning(&bytes.content, separator).iter().skip(header_rows).any(is_one)
+        sample_rows(&bytes.content, separator).iter().skip(header_rows).any(is_one)
     };
-    let blacking = (take.is_revised() && system != System::Qualtrics).then(|| Blacking { by_one_cross: has_ones() });
-    let mut blacked = Blacked::default();
-    let needed: Vec<usize> = status.iter().flat_map(clear_ballot::Status::columns).collect();
-    rest.read(&mut sheet, (papers.columns(), &needed), take, |row: &Row, take: &mut dyn Take| {
+    let redaction = (take.is_revised() && system != System::Qualtrics).then(|| RedactionRule { single_x: has_ones() });
+    let mut redacted = RedactedBallots::default();
+    let needed: Vec<usize> = status.iter().flat_map(clear_ballot::StatusColumns::columns).collect();
+    rest.read(&mut sheet, (cache.columns(), &needed), take, |row: &Row, take: &mut dyn Take| {
         if columns.members.first().is_some_and(|&number| is_total(row.cell(number))) {
             return Ok(false);
         }
-        let unread = status.as_ref().is_some_and(|status| !status.is_read(row));
+        let unread = status.as_ref().is_some_and(|status| !status.is_readable(row));
         let mut give = |answers: &[Answer]| {
             let answers = if unread { Err(Reason::new(Code::NotAdjudicated)) } else { Ok(answers) };
             take.ballot(&columns.contests, &Ballot { file: 0, row, column: None, times: 1, answers })
         };
         let all = columns.contests.iter().zip(&columns.marks).enumerate();
-        if let Some(ballots) = columns.members.iter().find_map(|&member| ballots_together(row.cell(member))) {
-            let sums: Vec<_> = all.filter_map(|(at, (contest, marks))| sum(at, contest, marks, row, ballots)).collect();
+        if let Some(ballots) = columns.members.iter().find_map(|&member| merged_ballot_count(row.cell(member))) {
+            let sums: Vec<_> = all
+                .filter_map(|(at, (contest, marks))| merged_ballots_answer(at, contest, marks, row, ballots))
+                .collect();
             return give(&sums).map(|()| false);
         }
-        let is_blacked = blacked.count(blacking, (row, 1), &of_marks);
-        let hides = |mark: &MarkColumn| blacking.is_some_and(|blacking| blacking.hides(row.cell(mark.column)));
-        give(papers.answers(row, |found| {
+        let has_redaction = redacted.count(redaction, (row, 1), &of_marks);
+        let is_redacted =
+            |mark: &MarkColumn| redaction.is_some_and(|redaction| redaction.is_redacted(row.cell(mark.column)));
+        give(cache.answers(row, |found| {
             found.extend(all.filter_map(|(at, (contest, marks))| {
-                if is_blacked && marks.iter().any(hides) {
+                if has_redaction && marks.iter().any(is_redacted) {
                     return Some(Answer { contest: at, marks: Ok(Marks::default()) });
                 }
-                answer(at, contest, marks, row)
+                read_answer(at, contest, marks, row)
             }));
         }))?;
-        Ok(!is_blacked)
+        Ok(!has_redaction)
     })?;
-    blacked.tell(take);
+    redacted.warn(take);
     take.end(&sheet, &columns.contests)
 }
 
-/// What the columns of a table are for.
+/// The layout of a table with mark columns: its origin columns, its contests, and each contest's mark columns.
 #[derive(Default)]
-pub(crate) struct Columns {
-    /// Those that say where a ballot comes from.
+pub(crate) struct MarkLayout {
+    /// The indices of the origin columns, which say where a ballot comes from.
     pub members: Vec<usize>,
-    /// The contests.
+    /// The contests, in order of their first column.
     pub contests: Vec<Contest>,
-    /// For each contest its columns.
+    /// The mark columns of each contest, parallel to `contests`.
     pub marks: Vec<Vec<MarkColumn>>,
 }
 
-/// The column of a choice, or of one rank of it.
+/// A column that holds the marks for one choice, or for one choice at one rank.
 pub(crate) struct MarkColumn {
     pub column: usize,
     choice: usize,
-    /// Absent where the cell says it.
+    /// The rank that a mark in this column means; `None` if the cell itself holds the rank.
     rank: Option<u64>,
 }
 
-impl Columns {
-    /// Enters the column of a choice. `contest` has what the header says of its contest.
-    pub(crate) fn enter(&mut self, column: usize, contest: Contest, name: &str, rank: Option<u64>) {
+impl MarkLayout {
+    /// Registers `column` as the mark column of the choice `name` at `rank`, adding `contest` and the choice if new.
+    pub(crate) fn add_column(&mut self, column: usize, contest: Contest, name: &str, rank: Option<u64>) {
         let known = self.contests.iter().position(|other| other.id == contest.id);
         let at = known.unwrap_or_else(|| {
             self.contests.push(contest);
@@ -302,7 +313,7 @@ impl Columns {
         });
         let contest = &mut self.contests[at];
         contest.ranked |= rank > Some(1);
-        // Several lines for names written in are called the same.
+        // Several write-in lines share one name, and so one choice.
         let choice = contest.choices.iter().position(|choice| choice.name == name).unwrap_or_else(|| {
             contest.choices.push(Choice::named(name));
             contest.choices.len() - 1
@@ -311,18 +322,26 @@ impl Columns {
     }
 }
 
-/// What several ballots say together in a contest, which is no answer of any of them; nothing where it is not on them.
-fn sum(contest: usize, of: &Contest, columns: &[MarkColumn], row: &Row, ballots: u64) -> Option<Answer> {
-    let votes = columns.iter().map(|mark| (&of.choices[mark.choice].name, text(row.cell(mark.column))));
+/// For a row that merges several `ballots`, builds an error answer that lists their vote totals in one contest, as
+/// these belong to no single ballot. Returns `None` if the row has no votes in the contest.
+fn merged_ballots_answer(
+    contest: usize,
+    definition: &Contest,
+    columns: &[MarkColumn],
+    row: &Row,
+    ballots: u64,
+) -> Option<Answer> {
+    let votes = columns.iter().map(|mark| (&definition.choices[mark.choice].name, text(row.cell(mark.column))));
     let votes: Vec<String> =
         votes.filter(|(_, votes)| !matches!(*votes, "" | "0")).map(|(name, votes)| format!("{name} {votes}")).collect();
     let reason = Reason { code: Code::BallotsMerged, column: None, values: vec![("ballots", Value::Number(ballots))] };
-    let reason = reason.text("name", of.name.as_str()).text("votes", votes.join(", "));
+    let reason = reason.text("name", definition.name.as_str()).text("votes", votes.join(", "));
     (!votes.is_empty()).then_some(Answer { contest, marks: Err(reason) })
 }
 
-/// The marks in a contest; nothing where it is not on the ballot, for then all of its cells are empty.
-pub(crate) fn answer(contest: usize, of: &Contest, columns: &[MarkColumn], row: &Row) -> Option<Answer> {
+/// Reads one contest's marks from its mark `columns`; `None` if the contest is not on the ballot, which shows as all
+/// cells being empty. Columns whose cells hold ranks always give an answer.
+pub(crate) fn read_answer(contest: usize, definition: &Contest, columns: &[MarkColumn], row: &Row) -> Option<Answer> {
     if columns.iter().all(|mark| mark.rank.is_some() && row.cell(mark.column).is_empty()) {
         return None;
     }
@@ -333,14 +352,14 @@ pub(crate) fn answer(contest: usize, of: &Contest, columns: &[MarkColumn], row: 
             continue;
         }
         let cell = text(cell);
-        // Some exports have the darkness of the mark behind it: `1 (97%)`.
+        // Some exports append the mark's density: `1 (97%)`.
         let mark = if cell.len() > 1 { cell.split(" (").next().unwrap_or_default() } else { cell };
         let said = match (rank, is_marked(mark)) {
-            (None, _) => ranks::rank(cell),
+            (None, _) => ranks::parse_rank(cell),
             (Some(_), Some(false)) => Some(0),
             (Some(rank), Some(true)) => Some(rank),
-            // Some write the name once more.
-            (Some(rank), None) => (cell == of.choices[choice].name).then_some(rank),
+            // Some exports repeat the candidate's name as the mark.
+            (Some(rank), None) => (cell == definition.choices[choice].name).then_some(rank),
         };
         match said {
             Some(0) => {}

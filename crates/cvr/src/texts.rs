@@ -1,4 +1,4 @@
-//! What this crate says of mistakes: in English, Kazakh and Russian.
+//! This crate's error and warning messages in English, Kazakh and Russian.
 
 saylau_tally::message::texts! {
     "the header has {named} {named|cell|cells}, and no row has more than {most}"

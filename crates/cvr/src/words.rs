@@ -1,79 +1,79 @@
-//! Words that voting systems, and those who publish their files, write where no choice stands: in headers and in cells.
+//! Classifies headers and cells by keyword: metadata columns, totals, marks, undervotes, overvotes and redactions.
 
 use std::collections::HashMap;
 use std::sync::LazyLock;
 
 use saylau_sheets::sheet::text;
 
-/// What a cell says that names no choice.
+/// The meaning of a contest cell that does not name a choice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum NoChoice {
-    /// The ballot does not have the contest.
-    NotThere,
-    /// Nobody was chosen, or nobody may see who was.
+    /// The contest is not on the ballot.
+    NotOnBallot,
+    /// No choice was marked, or the choice is redacted.
     Undervote,
-    /// Too many were.
+    /// Too many choices were marked.
     Overvote,
     /// The ballot is spoilt.
     Invalid,
 }
 
-/// What stands, as signs alone do, for what would tell how somebody voted.
-const HIDDEN: [&str; 3] = ["redacted", "suppressed", "withheld"];
+/// Words that, like a run of symbols, replace a value that would reveal how somebody voted.
+const REDACTION_WORDS: [&str; 3] = ["redacted", "suppressed", "withheld"];
 
-/// What a cell says where it names no choice.
+/// Classifies a cell that is empty, redacted or a keyword such as `overvote`; `None` if it names a choice.
 pub(crate) fn no_choice(cell: &str) -> Option<NoChoice> {
     let cell = cell.trim();
     if cell.is_empty() {
-        return Some(NoChoice::NotThere);
+        return Some(NoChoice::NotOnBallot);
     }
     if is_hidden(cell) {
         return Some(NoChoice::Undervote);
     }
-    match letters(cell).as_str() {
-        "n/a" | "notapplicable" | "notonballot" => Some(NoChoice::NotThere),
+    match normalised(cell).as_str() {
+        "n/a" | "notapplicable" | "notonballot" => Some(NoChoice::NotOnBallot),
         "overvote" | "overvoted" | "overvotes" => Some(NoChoice::Overvote),
         letters if list_words("invalid").any(|word| word == letters) => Some(NoChoice::Invalid),
         letters => list_words("undervote").any(|word| word == letters).then_some(NoChoice::Undervote),
     }
 }
 
-/// The mark, as `[source.marks]` has it, that a cell is where it names no choice.
+/// The `[source.marks]` key (`blank`, `overvoted` or `invalid`) that `cell` means; `None` if it names a choice.
 pub fn mark(cell: &str) -> Option<&'static str> {
     no_choice(cell).map(|said| match said {
         NoChoice::Overvote => "overvoted",
         NoChoice::Invalid => "invalid",
-        NoChoice::NotThere | NoChoice::Undervote => "blank",
+        NoChoice::NotOnBallot | NoChoice::Undervote => "blank",
     })
 }
 
-/// Whether a cell hides what would tell ballots apart.
+/// Whether `cell` is redacted: only symbols such as `***`, or a word such as `Redacted`.
 pub fn is_hidden(cell: &str) -> bool {
     if cell.starts_with(|c: char| c.is_ascii_digit()) {
         return false;
     }
-    (each_letter(cell).next().is_none() && !cell.trim().is_empty()) || says_that_it_hides(cell)
+    (normalised_chars(cell).next().is_none() && !cell.trim().is_empty()) || says_that_it_hides(cell)
 }
 
-/// Whether a cell says so in a word.
+/// Whether `cell` starts with `redacted`, `suppressed` or `withheld`, ignoring case and punctuation.
 pub fn says_that_it_hides(cell: &str) -> bool {
-    begins_with_any(cell, &HIDDEN)
+    begins_with_any(cell, &REDACTION_WORDS)
 }
 
-/// Whether the number of a ballot says that the row is the sum of those above: `Total`, `Total : 60`.
+/// Whether a ballot number cell labels a totals row, as `Total` or `Total : 60` does.
 pub(crate) fn is_total(number: &[u8]) -> bool {
     if number.first().is_some_and(u8::is_ascii_digit) || !begins_with_any(text(number), &["grand", "total"]) {
         return false;
     }
-    let letters = letters(text(number));
+    let letters = normalised(text(number));
     let rest = letters.strip_prefix("grand").unwrap_or(&letters).strip_prefix("total");
     rest.is_some_and(|rest| rest.trim_start_matches('s').bytes().all(|byte| byte.is_ascii_digit()))
 }
 
-/// How many ballots a cell says that its row holds together, as counties write it that hide ballots of small styles: `Redacted and Consolidated 10
-/// Ballots`.
-pub(crate) fn ballots_together(cell: &[u8]) -> Option<u64> {
-    // Every cell of every ballot is asked this.
+/// Parses the number of ballots merged into one row from a cell such as `Redacted and Consolidated 10 Ballots`.
+/// Counties merge ballots of rare styles to keep votes secret.
+pub(crate) fn merged_ballot_count(cell: &[u8]) -> Option<u64> {
+    // Fast path, as this runs for every origin cell of every ballot.
     if !cell.windows(7).any(|letters| letters.eq_ignore_ascii_case(b"ballots")) {
         return None;
     }
@@ -83,32 +83,34 @@ pub(crate) fn ballots_together(cell: &[u8]) -> Option<u64> {
     (number > 1).then_some(number)
 }
 
-/// Whether a header is made of words about ballots alone, written together or apart: `Ballot Style`, `PrecinctID`. Contests have a word more: `County Clerk`.
-pub(crate) fn is_of_ballots(header: &str) -> bool {
-    let letters = letters(&header.replace('/', " "));
-    !letters.is_empty() && made_of(&letters, &["record"])
+/// Whether `header` consists only of ballot metadata words, as `Ballot Style` and `PrecinctID` do. A contest such as
+/// `County Clerk` has some other word.
+pub(crate) fn is_ballot_metadata(header: &str) -> bool {
+    let letters = normalised(&header.replace('/', " "));
+    !letters.is_empty() && is_concatenation(&letters, &["record"])
 }
 
-fn made_of(letters: &str, sorts: &[&str]) -> bool {
+/// Whether `letters` is a concatenation of words from the word lists named in `sorts`.
+fn is_concatenation(letters: &str, sorts: &[&str]) -> bool {
     let mut words = sorts.iter().flat_map(|sort| list_words(sort));
-    letters.is_empty() || words.any(|word| letters.strip_prefix(word).is_some_and(|rest| made_of(rest, sorts)))
+    letters.is_empty() || words.any(|word| letters.strip_prefix(word).is_some_and(|rest| is_concatenation(rest, sorts)))
 }
 
-/// Whether a whole header is one of a sort.
-pub(crate) fn is_one_of(header: &str, sort: &str) -> bool {
+/// Whether the whole `header` is in the word list named `sort`, ignoring case and reading spaces and hyphens as `_`.
+pub(crate) fn is_in_word_list(header: &str, sort: &str) -> bool {
     let header = header.trim().to_lowercase().replace([' ', '-'], "_");
     list_words(sort).any(|word| word == header)
 }
 
-/// Whether a header says that its column names or numbers something, so that nobody wants it added up.
+/// Whether `header` is empty or names an identifier column (id, station, region, contest), which must not be summed.
 pub fn names_a_thing(header: &str) -> bool {
     let plain = header.trim().to_lowercase().replace([' ', '-'], "_");
     plain.is_empty()
         || plain.ends_with("_id")
-        || ["number", "station", "place", "ballot", "contest"].iter().any(|sort| is_one_of(header, sort))
+        || ["number", "station", "place", "ballot", "contest"].iter().any(|sort| is_in_word_list(header, sort))
 }
 
-/// Words of lists of ballots, by their sort; the file says what each is.
+/// The word lists of `list_words.txt` by name; that file explains each list.
 static LIST_WORDS: LazyLock<HashMap<&str, Vec<&str>>> = LazyLock::new(|| {
     let mut words: HashMap<&str, Vec<&str>> = HashMap::new();
     for (sort, line) in include_str!("list_words.txt").lines().filter_map(|line| line.split_once(" = ")) {
@@ -121,57 +123,59 @@ fn list_words(sort: &str) -> impl Iterator<Item = &'static str> {
     LIST_WORDS.get(sort).into_iter().flatten().copied()
 }
 
-/// Whether a header is made of words about ballots, voters and what stands beside a vote: `Voter Name`, `Email Address`. A column without a name has none.
+/// Whether `header` consists only of words for ballot or voter metadata, as `Voter Name` and `Email Address` do. An
+/// empty header does not.
 pub fn is_beside(header: &str) -> bool {
-    !header.is_empty() && made_of(&letters(&header.replace('/', " ")), &["record", "voter", "beside"])
+    !header.is_empty() && is_concatenation(&normalised(&header.replace('/', " ")), &["record", "voter", "beside"])
 }
 
-/// Whether a header says what became of a ballot, so that marks below it stand where no candidate has one.
+/// Whether `header` names a ballot status such as `Spoiled`, whose marks fall in rows where no candidate is marked.
 pub fn is_fate(header: &str) -> bool {
-    is_beside(header) && list_words("fate").any(|word| letters(header).contains(word))
+    is_beside(header) && list_words("fate").any(|word| normalised(header).contains(word))
 }
 
-/// Whether a header is that of a voter, of what he is known by, or of the moment in which he voted.
-pub(crate) fn is_about_a_voter(header: &str) -> bool {
-    let letters = letters(header);
+/// Whether `header` names a column that identifies the voter or ballot, or gives the time of voting.
+pub(crate) fn is_voter_header(header: &str) -> bool {
+    let letters = normalised(header);
     is_beside(header) && list_words("voter").any(|word| letters.contains(word))
 }
 
-/// Whether a header is that of a column in which a form writes who filled it in, or when.
-pub(crate) fn comes_of_a_form(header: &str) -> bool {
-    let letters = letters(header);
+/// Whether `header` names a column that online forms add, such as the respondent or a timestamp.
+pub(crate) fn is_form_header(header: &str) -> bool {
+    let letters = normalised(header);
     is_beside(header) && list_words("form").any(|word| letters.contains(word))
 }
 
-/// Whether a header says that its column has the choice of a ballot.
-pub(crate) fn names_the_choice(header: &str) -> bool {
-    let letters = letters(header);
+/// Whether `header` is a generic label for the voter's choice, such as `Choice`, `Vote` or `Candidate`.
+pub(crate) fn is_choice_header(header: &str) -> bool {
+    let letters = normalised(header);
     list_words("choice").any(|word| word == letters)
 }
 
-/// Whether a cell says that the numbers beside it are sums.
-pub(crate) fn speaks_of_sums(cell: &str) -> bool {
+/// Whether `cell` starts with a word for "total" or "sum" in English, Russian or Kazakh.
+pub(crate) fn starts_with_sum_word(cell: &str) -> bool {
     begins_with_any(cell, &["total", "sum", "итог", "всего", "барлығы", "жиыны"])
 }
 
-/// Whether a cell begins as those do by which a row is known to be a sum.
-pub(crate) fn begins_as_a_sum(cell: &str) -> bool {
-    speaks_of_sums(cell) || begins_with_any(cell, &["grand"])
+/// Whether `cell` starts like any label of a totals row, including `Grand total`.
+pub(crate) fn may_label_total(cell: &str) -> bool {
+    starts_with_sum_word(cell) || begins_with_any(cell, &["grand"])
 }
 
-/// Whether a header speaks of votes, so that numbers below it are some.
-pub(crate) fn speaks_of_votes(header: &str) -> bool {
-    let letters = letters(header);
+/// Whether `header` contains a word such as "vote", "count" or "total", which suggests that its numbers are votes.
+pub(crate) fn mentions_votes(header: &str) -> bool {
+    let letters = normalised(header);
     ["vote", "count", "total", "result", "голос", "дауыс", "итог"].iter().any(|word| letters.contains(word))
 }
 
-/// What stands in the column of a candidate where he is chosen, and where he is not.
+/// The cell values, in lower case, that mean a candidate is marked.
 const MARKED: &[&str] = &["1", "x", "х", "✓", "✔", "✔️", "☑", "☑️", "✅", "+", "v", "yes", "true", "да", "иә"];
+/// The cell values, in lower case, that mean a candidate is not marked.
 const NOT_MARKED: &[&str] = &["", "0", "-", "–", "☐", "no", "false", "нет", "жоқ", "❌"];
 
-/// Whether a candidate is chosen, by the cell in his column; nothing where it is no mark.
+/// Parses a cell of a candidate's column as marked or unmarked; `None` if it is neither. Redacted means unmarked.
 pub(crate) fn is_marked(cell: &str) -> Option<bool> {
-    // Nearly all are one of these.
+    // Fast path for the most common values.
     match cell {
         "1" => return Some(true),
         "" | "0" => return Some(false),
@@ -184,38 +188,40 @@ pub(crate) fn is_marked(cell: &str) -> Option<bool> {
     (NOT_MARKED.contains(&cell.as_str()) || says_that_it_hides(&cell)).then_some(false)
 }
 
-/// Whether a cell answers a question, as votes of a parliament do.
+/// Whether `cell` is an answer to a question or roll call, such as `Yes`, `Against` or `Abstain`.
 pub(crate) fn is_answer(cell: &str) -> bool {
-    let letters = letters(cell);
+    let letters = normalised(cell);
     list_words("answer").any(|word| word == letters)
 }
 
-/// Whether a cell says that somebody did not choose.
+/// Whether `cell` records an abstention or absence, such as `Abstain` or `Not voting`.
 #[doc(hidden)]
 pub fn is_abstention(cell: &str) -> bool {
-    let letters = letters(cell);
+    let letters = normalised(cell);
     list_words("abstention").any(|word| word == letters)
 }
 
-/// Whether these headers are those of a list of ballots without their votes, as voting systems write it beside them.
+/// Whether `headers` are those of a ballot index, which accompanies an export and has CVR numbers and metadata but no
+/// votes.
 pub fn list_ballots_alone<'h>(headers: impl Iterator<Item = &'h str> + Clone) -> bool {
-    let numbers = |header: &str| ["cvr", "castvoterecord"].iter().any(|name| letters(header).contains(name));
-    headers.clone().any(numbers) && headers.filter(|header| !header.is_empty()).all(is_of_ballots)
+    let numbers = |header: &str| ["cvr", "castvoterecord"].iter().any(|name| normalised(header).contains(name));
+    headers.clone().any(numbers) && headers.filter(|header| !header.is_empty()).all(is_ballot_metadata)
 }
 
-/// The letters, digits and slashes of a text, in lower case.
-fn letters(text: &str) -> String {
-    each_letter(text).collect()
+/// Normalises `text` to its letters, digits and slashes, in lower case.
+fn normalised(text: &str) -> String {
+    normalised_chars(text).collect()
 }
 
-fn each_letter(text: &str) -> impl Iterator<Item = char> {
+fn normalised_chars(text: &str) -> impl Iterator<Item = char> {
     text.chars().filter(|c| c.is_alphanumeric() || *c == '/').flat_map(char::to_lowercase)
 }
 
-/// Whether the letters of a text begin with one of some words. Every ballot is asked, and its first letter nearly always settles it.
+/// Whether the normalised `text` starts with one of `words`. This runs for every ballot, so the first character is
+/// checked first, which nearly always settles it.
 fn begins_with_any(text: &str, words: &[&str]) -> bool {
     let first = text.chars().next().filter(char::is_ascii_alphanumeric).map(|first| first.to_ascii_lowercase());
-    words.iter().any(|word| first.is_none_or(|first| word.starts_with(first)) && letters(text).starts_with(word))
+    words.iter().any(|word| first.is_none_or(|first| word.starts_with(first)) && normalised(text).starts_with(word))
 }
 
 #[cfg(test)]
@@ -230,7 +236,7 @@ mod tests {
         for cell in ["undervote", "Under Vote", "skipped", "Blank", "No Selection", "*", "**", "Redacted"] {
             assert_eq!(no_choice(cell), Some(NoChoice::Undervote), "{cell}");
         }
-        assert_eq!((no_choice(""), no_choice("N/A")), (Some(NoChoice::NotThere), Some(NoChoice::NotThere)));
+        assert_eq!((no_choice(""), no_choice("N/A")), (Some(NoChoice::NotOnBallot), Some(NoChoice::NotOnBallot)));
         for cell in ["Ann Blank", "Na", "No", "None of the above", "Votes"] {
             assert_eq!(no_choice(cell), None, "{cell}");
         }
@@ -238,9 +244,9 @@ mod tests {
 
     #[test]
     fn a_row_may_say_that_it_holds_several_ballots() {
-        assert_eq!(ballots_together(b"Redacted and Consolidated 10 Ballots"), Some(10));
+        assert_eq!(merged_ballot_count(b"Redacted and Consolidated 10 Ballots"), Some(10));
         for cell in ["Redacted", "10", "1 ballots", "Ballots 10", "Ballot 10"] {
-            assert_eq!(ballots_together(cell.as_bytes()), None, "{cell}");
+            assert_eq!(merged_ballot_count(cell.as_bytes()), None, "{cell}");
         }
     }
 
@@ -253,10 +259,10 @@ mod tests {
     #[test]
     fn a_header_made_of_words_of_ballots_is_no_contest() {
         for header in ["Cast Vote Record", "BallotStyleID", "Remade", "Image File", "Precinct Portion", "Vote Center"] {
-            assert!(is_of_ballots(header), "{header}");
+            assert!(is_ballot_metadata(header), "{header}");
         }
         for header in ["", "Mayor", "County Clerk", "Precinct Committee", "Ward 1", "Position 4", "Vote", "Yes", "No"] {
-            assert!(!is_of_ballots(header), "{header}");
+            assert!(!is_ballot_metadata(header), "{header}");
         }
     }
 }

@@ -1,7 +1,7 @@
-//! XML one element under the root at a time.
+//! Streams the children of an XML root element one at a time.
 //!
-//! Each is made the value that JSON would have in its place, so that both notations mean the same from here on. Entities that a
-//! document defines for itself are refused, and so is what is nested deeper than any of these formats goes.
+//! Each child is converted to the equivalent JSON value, so that later code handles both notations alike. Custom
+//! entities are rejected, as is nesting deeper than any supported format needs.
 
 use std::io::{self, BufRead};
 use std::sync::Arc;
@@ -14,10 +14,10 @@ use serde::Deserialize;
 use serde_json::map::Entry;
 use serde_json::{Map, Value};
 
-use super::counted::{Position, Watch};
 use super::export::Failure;
+use super::position::{Position, PositionHandle};
 
-/// Elements that may stand several times in another.
+/// Elements that may repeat within their parent, and so always become JSON arrays.
 const LISTS: [&str; 12] = [
     "CVRSnapshot",
     "CVRContest",
@@ -33,8 +33,8 @@ const LISTS: [&str; 12] = [
     "Option",
 ];
 
-/// Elements that hold others, even where they are empty.
-const CLASSES: [&str; 12] = [
+/// Container elements, which become JSON objects even when empty.
+const CONTAINERS: [&str; 12] = [
     "CVRSnapshot",
     "CVRContest",
     "CVRContestSelection",
@@ -49,27 +49,28 @@ const CLASSES: [&str; 12] = [
     "WriteInData",
 ];
 
-/// Elements that no count looks at and that may be large.
-const PASSED_OVER: [&str; 4] = ["BallotImage", "WriteInImage", "Annotation", "Code"];
+/// Elements that are skipped, because counting does not need them and they may be large.
+const SKIPPED: [&str; 4] = ["BallotImage", "WriteInImage", "Annotation", "Code"];
 
-/// The formats nest seven elements; a few more do no harm.
+/// The deepest nesting accepted. The supported formats need seven levels, so this leaves a margin.
 const DEEPEST: usize = 32;
 
-/// What a value is.
-pub(crate) fn of<T: for<'de> Deserialize<'de>>(value: Value) -> Result<T, Failure> {
-    serde_json::from_value(value).map_err(|error| Failure::Wrong(Message::same(error.to_string())))
+/// Deserializes a converted XML element into `T`.
+pub(crate) fn deserialize<T: for<'de> Deserialize<'de>>(value: Value) -> Result<T, Failure> {
+    serde_json::from_value(value).map_err(|error| Failure::Malformed(Message::same(error.to_string())))
 }
 
-/// What is done with an element under the root: its name, value and place.
-pub(crate) type Take<'a> = dyn FnMut(&str, Value, Position) -> Result<(), Failure> + 'a;
+/// A callback that receives a child of the root element: its name, JSON value and position.
+pub(crate) type ChildHandler<'a> = dyn FnMut(&str, Value, Position) -> Result<(), Failure> + 'a;
 
-/// Hands on those elements under the root that are wanted.
-pub(crate) fn walk(
+/// Converts each child of the root whose name is `wanted` to JSON and passes it to `take`. Fails if the root element is
+/// not called `root`.
+pub(crate) fn for_each_child(
     reader: impl BufRead,
-    watch: &Watch,
+    watch: &PositionHandle,
     root: &str,
     wanted: impl Fn(&str) -> bool,
-    take: &mut Take,
+    take: &mut ChildHandler,
 ) -> Result<(), Failure> {
     let mut xml = Reader::from_reader(reader);
     xml.config_mut().expand_empty_elements = true;
@@ -79,16 +80,16 @@ pub(crate) fn walk(
         buffer.clear();
         match xml.read_event_into(&mut buffer).map_err(failure)? {
             Event::Start(start) if !inside => {
-                let name = local(&start);
+                let name = local_name(&start);
                 if name != root {
-                    return Err(Failure::Wrong(say!("the root element is `{name}`, not `{root}`")));
+                    return Err(Failure::Malformed(say!("the root element is `{name}`, not `{root}`")));
                 }
                 inside = true;
             }
             Event::Start(start) => {
-                let (at, name) = (watch.tag(), local(&start));
+                let (at, name) = (watch.tag(), local_name(&start));
                 if wanted(&name) {
-                    let element = Element::of(&start)?;
+                    let element = Element::new(&start)?;
                     let value = element.read(&mut xml)?;
                     take(&name, value, at)?;
                 } else {
@@ -97,34 +98,34 @@ pub(crate) fn walk(
                     xml.read_to_end_into(end.name(), &mut passed).map_err(failure)?;
                 }
             }
-            Event::End(_) => return rest(&mut xml),
-            Event::Eof => return Err(Failure::Wrong(say!("the file ends before `{root}` is closed"))),
-            Event::DocType(_) => return Err(Failure::Wrong(say!("a document type is not allowed here"))),
+            Event::End(_) => return expect_end(&mut xml),
+            Event::Eof => return Err(Failure::Malformed(say!("the file ends before `{root}` is closed"))),
+            Event::DocType(_) => return Err(Failure::Malformed(say!("a document type is not allowed here"))),
             _ => {}
         }
     }
 }
 
-/// Nothing but comments and white space may follow the root.
-fn rest(xml: &mut Reader<impl BufRead>) -> Result<(), Failure> {
+/// Reads to the end of the file, and fails if another element follows the root.
+fn expect_end(xml: &mut Reader<impl BufRead>) -> Result<(), Failure> {
     let mut buffer = Vec::new();
     loop {
         buffer.clear();
         match xml.read_event_into(&mut buffer).map_err(failure)? {
             Event::Eof => return Ok(()),
             Event::Start(start) => {
-                return Err(Failure::Wrong(say!("`{}` stands behind the root element", local(&start))));
+                return Err(Failure::Malformed(say!("`{}` stands behind the root element", local_name(&start))));
             }
             _ => {}
         }
     }
 }
 
-fn local(start: &BytesStart) -> String {
+fn local_name(start: &BytesStart) -> String {
     start.local_name().into_inner().to_owned()
 }
 
-/// An element that is being read.
+/// An open XML element, with the children and text read so far.
 struct Element {
     name: String,
     members: Map<String, Value>,
@@ -132,20 +133,21 @@ struct Element {
 }
 
 impl Element {
-    fn of(start: &BytesStart) -> Result<Self, Failure> {
+    /// Starts an element from its opening tag, keeping only the `ObjectId` attribute, as `@id`.
+    fn new(start: &BytesStart) -> Result<Self, Failure> {
         let mut members = Map::new();
         for attribute in start.attributes() {
-            let attribute = attribute.map_err(|error| Failure::Wrong(Message::same(error.to_string())))?;
+            let attribute = attribute.map_err(|error| Failure::Malformed(Message::same(error.to_string())))?;
             if attribute.key.local_name().into_inner() == "ObjectId" {
                 let value = attribute.normalized_value(quick_xml::XmlVersion::Implicit1_0);
-                let value = value.map_err(|error| Failure::Wrong(Message::same(error.to_string())))?.into_owned();
+                let value = value.map_err(|error| Failure::Malformed(Message::same(error.to_string())))?.into_owned();
                 members.insert("@id".to_owned(), Value::String(value));
             }
         }
-        Ok(Self { name: local(start), members, text: String::new() })
+        Ok(Self { name: local_name(start), members, text: String::new() })
     }
 
-    /// Reads on to the end of the element.
+    /// Reads up to this element's closing tag and returns the element as a JSON value.
     fn read(self, xml: &mut Reader<impl BufRead>) -> Result<Value, Failure> {
         let mut open = vec![self];
         let mut buffer = Vec::new();
@@ -153,17 +155,17 @@ impl Element {
             buffer.clear();
             let event = xml.read_event_into(&mut buffer).map_err(failure)?;
             let depth = open.len();
-            let Some(last) = open.last_mut() else { return Err(Failure::Wrong(say!("no element is open"))) };
+            let Some(last) = open.last_mut() else { return Err(Failure::Malformed(say!("no element is open"))) };
             match event {
-                Event::Start(start) if PASSED_OVER.contains(&local(&start).as_str()) => {
+                Event::Start(start) if SKIPPED.contains(&local_name(&start).as_str()) => {
                     let end = start.to_end().into_owned();
                     let mut passed = Vec::new();
                     xml.read_to_end_into(end.name(), &mut passed).map_err(failure)?;
                 }
                 Event::Start(_) if depth == DEEPEST => {
-                    return Err(Failure::Wrong(say!("elements are nested more than {DEEPEST} deep")));
+                    return Err(Failure::Malformed(say!("elements are nested more than {DEEPEST} deep")));
                 }
-                Event::Start(start) => open.push(Self::of(&start)?),
+                Event::Start(start) => open.push(Self::new(&start)?),
                 Event::Text(text) => last.text.push_str(&text.xml10_content()),
                 Event::CData(text) => last.text.push_str(&text.xml10_content()),
                 Event::GeneralRef(reference) => {
@@ -172,38 +174,38 @@ impl Element {
                         continue;
                     }
                     let name = reference.xml10_content();
-                    let unknown = || Failure::Wrong(say!("the entity `&{name};` is not known"));
+                    let unknown = || Failure::Malformed(say!("the entity `&{name};` is not known"));
                     last.text.push_str(resolve_xml_entity(&name).ok_or_else(unknown)?);
                 }
                 Event::End(_) => {
-                    let Some(closed) = open.pop() else { return Err(Failure::Wrong(say!("no element is open"))) };
-                    let Some(parent) = open.last_mut() else { return Ok(closed.value()) };
-                    parent.take(closed);
+                    let Some(closed) = open.pop() else { return Err(Failure::Malformed(say!("no element is open"))) };
+                    let Some(parent) = open.last_mut() else { return Ok(closed.into_value()) };
+                    parent.add_child(closed);
                 }
                 Event::Eof => {
-                    return Err(Failure::Wrong(say!("the file ends before `{root}` is closed", root = last.name)));
+                    return Err(Failure::Malformed(say!("the file ends before `{root}` is closed", root = last.name)));
                 }
                 _ => {}
             }
         }
     }
 
-    /// What the element is where nothing else is known of it: its members, or its text.
-    fn value(self) -> Value {
-        if self.members.is_empty() && !CLASSES.contains(&self.name.as_str()) {
+    /// Converts a finished element to a JSON object if it has children or is a known container, else to its text.
+    fn into_value(self) -> Value {
+        if self.members.is_empty() && !CONTAINERS.contains(&self.name.as_str()) {
             return Value::String(self.text.trim().to_owned());
         }
         Value::Object(self.members)
     }
 
-    /// Takes in an element that is closed.
-    fn take(&mut self, child: Self) {
+    /// Adds a finished `child` under its name, collecting repeated names into an array.
+    fn add_child(&mut self, child: Self) {
         let name = child.name.clone();
         let value = match name.as_str() {
             "CandidateIds" | "PartyIds" => {
                 Value::Array(child.text.split_whitespace().map(|id| Value::String(id.to_owned())).collect())
             }
-            _ => child.value(),
+            _ => child.into_value(),
         };
         if LISTS.contains(&name.as_str()) {
             match self.members.entry(name).or_insert_with(|| Value::Array(Vec::new())) {
@@ -214,7 +216,8 @@ impl Element {
         }
         match self.members.entry(name) {
             Entry::Vacant(free) => drop(free.insert(value)),
-            // Whoever reads a member that may stand once refuses a list; the schemas have others that stand as often as one likes.
+            // A repeat becomes an array. Deserializing rejects that for a single-valued field, and ignores it for the
+            // other elements that the schemas allow to repeat.
             Entry::Occupied(mut before) => match before.get_mut() {
                 Value::Array(list) => list.push(value),
                 one => *one = Value::Array(vec![one.take(), value]),
@@ -229,6 +232,6 @@ fn failure(error: quick_xml::Error) -> Failure {
             let copy = |error: Arc<io::Error>| io::Error::new(error.kind(), error.to_string());
             Failure::Unreadable(Arc::try_unwrap(error).unwrap_or_else(copy))
         }
-        error => Failure::Wrong(Message::same(error.to_string())),
+        error => Failure::Malformed(Message::same(error.to_string())),
     }
 }

@@ -1,8 +1,8 @@
-//! BLT, in which programs for the single transferable vote exchange ballots.
+//! Reads BLT, the file format in which single transferable vote (STV) programs exchange ballots.
 //!
-//! It begins with the numbers of candidates and seats; `-2` or `[withdrawn 2]` says that the second candidate withdrew. `17 3 1 2 0` stands for
-//! 17 ballots, with `-` for an empty rank and `1=2` for two marks at one. A ballot may have an id in round brackets. A further `0` ends the
-//! ballots. The names follow, and a title.
+//! A file starts with the numbers of candidates and seats; `-2` or `[withdrawn 2]` withdraws the second candidate.
+//! `17 3 1 2 0` is 17 ballots that rank candidates 3, 1, 2; `-` is a skipped rank and `1=2` two marks at one rank. A
+//! ballot may start with an id in parentheses. A lone `0` ends the ballots, and the names and a title follow.
 
 mod names;
 mod tokens;
@@ -16,39 +16,41 @@ use saylau_tally::message::{Message, say};
 
 use self::tokens::{Token, Tokens};
 use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Vote, folded};
-use super::header;
-use super::lists::ONLY;
+use super::header_only_file;
+use super::lists::DEFAULT_CONTEST;
 
-/// No election has more ballots, and no sum of so many overflows.
-const MOST_BALLOTS: u64 = 1 << 44;
+/// The most ballots accepted in one file: more than any election has, and few enough that sums cannot overflow.
+const MAX_BALLOTS: u64 = 1 << 44;
 
-/// What is wrong at a token, and what to do.
-type Wrong<'a> = (Token<'a>, Message, Message);
+/// A syntax error: the offending token, the message and the help text.
+type SyntaxError<'a> = (Token<'a>, Message, Message);
 
-/// The ballots of one ranking, as they are written.
-struct Entry<'a> {
+/// One unparsed ballot line: a ranking, with an optional id and ballot count.
+struct BallotEntry<'a> {
     id: Option<&'a str>,
-    /// Its first token, and those behind the id.
+    /// The entry's first token.
     first: Token<'a>,
+    /// The tokens from the start of the entry, after any id.
     rest: Tokens<'a>,
-    /// The byte behind it.
+    /// The byte offset just after the closing `0`.
     end: usize,
 }
 
-impl<'a> Entry<'a> {
+impl<'a> BallotEntry<'a> {
+    /// The entry's tokens, without the id and the closing `0`.
     fn words(&self) -> impl Iterator<Item = Token<'a>> + use<'a> {
         let end = self.end;
         self.rest.clone().take_while(move |word| word.start + 1 < end)
     }
 }
 
-/// All that stands before the names.
+/// The part of a BLT file before the candidate names: sizes, options and ballots.
 struct Body<'a> {
     candidates: usize,
     seats: u64,
-    /// `-2`, and what stands in square brackets.
+    /// The option tokens: withdrawals such as `-2`, and anything in square brackets.
     options: Vec<Token<'a>>,
-    entries: Vec<Entry<'a>>,
+    entries: Vec<BallotEntry<'a>>,
     /// The `0` that ends the ballots.
     end: Token<'a>,
 }
@@ -61,16 +63,17 @@ fn is_option(word: &Token) -> bool {
     word.text.starts_with(['-', '['])
 }
 
-/// The numbers of candidates and of seats, and the token of the second.
-fn sizes<'a>(tokens: &mut Tokens<'a>) -> Option<(usize, u64, Token<'a>)> {
+/// Parses the leading numbers of candidates and seats, and also returns the token of the seats.
+fn parse_sizes<'a>(tokens: &mut Tokens<'a>) -> Option<(usize, u64, Token<'a>)> {
     let (candidates, seats) = (tokens.next()?.text.parse().ok()?, tokens.next()?);
     Some((candidates, seats.text.parse().ok()?, seats))
 }
 
-/// Whether a text begins as such a file does: with a line of two numbers and then a ballot or an option, or with numbers up to `0 0` and a name.
-pub(crate) fn is_one(beginning: &str) -> bool {
-    let mut tokens = Tokens::of(beginning);
-    let (Some(first), Some((.., seats))) = (tokens.peek(), sizes(&mut tokens)) else { return false };
+/// Whether `beginning` is the start of a BLT file: a line of two numbers followed by a ballot or an option, or numbers
+/// up to `0 0` followed by a quoted name.
+pub(crate) fn is_blt(beginning: &str) -> bool {
+    let mut tokens = Tokens::new(beginning);
+    let (Some(first), Some((.., seats))) = (tokens.peek(), parse_sizes(&mut tokens)) else { return false };
     let is_alone = first.line == seats.line && tokens.peek().is_some_and(|next| next.line > seats.line);
     let has_option = tokens.clone().take_while(is_option).any(|option| option.text.ends_with(']'));
     let words = tokens.skip_while(is_option);
@@ -89,31 +92,32 @@ pub(crate) fn is_one(beginning: &str) -> bool {
     false
 }
 
-/// Reads every ballot. The names stand behind them, and are read first.
+/// Parses a BLT file and passes its ballots to `take`. The names follow the ballots, but are resolved first.
 pub(crate) fn read(path: &str, bytes: &[u8], take: &mut dyn Take) -> Result<(), Error> {
     let text = std::str::from_utf8(bytes).map_err(|_| {
         Error::new(ErrorKind::Syntax, path, say!("the names are not in UTF-8"))
             .help(say!("name the encoding of the file, such as --encoding windows-1252"))
     })?;
-    let wrong = |(token, what, help): Wrong| {
+    let wrong = |(token, what, help): SyntaxError| {
         let spot = Spot::in_text(text, token.start..token.start + token.text.len());
         Error::new(ErrorKind::Syntax, path, what).spot(spot).help(help)
     };
-    let mut tokens = Tokens::of(text);
-    let sizes = sizes(&mut tokens).ok_or_else(|| Error::internal("a file is not the one it was recognised as"))?;
-    let body = Body::of(sizes, &mut tokens).map_err(wrong)?;
-    let mut contest = body.contest(tokens, take).map_err(wrong)?;
-    let numbers = body.obey_options(&mut contest, take).map_err(wrong)?;
-    let ids_have_times = !take.is_revised() || body.ids_have_times(&numbers).map_err(wrong)?;
+    let mut tokens = Tokens::new(text);
+    let sizes =
+        parse_sizes(&mut tokens).ok_or_else(|| Error::internal("a file is not the one it was recognised as"))?;
+    let body = Body::parse(sizes, &mut tokens).map_err(wrong)?;
+    let mut contest = body.parse_contest(tokens, take).map_err(wrong)?;
+    let numbers = body.apply_options(&mut contest, take).map_err(wrong)?;
+    let ids_have_counts = !take.is_revised() || body.ids_have_counts(&numbers).map_err(wrong)?;
     let has_ids = body.entries.iter().any(|entry| entry.id.is_some());
-    let (contests, header) = ([contest], header(path, &["id"]));
+    let (contests, header) = ([contest], header_only_file(path, &["id"]));
     let sheet = Sheet::open(&header, Shape { delimiter: b',', header_rows: 1 })?;
     take.begin(&sheet, if has_ids { &[0] } else { &[] })?;
-    let mut left = MOST_BALLOTS;
+    let mut left = MAX_BALLOTS;
     for (entry, number) in body.entries.iter().zip(1_u64..) {
-        let (times, marks) = numbers.ballots(entry, entry.id.is_none() || ids_have_times, left).map_err(wrong)?;
+        let (times, marks) = numbers.parse_entry(entry, entry.id.is_none() || ids_have_counts, left).map_err(wrong)?;
         left = left.saturating_sub(times);
-        // Beside ballots with ids, one without is known by its place.
+        // If other ballots have ids, one without an id is identified by its sequence number.
         let id = has_ids.then(|| entry.id.map_or_else(|| format!("#{number}"), str::to_owned));
         let cells: Record = id.iter().collect();
         let place = RowPlace { line: entry.first.line, start: entry.first.start, end: entry.end };
@@ -124,8 +128,11 @@ pub(crate) fn read(path: &str, bytes: &[u8], take: &mut dyn Take) -> Result<(), 
 }
 
 impl<'a> Body<'a> {
-    /// Takes the tokens up to the end of the ballots.
-    fn of((candidates, seats, mut last): (usize, u64, Token<'a>), tokens: &mut Tokens<'a>) -> Result<Self, Wrong<'a>> {
+    /// Consumes the options and ballot entries, up to the `0` that ends the ballots.
+    fn parse(
+        (candidates, seats, mut last): (usize, u64, Token<'a>),
+        tokens: &mut Tokens<'a>,
+    ) -> Result<Self, SyntaxError<'a>> {
         let (mut options, mut entries, mut broken) = (Vec::new(), Vec::new(), Vec::new());
         let end = loop {
             let before = tokens.clone();
@@ -134,7 +141,7 @@ impl<'a> Body<'a> {
                 options.push(first);
                 continue;
             }
-            // A ranking may stand for no ballots.
+            // A `0` with another number after it on its line is a ballot count of zero, not the end.
             if first.text == "0" && !tokens.peek().is_some_and(|next| next.line == first.line && is_number(next.text)) {
                 break Some(first);
             }
@@ -142,10 +149,10 @@ impl<'a> Body<'a> {
             let rest = if id.is_some() { tokens.clone() } else { before };
             let Some(zero) = tokens.find(|word| word.text == "0") else { break None };
             broken.extend((zero.line > first.line).then_some(first));
-            entries.push(Entry { id, first, rest, end: zero.start + 1 });
+            entries.push(BallotEntry { id, first, rest, end: zero.start + 1 });
             last = first;
         };
-        // Where ballots have a line each, one that lacks its 0 would swallow the next.
+        // If most entries take one line, an entry that spans lines has lost its 0 and swallowed the next.
         if let Some(first) = broken.first().filter(|_| 2 * broken.len() <= entries.len()) {
             let help = say!("write the ballots of one ranking in one line, as in `17 3 1 2 0`");
             return Err((*first, say!("this line of ballots does not end with 0"), help));
@@ -155,12 +162,12 @@ impl<'a> Body<'a> {
         Ok(Self { candidates, seats, options, entries, end })
     }
 
-    /// The contest of what stands behind the ballots.
-    fn contest(&self, mut tokens: Tokens<'a>, take: &mut dyn Take) -> Result<Contest, Wrong<'a>> {
+    /// Builds the contest from the candidate names and the title in `tokens`, which follow the ballots.
+    fn parse_contest(&self, mut tokens: Tokens<'a>, take: &mut dyn Take) -> Result<Contest, SyntaxError<'a>> {
         let candidates = self.candidates;
         let lines: Vec<Token> = std::iter::from_fn(|| tokens.next_line()).collect();
         let is_ballot = |line: &&Token| {
-            let words: Vec<&str> = Tokens::of(line.text).map(|word| word.text).collect();
+            let words: Vec<&str> = Tokens::new(line.text).map(|word| word.text).collect();
             matches!(words[..], [first, .., "0"] if is_number(first) || first.starts_with('('))
         };
         if let Some(line) = lines.iter().find(is_ballot).filter(|_| take.is_revised()) {
@@ -171,7 +178,7 @@ impl<'a> Body<'a> {
         }
         let help = || say!("after this line, write each name in a line of its own, in the order of their numbers");
         let lines: Vec<&str> = lines.iter().map(|line| line.text).collect();
-        let Some(names) = names::of(&lines, candidates, take.is_revised()) else {
+        let Some(names) = names::parse(&lines, candidates, take.is_revised()) else {
             return Err((self.end, say!("a second text in a line of names may be a candidate or a party"), help()));
         };
         let own: BTreeSet<&String> = names.iter().take(candidates).filter(|name| !name.is_empty()).collect();
@@ -189,31 +196,36 @@ impl<'a> Body<'a> {
             }
             _ => {}
         }
-        let title = names.get(candidates).filter(|title| !title.is_empty()).map_or(ONLY, String::as_str);
+        let title = names.get(candidates).filter(|title| !title.is_empty()).map_or(DEFAULT_CONTEST, String::as_str);
         let choices = names[..candidates].iter().map(|name| Choice::named(name)).collect();
         let seats = Some(self.seats).filter(|seats| *seats > 0);
         Ok(Contest { name: title.to_owned(), id: title.to_owned(), ranked: true, choices, seats, ..Contest::default() })
     }
 
-    /// Enters what the options say of the candidates, and gives what these are called on the ballots.
-    fn obey_options(&self, contest: &mut Contest, take: &mut dyn Take) -> Result<Numbers<'a>, Wrong<'a>> {
-        let mut numbers = Numbers { candidates: self.candidates, nicknames: Vec::new() };
+    /// Applies the file's options (withdrawn and undeclared candidates) to `contest`, and returns the lookup for
+    /// candidate numbers and nicknames.
+    fn apply_options(
+        &self,
+        contest: &mut Contest,
+        take: &mut dyn Take,
+    ) -> Result<CandidateLookup<'a>, SyntaxError<'a>> {
+        let mut numbers = CandidateLookup { candidates: self.candidates, nicknames: Vec::new() };
         for &option in &self.options {
             if let Some(number) = option.text.strip_prefix('-') {
-                contest.withdrawn.push(numbers.place(number, option)?);
+                contest.withdrawn.push(numbers.candidate_index(number, option)?);
                 continue;
             }
             let mut words = option.text.trim_matches(['[', ']']).split_whitespace();
             match words.next().unwrap_or_default() {
                 "nick" => numbers.nicknames = words.collect(),
                 "withdrawn" => {
-                    contest
-                        .withdrawn
-                        .extend(words.map(|word| numbers.place(word, option)).collect::<Result<Vec<_>, _>>()?);
+                    contest.withdrawn.extend(
+                        words.map(|word| numbers.candidate_index(word, option)).collect::<Result<Vec<_>, _>>()?,
+                    );
                 }
                 "undeclared" => {
                     for word in words {
-                        contest.choices[numbers.place(word, option)?].write_in = true;
+                        contest.choices[numbers.candidate_index(word, option)?].write_in = true;
                     }
                 }
                 "tie" | "droop" => {
@@ -228,15 +240,17 @@ impl<'a> Body<'a> {
         Ok(numbers)
     }
 
-    /// Whether a number of ballots follows each id. OpenSTV writes 1 there; in Droop's files the first preference follows, and no name comes twice.
-    fn ids_have_times(&self, numbers: &Numbers) -> Result<bool, Wrong<'a>> {
+    /// Guesses whether the number after a ballot id is a ballot count (OpenSTV, which writes 1) or the first preference
+    /// (Droop, whose rankings repeat no candidate). Fails if the file is ambiguous.
+    fn ids_have_counts(&self, numbers: &CandidateLookup) -> Result<bool, SyntaxError<'a>> {
         let (mut first, mut all, mut ones, mut no_rankings) = (None, 0, 0, 0);
         for entry in self.entries.iter().filter(|entry| entry.id.is_some()) {
             first.get_or_insert(entry.first);
             all += 1;
             let mut words = entry.words();
             let Some(word) = words.next() else { continue };
-            let is_name = word.text == "-" || word.text.split('=').all(|name| numbers.place(name, word).is_ok());
+            let is_name =
+                word.text == "-" || word.text.split('=').all(|name| numbers.candidate_index(name, word).is_ok());
             let is_again = word.text != "-" && words.any(|other| other.text.split('=').any(|name| name == word.text));
             ones += usize::from(word.text == "1");
             no_rankings += usize::from(!is_name || is_again);
@@ -253,15 +267,20 @@ impl<'a> Body<'a> {
     }
 }
 
-/// What the candidates are called on the ballots.
-struct Numbers<'a> {
+/// Resolves the numbers and nicknames by which ballots refer to candidates.
+struct CandidateLookup<'a> {
     candidates: usize,
     nicknames: Vec<&'a str>,
 }
 
-impl Numbers<'_> {
-    /// How many ballots an entry stands for, `most` at most, and their marks.
-    fn ballots<'a>(&self, entry: &Entry<'a>, has_times: bool, most: u64) -> Result<(u64, Marks), Wrong<'a>> {
+impl CandidateLookup<'_> {
+    /// Parses an entry into its ballot count and marks. The count is 1 unless `has_times`, and may not exceed `most`.
+    fn parse_entry<'a>(
+        &self,
+        entry: &BallotEntry<'a>,
+        has_times: bool,
+        most: u64,
+    ) -> Result<(u64, Marks), SyntaxError<'a>> {
         let (mut words, mut times) = (entry.words(), 1);
         if has_times {
             let word = words.next().unwrap_or(entry.first);
@@ -275,14 +294,14 @@ impl Numbers<'_> {
         let mut marks = Marks::default();
         for (rank, word) in (1..).zip(words).filter(|(_, word)| word.text != "-") {
             for number in word.text.split('=') {
-                marks.votes.push(Vote { choice: self.place(number, word)?, rank, number: 1 });
+                marks.votes.push(Vote { choice: self.candidate_index(number, word)?, rank, number: 1 });
             }
         }
         Ok((times, marks))
     }
 
-    /// The place of the candidate with this number or nickname, which stands in a `token`.
-    fn place<'a>(&self, number: &str, token: Token<'a>) -> Result<usize, Wrong<'a>> {
+    /// The zero-based index of the candidate with this number or nickname. An error points at `token`.
+    fn candidate_index<'a>(&self, number: &str, token: Token<'a>) -> Result<usize, SyntaxError<'a>> {
         let candidates = self.candidates;
         let place = self.nicknames.iter().position(|nickname| *nickname == number);
         let place = place.or_else(|| number.parse::<usize>().ok()?.checked_sub(1));

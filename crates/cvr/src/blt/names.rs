@@ -1,15 +1,17 @@
-//! What stands behind the ballots of a BLT file: the names, a title, and perhaps a source and a comment.
+//! Parses the end of a BLT file: the candidate names, a title, and optionally a source and a comment.
 //!
-//! By the format these are texts in quotes, in whatever lines. Scottish councils write a line for each name, without quotes or with a party behind it.
+//! The format specifies quoted strings, regardless of line breaks. Scottish councils write one name per line, either
+//! unquoted or followed by a party.
 
 use crate::ballot::folded;
 
-/// So many texts may follow the names.
-const BEHIND: usize = 3;
+/// The most strings that may follow the names: title, source and comment.
+const MAX_TRAILING_STRINGS: usize = 3;
 
-/// The names and what follows them, in this order; nothing where a second text in a line may be a name as well as a party.
-pub(super) fn of(lines: &[&str], candidates: usize, is_revised: bool) -> Option<Vec<String>> {
-    let texts: Vec<Vec<String>> = lines.iter().map(|line| texts(line)).collect();
+/// Returns the candidate names followed by the title and any further strings; `None` if a second string on a line could
+/// be either a name or a party.
+pub(super) fn parse(lines: &[&str], candidates: usize, is_revised: bool) -> Option<Vec<String>> {
+    let texts: Vec<Vec<String>> = lines.iter().map(|line| split_strings(line)).collect();
     let with_several = texts.iter().take(candidates).filter(|texts| texts.len() > 1).count();
     let all = texts.iter().map(Vec::len).sum::<usize>();
     let has_title = lines.len() > candidates;
@@ -19,7 +21,7 @@ pub(super) fn of(lines: &[&str], candidates: usize, is_revised: bool) -> Option<
         true
     } else if all <= candidates + 1 {
         false
-    } else if all > candidates + BEHIND
+    } else if all > candidates + MAX_TRAILING_STRINGS
         || (has_title && (with_several == candidates || !lines[candidates].starts_with('"')))
     {
         true
@@ -29,11 +31,12 @@ pub(super) fn of(lines: &[&str], candidates: usize, is_revised: bool) -> Option<
     Some(texts.into_iter().flat_map(|texts| texts.into_iter().take(if is_by_line { 1 } else { usize::MAX })).collect())
 }
 
-/// The texts in quotes with which a line begins, else the whole line. A file that went through a spreadsheet has quotes in quotes.
-fn texts(line: &str) -> Vec<String> {
+/// Splits a line into its leading quoted strings, or returns the whole line if it has none. Also unwraps the nested
+/// quotes that spreadsheets add.
+fn split_strings(line: &str) -> Vec<String> {
     let (mut all, mut rest) = (Vec::new(), line);
-    while let Some((inside, behind)) = quoted(rest) {
-        all.extend(if inside.starts_with('"') { texts(&inside) } else { vec![folded(&inside)] });
+    while let Some((inside, behind)) = split_quoted(rest) {
+        all.extend(if inside.starts_with('"') { split_strings(&inside) } else { vec![folded(&inside)] });
         rest = behind.trim_start_matches([' ', '\t', ',']);
         while let Some((_, behind)) = rest.strip_prefix("/*").and_then(|comment| comment.split_once("*/")) {
             rest = behind.trim_start();
@@ -42,8 +45,8 @@ fn texts(line: &str) -> Vec<String> {
     if all.is_empty() { vec![folded(line)] } else { all }
 }
 
-/// The text in the quotes with which a line begins, and what follows. Two quotes in it are one.
-fn quoted(line: &str) -> Option<(String, &str)> {
+/// Splits a leading quoted string from the rest of `line`. A doubled quote inside it is one literal quote.
+fn split_quoted(line: &str) -> Option<(String, &str)> {
     let line = line.strip_prefix('"')?;
     let (mut letters, mut inside) = (line.char_indices().peekable(), String::new());
     loop {

@@ -1,15 +1,15 @@
-//! The tokens of a BLT file up to its names. Line ends mean nothing between them, and comments are passed over.
+//! The tokenizer for a BLT file up to its names. It treats line breaks as whitespace and skips comments.
 
-/// A word, or all that stands in a pair of brackets.
+/// A word, or a whole group in parentheses or square brackets.
 #[derive(Clone, Copy)]
 pub(super) struct Token<'a> {
     pub text: &'a str,
     pub line: u64,
-    /// The byte at which it starts.
+    /// The token's byte offset in the file.
     pub start: usize,
 }
 
-/// The tokens from some place of a text on.
+/// An iterator over BLT tokens; clone it to look ahead.
 #[derive(Clone)]
 pub(super) struct Tokens<'a> {
     text: &'a str,
@@ -18,7 +18,7 @@ pub(super) struct Tokens<'a> {
 }
 
 impl<'a> Tokens<'a> {
-    pub(super) fn of(text: &'a str) -> Self {
+    pub(super) fn new(text: &'a str) -> Self {
         Self { text, at: 0, line: 1 }
     }
 
@@ -26,7 +26,8 @@ impl<'a> Tokens<'a> {
         self.clone().next()
     }
 
-    /// What is left of the next line that says something. Names need no quotes, so they are read by lines.
+    /// Consumes the rest of the next line that is not blank or a comment. Names may be unquoted, so they are read line
+    /// by line.
     pub(super) fn next_line(&mut self) -> Option<Token<'a>> {
         let rest = self.skip_comments()?;
         let token = self.take_bytes(rest.find('\n').unwrap_or(rest.len()));
@@ -40,7 +41,7 @@ impl<'a> Tokens<'a> {
         token
     }
 
-    /// The text from the next token on; nothing at its end.
+    /// Skips whitespace, comments and trailing commas, and returns the remaining text; `None` at the end.
     fn skip_comments(&mut self) -> Option<&'a str> {
         loop {
             let rest = &self.text[self.at..];
@@ -56,7 +57,7 @@ impl<'a> Tokens<'a> {
     }
 }
 
-/// Spreadsheets leave commas at the ends of lines.
+/// Whether only commas and spaces remain on the current line. Spreadsheets leave such trailing commas.
 fn ends_line(rest: &str) -> bool {
     rest.trim_start_matches([',', ' ', '\t', '\r']).chars().next().is_none_or(|next| next == '\n')
 }

@@ -1,4 +1,4 @@
-//! What the records refer to and show together, where they are JSON.
+//! The first pass over a NIST report in JSON, which collects its definitions and surveys its records.
 
 use std::fmt;
 use std::io::Read;
@@ -7,26 +7,26 @@ use serde::Deserializer;
 use serde::de::{DeserializeSeed, Error as _, IgnoredAny, MapAccess, Visitor};
 
 use super::super::export::Failure;
-use super::super::json::{Each, Scalar, failure};
+use super::super::json::{ForEach, Scalar, failure};
 use super::model::{Definitions, Election, Named, Record};
 use super::survey::Survey;
 
-/// Reads what records refer to, and looks at each of them.
-pub(super) fn definitions(reader: impl Read, survey: &mut Survey) -> Result<Definitions, Failure> {
+/// Parses a JSON report's definitions (contests, candidates, units) and feeds each record to `survey`.
+pub(super) fn read_definitions(reader: impl Read, survey: &mut Survey) -> Result<Definitions, Failure> {
     let mut definitions = Definitions::default();
     let mut json = serde_json::Deserializer::from_reader(reader);
-    let read = Report { definitions: &mut definitions, survey }.deserialize(&mut json);
+    let read = ReportVisitor { definitions: &mut definitions, survey }.deserialize(&mut json);
     read.and_then(|()| json.end()).map_err(failure)?;
     Ok(definitions)
 }
 
-/// A report, or what those of single ballots have in common.
-struct Report<'a> {
+/// A visitor for a report object, or for the metadata object that single-ballot reports share.
+struct ReportVisitor<'a> {
     definitions: &'a mut Definitions,
     survey: &'a mut Survey,
 }
 
-impl<'de> DeserializeSeed<'de> for Report<'_> {
+impl<'de> DeserializeSeed<'de> for ReportVisitor<'_> {
     type Value = ();
 
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<(), D::Error> {
@@ -34,7 +34,7 @@ impl<'de> DeserializeSeed<'de> for Report<'_> {
     }
 }
 
-impl<'de> Visitor<'de> for Report<'_> {
+impl<'de> Visitor<'de> for ReportVisitor<'_> {
     type Value = ();
 
     fn expecting(&self, f: &mut fmt::Formatter) -> fmt::Result {
@@ -54,10 +54,10 @@ impl<'de> Visitor<'de> for Report<'_> {
                 "CVR" if definitions.has_records => return Err(A::Error::custom("`CVR` stands twice")),
                 "CVR" => {
                     definitions.has_records = true;
-                    map.next_value_seed(Each(&mut |record: Record| survey.see(&record)))?;
+                    map.next_value_seed(ForEach(&mut |record: Record| survey.observe(&record)))?;
                 }
                 "castVoteRecordReportMetadata" => {
-                    map.next_value_seed(Report { definitions: &mut *definitions, survey: &mut *survey })?;
+                    map.next_value_seed(ReportVisitor { definitions: &mut *definitions, survey: &mut *survey })?;
                 }
                 _ => drop(map.next_value::<IgnoredAny>()?),
             }

@@ -1,8 +1,8 @@
-//! The marks of a record's current snapshot in a contest.
+//! Interprets the marks of a NIST record's current snapshot in one contest.
 //!
-//! A mark counts if the record says that it may be allocated. Where the record leaves open whether there is a mark or whether it is to be counted, so
-//! does the count: the record is set aside until somebody has decided. Only a file in which nobody has decided on any mark, as scanners write it that
-//! apply no rules, gives its marks as they are.
+//! A mark counts if the record says that it is allocable. If the record leaves open whether a mark exists or counts,
+//! the record is set aside for adjudication. The exception is a file with no decision on any mark, as written by
+//! scanners that apply no contest rules: its marks are taken as they are.
 
 use super::model::{Record, RecordedContest, RecordedSelection, SelectionPosition, Snapshot};
 use crate::ballot::{Marks, Verdict, Vote};
@@ -10,17 +10,18 @@ use crate::json::Scalar;
 use saylau_sheets::reason::Reason;
 use saylau_tally::finding::Code;
 
-/// What else tells how marks are to be read.
+/// The facts about the contest and the export that affect how marks are interpreted.
 #[derive(Clone, Copy)]
 pub(super) struct Rules {
     /// Whether voters rank the choices.
     pub ranked: bool,
-    /// Whether the export says of some mark that it is to be counted or not.
+    /// Whether the export says of any mark whether it is allocable.
     pub decided: bool,
 }
 
-/// The marks of one contest, which may stand in several parts; `choice` finds that of a selection.
-pub(super) fn marks(
+/// Interprets a snapshot's marks in one contest, which may be split over several entries in `contests`. `choice`
+/// resolves a selection to its choice index.
+pub(super) fn read_marks(
     snapshot: &Snapshot,
     contests: &[&RecordedContest],
     rules: Rules,
@@ -32,23 +33,23 @@ pub(super) fn marks(
         return Err(Reason::new(Code::NotAdjudicated));
     }
     let mut marks = Marks::default();
-    // The first ranks of marks that are void, and of those among them of which nothing says why.
+    // The lowest rank number of any uncounted mark, and of any uncounted mark for which no reason is given.
     let (mut void, mut unexplained) = (u64::MAX, u64::MAX);
     let mut not_counted = Vec::new();
     for selection in selections() {
         for position in &selection.positions {
-            let votes = votes_of(selection, position, rules.decided)?;
-            if votes == Votes::None {
+            let votes = evaluate_position(selection, position, rules.decided)?;
+            if votes == MarkValue::None {
                 continue;
             }
-            let rank = rank(selection, position, rules.ranked)?;
-            let Votes::Number(number) = votes else {
+            let rank = rank_of(selection, position, rules.ranked)?;
+            let MarkValue::Number(number) = votes else {
                 marks.voided = true;
                 if rules.ranked {
-                    not_counted.extend(choice(selection).map(|choice| (rank, choice, votes == Votes::Void)));
+                    not_counted.extend(choice(selection).map(|choice| (rank, choice, votes == MarkValue::Void)));
                 }
                 void = void.min(rank);
-                unexplained = if votes == Votes::Void { unexplained } else { unexplained.min(rank) };
+                unexplained = if votes == MarkValue::Void { unexplained } else { unexplained.min(rank) };
                 continue;
             };
             let unknown = || {
@@ -56,10 +57,11 @@ pub(super) fn marks(
                 Reason::new(Code::ChoiceUnknown).text("choice", id)
             };
             marks.votes.push(Vote { choice: choice(selection).ok_or_else(unknown)?, rank, number });
-            marks.undecided |= !rules.decided && is(position.is_allocable.as_ref(), "unknown");
+            marks.undecided |= !rules.decided && has_value(position.is_allocable.as_ref(), "unknown");
         }
     }
-    // A later preference is often not allocable only because its turn has not come. A void mark matters where it is part of an overvote or repeats a name.
+    // A later preference is often not allocable only because its round has not come. A void mark matters if it is part
+    // of an overvote or repeats a candidate.
     let all = || {
         marks
             .votes
@@ -73,7 +75,7 @@ pub(super) fn marks(
     marks.passed_over = seen.map(|(rank, choice, _)| (*rank, Some(*choice))).collect();
     let says = |status: &str| contests.iter().any(|contest| contest.status.iter().any(|one| one == status));
     let lost = |contest: &&RecordedContest| contest.overvotes.as_ref().is_some_and(|votes| votes.0 != "0");
-    // Of ranked choices any rank may have too many marks, and those behind the first preference do not matter.
+    // In a ranked contest any rank may be overvoted; an overvote after the first preference is no verdict.
     let first = marks.votes.iter().map(|vote| vote.rank).min().filter(|first| rules.ranked || *first > 1);
     let behind = first.is_some_and(|first| if marks.voided { first < void } else { first == 1 });
     marks.verdict = if (says("overvoted") || contests.iter().any(lost)) && !behind {
@@ -83,15 +85,15 @@ pub(super) fn marks(
     } else {
         None
     };
-    // A later round passes over the first preference where nobody can win by it any more, and that looks the same as a void one.
+    // A later round skips an eliminated first preference, which looks exactly like a void one.
     if marks.verdict.is_none() && first.is_some_and(|first| unexplained < first) {
         return Err(Reason::new(Code::NotAdjudicated));
     }
     Ok(marks)
 }
 
-/// The snapshot that is to be counted.
-pub(super) fn current(record: &Record) -> Result<&Snapshot, Reason> {
+/// The snapshot that `CurrentSnapshotId` refers to. Fails unless exactly one matches.
+pub(super) fn current_snapshot(record: &Record) -> Result<&Snapshot, Reason> {
     let wanted = record.current_snapshot_id.as_ref();
     let mut found = record.snapshots.iter().filter(|snapshot| snapshot.id.is_some() && snapshot.id.as_ref() == wanted);
     match (found.next(), found.next()) {
@@ -100,24 +102,29 @@ pub(super) fn current(record: &Record) -> Result<&Snapshot, Reason> {
     }
 }
 
-/// What a mark is worth.
+/// Whether and how a mark position counts.
 #[derive(PartialEq)]
-enum Votes {
+enum MarkValue {
     /// There is no mark.
     None,
-    /// There is a mark, and it is not to be counted.
+    /// There is a mark, but it is not allocable or gives zero votes.
     NotCounted,
-    /// There is a mark, and a rule makes it void.
+    /// There is a mark, but a contest rule voids it.
     Void,
-    /// There is one, for this many votes.
+    /// There is a mark that counts for this many votes.
     Number(u64),
 }
 
-fn is(member: Option<&Scalar>, text: &str) -> bool {
+fn has_value(member: Option<&Scalar>, text: &str) -> bool {
     member.is_some_and(|scalar| scalar.0 == text)
 }
 
-fn votes_of(selection: &RecordedSelection, position: &SelectionPosition, decided: bool) -> Result<Votes, Reason> {
+/// Evaluates one mark position. Fails if it needs adjudication, has an unknown value or gives fractional votes.
+fn evaluate_position(
+    selection: &RecordedSelection,
+    position: &SelectionPosition,
+    decided: bool,
+) -> Result<MarkValue, Reason> {
     let broken = |status: &[String]| status.iter().any(|one| one == "invalidated-rules");
     let seen = position.has_indication.as_ref().map_or("unknown", |seen| seen.0.as_str());
     let counts = match (position.is_allocable.as_ref().map(|allocable| allocable.0.as_str()), seen) {
@@ -130,9 +137,9 @@ fn votes_of(selection: &RecordedSelection, position: &SelectionPosition, decided
         }
     };
     if broken(&position.status) || broken(&selection.status) {
-        return Ok(if seen == "yes" { Votes::Void } else { Votes::None });
+        return Ok(if seen == "yes" { MarkValue::Void } else { MarkValue::None });
     }
-    let not_counted = if seen == "yes" { Votes::NotCounted } else { Votes::None };
+    let not_counted = if seen == "yes" { MarkValue::NotCounted } else { MarkValue::None };
     if !counts {
         return Ok(not_counted);
     }
@@ -141,17 +148,17 @@ fn votes_of(selection: &RecordedSelection, position: &SelectionPosition, decided
         return Err(Reason::new(Code::MarkUnknown).text("cell", fraction));
     }
     match &position.number_votes {
-        None => Ok(Votes::Number(1)),
+        None => Ok(MarkValue::Number(1)),
         Some(number) => match number.0.parse() {
             Ok(0) => Ok(not_counted),
-            Ok(number) => Ok(Votes::Number(number)),
+            Ok(number) => Ok(MarkValue::Number(number)),
             Err(_) => Err(Reason::new(Code::MarkUnknown).text("cell", number.0.as_str())),
         },
     }
 }
 
-/// The rank of a mark. Where choices are ranked and none is told, the place of the mark beside its choice is the rank.
-fn rank(selection: &RecordedSelection, position: &SelectionPosition, ranked: bool) -> Result<u64, Reason> {
+/// The rank of a mark. In a ranked contest without an explicit `Rank`, the mark's `Position` is its rank.
+fn rank_of(selection: &RecordedSelection, position: &SelectionPosition, ranked: bool) -> Result<u64, Reason> {
     let place = position.position.as_ref().filter(|_| ranked);
     match position.rank.as_ref().or(selection.rank.as_ref()).or(place) {
         Some(rank) => rank.0.parse().map_err(|_| Reason::new(Code::MarkUnknown).text("cell", rank.0.as_str())),

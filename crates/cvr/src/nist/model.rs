@@ -1,7 +1,7 @@
-//! The classes of NIST SP 1500-103, as far as a count looks at them.
+//! The classes of NIST SP 1500-103, reduced to the fields that counting needs.
 //!
-//! Both notations give the same classes: what is an attribute in XML is a member with `@` in JSON. Members that are not listed
-//! here are read over. A member that stands twice, or is of another kind, is an error.
+//! JSON and XML deserialize into the same types; an XML attribute is a JSON key that starts with `@`. Unlisted fields
+//! are ignored. A duplicate field, or one of the wrong type, is an error.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +10,7 @@ use serde::de::IgnoredAny;
 
 use super::super::json::Scalar;
 
-/// Something with a name that others refer to: a unit of geography, a candidate, a party.
+/// An object with an id and a name that records refer to: a geographic unit, a candidate or a party.
 #[derive(Deserialize, PartialEq)]
 pub(super) struct Named {
     #[serde(rename = "@id")]
@@ -55,7 +55,7 @@ pub(super) struct ContestSelection {
     pub is_write_in: Option<Scalar>,
 }
 
-/// The record of one sheet of a ballot.
+/// The cast vote record of one ballot sheet.
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
 pub(super) struct Record {
@@ -74,7 +74,7 @@ pub(super) struct Record {
     pub snapshots: Vec<Snapshot>,
 }
 
-/// The members of a record that may be named as columns. The last is the name of the unit that the record refers to.
+/// The record fields that are exposed as columns. The last is derived: the name of the record's geographic unit.
 pub(super) const MEMBERS: [&str; 11] = [
     "BallotAuditId",
     "BallotPrePrintedId",
@@ -90,7 +90,7 @@ pub(super) const MEMBERS: [&str; 11] = [
 ];
 
 impl Record {
-    /// The members in the order of [`MEMBERS`]; empty where the record does not have one.
+    /// The record's field values in the order of [`MEMBERS`], with an empty string for a missing field.
     pub(super) fn members<'a>(&'a self, units: &'a BTreeMap<String, String>) -> [&'a str; MEMBERS.len()] {
         let text = |member: &'a Option<Scalar>| member.as_ref().map_or("", |scalar| scalar.0.as_str());
         let unit = text(&self.ballot_style_unit_id);
@@ -110,7 +110,7 @@ impl Record {
     }
 }
 
-/// One reading of the marks; there may be several, of which one is current.
+/// One interpretation of a sheet's marks. A record may have several, of which one is current.
 #[derive(Deserialize)]
 pub(super) struct Snapshot {
     #[serde(rename = "@id")]
@@ -121,7 +121,7 @@ pub(super) struct Snapshot {
     pub contests: Vec<RecordedContest>,
 }
 
-/// The marks in one contest.
+/// A snapshot's marks in one contest.
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
 pub(super) struct RecordedContest {
@@ -134,7 +134,7 @@ pub(super) struct RecordedContest {
 }
 
 impl RecordedContest {
-    /// The places of marks beside its choices.
+    /// The mark positions of all selections in this contest.
     pub(super) fn positions(&self) -> impl Iterator<Item = &SelectionPosition> {
         self.selections.iter().flat_map(|selection| &selection.positions)
     }
@@ -152,7 +152,7 @@ pub(super) struct RecordedSelection {
     pub positions: Vec<SelectionPosition>,
 }
 
-/// One mark.
+/// One mark position (an oval or box) and what was detected in it.
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
 pub(super) struct SelectionPosition {
@@ -168,36 +168,36 @@ pub(super) struct SelectionPosition {
     pub status: Vec<String>,
 }
 
-/// All that the records of a file refer to.
+/// The definitions in one file that records refer to by id.
 #[derive(Default, PartialEq)]
 pub(super) struct Definitions {
-    /// The version of the format; absent where the file does not say it.
+    /// The format version, if the file states it.
     pub version: Option<String>,
-    /// The units of geography and their names.
+    /// Maps the ids of geographic units to their names.
     pub units: BTreeMap<String, String>,
-    /// The candidates and parties and their names.
+    /// Maps candidate and party ids to their names.
     pub names: BTreeMap<String, String>,
     /// The contests of all elections.
     pub contests: Vec<Contest>,
-    /// Whether the file has an element of records.
+    /// Whether the file has a `CVR` list, rather than definitions only. Always true for XML.
     pub has_records: bool,
 }
 
 impl Definitions {
-    /// Takes in an election.
+    /// Adds an election's contests and candidate names.
     pub(super) fn add_election(&mut self, election: Election) {
         self.contests.extend(election.contests);
         election.candidates.into_iter().for_each(|candidate| self.add_name(candidate));
     }
 
-    /// Takes in a candidate or a party.
+    /// Records the name of a candidate or party under its id.
     pub(super) fn add_name(&mut self, named: Named) {
         if let Some(name) = named.name {
             self.names.insert(named.id, name.0);
         }
     }
 
-    /// Takes in a unit of geography.
+    /// Records the name of a geographic unit under its id.
     pub(super) fn add_unit(&mut self, unit: Named) {
         if let Some(name) = unit.name {
             self.units.insert(unit.id, name.0);

@@ -1,46 +1,49 @@
-//! What the records of an export show together, before any of them is counted.
+//! Infers an export's conventions from all its records, before any is counted.
 
 use std::collections::BTreeMap;
 
-use super::marks::current;
+use super::marks::current_snapshot;
 use super::model::{Contest, Record, RecordedContest, SelectionPosition};
 use crate::json::Scalar;
 
-/// What the records of a file tell of all of them.
+/// The conventions that the exporter of a NIST file follows, as inferred from its records.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Shown {
-    /// Whether some mark is said to count, or not to.
+pub(super) struct Conventions {
+    /// Whether any mark is explicitly allocable or not allocable.
     pub decided: bool,
-    /// Whether records list the contests of their papers without a mark too: whoever writes them so leaves out only those that are not on the paper.
-    pub papers: bool,
+    /// Whether records also list unmarked contests, in which case an omitted contest was not on the ballot.
+    pub lists_unmarked: bool,
 }
 
-/// What was seen in the records.
+/// The evidence about an exporter's conventions, collected in the first pass over a file's records.
 #[derive(Default)]
 pub(super) struct Survey {
-    /// How many there are.
+    /// The number of records seen.
     pub records: u64,
     decided: bool,
-    /// Whether a record lists a contest in which nothing was ever marked.
+    /// Whether some record lists a contest that has no selections and was never marked.
     listed: bool,
-    /// For contests of which every listed choice has no mark: the most choices that one record lists.
+    /// By contest id: the most selections that one record lists without any of them being marked.
     unmarked: BTreeMap<String, usize>,
 }
 
 impl Survey {
-    /// Takes in a record.
-    pub(super) fn see(&mut self, record: &Record) {
+    /// Updates the evidence with one record.
+    pub(super) fn observe(&mut self, record: &Record) {
         self.records += 1;
-        let Ok(snapshot) = current(record) else { return };
+        let Ok(snapshot) = current_snapshot(record) else { return };
         self.decided = self.decided || snapshot.contests.iter().flat_map(RecordedContest::positions).any(is_decided);
         if self.listed {
             return;
         }
         for contest in &snapshot.contests {
-            // A mark that a person took back tells nothing: the record lists the contest because of it.
+            // A mark removed in adjudication is no evidence: it is why the record lists the contest.
             let same = |other: &&RecordedContest| other.contest_id == contest.contest_id;
             let all = record.snapshots.iter().flat_map(|snapshot| &snapshot.contests).filter(same);
-            if all.flat_map(RecordedContest::positions).any(|position| !has(position.has_indication.as_ref(), "no")) {
+            if all
+                .flat_map(RecordedContest::positions)
+                .any(|position| !has_value(position.has_indication.as_ref(), "no"))
+            {
                 continue;
             }
             match contest.selections.len() {
@@ -53,20 +56,20 @@ impl Survey {
         }
     }
 
-    /// What they show, where the file defines these contests.
-    pub(super) fn shown(&self, contests: &[Contest]) -> Shown {
+    /// Infers the conventions from the evidence, given the `contests` that the file defines.
+    pub(super) fn conventions(&self, contests: &[Contest]) -> Conventions {
         let all = |contest: &Contest| {
             let most = self.unmarked.get(&contest.id);
             contest.choices.len() > 1 && most.is_some_and(|most| *most >= contest.choices.len())
         };
-        Shown { decided: self.decided, papers: self.listed || contests.iter().any(all) }
+        Conventions { decided: self.decided, lists_unmarked: self.listed || contests.iter().any(all) }
     }
 }
 
 fn is_decided(position: &SelectionPosition) -> bool {
-    has(position.is_allocable.as_ref(), "yes") || has(position.is_allocable.as_ref(), "no")
+    has_value(position.is_allocable.as_ref(), "yes") || has_value(position.is_allocable.as_ref(), "no")
 }
 
-fn has(member: Option<&Scalar>, text: &str) -> bool {
+fn has_value(member: Option<&Scalar>, text: &str) -> bool {
     member.is_some_and(|scalar| scalar.0 == text)
 }

@@ -1,4 +1,4 @@
-//! The contests of an export, which may have a file for each ballot: what each file defines, and what it is among all.
+//! Merges the contests defined by the files of a NIST export, which may have one file per ballot, into one list.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::rc::Rc;
@@ -6,49 +6,49 @@ use std::rc::Rc;
 use super::model::{self, Definitions};
 use crate::ballot::{Choice, Contest, folded};
 
-/// What the identifiers of a file stand for.
+/// Resolves the ids used in one file.
 #[derive(Default)]
-pub(super) struct Report {
-    /// The units of geography and their names.
+pub(super) struct FileIndex {
+    /// Maps the ids of geographic units to their names.
     pub units: BTreeMap<String, String>,
-    /// The contests.
-    pub contests: HashMap<String, Place>,
-    /// Their places among those of all files.
+    /// Maps this file's contest ids to global indices.
+    pub contests: HashMap<String, ContestIndex>,
+    /// The global indices of the contests that this file defines.
     pub own: BTreeSet<usize>,
 }
 
-/// A contest of a file.
-pub(super) struct Place {
-    /// Its place among those of all files.
+/// The global indices of one file's contest and of its choices.
+pub(super) struct ContestIndex {
+    /// The contest's index in the list for all files.
     pub contest: usize,
-    /// Its choices, by their places there.
+    /// Maps this file's choice ids to global indices.
     pub choices: HashMap<String, usize>,
 }
 
-/// The contests of all files.
+/// The merged list of the contests of all files.
 #[derive(Default)]
-pub(super) struct Known {
+pub(super) struct ContestRegistry {
     pub contests: Vec<Contest>,
-    /// What the file before defined: most define the same.
-    last: Option<(Definitions, Rc<Report>)>,
+    /// The previous file's definitions and index, cached because most files repeat them.
+    last: Option<(Definitions, Rc<FileIndex>)>,
 }
 
-impl Known {
-    /// Takes in what a file defines.
-    pub(super) fn enter(&mut self, definitions: Definitions) -> Rc<Report> {
-        if let Some((last, report)) = &self.last
+impl ContestRegistry {
+    /// Merges a file's contests and choices into the global list, and returns the index that resolves its ids.
+    pub(super) fn register(&mut self, definitions: Definitions) -> Rc<FileIndex> {
+        if let Some((last, file_index)) = &self.last
             && *last == definitions
         {
-            return Rc::clone(report);
+            return Rc::clone(file_index);
         }
-        let mut report = Report { units: definitions.units.clone(), ..Report::default() };
+        let mut file_index = FileIndex { units: definitions.units.clone(), ..FileIndex::default() };
         for contest in &definitions.contests {
-            let place = self.contest(contest, &definitions, &report.own);
-            report.own.insert(place);
-            let known = &mut self.contests[place];
+            let index = self.find_or_add(contest, &definitions, &file_index.own);
+            file_index.own.insert(index);
+            let known = &mut self.contests[index];
             let mut choices = HashMap::new();
             for choice in &contest.choices {
-                let choice = named(choice, &definitions);
+                let choice = to_choice(choice, &definitions);
                 let id = choice.id.clone();
                 let at = known.choices.iter().position(|other| (&other.id, &other.name) == (&choice.id, &choice.name));
                 choices.insert(
@@ -59,19 +59,20 @@ impl Known {
                     }),
                 );
             }
-            report.contests.insert(contest.id.clone(), Place { contest: place, choices });
+            file_index.contests.insert(contest.id.clone(), ContestIndex { contest: index, choices });
         }
-        let report = Rc::new(report);
-        self.last = Some((definitions, Rc::clone(&report)));
-        report
+        let file_index = Rc::new(file_index);
+        self.last = Some((definitions, Rc::clone(&file_index)));
+        file_index
     }
 
-    /// The place of a contest: that of the same name and identifier, else the only one of the same name, else a new one.
-    fn contest(&mut self, contest: &model::Contest, definitions: &Definitions, taken: &BTreeSet<usize>) -> usize {
+    /// The global index of `contest`: the entry with the same name and id, else the only one with that name, else a new
+    /// one. Entries in `taken` are not matched.
+    fn find_or_add(&mut self, contest: &model::Contest, definitions: &Definitions, taken: &BTreeSet<usize>) -> usize {
         let name =
             |contest: &model::Contest| contest.name.as_ref().map_or_else(|| contest.id.clone(), |name| folded(&name.0));
         let called = name(contest);
-        // What stands there for ranked choices is how many ranks there are.
+        // In a ranked contest, `VotesAllowed` is the number of ranks.
         let ranked = contest.vote_variation.as_ref().is_some_and(|variation| variation.0 == "rcv");
         let votes_each = contest.votes_allowed.as_ref().and_then(|votes| votes.0.parse().ok()).filter(|_| !ranked);
         let same = |other: &Contest| other.name == called && other.votes_each == votes_each && other.ranked == ranked;
@@ -93,8 +94,8 @@ impl Known {
     }
 }
 
-/// What a choice is called: its own text, or the names of its candidates and parties.
-fn named(choice: &model::ContestSelection, definitions: &Definitions) -> Choice {
+/// Converts a contest selection to a [`Choice`], named by its own text or else by its candidates and parties.
+fn to_choice(choice: &model::ContestSelection, definitions: &Definitions) -> Choice {
     let parts = choice.candidate_ids.iter().chain(&choice.party_ids);
     let parts = parts.map(|id| definitions.names.get(id).map_or(id.as_str(), String::as_str));
     let name = choice.selection.as_ref().map_or_else(|| parts.collect::<Vec<_>>().join("/"), |text| text.0.clone());

@@ -1,7 +1,7 @@
-//! A reader that knows where it is: the line and column of what was read last, and the line so far.
+//! A reader that tracks its line and column, and keeps the current line for error messages.
 //!
-//! The parsers of JSON and XML read as they need and tell no places that a person could look up, so the bytes are watched on
-//! their way in. The parser owns the reader; what it saw is shared with whoever asks.
+//! The JSON and XML parsers stream their input and report no position that a user could look up, so the bytes are
+//! tracked as they are consumed. The parser owns the reader, and others query the position through a shared handle.
 
 use std::cell::RefCell;
 use std::io::{self, BufRead, BufReader, Read};
@@ -9,48 +9,48 @@ use std::rc::Rc;
 
 use saylau_sheets::error::Spot;
 
-/// No more of a line is kept for errors.
-const LINE_SHOWN: usize = 64 << 10;
+/// The most bytes of the current line that are kept for error messages.
+const MAX_LINE_BYTES: usize = 64 << 10;
 
-/// A place in a text.
+/// A position in a text file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Position {
-    /// How many bytes come before it.
+    /// The zero-based byte offset.
     pub offset: u64,
-    /// The line, 1 for the first.
+    /// The one-based line number.
     pub line: u64,
-    /// The column in characters, 1 for the first.
+    /// The one-based column, in characters.
     pub column: u64,
 }
 
-/// What was seen of the bytes read so far.
+/// The position state that a [`TrackingReader`] updates as bytes are consumed.
 #[derive(Default)]
-pub(crate) struct Seen {
-    /// Behind the last byte.
+pub(crate) struct TrackedState {
+    /// The offset just after the last byte read, with the line and column of the last character.
     at: Position,
-    /// The last `<`.
+    /// The position of the last `<`.
     tag: Position,
-    /// The line that is being read, up to a limit.
+    /// The current line so far, up to [`MAX_LINE_BYTES`].
     line: Vec<u8>,
 }
 
-/// Asks what a [`Counted`] has seen.
+/// A shared handle for querying the position of a [`TrackingReader`] while a parser owns it.
 #[derive(Clone, Default)]
-pub(crate) struct Watch(Rc<RefCell<Seen>>);
+pub(crate) struct PositionHandle(Rc<RefCell<TrackedState>>);
 
-impl Watch {
-    /// The place of the last character that was read.
+impl PositionHandle {
+    /// The position of the last character read.
     pub(crate) fn last(&self) -> Position {
         let at = self.0.borrow().at;
         Position { offset: at.offset.saturating_sub(1), ..at }
     }
 
-    /// The place of the last `<` that was read.
+    /// The position of the last `<` read, which is the start of the latest XML tag.
     pub(crate) fn tag(&self) -> Position {
         self.0.borrow().tag
     }
 
-    /// The end of what was read, for an error.
+    /// An error location that points at the last character read, with the text of its line.
     pub(crate) fn spot(&self) -> Spot {
         let seen = self.0.borrow();
         let text = String::from_utf8_lossy(&seen.line).into_owned();
@@ -62,47 +62,49 @@ impl Watch {
     }
 }
 
-impl Seen {
-    fn see(&mut self, bytes: &[u8]) {
+impl TrackedState {
+    /// Advances the position over `bytes` and records the last `<` among them.
+    fn track(&mut self, bytes: &[u8]) {
         if let Some(at) = memchr::memrchr(b'<', bytes) {
-            self.walk(&bytes[..=at]);
+            self.advance(&bytes[..=at]);
             self.tag = Position { offset: self.at.offset - 1, ..self.at };
-            self.walk(&bytes[at + 1..]);
+            self.advance(&bytes[at + 1..]);
         } else {
-            self.walk(bytes);
+            self.advance(bytes);
         }
     }
 
-    fn walk(&mut self, bytes: &[u8]) {
-        self.at.offset += length(bytes.len());
+    /// Advances the offset, line and column over `bytes`, and updates the text of the current line.
+    fn advance(&mut self, bytes: &[u8]) {
+        self.at.offset += to_u64(bytes.len());
         let mut rest = bytes;
         if let Some(end) = memchr::memrchr(b'\n', bytes) {
-            self.at.line += length(memchr::memchr_iter(b'\n', bytes).count());
+            self.at.line += to_u64(memchr::memchr_iter(b'\n', bytes).count());
             self.at.column = 0;
             self.line.clear();
             rest = &bytes[end + 1..];
         }
-        // Bytes that continue a character are no columns of their own.
-        self.at.column += length(rest.iter().filter(|byte| **byte & 0xc0 != 0x80).count());
-        let room = LINE_SHOWN.saturating_sub(self.line.len());
+        // UTF-8 continuation bytes do not start a new column.
+        self.at.column += to_u64(rest.iter().filter(|byte| **byte & 0xc0 != 0x80).count());
+        let room = MAX_LINE_BYTES.saturating_sub(self.line.len());
         self.line.extend_from_slice(&rest[..rest.len().min(room)]);
     }
 }
 
-fn length(length: usize) -> u64 {
+fn to_u64(length: usize) -> u64 {
     u64::try_from(length).unwrap_or(u64::MAX)
 }
 
-/// Reads, and watches what is read.
-pub(crate) struct Counted<R> {
+/// A buffered reader that tracks the position of the bytes consumed.
+pub(crate) struct TrackingReader<R> {
     inner: BufReader<R>,
-    watch: Watch,
+    watch: PositionHandle,
 }
 
-impl<R: Read> Counted<R> {
-    /// A reader of a whole text; a byte order mark is passed over.
-    pub(crate) fn new(inner: R) -> io::Result<(Self, Watch)> {
-        let watch = Watch::default();
+impl<R: Read> TrackingReader<R> {
+    /// Wraps `inner`, skipping a UTF-8 byte order mark. Also returns the handle for querying the position.
+    pub(crate) fn new(inner: R) -> io::Result<(Self, PositionHandle)> {
+        let watch = PositionHandle::default();
         watch.0.borrow_mut().at.line = 1;
         let mut counted = Self { inner: BufReader::with_capacity(1 << 16, inner), watch: watch.clone() };
         if counted.inner.fill_buf()?.starts_with(b"\xef\xbb\xbf") {
@@ -111,7 +113,7 @@ impl<R: Read> Counted<R> {
         Ok((counted, watch))
     }
 
-    /// The first byte that is no white space; nothing where there is none.
+    /// Skips whitespace and peeks at the next byte; `None` at the end of the input.
     pub(crate) fn first_byte(&mut self) -> io::Result<Option<u8>> {
         loop {
             let bytes = self.fill_buf()?;
@@ -128,19 +130,19 @@ impl<R: Read> Counted<R> {
     }
 }
 
-impl<R: Read> BufRead for Counted<R> {
+impl<R: Read> BufRead for TrackingReader<R> {
     fn fill_buf(&mut self) -> io::Result<&[u8]> {
         self.inner.fill_buf()
     }
 
     fn consume(&mut self, amount: usize) {
         let bytes = self.inner.buffer();
-        self.watch.0.borrow_mut().see(&bytes[..amount.min(bytes.len())]);
+        self.watch.0.borrow_mut().track(&bytes[..amount.min(bytes.len())]);
         self.inner.consume(amount);
     }
 }
 
-impl<R: Read> Read for Counted<R> {
+impl<R: Read> Read for TrackingReader<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let bytes = self.fill_buf()?;
         let amount = bytes.len().min(buffer.len());
@@ -156,7 +158,7 @@ mod tests {
 
     #[test]
     fn places_are_counted_in_lines_and_characters() {
-        let (mut reader, watch) = Counted::new("\u{feff}бір\n<екі".as_bytes()).unwrap();
+        let (mut reader, watch) = TrackingReader::new("\u{feff}бір\n<екі".as_bytes()).unwrap();
         let mut byte = [0];
         while watch.last().line < 2 || watch.last().column < 2 {
             reader.read_exact(&mut byte).unwrap();
