@@ -1,4 +1,5 @@
-//! Which figures beside the votes are the lines of a protocol.
+//! Finds the columns that hold *accounts*: the figures of a station's protocol other than votes, such as registered
+//! voters, ballots cast and invalid ballots.
 
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -12,30 +13,49 @@ use saylau_tally::count::{Account, Count};
 use saylau_tally::message::{Message, say};
 use saylau_tally::relations::contradictions;
 
-use crate::given::{Given, role_of};
+use crate::given::{AssignedRole, role_of};
 
-/// The columns of each account, 0 for the first. Several are added up.
+/// The zero-based column indices of each account. An account with several columns is their sum.
 pub(crate) type Accounts = BTreeMap<Account, Vec<usize>>;
 
-/// Sums are tried on so many rows.
-const ROWS: usize = 2000;
+/// The sample size, in rows, on which sums are tested.
+const SAMPLE_ROWS: usize = 2000;
 
-/// Among more unexplained columns, two would make a sum by chance.
-const PAIRED: usize = 20;
+/// The most unexplained columns among which pairs are tried. With more, some pair would add up by chance.
+const MAX_PAIRED_COLUMNS: usize = 20;
 
-/// A station has fewer voters, and fewer ballots, than so many for each of its votes.
-const VOTERS_A_VOTE: u128 = 5;
-const BALLOTS_A_VOTE: u128 = 2;
+/// A station has fewer registered voters than this per vote cast. A larger figure may be its whole region's.
+const MAX_VOTERS_PER_VOTE: u128 = 5;
+/// A station has fewer ballots than this per vote cast. A larger figure may be its whole region's.
+const MAX_BALLOTS_PER_VOTE: u128 = 2;
+/// Blank and overvoted ballots may exceed the invalid ones in this percentage of rows by mistake. In more rows, they
+/// are counted separately from them.
+const MAX_MISTYPED_PERCENT: usize = 1;
+/// A column of voters or ballots that reaches this percentage of the votes can be the total; a smaller one is a part.
+const MIN_TOTAL_PERCENT: u128 = 98;
+/// Ballot columns that sum to less than this percentage of the votes are all parts. From here on, one of them may be
+/// the total of the others.
+const MAX_PARTS_PERCENT: u128 = 150;
+/// A sum still holds if one row in this many violates it.
+const ROWS_PER_MISMATCH: usize = 10;
+/// An electorate up to this size may be a chamber, where those who abstain are present.
+const MAX_CHAMBER_SIZE: u128 = 1000;
+/// Non-voters and ballots make up the electorate if their sum differs from it by less than this percentage.
+const TURNOUT_TOLERANCE_PERCENT: u128 = 2;
+/// The fewest stations that can show a misidentified column, as opposed to wrong figures.
+const MIN_STATIONS: usize = 4;
+/// If more than this percentage of the stations have contradictions, the column is at fault and not its figures.
+const MAX_CONTRADICTED_PERCENT: usize = 90;
 
-/// The accounts of a table: those that a person names, those that headers name, and those that make a sum with the votes.
-pub(crate) fn of(table: &Table, reading: &Reading, given: &[Given]) -> Accounts {
+/// Finds the account columns of a table: from `--column`, from the headers, and from sums that hold with the votes.
+pub(crate) fn find_accounts(table: &Table, reading: &Reading, given: &[AssignedRole]) -> Accounts {
     let roles = &reading.roles;
     let mut told = Accounts::new();
     for given in given {
         told.extend(given.role.account().map(|account| (account, given.columns.clone())));
     }
     let used = [&roles.choices, &roles.votes, &roles.places, &roles.contests];
-    let away = stayed_away(table, reading);
+    let away = non_voters_column(table, reading);
     let is_free = |column: &&Column| {
         column.kind == Kind::Figure
             && Some(column.at) != away
@@ -49,11 +69,14 @@ pub(crate) fn of(table: &Table, reading: &Reading, given: &[Given]) -> Accounts 
     if reading.facts.ballots || side_by_side {
         return told;
     }
-    let mut accounts =
-        if roles.votes.is_empty() { by_headers(table, reading, &free) } else { in_every_row(table, reading, &free) };
+    let mut accounts = if roles.votes.is_empty() {
+        by_headers(table, reading, &free)
+    } else {
+        repeated_per_place(table, reading, &free)
+    };
     accounts.extend(told.clone());
     if roles.votes.is_empty() {
-        Sums { table, votes: &roles.choices }.explain(&mut accounts, &free);
+        SumFinder { table, votes: &roles.choices }.infer_accounts(&mut accounts, &free);
     }
     let sum = |account| accounts.get(&account).map(|columns| table.at(columns).whole());
     let parts = [Account::Blank, Account::Overvoted].into_iter().filter_map(|part| accounts.get(&part)).flatten();
@@ -63,8 +86,9 @@ pub(crate) fn of(table: &Table, reading: &Reading, given: &[Given]) -> Accounts 
         let more = (0..table.rows()).filter(|row| of_parts.sum_in(*row) > invalid.sum_in(*row)).count();
         let valid = sum(Account::Valid).unwrap_or_else(|| table.at(&roles.choices).whole());
         let rest = sum(Account::InBoxes).and_then(|ballots| ballots.checked_sub(valid));
-        // In France ballots without a mark are counted beside the other invalid ones, and in a protocol among them.
-        let exceed = of_parts.whole() > invalid.whole() || (more > 1 && 100 * more > table.rows());
+        // French results count blank ballots separately from invalid ones, whereas a protocol includes them.
+        let exceed =
+            of_parts.whole() > invalid.whole() || (more > 1 && 100 * more > MAX_MISTYPED_PERCENT * table.rows());
         if rest != Some(invalid.whole()) && (exceed || rest == Some(invalid.whole() + of_parts.whole())) {
             accounts.entry(Account::Invalid).or_default().extend(parts);
         }
@@ -72,10 +96,10 @@ pub(crate) fn of(table: &Table, reading: &Reading, given: &[Given]) -> Accounts 
     accounts
 }
 
-/// The accounts that headers name, where each row is a protocol.
+/// Finds account columns by their headers, in a table with one row per station.
 fn by_headers(table: &Table, reading: &Reading, free: &[&Column]) -> Accounts {
     let says = |column: &Column| headers::read(&column.name).or_else(|| headers::read(&column.above));
-    let account = |column: &Column| match (line_of(&column.name, column.account), says(column)) {
+    let account = |column: &Column| match (account_named_by(&column.name, column.account), says(column)) {
         (None, Some(Says::Account(account) | Says::Part(account))) => Some(account),
         (named, _) => named,
     };
@@ -84,7 +108,8 @@ fn by_headers(table: &Table, reading: &Reading, free: &[&Column]) -> Accounts {
         called.entry(account).or_default().push(column);
     }
     let is_part = |column: &&Column| matches!(says(column), Some(Says::Part(_)));
-    // The ballots issued outside and those in mobile boxes have lines of their own, and are parts as well.
+    // Ballots issued outside the station and those in mobile boxes are accounts of their own, and also parts of a
+    // larger one.
     for (whole, part) in [(Account::Issued, Account::IssuedOutside), (Account::InBoxes, Account::InMobileBoxes)] {
         let more = called.get(&part).cloned().unwrap_or_default();
         if let Some(parts) = called.get_mut(&whole).filter(|parts| parts.iter().all(is_part)) {
@@ -92,12 +117,12 @@ fn by_headers(table: &Table, reading: &Reading, free: &[&Column]) -> Accounts {
             parts.sort_by_key(|column| column.at);
         }
     }
-    // Several headers may speak of one account. The figures show whether one of them is the whole.
+    // Several headers may name the same account. The figures show whether one of those columns is the total.
     let votes = table.at(&reading.roles.choices).whole();
     let whole = |account: Account, columns: &[&Column]| {
         let all = columns.whole();
         let is_whole = |column: &&&Column| match account {
-            Account::OnList | Account::InBoxes | Account::Valid => 50 * column.whole() >= 49 * votes,
+            Account::OnList | Account::InBoxes | Account::Valid => 100 * column.whole() >= MIN_TOTAL_PERCENT * votes,
             Account::Invalid | Account::Blank | Account::Overvoted => 2 * column.whole() == all,
             _ => {
                 !is_part(column)
@@ -109,8 +134,9 @@ fn by_headers(table: &Table, reading: &Reading, free: &[&Column]) -> Accounts {
         let wholes = columns.iter().filter(is_whole);
         let whole = match account {
             Account::OnList => wholes.max_by_key(|column| column.whole()),
-            // Few ballots may lie in a second box, or in a second pile.
-            Account::InBoxes | Account::Valid if 2 * all < 3 * votes => None,
+            // The ballots may be split over two boxes or piles. If the columns together are still close to the votes,
+            // they are all parts.
+            Account::InBoxes | Account::Valid if 100 * all < MAX_PARTS_PERCENT * votes => None,
             Account::InBoxes => wholes.min_by_key(|column| (column.whole() <= votes, column.whole())),
             _ => wholes.min_by_key(|column| column.whole().abs_diff(votes)),
         };
@@ -119,23 +145,24 @@ fn by_headers(table: &Table, reading: &Reading, free: &[&Column]) -> Accounts {
     called.into_iter().map(|(account, columns)| (account, whole(account, &columns))).collect()
 }
 
-/// The sums in a table with a protocol in each row.
-struct Sums<'t> {
+/// Finds accounts by testing column sums, in a table with one row per station.
+struct SumFinder<'t> {
     table: &'t Table,
-    /// The columns of the choices.
+    /// The indices of the columns that hold votes.
     votes: &'t [usize],
 }
 
-impl Sums<'_> {
-    /// Whether some columns make another one in nine rows of ten.
-    fn make(&self, parts: &[&[usize]], whole: &[usize]) -> bool {
-        let (parts, whole, rows) = (self.table.at(&parts.concat()), self.table.at(whole), self.table.rows().min(ROWS));
+impl SumFinder<'_> {
+    /// Whether the columns `parts` add up to the columns `whole` in at least 90% of the sampled rows.
+    fn add_up_to(&self, parts: &[&[usize]], whole: &[usize]) -> bool {
+        let (parts, whole, rows) =
+            (self.table.at(&parts.concat()), self.table.at(whole), self.table.rows().min(SAMPLE_ROWS));
         let mut others = (0..rows).filter(|row| parts.sum_in(*row) != whole.sum_in(*row));
-        whole.whole() > 0 && others.nth(rows / 10).is_none()
+        whole.whole() > 0 && others.nth(rows / ROWS_PER_MISMATCH).is_none()
     }
 
-    /// Adds the accounts that no header names, and a sum with the votes does.
-    fn explain(&self, accounts: &mut Accounts, free: &[&Column]) {
+    /// Adds to `accounts` the `free` columns that no header identifies but that satisfy a sum with the votes.
+    fn infer_accounts(&self, accounts: &mut Accounts, free: &[&Column]) {
         let named: BTreeSet<usize> = accounts.values().flatten().copied().collect();
         let mut free: Vec<usize> = free.iter().map(|column| column.at).filter(|at| !named.contains(at)).collect();
         let mut find = |accounts: &mut Accounts, account: Account, fits: &dyn Fn(usize, &[usize]) -> bool| {
@@ -145,68 +172,75 @@ impl Sums<'_> {
                 accounts.insert(account, vec![free.remove(at)]);
             }
         };
-        find(accounts, Account::Valid, &|column, _| self.make(&[self.votes], &[column]));
+        find(accounts, Account::Valid, &|column, _| self.add_up_to(&[self.votes], &[column]));
         let (ballots, has_valid) = (accounts.get(&Account::InBoxes).cloned(), accounts.contains_key(&Account::Valid));
         find(accounts, Account::Invalid, &|column, free| {
             // A column of zeros is part of any sum.
             let is_filled = 2
                 * (0..self.table.rows()).filter(|row| self.table.columns[column].number(*row) > 0).count()
                 > self.table.rows();
-            let makes = |whole: &[usize]| is_filled && self.make(&[self.votes, &[column]], whole);
-            let any = || has_valid && free.len() <= PAIRED && free.iter().any(|whole| makes(&[*whole]));
+            let makes = |whole: &[usize]| is_filled && self.add_up_to(&[self.votes, &[column]], whole);
+            let any = || has_valid && free.len() <= MAX_PAIRED_COLUMNS && free.iter().any(|whole| makes(&[*whole]));
             ballots.as_deref().map_or_else(any, makes)
         });
         if let Some(invalid) = accounts.get(&Account::Invalid).cloned() {
             let blank = accounts.get(&Account::Blank).cloned().unwrap_or_default();
             find(accounts, Account::InBoxes, &|column, _| {
-                self.make(&[self.votes, &invalid], &[column]) || self.make(&[self.votes, &invalid, &blank], &[column])
+                self.add_up_to(&[self.votes, &invalid], &[column])
+                    || self.add_up_to(&[self.votes, &invalid, &blank], &[column])
             });
         }
-        self.early_ballots(accounts);
+        self.add_early_ballots(accounts);
     }
 
-    /// Where the ballots in mobile boxes are those issued outside and others, such as those of voters who voted early, all of these were issued outside.
-    fn early_ballots(&self, accounts: &mut Accounts) {
+    /// Counts a further column, such as early votes, as issued outside the station, if it is needed to make the ballots
+    /// issued outside add up to those in mobile boxes.
+    fn add_early_ballots(&self, accounts: &mut Accounts) {
         let [Some(mobile), Some(outside), Some(issued)] =
             [Account::InMobileBoxes, Account::IssuedOutside, Account::Issued].map(|account| accounts.get(&account))
         else {
             return;
         };
-        let is_early = |part: &&usize| !outside.contains(part) && self.make(&[outside, &[**part]], mobile);
-        if let Some(&early) = issued.iter().find(is_early).filter(|_| !self.make(&[outside], mobile)) {
+        let is_early = |part: &&usize| !outside.contains(part) && self.add_up_to(&[outside, &[**part]], mobile);
+        if let Some(&early) = issued.iter().find(is_early).filter(|_| !self.add_up_to(&[outside], mobile)) {
             accounts.entry(Account::IssuedOutside).or_default().insert(0, early);
         }
     }
 }
 
-/// The column of abstentions, if they make the voters together with all ballots: then they are no blank ballots, but those who did not vote. In a
-/// chamber everybody may be present.
-fn stayed_away(table: &Table, reading: &Reading) -> Option<usize> {
+/// Finds an abstentions column that counts non-voters rather than blank ballots: together with the ballots cast it
+/// equals the electorate. Small bodies are exempt, since in a chamber everybody may be present.
+fn non_voters_column(table: &Table, reading: &Reading) -> Option<usize> {
     let away = table.counting(words::Account::Electors).find(|column| words::is_away(&column.name))?;
-    let electors =
-        table.counting(words::Account::Electors).map(Column::whole).max().filter(|electors| *electors > 1000)?;
+    let electors = table
+        .counting(words::Account::Electors)
+        .map(Column::whole)
+        .max()
+        .filter(|electors| *electors > MAX_CHAMBER_SIZE)?;
     let cast = || {
         table.at(&reading.roles.choices).whole()
             + table.counting(words::Account::Invalid).map(Column::whole).sum::<u128>()
     };
     let ballots = table.counting(words::Account::Ballots).map(Column::whole).max().unwrap_or_else(cast);
-    (50 * electors.abs_diff(away.whole() + ballots) < electors).then_some(away.at)
+    (100 * electors.abs_diff(away.whole() + ballots) < TURNOUT_TOLERANCE_PERCENT * electors).then_some(away.at)
 }
 
-/// The accounts that are the same beside all choices of a place.
-fn in_every_row(table: &Table, reading: &Reading, free: &[&Column]) -> Accounts {
+/// Finds account columns in a table with one row per choice: their value repeats in all rows of a place.
+fn repeated_per_place(table: &Table, reading: &Reading, free: &[&Column]) -> Accounts {
     let roles = &reading.roles;
     let named: Vec<&Column> = roles.places.iter().chain(&roles.contests).map(|at| &table.columns[*at]).collect();
     let places = LazyCell::new(|| Groups::by(&named, table.rows()));
-    let accounts = free.iter().rev().filter_map(|column| Some((line_of(&column.name, column.account)?, column)));
-    // The voters of a region may stand beside each of its stations.
+    let accounts =
+        free.iter().rev().filter_map(|column| Some((account_named_by(&column.name, column.account)?, column)));
+    // A region's total of voters may be repeated in the rows of each of its stations.
     let of_more = |column: &Column| {
         let once_each =
             |groups: &Groups| groups.first.iter().map(|row| u128::from(column.number(*row as usize))).sum::<u128>();
         let votes =
             reading.contests.iter().flat_map(|contest| &contest.options).map(|(.., votes)| u128::from(*votes)).sum();
-        // Stations may also have the same figure by chance: then it is too small for their region, and of the size of their own votes.
-        let most = if column.account == Some(words::Account::Electors) { VOTERS_A_VOTE } else { BALLOTS_A_VOTE };
+        // Stations may also share a figure by chance. Then it is too small for their region and fits their own votes.
+        let most =
+            if column.account == Some(words::Account::Electors) { MAX_VOTERS_PER_VOTE } else { MAX_BALLOTS_PER_VOTE };
         let is_own = |areas: &Groups| once_each(areas) < votes && once_each(&places) < most * votes;
         let areas = named.iter().map(|one| Groups::by(&[one], table.rows()));
         areas.chain([Groups::one(table.rows())]).any(|areas| {
@@ -222,7 +256,7 @@ fn in_every_row(table: &Table, reading: &Reading, free: &[&Column]) -> Accounts 
         .collect()
 }
 
-/// The names among the choices that are lines of a protocol.
+/// Maps the values of the choice column that are really accounts, such as "Invalid ballots", to those accounts.
 pub(crate) fn among_choices(reading: &Reading) -> BTreeMap<String, Account> {
     let voted_for: BTreeSet<u32> =
         reading.contests.iter().flat_map(|contest| &contest.options).map(|(choice, ..)| *choice).collect();
@@ -230,15 +264,15 @@ pub(crate) fn among_choices(reading: &Reading) -> BTreeMap<String, Account> {
         .zip(&reading.facts.choices)
         .filter(|(choice, name)| !voted_for.contains(choice) && name.account < Some(words::Account::Total));
     let mut lines: BTreeMap<_, _> =
-        others.filter_map(|(_, name)| Some((name.text.clone(), line_of(&name.text, name.account)?))).collect();
-    // A total that does not fit has to stop a certification.
+        others.filter_map(|(_, name)| Some((name.text.clone(), account_named_by(&name.text, name.account)?))).collect();
+    // Treat a total that does not add up as the valid votes, so that it blocks certification.
     if lines.values().all(|line| *line == Account::OnList)
         && reading.contests.iter().any(|contest| contest.misfit().is_some())
     {
         let totals = reading.facts.choices.iter().filter(|name| name.account == Some(words::Account::Total));
         lines.extend(totals.map(|name| (name.text.clone(), Account::Valid)));
     }
-    // Publishers count blank ballots beside the invalid ones, and a protocol among them.
+    // Publishers count blank ballots separately from invalid ones, whereas a protocol includes them.
     if lines.iter().any(|(name, line)| *line == Account::Invalid && name != line.name()) {
         lines
             .values_mut()
@@ -248,10 +282,11 @@ pub(crate) fn among_choices(reading: &Reading) -> BTreeMap<String, Account> {
     lines
 }
 
-/// The line of a protocol that a text means, which is known to stand for nobody.
-fn line_of(text: &str, known: Option<words::Account>) -> Option<Account> {
+/// The account that a header or cell names. `known` is the reader's coarser classification; without one, the text may
+/// be a candidate and the result is `None`.
+fn account_named_by(text: &str, known: Option<words::Account>) -> Option<Account> {
     match (known?, headers::read(text)) {
-        // `Total votes rejected` only begins as the ballots cast do.
+        // `Total votes rejected` merely starts like a header for ballots cast.
         (words::Account::Invalid, Some(Says::Account(Account::InBoxes))) => Some(Account::Invalid),
         (_, Some(Says::Account(account) | Says::Part(account))) => Some(account),
         (words::Account::Electors, _) => Some(Account::OnList),
@@ -262,41 +297,43 @@ fn line_of(text: &str, known: Option<words::Account>) -> Option<Account> {
     }
 }
 
-/// What some columns make together in a row; nothing where one has no number there, for a part is not the whole.
-pub(crate) fn figure(table: &Table, columns: &[usize], row: usize) -> Option<u64> {
+/// The sum of `columns` in one row, or `None` if any of the cells is not a number: a partial sum would mislead.
+pub(crate) fn row_sum(table: &Table, columns: &[usize], row: usize) -> Option<u64> {
     columns.iter().try_fold(0_u64, |sum, at| match table.columns[*at].figure(row) {
         Figure::Whole(number) => Some(sum.saturating_add(number)),
         Figure::Nothing | Figure::Odd => None,
     })
 }
 
-/// The accounts that count something else than they seem to: they contradict the votes in nearly all of several stations, which one wrong figure never
-/// does. Each count comes with the votes that a voter has. As few as possible are named, so that the others still check the votes.
-pub(crate) fn mistaken(stations: &[(&Count, u64)]) -> Vec<Account> {
+/// Finds misidentified accounts: those that contradict the votes in nearly all of several stations, which a single
+/// wrong figure never does. Each count is paired with the number of votes per voter. Returns as few accounts as
+/// possible, so that the rest still check the votes.
+pub(crate) fn misidentified(stations: &[(&Count, u64)]) -> Vec<Account> {
     let contradicted = |without: &[Account]| {
         let contradicts = |(count, votes_each): &&(&Count, u64)| {
-            !contradictions(&self::without(count, without), *votes_each).is_ok_and(|found| found.is_empty())
+            !contradictions(&self::without_accounts(count, without), *votes_each).is_ok_and(|found| found.is_empty())
         };
-        stations.iter().step_by(1 + stations.len() / ROWS).filter(contradicts).count()
+        stations.iter().step_by(1 + stations.len() / SAMPLE_ROWS).filter(contradicts).count()
     };
-    let tried = stations.len().div_ceil(1 + stations.len() / ROWS);
+    let tried = stations.len().div_ceil(1 + stations.len() / SAMPLE_ROWS);
     let mut left: Vec<Account> = Account::ALL.into();
     left.retain(|account| stations.iter().any(|(count, _)| count.account(*account).is_some()));
     let mut mistaken = Vec::new();
-    while tried > 3 && 10 * contradicted(&mistaken) > 9 * tried && !left.is_empty() {
+    while tried >= MIN_STATIONS && 100 * contradicted(&mistaken) > MAX_CONTRADICTED_PERCENT * tried && !left.is_empty()
+    {
         let fewest = (0..left.len()).min_by_key(|at| contradicted(&[&mistaken[..], &[left[*at]]].concat()));
         mistaken.push(left.remove(fewest.unwrap_or(0)));
     }
     mistaken
 }
 
-/// The count of a station without some accounts.
-pub(crate) fn without(count: &Count, accounts: &[Account]) -> Count {
+/// A copy of a station's count with the given accounts removed.
+pub(crate) fn without_accounts(count: &Count, accounts: &[Account]) -> Count {
     let kept = Account::ALL.into_iter().filter(|account| !accounts.contains(account));
     Count::of_station(count.votes.clone(), kept.filter_map(|account| Some((account, count.account(account)?))))
 }
 
-/// What is said where accounts are left out.
+/// The warning that the votes are not checked against these accounts.
 pub(crate) fn unchecked(accounts: &[Account]) -> Message {
     let names = crate::shown::joined(accounts.iter().map(|account| crate::shown::account(*account)), ", ");
     say!("these figures contradict the votes nearly everywhere, so the votes are not checked against them: {names}")

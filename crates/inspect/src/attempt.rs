@@ -1,4 +1,5 @@
-//! Runs the engine on a drafted election, and holds its votes against the sums of the reading. A description that gives other votes is not used.
+//! Counts a draft with the engine and verifies the votes against the reading's own sums. A description of the table
+//! that gives different votes is rejected.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,19 +19,19 @@ use crate::tables::label;
 use crate::taken::Taken;
 use crate::{DraftError, DraftKind, accounts};
 
-/// A draft, and what the engine makes of it.
+/// A draft together with the engine's count of it.
 pub(crate) struct Attempt {
     pub draft: Draft,
-    /// Where the draft leaves anything open, the count has stand-ins for that.
+    /// The count. Placeholders fill in whatever the draft leaves open.
     pub count: Result<Loaded, Error>,
-    /// The accounts that were left out, for they count something else.
+    /// The accounts that were dropped because their columns count something else.
     pub mistaken: Vec<Account>,
-    /// Where a copy is counted: what was read of the files themselves.
+    /// What was read from the original files, if a copy of their figures is counted.
     pub originals: Option<Originals>,
 }
 
 impl Attempt {
-    pub(crate) fn of(sources: &[Source], assumed: &[Assumed], request: &Request) -> Result<Self, DraftError> {
+    pub(crate) fn run(sources: &[Source], assumed: &[Assumed], request: &Request) -> Result<Self, DraftError> {
         let mut draft = draft::of_sources(sources, assumed, &request.choices, Use::Kept)?;
         draft.toml.push_str(request.commission);
         let count = if is_countable(&draft) {
@@ -45,19 +46,19 @@ impl Attempt {
         Ok(Self { draft, count, mistaken: Vec::new(), originals: None })
     }
 
-    pub(crate) fn plan(self) -> Plan {
+    pub(crate) fn into_plan(self) -> Plan {
         Plan { originals: self.originals, ..Plan::of(self.draft, self.count) }
     }
 }
 
-/// Whether a draft can be counted as it stands. Without a rule it only adds up.
+/// Whether a draft can be counted as it is. It may lack the rule: then the votes are only added up.
 pub(crate) fn is_countable(draft: &Draft) -> bool {
     draft.open.iter().all(|open| *open == Open::Rule)
 }
 
-/// The election that says where the figures of these tables stand; nothing where none gives their votes. Tables that are not counted `together` have
-/// contests of their own. What lies `beside` them is part of the election.
-pub(crate) fn described(
+/// Drafts and counts an election that reads the tables in place; `None` if no description reproduces their votes.
+/// Unless `together`, each table has its own contests. `beside` holds further sources, such as a register.
+pub(crate) fn count_in_place(
     results: &[Taken],
     together: bool,
     beside: &[Source],
@@ -76,21 +77,21 @@ pub(crate) fn described(
         Some(Source::of_table(taken.open, Remarks::of(taken), Holds::Results(described.into())))
     };
     let mut sources: Vec<Source> = results.iter().map(source).collect::<Option<_>>()?;
-    let run = |sources: &[Source]| Attempt::of(&[beside, sources].concat(), assumed, request).ok();
+    let run = |sources: &[Source]| Attempt::run(&[beside, sources].concat(), assumed, request).ok();
     let first = run(&sources)?;
-    let check = Check { results, votes: votes(results, together) };
-    // Of a table that is too long to be held, only the beginning has sums.
+    let check = ExpectedCount { results, votes: expected_votes(results, together) };
+    // A table too long for memory was only sampled, so there are no sums to verify against.
     if results.iter().any(|taken| !taken.open.is_whole())
-        || first.count.as_ref().is_ok_and(|loaded| check.flaw(loaded).is_none())
+        || first.count.as_ref().is_ok_and(|loaded| check.find_flaw(loaded).is_none())
     {
         return Some(first);
     }
-    // A law, a question or a register may refuse rows that are described rightly.
+    // A law, a referendum question or a register may reject correctly described rows, so verify with a plain count.
     let is_plain = choices.kind == DraftKind::Custom && !choices.answers() && beside.is_empty();
     let plain = Request { choices: choices.only_counting(), commission: "", ..request.clone() };
-    let tried = |sources: &[Source]| if is_plain { run(sources) } else { Attempt::of(sources, assumed, &plain).ok() };
+    let tried = |sources: &[Source]| if is_plain { run(sources) } else { Attempt::run(sources, assumed, &plain).ok() };
     let (mut attempt, mut mistaken) = (if is_plain { first } else { tried(&sources)? }, Vec::new());
-    while let Some(flaw) = check.flaw(attempt.count.as_ref().ok()?) {
+    while let Some(flaw) = check.find_flaw(attempt.count.as_ref().ok()?) {
         let mut mended = false;
         for source in &mut sources {
             if let Holds::Results(described) = &mut source.holds {
@@ -105,11 +106,11 @@ pub(crate) fn described(
     Some(Attempt { mistaken, ..if is_plain { attempt } else { run(&sources)? } })
 }
 
-/// Why a description cannot be used as it is.
+/// Why a table's description cannot be used as it is.
 enum Flaw {
     /// Rows are set aside for their empty cells.
     EmptyCells,
-    /// Totals are of several levels, which only the reading can check.
+    /// The table has totals at several levels, which only the reading can check.
     Subtotals,
     /// These accounts contradict the votes nearly everywhere.
     Accounts(Vec<Account>),
@@ -117,7 +118,7 @@ enum Flaw {
 }
 
 impl Flaw {
-    /// Says whether that changed anything.
+    /// Changes `described` to avoid this flaw. Returns whether anything changed.
     fn mend(&self, described: &mut Described) -> bool {
         match self {
             Self::EmptyCells => !std::mem::replace(&mut described.empty_is_zero, true),
@@ -128,20 +129,21 @@ impl Flaw {
     }
 }
 
-/// What a count has to give.
-struct Check<'r, 't> {
+/// The tables and vote totals that a count must reproduce.
+struct ExpectedCount<'r, 't> {
     results: &'r [Taken<'t>],
     votes: Vec<Vec<u64>>,
 }
 
-impl Check<'_, '_> {
-    /// Nothing where a count has the votes of the reading, and only the faults of single stations stand in its way.
-    fn flaw(&self, loaded: &Loaded) -> Option<Flaw> {
+impl ExpectedCount<'_, '_> {
+    /// Finds what is wrong with a count; `None` if it has the expected votes and its only blocking findings concern
+    /// single stations.
+    fn find_flaw(&self, loaded: &Loaded) -> Option<Flaw> {
         let awaits = self.results.iter().any(Taken::awaits);
         let is_new =
             |row: &&SetAside| !(awaits && (row.code == Code::ProtocolWithoutFigures || row.code == Code::CellEmpty));
         let aside: usize = self.results.iter().map(|taken| taken.set_aside().len()).sum();
-        let has_votes = counted(loaded, true) == self.votes || counted(loaded, false) == self.votes;
+        let has_votes = counted_votes(loaded, true) == self.votes || counted_votes(loaded, false) == self.votes;
         if !has_votes || loaded.set_aside.iter().filter(is_new).count() != aside {
             let is_empty = loaded.set_aside.iter().any(|row| row.code == Code::CellEmpty);
             return Some(if is_empty { Flaw::EmptyCells } else { Flaw::Other });
@@ -149,7 +151,7 @@ impl Check<'_, '_> {
         let stands_in_the_way = |finding: &&Finding| {
             finding.severity == Severity::Blocking
                 && finding.code != Code::StationsNotAsStated
-                // A copy would only hide it.
+                // Counting a copy would only hide this finding.
                 && finding.code != Code::ColumnsMayBeVotes
                 && !(awaits && (finding.code == Code::CellEmpty || finding.code == Code::ContestWithoutRows))
         };
@@ -174,14 +176,15 @@ impl Check<'_, '_> {
         let all: Vec<(&Count, u64)> = contests
             .flat_map(|(contest, count)| count.stations.iter().map(|one| (&one.count, contest.votes_each)))
             .collect();
-        let mistaken = if stations.is_empty() { Vec::new() } else { accounts::mistaken(&all) };
-        (!mistaken.is_empty() && self.results.iter().all(|taken| taken.may_lose(&mistaken)))
+        let mistaken = if stations.is_empty() { Vec::new() } else { accounts::misidentified(&all) };
+        (!mistaken.is_empty() && self.results.iter().all(|taken| taken.may_drop(&mistaken)))
             .then_some(Flaw::Accounts(mistaken))
     }
 }
 
-/// The votes of each contest without their names. Contests of one title are one, where the tables are counted `together`.
-pub(crate) fn votes(results: &[Taken], together: bool) -> Vec<Vec<u64>> {
+/// The non-zero vote totals of each contest by the readings, sorted and without names, for comparison. If the tables
+/// are counted `together`, contests with the same title are merged.
+pub(crate) fn expected_votes(results: &[Taken], together: bool) -> Vec<Vec<u64>> {
     let mut contests: BTreeMap<(usize, String), BTreeMap<String, u64>> = BTreeMap::new();
     let is_one = together && results.len() > 1;
     for (at, contest) in results.iter().flat_map(Taken::contests).enumerate() {
@@ -195,8 +198,9 @@ pub(crate) fn votes(results: &[Taken], together: bool) -> Vec<Vec<u64>> {
     sorted(contests.into_values().map(|options| options.into_values().collect()))
 }
 
-/// The same of a count, with its constituencies `apart` or added up.
-fn counted(loaded: &Loaded, apart: bool) -> Vec<Vec<u64>> {
+/// The non-zero vote totals of an engine count, sorted and without names: per constituency if `apart`, else per
+/// contest.
+fn counted_votes(loaded: &Loaded, apart: bool) -> Vec<Vec<u64>> {
     let mut all: BTreeMap<(&Id, Option<&Id>), BTreeMap<&Id, u64>> = BTreeMap::new();
     for (contest, count) in loaded.election.contests.iter().zip(&loaded.counts) {
         let sums = count.sums().map(|sums| sums.constituencies).unwrap_or_default();
@@ -225,9 +229,9 @@ fn sorted(contests: impl Iterator<Item = Vec<u64>>) -> Vec<Vec<u64>> {
 }
 
 impl Taken<'_> {
-    /// Whether accounts may be left out. Those that a person names stay, and so do ballots that are fewer than the votes beside them: either a column
-    /// is no candidate, or a voter has several votes.
-    pub(crate) fn may_lose(&self, accounts: &[Account]) -> bool {
+    /// Whether these accounts may be dropped. Not if the user assigned one, nor if there are more votes than ballots:
+    /// then either a column is not a candidate, or each voter has several votes.
+    pub(crate) fn may_drop(&self, accounts: &[Account]) -> bool {
         let is_told =
             self.open.given.iter().any(|given| given.role.account().is_some_and(|account| accounts.contains(&account)));
         !is_told && self.votes_a_ballot().is_none()

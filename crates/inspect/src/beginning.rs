@@ -1,4 +1,4 @@
-//! Begins an election of which there is no figure yet: the files that figures are then written into.
+//! Generates the files of a new election that has no results yet, ready for figures to be entered.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -13,52 +13,52 @@ use crate::draft::text;
 use crate::members::{Member, Members};
 use saylau_columns::headers::{self, Says};
 
-/// An election before its day: what stands on the ballot papers, and which stations there are.
+/// The setup of an election before polling day: its ballot papers, stations and commission.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Beginning {
     /// The election's title.
     pub title: String,
     /// The day of voting.
     pub date: Date,
-    /// What is decided.
+    /// The contests on the ballot.
     pub contests: Vec<NewContest>,
     /// The stations.
     pub stations: Vec<NewStation>,
-    /// Who signs the result; nobody where the commission is not to be named.
+    /// The members who sign the result; empty to name no commission.
     pub commission: Vec<NewMember>,
 }
 
 /// A contest and its ballot papers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NewContest {
-    /// What is decided.
+    /// The kind of contest, such as presidential or referendum.
     pub kind: DraftKind,
-    /// What it is called.
+    /// The contest's title.
     pub title: String,
-    /// All lines of its ballot papers, in their order.
+    /// The options on the contest's ballot papers, in order.
     pub options: Vec<NewOption>,
-    /// Of a custom contest: so many with the most votes are elected; where nobody says it, votes are counted and nobody is elected. Of a
-    /// maslikhat whose paper names no constituency: so many seats go to party lists.
+    /// For a custom contest: how many are elected by plurality; with `None`, votes are counted and nobody is elected.
+    /// For a maslikhat without constituencies: the number of seats for party lists.
     pub seats: Option<u64>,
 }
 
-/// A line of a ballot paper.
+/// One option on a ballot paper.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NewOption {
-    /// The constituency whose paper it is; empty in a contest without constituencies.
+    /// The constituency whose ballot paper has the option; empty in a contest without constituencies.
     pub constituency: String,
     /// The candidate, the party or the answer.
     pub name: String,
 }
 
-/// A station.
+/// A polling station of a new election.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NewStation {
-    /// Its number.
+    /// The station's number.
     pub id: String,
-    /// Where it is.
+    /// The station's name or location.
     pub name: String,
-    /// The voters on its list; empty where that is not known yet.
+    /// The number of registered voters; empty if not known yet.
     pub voters: String,
     /// Its constituency, where a contest has several.
     pub constituency: String,
@@ -69,61 +69,62 @@ pub struct NewStation {
 pub struct NewMember {
     /// The member's name.
     pub name: String,
-    /// The line of the member's public key; empty for one who signs on paper alone.
+    /// The member's public key in OpenSSH format; empty for one who signs only on paper.
     pub key: String,
 }
 
-/// What a protocol says of a commission beside the names of its members.
+/// The details of a commission that a protocol states besides its members' names.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[doc(hidden)]
 pub struct Signatories {
-    /// Its name; empty where the election's title stands for it.
+    /// The commission's name; if empty, the election's title is used.
     pub commission: String,
     /// The name of the member who is its secretary.
     pub secretary: String,
 }
 
-/// The column of the register that puts every station into the one constituency of a maslikhat's lists.
-const LISTS: &str = "lists";
+/// The header of the register column that puts every station into the single constituency of a maslikhat's list vote.
+const LISTS_COLUMN: &str = "lists";
 
-/// The lines that a protocol has beside the votes (Law on Elections, Art. 43; Law on the Referendum, Art. 30).
-const LINES: [Account; 6] =
+/// The accounts that a protocol has besides the votes (Law on Elections, Art. 43; Law on the Referendum, Art. 30).
+const PROTOCOL_ACCOUNTS: [Account; 6] =
     [Account::OnList, Account::Received, Account::Issued, Account::Unused, Account::InBoxes, Account::Invalid];
 
 impl Beginning {
-    /// The files of the election's folder by their names: `election.toml`, the register, the corrections, and for each contest the
-    /// protocols, all without a row of figures. `saylau_ingest::load` says whether they fit together.
+    /// The names and contents of the files of the election's folder: `election.toml`, the register, the corrections,
+    /// and a protocols table for each contest, all without results. `saylau_ingest::load` checks that they fit
+    /// together.
     pub fn files(&self) -> Vec<(String, String)> {
         self.files_signed_by(&Signatories::default())
     }
 
-    /// The files of an election whose commission has a name and a secretary.
+    /// Like [`Self::files`], but also names the commission and its secretary.
     #[doc(hidden)]
     pub fn files_signed_by(&self, signatories: &Signatories) -> Vec<(String, String)> {
-        let mut toml = self.head();
+        let mut toml = self.toml_head();
         let mut files = Vec::new();
         for (contest, id) in self.contests.iter().zip(self.contest_ids()) {
             let file = format!("protocols-{id}.csv");
-            contest.describe(&id, &file, &mut toml);
+            contest.write_toml(&id, &file, &mut toml);
             files.push((file, contest.header()));
         }
-        self.signers(signatories, &mut toml);
+        self.write_commission(signatories, &mut toml);
         let columns = 4 + usize::from(self.has_lists());
         let whole = Id::nation().to_string();
         let register = self.stations.iter().map(|one| [&one.id, &one.name, &one.voters, &one.constituency, &whole]);
-        let header = &["station", "name", "voters", "constituency", LISTS][..columns];
+        let header = &["station", "name", "voters", "constituency", LISTS_COLUMN][..columns];
         files.push(("stations.csv".to_owned(), table(header, register.map(|row| row.into_iter().take(columns)))));
         let corrections = ["date", "author", "reason", "contest", "station", "figure", "old", "new", "constituency"];
         files.push(("corrections.csv".to_owned(), table(&corrections, [[""; 0]; 0])));
-        // Whoever finds it finds everything it names.
+        // Comes last, so that every file that it names exists by the time it is written.
         files.push(("election.toml".to_owned(), toml));
         files
     }
 
-    fn head(&self) -> String {
+    fn toml_head(&self) -> String {
         let columns = self.contests.iter().zip(self.contest_ids()).filter_map(|(contest, id)| {
             let own = (!contest.constituencies().is_empty()).then_some("constituency");
-            Some(format!("{id} = \"{}\"", contest.list_seats().map(|_| LISTS).or(own)?))
+            Some(format!("{id} = \"{}\"", contest.list_seats().map(|_| LISTS_COLUMN).or(own)?))
         });
         let constituency = match columns.collect::<Vec<_>>() {
             columns if self.has_lists() => format!("constituency = {{ {} }}\n", columns.join(", ")),
@@ -143,7 +144,7 @@ impl Beginning {
         self.contests.iter().any(|contest| contest.list_seats().is_some())
     }
 
-    /// Each contest is named by its kind, and by a number where there are several of one.
+    /// An id for each contest: the name of its kind, numbered from the second contest of that kind on.
     fn contest_ids(&self) -> Vec<String> {
         let before = |at: usize, kind| self.contests[..at].iter().filter(|other| other.kind == kind).count();
         let name = |(at, contest): (usize, &NewContest)| match before(at, contest.kind) {
@@ -153,11 +154,11 @@ impl Beginning {
         self.contests.iter().enumerate().map(name).collect()
     }
 
-    fn signers(&self, signatories: &Signatories, toml: &mut String) {
+    fn write_commission(&self, signatories: &Signatories, toml: &mut String) {
         if self.commission.is_empty() {
             return;
         }
-        // The first line of a commission's list is its chair.
+        // The first member listed is the chairperson.
         let letters = |name: &str| name.to_lowercase().replace(|letter: char| !letter.is_alphabetic(), "");
         let is_secretary = |at: &usize| letters(&self.commission[*at].name) == letters(&signatories.secretary);
         let secretary = (1..self.commission.len()).find(is_secretary).filter(|_| !signatories.secretary.is_empty());
@@ -175,7 +176,7 @@ impl Beginning {
 }
 
 impl NewContest {
-    /// The constituencies in the order in which the papers name them.
+    /// The distinct constituencies, in the order in which the options name them.
     fn constituencies(&self) -> Vec<&str> {
         let mut known = BTreeSet::new();
         let named = self.options.iter().map(|option| option.constituency.as_str());
@@ -187,7 +188,7 @@ impl NewContest {
         self.seats.filter(|_| self.kind == DraftKind::Maslikhat && self.constituencies().is_empty())
     }
 
-    fn describe(&self, id: &str, file: &str, toml: &mut String) {
+    fn write_toml(&self, id: &str, file: &str, toml: &mut String) {
         let (title, kind) = (text(&self.title), text(self.list_seats().map_or(self.kind.name(), |_| "maslikhat-list")));
         let _ = write!(toml, "\n[[contest]]\nid = \"{id}\"\ntitle = {title}\nkind = {kind}\n");
         if self.kind == DraftKind::Custom {
@@ -196,21 +197,21 @@ impl NewContest {
                 None => writeln!(toml, "rule = {{ rule = \"count\" }}"),
             };
         }
-        self.paper("contest.option", "", toml);
+        self.write_paper("contest.option", "", toml);
         if let Some(seats) = self.list_seats() {
             let whole = Id::nation();
             let _ = write!(toml, "\n[[contest.constituency]]\nid = \"{whole}\"\nname = {title}\nseats = {seats}\n");
         }
         for constituency in self.constituencies() {
             let _ = write!(toml, "\n[[contest.constituency]]\nid = {}\n", text(constituency));
-            // A bare number says nothing to whoever reads the result.
+            // A bare number would mean nothing to a reader of the result.
             if constituency.bytes().all(|byte| byte.is_ascii_digit()) {
                 let _ = writeln!(
                     toml,
                     "name = {{ kk = \"№ {constituency} округ\", ru = \"Округ № {constituency}\", en = \"Constituency {constituency}\" }}"
                 );
             }
-            self.paper("contest.constituency.option", constituency, toml);
+            self.write_paper("contest.constituency.option", constituency, toml);
         }
         let _ = write!(
             toml,
@@ -219,8 +220,8 @@ impl NewContest {
         );
     }
 
-    /// The lines of one ballot paper.
-    fn paper(&self, table: &str, constituency: &str, toml: &mut String) {
+    /// Appends to `toml` one `[[table]]` entry for each option on the ballot paper of `constituency`.
+    fn write_paper(&self, table: &str, constituency: &str, toml: &mut String) {
         for option in self.options.iter().filter(|option| option.constituency == constituency) {
             let _ = write!(toml, "[[{table}]]\nid = {}\n", text(&option.name));
             let role = match (self.kind, headers::read(&option.name)) {
@@ -233,17 +234,17 @@ impl NewContest {
         }
     }
 
-    /// The columns of its protocols: what a form asks for, in the order of the paper.
+    /// The CSV header of the contest's protocols table: the station, the accounts, then the options in ballot order.
     fn header(&self) -> String {
         let mut known = BTreeSet::new();
-        let accounts: [&str; 6] = LINES.map(Account::name);
+        let accounts: [&str; 6] = PROTOCOL_ACCOUNTS.map(Account::name);
         let mut columns = [&["station"], accounts.as_slice()].concat();
         columns.extend(self.options.iter().map(|option| option.name.as_str()).filter(|name| known.insert(*name)));
         table(&columns, [[""; 0]; 0])
     }
 }
 
-/// A table as CSV.
+/// Formats a header and rows as CSV text.
 pub(crate) fn table<R: IntoIterator<Item = C>, C: AsRef<[u8]>>(
     header: &[&str],
     rows: impl IntoIterator<Item = R>,

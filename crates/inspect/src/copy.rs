@@ -1,4 +1,5 @@
-//! Tables that no description fits: their figures are copied into a plain table, and that is counted.
+//! The fallback for tables that `election.toml` cannot describe: copies their figures into a plain table and counts
+//! that.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,16 +23,16 @@ use crate::tables::label;
 use crate::taken::Taken;
 use crate::{DraftError, TallyError, accounts};
 
-/// All that a copy holds.
+/// The figures extracted from the tables for the copy, with what is known of their origin.
 pub(crate) struct Figures<'f> {
     pub contests: Vec<Copied>,
-    /// The region of each station, where each sheet is one.
+    /// The region of each station, if each sheet stands for a region.
     pub regions: BTreeMap<String, String>,
-    /// Totals that are not the sums of their places.
+    /// The stated totals that differ from the sum of their places.
     pub misfits: Vec<&'f Misfit>,
     pub originals: Originals,
     pub remarks: Vec<Remarks>,
-    /// The accounts that are left out of any contest.
+    /// The accounts that were dropped from at least one contest.
     pub mistaken: Vec<Account>,
     pub files: Vec<&'f crate::open::File>,
 }
@@ -44,17 +45,17 @@ pub(crate) struct Copied {
     pub stations: Vec<(String, Count)>,
 }
 
-/// Copies the figures of tables, and counts the copy.
-pub(crate) fn counted(results: &[Taken], assumed: &[Assumed], request: &Request) -> Result<Attempt, TallyError> {
+/// Copies the figures of the tables into a plain table, drafts an election for it, and counts that.
+pub(crate) fn count_copy(results: &[Taken], assumed: &[Assumed], request: &Request) -> Result<Attempt, TallyError> {
     if let Some(long) = results.iter().find(|taken| !taken.open.is_whole()) {
         let question = say!(
             "the table is too long to be held in memory, and no description fits its beginning; no option can settle this: describe it as docs/guides/describing.md shows"
         );
         return Err(DraftError::Unclear { file: long.open.called(), question, readings: Message::default() }.into());
     }
-    let mut figures = Figures::of(results);
+    let mut figures = Figures::from_tables(results);
     if crate::totals::sheets::are_places(results, &request.choices) {
-        figures.add_up(&results.iter().map(label).collect::<Vec<_>>(), request.choices.answers());
+        figures.merge_sheets(&results.iter().map(label).collect::<Vec<_>>(), request.choices.answers());
     }
     let mut draft = draft::of_copy(&figures, assumed, &request.choices, Use::Kept);
     draft.toml.push_str(request.commission);
@@ -65,7 +66,7 @@ pub(crate) fn counted(results: &[Taken], assumed: &[Assumed], request: &Request)
     Ok(Attempt { draft, count, mistaken: figures.mistaken, originals: Some(figures.originals) })
 }
 
-/// Whether a choice says that its voters abstained.
+/// Whether the name of a choice means an abstention or a blank ballot.
 pub(crate) fn abstains(name: &str) -> bool {
     headers::read(name) == Some(Says::Account(Account::Blank))
 }
@@ -75,7 +76,7 @@ pub(crate) fn has_abstentions(results: &[Taken]) -> bool {
 }
 
 impl<'f> Figures<'f> {
-    fn of(results: &'f [Taken]) -> Self {
+    fn from_tables(results: &'f [Taken]) -> Self {
         let (mut contests, mut mistaken, mut ids) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
         for taken in results {
             let names = place_names(taken.table, &taken.reading);
@@ -95,16 +96,16 @@ impl<'f> Figures<'f> {
                     contest.title.clone()
                 };
                 let title = identifier(&title).unwrap_or_else(|| "contest".to_owned());
-                // Two contests may have one title; none has a number behind its title by chance.
+                // Two contests may share a title. No title ends in such a number by chance.
                 let id = if ids.insert(title.clone()) { title } else { format!("{title} ({number})") };
                 let said = votes_in(&contest.title).filter(|votes| *votes <= contest.options.len() as u64);
                 let votes_each = taken.table.told.votes_each.or(said).unwrap_or(1);
-                let mut stations = stations(taken, contest, &runs[contest.number as usize], &lines, &names);
+                let mut stations = station_counts(taken, contest, &runs[contest.number as usize], &lines, &names);
                 let wrong =
-                    accounts::mistaken(&stations.iter().map(|(_, count)| (count, votes_each)).collect::<Vec<_>>());
-                if !wrong.is_empty() && taken.may_lose(&wrong) {
+                    accounts::misidentified(&stations.iter().map(|(_, count)| (count, votes_each)).collect::<Vec<_>>());
+                if !wrong.is_empty() && taken.may_drop(&wrong) {
                     for (_, count) in &mut stations {
-                        *count = accounts::without(count, &wrong);
+                        *count = accounts::without_accounts(count, &wrong);
                     }
                     mistaken.extend(wrong);
                 }
@@ -116,15 +117,16 @@ impl<'f> Figures<'f> {
             contests,
             regions: BTreeMap::new(),
             misfits: results.iter().filter_map(|taken| taken.reading.misfit.as_ref()).collect(),
-            originals: Originals::of(results),
+            originals: Originals::from_tables(results),
             remarks: results.iter().map(Remarks::of).collect(),
             mistaken: mistaken.into_iter().collect(),
             files: results.iter().flat_map(|taken| &taken.open.files).collect(),
         }
     }
 
-    /// Makes one contest of those of several sheets, each of which is a place with one of these `labels`, and maybe a region.
-    fn add_up(&mut self, labels: &[String], are_regions: bool) {
+    /// Merges the contests of several sheets into one. Each sheet becomes a place named by its entry in `labels`, and
+    /// also a region if `are_regions`.
+    fn merge_sheets(&mut self, labels: &[String], are_regions: bool) {
         let mut all = Copied { id: "contest".to_owned(), votes_each: 1, names: Vec::new(), stations: Vec::new() };
         let place =
             |names: &[String], name: &String| names.iter().position(|other| words::key(other) == words::key(name));
@@ -150,15 +152,16 @@ fn identifier(text: &str) -> Option<String> {
     Id::new(text.replace(is_control, " ").trim()).ok().map(|id| id.to_string())
 }
 
-/// What each place is called. Ballots have no places.
+/// The name of each place of a reading. Tables of ballots have no places, and get the nation's id.
 fn place_names(table: &Table, reading: &Reading) -> Vec<String> {
-    let places = places(table, reading);
+    let places = distinguishing_places(table, reading);
     let name = |place| identifier(&places.name(place)).filter(|_| !reading.facts.ballots);
     (0..).take(places.count()).map(|place| name(place).unwrap_or_else(|| Id::nation().to_string())).collect()
 }
 
-/// The figures of each place of a contest, from the `runs` of its facts. Places of one name are one. `lines` has the account of each choice that is one.
-fn stations(
+/// Builds the count of each place of `contest` from `runs`, its facts grouped by place. Places with the same name are
+/// merged. `lines` gives the account of each choice that is really an account.
+fn station_counts(
     taken: &Taken,
     contest: &Contest,
     runs: &[&[Fact]],
@@ -176,11 +179,12 @@ fn stations(
     }
     let station = |facts: &[&Fact]| {
         let (mut votes, mut accounts) = (vec![0_u64; contest.options.len()], BTreeMap::<Account, u64>::new());
-        // Where each row has one choice, the accounts of a place stand beside all of them.
+        // With one choice per row, a place's accounts repeat in all its rows, so take only the first.
         let firsts =
             facts.chunk_by(|one, next| if taken.is_wide() { one.row == next.row } else { one.place == next.place });
         for (account, columns) in &taken.accounts {
-            let mut figures = firsts.clone().map(|facts| accounts::figure(taken.table, columns, facts[0].row as usize));
+            let mut figures =
+                firsts.clone().map(|facts| accounts::row_sum(taken.table, columns, facts[0].row as usize));
             accounts.extend(
                 figures.try_fold(0_u64, |sum, figure| Some(sum.saturating_add(figure?))).map(|sum| (*account, sum)),
             );
@@ -198,8 +202,8 @@ fn stations(
     places.into_iter().map(|(name, facts)| (name.to_owned(), station(&facts))).collect()
 }
 
-/// The places, without the names of their files where others tell them apart.
-fn places<'t>(table: &Table, reading: &Reading<'t>) -> Places<'t> {
+/// The places of a reading, without the file name column if the other columns identify them.
+fn distinguishing_places<'t>(table: &Table, reading: &Reading<'t>) -> Places<'t> {
     let mut places = reading.facts.places.clone();
     let Some(file) = table.file_column().filter(|_| places.columns.len() > 1) else { return places };
     places.columns.retain(|column| column.at != file.at);

@@ -1,4 +1,7 @@
-//! Cast vote records, and lists that people type: their contests, and which of the other columns number the ballots and name their stations.
+//! Reads cast vote records and hand-typed ballot lists: their contests, and which other columns hold the ballot id and
+//! the station.
+//!
+//! A *member* is a column or field of a record that holds no votes.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -23,8 +26,8 @@ use crate::describe::words::{is_all, is_flag};
 use crate::told::Told;
 use crate::{DraftChoices, DraftError, FileRead, Layout, Role, Roles, Why};
 
-/// What numbers the ballots, in the order in which it is looked for.
-const BALLOT: [&str; 9] = [
+/// The headers of ballot id columns, in order of preference.
+const BALLOT_ID_HEADERS: [&str; 9] = [
     "UniqueId",
     "BallotAuditId",
     "BallotPrePrintedId",
@@ -36,11 +39,11 @@ const BALLOT: [&str; 9] = [
     "CvrGuid",
 ];
 
-/// Those of them that no system gives to two records.
-const RECORD_NUMBER: [&str; 3] = ["Cast Vote Record", "CvrNumber", "UniqueId"];
+/// The ballot id headers whose values no voting system gives to two records.
+const UNIQUE_ID_HEADERS: [&str; 3] = ["Cast Vote Record", "CvrNumber", "UniqueId"];
 
-/// What names the place they come from.
-const STATION: [&str; 7] = [
+/// The headers of the columns that name a ballot's station or precinct, in order of preference.
+const STATION_HEADERS: [&str; 7] = [
     "BallotStyleUnit",
     "BallotStyleUnitId",
     "PrecinctPortion",
@@ -50,33 +53,37 @@ const STATION: [&str; 7] = [
     "PrecinctStyleName",
 ];
 
-/// So many bytes of what stands beside the marks show what its columns are.
-const MEMBERS: u64 = 256 << 10;
+/// How many bytes of the non-vote columns are sampled to find their roles.
+const MEMBER_SAMPLE_BYTES: u64 = 256 << 10;
+/// A ballot with at most this percentage of its non-vote cells filled is taken to be redacted.
+const REDACTED_FILLED_PERCENT: usize = 25;
+/// A ballot id has at least this percentage of distinct values; numbers that restart in each file have fewer.
+const MIN_DISTINCT_ID_PERCENT: u64 = 90;
 
-/// Files of one system with the same members.
+/// Cast vote record files from one voting system, with the same non-vote columns.
 #[derive(Clone)]
 pub(crate) struct Export {
     pub system: System,
     pub contests: Vec<FileContest>,
     pub files: Vec<FileRead>,
-    /// What says where each ballot comes from: for each file that has ballots its place among `files`, and a table with a header.
+    /// Samples of the non-vote columns: for each file with ballots, its index in `files` and a CSV table with a header.
     members: Vec<(usize, Vec<u8>)>,
     /// The files that are read together, with their sums.
     pub parts: Vec<Arc<Part>>,
 }
 
-/// Files of an export that are read together.
+/// Files of an export that are read together, with their vote sums.
 pub(crate) struct Part {
     pub paths: Vec<InputPath>,
     wanted: Wanted,
     pub sums: Sums,
-    /// The contest and the name of each choice of the sums.
+    /// The contest and name of each choice in `sums`.
     pub names: Vec<(String, String)>,
-    /// What its reader has to warn of.
+    /// Warnings from the reader of these files.
     pub doubts: Vec<Message>,
 }
 
-/// What the members of an export hold and mean.
+/// The statistics and roles of an export's non-vote columns.
 #[derive(Clone)]
 pub(crate) struct Members {
     pub columns: Vec<Column>,
@@ -84,12 +91,13 @@ pub(crate) struct Members {
 }
 
 impl Export {
-    /// Reads files that belong together; nothing where they are no cast vote records.
-    pub(crate) fn of(paths: &[&InputPath], wanted: &Wanted) -> Result<Option<Self>, Error> {
-        Self::read(paths, wanted, None, &beside)
+    /// Reads files that belong together as one export; `None` if they are not cast vote records.
+    pub(crate) fn open(paths: &[&InputPath], wanted: &Wanted) -> Result<Option<Self>, Error> {
+        Self::read(paths, wanted, None, &grouping_columns)
     }
 
-    /// Reads the answers of a form, and adds them up by these `columns`.
+    /// Reads the responses to a form, summing the votes grouped by `columns`. Each is a column index and whether all
+    /// its values are kept.
     pub(crate) fn of_form(
         path: &InputPath,
         wanted: &Wanted,
@@ -101,10 +109,10 @@ impl Export {
         Self::read(&[path], wanted, Some(form), &within)
     }
 
-    /// Adds its ballots up anew, by all values of these columns too.
+    /// Reads the files again, grouping the vote sums by every value of `columns` as well.
     pub(crate) fn sum_by(&mut self, columns: &[usize]) -> Result<(), Error> {
         let more = |headers: &[String], members: &[usize]| {
-            let others = beside(headers, members).into_iter().filter(|(at, _)| !columns.contains(at));
+            let others = grouping_columns(headers, members).into_iter().filter(|(at, _)| !columns.contains(at));
             others.chain(columns.iter().filter(|at| **at < headers.len()).map(|at| (*at, true))).collect()
         };
         let mut parts = Vec::new();
@@ -120,16 +128,16 @@ impl Export {
         let file =
             |path: &&InputPath| ExportInput { name: path.display().to_string(), path: (*path).clone(), opened: None };
         let Some(Survey { described: Described { system, mut contests, members, read }, ballots, sums, names, doubts }) =
-            survey(form, paths.iter().map(file).collect(), wanted, MEMBERS, beside)?
+            survey(form, paths.iter().map(file).collect(), wanted, MEMBER_SAMPLE_BYTES, beside)?
         else {
             return Ok(None);
         };
-        // In a table that somebody typed, whatever comes again looks like a choice.
+        // In a hand-typed table, any column with repeated values looks like a contest.
         let is_beside = |name: &str| {
             Word::Poll.is(name)
                 || Word::Notes.is(name)
                 || words::is_way(name)
-                || says_which_rows_count(name)
+                || is_status_header(name)
                 || words::account(name) == Some(words::Account::Valid)
         };
         if form.is_none()
@@ -156,20 +164,20 @@ impl Export {
         self.parts.iter().flat_map(|part| part.paths.iter().cloned())
     }
 
-    /// Where a member stands among all columns of its file. Both positions begin with 1.
+    /// Converts a position among the non-vote columns to the position among all the file's columns. Both are 1-based.
     pub(crate) fn position_in_file(&self, member: usize) -> usize {
         self.parts[0].sums.members.get(member - 1).map_or(member, |at| at + 1)
     }
 
-    /// Whether it lists ballots without their votes, as voting systems do beside their records.
+    /// Whether the export lists ballots without their votes, like the manifests that come with cast vote records.
     pub(crate) fn lacks_votes(&self) -> bool {
         let mut reader = ReaderBuilder::new().from_reader(&self.members[0].1[..]);
         let members = reader.headers().cloned().unwrap_or_default();
         list_ballots_alone(members.iter().chain(self.contests.iter().map(|contest| contest.name.as_str())))
     }
 
-    /// Ballots of one system with the same members belong together, whoever is chosen on them.
-    pub(crate) fn is_like(&self, other: &Self) -> bool {
+    /// Whether two exports can be merged: they have the same system and non-vote columns, whatever their contests.
+    pub(crate) fn has_same_format(&self, other: &Self) -> bool {
         let header = |export: &Self| export.members[0].1.split(|byte| *byte == b'\n').next().map(<[u8]>::to_vec);
         self.system == other.system && header(self) == header(other)
     }
@@ -186,15 +194,15 @@ impl Export {
         }
     }
 
-    /// Looks at the members of the first ballots of each file.
+    /// Computes statistics of the non-vote columns from the first ballots of each file.
     pub(crate) fn columns(&self) -> (Vec<Column>, Matrix) {
         let reader = |table| ReaderBuilder::new().flexible(true).from_reader(table);
         let headers = reader(&self.members[0].1[..]).headers().cloned().unwrap_or_default();
         let mut rows = Rows::new(headers.len(), CELLS_HELD);
         for (file, table) in &self.members {
             for (row, line) in reader(table).byte_records().flatten().zip(2..) {
-                // A ballot whose members are hidden to keep it secret says nothing of the columns.
-                if 4 * row.iter().filter(|cell| !cell.is_empty()).count() > row.len() {
+                // Skip ballots whose fields are redacted for secrecy: they say nothing about the columns.
+                if 100 * row.iter().filter(|cell| !cell.is_empty()).count() > REDACTED_FILLED_PERCENT * row.len() {
                     rows.add(&row, At { file: *file, line });
                 }
             }
@@ -202,15 +210,16 @@ impl Export {
         rows.finish(headers.iter().map(|header| (header.to_owned(), header.to_owned())))
     }
 
-    /// Whether rows with the same number in a `column` have other members that differ, as where each scanner begins with 1. A batch that was sent
-    /// twice has the same in all.
-    fn begins_anew(&self, column: &Column) -> bool {
+    /// Whether rows that share an id in `column` differ in other columns, as when each scanner numbers from 1. A batch
+    /// that was sent twice is identical in all columns.
+    fn restarts_numbering(&self, column: &Column) -> bool {
         let lines = self.members.iter().flat_map(|(_, table)| table.split(|byte| *byte == b'\n').skip(1));
         let rows: BTreeSet<&[u8]> = lines.filter(|line| !line.is_empty()).collect();
         rows.len() as u64 > column.distinct + column.blank
     }
 
-    /// The roles of the members. A person may name others, and pick contests or leave them out.
+    /// Assigns roles to the non-vote columns. Applies the user's `--column` options, which may also select or drop
+    /// contests.
     pub(crate) fn members(&mut self, choices: &DraftChoices) -> Result<Members, DraftError> {
         let (columns, _) = self.columns();
         let mut roles = roles(self, &columns);
@@ -220,15 +229,15 @@ impl Export {
         for told in choices.told() {
             let name = told.columns.trim();
             let is_contest = self.contests.iter().any(|contest| contest.name == name);
-            // A position is that in the file, as it is shown.
+            // The user's positions refer to the file's columns, as displayed.
             let member = |at: &usize| self.parts[0].sums.members.iter().position(|member| member == at);
             let in_file = told.find(&sheet).ok().and_then(|columns| columns.iter().map(member).collect());
             match (told.role, in_file.map_or_else(|| told.find(&names), Ok)) {
                 (Role::Choice, _) if is_contest => picked.push(name),
                 (Role::Beside, _) if is_contest => self.contests.retain(|contest| contest.name != name),
-                // A status may stand among the contests.
+                // A status column may stand among the contest columns.
                 (Role::Beside | Role::Status, Err(_)) if told.find(&sheet).is_ok() => {}
-                (_, columns) => give(&mut roles, told, &columns?)?,
+                (_, columns) => assign_role(&mut roles, told, &columns?)?,
             }
         }
         self.contests.retain(|contest| picked.is_empty() || picked.contains(&contest.name.as_str()));
@@ -236,22 +245,23 @@ impl Export {
     }
 }
 
-/// The columns by which the ballots of an export are added up: its members, and any status that somebody has added. Of places all values are wanted.
-fn beside(headers: &[String], members: &[usize]) -> Vec<(usize, bool)> {
+/// The columns by which an export's vote sums are grouped: its non-vote columns and any added status column. The flag
+/// is set for places, of which all values are kept.
+fn grouping_columns(headers: &[String], members: &[usize]) -> Vec<(usize, bool)> {
     let is_place = |header: &str| {
-        STATION.iter().any(|name| header.replace(' ', "").eq_ignore_ascii_case(name))
+        STATION_HEADERS.iter().any(|name| header.replace(' ', "").eq_ignore_ascii_case(name))
             || headers::read(header) == Some(Says::Station)
     };
-    let is_beside = |(at, header): &(usize, &String)| members.contains(at) || says_which_rows_count(header);
+    let is_beside = |(at, header): &(usize, &String)| members.contains(at) || is_status_header(header);
     headers.iter().enumerate().filter(is_beside).map(|(at, header)| (at, is_place(header))).collect()
 }
 
-fn says_which_rows_count(header: &str) -> bool {
+fn is_status_header(header: &str) -> bool {
     is_flag(header) || is_all(header, "state")
 }
 
-/// Gives members the role that a person names, and takes it from the others.
-fn give(roles: &mut Roles, given: Told, columns: &[usize]) -> Result<(), DraftError> {
+/// Assigns the role of a `--column` option to `columns`, and removes it from any other column.
+fn assign_role(roles: &mut Roles, given: Told, columns: &[usize]) -> Result<(), DraftError> {
     let positions: Vec<usize> = columns.iter().map(|at| at + 1).collect();
     match (given.role, positions.len()) {
         (Role::Station, _) => roles.station.clone_from(&positions),
@@ -270,7 +280,7 @@ fn give(roles: &mut Roles, given: Told, columns: &[usize]) -> Result<(), DraftEr
     Ok(())
 }
 
-/// Adds what another file says of a contest.
+/// Merges into `contest` what another file says about the same contest.
 pub(crate) fn add(contest: &mut FileContest, other: &FileContest) {
     contest.votes_each = contest.votes_each.max(other.votes_each);
     contest.votes_found |= other.votes_found;
@@ -287,36 +297,37 @@ pub(crate) fn add(contest: &mut FileContest, other: &FileContest) {
     contest.choices.extend(written_in.then(|| WRITE_IN.to_owned()));
 }
 
-/// Which member numbers the ballots, and which names their place.
+/// Guesses the roles of an export's non-vote columns: which is the ballot id and which the station.
 pub(crate) fn roles(export: &Export, columns: &[Column]) -> Roles {
     let system = export.system;
     let filled = |names: &[&str], fits: &dyn Fn(&Column) -> bool| {
-        // Some write the words apart.
+        // Some systems put spaces between the words.
         let is = |column: &&Column, name: &str| {
             column.header.replace(' ', "").eq_ignore_ascii_case(&name.replace(' ', "")) && column.filled > 0
         };
         let column = |name: &&str| columns.iter().find(|column| is(column, name) && column.blank == 0 && fits(column));
         names.iter().find_map(column).map(|column| column.position)
     };
-    // In lists that people make columns are called what they are in any other file.
+    // Hand-typed lists use ordinary headers.
     let called = |what: Says, fits: &dyn Fn(&Column) -> bool| {
         let is = |column: &&Column| headers::read(&column.header) == Some(what) && column.blank == 0 && fits(column);
         columns.iter().filter(|_| system == System::List).find(is).map(|column| column.position)
     };
-    // Files that each begin with ballot 1 do not number their ballots together.
-    let differs = |column: &Column| column.more_distinct || column.distinct * 10 >= column.filled * 9;
-    let ballot = filled(&BALLOT, &differs).or_else(|| called(Says::Ballot, &differs));
-    // A batch that was sent twice, or a cell left empty, takes no header its meaning.
+    // If each file numbers its ballots from 1, the column is not a ballot id.
+    let differs =
+        |column: &Column| column.more_distinct || column.distinct * 100 >= column.filled * MIN_DISTINCT_ID_PERCENT;
+    let ballot = filled(&BALLOT_ID_HEADERS, &differs).or_else(|| called(Says::Ballot, &differs));
+    // A known header still counts if a batch was sent twice or some cells are empty.
     let numbers = |column: &&Column| {
-        let is_headed = RECORD_NUMBER.contains(&column.header.as_str())
+        let is_headed = UNIQUE_ID_HEADERS.contains(&column.header.as_str())
             || (system == System::List && headers::read(&column.header) == Some(Says::Ballot));
-        is_headed && 3 * column.distinct > 2 * (column.filled + column.blank) && !export.begins_anew(column)
+        is_headed && are_mostly_distinct(column) && !export.restarts_numbering(column)
     };
     let ballot = ballot.or_else(|| Some(columns.iter().find(numbers)?.position));
-    // Nothing else stands beside the ballots of a BLT file.
+    // In a BLT file, the id is the only non-vote column.
     let ballot =
         ballot.or(columns.iter().find(|column| system == System::Blt && column.header == "id").map(|id| id.position));
-    let station = filled(&STATION, &|_| true).or_else(|| called(Says::Station, &|_| true));
+    let station = filled(&STATION_HEADERS, &|_| true).or_else(|| called(Says::Station, &|_| true));
     let role = |column: &Column| match Some(column.position) {
         position if position == ballot => (Role::Ballot, Why::Header),
         position if position == station => (Role::Station, Why::Header),
@@ -324,4 +335,10 @@ pub(crate) fn roles(export: &Export, columns: &[Column]) -> Roles {
         _ => (Role::Beside, Why::Header),
     };
     Roles { layout: Layout::Cvr, columns: columns.iter().map(role).collect(), station: station.into_iter().collect() }
+}
+
+/// Whether a column has distinct values in over two thirds of its rows. That is enough for a column headed as the
+/// ballot id, which may have some duplicates and gaps.
+fn are_mostly_distinct(column: &Column) -> bool {
+    3 * column.distinct > 2 * (column.filled + column.blank)
 }

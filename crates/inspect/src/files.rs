@@ -1,4 +1,4 @@
-//! The files a person means: those named, and those in the folders named.
+//! Expands the paths that the user names, files and folders, into a list of files.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -11,19 +11,20 @@ use saylau_sheets::nearest::nearest;
 use saylau_tally::message::say;
 use saylau_tally::text::is_of_file_manager;
 
-/// How many files are looked at.
+/// The most files that folders may expand to.
 const MOST: usize = 100_000;
 
-/// How deep folders in folders are gone into.
-const DEEPEST: usize = 16;
+/// The deepest nesting of folders that is searched.
+const MAX_DEPTH: usize = 16;
 
-/// The files, each once, those of a folder in the order of their names. Files that begin with a dot are left out, and so are those that a spreadsheet program leaves beside an open workbook.
+/// Expands folders into their files, sorted by name, and removes duplicates. Skips dot files and the lock files that a
+/// spreadsheet program leaves beside an open workbook.
 pub(super) fn of(paths: &[InputPath]) -> Result<Vec<InputPath>, Error> {
     let mut found = Vec::new();
     for path in paths {
         if path.is_dir() {
             let before = found.len();
-            in_folder(path, &mut found, DEEPEST)?;
+            collect_files(path, &mut found, MAX_DEPTH)?;
             if found.len() == before {
                 return Err(Error::new(
                     ErrorKind::Missing,
@@ -35,7 +36,7 @@ pub(super) fn of(paths: &[InputPath]) -> Result<Vec<InputPath>, Error> {
             if path.as_os_str() != "-" {
                 path.metadata().map_err(|error| unreadable(path, &error))?;
             }
-            if let Some(workbook) = lock_of(&path.file_name().unwrap_or_default().to_string_lossy()) {
+            if let Some(workbook) = locked_workbook(&path.file_name().unwrap_or_default().to_string_lossy()) {
                 let message = say!("a spreadsheet program left this file while it has the workbook open");
                 let error = Error::new(ErrorKind::Setting, path.display().to_string(), message);
                 return Err(error.help(say!("name the workbook: {workbook}")));
@@ -51,12 +52,12 @@ pub(super) fn of(paths: &[InputPath]) -> Result<Vec<InputPath>, Error> {
     Ok(found)
 }
 
-/// The workbook that is open elsewhere while this file is there: `~$results.xlsx` lies beside `results.xlsx`.
-fn lock_of(name: &str) -> Option<&str> {
+/// If `name` is a lock file such as `~$results.xlsx`, the name of its workbook, `results.xlsx`.
+fn locked_workbook(name: &str) -> Option<&str> {
     name.strip_prefix("~$")
 }
 
-/// Why a file that a person named cannot be read, with the name that he may have meant.
+/// The error for a file that cannot be read, suggesting a similar name if the file does not exist.
 fn unreadable(path: &InputPath, error: &io::Error) -> Error {
     let unreadable = cannot_read(&path.display().to_string(), error);
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
@@ -69,16 +70,16 @@ fn unreadable(path: &InputPath, error: &io::Error) -> Error {
     }
 }
 
-fn in_folder(folder: &InputPath, found: &mut Vec<InputPath>, deeper: usize) -> Result<(), Error> {
+fn collect_files(folder: &InputPath, found: &mut Vec<InputPath>, deeper: usize) -> Result<(), Error> {
     let name = folder.display().to_string();
     for (entry, kind) in folder.read_dir().map_err(|error| cannot_read(&name, &error))? {
         let called = entry.to_string_lossy();
-        if called.starts_with('.') || is_of_file_manager(&called) || lock_of(&called).is_some() {
+        if called.starts_with('.') || is_of_file_manager(&called) || locked_workbook(&called).is_some() {
             continue;
         }
-        // A link may lead anywhere, even back to where it stands.
+        // Symbolic links are skipped: they may lead anywhere, even in a cycle.
         if kind == Entry::Folder && deeper > 0 {
-            in_folder(&folder.join(&entry), found, deeper - 1)?;
+            collect_files(&folder.join(&entry), found, deeper - 1)?;
         } else if kind == Entry::File {
             found.push(folder.join(&entry));
         }

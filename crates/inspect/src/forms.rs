@@ -1,18 +1,18 @@
-//! How the rows that are looked at lie in a file: as they stand, on their side, or as cast vote records.
+//! How the data of a file is arranged: in rows, transposed, or as cast vote records.
 
 use saylau_cvr::System;
 use saylau_cvr::describe::FileContest;
 
-/// How the rows that were looked at lie in the file.
+/// How the inspected records are arranged in the file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Form {
-    /// As they stand.
+    /// Each record is a row of the file.
     #[default]
     Rows,
-    /// Each is a column of the file, a station's.
+    /// The table is transposed: each station is a column of the file.
     Columns(Turned),
-    /// Each is a cast vote record, a ballot with all contests on it.
+    /// Each record is a cast vote record: one ballot with all its contests.
     Records {
         /// The voting system that wrote it.
         system: System,
@@ -21,16 +21,16 @@ pub enum Form {
     },
 }
 
-/// Where the stations of a table on its side stand.
+/// The layout of a transposed table, which has a column for each station.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Turned {
-    /// The position of the column that names the lines, 1 for the first.
+    /// The 1-based position of the column that holds the row labels.
     pub line: usize,
-    /// The position of the first station's column, where totals stand before it.
+    /// The position of the first station's column, if totals come before it.
     pub first_station: Option<usize>,
     /// The position of the last station's column; absent where it is the last column of the file.
     pub last_station: Option<usize>,
-    /// The positions of the lines in which an empty cell has the value of the one to its left.
+    /// The positions of the rows with merged cells, where an empty cell takes the value to its left.
     pub merged: Vec<usize>,
 }
 

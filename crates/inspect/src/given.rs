@@ -1,4 +1,5 @@
-//! What a person says of columns with `--column`. A column has the role that it is given, or the command fails and says why.
+//! Applies the user's `--column` options to a table. A column gets the role that it is given, or the command fails and
+//! says why.
 
 use saylau_reading::column::{Figure, Kind};
 use saylau_reading::hints::{ColumnHints, Is};
@@ -13,19 +14,19 @@ use crate::told::Told;
 use crate::totals::headed;
 use crate::{DraftChoices, DraftError, Role};
 
-/// One `--column`.
+/// One `--column` option, resolved to the columns of a table.
 #[derive(Clone)]
-pub(crate) struct Given {
-    /// As it was typed.
+pub(crate) struct AssignedRole {
+    /// The option's value as it was typed.
     text: String,
     pub role: Role,
-    /// 0 for the first.
+    /// The zero-based column indices.
     pub columns: Vec<usize>,
 }
 
-impl Given {
-    /// What another option says of some columns, 0 for the first.
-    pub(crate) fn of(role: Role, columns: Vec<usize>) -> Self {
+impl AssignedRole {
+    /// Builds the equivalent of a `--column` option for zero-based `columns`, on behalf of another option.
+    pub(crate) fn new(role: Role, columns: Vec<usize>) -> Self {
         let positions: Vec<String> = columns.iter().map(|at| (at + 1).to_string()).collect();
         Self { text: format!("{}={}", crate::told::name(role), positions.join(",")), role, columns }
     }
@@ -35,35 +36,36 @@ impl Given {
     }
 }
 
-/// The role of a column, where a person names one. That it is a part of the station's name comes last.
-pub(crate) fn role_of(given: &[Given], column: usize) -> Option<Role> {
+/// The role that the user gave to `column`, if any. Of several roles, `Station` has the lowest priority.
+pub(crate) fn role_of(given: &[AssignedRole], column: usize) -> Option<Role> {
     let roles = given.iter().filter(|given| given.columns.contains(&column)).map(|given| given.role);
     roles.max_by_key(|role| (matches!(role, Role::Contest | Role::Constituency), *role != Role::Station))
 }
 
-/// The columns that were given a role.
-pub(crate) fn columns(given: &[Given], role: Role) -> Vec<usize> {
+/// The indices of the columns to which the user gave `role`.
+pub(crate) fn columns(given: &[AssignedRole], role: Role) -> Vec<usize> {
     given.iter().filter(|given| given.role == role).flat_map(|given| given.columns.iter().copied()).collect()
 }
 
-/// Reads `ROLE=COLUMNS`, of columns with these names and whole headers.
-pub(crate) fn parsed(text: &str, names: &[[&str; 2]]) -> Result<Given, DraftError> {
+/// Parses `ROLE=COLUMNS` and resolves the columns against `names`, which has each column's name and full header.
+pub(crate) fn parse(text: &str, names: &[[&str; 2]]) -> Result<AssignedRole, DraftError> {
     let told = Told::parse(text)?;
-    Ok(Given { text: text.to_owned(), role: told.role, columns: told.find(names)? })
+    Ok(AssignedRole { text: text.to_owned(), role: told.role, columns: told.find(names)? })
 }
 
-/// What is said of a table. Of two roles of a column the later one holds, but a place may have several.
-pub(crate) fn of_table(table: &Table, choices: &DraftChoices) -> Result<Vec<Given>, DraftError> {
+/// Resolves and validates all `--column` options for a table. If a column gets two roles the later wins, except that a
+/// station column may also be another kind of place.
+pub(crate) fn resolve(table: &Table, choices: &DraftChoices) -> Result<Vec<AssignedRole>, DraftError> {
     let whole: Vec<String> = table.columns.iter().map(|column| format!("{} / {}", column.above, column.name)).collect();
     let names: Vec<[&str; 2]> = (table.columns.iter().zip(&whole))
         .map(|(column, whole)| [column.name.as_str(), whole.trim_start_matches(" / ")])
         .collect();
     let is_place =
         |role: Role| matches!(role, Role::Station | Role::Region | Role::Place | Role::Constituency | Role::Contest);
-    let mut all: Vec<Given> = Vec::new();
+    let mut all: Vec<AssignedRole> = Vec::new();
     for text in &choices.columns {
-        let mut given = parsed(text, &names)?;
-        // Rows that name their option do so in one column, and have no column for each.
+        let mut given = parse(text, &names)?;
+        // A single text column given as `option` names the choice of each row; it holds no votes.
         if given.role == Role::Option && matches!(given.columns[..], [only] if table.columns[only].kind == Kind::Text) {
             given.role = Role::Choice;
         }
@@ -75,12 +77,12 @@ pub(crate) fn of_table(table: &Table, choices: &DraftChoices) -> Result<Vec<Give
         all.push(given);
     }
     all.retain(|given| !given.columns.is_empty());
-    all.iter().try_for_each(|given| is_possible(given, &all, table))?;
+    all.iter().try_for_each(|given| validate(given, &all, table))?;
     Ok(all)
 }
 
-/// Refuses a role that the cells of a column, or the roles of others, rule out.
-fn is_possible(given: &Given, all: &[Given], table: &Table) -> Result<(), DraftError> {
+/// Fails if a role conflicts with the cells of its columns or with the roles of other columns.
+fn validate(given: &AssignedRole, all: &[AssignedRole], table: &Table) -> Result<(), DraftError> {
     let counts = matches!(given.role, Role::Votes | Role::Option | Role::Account(_));
     for column in table.at(&given.columns) {
         let position = column.at + 1;
@@ -110,10 +112,11 @@ fn is_possible(given: &Given, all: &[Given], table: &Table) -> Result<(), DraftE
     Ok(())
 }
 
-/// The table with all that is said of it, by a person or by its headers. Its rows were chosen by the columns that are `filtered`.
-pub(crate) fn applied(
+/// Finishes a table by applying the roles from `--column` and from known headers. `filtered` lists the columns that
+/// `--only` or `--skip` used.
+pub(crate) fn apply_roles(
     mut table: Table,
-    given: &[Given],
+    given: &[AssignedRole],
     filtered: &[usize],
     choices: &DraftChoices,
 ) -> Result<Table, DraftError> {
@@ -123,7 +126,7 @@ pub(crate) fn applied(
         })?;
     }
     let is = |role: Role| match role {
-        // A president, lists and a question are decided by all constituencies together.
+        // Presidential, party-list and referendum votes are summed over all constituencies.
         Role::Constituency if !choices.splits() => Is::Header(Header::Place),
         Role::Station | Role::Region | Role::Place => Is::Header(Header::Place),
         Role::Constituency | Role::Contest => Is::Header(Header::Contest),
@@ -139,7 +142,7 @@ pub(crate) fn applied(
         Role::Account(_) => Is::Account(words::Account::Part),
         _ => Is::Nothing,
     };
-    // Whoever sent in a row is no place, and has no business in a result.
+    // A column with the senders' e-mail addresses is not a place, and must not appear in a result.
     let of_senders = |at: usize| {
         let texts = &table.columns[at].texts;
         (2 * texts.iter().filter(|text| is_address(text)).count() >= texts.len().max(2)).then_some(Role::Beside)
@@ -154,11 +157,11 @@ pub(crate) fn applied(
     };
     let together = (0..table.columns.len()).filter(|_| !choices.splits() && !table.turned).filter(is_constituency);
     let together = together.map(|at| (at, is(Role::Constituency)));
-    let headed = together.chain(headed::bound(&table, filtered, choices)).collect();
+    let headed = together.chain(headed::roles_from_headers(&table, filtered, choices)).collect();
     Ok(with_roles(table, headed))
 }
 
-/// The table with the roles of some more columns.
+/// Adds role hints for further columns to a table.
 pub(crate) fn with_roles(table: Table, roles: Vec<(usize, Is)>) -> Table {
     if roles.is_empty() {
         return table;
@@ -167,11 +170,11 @@ pub(crate) fn with_roles(table: Table, roles: Vec<(usize, Is)>) -> Table {
     table.told(told)
 }
 
-/// Refuses a reading in which a column has not the role that it was given.
-pub(crate) fn obeyed(all: &[Given], table: &Table, reading: &Reading) -> Result<(), DraftError> {
+/// Fails if `reading` does not use each column in the role that the user gave it.
+pub(crate) fn ensure_obeyed(all: &[AssignedRole], table: &Table, reading: &Reading) -> Result<(), DraftError> {
     let (roles, are_ballots) = (&reading.roles, reading.facts.ballots);
     let is_wide = roles.votes.is_empty() && !are_ballots;
-    let has_role = |given: &Given, at: &usize| match given.role {
+    let has_role = |given: &AssignedRole, at: &usize| match given.role {
         Role::Option => is_wide && roles.choices.contains(at),
         Role::Choice => !is_wide && roles.choices.contains(at),
         Role::Votes => roles.votes.contains(at),

@@ -1,5 +1,5 @@
-//! What a reading rests on. Arithmetic can show which figures are the votes. Which rows make one contest is a matter of law, and stays an assumption
-//! until a person says it.
+//! Explains how well a reading is supported. Arithmetic can confirm which figures are the votes. Which rows form one
+//! contest is a matter of law, and remains an assumption until the user states it.
 
 use std::collections::BTreeSet;
 
@@ -13,27 +13,33 @@ use saylau_tally::message::{Message, say};
 
 use crate::draft::called;
 use crate::given::role_of;
-use crate::shown::{self, column_word, joined, plain};
+use crate::shown::{self, column_word, joined, sanitized};
 use crate::taken::Taken;
 use crate::{DraftChoices, DraftKind, Role};
 
-/// Whether the file's own sums confirm the votes.
-pub(crate) fn figures(taken: &Taken, counted: Option<&Loaded>) -> Message {
+/// The votes count as confirmed if they add up at this percentage of the stations. The others are reported.
+const MIN_CONFIRMED_PERCENT: usize = 98;
+/// A choice stands "nearly everywhere" if it has votes in this percentage of the places.
+const EVERYWHERE_PERCENT: usize = 80;
+/// Places seem to share one contest if the choices that stand nearly everywhere hold this percentage of the votes.
+const MIN_SHARED_VOTES_PERCENT: u128 = 75;
+
+/// A sentence that says whether the file's own ballot counts, totals or percentages confirm the votes.
+pub(crate) fn describe_evidence(taken: &Taken, counted: Option<&Loaded>) -> Message {
     let stations = || counted.into_iter().flat_map(|loaded| &loaded.counts).flat_map(|count| &count.stations);
     let (all, confirmed) = (stations().count(), stations().filter(|station| adds_up(&station.count)).count());
     let has_total = |contest: &saylau_reading::Contest| {
         contest.accounts.iter().any(|(account, _)| *account == words::Account::Total)
     };
     let misfit = taken.reading.misfit.is_some() || taken.contests().any(|contest| contest.misfit().is_some());
-    // One station in fifty may be wrong, and is reported.
-    if all > 0 && 50 * confirmed >= 49 * all {
+    if all > 0 && 100 * confirmed >= MIN_CONFIRMED_PERCENT * all {
         say!("The votes add up to the ballots in {confirmed} of {all} {all|place|places}.")
     } else if misfit {
         say!("A total in the file is not the sum of its rows.")
     } else if !taken.kept().totals.is_empty() || taken.contests().all(has_total) {
         say!("The votes add up to the totals in the file.")
     } else if let Some(shares) = taken.reading.percentages(taken.table) {
-        plain(&say!("The votes agree with the percentages in “{}”.", shares.name))
+        sanitized(&say!("The votes agree with the percentages in “{}”.", shares.name))
     } else if confirmed > 0 {
         say!("The votes add up to the ballots in only {confirmed} of {all} places.")
     } else {
@@ -46,23 +52,24 @@ fn adds_up(count: &Count) -> bool {
     count.votes_cast().ok().is_some_and(|votes| count.account(Account::Valid).or_else(rest) == Some(votes))
 }
 
-/// How the rows of a table make contests.
-struct Contests<'t> {
+/// How the rows of a table are grouped into contests.
+struct ContestGrouping<'t> {
     count: usize,
-    /// The columns that tell them apart, and those of the places that are added up in each, the largest places first.
+    /// `apart` are the columns that separate the contests; `over` are the place columns summed within each contest,
+    /// largest places first.
     apart: Vec<&'t Column>,
     over: Vec<&'t Column>,
-    /// Whether a person or the law says so.
+    /// Whether the user or the law fixes this grouping, so that it is not an assumption.
     is_said: bool,
 }
 
-impl<'t> Contests<'t> {
-    fn of(taken: &Taken<'t>, choices: &DraftChoices) -> Self {
+impl<'t> ContestGrouping<'t> {
+    fn new(taken: &Taken<'t>, choices: &DraftChoices) -> Self {
         let (table, roles) = (taken.table, &taken.reading.roles);
         let apart = table.at(&[&roles.regions[..], &roles.contests].concat());
         let by_contest = Groups::by(&apart, table.rows());
         let totals = taken.kept().totals;
-        // A row of totals is no other place.
+        // A row of totals does not count as another place.
         let differs = |column: &&Column| {
             let mut first = vec![None; by_contest.count()];
             let mut rows = (0..table.rows()).filter(|row| totals.binary_search(&table.lines[*row]).is_err());
@@ -72,7 +79,7 @@ impl<'t> Contests<'t> {
         };
         let mut over: Vec<&Column> = table.at(&roles.places).into_iter().filter(differs).collect();
         over.sort_by_key(|column| (column.header != Some(Header::Contest), column.distinct));
-        // The largest places and the smallest say enough, and a number beside a name says nothing new.
+        // Name only the largest and the smallest places, and drop a code column that duplicates a name column.
         over.dedup_by(|next, one| {
             one.distinct == next.distinct && Groups::by(&[one], table.rows()).determines(next, Tolerance::Exactly)
         });
@@ -86,9 +93,10 @@ impl<'t> Contests<'t> {
         Self { count: taken.contests().count(), apart, over, is_said }
     }
 
-    /// The option that gives a result for each of the largest places. Polling stations with the same choices have no results of their own.
-    fn each(&self, taken: &Taken) -> Option<String> {
-        if Word::Poll.heads(&self.over.first()?.name) && strangers(taken, &self.over).is_none() {
+    /// The `--column` option that would give a separate result for each of the largest places. `None` if those are
+    /// polling stations that share their choices.
+    fn split_option(&self, taken: &Taken) -> Option<String> {
+        if Word::Poll.heads(&self.over.first()?.name) && uneven_choices_warning(taken, &self.over).is_none() {
             return None;
         }
         let columns = self.apart.iter().chain([self.over.first()?]).map(|column| column_word(taken.open, column.at));
@@ -96,12 +104,12 @@ impl<'t> Contests<'t> {
     }
 }
 
-fn headed(columns: &[&Column]) -> Message {
+fn column_labels(columns: &[&Column]) -> Message {
     called(columns.iter().map(|column| (column.at + 1, column.name.as_str())))
 }
 
-/// The different places in a column, without its totals.
-fn places<'t>(taken: &Taken, column: &'t Column) -> Vec<&'t str> {
+/// The distinct place names in a column, excluding rows of totals.
+fn place_names<'t>(taken: &Taken, column: &'t Column) -> Vec<&'t str> {
     let mut seen = FxHashSet::default();
     let rows = taken.reading.facts.list.iter().map(|fact| fact.row as usize);
     rows.filter(|row| column.name_code(*row) > 0 && seen.insert(column.name_code(*row)))
@@ -109,21 +117,21 @@ fn places<'t>(taken: &Taken, column: &'t Column) -> Vec<&'t str> {
         .collect()
 }
 
-/// The lines that say how the rows make contests, and how to have it otherwise.
-pub(crate) fn contests(taken: &Taken, choices: &DraftChoices) -> Vec<Message> {
-    let contests = Contests::of(taken, choices);
-    let Contests { count, apart, over, is_said } = &contests;
+/// The lines that explain how the rows are grouped into contests, and which options would change that.
+pub(crate) fn describe_grouping(taken: &Taken, choices: &DraftChoices) -> Vec<Message> {
+    let contests = ContestGrouping::new(taken, choices);
+    let ContestGrouping { count, apart, over, is_said } = &contests;
     if *count == 1 && over.is_empty() {
         return Vec::new();
     }
     let over_one = |column: &&Column| {
-        let places = places(taken, column);
-        say!("{} ({})", headed(&[column]), shown::first_few(&places))
+        let places = place_names(taken, column);
+        say!("{} ({})", column_labels(&[column]), shown::first_few(&places))
     };
     let how_many = match (count, apart.is_empty()) {
         (1, _) => say!("one result"),
         (_, true) => say!("{count} {count|result|results} side by side"),
-        _ => say!("{count} {count|result|results}, one for each {}", headed(apart)),
+        _ => say!("{count} {count|result|results}, one for each {}", column_labels(apart)),
     };
     let by_law = choices.kind.in_constituencies()
         && *count == 1
@@ -133,11 +141,13 @@ pub(crate) fn contests(taken: &Taken, choices: &DraftChoices) -> Vec<Message> {
     let added = (!over.is_empty()).then(|| say!("added up over {}", joined(over.iter().map(over_one), ", ")));
     let what = joined([how_many].into_iter().chain(added), ", ");
     if *is_said {
-        return vec![plain(&say!("This gives {what}."))];
+        return vec![sanitized(&say!("This gives {what}."))];
     }
     let mut lines = vec![say!("Assumed: {what}.")];
-    lines.extend(strangers(taken, over).map(|warning| say!("  {warning}")));
-    lines.extend(contests.each(taken).map(|option| say!("  A result for each {}: {option}", headed(&over[..1]))));
+    lines.extend(uneven_choices_warning(taken, over).map(|warning| say!("  {warning}")));
+    lines.extend(
+        contests.split_option(taken).map(|option| say!("  A result for each {}: {option}", column_labels(&over[..1]))),
+    );
     let papers: BTreeSet<Vec<u32>> =
         taken.contests().map(|one| one.options.iter().map(|(choice, ..)| *choice).collect()).collect();
     if *count > 1 && !apart.is_empty() && papers.len() == 1 {
@@ -147,11 +157,12 @@ pub(crate) fn contests(taken: &Taken, choices: &DraftChoices) -> Vec<Message> {
             shown::option("place", &columns.join(","))
         ));
     }
-    lines.iter().map(plain).collect()
+    lines.iter().map(sanitized).collect()
 }
 
-/// Where places are added up, those who have votes in four fifths of them hold three quarters of all votes. Else the places may have contests of their own.
-fn strangers(taken: &Taken, over: &[&Column]) -> Option<Message> {
+/// A warning if the places summed `over` may be separate contests: the choices with votes in nearly every place hold
+/// too small a share of all votes.
+fn uneven_choices_warning(taken: &Taken, over: &[&Column]) -> Option<Message> {
     let column = over.first()?;
     let mut places: FxHashMap<u32, FxHashSet<u32>> = FxHashMap::default();
     let mut stands: FxHashMap<(u32, u32), FxHashSet<u32>> = FxHashMap::default();
@@ -165,42 +176,44 @@ fn strangers(taken: &Taken, over: &[&Column]) -> Option<Message> {
     for contest in taken.contests() {
         let places = places.get(&contest.number).map_or(0, FxHashSet::len);
         for (choice, _, votes) in &contest.options {
-            let stands = 5 * stands.get(&(contest.number, *choice)).map_or(0, FxHashSet::len) >= 4 * places;
+            let stands =
+                100 * stands.get(&(contest.number, *choice)).map_or(0, FxHashSet::len) >= EVERYWHERE_PERCENT * places;
             (everywhere, choices) = (everywhere + usize::from(stands), choices + 1);
             (held, all) = (held + if stands { u128::from(*votes) } else { 0 }, all + u128::from(*votes));
         }
     }
-    (4 * held < 3 * all).then(|| {
+    (100 * held < MIN_SHARED_VOTES_PERCENT * all).then(|| {
         say!(
             "Only {everywhere} of the {choices} choices {everywhere|has|have} votes in nearly every {}.",
-            headed(&[column])
+            column_labels(&[column])
         )
     })
 }
 
-/// What stays beside the outcome, where nobody said how the rows make contests. The report knows such a condition by its first words.
+/// The caveat shown with the outcome if the grouping into contests was only assumed. The report recognises such a
+/// caveat by its first words.
 pub(crate) fn assumed_contests(taken: &Taken, choices: &DraftChoices) -> Option<Message> {
-    let contests = Contests::of(taken, choices);
-    let Contests { count, apart, over, is_said } = &contests;
-    let said = match (over.first(), contests.each(taken)) {
+    let contests = ContestGrouping::new(taken, choices);
+    let ContestGrouping { count, apart, over, is_said } = &contests;
+    let said = match (over.first(), contests.split_option(taken)) {
         _ if *is_said => return None,
         (Some(first), Some(option)) if *count == 1 => {
             say!(
                 "this outcome holds if the {} places in {} vote together; for a result in each, add {option}",
-                places(taken, first).len(),
-                headed(&[first])
+                place_names(taken, first).len(),
+                column_labels(&[first])
             )
         }
         (Some(first), Some(option)) => {
             say!(
                 "these outcomes hold if votes are added up over {}; for a result in each place, add {option}",
-                headed(&[first])
+                column_labels(&[first])
             )
         }
         _ if *count > 1 && !apart.is_empty() => {
-            say!("these outcomes hold if {} names {count} separate votes", headed(apart))
+            say!("these outcomes hold if {} names {count} separate votes", column_labels(apart))
         }
         _ => return None,
     };
-    Some(plain(&said))
+    Some(sanitized(&said))
 }

@@ -1,14 +1,15 @@
-//! How files are read, in two sentences for each table: where the votes are, and what the other columns are used for.
+//! Summarises how files are read in two sentences per table: where the votes are, and what the other columns are used
+//! for.
 
 use saylau_tally::message::{Message, say};
 
 use crate::shown::{Shown, cut, joined};
 use crate::{Role, told};
 
-/// A table with more columns of votes, or more that are not used, keeps a line for each.
-const MOST: usize = 6;
+/// The most vote columns, or unused columns, that a summary names. A table with more keeps one line per column.
+const MAX_NAMED_COLUMNS: usize = 6;
 
-/// The columns of a table, by their use.
+/// The columns of a table, grouped for the summary: votes, otherwise used, and unused.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Uses {
     votes: Vec<Message>,
@@ -17,7 +18,8 @@ pub(crate) struct Uses {
 }
 
 impl Uses {
-    /// Each column comes with its header, and its roles in words. Nothing where a sentence could not name them all.
+    /// Groups columns, each given as its header and its roles with their labels. `None` if a sentence could not name
+    /// them all.
     pub(crate) fn of<'h>(
         columns: impl Iterator<Item = (&'h str, Vec<(Role, Message)>)>,
         holds_votes: impl Fn(Role) -> bool,
@@ -31,30 +33,30 @@ impl Uses {
             match &roles[..] {
                 [] => uses.unused.push(quoted),
                 [(role, _)] if holds_votes(*role) => uses.votes.push(quoted),
-                // A documented header says its role itself.
+                // A documented header needs no label: it is the name of the role.
                 [(role, _)] if *role != Role::Voter && header.eq_ignore_ascii_case(told::name(*role)) => {
                     uses.others.push(Message::same(header));
                 }
                 _ => uses.others.push(say!("{quoted} ({})", joined(roles.into_iter().map(|(_, said)| said), ", "))),
             }
         }
-        ((1..=MOST).contains(&uses.votes.len()) && uses.unused.len() <= MOST).then_some(uses)
+        ((1..=MAX_NAMED_COLUMNS).contains(&uses.votes.len()) && uses.unused.len() <= MAX_NAMED_COLUMNS).then_some(uses)
     }
 
-    /// A column that one of the `loose_ends` begins with is named there.
+    /// The summary sentences for `files`. Omits an unused column that one of the `loose_ends` already starts with.
     fn lines(&self, files: &[Message], loose_ends: &[Message]) -> Vec<Message> {
         let is_told = |name: &Message| loose_ends.iter().any(|line| line.to_string().starts_with(&name.to_string()));
         let unused: Vec<Message> = self.unused.iter().filter(|name| !is_told(name)).cloned().collect();
         let others = (!self.others.is_empty()).then(|| say!("Also used: {}.", joined(self.others.clone(), ", ")));
-        let (names, count) = (and(&unused), unused.len());
+        let (names, count) = (join_with_and(&unused), unused.len());
         let unused = (count > 0).then(|| say!("{names} {count|is|are} not used."));
         let rest: Vec<Message> = others.into_iter().chain(unused).collect();
-        let read = say!("Read {}: votes in {}.", and(files), and(&self.votes));
+        let read = say!("Read {}: votes in {}.", join_with_and(files), join_with_and(&self.votes));
         [read].into_iter().chain((!rest.is_empty()).then(|| joined(rest, " "))).collect()
     }
 }
 
-fn and(all: &[Message]) -> Message {
+fn join_with_and(all: &[Message]) -> Message {
     match all {
         [first @ .., last] if !first.is_empty() => say!("{} and {}", joined(first.to_vec(), ", "), last),
         _ => joined(all.to_vec(), ""),
@@ -62,7 +64,7 @@ fn and(all: &[Message]) -> Message {
 }
 
 impl Shown {
-    /// Lets the first `lines`, which show the columns of these `files`, be said in short.
+    /// Lets the summary `uses` of `files` replace the first `lines` lines in the short form.
     pub(crate) fn shorten(&mut self, lines: usize, files: String, uses: Option<Uses>) {
         if let Some(uses) = uses {
             self.details.extend(0..lines);
@@ -70,13 +72,13 @@ impl Shown {
         }
     }
 
-    /// Adds a line that is left out in short.
+    /// Adds a line that the short form omits.
     pub(crate) fn add_detail(&mut self, line: Message) {
         self.details.insert(self.lines.len());
         self.lines.push(line);
     }
 
-    /// The lines in short. Tables that are read alike share their sentences, unless a remark stands between them.
+    /// The short form of the lines. Tables that are read alike share one summary, unless a remark stands between them.
     pub fn in_short(&self) -> Vec<Message> {
         let mut said = Vec::new();
         let mut alike: Option<(Vec<Message>, &Uses)> = None;

@@ -1,4 +1,5 @@
-//! A view of the plan, beside what each column holds. Nothing is decided here: the roles are those by which the files are counted.
+//! Implements `inspect`: shows the plan together with statistics of each column. Nothing is decided here; the roles are
+//! those that the count uses.
 
 mod beginnings;
 mod statistics;
@@ -18,65 +19,66 @@ use saylau_sheets::opening::{Opened, explain};
 use saylau_sheets::records::{Record, Records, mend_line_ends};
 use std::path::{Path, PathBuf};
 
-use self::beginnings::Beginnings;
-use self::statistics::described;
+use self::beginnings::SampledInputs;
+use self::statistics::with_statistics;
 use crate::describe::heads::Head;
 use crate::export::{self, Export};
 use crate::open::{self, OpenTable};
-use crate::plan::{Plan, Request, of_files};
+use crate::plan::{Plan, Request, plan_files};
 use crate::taken::{TableRoles, Taken};
-use crate::totals::said::Said;
+use crate::totals::said::RowOptions;
 use crate::{
     DraftChoices, FileRead, Form, InspectOptions, Inspected, Layout, OddRows, Role, Roles, TallyError, Turned, Unnamed,
     Why,
 };
 
-/// So many rows of a sort that is no data are shown.
-const ODD_SHOWN: usize = 10;
+/// The most examples shown of each kind of non-data row.
+const MAX_ODD_ROWS: usize = 10;
 
-/// So many bytes of ballots are looked at at a time.
-const BLOCK: usize = 1 << 20;
+/// The block size, in bytes, for streaming ballot files.
+const BLOCK_BYTES: usize = 1 << 20;
 
-/// What files are.
+/// The result of inspecting files, together with their plan.
 pub struct View {
-    /// Files with the same columns.
+    /// One entry for each group of files with the same columns.
     pub groups: Vec<Inspected>,
-    /// Their plan, or the question that stands in its way.
+    /// The plan, or the error or question that prevents one.
     pub plan: Result<Plan, TallyError>,
 }
 
-/// Looks at files, folders of files, and standard input (`-`). Files with the same columns come together. Each column has the role by which
-/// [`tally`](fn@crate::tally) counts it, or that of the likeliest reading where that asks a question.
+/// Inspects files, folders and standard input (`-`), grouping files with the same columns. Each column gets the role
+/// that [`tally`](fn@crate::tally) uses, or that of the likeliest reading if `tally` would ask a question.
 pub fn inspect(paths: &[PathBuf], options: &InspectOptions) -> Result<Vec<Inspected>, Error> {
     let engine = Options { max_bytes: options.max_bytes, ..Options::default() };
     view(&Request::new(&Store::default().all(paths), options, &DraftChoices::default(), &engine))
         .map(|view| view.groups)
 }
 
-/// The same with all that a person says, and with the plan.
+/// Like [`inspect`], but applies all the options of `request` and also returns the plan.
 pub fn view(request: &Request) -> Result<View, Error> {
-    let beginnings = Beginnings::of(request)?;
+    let beginnings = SampledInputs::new(request)?;
     let request = &Request { paths: &beginnings.paths, store: beginnings.store.clone(), ..request.clone() };
-    let planned = of_files(request);
+    let planned = plan_files(request);
     let are_ballots = planned.as_ref().map_or_else(|unplanned| unplanned.are_ballots, |plan| plan.groups.is_some());
     let plan = planned.map_err(|unplanned| unplanned.error);
     if let Some(forms) = plan.as_ref().ok().map(|plan| &plan.forms).filter(|forms| !forms.is_empty()) {
-        let mut groups: Vec<Inspected> = forms.iter().cloned().map(of_export).collect();
-        beginnings.name(&mut groups);
+        let mut groups: Vec<Inspected> = forms.iter().cloned().map(inspect_export).collect();
+        beginnings.restore_names(&mut groups);
         return Ok(View { groups, plan });
     }
     let counted = |path: &InputPath, width: usize| {
-        Some(counted(plan.as_ref().ok()?, path, width)).filter(|roles| roles.layout != Layout::Unknown)
+        Some(counted_roles(plan.as_ref().ok()?, path, width)).filter(|roles| roles.layout != Layout::Unknown)
     };
     let is_ballots = |path: &&InputPath| {
         are_ballots && (plan.is_err() || counted(path, 0).is_some_and(|roles| roles.layout.is_ballots()))
     };
     let (ballots, others): (Vec<&InputPath>, Vec<&InputPath>) = beginnings.paths.iter().partition(is_ballots);
-    let mut groups = of_ballots(&ballots, &request.look, &counted)?;
+    let mut groups = inspect_ballots(&ballots, &request.look, &counted)?;
     let others: Vec<InputPath> = others.into_iter().cloned().collect();
-    let opened = |choices| open::open_as_said(&others, &request.look, choices, Said::of(request), true);
+    let opened =
+        |choices| open::open_with_options(&others, &request.look, choices, RowOptions::from_request(request), true);
     let untold = DraftChoices::default();
-    // What is wrong with an option is said with the plan.
+    // An invalid option is reported by the plan, so open the files without the options here.
     let opened = match if others.is_empty() {
         Ok(open::OpenFiles::default())
     } else {
@@ -101,56 +103,59 @@ pub fn view(request: &Request) -> Result<View, Error> {
             counted(&open.files[0].path, open.headers.len())
                 .filter(|_| plan.as_ref().is_ok_and(|plan| !plan.are_tables))
         };
-        let known = planned_roles(open).or_else(|| Some(TableRoles { roles: by_profile()?, ..likeliest(open) }));
-        groups.push(of_table(
+        let known = planned_roles(open).or_else(|| Some(TableRoles { roles: by_profile()?, ..likeliest_roles(open) }));
+        groups.push(inspect_table(
             open,
-            known.unwrap_or_else(|| if plan.is_ok() { unread(open) } else { likeliest(open) }),
+            known.unwrap_or_else(|| if plan.is_ok() { unread_roles(open) } else { likeliest_roles(open) }),
             &request.look,
         ));
     }
-    groups.extend(exports.into_iter().map(of_export));
-    groups.extend(opened.markup.iter().map(|path| of_markup(&request.store.at(path))));
-    beginnings.name(&mut groups);
+    groups.extend(exports.into_iter().map(inspect_export));
+    groups.extend(opened.markup.iter().map(|path| inspect_markup(&request.store.at(path))));
+    beginnings.restore_names(&mut groups);
     Ok(View { groups, plan })
 }
 
-/// The roles that the columns of a file had in the count.
-fn counted(plan: &Plan, path: &InputPath, width: usize) -> Roles {
+/// The roles that the plan's count gave to the `width` columns of the file at `path`.
+fn counted_roles(plan: &Plan, path: &InputPath, width: usize) -> Roles {
     let name = plan.draft.files.iter().find(|(file, _)| *file == **path).map(|(_, name)| Path::new(name));
     let mappings = |Loaded { sources, mappings, .. }: &'_ Loaded| {
         let own = sources
             .iter()
             .filter(|source| name.map_or(path.ends_with(&source.path), |name| name == Path::new(&source.path)));
         let numbers = own.flat_map(|source| &source.mappings);
-        Roles::counted(width, numbers.filter_map(|number| mappings.get(usize::try_from(*number).ok()?)))
+        Roles::from_mappings(width, numbers.filter_map(|number| mappings.get(usize::try_from(*number).ok()?)))
     };
-    plan.count.as_ref().map_or_else(|_| unknown(width), mappings)
+    plan.count.as_ref().map_or_else(|_| unknown_roles(width), mappings)
 }
 
-fn unknown(width: usize) -> Roles {
+fn unknown_roles(width: usize) -> Roles {
     Roles { layout: Layout::Unknown, columns: vec![(Role::Unknown, Why::Header); width], station: Vec::new() }
 }
 
-fn unread(open: &OpenTable) -> TableRoles {
-    TableRoles { file: open.key(), roles: unknown(open.headers.len()), totals: Vec::new() }
+fn unread_roles(open: &OpenTable) -> TableRoles {
+    TableRoles { file: open.key(), roles: unknown_roles(open.headers.len()), totals: Vec::new() }
 }
 
-/// The first reading that a question offers.
-fn likeliest(open: &OpenTable) -> TableRoles {
+/// The column roles of a table by its likeliest reading, which is the first that a question would offer.
+fn likeliest_roles(open: &OpenTable) -> TableRoles {
     let reading = match read(&open.table) {
         saylau_reading::Verdict::Read(reading) => Some(*reading),
         saylau_reading::Verdict::Ask(question) => question.readings.into_iter().next(),
     };
     let register = || {
         Some(TableRoles {
-            roles: crate::register::Register::of(&open.table)?.roles(open.headers.len()),
-            ..unread(open)
+            roles: crate::register::Register::detect(&open.table)?.roles(open.headers.len()),
+            ..unread_roles(open)
         })
     };
-    reading.map(|reading| Taken::new(open, reading, false).kept()).or_else(register).unwrap_or_else(|| unread(open))
+    reading
+        .map(|reading| Taken::new(open, reading, false).kept())
+        .or_else(register)
+        .unwrap_or_else(|| unread_roles(open))
 }
 
-fn of_table(open: &OpenTable, TableRoles { roles, totals, .. }: TableRoles, look: &InspectOptions) -> Inspected {
+fn inspect_table(open: &OpenTable, TableRoles { roles, totals, .. }: TableRoles, look: &InspectOptions) -> Inspected {
     let table = &open.table;
     let width = table.columns.len() - usize::from(table.file_column().is_some());
     let (mut rows, mut record, mut broken) = (Rows::new(width, CELLS_HELD), ByteRecord::new(), Vec::new());
@@ -175,16 +180,16 @@ fn of_table(open: &OpenTable, TableRoles { roles, totals, .. }: TableRoles, look
     columns.iter_mut().zip(&table.columns).for_each(|(column, own)| column.heading.clone_from(&own.above));
     let (first, last) = (table.lines.first().copied().unwrap_or(u64::MAX), table.lines.last().copied().unwrap_or(0));
     let odd = |is: &dyn Fn(u64, Class) -> bool| {
-        odd(open, table.others.iter().filter(|(line, class)| is(*line, *class)).map(|(line, _)| *line).collect())
+        odd_rows(open, table.others.iter().filter(|(line, class)| is(*line, *class)).map(|(line, _)| *line).collect())
     };
     let is_note = |class| matches!(class, Class::Note | Class::Signature);
-    // Each file has a header of its own.
+    // The header at the top of a later file is not a repeated header.
     let is_inside = |line: u64| {
         table.lines[..table.lines.partition_point(|other| *other < line)]
             .last()
             .is_some_and(|before| table.place(*before).0 == table.place(line).0)
     };
-    let stated = self::odd(open, totals.clone());
+    let stated = odd_rows(open, totals.clone());
     let is_unnamed = |at: &usize| table.columns[at - 1].filled < table.rows();
     let roles = Roles {
         columns: roles.columns[..width].to_vec(),
@@ -216,15 +221,16 @@ fn of_table(open: &OpenTable, TableRoles { roles, totals, .. }: TableRoles, look
         },
         below: odd(&|line, class| line > last && is_note(class)),
         ragged: odd(&|_, class| matches!(class, Class::SetAside(Aside::Cells | Aside::Figures))),
-        broken: self::odd(open, broken),
+        broken: odd_rows(open, broken),
         headers_again: odd(&|line, class| class == Class::Header && is_inside(line)),
         sections: odd(&|line, class| (first..last).contains(&line) && is_note(class)),
         merged: table.columns.iter().filter(|column| column.is_filled_down()).map(|column| column.at + 1).collect(),
-        ..described(files, columns, &matrix, roles)
+        ..with_statistics(files, columns, &matrix, roles)
     }
 }
 
-/// How a table lies in its file. On its side, its lines are the columns of the file.
+/// Whether a table is in rows or transposed, and where its stations are if transposed. Then its line numbers are the
+/// file's column positions.
 fn form(open: &OpenTable, totals: &[u64]) -> Form {
     let table = &open.table;
     let position = |line: &u64| usize::try_from(*line).ok();
@@ -236,14 +242,14 @@ fn form(open: &OpenTable, totals: &[u64]) -> Form {
     Form::Columns(Turned { line, first_station, last_station, merged: Vec::new() })
 }
 
-fn odd(open: &OpenTable, lines: Vec<u64>) -> OddRows {
+fn odd_rows(open: &OpenTable, lines: Vec<u64>) -> OddRows {
     let row = |(line, row): (u64, open::Row)| {
         let (file, line) = open.table.place(line);
         statistics::odd_row(open.files[file].path.display().to_string(), line, &row.cells, open.files[file].delimiter)
     };
     OddRows {
         count: lines.len() as u64,
-        first: open.rows(lines.into_iter().take(ODD_SHOWN)).into_iter().map(row).collect(),
+        first: open.rows(lines.into_iter().take(MAX_ODD_ROWS)).into_iter().map(row).collect(),
     }
 }
 
@@ -258,16 +264,16 @@ fn file_read(file: &open::File) -> FileRead {
     }
 }
 
-/// XML and JSON have no columns.
-fn of_markup(path: &InputPath) -> Inspected {
+/// The inspection result for an XML or JSON file, which has no columns.
+fn inspect_markup(path: &InputPath) -> Inspected {
     let text_bytes = path.length().unwrap_or(0);
     let file =
         FileRead { path: path.display().to_string(), read_as: None, sha256: None, text_bytes, rows: 0, whole: true };
     let (columns, matrix) = Rows::new(0, CELLS_HELD).finish(std::iter::empty());
-    Inspected { header_rows: 0, ..described(vec![file], columns, &matrix, unknown(0)) }
+    Inspected { header_rows: 0, ..with_statistics(vec![file], columns, &matrix, unknown_roles(0)) }
 }
 
-fn of_export(export: Export) -> Inspected {
+fn inspect_export(export: Export) -> Inspected {
     let ((columns, matrix), paths) = (export.columns(), export.paths().collect::<Vec<_>>());
     let (mut roles, Export { system, contests, mut files, .. }) = (export::roles(&export, &columns), export);
     for (column, (role, _)) in columns.iter().zip(&mut roles.columns) {
@@ -278,11 +284,11 @@ fn of_export(export: Export) -> Inspected {
     for (file, path) in files.iter_mut().zip(&paths).filter(|(file, _)| file.sha256.is_none()) {
         file.sha256 = path.sha256().ok();
     }
-    Inspected { form: Form::Records { system, contests }, ..described(files, columns, &matrix, roles) }
+    Inspected { form: Form::Records { system, contests }, ..with_statistics(files, columns, &matrix, roles) }
 }
 
-/// Ballots are looked at as they come, for there may be millions.
-fn of_ballots(
+/// Inspects ballot files, grouped by their headers. The rows are streamed, as there may be millions.
+fn inspect_ballots(
     paths: &[&InputPath],
     look: &InspectOptions,
     counted: &dyn Fn(&InputPath, usize) -> Option<Roles>,
@@ -299,23 +305,25 @@ fn of_ballots(
     let group = |heads: &Vec<Head>| {
         let (first, width) = (&heads[0], heads[0].headers.len());
         let (mut rows, mut ragged) = (Rows::new(width, CELLS_HELD), OddRows::default());
-        let files = (0..).zip(heads).map(|(file, head)| look_at_ballots(head, file, &mut rows, &mut ragged, look));
+        let files = (0..).zip(heads).map(|(file, head)| scan_ballots(head, file, &mut rows, &mut ragged, look));
         let files = files.collect::<Result<_, _>>()?;
         let (columns, matrix) = rows.finish(first.headers.iter().map(|header| (header.clone(), header.clone())));
-        let roles = counted(&first.path, width).unwrap_or_else(|| Roles { layout: Layout::Choice, ..unknown(width) });
+        let roles =
+            counted(&first.path, width).unwrap_or_else(|| Roles { layout: Layout::Choice, ..unknown_roles(width) });
         let header_rows = usize::try_from(first.above()).unwrap_or(usize::MAX);
         Ok(Inspected {
             delimiter: first.lie.delimiter,
             header_rows,
             ragged,
-            ..described(files, columns, &matrix, roles)
+            ..with_statistics(files, columns, &matrix, roles)
         })
     };
     alike.iter().map(group).collect()
 }
 
-/// Looks at every row of a file, which is the one of this number in its group.
-fn look_at_ballots(
+/// Streams every row of a ballot file into the statistics `rows`, or into `ragged` if it has the wrong number of cells.
+/// `file` is the file's index in its group.
+fn scan_ballots(
     head: &Head,
     file: usize,
     rows: &mut Rows,
@@ -329,7 +337,7 @@ fn look_at_ballots(
     let mut read = FileRead { path, read_as, sha256: None, text_bytes: 0, rows: 0, whole: true };
     let (mut line, mut above) = (1, head.above());
     loop {
-        blocks.read(&mut block, BLOCK).map_err(|error| explain(&read.path, error))?;
+        blocks.read(&mut block, BLOCK_BYTES).map_err(|error| explain(&read.path, error))?;
         if block.is_empty() {
             return Ok(FileRead { sha256: stamp.take().map(|digest| digest.sha256), ..read });
         }
@@ -346,7 +354,7 @@ fn look_at_ballots(
             } else {
                 let cells: Vec<String> = record.iter().map(|cell| String::from_utf8_lossy(cell).into_owned()).collect();
                 ragged.first.extend(
-                    (ragged.first.len() < ODD_SHOWN)
+                    (ragged.first.len() < MAX_ODD_ROWS)
                         .then(|| statistics::odd_row(read.path.clone(), place.line, &cells, delimiter)),
                 );
                 ragged.count += 1;

@@ -1,11 +1,14 @@
-//! Says what a file nobody has described holds, counts it, and drafts an `election.toml` for it.
+//! Works out what undescribed election files contain, drafts an `election.toml` for them, and has the engine of
+//! `saylau_ingest` count by that draft.
 //!
-//! In goes any file. One plan says how it is read and drafts its election, and the engine of `saylau_ingest` counts by that draft. [`tally`](fn@tally) gives
-//! the count, [`settled`] the draft, and [`inspect`](fn@inspect) what each column holds and means. So a file has one meaning, whoever asks.
+//! [`tally`](fn@tally) returns the count, [`settled`] the draft, and [`inspect`](fn@inspect) the contents and role of
+//! each column; all three use one plan, so they always agree. Begin reading at `plan.rs`, which calls the rest:
 //!
-//! Begin reading with `plan`. `describe` gives each column its role. Ballots of every kind then go to `ballots`, and totals to `tables`, where
-//! `saylau_reading` says what a row is. Whatever neither uses is entered in the `ledger`. `parts` reads two votes or two rounds apart where
-//! it has to, and `amend` writes into the draft what a person says beyond the votes.
+//! - `describe` gives each column its role.
+//! - `ballots` handles ballots of every kind, and `tables` handles totals, which `saylau_reading` interprets.
+//! - `ledger` collects the input that neither of them uses.
+//! - `parts` reads two votes or two rounds separately where necessary.
+//! - `amend` writes into the draft what the user supplies besides the votes.
 //!
 //! ```
 //! use saylau_inspect::{DraftChoices, InspectOptions, tally};
@@ -86,28 +89,28 @@ pub use saylau_columns::relations::{Compared, Relation};
 pub use saylau_cvr::System;
 pub use saylau_cvr::describe::FileContest;
 
-/// Up to this many bytes of text are read where nothing else is said.
+/// The default limit on how many bytes of text are read.
 pub const BYTES: u64 = 256 << 20;
 
-/// So many of a longer table.
-const OF_LONG: u64 = 16 << 20;
+/// How many bytes are read as a sample of a table that exceeds [`BYTES`].
+const LONG_TABLE_SAMPLE_BYTES: u64 = 16 << 20;
 
-/// How to look.
+/// Options for opening and parsing input files.
 #[derive(Clone, Copy)]
 pub struct InspectOptions<'a> {
     /// The encoding of the text, such as `windows-1251`; detected where absent.
     pub encoding: Option<&'a str>,
-    /// Which file of an archive is meant, `*` standing for any characters; needed where it holds several.
+    /// The file to read from an archive, with `*` as a wildcard. Required if the archive holds several.
     pub member: Option<&'a str>,
-    /// Which sheet of a workbook is meant; the first that is not empty where absent.
+    /// The workbook sheet to read; by default the first that is not empty.
     pub sheet: Option<&'a str>,
-    /// The byte between cells; found out from the beginning of the file where absent.
+    /// The CSV delimiter; by default detected from the start of the file.
     pub delimiter: Option<u8>,
-    /// Whether a person says which columns have the votes.
+    /// Whether the user has said which columns hold the votes.
     pub described: bool,
-    /// Up to this many bytes of text are read of files that have the same columns.
+    /// The limit on how many bytes of text are read from files with the same columns.
     pub bytes: u64,
-    /// The most text that one file may hold; the usual bound where absent.
+    /// The largest allowed size of one file's text, in bytes; `None` for the default limit.
     pub max_bytes: Option<u64>,
     /// Called with the number of bytes read since the last call.
     pub progress: Option<&'a (dyn Fn(u64) + Sync)>,
@@ -128,128 +131,128 @@ impl Default for InspectOptions<'_> {
     }
 }
 
-/// What files with the same columns are.
+/// The result of inspecting a group of files that have the same columns.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Inspected {
-    /// The contest that the columns of options are of, where the files have those of several.
+    /// The contest that the option columns belong to, if the files have columns for several contests.
     pub contest: Option<String>,
     /// The files, in their order.
     pub files: Vec<FileRead>,
-    /// Files that were not read any more because the bound was reached.
+    /// The files that were skipped because the byte limit was reached.
     pub unread: Vec<String>,
-    /// How the rows lie in the files.
+    /// How the data is arranged: in rows, transposed, or as cast vote records.
     pub form: Form,
-    /// The byte between cells.
+    /// The CSV delimiter.
     pub delimiter: u8,
-    /// Rows before the data that are not empty, notes among them.
+    /// The number of non-empty rows above the data, including notes.
     pub header_rows: usize,
-    /// Of those, notes above the header.
+    /// The notes above the header.
     pub notes_above: Vec<OddRow>,
-    /// Whether the header has fewer cells than the rows, as where only these end with a separator.
+    /// Whether the header has fewer cells than the data rows, as when only those end with a delimiter.
     pub short_header: bool,
-    /// Rows of data, those of totals left out.
+    /// The number of data rows, not counting totals.
     pub rows: u64,
-    /// Rows that say they are totals.
+    /// The rows labelled as totals.
     pub totals: OddRows,
-    /// The cells by which these and [`Inspected::sections`] are told, each with the position of its column; of very many different
-    /// ones only the first.
+    /// The cell values that identify totals and [`Inspected::sections`], each with its column position. If there are
+    /// very many, only the first are kept.
     pub total_cells: Vec<(usize, String)>,
-    /// The line of the last row.
+    /// The line number of the last row.
     pub last_line: u64,
-    /// The first cells of the last row, where it is the sum of all others without saying so.
+    /// The first cells of the last row, if that row is an unlabelled sum of all the others.
     pub sum_row: Option<Vec<String>>,
-    /// What rows are in which the cell of the station is empty.
+    /// What the rows with an empty station cell stand for.
     pub unnamed: Unnamed,
-    /// Rows below the data that are no data.
+    /// The notes and signatures below the data.
     pub below: OddRows,
-    /// Rows with another number of cells than the header.
+    /// The rows whose number of cells differs from the header's.
     pub ragged: OddRows,
-    /// Rows that are not text in the encoding of the file.
+    /// The rows that are not valid text in the file's encoding.
     pub broken: OddRows,
-    /// Rows among the data that are the header again.
+    /// The rows among the data that repeat the header.
     pub headers_again: OddRows,
-    /// Rows among the data with one filled cell: they name the place of those below them.
+    /// Section headings: rows among the data with one filled cell, which names the place of the rows below.
     pub sections: OddRows,
-    /// Positions of the columns in which an empty cell seems to have the value of the one above it, as merged cells have.
+    /// The positions of the columns that seem to have merged cells: an empty cell takes the value above it.
     pub merged: Vec<usize>,
     /// How many columns the files have.
     pub width: usize,
-    /// The columns.
+    /// The header and statistics of each column.
     pub columns: Vec<Column>,
     /// Which column seems to mean what.
     pub roles: Roles,
-    /// The relations between columns of numbers.
+    /// The sums and inequalities found between numeric columns.
     pub relations: Vec<Relation>,
-    /// How many rows were compared for them.
+    /// The number of rows that were compared to find the relations.
     pub compared: u64,
-    /// What contradicts itself if the accounts and options are what they seem, by code: how often, and where first.
+    /// The consistency checks that fail if the columns have their assumed roles, one entry per finding code.
     pub contradictions: Vec<Contradiction>,
 }
 
 impl Inspected {
-    /// Whether all of every file was read.
+    /// Whether every file was read completely.
     pub fn whole(&self) -> bool {
         self.unread.is_empty() && self.files.iter().all(|file| file.whole)
     }
 }
 
-/// What rows are in which the cell of the station is empty.
+/// What the rows with an empty station cell stand for.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Unnamed {
-    /// There are none, or they are neither of the below.
+    /// There are no such rows, or they are neither subtotals nor stations.
     #[default]
     None,
-    /// Sums of the rows of their place.
+    /// They are subtotals of their place.
     Sums,
-    /// Stations that these columns name, by their positions: those of voters abroad or at home, say.
+    /// They are stations named by the columns at these positions, for example those of voters abroad or at home.
     Stations(Vec<usize>),
 }
 
-/// A relation between the accounts of a protocol that does not hold in some rows.
+/// A consistency check between the figures of a station's protocol that fails in some rows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Contradiction {
     /// The code of the finding.
     pub code: String,
-    /// In how many of the compared rows.
+    /// The number of compared rows that fail the check.
     pub rows: u64,
-    /// The first of those: file and line.
+    /// The file and line of the first failing row.
     pub first: (String, u64),
 }
 
-/// A file as it was read.
+/// What was read from one input file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FileRead {
     /// Its path as it was given.
     pub path: String,
-    /// What the text was taken out of; absent for plain UTF-8 text.
+    /// The archive, workbook or encoding that the text was extracted from; `None` for plain UTF-8 text.
     pub read_as: Option<ReadAs>,
-    /// The digest of the file, where all of it was read.
+    /// The SHA-256 digest of the file, if it was read completely.
     pub sha256: Option<String>,
     /// Bytes of text read.
     pub text_bytes: u64,
-    /// Rows of data in it.
+    /// The number of data rows in the file.
     pub rows: u64,
-    /// Whether all of it was read.
+    /// Whether the file was read completely.
     pub whole: bool,
 }
 
-/// Rows of a sort that is no data.
+/// The non-data rows of one kind, such as totals or notes: their number and the first few.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OddRows {
-    /// How many there are.
+    /// The number of such rows.
     pub count: u64,
-    /// The first of them.
+    /// The first few rows, as examples.
     pub first: Vec<OddRow>,
 }
 
-/// A row that is no data.
+/// A row that holds no data, such as a total or a note.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OddRow {
-    /// The file.
+    /// The path of the file that has the row.
     pub file: String,
-    /// The line.
+    /// The row's line number.
     pub line: u64,
-    /// Its cells, shortened.
+    /// The row's cells, joined and truncated for display.
     pub text: String,
     /// Its first filled cell.
     pub cell: String,

@@ -1,4 +1,4 @@
-//! A commission as its secretary lists it: a row for each member, with the name, the role and perhaps a key.
+//! Reads the table of a commission's members: one row each, with the name, the role and optionally a public key.
 
 use std::fmt::Write as _;
 
@@ -16,7 +16,7 @@ use crate::draft::{in_three_languages, text};
 
 /// The members of a commission.
 pub struct Members {
-    /// What stands above their table.
+    /// The title above the table, if it has one.
     pub(crate) title: Option<String>,
     pub(crate) all: Vec<Member>,
 }
@@ -24,13 +24,13 @@ pub struct Members {
 pub(crate) struct Member {
     pub name: String,
     pub role: Role,
-    /// The line of the public key; empty for one who signs on paper alone.
+    /// The public key in OpenSSH format; empty for a member who signs only on paper.
     pub key: String,
 }
 
-/// Where the table has what.
-struct Columns {
-    /// A surname may have a column of its own.
+/// The column indices of a table of members.
+struct MemberColumns {
+    /// The name columns; the surname may have its own.
     names: Vec<usize>,
     role: usize,
     key: Option<usize>,
@@ -38,14 +38,15 @@ struct Columns {
 }
 
 impl Members {
-    /// Reads their table. A key is the line of a `.pub` file, or the name of such a file beside the table.
+    /// Reads a table of members. A key cell holds the line of a `.pub` file, or the name of such a file beside the
+    /// table.
     pub fn read(path: &InputPath) -> Result<Self, Error> {
         let list = List::read(path, &InspectOptions::default())?;
-        let columns = Columns::of(&list)?;
+        let columns = MemberColumns::detect(&list)?;
         let mut all: Vec<Member> = Vec::new();
         for (row, line) in list.rows.iter().zip(&list.lines).skip(usize::from(columns.has_header)) {
             let member = columns.member(row, path, &all).map_err(|(why, help)| {
-                // The cell of the key is not shown: it may hold a private one.
+                // Do not show the key cell: it may hold a private key.
                 let text = columns.name(row);
                 list.wrong(why, help).spot(Spot { line: *line, span: 0..text.len(), text, cell: None })
             })?;
@@ -60,7 +61,7 @@ impl Members {
         Ok(Self { title: list.title, all })
     }
 
-    /// The commission as `election.toml` has it, under this name, else under the title of the table.
+    /// The `[commission]` section of `election.toml`. `name` defaults to the title of the table.
     pub fn toml(&self, name: Option<&str>) -> String {
         let name = name.or(self.title.as_deref()).map_or_else(|| say!("Election commission"), Message::same);
         let mut toml =
@@ -76,7 +77,7 @@ impl Members {
         toml
     }
 
-    /// The keys as OpenSSH lists those who may sign, and how many members there are.
+    /// The members' keys in OpenSSH's allowed-signers format, and the total number of members.
     pub fn allowed_signers(&self) -> (String, u64) {
         let with_keys = self.all.iter().zip(1_u64..).filter(|(member, _)| !member.key.is_empty());
         let lines: Vec<String> = with_keys.map(|(member, number)| format!("member-{number} {}", member.key)).collect();
@@ -84,8 +85,8 @@ impl Members {
     }
 }
 
-impl Columns {
-    fn of(list: &List) -> Result<Self, Error> {
+impl MemberColumns {
+    fn detect(list: &List) -> Result<Self, Error> {
         let first = &list.rows[0];
         let with = |at: usize, is: fn(&str) -> bool| list.rows.iter().filter(|row| is(&row[at])).count();
         let roles = |at: &usize| with(*at, |cell| role(cell).is_some() && !is_key(cell));
@@ -118,7 +119,7 @@ impl Columns {
         visible(&self.names.iter().map(|at| row[*at].as_str()).collect::<Vec<_>>().join(" "))
     }
 
-    /// The member of a row, or what is wrong and what to do.
+    /// Parses one row into a member, checking it against the members `before` it. The error is a reason and a hint.
     fn member(&self, row: &[String], table: &InputPath, before: &[Member]) -> Result<Member, (Message, Message)> {
         let name = self.name(row);
         if name.is_empty() {
@@ -148,7 +149,7 @@ impl Columns {
     }
 }
 
-/// A deputy chairperson is no chairperson, so the deputy is looked for first.
+/// Parses a role in a commission. Deputy is tried first, since "deputy chairperson" contains "chairperson".
 fn role(cell: &str) -> Option<Role> {
     [Role::Deputy, Role::Secretary, Role::Chairperson, Role::Member]
         .into_iter()

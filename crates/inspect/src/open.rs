@@ -1,4 +1,5 @@
-//! Opens files that are no plain ballots: exports of voting systems, and tables. Files with the same columns become one table.
+//! Opens input files other than plain ballots: exports of voting systems, and tables. Files with the same columns are
+//! joined into one table.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{Cursor, Read};
@@ -19,21 +20,22 @@ use saylau_tally::finding::ReadAs;
 use saylau_tally::message::{Message, say};
 
 use crate::export::Export;
-use crate::given::{self, Given};
-use crate::profiles::named;
+use crate::given::{self, AssignedRole};
+use crate::profiles::with_display_names;
 use crate::register::Register;
 use crate::totals::headed;
-use crate::totals::said::{Applied, Said};
-use crate::{BYTES, DraftChoices, InspectOptions, OF_LONG, TallyError, files};
+use crate::totals::said::{RowOptionEffects, RowOptions};
+use crate::{BYTES, DraftChoices, InspectOptions, LONG_TABLE_SAMPLE_BYTES, TallyError, files};
 
-/// So much of a text shows what it is.
-const HEAD: u64 = 256 << 10;
+/// How many bytes at the start of a file are used to detect its type.
+const HEAD_BYTES: u64 = 256 << 10;
 
-/// So much is held where a table is gone through for some of its rows.
-const BLOCK: usize = 256 << 10;
+/// The block size, in bytes, for rereading a table to fetch particular rows.
+const BLOCK_BYTES: usize = 256 << 10;
 
-/// Of a longer list of ballots, the beginning shows whether it is a table of results after all.
-const OF_LIST: u64 = 2 << 20;
+/// The size in bytes above which only the start of a ballot list is parsed to see whether it is really a table of
+/// results.
+const LONG_LIST_BYTES: u64 = 2 << 20;
 
 /// A file, or a sheet of a workbook, as it was opened.
 #[derive(Clone)]
@@ -43,128 +45,130 @@ pub(crate) struct File {
     pub name: String,
     pub wanted: Wanted,
     pub read_as: Option<ReadAs>,
-    /// Absent where only its beginning was read.
+    /// The file's digest; `None` if only its start was read.
     pub digest: Option<Digest>,
     pub delimiter: u8,
     pub text_bytes: u64,
-    /// Its first whole lines.
+    /// The first complete lines of the file's text.
     pub beginning: Arc<[u8]>,
 }
 
-/// A row as it stands in a file.
+/// A row as it is written in a file: its raw text and its cells.
 #[derive(Default)]
 pub(crate) struct Row {
     pub text: String,
     pub cells: Vec<String>,
-    /// Whether a quotation mark in it is never closed.
+    /// Whether the row has a quotation mark that is never closed.
     pub is_open: bool,
 }
 
-/// Files with the same columns, and their rows.
+/// A table parsed from one or more files with the same columns.
 pub(crate) struct OpenTable {
     pub table: Table,
     pub files: Vec<File>,
-    /// The names of the columns, also of those that a person leaves out.
+    /// The column names, including those of columns that the user excludes.
     pub headers: Vec<String>,
-    /// What a person says of the columns.
-    pub given: Vec<Given>,
-    /// Whether columns of the file were put below each other, so that no position of the table is one of the file.
+    /// The `--column` options that apply to this table.
+    pub given: Vec<AssignedRole>,
+    /// Whether the file's columns were unpivoted into rows, so that column positions do not match the file's.
     pub is_rearranged: bool,
-    /// What came of the options that choose rows and give names.
-    pub applied: Applied,
+    /// The effects of `--only`, `--skip`, `--same` and `--invalid` on this table.
+    pub applied: RowOptionEffects,
 }
 
-/// All files that were named, by what they are.
+/// All input files, opened and sorted by type.
 #[derive(Default)]
 pub(crate) struct OpenFiles {
     pub tables: Vec<OpenTable>,
-    /// Lists that people type are among the tables too, for only their rows show which they are.
+    /// The exports. A hand-typed ballot list is also in `tables`, since only its rows show which of the two it is.
     pub exports: Vec<Export>,
-    /// XML and JSON that no voting system wrote.
+    /// The names of the XML and JSON files that are not from a known voting system.
     pub markup: Vec<String>,
     /// Whether the tables are the sheets of one workbook.
     pub are_sheets: bool,
 }
 
-/// Opens files and folders of files. Where only a draft is wanted, or a person says where the votes are, a table `may_be_long`.
+/// Opens files and folders. `may_be_long` allows a table too long for memory, of which only the start is read: that
+/// suffices for a draft, or if the user says where the votes are.
 pub(crate) fn open(
     paths: &[InputPath],
     look: &InspectOptions,
     choices: &DraftChoices,
     may_be_long: bool,
 ) -> Result<OpenFiles, TallyError> {
-    open_as_said(paths, look, choices, Said::default(), may_be_long)
+    open_with_options(paths, look, choices, RowOptions::default(), may_be_long)
 }
 
-/// The same with what a person has `said` of their rows and names.
-pub(crate) fn open_as_said(
+/// Like [`open`], but also applies the row filters and name replacements in `said`.
+pub(crate) fn open_with_options(
     paths: &[InputPath],
     look: &InspectOptions,
     choices: &DraftChoices,
-    said: Said,
+    said: RowOptions,
     may_be_long: bool,
 ) -> Result<OpenFiles, TallyError> {
-    let files = named(&files::of(paths)?);
+    let files = with_display_names(&files::of(paths)?);
     let left = look.max_bytes.map_or(BYTES, |most| most.min(BYTES));
     let mut opener = Opener { look, may_be_long, left, grids: Vec::new(), opened: OpenFiles::default() };
     let first = sets_of(&files.iter().map(|(path, _)| path.clone()).collect::<Vec<_>>())
         .into_iter()
-        .try_for_each(|set| opener.take(&set.into_iter().map(|at| &files[at]).collect::<Vec<_>>()));
+        .try_for_each(|set| opener.add_files(&set.into_iter().map(|at| &files[at]).collect::<Vec<_>>()));
     let is_book = match &first {
         Ok(()) => opener.grids.iter().any(|(_, file)| is_workbook(file.read_as.as_ref())),
         Err(error) => !error.sheets_meant().is_empty(),
     };
     if let ([(path, name)], true) = (&files[..], is_book && look.sheet.is_none() && !choices.tells_of_a_table()) {
-        opener.other_sheets(path, name)?;
+        opener.add_other_sheets(path, name)?;
     }
     let Opener { grids, mut opened, .. } = opener;
     if !opened.are_sheets {
         first?;
-        opened.tables = tables(grids, choices, said, opened.exports.is_empty())?;
+        opened.tables = build_tables(grids, choices, said, opened.exports.is_empty())?;
         return Ok(opened);
     }
     for grid in grids {
-        opened.tables.extend(tables(vec![grid], choices, said, false)?);
+        opened.tables.extend(build_tables(vec![grid], choices, said, false)?);
     }
     Ok(opened)
 }
 
+/// The state of opening files one after another within a memory budget.
 struct Opener<'a> {
     look: &'a InspectOptions<'a>,
     may_be_long: bool,
-    /// So many more bytes of text may be held.
+    /// How many more bytes of text may be held in memory.
     left: u64,
     grids: Vec<(Grid, File)>,
     opened: OpenFiles,
 }
 
 impl Opener<'_> {
-    /// Opens a file, or files that make one export together.
-    fn take(&mut self, set: &[&(InputPath, String)]) -> Result<(), Error> {
+    /// Opens one file, or a set of files that form one export, and stores it by its type.
+    fn add_files(&mut self, set: &[&(InputPath, String)]) -> Result<(), Error> {
         let [(path, name), more @ ..] = set else { return Ok(()) };
         let paths: Vec<&InputPath> = set.iter().map(|(path, _)| path).collect();
         let called = path.display().to_string();
         let wanted = wanted(&called, self.look)?;
         let is_archive = || Members::names_in(&called, path, &wanted).is_ok_and(|names| names.is_some());
-        if (!more.is_empty() || is_archive()) && self.export(Export::of(&paths, &wanted)?) {
+        if (!more.is_empty() || is_archive()) && self.add_export(Export::open(&paths, &wanted)?) {
             return Ok(());
         }
-        let (head, opened) = head(&called, path, &wanted)?;
+        let (head, opened) = read_head(&called, path, &wanted)?;
         let beginning = String::from_utf8_lossy(&head);
         if is_markup(&head) {
-            let export = Export::of(&paths, &wanted);
+            let export = Export::open(&paths, &wanted);
             let seems_one = BEGINNINGS.iter().any(|word| beginning.contains(word));
-            if !self.export(if seems_one { export? } else { export.unwrap_or_default() }) {
+            if !self.add_export(if seems_one { export? } else { export.unwrap_or_default() }) {
                 self.opened.markup.push(called);
             }
             return Ok(());
         }
         refuse_wide(&called, &head)?;
         if is_table(&beginning, self.look.described, |header| words::header_account(header).is_some()) {
-            let export = Export::of(&paths, &wanted)?;
+            let export = Export::open(&paths, &wanted)?;
             let is_typed = export.as_ref().is_none_or(|export| export.system == System::List);
-            let is_long = export.as_ref().is_some_and(|export| export.files[0].text_bytes > OF_LIST);
-            self.export(export);
+            let is_long = export.as_ref().is_some_and(|export| export.files[0].text_bytes > LONG_LIST_BYTES);
+            self.add_export(export);
             if !is_typed {
                 return Ok(());
             }
@@ -178,20 +182,20 @@ impl Opener<'_> {
                 return Ok(());
             }
         }
-        self.table(path, name, wanted, head, opened)
+        self.add_table(path, name, wanted, head, opened)
     }
 
-    /// Keeps an export, with the other files of its kind. Says whether there was one.
-    fn export(&mut self, export: Option<Export>) -> bool {
+    /// Stores an export, merging it into an earlier one of the same format. Returns whether `export` was `Some`.
+    fn add_export(&mut self, export: Option<Export>) -> bool {
         let Some(export) = export else { return false };
-        match self.opened.exports.iter_mut().find(|known| known.is_like(&export)) {
+        match self.opened.exports.iter_mut().find(|known| known.has_same_format(&export)) {
             Some(known) => known.add(export),
             None => self.opened.exports.push(export),
         }
         true
     }
 
-    fn table(
+    fn add_table(
         &mut self,
         path: &InputPath,
         name: &str,
@@ -200,7 +204,7 @@ impl Opener<'_> {
         opened: Opened,
     ) -> Result<(), Error> {
         let called = path.display().to_string();
-        let is_short = (head.len() as u64) < HEAD / 2;
+        let is_short = (head.len() as u64) < HEAD_BYTES / 2;
         if !is_short && !self.may_be_long {
             path.refuse_long(&called, &wanted)?;
         }
@@ -214,7 +218,11 @@ impl Opener<'_> {
         let mut grid = rows(&mut text)?;
         let (mut text_bytes, mut digest) = (self.left + 1 - text.limit(), stamp.take());
         if text.limit() == 0 {
-            let first = if self.left > 0 { beginning_of(&called, path, &wanted, OF_LONG)? } else { head.clone() };
+            let first = if self.left > 0 {
+                read_sample(&called, path, &wanted, LONG_TABLE_SAMPLE_BYTES)?
+            } else {
+                head.clone()
+            };
             (grid, text_bytes, digest) = (rows(&mut &first[..])?, first.len() as u64, None);
         }
         self.left = text.limit().saturating_sub(1);
@@ -225,41 +233,42 @@ impl Opener<'_> {
         Ok(())
     }
 
-    /// Opens the sheets of a workbook that are not open yet. One that cannot be read holds no table.
-    fn other_sheets(&mut self, path: &InputPath, name: &str) -> Result<(), Error> {
+    /// Opens the remaining sheets of a workbook, skipping those that cannot be read.
+    fn add_other_sheets(&mut self, path: &InputPath, name: &str) -> Result<(), Error> {
         let wanted = wanted(name, self.look)?;
         let first = self.grids.first().and_then(|(_, file)| file.sheet().map(str::to_owned));
         for sheet in sheets(path, &wanted).into_iter().filter(|sheet| Some(sheet) != first.as_ref()) {
             let wanted = Wanted { sheet: Some(sheet), ..wanted.clone() };
-            let table =
-                head(name, path, &wanted).and_then(|(head, opened)| self.table(path, name, wanted, head, opened));
+            let table = read_head(name, path, &wanted)
+                .and_then(|(head, opened)| self.add_table(path, name, wanted, head, opened));
             self.opened.are_sheets |= table.is_ok();
         }
         Ok(())
     }
 }
 
-/// The tables that files make. What a person says of columns is said of the first that is no register, if these files are `meant`.
-fn tables(
+/// Joins grids with the same columns into tables and applies the user's options. If `meant`, the `--column` options
+/// apply to the first table that is not a register.
+fn build_tables(
     grids: Vec<(Grid, File)>,
     choices: &DraftChoices,
-    said: Said,
+    said: RowOptions,
     meant: bool,
 ) -> Result<Vec<OpenTable>, TallyError> {
     let (grids, files): (Vec<_>, Vec<File>) =
         grids.into_iter().map(|(grid, file)| ((grid, file.name.clone()), file)).unzip();
     let mut files: BTreeMap<String, File> = files.into_iter().map(|file| (file.name.clone(), file)).collect();
     let joined = Table::joined(grids);
-    let first = joined.iter().position(|table| Register::of(table).is_none()).unwrap_or(0);
+    let first = joined.iter().position(|table| Register::detect(table).is_none()).unwrap_or(0);
     let finished = |(at, table): (usize, Table)| {
         let files: Vec<File> = table.files.iter().filter_map(|file| files.remove(&file.name)).collect();
-        let mut applied = Applied::default();
+        let mut applied = RowOptionEffects::default();
         let table = said.filtered(table, &mut applied);
-        let mut given = if meant && at == first { given::of_table(&table, choices)? } else { Vec::new() };
+        let mut given = if meant && at == first { given::resolve(&table, choices)? } else { Vec::new() };
         said.invalid_columns(&table, &mut given);
         let names = |table: &Table| table.columns.iter().map(|column| column.name.clone()).collect::<Vec<_>>();
         let untold = names(&table);
-        let mut table = given::applied(table, &given, &applied.filtered, choices)?;
+        let mut table = given::apply_roles(table, &given, &applied.filtered, choices)?;
         let is_rearranged = table.has_people_side_by_side() || table.columns.len() < untold.len();
         let headers = if given.is_empty() { names(&table) } else { untold };
         said.rename(&mut table, &mut applied);
@@ -272,13 +281,14 @@ fn tables(
     joined.into_iter().enumerate().map(finished).collect()
 }
 
-/// The first whole lines of a text, and all of it.
-fn head(name: &str, path: &InputPath, wanted: &Wanted) -> Result<(Vec<u8>, Opened), Error> {
+/// Opens a file and returns its first complete lines, along with a stream of its whole text.
+fn read_head(name: &str, path: &InputPath, wanted: &Wanted) -> Result<(Vec<u8>, Opened), Error> {
     let Opened { mut text, read_as, stamp } = path.stream(name, wanted)?;
     let (mut read, mut cut) = (Vec::new(), true);
-    // A header may be longer than what is enough for most files.
+    // Keep reading to the end of the first line: a header may be longer than `HEAD_BYTES`.
     while cut && !read.contains(&b'\n') && read.len() <= LONGEST_HEADER {
-        cut = (&mut text).take(HEAD).read_to_end(&mut read).map_err(|error| explain(name, error))? as u64 == HEAD;
+        cut = (&mut text).take(HEAD_BYTES).read_to_end(&mut read).map_err(|error| explain(name, error))? as u64
+            == HEAD_BYTES;
     }
     let end = memchr::memrchr(b'\n', &read).filter(|_| cut).map_or(read.len(), |at| at + 1);
     let mut head = read[..end].strip_prefix(BYTE_ORDER_MARK).unwrap_or(&read[..end]).to_vec();
@@ -289,15 +299,15 @@ fn head(name: &str, path: &InputPath, wanted: &Wanted) -> Result<(Vec<u8>, Opene
     Ok((head, Opened { text: Box::new(Cursor::new(read).chain(text)), read_as, stamp }))
 }
 
-/// The whole lines among the first bytes of a text.
-fn beginning_of(name: &str, path: &InputPath, wanted: &Wanted, bytes: u64) -> Result<Vec<u8>, Error> {
+/// Reads the complete lines within the first `bytes` bytes of a file's text.
+fn read_sample(name: &str, path: &InputPath, wanted: &Wanted, bytes: u64) -> Result<Vec<u8>, Error> {
     let mut text = Vec::new();
     path.stream(name, wanted)?.text.take(bytes).read_to_end(&mut text).map_err(|error| explain(name, error))?;
     text.truncate(memchr::memrchr(b'\n', &text).map_or(text.len(), |at| at + 1));
     Ok(text)
 }
 
-/// Whether a text is XML, HTML or JSON, whose lines are no rows.
+/// Whether a text looks like XML, HTML or JSON rather than a table.
 pub(crate) fn is_markup(text: &[u8]) -> bool {
     let text = text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text).trim_ascii_start();
     match text.split_first() {
@@ -310,14 +320,14 @@ pub(crate) fn is_markup(text: &[u8]) -> bool {
     }
 }
 
-/// The sheets of a workbook, where it has several.
+/// The sheet names of a workbook; empty unless it has several sheets.
 pub(crate) fn sheets(path: &InputPath, wanted: &Wanted) -> Vec<String> {
-    // No sheet has an empty name, so the error names those there are.
+    // No sheet has an empty name, so asking for one gives an error that lists them all.
     let error = path.stream("", &Wanted { sheet: Some(String::new()), ..wanted.clone() }).err();
     error.map(|error| error.sheets_meant().to_vec()).filter(|sheets| sheets.len() > 1).unwrap_or_default()
 }
 
-/// How a file of this name is opened.
+/// Converts `options` into the settings for opening a file. `name` is used only in the error for an unknown encoding.
 pub(crate) fn wanted(name: &str, options: &InspectOptions) -> Result<Wanted, Error> {
     let encoding = options.encoding.map(|encoding| {
         toml::Value::from(encoding).try_into::<Encoding>().map_err(|error| {
@@ -336,12 +346,12 @@ pub(crate) fn wanted(name: &str, options: &InspectOptions) -> Result<Wanted, Err
 }
 
 impl File {
-    /// Its sheet, where it is a workbook.
+    /// The sheet name, if the file is a workbook.
     pub(crate) fn sheet(&self) -> Option<&str> {
         self.read_as.as_ref().filter(|read_as| is_workbook(Some(read_as)))?.part.as_deref()
     }
 
-    /// What its sheet does not show as it is read.
+    /// What the sheet's cell values do not reveal, such as formulas that were saved without a result.
     pub(crate) fn unseen(&self) -> Unseen {
         self.digest
             .as_ref()
@@ -354,7 +364,7 @@ impl File {
         self.read_as.as_ref()?.encoding.as_deref()
     }
 
-    /// The rows that begin in these lines. The file is read again only where they lie behind its beginning.
+    /// The rows that start at the given line numbers. Rereads the file only if they lie beyond its cached start.
     fn rows(&self, lines: &BTreeSet<u64>) -> BTreeMap<u64, Row> {
         let Some(&last) = lines.last() else { return BTreeMap::new() };
         let is_near = last <= memchr::memchr_iter(b'\n', &self.beginning).count() as u64
@@ -368,8 +378,8 @@ impl File {
         };
         let (mut blocks, mut block, mut record) = (Blocks::new(text, self.delimiter), Vec::new(), Record::default());
         let (mut rows, mut line) = (BTreeMap::new(), 1);
-        // Whatever is wrong with the file was said when it was read first.
-        while line <= last && blocks.read(&mut block, BLOCK).is_ok() && !block.is_empty() {
+        // Errors are ignored here: they were reported when the file was first read.
+        while line <= last && blocks.read(&mut block, BLOCK_BYTES).is_ok() && !block.is_empty() {
             mend_line_ends(&mut block);
             let text = block.strip_prefix(BYTE_ORDER_MARK).filter(|_| line == 1).unwrap_or(&block);
             let mut records = Records::new(text, self.delimiter, line);
@@ -389,7 +399,7 @@ impl File {
 }
 
 impl OpenTable {
-    /// What its files are called together.
+    /// The table's name in messages: its file's path, or `first … last` for several files.
     pub(crate) fn called(&self) -> String {
         match &self.files[..] {
             [first, .., last] => format!("{} … {}", first.path.display(), last.path.display()),
@@ -397,18 +407,18 @@ impl OpenTable {
         }
     }
 
-    /// How many rows stand above the data, also those of empty cells.
+    /// The number of rows above the data, including rows of empty cells.
     pub(crate) fn header_rows(&self) -> usize {
         let first = self.table.lines.first().copied().unwrap_or(0);
         if self.table.turned { self.table.head.len() } else { self.rows(1 + self.table.files[0].before..first).len() }
     }
 
-    /// Whether all of every file was read.
+    /// Whether every file was read completely.
     pub(crate) fn is_whole(&self) -> bool {
         self.files.iter().all(|file| file.digest.is_some())
     }
 
-    /// The rows of these lines of the table. Where it lies on its side, they are columns of the file.
+    /// The raw rows at the given line numbers of the table. In a transposed table, they are columns of the file.
     pub(crate) fn rows(&self, lines: impl IntoIterator<Item = u64>) -> BTreeMap<u64, Row> {
         let table = &self.table;
         if table.turned {

@@ -1,4 +1,5 @@
-//! What was read of files whose figures are counted from a copy. The engine knows only the copy, and a person has to correct the files.
+//! Keeps track of the original files when a copy of their figures is counted. The engine knows only the copy, but
+//! findings must point to the files that the user can correct.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +14,7 @@ use saylau_tally::outcome::Value;
 use crate::open::File;
 use crate::taken::Taken;
 
-/// The files, and their rows that are not counted.
+/// The original files behind a copy, with their uncounted rows and findings.
 #[derive(Default)]
 pub(crate) struct Originals {
     pub sources: Vec<Source>,
@@ -23,7 +24,7 @@ pub(crate) struct Originals {
 }
 
 impl Originals {
-    pub(crate) fn of(results: &[Taken]) -> Self {
+    pub(crate) fn from_tables(results: &[Taken]) -> Self {
         let mut all = Self::default();
         for (taken, number) in results.iter().zip(0..) {
             let (set_aside, findings) = set_aside(taken);
@@ -35,8 +36,9 @@ impl Originals {
         all
     }
 
-    /// Makes a count speak of these files, in the place of their copy.
-    pub(crate) fn replace(self, loaded: &mut Loaded) {
+    /// Rewrites the sources, set-aside rows and findings of `loaded` to refer to the original files instead of the
+    /// copy.
+    pub(crate) fn restore(self, loaded: &mut Loaded) {
         let stand_ins: BTreeSet<u64> = loaded.set_aside.iter().map(|row| row.place.line).collect();
         let is_stand_in = |place: &Place| place.file != "election.toml" && stand_ins.contains(&place.line);
         loaded.findings.retain(|finding| !finding.place.as_ref().is_some_and(is_stand_in));
@@ -46,7 +48,7 @@ impl Originals {
     }
 }
 
-/// Which columns say what a row is about.
+/// The column mapping of a reading: which columns hold the station, contest, option and votes.
 fn mapping(table: &Table, Reading { roles, facts, .. }: &Reading) -> Mapping {
     let named = facts.ballots || !roles.votes.is_empty();
     let layout = if named { mapping::Layout::Long } else { mapping::Layout::Wide };
@@ -66,7 +68,7 @@ fn mapping(table: &Table, Reading { roles, facts, .. }: &Reading) -> Mapping {
     Mapping { columns, ..Mapping::new(layout) }
 }
 
-/// What was read of each file.
+/// A record for each file of a table, with its digest and row counts. `mapping` is the index of the table's mapping.
 fn sources(Taken { open, table, reading, .. }: &Taken, mapping: u64) -> Vec<Source> {
     let files = &open.files;
     let of = |classes: &[(u64, Class)], wanted: fn(&Class) -> bool| {
@@ -98,7 +100,7 @@ fn sources(Taken { open, table, reading, .. }: &Taken, mapping: u64) -> Vec<Sour
     files.iter().enumerate().map(source).collect()
 }
 
-/// The rows that are not counted, as they stand in their file, and what is said of them.
+/// The rows of a table that could not be counted, as written in their file, and the findings about its rows.
 fn set_aside(taken: &Taken) -> (Vec<SetAside>, Vec<Finding>) {
     let (Taken { open, table, reading, .. }, aside) = (taken, &taken.set_aside());
     let (files, mut rows) = (&open.files, open.rows(aside.iter().map(|(line, _)| *line)));
@@ -118,7 +120,7 @@ fn set_aside(taken: &Taken) -> (Vec<SetAside>, Vec<Finding>) {
         let row = rows.entry(*line).or_default().text.clone();
         let mut finding = Finding::new(code, Severity::Blocking).at(place(*line));
         if let Some(column) = column.and_then(|column| table.columns.get(column)) {
-            // People side by side have several rows of one line.
+            // With candidates side by side, one line of the file gives several rows.
             let of_line =
                 table.lines.partition_point(|other| other < line)..table.lines.partition_point(|other| other <= line);
             let at = of_line.min_by_key(|row| column.figure(*row) != Figure::Odd);

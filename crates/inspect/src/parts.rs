@@ -1,4 +1,5 @@
-//! An election whose files are read in parts: the two votes for a Majilis, and two rounds that one reader cannot take together.
+//! Plans an election whose input must be read in parts: the list and constituency votes for a Majilis, or two rounds
+//! that cannot be read together.
 
 mod sitting;
 mod split;
@@ -13,38 +14,38 @@ use saylau_tally::message::say;
 use self::sitting::Sitting;
 use crate::amend::{Election, refused};
 use crate::ballots::Hints;
-use crate::plan::{Plan, Request, of_files};
+use crate::plan::{Plan, Request, plan_files};
 use crate::told::RowFilter;
 use crate::totals::{invalid_option, same_option};
 use crate::{Draft, DraftChoices, DraftError, DraftKind, InspectOptions, TallyError, ballots, files};
 
-/// Some files, or some sheets or rows of them.
+/// A subset of the input that is read on its own: certain files, sheets or rows.
 #[derive(Clone, Default)]
 struct Part {
     paths: Vec<InputPath>,
     sheets: Vec<String>,
     filters: Vec<RowFilter>,
-    /// What `--column` would say of its columns.
+    /// Additional `--column` values for this part.
     columns: Vec<String>,
 }
 
 /// Reads the parts of one request.
-struct Reader<'r> {
+struct PartReader<'r> {
     request: &'r Request<'r>,
-    /// Whether there are several, so that an option may speak of another one.
+    /// Whether there are several parts, so that an option unused by one may apply to another.
     is_split: bool,
     parts: usize,
-    /// For each option that a part had no use for: how many had none, and what one of them said.
+    /// For each option that some part could not use: how many parts could not, and the first error.
     unmet: BTreeMap<String, (usize, DraftError)>,
 }
 
-/// The election of files, with all that a person says of it.
-pub(crate) fn of_request(request: &Request) -> Result<Plan, TallyError> {
+/// Plans the election for the request's files, splitting them into parts if needed, and applies all amendments.
+pub(crate) fn plan_request(request: &Request) -> Result<Plan, TallyError> {
     let hints = request.hints;
     let has_rounds =
         !hints.second_round.is_empty() || hints.second_date.is_some() || split::is_headed_by_rounds(request);
-    let is_sitting = || Sitting::of(request.paths, request).map(|sitting| sitting.is_some());
-    // Ballots show their votes and rounds in one pass, and the first round helps to read the second.
+    let is_sitting = || Sitting::read(request.paths, request).map(|sitting| sitting.is_some());
+    // Ballot files reveal their votes and rounds in one pass, and the first round helps to read the second.
     if (has_rounds || request.choices.kind == DraftKind::Majilis)
         && !is_sitting()?
         && let Some(plan) = ballots::plan(request, false)?
@@ -52,15 +53,15 @@ pub(crate) fn of_request(request: &Request) -> Result<Plan, TallyError> {
         return Election::amended(plan, request, |_| Ok(()));
     }
     let (first, second) = split::rounds(request, has_rounds)?;
-    let mut reader = Reader { request, is_split: second.is_some(), parts: 0, unmet: BTreeMap::new() };
+    let mut reader = PartReader { request, is_split: second.is_some(), parts: 0, unmet: BTreeMap::new() };
     let plan = reader.first_round(&first)?;
     let plan = Election::amended(plan, request, |election| reader.runoff(election, second))?;
-    reader.has_met_all()?;
+    reader.ensure_options_used()?;
     Ok(plan)
 }
 
-/// The election in a folder, with all that a person adds to it.
-pub(crate) fn of_folder(folder: &InputPath, request: &Request) -> Result<Plan, TallyError> {
+/// Loads the election stored in `folder` and applies the request's amendments.
+pub(crate) fn plan_folder(folder: &InputPath, request: &Request) -> Result<Plan, TallyError> {
     let (loaded, path) = (load_folder(folder, &request.options)?, folder.join("election.toml"));
     let toml = path.read_to_string().map_err(|error| cannot_read(&path.display().to_string(), &error))?;
     let named = |file: InputPath| {
@@ -71,11 +72,11 @@ pub(crate) fn of_folder(folder: &InputPath, request: &Request) -> Result<Plan, T
     plan.is_stored = true;
     let paths = request.hints.second_round.clone();
     let second = (!paths.is_empty()).then(|| Part { paths, ..Part::default() });
-    let mut reader = Reader { request, is_split: false, parts: 0, unmet: BTreeMap::new() };
+    let mut reader = PartReader { request, is_split: false, parts: 0, unmet: BTreeMap::new() };
     Election::amended(plan, request, |election| reader.runoff(election, second))
 }
 
-impl Reader<'_> {
+impl PartReader<'_> {
     fn first_round(&mut self, part: &Part) -> Result<Plan, TallyError> {
         let request = self.request;
         let hints = &Hints { second_round: Vec::new(), second_date: None, ..request.hints.clone() };
@@ -84,7 +85,7 @@ impl Reader<'_> {
         if !has_two_votes {
             return self.read(part, choices, hints);
         }
-        // Unless they were tried with both rounds, the files may still be ballots.
+        // The files may still be ballots, unless that was already tried with both rounds together.
         if (choices.kind == DraftKind::Maslikhat || !request.hints.second_round.is_empty())
             && let Some(plan) = ballots::plan(&Request { paths: &part.paths, hints, ..request.clone() }, false)?
         {
@@ -92,12 +93,12 @@ impl Reader<'_> {
         }
         let (of_constituencies, of_lists) = split::votes(part, request)?;
         self.is_split |= of_constituencies.is_some() && of_lists.is_some();
-        let (candidates, lists) = split::kinds(choices);
+        let (candidates, lists) = split::vote_choices(choices);
         let constituencies = of_constituencies.map(|part| self.read(&part, &candidates, hints)).transpose()?;
         match (constituencies, of_lists.map(|part| self.read(&part, &lists, hints)).transpose()?) {
-            (Some(constituencies), Some(lists)) => Election::of(constituencies, request)?.with_lists(lists),
-            (Some(only), None) => Election::of(only, request)?.with_one_vote(false),
-            (None, Some(only)) => Election::of(only, request)?.with_one_vote(true),
+            (Some(constituencies), Some(lists)) => Election::new(constituencies, request)?.with_lists(lists),
+            (Some(only), None) => Election::new(only, request)?.with_one_vote(false),
+            (None, Some(only)) => Election::new(only, request)?.with_one_vote(true),
             (None, None) => Err(DraftError::NothingToCount.into()),
         }
     }
@@ -111,7 +112,7 @@ impl Reader<'_> {
         election.enter_runoff(second)
     }
 
-    /// The plan of one part. Options that speak of nothing in it are left to the others.
+    /// Plans one part. An option that matches nothing in it is dropped, since it may apply to another part.
     fn read(&mut self, part: &Part, choices: &DraftChoices, hints: &Hints) -> Result<Plan, TallyError> {
         let (mut choices, mut hints, mut filters) = (choices.clone(), hints.clone(), self.request.filters.to_vec());
         if let [only] = &part.sheets[..] {
@@ -135,7 +136,7 @@ impl Reader<'_> {
                 sheets: &part.sheets,
                 ..self.request.clone()
             };
-            let error = match of_part(&request) {
+            let error = match plan_part(&request) {
                 Err(TallyError::Draft(error)) if self.is_split => error,
                 planned => return planned,
             };
@@ -160,16 +161,16 @@ impl Reader<'_> {
         }
     }
 
-    /// Refuses an option that no part had a use for.
-    fn has_met_all(self) -> Result<(), DraftError> {
+    /// Fails if some option could not be used by any part.
+    fn ensure_options_used(self) -> Result<(), DraftError> {
         self.unmet.into_values().find(|(parts, _)| *parts == self.parts).map_or(Ok(()), |(_, error)| Err(error))
     }
 }
 
-/// The plan of files that are read together.
-fn of_part(request: &Request) -> Result<Plan, TallyError> {
-    let Some(Sitting { roll, filters, assumed, warning }) = Sitting::of(request.paths, request)? else {
-        return of_files(request).map_err(|unplanned| unplanned.error);
+/// Plans one set of files that are read together, including the special case of a Senate sitting.
+fn plan_part(request: &Request) -> Result<Plan, TallyError> {
+    let Some(Sitting { roll, filters, assumed, warning }) = Sitting::read(request.paths, request)? else {
+        return plan_files(request).map_err(|unplanned| unplanned.error);
     };
     let request = &Request { filters: &[request.filters, &filters].concat(), ..request.clone() };
     let plan = ballots::plan(request, false)?.ok_or_else(|| {
@@ -178,7 +179,7 @@ fn of_part(request: &Request) -> Result<Plan, TallyError> {
             say!("the rows say who was present, and none has a vote; give this table as --voters beside the ballots"),
         )
     })?;
-    let mut election = Election::of(plan, request)?;
+    let mut election = Election::new(plan, request)?;
     election.enter_sitting(roll)?;
     election.assume(assumed)?;
     if let Some(warning) = warning {

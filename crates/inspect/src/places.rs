@@ -1,4 +1,4 @@
-//! Which columns together name a station: numbers of stations are often given anew in every region.
+//! Finds the columns that together identify a station, since station numbers often restart in every region.
 
 use std::cmp::Reverse;
 
@@ -6,8 +6,9 @@ use saylau_columns::headers::{self, Says};
 use saylau_reading::column::Groups;
 use saylau_reading::{Table, words};
 
-/// The fewest of these columns of places that tell the rows apart as all of them do. Those that a person has `named` are among them, else the one that
-/// is headed as the station, so that a register and its protocols call a station alike.
+/// Picks a small subset of the columns `places` that distinguishes the rows as well as all of them do. It includes
+/// those that the user `named`, or else the one headed as the station, so that a register and its protocols name
+/// stations alike.
 pub(crate) fn station(table: &Table, places: &[usize], named: &[usize]) -> Vec<usize> {
     let count = |columns: &[usize]| Groups::by(&table.at(columns), table.rows()).count();
     let most = |at: &usize| (table.columns[*at].distinct, Reverse(*at));
@@ -27,7 +28,7 @@ pub(crate) fn station(table: &Table, places: &[usize], named: &[usize]) -> Vec<u
         told = more;
         station.push(place);
     }
-    // Voters abroad or at home may have no station, and only a place.
+    // Voters abroad or at home may have a place but no station.
     let is_nameless = |row: &usize| station.iter().all(|at| table.columns[*at].name_code(*row) == 0);
     let nameless: Vec<usize> = (0..table.rows()).filter(is_nameless).collect();
     let stands_in = |at: &&usize| {

@@ -1,6 +1,8 @@
-//! The one way in. Whatever a person asks of files, they get one [`Plan`]: how they are read, the text of their election, and the count by that text.
+//! The entry point. Every command on files gets one [`Plan`]: how the files are read, their `election.toml`, and the
+//! count by that text.
 //!
-//! A profile that fits comes first. Any other file is described once: it holds ballots, or else totals or the export of a voting system.
+//! A matching profile is tried first. Otherwise the files are read as ballots, or else as totals or the export of a
+//! voting system.
 
 use std::env;
 use std::fs::File;
@@ -31,57 +33,57 @@ use crate::{
     Draft, DraftChoices, DraftError, DraftKind, InspectOptions, Profile, TallyError, files, parts, shown, tables,
 };
 
-/// Files, and all that a person says of them.
+/// The input files together with all the user's options.
 #[derive(Clone)]
 pub struct Request<'a> {
     /// Files and folders of files; `-` is standard input.
     pub paths: &'a [InputPath],
-    /// Where these are looked up, and the files that options name.
+    /// The file store in which `paths`, and the files that options name, are looked up.
     pub store: Store,
-    /// How they are opened.
+    /// The options for opening and parsing the files.
     pub look: InspectOptions<'a>,
-    /// What is decided, and what their columns are.
+    /// The settings for the draft: the kind of election, its date, the column roles and so on.
     pub choices: DraftChoices,
-    /// What is said of ballots.
+    /// Further facts from the user, such as candidates, voters, spellings and the second round.
     pub hints: &'a Hints,
     /// What the commission has decided.
     pub decisions: &'a Decisions,
-    /// The edition of the law that decides, if not that of the day.
+    /// The edition of the law to apply; by default the one in force on polling day.
     pub edition: Option<&'static Edition>,
-    /// The only sheets of a workbook that are read; all where none is named.
+    /// The workbook sheets to read; all if empty.
     pub sheets: &'a [String],
-    /// Which of their rows count.
+    /// The `--only` and `--skip` row filters.
     pub filters: &'a [RowFilter],
-    /// Whether nothing may be guessed, and no loose end may stay.
+    /// Whether `--strict` is set: any guess or unused input is an error.
     pub is_strict: bool,
-    /// Which profile describes them.
+    /// Whether a publisher's profile is used, and which.
     pub profile: &'a ByProfile,
-    /// How the engine reads.
+    /// The options of the counting engine.
     pub options: Options<'a>,
     /// What the plan is wanted for.
     pub purpose: Purpose,
-    /// Whether anybody will see the digests of ballot files.
+    /// Whether the digests of ballot files need to be computed.
     pub digests: Digests,
-    /// The lines of the commission, for the end of `election.toml`.
+    /// The commission's TOML section, to append to `election.toml`.
     pub commission: &'a str,
 }
 
-/// Whether files are described by a profile.
+/// Whether and how a publisher's profile is chosen for the files.
 pub enum ByProfile {
-    /// They are not.
+    /// Use no profile.
     No,
-    /// They are, if one that ships with the program fits them.
+    /// Use a built-in profile if one fits the files.
     Recognised,
-    /// By this one.
+    /// Use this profile.
     Named(Profile),
 }
 
 /// What a plan is wanted for.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Purpose {
-    /// To add up.
+    /// Only to add up the votes.
     Sums,
-    /// To say who is elected, without keeping the election.
+    /// To determine who is elected, without saving the election.
     Outcome,
     /// To write the folder of an election, which may be counted later.
     Draft,
@@ -89,45 +91,45 @@ pub enum Purpose {
     Result,
 }
 
-/// How files are read, and what they come to.
+/// The result of reading files: their drafted election, its count, and an explanation of the reading.
 #[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own")]
 pub struct Plan {
-    /// Their `election.toml` and its files.
+    /// The drafted `election.toml` and the files that it names.
     pub draft: Draft,
-    /// The count by it. Where it leaves anything open, the count has stand-ins for that and elects nobody.
+    /// The count of the draft. If the draft leaves anything open, the count uses placeholders and elects nobody.
     pub count: Result<Loaded, Error>,
-    /// How the files are read.
+    /// The explanation, for the user, of how the files are read.
     pub reading: Shown,
     /// The name of the profile that was recognised.
     pub profile: Option<String>,
-    /// Whether the files say who cast each ballot, so that the election's folder is not for publishing.
+    /// Whether the files identify who cast each ballot, so that the election's folder must not be published.
     pub names_voters: bool,
-    /// Of ballots: whether a person gave every ballot paper.
+    /// For ballot files: whether the user listed the options of every ballot paper.
     pub is_closed: Option<bool>,
-    /// Whether it has a second round of which nobody has said the day.
+    /// Whether there is a second round whose date was not given.
     pub lacks_second_date: bool,
-    /// Whether tables of results are counted by their reading.
+    /// Whether the input is tables of results whose layout was inferred, rather than ballots or files with a profile.
     pub are_tables: bool,
-    /// Whether it is that of an election's folder, whose files are in their places.
+    /// Whether the election was loaded from its folder, so that its files are already in place.
     pub(crate) is_stored: bool,
-    /// The ballots as the scanner has grouped them, so that they are not read again when the draft changes.
+    /// The ballots as grouped by the scanner, cached so that a change to the draft does not reread them.
     pub(crate) groups: Option<Grouped>,
-    /// How many decimals the weights of the ballots have, where they have weights.
+    /// The number of decimal places of the ballot weights, if ballots are weighted.
     pub(crate) weight_decimals: Option<u8>,
-    /// The table of candidates, as it was matched with the files.
+    /// The candidates table, as matched against the files.
     pub(crate) listed: Option<Vec<Candidate>>,
     pub(crate) tables: Vec<TableRoles>,
     pub(crate) forms: Vec<Export>,
-    /// What was read of the files, where a copy of their figures is counted.
+    /// What was read from the original files, if a copy of their figures is counted.
     pub(crate) originals: Option<Originals>,
-    /// The names and texts of the copies of figures that other parts of the election count.
+    /// The names and contents of the copied tables that belong to other parts of the election.
     pub(crate) copies: Vec<(String, String)>,
-    /// It holds what came through pipes, and is removed with the plan.
+    /// The temporary folder with copies of piped input; deleted when the plan is dropped.
     pub(crate) piped: Option<TempDir>,
 }
 
 impl<'a> Request<'a> {
-    /// The sums of files of which nothing more is said.
+    /// A request to add up the votes in `paths`, with defaults for all other options.
     pub fn new(
         paths: &'a [InputPath],
         look: &InspectOptions<'a>,
@@ -186,23 +188,24 @@ impl Plan {
         }
     }
 
-    /// Whether it is of ballots, other than the export of a voting system.
+    /// Whether the input is ballots or form responses, other than the export of a voting system.
     pub fn are_ballots(&self) -> bool {
         self.groups.is_some() || !self.forms.is_empty()
     }
 
-    /// The files of its folder but `election.toml`, each with its name there.
+    /// All files of the election's folder except `election.toml`, each with its name there.
     pub fn inputs(&self, store: &Store) -> Vec<(InputPath, String)> {
         self.draft.inputs(store).into_iter().chain(self.copies.iter().map(|copy| held(store, copy))).collect()
     }
 
-    /// Takes the count out.
+    /// Moves the count out of the plan, leaving an error in its place.
     pub fn take_count(&mut self) -> Result<Loaded, Error> {
         std::mem::replace(&mut self.count, Err(Error::internal("the count was taken already")))
     }
 
-    /// What `--strict` asks of every kind of file: that a person says who stands, and what the letters are.
-    fn guesses_nothing(&self, Request { paths, choices, hints, .. }: &Request) -> Result<(), DraftError> {
+    /// Enforces what `--strict` requires of every kind of file: the user must name the candidates, and any encoding
+    /// other than Unicode.
+    fn check_strict(&self, Request { paths, choices, hints, .. }: &Request) -> Result<(), DraftError> {
         let mut ledger = Ledger::default();
         if hints.candidates.is_none() && !choices.answers() && (self.is_closed != Some(true) || self.groups.is_some()) {
             ledger.guess(say!("--candidates FILE    the ballot paper, which is taken from the files otherwise"));
@@ -217,11 +220,12 @@ impl Plan {
         ledger.settled(&paths[0].display().to_string(), true)
     }
 
-    /// Takes the count out to be shown. That of tables speaks of the files as a person named them, and not of an election that nobody keeps.
+    /// Moves the count out for display. For tables, its sources are rewritten to the paths that the user gave, since no
+    /// election folder is saved.
     pub fn sums(&mut self) -> Result<Loaded, Error> {
         let mut loaded = self.take_count()?;
         if let Some(originals) = self.originals.take() {
-            originals.replace(&mut loaded);
+            originals.restore(&mut loaded);
         } else if self.are_tables {
             loaded.sources.retain(|source| source.path != "election.toml");
             let paths: std::collections::BTreeMap<&String, &PathBuf> =
@@ -243,38 +247,43 @@ pub fn plan(request: &Request) -> Result<Plan, TallyError> {
         return Err(DraftError::StandardInput.into());
     }
     let mut piped = None;
-    let paths = alone(request.paths)?.iter().map(|path| kept(path, &mut piped)).collect::<Result<Vec<_>, _>>()?;
-    let mut plan = parts::of_request(&Request { paths: &paths, ..request.clone() })?;
+    let paths = resolve_lone_file(request.paths)?
+        .iter()
+        .map(|path| rereadable(path, &mut piped))
+        .collect::<Result<Vec<_>, _>>()?;
+    let mut plan = parts::plan_request(&Request { paths: &paths, ..request.clone() })?;
     if request.is_strict {
-        plan.guesses_nothing(request)?;
+        plan.check_strict(request)?;
     }
     plan.piped = piped;
     Ok(plan)
 }
 
-/// Adds what a person says to the election in a folder, and counts it. Nothing is written: the draft has the new text, and all files.
+/// Applies the request's amendments to the election stored in `folder`, and counts it. Nothing is written: the returned
+/// draft has the new text and lists all files.
 pub fn continued(folder: &InputPath, request: &Request) -> Result<Plan, TallyError> {
-    parts::of_folder(folder, request)
+    parts::plan_folder(folder, request)
 }
 
-/// Why files have no plan.
-pub(crate) struct Unplanned {
+/// The error from planning files, with what the files were taken to be.
+pub(crate) struct PlanError {
     pub error: TallyError,
-    /// Whether they were taken for ballots that name or mark their choice.
+    /// Whether the files were taken for ballots that name or mark their choice.
     pub are_ballots: bool,
 }
 
-/// The same of files that can be read more than once.
-pub(crate) fn of_files(request: &Request) -> Result<Plan, Unplanned> {
-    let other = |error| Unplanned { error, are_ballots: false };
+/// Plans files that can be read more than once: by a profile, else as ballots, else as tables or exports.
+pub(crate) fn plan_files(request: &Request) -> Result<Plan, PlanError> {
+    let other = |error| PlanError { error, are_ballots: false };
     if let Some(plan) = by_profile(request).map_err(other)? {
         return Ok(plan);
     }
-    let ballots = ballots::plan(request, false).map_err(|error| Unplanned { error, are_ballots: true })?;
+    let ballots = ballots::plan(request, false).map_err(|error| PlanError { error, are_ballots: true })?;
     ballots.map_or_else(|| tables::plan(request).map_err(other), Ok)
 }
 
-/// Only a count by the profile shows which contests there are, so an election that decides them is counted once more.
+/// Plans the files by a publisher's profile; `None` if none applies. Only a first count reveals the contests, so the
+/// files are counted again if an outcome is wanted.
 fn by_profile(request: &Request) -> Result<Option<Plan>, TallyError> {
     let Request { paths, choices, options, purpose, .. } = request;
     let (profile, loaded, is_named) = match request.profile {
@@ -306,8 +315,8 @@ fn by_profile(request: &Request) -> Result<Option<Plan>, TallyError> {
     Ok(Some(Plan { reading, profile: (!is_named).then(|| profile.name().to_owned()), ..Plan::of(draft, count) }))
 }
 
-/// A folder with one file is that file.
-fn alone(paths: &[InputPath]) -> Result<Vec<InputPath>, Error> {
+/// Replaces a lone folder that holds a single file by that file; returns any other paths unchanged.
+fn resolve_lone_file(paths: &[InputPath]) -> Result<Vec<InputPath>, Error> {
     let inside = match paths {
         [folder] if folder.is_dir() => files::of(paths)?,
         _ => Vec::new(),
@@ -315,13 +324,14 @@ fn alone(paths: &[InputPath]) -> Result<Vec<InputPath>, Error> {
     Ok(if inside.len() == 1 { inside } else { paths.to_vec() })
 }
 
-/// Whether a file can be read only once. What cannot be asked for its kind is told when it is opened.
+/// Whether a path can be read only once, like standard input or a pipe. A metadata error gives `false`, and is reported
+/// when the file is opened.
 pub(crate) fn is_pipe(path: &InputPath) -> bool {
     (path.as_os_str() == "-" && path.is_on_disk()) || path.metadata().is_ok_and(|(entry, _)| entry == Entry::Other)
 }
 
-/// A file that can be read more than once: what comes through a pipe is copied into a temporary folder.
-fn kept(path: &InputPath, piped: &mut Option<TempDir>) -> Result<InputPath, Error> {
+/// Returns a path that can be read repeatedly: `path` itself, or for a pipe a copy in the temporary folder `piped`.
+fn rereadable(path: &InputPath, piped: &mut Option<TempDir>) -> Result<InputPath, Error> {
     if !is_pipe(path) {
         return Ok(path.clone());
     }

@@ -1,4 +1,4 @@
-//! Profiles: how the files of publishers are described. Many ship with the program and are known by the columns they name.
+//! Profiles describe the file formats of particular publishers. The built-in ones are recognised by their columns.
 
 use std::ops::Deref;
 use std::path::{Path, PathBuf};
@@ -14,7 +14,7 @@ macro_rules! shipped {
     ($($name:literal)*) => { &[$(($name, include_str!(concat!("../profiles/", $name, ".toml")))),*] };
 }
 
-/// Those that ship with the program, by their names.
+/// The built-in profiles, as pairs of name and TOML text.
 const SHIPPED: &[(&str, &str)] = shipped! {
     "australia-house"
     "brazil-tse"
@@ -46,10 +46,11 @@ const SHIPPED: &[(&str, &str)] = shipped! {
     "uk-commons"
 };
 
-/// Its columns don't show whether an election is a primary, or what a county calls its totals, so a person has to choose it.
-const BY_NAME: &str = "openelections";
+/// The one profile that is never recognised automatically: its columns don't show whether an election is a primary, or
+/// what a county calls its totals.
+const ONLY_BY_NAME: &str = "openelections";
 
-/// How the files of a publisher are described: tables `[[source]]` as in `election.toml`.
+/// The description of a publisher's file format, as `[[source]]` tables like those of `election.toml`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Profile {
     name: String,
@@ -57,7 +58,7 @@ pub struct Profile {
 }
 
 impl Profile {
-    /// A profile that a person wrote; the name is shown in errors.
+    /// Creates a profile from the user's TOML text. The name is shown in errors.
     pub fn new(name: impl Into<String>, text: impl Into<String>) -> Self {
         Self { name: name.into(), text: text.into() }
     }
@@ -67,13 +68,13 @@ impl Profile {
         SHIPPED.iter().map(|(name, text)| Self::new(*name, *text))
     }
 
-    /// Its name.
+    /// The profile's name.
     pub fn name(&self) -> &str {
         &self.name
     }
 
-    /// The shipped profile of some files, and what it makes of them. It speaks for them only if they have every column that it names, all of their rows
-    /// can be taken, and nothing contradicts it.
+    /// Finds the built-in profile that fits the files, and returns it with its count. A profile fits only if the files
+    /// have every column that it names, all rows can be counted, and nothing contradicts it.
     pub fn recognise(paths: &[PathBuf], options: &Options) -> Result<Option<(Self, Loaded)>, DraftError> {
         Self::recognise_inputs(&Store::default().all(paths), options)
     }
@@ -88,14 +89,14 @@ impl Profile {
             let left: Vec<_> = SHIPPED
                 .iter()
                 .copied()
-                .filter(|(name, _)| *name != BY_NAME && known.is_none_or(|known| known.contains(name)))
+                .filter(|(name, _)| *name != ONLY_BY_NAME && known.is_none_or(|known| known.contains(name)))
                 .collect();
             if left.is_empty() || !path.is_file() {
                 return Ok(None);
             }
             fit = Some(fitting_input(&left, path));
         }
-        // Columns that may be votes show another layout, even where they would change nobody's seat.
+        // Unmapped columns that may hold votes indicate another layout, even if they would change no seat.
         let doubts =
             |finding: &Finding| finding.severity == Severity::Blocking || finding.code == Code::ColumnsMayBeVotes;
         let clean = |loaded: &Loaded| !loaded.findings.iter().any(doubts);
@@ -112,23 +113,24 @@ impl Profile {
         Ok(counted.pop())
     }
 
-    /// Counts files as it describes them: nothing is recognised then.
+    /// Counts files exactly as this profile describes them, without any detection.
     pub fn count(&self, paths: &[PathBuf], options: &Options) -> Result<Loaded, Error> {
         self.count_inputs(&Store::default().all(paths), options)
     }
 
     pub(crate) fn count_inputs(&self, paths: &[InputPath], options: &Options) -> Result<Loaded, Error> {
-        load_inputs_by_profile((&self.name, self.text.as_bytes()), &named(paths), options)
+        load_inputs_by_profile((&self.name, self.text.as_bytes()), &with_display_names(paths), options)
     }
 
-    /// The beginning of an `election.toml` with its lines for files that were counted by it; nothing where they cannot say enough.
+    /// Drafts an `election.toml` for files `counted` by this profile; `None` if the profile does not say enough for
+    /// one.
     pub fn draft(&self, paths: &[PathBuf], counted: &Loaded, choices: &DraftChoices) -> Option<Draft> {
         by_profile(&self.text, paths, &counted.election.contests, choices)
     }
 }
 
-/// Files with their names, without folders where that tells them apart.
-pub(crate) fn named<P: Clone + Deref<Target = Path>>(paths: &[P]) -> Vec<(P, String)> {
+/// Pairs each path with a display name: the bare file name if all of those differ, else the full path.
+pub(crate) fn with_display_names<P: Clone + Deref<Target = Path>>(paths: &[P]) -> Vec<(P, String)> {
     let whole = |path: &Path| path.display().to_string();
     let short = |path: &Path| path.file_name().map_or_else(|| whole(path), |name| name.to_string_lossy().into_owned());
     let mut names: Vec<String> = paths.iter().map(|path| short(path)).collect();

@@ -1,4 +1,5 @@
-//! Which reading of a table is taken, and what is asked where none can be. Every question ends with a way out.
+//! Chooses the reading of a table, or builds the question for the user if none is certain. Every question ends with a
+//! way to resolve it.
 
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::grid::Class;
@@ -11,27 +12,30 @@ use saylau_tally::titles::seats_in;
 use crate::given;
 use crate::open::OpenTable;
 use crate::register::Register;
-use crate::shown::{self, joined, plain};
+use crate::shown::{self, joined, sanitized};
 use crate::taken::Taken;
 use crate::{DraftChoices, DraftError, DraftKind, TallyError};
 
-/// So much of a row is shown.
-const SHOWN: usize = 60;
+/// The most characters of a row that a question quotes.
+const MAX_QUOTED_CHARS: usize = 60;
+/// A plausible reading sets aside at most one row in this many, or two rows of a short table.
+const ROWS_PER_SET_ASIDE: usize = 10;
 
-/// The reading of a table that holds, or that a person has chosen.
-pub(crate) fn answered<'t>(
+/// Returns the table with the reading that passed the checks or that `--reading` selects. Otherwise the error is the
+/// question to ask.
+pub(crate) fn choose_reading<'t>(
     open: &'t OpenTable,
     checked: Checked<'t>,
     choices: &DraftChoices,
 ) -> Result<Taken<'t>, TallyError> {
     let Checked { verdict, check } = checked;
     let verdict = match &choices.contest {
-        Some(wanted) => of_contest(verdict, wanted)?,
+        Some(wanted) => restrict_to_contest(verdict, wanted)?,
         None => verdict,
     };
     if let Some(reading) = verdict.first() {
-        Taken::no_file_twice(open, reading)?;
-        given::obeyed(&open.given, &open.table, reading)?;
+        Taken::ensure_no_duplicate_file(open, reading)?;
+        given::ensure_obeyed(&open.given, &open.table, reading)?;
     }
     let reading = match (verdict, choices.reading) {
         (Verdict::Read(reading), None | Some(1)) => *reading,
@@ -39,7 +43,8 @@ pub(crate) fn answered<'t>(
             question.readings.swap_remove(number - 1)
         }
         (_, Some(number)) => return Err(DraftError::NoReading(number).into()),
-        // Whoever says where the votes are gets a count. What is still in doubt stands beside it, with the way to the other answers.
+        // A user who says where the votes are gets a count. Remaining doubts become a note, with the options for the
+        // other readings.
         (Verdict::Ask(Question { text, mut readings, .. }), None)
             if choices.describe_votes() && check != SEVERAL_READINGS && !readings.is_empty() =>
         {
@@ -66,13 +71,16 @@ pub(crate) fn answered<'t>(
         }
         (Verdict::Ask(question), None) => return Err(unclear(open, question, check, choices).into()),
     };
-    given::obeyed(&open.given, &open.table, &reading)?;
+    given::ensure_obeyed(&open.given, &open.table, &reading)?;
     let taken = Taken::new(open, reading, choices.reading.is_some());
-    open_quote(&taken).or_else(|| another_table(&taken)).map_or(Ok(taken), |question| Err(question.into()))
+    unclosed_quote_question(&taken)
+        .or_else(|| second_table_question(&taken))
+        .map_or(Ok(taken), |question| Err(question.into()))
 }
 
-/// Whether the only reading of a table is that of an election in which one is far ahead everywhere, so that its columns look like the lines of an account.
-/// A person has named the election, the ballots that are invalid have a column, and every other is headed by a name.
+/// Whether the only reading is a landslide, whose columns merely look like accounts because one candidate is far ahead
+/// everywhere. Requires that the user gave the kind of election, that invalid ballots have a column, and that every
+/// choice is headed by a name.
 fn is_landslide(open: &OpenTable, readings: &[Reading], choices: &DraftChoices) -> bool {
     let [reading] = readings else { return false };
     let is_name = |column: &&Column| {
@@ -93,7 +101,7 @@ fn is_landslide(open: &OpenTable, readings: &[Reading], choices: &DraftChoices) 
         && accounts.all(|account| account == Account::Invalid)
 }
 
-/// Whether the header of every choice is written as the full name of a person, and has no word of a protocol in it.
+/// Whether every choice column is headed like a person's full name, with no word that suggests an account.
 fn are_people(open: &OpenTable, reading: &Reading) -> bool {
     open.table.at(&reading.roles.choices).iter().all(|column| {
         let mut parts = column.name.split_whitespace();
@@ -103,8 +111,8 @@ fn are_people(open: &OpenTable, reading: &Reading) -> bool {
     })
 }
 
-/// What is said of one contest. Where there is none of this name, the error names those there are.
-fn of_contest<'t>(verdict: Verdict<'t>, name: &str) -> Result<Verdict<'t>, DraftError> {
+/// Restricts the readings of a verdict to the contest called `name`. If there is none, the error lists the contests.
+fn restrict_to_contest<'t>(verdict: Verdict<'t>, name: &str) -> Result<Verdict<'t>, DraftError> {
     let wanted = words::key(name);
     let mut titles: Vec<String> = Vec::new();
     let mut picked = |mut reading: Reading<'t>| {
@@ -129,12 +137,13 @@ fn of_contest<'t>(verdict: Verdict<'t>, name: &str) -> Result<Verdict<'t>, Draft
     })
 }
 
-/// The question with the name of its `check`, its readings, and the way out.
+/// Builds the error for a table without a certain reading: the question, the name of the `check` that raised it, the
+/// possible readings and the options that resolve it.
 pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices: &DraftChoices) -> DraftError {
     let table = &open.table;
     let has = |kind: Kind| table.columns.iter().any(|column| column.kind == kind && !column.coded());
     if question.readings.is_empty()
-        && Register::of(table).is_some()
+        && Register::detect(table).is_some()
         && table.columns.iter().all(|column| column.header.is_some() || column.account.is_some())
     {
         return DraftError::NothingToCount;
@@ -149,10 +158,10 @@ pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices
         Some((at, line)) => format!("{}:{line}", open.files[at].path.display()),
         None => open.called(),
     };
-    // The numbers stay as they are, for scripts have them.
+    // Readings keep their numbers when others are filtered out, because scripts rely on them.
     let offered: Vec<(usize, Reading)> =
-        (1..).zip(question.readings).filter(|(_, reading)| holds(open, reading)).collect();
-    // The answers differ in the column alone, so its name says all.
+        (1..).zip(question.readings).filter(|(_, reading)| is_plausible(open, reading)).collect();
+    // These readings differ only in the choice column, so its name is description enough.
     let are_columns = check == SEVERAL_READINGS && offered.iter().all(|(_, reading)| reading.facts.ballots);
     let says = |reading: &Reading| match table.at(&reading.roles.choices)[..] {
         [column] if are_columns => say!("“{}”", column.name),
@@ -161,22 +170,22 @@ pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices
     let mut lines: Vec<Message> = offered
         .iter()
         .map(|(number, reading)| {
-            say!("  --reading {number}    {}: {}", plain(&says(reading)), plain(&reading.leaders()))
+            say!("  --reading {number}    {}: {}", sanitized(&says(reading)), sanitized(&reading.leaders()))
         })
         .collect();
-    lines.extend(crate::totals::joined::way_out(open));
-    // The columns matter where a single answer is to be confirmed, or none is offered.
+    lines.extend(crate::totals::joined::skip_duplicates_advice(open));
+    // List the columns only if a single reading is to be confirmed, or none is offered.
     let is_choice = offered.len() > 1;
     lines.extend((!is_choice).then(Message::default));
     match offered.into_iter().next().map(|(number, reading)| (number, Taken::new(open, reading, false))) {
         Some((_, taken)) if is_choice => lines.push(shown::advice(&taken, choices)),
-        Some((number, taken)) => lines.extend(shown::offered(&taken, number, choices)),
+        Some((number, taken)) => lines.extend(shown::explain_offer(&taken, number, choices)),
         None if table.columns.iter().all(|column| column.kind != Kind::Figure) => {
-            lines.extend(shown::bare(open));
+            lines.extend(shown::unread_columns(open));
             lines.push(say!("If each row is a ballot, add --column choice=N. Otherwise no option can settle this: no column holds whole numbers of votes."));
         }
         None => {
-            lines.extend(shown::bare(open));
+            lines.extend(shown::unread_columns(open));
             lines.push(say!("If each row names a choice and holds its votes, add --column choice=N --column votes=N. If each choice has a column, add --column option=N-N."));
             lines.push(say!(
                 "If the votes stand inside texts, no option can settle this: give them a column of their own."
@@ -184,18 +193,19 @@ pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices
         }
     }
     let readings = joined([Message::default()].into_iter().chain(lines), "\n");
-    DraftError::Unclear { file, question: plain(&say!("{} [{check}]", question.text)), readings }
+    DraftError::Unclear { file, question: sanitized(&say!("{} [{check}]", question.text)), readings }
 }
 
-/// Whether a reading passes the checks of its own table: anybody has votes, and most rows fit.
-fn holds(open: &OpenTable, reading: &Reading) -> bool {
+/// Whether a reading is worth offering: somebody has votes, and few rows are set aside.
+fn is_plausible(open: &OpenTable, reading: &Reading) -> bool {
     let aside = reading.classes.iter().filter(|(_, class)| matches!(class, Class::SetAside(_))).count();
     let mut options = reading.contests.iter().flat_map(|contest| &contest.options);
-    options.any(|(.., votes)| *votes > 0) && aside <= (open.table.rows() / 10).max(2)
+    options.any(|(.., votes)| *votes > 0) && aside <= (open.table.rows() / ROWS_PER_SET_ASIDE).max(2)
 }
 
-/// Formulas without a value may be the votes of a candidate, who would not even stand. Whoever names the columns of votes knows that they are not.
-pub(crate) fn formulas(open: &OpenTable) -> Option<DraftError> {
+/// The question to ask if a workbook has formulas without a saved value. They may be the votes of a candidate, who
+/// would then be missing altogether. It is not needed if the user names the vote columns.
+pub(crate) fn formulas_question(open: &OpenTable) -> Option<DraftError> {
     let (file, said) = open.files.iter().find_map(|file| Some((file, file.unseen().without_values()?)))?;
     Some(DraftError::Unclear {
         file: file.path.display().to_string(),
@@ -206,8 +216,8 @@ pub(crate) fn formulas(open: &OpenTable) -> Option<DraftError> {
     })
 }
 
-/// Shareholders and owners may have as many votes as stand beside their ballots.
-pub(crate) fn weights(open: &OpenTable, reading: &Reading) -> Option<DraftError> {
+/// The question to ask if a table of ballots has a column that may be weights, as in votes of shareholders or owners.
+pub(crate) fn weights_question(open: &OpenTable, reading: &Reading) -> Option<DraftError> {
     let is_weight = |column: &&Column| {
         column.kind != Kind::Text
             && column.distinct > 1
@@ -218,15 +228,16 @@ pub(crate) fn weights(open: &OpenTable, reading: &Reading) -> Option<DraftError>
     let (choice, at) = (reading.roles.choices[0] + 1, column.at + 1);
     Some(DraftError::Unclear {
         file: open.called(),
-        question: plain(&say!("Are the ballots weighted by “{}”?", column.name)),
+        question: sanitized(&say!("Are the ballots weighted by “{}”?", column.name)),
         readings: say!(
             "\n  --column choice={choice} --column votes={at}    yes; weights must be whole numbers\n  --column choice={choice} --column none={at}     no, each is one vote"
         ),
     })
 }
 
-/// A row that lacks a closing quote looks like a note, and may hold the votes of a station, or of all below it.
-fn open_quote(taken: &Taken) -> Option<DraftError> {
+/// The error for a row with an unclosed quotation mark. Such a row looks like a note, but may hide the votes of a
+/// station or of all rows below.
+fn unclosed_quote_question(taken: &Taken) -> Option<DraftError> {
     let notes = taken.table.others.iter().filter(|(_, class)| matches!(class, Class::Note | Class::Signature));
     let (line, _) = taken.open.rows(notes.map(|(line, _)| *line)).into_iter().find(|(_, row)| row.is_open)?;
     let (file, line) = taken.table.place(line);
@@ -239,8 +250,9 @@ fn open_quote(taken: &Taken) -> Option<DraftError> {
     })
 }
 
-/// A row that is not counted may begin the table of another contest, whose votes would be added to those of other people.
-fn another_table(taken: &Taken) -> Option<DraftError> {
+/// The question to ask if an uncounted row seems to start the table of another contest, whose votes would be added to
+/// the wrong candidates.
+fn second_table_question(taken: &Taken) -> Option<DraftError> {
     let begins = |cells: &[String]| match &cells.iter().filter(|cell| !cell.is_empty()).collect::<Vec<_>>()[..] {
         [title] => seats_in(title).is_some(),
         [first, _, _, ..] => {
@@ -251,10 +263,13 @@ fn another_table(taken: &Taken) -> Option<DraftError> {
     };
     let rows = taken.open.rows(taken.set_aside().into_iter().map(|(line, _)| line));
     let (line, row) = rows.into_iter().find(|(_, row)| begins(&row.cells))?;
-    let ((file, line), text) = (taken.table.place(line), row.text.trim().chars().take(SHOWN).collect::<String>());
+    let ((file, line), text) =
+        (taken.table.place(line), row.text.trim().chars().take(MAX_QUOTED_CHARS).collect::<String>());
     Some(DraftError::Unclear {
         file: taken.open.files[file].name.clone(),
-        question: plain(&say!("Another table begins at line {line}: “{text}”. Are its votes for another election?")),
+        question: sanitized(&say!(
+            "Another table begins at line {line}: “{text}”. Are its votes for another election?"
+        )),
         readings: say!(
             "\n  No option can settle this. Save each table as a file of its own, and count them one at a time, or together if they are of one election."
         ),

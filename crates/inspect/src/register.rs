@@ -1,4 +1,4 @@
-//! A register beside the results: a row for each station, and no figure but the number of its voters.
+//! Recognises a register of polling stations: one row per station, with no figure but its number of voters.
 
 use std::collections::BTreeSet;
 
@@ -13,22 +13,22 @@ use crate::places::station;
 use crate::taken::Taken;
 use crate::{Layout, Role, Roles, Why};
 
-/// Where a register has what. Columns are counted from 0.
+/// The layout of a register of stations. Column indices are zero-based.
 #[derive(Clone)]
 pub(crate) struct Register {
     pub station: Vec<usize>,
     pub region: Option<usize>,
     pub constituency: Option<usize>,
     pub on_list: Option<usize>,
-    /// The cells that tell rows of totals.
+    /// The cell values that identify rows of totals.
     pub totals: Cells,
-    /// How many stations it has.
+    /// The number of stations in the register.
     stations: usize,
 }
 
 impl Register {
-    /// Nothing where a table holds anything else.
-    pub(crate) fn of(table: &Table) -> Option<Self> {
+    /// Recognises `table` as a register; `None` if it holds anything else.
+    pub(crate) fn detect(table: &Table) -> Option<Self> {
         let says: Vec<Option<Says>> = table.columns.iter().map(|column| headers::read(&column.name)).collect();
         let fits = |column: &Column| match says[column.at] {
             Some(Says::Choice | Says::Party | Says::Ballot) => false,
@@ -59,8 +59,9 @@ impl Register {
         })
     }
 
-    /// What is said where the results have fewer stations. Without their constituencies the count cannot tell whose they are, and misses none.
-    pub(crate) fn unplaced(&self, results: &Taken) -> Option<Message> {
+    /// The note for results that cover fewer stations than a register without constituencies. The count cannot tell
+    /// where the other stations belong, so it does not report them as missing.
+    pub(crate) fn missing_stations_note(&self, results: &Taken) -> Option<Message> {
         let counted = Groups::by(&results.table.at(&results.station), results.table.rows()).count();
         let stations = self.stations;
         (self.constituency.is_none() && counted < stations && results.contests().count() > 1 && results.shares_no_station())

@@ -1,4 +1,4 @@
-//! What the columns of a file mean, and why.
+//! The roles that a file's columns can have, and the evidence for each.
 
 use std::collections::BTreeMap;
 
@@ -9,21 +9,21 @@ use saylau_tally::mapping::{self, Mapping, Meaning};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Layout {
-    /// The protocol of a station.
+    /// Each row is the protocol of one station, with a column for each option.
     Wide,
-    /// One figure of a protocol.
+    /// Each row is one figure of a protocol, such as the votes of one candidate at one station.
     Long,
-    /// A ballot that names its choice.
+    /// Each row is a ballot that names its choice.
     Choice,
-    /// A ballot with a mark in the column of an option.
+    /// Each row is a ballot with a mark in the column of the chosen option.
     Marks,
-    /// The protocol of a station, in a column of the file.
+    /// The table is transposed: each column is the protocol of one station.
     Columns,
-    /// A ballot with all contests on it, as a voting system exports it.
+    /// Each row is a cast vote record: a ballot with all its contests, as a voting system exports it.
     Cvr,
-    /// A station of the register.
+    /// Each row is a station of the register.
     Register,
-    /// Nothing that is known.
+    /// The layout was not recognised.
     Unknown,
 }
 
@@ -33,7 +33,7 @@ impl Layout {
         matches!(self, Self::Choice | Self::Marks | Self::Cvr)
     }
 
-    /// The name used in files and words.
+    /// The layout's name in files and messages.
     pub fn name(self) -> &'static str {
         match self {
             Self::Wide => "wide",
@@ -54,27 +54,27 @@ impl Layout {
 pub enum Role {
     /// The polling station.
     Station,
-    /// Its region.
+    /// The station's region.
     Region,
     /// A place between region and station.
     Place,
-    /// Its constituency.
+    /// The station's constituency.
     Constituency,
-    /// Which of several protocols of a station it is: provisional or final, or the day it came.
+    /// The version of a station's protocol: provisional or final, or the date it arrived.
     Version,
     /// The number of a ballot.
     Ballot,
     /// The contest of a row.
     Contest,
-    /// The choice on a ballot, or the option a number is of.
+    /// The choice on a ballot, or the option that the row's votes are for.
     Choice,
     /// The party of a candidate.
     Party,
     /// The number of votes.
     Votes,
-    /// A line of the protocol.
+    /// An account: a figure of the protocol other than votes, such as the invalid ballots.
     Account(Account),
-    /// One of several columns that make a line of the protocol.
+    /// One of several columns that add up to an account.
     Part(Account),
     /// The votes, or the mark, of an option.
     Option,
@@ -84,11 +84,11 @@ pub enum Role {
     Voter,
     /// How many times the ballot counts.
     Weight,
-    /// The first round or the runoff.
+    /// The round: first or runoff.
     Round,
     /// Whether the ballot is valid.
     Status,
-    /// A preference: its number, or the name that has it.
+    /// A ranking on a ballot: a rank number, or the name that has the rank.
     Rank,
     /// The points of a candidate.
     Score,
@@ -96,11 +96,11 @@ pub enum Role {
     Time,
     /// The number of the row.
     RowNumber,
-    /// Something that is no figure of the count.
+    /// A column that the count does not use.
     Beside,
-    /// Nothing: no cell is filled.
+    /// A column with no filled cell.
     Empty,
-    /// Not known.
+    /// A column whose meaning was not recognised.
     Unknown,
     /// The candidate who has one rank, by name or by number.
     Preference,
@@ -111,7 +111,7 @@ impl Role {
         matches!(self, Self::Station | Self::Region | Self::Constituency | Self::Place)
     }
 
-    /// The name used in files and words, without the account.
+    /// The role's name in files and messages. For an account, it does not say which one.
     pub fn name(self) -> &'static str {
         match self {
             Self::Station => "station",
@@ -143,7 +143,7 @@ impl Role {
         }
     }
 
-    /// The account, where it is about one.
+    /// The account, if the role is an account or a part of one.
     pub fn account(self) -> Option<Account> {
         match self {
             Self::Account(account) | Self::Part(account) => Some(account),
@@ -152,23 +152,23 @@ impl Role {
     }
 }
 
-/// Why a column is taken for what it is.
+/// The evidence on which a column got its role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Why {
-    /// Its header says so.
+    /// The column's header.
     Header,
-    /// A sum that holds says so.
+    /// A sum that holds between this column and others.
     Relation,
-    /// Its values say so.
+    /// The column's values.
     Values,
-    /// It stands beside others of the kind.
+    /// The column's position next to others with the same role.
     Place,
-    /// A person says so.
+    /// An option given by the user.
     Person,
 }
 
 impl Why {
-    /// The name used in files and words.
+    /// The name of this kind of evidence in files and messages.
     pub fn name(self) -> &'static str {
         match self {
             Self::Header => "header",
@@ -185,14 +185,14 @@ impl Why {
 pub struct Roles {
     /// What a row seems to be.
     pub layout: Layout,
-    /// One for each column.
+    /// The role of each column, with the evidence for it.
     pub columns: Vec<(Role, Why)>,
-    /// The positions of the columns that name a station together; empty where none does.
+    /// The 1-based positions of the columns that together identify a station; empty if there are none.
     pub station: Vec<usize>,
 }
 
 impl Roles {
-    /// The positions of the columns of a role.
+    /// The 1-based positions of the columns that have `role`.
     pub fn of(&self, role: Role) -> Vec<usize> {
         let with = self.columns.iter().enumerate().filter(|(_, (other, _))| *other == role);
         with.map(|(at, _)| at + 1).collect()
@@ -203,7 +203,8 @@ impl Roles {
         let mut accounts = BTreeMap::new();
         for account in Account::ALL {
             let (whole, parts) = (self.of(Role::Account(account)), self.of(Role::Part(account)));
-            // The ballots issued outside and those in mobile boxes have lines of their own and are parts as well.
+            // Ballots issued outside the station and those in mobile boxes are accounts of their own, and also parts of
+            // a larger one.
             let more = match account {
                 Account::Issued => {
                     [self.of(Role::Account(Account::IssuedOutside)), self.of(Role::Part(Account::IssuedOutside))]
@@ -226,8 +227,8 @@ impl Roles {
         accounts
     }
 
-    /// The roles that the columns of a file had in its count.
-    pub(crate) fn counted<'m>(width: usize, mappings: impl IntoIterator<Item = &'m Mapping>) -> Self {
+    /// Derives the roles of a file's `width` columns from the `mappings` that its count used.
+    pub(crate) fn from_mappings<'m>(width: usize, mappings: impl IntoIterator<Item = &'m Mapping>) -> Self {
         let mut roles =
             Self { layout: Layout::Unknown, columns: vec![(Role::Beside, Why::Values); width], station: Vec::new() };
         for mapping in mappings {
@@ -251,7 +252,7 @@ impl Roles {
     }
 }
 
-/// The columns that a count used, each with its role. Where one has two, the later says more.
+/// The columns that a mapping uses, each with its role. If a column appears twice, the later role is more specific.
 pub(crate) fn in_mapping(mapping: &Mapping) -> impl Iterator<Item = (Role, &mapping::Column)> {
     let meanings = [
         (Meaning::Station, Role::Station),

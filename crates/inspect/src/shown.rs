@@ -1,4 +1,5 @@
-//! How files are read, for a person to check: each column with its role, what the reading rests on, and the options that say the same.
+//! Explains to the user how files are read: each column's role, the evidence for the reading, and the equivalent
+//! options.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +12,7 @@ use saylau_tally::text::{is_control, shell_word};
 use crate::draft::Described;
 use crate::draft::options::visible;
 use crate::export::{Export, Members};
-use crate::first_rows::ROWS;
+use crate::first_rows::PREVIEW_ROWS;
 use crate::in_short::Uses;
 use crate::ledger::Ledger;
 use crate::open::OpenTable;
@@ -20,33 +21,33 @@ use crate::roles::in_mapping;
 use crate::taken::Taken;
 use crate::{DraftChoices, Role, Roles, grade};
 
-/// Longer headers and cells are cut.
-const WIDEST: usize = 32;
+/// The most characters shown of a header or cell.
+const MAX_CHARS: usize = 32;
 
-/// So many columns of one role have a line each. More of them share one.
-const LINES: usize = 12;
+/// The most columns of one role that get a line each. If there are more, they share one line.
+const MAX_LINES: usize = 12;
 
-/// So many cells of a column, and so many lines that are not counted, are shown.
+/// How many examples are shown of a column's cells, or of uncounted lines.
 pub(crate) const EXAMPLES: usize = 3;
 
-/// How files are read.
+/// The explanation, for the user, of how files are read.
 #[derive(Clone, Default)]
 pub struct Shown {
-    /// All of it in words, a line each.
+    /// The full explanation, line by line.
     pub lines: Vec<Message>,
     /// The columns of all files.
     pub columns: Vec<ShownColumn>,
-    /// What the election does not use, where that is neither a question nor a warning.
+    /// Notes on input that the election does not use, other than questions and warnings.
     pub loose_ends: Vec<Message>,
-    /// The tables that can be said in short, by the first of their lines: their files and columns.
+    /// The file names and summary of each table that has a short form, keyed by the index of its first line.
     pub(crate) tables: BTreeMap<usize, (String, Uses)>,
-    /// The lines that are left out in short.
+    /// The indices of the lines that the short form omits.
     pub(crate) details: BTreeSet<usize>,
 }
 
 impl Shown {
     fn of_columns(heading: Message, all: Vec<ShownColumn>) -> Self {
-        Self { lines: [vec![heading], columns(&all)].concat(), columns: all, ..Self::default() }
+        Self { lines: [vec![heading], column_lines(&all)].concat(), columns: all, ..Self::default() }
     }
 
     pub(crate) fn append(&mut self, other: Self) {
@@ -67,30 +68,30 @@ impl Shown {
 /// A column of a file with its role.
 #[derive(Clone, Debug)]
 pub struct ShownColumn {
-    /// The first file that has it.
+    /// The first file that has the column.
     pub file: String,
-    /// 1 for the first.
+    /// The column's 1-based position.
     pub position: usize,
-    /// Empty where it has none.
+    /// The column's header; empty if it has none.
     pub header: String,
-    /// Absent where the file has no reading.
+    /// The column's role; `None` if the file has no reading.
     pub role: Option<Role>,
-    /// Some of its values, unless they name voters.
+    /// Example values, omitted if they identify voters.
     pub examples: Vec<String>,
-    /// Its first cells, where it is of a table of totals: that may be read in another shape than the file has.
+    /// The column's first cells, for a table of totals, which may be read in a different shape than the file has.
     pub first: Vec<String>,
 }
 
 impl ShownColumn {
-    /// Its role as `--column` calls it.
+    /// The name of the column's role, as `--column` takes it.
     pub fn role_name(&self) -> &'static str {
         self.role.map_or("none", crate::told::name)
     }
 }
 
-/// The reading by which a table is counted. `counted` is its count, where that has no other tables in it.
-pub(crate) fn counted(taken: &Taken, counted: Option<&Loaded>, choices: &DraftChoices) -> Shown {
-    let mut shown = Shown::of_columns(rows_are(taken), of_table(taken.open, Some(&taken.roles())));
+/// Explains the reading by which a table is counted. `counted` is its count, if that includes no unrelated tables.
+pub(crate) fn explain_table(taken: &Taken, counted: Option<&Loaded>, choices: &DraftChoices) -> Shown {
+    let mut shown = Shown::of_columns(layout_heading(taken), shown_columns(taken.open, Some(&taken.roles())));
     let roles = |column: &ShownColumn| {
         let used = column.role.filter(|role| !matches!(role, Role::Beside | Role::Unknown | Role::Empty));
         used.map(|used| (used, role(used))).into_iter().collect()
@@ -100,23 +101,27 @@ pub(crate) fn counted(taken: &Taken, counted: Option<&Loaded>, choices: &DraftCh
         if taken.reading.facts.ballots { role == Role::Choice } else { matches!(role, Role::Votes | Role::Option) }
     };
     let uses = Uses::of(columns.map(|column| (column.header.as_str(), roles(column))), holds_votes);
-    shown.shorten(shown.lines.len(), files(taken), uses.filter(|_| !taken.table.turned && !taken.open.is_rearranged));
+    shown.shorten(
+        shown.lines.len(),
+        table_name(taken),
+        uses.filter(|_| !taken.table.turned && !taken.open.is_rearranged),
+    );
     let lines = &mut shown.lines;
-    lines.extend(other_rows(taken));
-    lines.extend((!taken.reading.facts.ballots).then(|| grade::figures(taken, counted)));
-    lines.extend(grade::contests(taken, choices));
-    if let Some(options) = options(taken, choices).filter(|_| !taken.is_chosen) {
+    lines.extend(uncounted_row_lines(taken));
+    lines.extend((!taken.reading.facts.ballots).then(|| grade::describe_evidence(taken, counted)));
+    lines.extend(grade::describe_grouping(taken, choices));
+    if let Some(options) = equivalent_options(taken, choices).filter(|_| !taken.is_chosen) {
         shown.add_detail(say!("As options: {options}"));
     }
     shown
 }
 
-/// The reading of this `number` among those of a question.
-pub(crate) fn offered(taken: &Taken, number: usize, choices: &DraftChoices) -> Vec<Message> {
+/// The lines that describe the reading that a question offers as `--reading number`.
+pub(crate) fn explain_offer(taken: &Taken, number: usize, choices: &DraftChoices) -> Vec<Message> {
     let mut lines = vec![say!("With --reading {number} the columns are:")];
-    lines.extend(columns(&of_table(taken.open, Some(&taken.roles()))));
-    lines.extend(grade::contests(taken, choices));
-    lines.push(match options(taken, choices) {
+    lines.extend(column_lines(&shown_columns(taken.open, Some(&taken.roles()))));
+    lines.extend(grade::describe_grouping(taken, choices));
+    lines.push(match equivalent_options(taken, choices) {
         Some(options) => {
             say!("As options: {options}\nIf that is wrong, change these options and add them to the command.")
         }
@@ -127,9 +132,9 @@ pub(crate) fn offered(taken: &Taken, number: usize, choices: &DraftChoices) -> V
     lines
 }
 
-/// What to do about a question whose answers say enough. `taken` is the likeliest of them.
+/// The closing advice of a question that offers several readings. `taken` is the likeliest of them.
 pub(crate) fn advice(taken: &Taken, choices: &DraftChoices) -> Message {
-    match options(taken, choices) {
+    match equivalent_options(taken, choices) {
         _ if taken.reading.facts.ballots => say!("Add one of these, or name another column with --column choice=N."),
         Some(options) => {
             say!("Add one of these, or name the columns yourself; the first answer reads them as {options}")
@@ -140,22 +145,23 @@ pub(crate) fn advice(taken: &Taken, choices: &DraftChoices) -> Message {
     }
 }
 
-/// The columns of a table that has no reading.
-pub(crate) fn bare(open: &OpenTable) -> Vec<Message> {
-    columns(&of_table(open, None))
+/// The lines that list the columns of a table that has no reading.
+pub(crate) fn unread_columns(open: &OpenTable) -> Vec<Message> {
+    column_lines(&shown_columns(open, None))
 }
 
 pub(crate) fn register(open: &OpenTable, register: &Register) -> Shown {
     let first = say!("{}: each row is a station of the register. Its columns:", visible(&open.files[0].name));
-    Shown::of_columns(first, of_table(open, Some(&register.roles(open.headers.len()))))
+    Shown::of_columns(first, shown_columns(open, Some(&register.roles(open.headers.len()))))
 }
 
-/// `used_as` gives the role of a column, 0 for the first, that the count uses although the export does not.
+/// Explains how an export is read: its contests and its non-vote columns. `used_as` gives the role of a zero-based
+/// column that the count uses although the export's own roles do not.
 pub(crate) fn export(export: &Export, members: &Members, used_as: &dyn Fn(usize) -> Option<Role>) -> Shown {
     let file = visible(&export.parts[0].paths[0].file_name().unwrap_or_default().to_string_lossy());
     let names: Vec<String> =
-        export.contests.iter().take(LINES).map(|contest| format!("“{}”", cut(&contest.name))).collect();
-    let more = if export.contests.len() > LINES { ", …" } else { "" };
+        export.contests.iter().take(MAX_LINES).map(|contest| format!("“{}”", cut(&contest.name))).collect();
+    let more = if export.contests.len() > MAX_LINES { ", …" } else { "" };
     if export.system == saylau_cvr::System::Blt {
         return Shown::of_columns(say!("{file}: ranked ballots (BLT) of {}{more}.", names.join(", ")), Vec::new());
     }
@@ -179,7 +185,7 @@ pub(crate) fn export(export: &Export, members: &Members, used_as: &dyn Fn(usize)
     Shown::of_columns(heading, members.columns.iter().zip(&members.roles.columns).map(shown).collect())
 }
 
-/// The columns that a profile uses.
+/// Explains the roles that the profile `name` gave to the columns.
 pub(crate) fn by_profile(name: &str, loaded: &Loaded) -> Shown {
     let file = loaded.sources.iter().find(|source| source.mappings.contains(&0)).map(|source| source.path.as_str());
     let used = loaded.mappings.iter().take(1).flat_map(in_mapping).filter_map(|(role, column)| {
@@ -200,8 +206,8 @@ pub(crate) fn by_profile(name: &str, loaded: &Loaded) -> Shown {
     Shown::of_columns(heading, used.collect::<BTreeMap<_, _>>().into_values().collect())
 }
 
-/// The file of a table, or the first and the last of several.
-fn files(taken: &Taken) -> String {
+/// The display name of a table: its file and sheet, or the first and last of several files.
+fn table_name(taken: &Taken) -> String {
     visible(&match (&taken.open.files[..], taken.open.files[0].wanted.sheet.as_ref()) {
         ([only], Some(sheet)) => format!("{}, {sheet}", only.name),
         ([first, .., last], _) => format!("{} … {}", first.name, last.name),
@@ -209,8 +215,8 @@ fn files(taken: &Taken) -> String {
     })
 }
 
-fn rows_are(taken: &Taken) -> Message {
-    let file = files(taken);
+fn layout_heading(taken: &Taken) -> Message {
+    let file = table_name(taken);
     match (taken.is_wide(), taken.table.turned) {
         _ if taken.reading.facts.ballots => say!("{}: each row is a ballot. Its columns:", file),
         (true, true) => say!("{file}: each column is a place. Its rows:"),
@@ -222,26 +228,29 @@ fn rows_are(taken: &Taken) -> Message {
     }
 }
 
-fn of_table(open: &OpenTable, roles: Option<&Roles>) -> Vec<ShownColumn> {
+fn shown_columns(open: &OpenTable, roles: Option<&Roles>) -> Vec<ShownColumn> {
     let shown = |(at, header): (usize, &String)| ShownColumn {
         file: open.files[0].name.clone(),
         position: at + 1,
         header: header.clone(),
         role: roles.map(|roles| roles.columns[at].0),
         examples: open.table.columns[at].texts.iter().skip(1).take(EXAMPLES).map(ToString::to_string).collect(),
-        first: (0..open.table.rows().min(ROWS)).map(|row| open.table.columns[at].text(row).to_owned()).collect(),
+        first: (0..open.table.rows().min(PREVIEW_ROWS))
+            .map(|row| open.table.columns[at].text(row).to_owned())
+            .collect(),
     };
     open.headers.iter().enumerate().map(shown).collect()
 }
 
-/// A line for each column that is used, and one for all others. Every choice is named, for a column of invalid ballots hides in the middle of a range.
-fn columns(all: &[ShownColumn]) -> Vec<Message> {
+/// Formats one line for each used column, and one for all unused ones. Every choice is named, because a column of
+/// invalid ballots could hide in the middle of a range.
+fn column_lines(all: &[ShownColumn]) -> Vec<Message> {
     let is_unused = |column: &ShownColumn| matches!(column.role, Some(Role::Beside | Role::Unknown | Role::Empty));
-    let are_many = all.iter().filter(|column| matches!(column.role, Some(Role::Option) | None)).count() > LINES;
+    let are_many = all.iter().filter(|column| matches!(column.role, Some(Role::Option) | None)).count() > MAX_LINES;
     let (unused, used): (Vec<ShownColumn>, Vec<ShownColumn>) = all.iter().cloned().partition(is_unused);
     let is_bare = used.iter().all(|column| column.role.is_none());
     let (listed, used): (Vec<ShownColumn>, Vec<ShownColumn>) = used.into_iter().partition(|column| {
-        are_many && if is_bare { column.position > 2 * LINES } else { column.role == Some(Role::Option) }
+        are_many && if is_bare { column.position > 2 * MAX_LINES } else { column.role == Some(Role::Option) }
     });
     let width = used.iter().map(|column| cut(&column.header).chars().count()).max().unwrap_or(0);
     let words = |column: &ShownColumn| column.role.map(role).unwrap_or_default();
@@ -262,7 +271,7 @@ fn columns(all: &[ShownColumn]) -> Vec<Message> {
     let mut lines: Vec<Message> = used.iter().map(line).collect();
     lines.extend(
         (!listed.is_empty() && is_bare)
-            .then(|| Message::same(format!("      {}", named(&listed, 4 * LINES).join(", ")))),
+            .then(|| Message::same(format!("      {}", named(&listed, 4 * MAX_LINES).join(", ")))),
     );
     lines.extend(
         (!listed.is_empty() && !is_bare)
@@ -270,12 +279,12 @@ fn columns(all: &[ShownColumn]) -> Vec<Message> {
     );
     let unused: Vec<ShownColumn> =
         unused.into_iter().filter(|column| column.role != Some(Role::Empty) || !column.header.is_empty()).collect();
-    lines.extend((!unused.is_empty()).then(|| not_counted(&named(&unused, 2 * LINES))));
+    lines.extend((!unused.is_empty()).then(|| not_counted(&named(&unused, 2 * MAX_LINES))));
     lines
 }
 
-/// The rows that are not counted: a line for each kind of them.
-fn other_rows(taken: &Taken) -> Vec<Message> {
+/// One line for each kind of uncounted row, such as totals or notes, with their line numbers.
+fn uncounted_row_lines(taken: &Taken) -> Vec<Message> {
     let mut kinds: Vec<(Message, Vec<u64>)> = Vec::new();
     for (line, class) in taken.reading.classes.iter().chain(&taken.table.others) {
         let kind = match class {
@@ -296,7 +305,7 @@ fn other_rows(taken: &Taken) -> Vec<Message> {
         lines.sort_unstable();
         lines.dedup();
         let numbers: Vec<String> = lines.iter().map(|line| taken.table.place(*line).1.to_string()).collect();
-        // No number stands before the noun, so 21 lines are as plural as two.
+        // The count does not precede the noun here, so every plural takes the form for two, even 21.
         let (listed, count) = (first_few(&numbers), numbers.len().min(2));
         if taken.table.turned {
             say!("{count|Column|Columns} {listed} {count|is|are} not counted ({kind}).")
@@ -307,7 +316,7 @@ fn other_rows(taken: &Taken) -> Vec<Message> {
     kinds.into_iter().map(said).collect()
 }
 
-/// The first of some names, and how many more there are.
+/// Lists the first few names, followed by "and N more".
 pub(crate) fn first_few(all: &[impl AsRef<str>]) -> Message {
     let first = all.iter().take(EXAMPLES).map(AsRef::as_ref).collect::<Vec<_>>().join(", ");
     match all.len().saturating_sub(EXAMPLES) {
@@ -316,19 +325,20 @@ pub(crate) fn first_few(all: &[impl AsRef<str>]) -> Message {
     }
 }
 
-/// The line for columns that are not counted, each of which is `named` by its position and its header.
+/// The line that says that the `named` columns are not counted. Each name is a position with a header.
 pub(crate) fn not_counted(named: &[String]) -> Message {
     let count = named.len().min(2);
     say!("      {count|column|columns} {} {count|is|are} not counted", named.join(", "))
 }
 
-/// A column by its position and its header.
+/// Formats a column as its position and quoted header.
 pub(crate) fn numbered(position: usize, header: &str) -> String {
     if header.is_empty() { position.to_string() } else { format!("{position} “{header}”") }
 }
 
-/// The options that give every column its role, so that nothing is guessed. Nothing where none can say how the table is read.
-fn options(taken: &Taken, choices: &DraftChoices) -> Option<String> {
+/// The `--column` options that state every column's role, so that nothing is guessed. `None` if options cannot express
+/// this reading.
+fn equivalent_options(taken: &Taken, choices: &DraftChoices) -> Option<String> {
     let reading = &taken.reading;
     let side_by_side = reading.roles.contests.is_empty() && taken.contests().count() > 1;
     if taken.open.is_rearranged || side_by_side || !reading.roles.regions.is_empty() || reading.facts.ballots {
@@ -362,13 +372,14 @@ pub(crate) fn option(role: &str, columns: &str) -> String {
     format!("--column {role}={columns}")
 }
 
-/// A position as `--column` takes it, also where another column has that number for its header.
+/// The position of the zero-based column `at` as `--column` takes it: `N`, or `N-N` if some header is that number.
 fn position(open: &OpenTable, at: usize) -> String {
     let position = (at + 1).to_string();
     if open.headers.contains(&position) { format!("{position}-{position}") } else { position }
 }
 
-/// What `--column` calls a column: its header, where a shell leaves that alone, else its position.
+/// How to name a column in `--column`: by its header if that is unique and needs no shell quoting, else by its
+/// position.
 pub(crate) fn column_word(open: &OpenTable, at: usize) -> String {
     let header = &open.headers[at];
     let is_word = header.starts_with(char::is_alphabetic)
@@ -400,7 +411,7 @@ fn role(role: Role) -> Message {
     }
 }
 
-/// A line of the protocol. Those that few tables have are called as `--column` calls them.
+/// The label of an account. Rare accounts are labelled with their `--column` name.
 pub(crate) fn account(account: Account) -> Message {
     match account {
         Account::OnList => say!("voters on the list"),
@@ -415,16 +426,16 @@ pub(crate) fn account(account: Account) -> Message {
 
 pub(crate) fn cut(text: &str) -> String {
     let text = visible(text);
-    text.char_indices().nth(WIDEST).map_or_else(|| text.clone(), |(end, _)| format!("{}…", &text[..end]))
+    text.char_indices().nth(MAX_CHARS).map_or_else(|| text.clone(), |(end, _)| format!("{}…", &text[..end]))
 }
 
-/// Messages one behind another, with a text between them.
+/// Joins messages with a separator, in each language.
 pub(crate) fn joined(parts: impl IntoIterator<Item = Message>, between: &str) -> Message {
     let parts: Vec<Message> = parts.into_iter().collect();
     Message::in_each_language(|language| parts.iter().map(|part| part.get(language)).collect::<Vec<_>>().join(between))
 }
 
-/// A message whose names, which come from a file, cannot steer a terminal.
-pub(crate) fn plain(message: &Message) -> Message {
+/// Replaces the control characters in a message, so that text from a file cannot control the terminal.
+pub(crate) fn sanitized(message: &Message) -> Message {
     Message::in_each_language(|language| message.get(language).replace(is_control, "\u{fffd}"))
 }

@@ -1,4 +1,4 @@
-//! Files as an election's file will name them, with what they hold.
+//! The input files as the `[[source]]` tables of `election.toml` will describe them.
 
 use std::collections::BTreeMap;
 
@@ -8,7 +8,7 @@ use crate::open::OpenTable;
 use crate::register::Register;
 use saylau_sheets::input::InputPath;
 
-/// Files with the same columns.
+/// A group of files with the same columns, and what they contain.
 #[derive(Clone)]
 pub(crate) struct Source {
     pub files: Vec<SourceFile>,
@@ -23,7 +23,7 @@ pub(crate) struct SourceFile {
     pub opening: Opening,
 }
 
-/// Files that are opened alike can stand in one `[[source]]`.
+/// The encoding, delimiter and sheet of a file. Files that agree in these can share one `[[source]]`.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Opening {
     pub encoding: Option<String>,
@@ -31,22 +31,22 @@ pub(crate) struct Opening {
     pub sheet: Option<String>,
 }
 
-/// What files hold.
+/// What the files of a source contain: results, ballots or a register.
 #[derive(Clone)]
 pub(crate) enum Holds {
     Results(Box<Described>),
-    /// Those of a form or an export.
+    /// Ballots from a form or an export.
     Ballots(Box<crate::ballots::sources::Source>),
     Register(Register, Written),
 }
 
-/// How a table is written.
+/// The format of a table: its headers, number format and header rows.
 #[derive(Clone, Default)]
 pub(crate) struct Written {
-    /// The headers that name their column better than its position, 1 for the first.
+    /// The headers that identify their column better than its position does, keyed by 1-based position.
     pub headers: BTreeMap<usize, String>,
     pub numbers: Numbers,
-    /// How many rows stand above the data.
+    /// The number of rows above the data.
     pub header_rows: usize,
 }
 

@@ -1,4 +1,5 @@
-//! The plan for files that are no plain ballots. Each table gets its reading; what these say becomes a description, or else a copy of the figures.
+//! Plans files other than plain ballots. Each table gets a reading, which becomes a description in `election.toml` or,
+//! failing that, a copy of the figures.
 
 use std::collections::BTreeSet;
 
@@ -19,35 +20,36 @@ use crate::export::Export;
 use crate::ledger::Ledger;
 use crate::open::{self, OpenFiles, OpenTable};
 use crate::plan::{Plan, Purpose, Request};
-use crate::questions::{self, answered};
+use crate::questions::{self, choose_reading};
 use crate::register::Register;
 use crate::source::{Holds, Source};
 use crate::taken::{TableRoles, Taken};
-use crate::totals::said::Said;
-use crate::totals::{self, Looked};
+use crate::totals::said::RowOptions;
+use crate::totals::{self, TotalsCheck};
 use crate::{DraftChoices, DraftError, InspectOptions, TallyError, accounts, ballots, copy, grade, shown, typed_lists};
 
-/// The tables of some files, by what they are.
+/// The opened tables, classified as results, registers or unreadable.
 #[derive(Default)]
-struct Sorted<'t> {
+struct ClassifiedTables<'t> {
     results: Vec<Taken<'t>>,
     registers: Vec<(&'t OpenTable, Register)>,
-    /// What is said of those that are not counted.
+    /// Notes on the tables that are not counted.
     left_out: Vec<Message>,
-    /// Those that have no reading.
+    /// The tables that have no reading.
     unread: Vec<&'t OpenTable>,
 }
 
+/// Opens the request's files as tables or exports, chooses how to read them, and counts them.
 pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
     let Request { paths, look, choices, .. } = request;
     let may_be_long = look.described || request.purpose == Purpose::Draft;
-    let mut opened = open::open_as_said(paths, look, choices, Said::of(request), may_be_long)?;
+    let mut opened = open::open_with_options(paths, look, choices, RowOptions::from_request(request), may_be_long)?;
     let is_meant = |sheet: &str| request.sheets.is_empty() || request.sheets.iter().any(|meant| meant == sheet);
     opened.tables.retain(|open| open.files[0].sheet().is_none_or(is_meant));
     if opened.exports.is_empty() && !opened.tables.is_empty() {
-        Said::of(request).are_met(&opened.tables.iter().collect::<Vec<_>>())?;
+        RowOptions::from_request(request).ensure_matched(&opened.tables.iter().collect::<Vec<_>>())?;
     }
-    if let Some(question) = opened.tables.iter().filter(|_| !look.described).find_map(questions::formulas) {
+    if let Some(question) = opened.tables.iter().filter(|_| !look.described).find_map(questions::formulas_question) {
         return Err(question.into());
     }
     let (lists, exports): (Vec<_>, Vec<_>) =
@@ -56,20 +58,22 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
         return Err(DraftError::NoVotes(list.files[0].path.clone()).into());
     }
     if let ([], [], [file, ..]) = (&exports[..], &opened.tables[..], &opened.markup[..]) {
-        return Err(markup(file).into());
+        return Err(unknown_markup(file).into());
     }
     if let [table] = &opened.tables[..]
         && exports.iter().all(|export| export.system == System::List)
         && exports.iter().map(|export| export.files.len()).sum::<usize>() % table.files.len() == 0
     {
-        return of_one_table(&opened, &exports, request);
+        return plan_one_table(&opened, &exports, request);
     }
     if opened.are_sheets {
-        match of_sheets(&opened) {
-            Some(sorted) if sorted.results.len() > 1 || exports.is_empty() => return of_tables(sorted, &[], request),
+        match classify_sheets(&opened) {
+            Some(sorted) if sorted.results.len() > 1 || exports.is_empty() => {
+                return plan_classified(sorted, &[], request);
+            }
             _ if exports.iter().all(|export| export.system == System::List) => {
                 opened.tables.truncate(1);
-                return of_one_table(&opened, &exports, request);
+                return plan_one_table(&opened, &exports, request);
             }
             _ => opened.tables.clear(),
         }
@@ -79,19 +83,19 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
     if let Some(reading) = choices.reading.filter(|_| opened.tables.is_empty()) {
         return Err(DraftError::NoReading(reading).into());
     }
-    of_tables(sorted(&opened, choices, !exports.is_empty())?, &exports, request)
+    plan_classified(classify(&opened, choices, !exports.is_empty())?, &exports, request)
 }
 
-/// Files with the same columns, which may be a list of ballots that somebody typed.
-fn of_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Result<Plan, TallyError> {
+/// Plans a single table, which may also be a hand-typed list of ballots. `lists` holds the same files parsed as such.
+fn plan_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Result<Plan, TallyError> {
     let (choices, open) = (&request.choices, &opened.tables[0]);
     if open.given.is_empty() && list_ballots_alone(open.headers.iter().map(String::as_str)) {
         return Err(DraftError::NoVotes(open.called()).into());
     }
     let (table, Checked { verdict, check }) = (&open.table, checked(&open.table));
     if let Some(reading) = verdict.first() {
-        Taken::no_file_twice(open, reading)?;
-        if let Some(question) = questions::weights(open, reading).filter(|_| choices.columns.is_empty()) {
+        Taken::ensure_no_duplicate_file(open, reading)?;
+        if let Some(question) = questions::weights_question(open, reading).filter(|_| choices.columns.is_empty()) {
             return Err(question.into());
         }
     }
@@ -121,11 +125,11 @@ fn of_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Resu
             return plan;
         }
     } else if !lists.is_empty() && !choices.columns.is_empty() {
-        // What was said of the columns holds for the table too.
-        return as_table(request);
+        // Reopen the files as a table, so that the `--column` options apply to it.
+        return plan_as_table(request);
     }
     if !lists.is_empty() && !open.is_whole() {
-        return as_table(request);
+        return plan_as_table(request);
     }
     if verdict.first().is_none()
         && request.purpose == Purpose::Draft
@@ -133,33 +137,36 @@ fn of_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Resu
         && choices.columns.is_empty()
     {
         totals::refuse_unusable(request.hints)?;
-        return Ok(Plan::of(draft::of_blank_form(open, choices), Err(nothing_yet(open))));
+        return Ok(Plan::of(draft::of_blank_form(open, choices), Err(no_votes_yet(open))));
     }
-    let left_out =
-        opened.markup.iter().map(|file| not_counted(file, &say!("it is no table"))).chain(other_sheets(open, request));
-    let sorted = Sorted {
-        results: vec![answered(open, Checked { verdict, check }, choices)?],
+    let left_out = opened
+        .markup
+        .iter()
+        .map(|file| not_counted(file, &say!("it is no table")))
+        .chain(other_sheets_note(open, request));
+    let sorted = ClassifiedTables {
+        results: vec![choose_reading(open, Checked { verdict, check }, choices)?],
         left_out: left_out.collect(),
-        ..Sorted::default()
+        ..ClassifiedTables::default()
     };
-    of_tables(sorted, &[], request)
+    plan_classified(sorted, &[], request)
 }
 
-/// The plan for files that look like lists of ballots and are none.
-fn as_table(request: &Request) -> Result<Plan, TallyError> {
+/// Plans files again as tables of results, after they turned out not to be lists of ballots.
+fn plan_as_table(request: &Request) -> Result<Plan, TallyError> {
     plan(&Request { look: InspectOptions { described: true, ..request.look }, ..request.clone() })
 }
 
-/// Whether a table is a protocol whose votes are yet to come.
+/// Whether a table is a blank protocol form: several of its named columns are still empty.
 fn is_blank_form(open: &OpenTable) -> bool {
     open.table.columns.iter().filter(|column| column.kind == Kind::Empty && !column.name.is_empty()).count() > 1
 }
 
-fn nothing_yet(open: &OpenTable) -> Error {
+fn no_votes_yet(open: &OpenTable) -> Error {
     Error::new(ErrorKind::Empty, open.called(), say!("the file has no votes yet"))
 }
 
-fn markup(file: &str) -> Error {
+fn unknown_markup(file: &str) -> Error {
     Error::new(
         ErrorKind::Setting,
         file,
@@ -171,19 +178,19 @@ fn markup(file: &str) -> Error {
 }
 
 fn not_counted(label: &str, why: &Message) -> Message {
-    shown::plain(&say!("“{label}” is not counted: {why}"))
+    shown::sanitized(&say!("“{label}” is not counted: {why}"))
 }
 
-/// What is said of columns is said of one sheet, and the others are not counted.
-fn other_sheets(open: &OpenTable, request: &Request) -> Option<Message> {
+/// The note that other sheets have votes but are not counted, because the column options apply to one sheet only.
+fn other_sheets_note(open: &OpenTable, request: &Request) -> Option<Message> {
     let is_one = open.files[0].sheet().is_some() && request.choices.tells_of_a_table();
     let sheets = is_one.then(|| voting_sheets(request.paths, &request.look, &request.options))?.join("”, “");
     (!sheets.is_empty()).then(|| {
-        shown::plain(&say!("several sheets have votes, and only one is counted; name it with --sheet: “{sheets}”"))
+        shown::sanitized(&say!("several sheets have votes, and only one is counted; name it with --sheet: “{sheets}”"))
     })
 }
 
-/// The sheets of a workbook that hold votes, where several do and none is named.
+/// The names of a workbook's sheets that hold votes; empty unless several do and no sheet was selected.
 pub fn sheets_with_votes(paths: &[std::path::PathBuf], look: &InspectOptions, options: &Options) -> Vec<String> {
     voting_sheets(&Store::default().all(paths), look, options)
 }
@@ -191,13 +198,15 @@ pub fn sheets_with_votes(paths: &[std::path::PathBuf], look: &InspectOptions, op
 pub(crate) fn voting_sheets(paths: &[InputPath], look: &InspectOptions, options: &Options) -> Vec<String> {
     let look = InspectOptions { max_bytes: options.max_bytes, described: true, ..*look };
     let opened = open::open(paths, &look, &DraftChoices::default(), false).ok().filter(|opened| opened.are_sheets);
-    let results = opened.as_ref().and_then(of_sheets).map(|sorted| sorted.results).filter(|results| results.len() > 1);
+    let results =
+        opened.as_ref().and_then(classify_sheets).map(|sorted| sorted.results).filter(|results| results.len() > 1);
     results.iter().flatten().map(label).collect()
 }
 
-/// Every sheet is counted by itself. Where most sheets with figures are open to question, the few others are no result.
-fn of_sheets(opened: &OpenFiles) -> Option<Sorted<'_>> {
-    let (mut sorted, mut asked) = (Sorted::default(), 0);
+/// Reads each sheet of a workbook as its own table. `None` if most sheets with figures are ambiguous, since the
+/// remaining few would not be the result.
+fn classify_sheets(opened: &OpenFiles) -> Option<ClassifiedTables<'_>> {
+    let (mut sorted, mut asked) = (ClassifiedTables::default(), 0);
     for open in &opened.tables {
         let sheet = open.files[0].sheet().unwrap_or_default();
         match read(&open.table) {
@@ -206,23 +215,28 @@ fn of_sheets(opened: &OpenFiles) -> Option<Sorted<'_>> {
                 asked += usize::from(!question.readings.is_empty());
                 let why = question.text;
                 sorted.unread.push(open);
-                sorted
-                    .left_out
-                    .push(shown::plain(&say!("the sheet “{sheet}” is not counted; look at it with --sheet: {why}")));
+                sorted.left_out.push(shown::sanitized(&say!(
+                    "the sheet “{sheet}” is not counted; look at it with --sheet: {why}"
+                )));
             }
         }
     }
     (sorted.results.len() >= asked.max(1)).then_some(sorted)
 }
 
-/// Sorts tables with different columns. A file without votes is left out, if `others` or any of these have some.
-fn sorted<'t>(opened: &'t OpenFiles, choices: &DraftChoices, others: bool) -> Result<Sorted<'t>, TallyError> {
-    let (mut sorted, mut first_without) = (Sorted::default(), None);
+/// Classifies tables with different columns. A table without votes is left out if another has votes or `others` says
+/// that other files do; else it is an error.
+fn classify<'t>(
+    opened: &'t OpenFiles,
+    choices: &DraftChoices,
+    others: bool,
+) -> Result<ClassifiedTables<'t>, TallyError> {
+    let (mut sorted, mut first_without) = (ClassifiedTables::default(), None);
     sorted.left_out.extend(opened.markup.iter().map(|file| not_counted(file, &say!("it is no table"))));
     let (mut told, mut lacking) = (choices.clone(), None);
     for open in &opened.tables {
         if let Some(mut register) =
-            Register::of(&open.table).filter(|_| open.given.is_empty() && sorted.registers.is_empty())
+            Register::detect(&open.table).filter(|_| open.given.is_empty() && sorted.registers.is_empty())
         {
             for (column, cells) in &open.applied.skipped {
                 register.totals.entry(*column).or_default().extend(cells.iter().cloned());
@@ -241,7 +255,7 @@ fn sorted<'t>(opened: &'t OpenFiles, choices: &DraftChoices, others: bool) -> Re
                 sorted.unread.push(open);
                 first_without.get_or_insert((open, question, check));
             }
-            verdict => match answered(open, Checked { verdict, check }, &told) {
+            verdict => match choose_reading(open, Checked { verdict, check }, &told) {
                 Ok(taken) => sorted.add(taken),
                 Err(error @ TallyError::Draft(DraftError::NoContest { .. } | DraftError::UnnamedContest(_))) => {
                     lacking = Some(error);
@@ -249,7 +263,7 @@ fn sorted<'t>(opened: &'t OpenFiles, choices: &DraftChoices, others: bool) -> Re
                 Err(error) => return Err(error),
             },
         }
-        // Columns are named in the first table alone.
+        // `--column` applies to the first table only.
         told.columns.clear();
     }
     match (lacking, first_without) {
@@ -260,21 +274,21 @@ fn sorted<'t>(opened: &'t OpenFiles, choices: &DraftChoices, others: bool) -> Re
     }
 }
 
-impl<'t> Sorted<'t> {
+impl<'t> ClassifiedTables<'t> {
     /// Adds a table, unless another one has the same votes.
     fn add(&mut self, taken: Taken<'t>) {
-        let votes = |taken: &Taken| attempt::votes(std::slice::from_ref(taken), false);
+        let votes = |taken: &Taken| attempt::expected_votes(std::slice::from_ref(taken), false);
         if self.results.iter().any(|other| votes(other) == votes(&taken)) {
             let label = label(&taken);
             self.left_out
-                .push(shown::plain(&say!("“{label}” has the votes of another table and is not counted again")));
+                .push(shown::sanitized(&say!("“{label}” has the votes of another table and is not counted again")));
         } else {
             self.results.push(taken);
         }
     }
 }
 
-/// What the contests of one among several tables are called after.
+/// The name of a table among several, used to name its contests: its sheet or its files.
 pub(crate) fn label(taken: &Taken) -> String {
     match (taken.open.files[0].sheet(), &taken.open.files[..]) {
         (Some(sheet), [_]) => sheet.to_owned(),
@@ -283,24 +297,25 @@ pub(crate) fn label(taken: &Taken) -> String {
     }
 }
 
-/// Settles the loose ends of results, and counts them with the warnings that remain.
-fn of_tables(mut sorted: Sorted, exports: &[Export], request: &Request) -> Result<Plan, TallyError> {
-    let summary = totals::sheets::without_summary(&mut sorted.results, &request.choices)?;
+/// Plans classified tables: checks the results for loose ends, then counts them with the remaining warnings.
+fn plan_classified(mut sorted: ClassifiedTables, exports: &[Export], request: &Request) -> Result<Plan, TallyError> {
+    let summary = totals::sheets::remove_summary(&mut sorted.results, &request.choices)?;
     let Some(first) = sorted.results.first().filter(|_| exports.is_empty()) else {
-        return counted(sorted, exports, request);
+        return count_classified(sorted, exports, request);
     };
     let registers = sorted.registers.iter().map(|(open, _)| *open);
     let opened: Vec<&OpenTable> = sorted.results.iter().map(|taken| taken.open).chain(registers).collect();
-    Said::of(request).are_met(&opened)?;
+    RowOptions::from_request(request).ensure_matched(&opened)?;
     let together = sorted.results.len() == 1 || belong_together(&sorted.results, &request.choices);
-    let Looked { again, mut ledger, listed } = totals::look(&sorted.results, together, &sorted.unread, request)?;
+    let TotalsCheck { again, mut ledger, listed } = totals::check(&sorted.results, together, &sorted.unread, request)?;
     if let Some((hints, lines)) = again {
         match plan(&Request { hints: &hints, ..request.clone() }) {
             Ok(mut plan) => {
                 plan.reading.lines.extend(lines);
                 return Ok(plan);
             }
-            // No `--reading` can choose among readings that the names as they are written do not have. The ledger asks about these.
+            // `--reading` cannot select a reading that exists only after names are merged. The ledger asks about those
+            // names instead.
             Err(error) if error.to_string().contains("--reading") && hints.candidates.is_none() => {}
             Err(error) => return Err(error),
         }
@@ -312,15 +327,15 @@ fn of_tables(mut sorted: Sorted, exports: &[Export], request: &Request) -> Resul
     let skipped: Vec<Message> = opened.iter().flat_map(|open| open.applied.left_out.clone()).collect();
     sorted.left_out.extend(skipped.iter().cloned().chain(summary));
     let commission = ledger.toml() + request.commission;
-    let mut plan = counted(sorted, exports, &Request { commission: &commission, ..request.clone() })?;
+    let mut plan = count_classified(sorted, exports, &Request { commission: &commission, ..request.clone() })?;
     plan.reading.lines.extend(skipped);
     plan.reading.add_loose_ends(&ledger);
     Ok(Plan { listed, ..plan })
 }
 
-/// Counts results, or else `exports` with the results that check them.
-fn counted(sorted: Sorted, exports: &[Export], request: &Request) -> Result<Plan, TallyError> {
-    let Sorted { mut results, registers, left_out, .. } = sorted;
+/// Counts the result tables or, if there are `exports`, counts those and uses the tables to check them.
+fn count_classified(sorted: ClassifiedTables, exports: &[Export], request: &Request) -> Result<Plan, TallyError> {
+    let ClassifiedTables { mut results, registers, left_out, .. } = sorted;
     let choices = &request.choices;
     let mut beside: Vec<Source> =
         registers.iter().map(|(open, register)| Source::of_register(open, register.clone())).collect();
@@ -335,36 +350,37 @@ fn counted(sorted: Sorted, exports: &[Export], request: &Request) -> Result<Plan
             )),
         };
         let of_results = results.iter().flat_map(|taken| {
-            let lumped = taken.lumped().filter(|_| request.purpose != Purpose::Sums);
-            let unplaced = registers.first().filter(|_| results.len() == 1).and_then(|(_, one)| one.unplaced(taken));
+            let lumped = taken.catch_all_note().filter(|_| request.purpose != Purpose::Sums);
+            let unplaced =
+                registers.first().filter(|_| results.len() == 1).and_then(|(_, one)| one.missing_stations_note(taken));
             grade::assumed_contests(taken, choices).into_iter().chain(unplaced).chain(taken.assumed()).chain(lumped)
         });
         apart.into_iter().chain(left_out.iter().cloned()).chain(of_results).map(Assumed::from).collect()
     };
     if !exports.is_empty() {
-        beside.extend(checks(&results, choices)?);
+        beside.extend(check_sources(&results, choices)?);
         let mut plan = ballots::of_exports(exports, &beside, &assumed(&left_out, true), request)?;
         for taken in &results {
-            plan.reading.append(shown::counted(taken, None, choices));
+            plan.reading.append(shown::explain_table(taken, None, choices));
         }
         plan.tables = results.iter().map(Taken::kept).collect();
         return Ok(plan.with_registers(&registers));
     }
     let attempted = |request: &Request| {
         let described =
-            |together| attempt::described(&results, together, &beside, &assumed(&left_out, together), request);
+            |together| attempt::count_in_place(&results, together, &beside, &assumed(&left_out, together), request);
         let direct = together
             .then(|| described(true))
             .flatten()
             .or_else(|| (results.len() > 1 && !are_places).then(|| described(false))?);
-        // Only a copy can make blank ballots of abstentions.
+        // Only a copy can turn abstentions into blank ballots.
         let asks = |attempt: &Attempt| attempt.draft.open.contains(&Open::Answers);
         match direct {
             Some(direct) if !asks(&direct) || !copy::has_abstentions(&results) => Ok(direct),
             _ => {
                 let why = say!("the figures are counted from a copy, which cannot be checked against a register");
                 let unused = registers.iter().map(|(open, _)| not_counted(&open.called(), &why));
-                copy::counted(
+                copy::count_copy(
                     &results,
                     &assumed(&left_out.iter().cloned().chain(unused).collect::<Vec<_>>(), results.len() == 1),
                     request,
@@ -386,14 +402,14 @@ fn counted(sorted: Sorted, exports: &[Export], request: &Request) -> Result<Plan
     let counted = attempt.count.as_ref().ok();
     let mut reading = shown::Shown::default();
     for taken in &results {
-        reading.append(shown::counted(taken, counted.filter(|_| together), choices));
+        reading.append(shown::explain_table(taken, counted.filter(|_| together), choices));
     }
     let tables = results.iter().map(Taken::kept).collect();
-    Ok(Plan { reading, tables, are_tables: true, ..attempt.plan() }.with_registers(&registers))
+    Ok(Plan { reading, tables, are_tables: true, ..attempt.into_plan() }.with_registers(&registers))
 }
 
 impl Plan {
-    /// The same with the reading of the registers beside its files.
+    /// Adds the explanation and the column roles of each register to the plan.
     fn with_registers(mut self, registers: &[(&OpenTable, Register)]) -> Self {
         for (open, register) in registers {
             self.reading.append(shown::register(open, register));
@@ -407,7 +423,8 @@ impl Plan {
     }
 }
 
-/// Whether tables with different columns hold parts of the same contests: these have titles, or the same choices, or are the constituencies of a law.
+/// Whether tables with different columns are parts of the same contests: the contests have titles, or the same choices,
+/// or are constituencies under the law.
 fn belong_together(results: &[Taken], choices: &DraftChoices) -> bool {
     let are_sheets = results.iter().all(|taken| taken.open.files[0].path == results[0].open.files[0].path);
     let have_titles = results.iter().flat_map(Taken::contests).all(|contest| !contest.title.is_empty());
@@ -417,7 +434,7 @@ fn belong_together(results: &[Taken], choices: &DraftChoices) -> bool {
     !are_sheets && (have_titles || have_districts || are_alike)
 }
 
-/// The different ballot papers of all contests.
+/// The distinct ballot papers of all contests, each as its set of normalised option names.
 fn papers(results: &[Taken]) -> BTreeSet<BTreeSet<String>> {
     let paper =
         |contest: &saylau_reading::Contest| contest.options.iter().map(|(_, name, _)| words::key(name)).collect();
@@ -428,8 +445,8 @@ fn have_same_choices(results: &[Taken]) -> bool {
     2 * papers(results).len() <= results.iter().flat_map(Taken::contests).count()
 }
 
-/// Results as sources that check ballots.
-fn checks(results: &[Taken], choices: &DraftChoices) -> Result<Vec<Source>, DraftError> {
+/// Converts result tables into sources that are used only to check the count of ballots.
+fn check_sources(results: &[Taken], choices: &DraftChoices) -> Result<Vec<Source>, DraftError> {
     let source = |taken: &Taken| {
         let described = Described::of(taken).and_then(|described| described.fitted(choices, true)).ok_or_else(|| DraftError::Unclear {
             file: taken.open.called(),
@@ -441,27 +458,27 @@ fn checks(results: &[Taken], choices: &DraftChoices) -> Result<Vec<Source>, Draf
     results.iter().map(source).collect()
 }
 
-/// What was named beside plain ballots.
+/// The other files that were given along with plain ballot files.
 #[derive(Default)]
 pub(crate) struct Beside {
     /// A register, and protocols that the ballots are checked against.
     pub sources: Vec<Source>,
-    /// What is said of the files that are not used.
+    /// Notes on the files that are not used.
     pub left_out: Vec<Message>,
-    /// The first file with ballots of another sort, and the first other table that is not used.
+    /// `other_ballots` is the first file with ballots in another format; `unknown` is the first other unused table.
     pub other_ballots: Option<String>,
     pub unknown: Option<String>,
 }
 
-/// Looks at the files beside plain ballots.
+/// Opens and classifies the files that were given along with plain ballots.
 pub(crate) fn beside(paths: &[InputPath], look: &InspectOptions, choices: &DraftChoices) -> Result<Beside, TallyError> {
     if paths.is_empty() {
         return Ok(Beside::default());
     }
-    // What is said of columns is said of the ballots.
+    // `--column` and `--contest` apply to the ballots, not to these files.
     let choices = &DraftChoices { columns: Vec::new(), contest: None, ..choices.clone() };
     let opened = open::open(paths, &InspectOptions { described: false, ..*look }, choices, false)?;
-    let Sorted { results, registers, left_out, .. } = sorted(&opened, choices, true)?;
+    let ClassifiedTables { results, registers, left_out, .. } = classify(&opened, choices, true)?;
     let is_used = |open: &&OpenTable| {
         results
             .iter()
@@ -482,6 +499,6 @@ pub(crate) fn beside(paths: &[InputPath], look: &InspectOptions, choices: &Draft
         exported.or_else(|| Some(results.iter().find(|taken| taken.reading.facts.ballots)?.open.called()));
     let mut sources: Vec<Source> =
         registers.iter().map(|(open, register)| Source::of_register(open, register.clone())).collect();
-    sources.extend(if other_ballots.is_none() { checks(&results, choices)? } else { Vec::new() });
+    sources.extend(if other_ballots.is_none() { check_sources(&results, choices)? } else { Vec::new() });
     Ok(Beside { sources, left_out, other_ballots, unknown })
 }

@@ -1,4 +1,4 @@
-//! A table with the reading that is taken for it. Everything that is shown of the table, and everything that is counted, comes from here.
+//! A table together with its accepted reading. Everything that is shown or counted of the table derives from it.
 
 use std::collections::BTreeMap;
 
@@ -18,37 +18,40 @@ use crate::accounts::{self, Accounts};
 use crate::draft::called;
 use crate::given::{self, role_of};
 use crate::open::OpenTable;
-use crate::shown::plain;
+use crate::shown::sanitized;
 use crate::{Layout, Role, Roles, Why, places};
 
-/// A table and how it is read.
+/// A catch-all option such as "Others" deserves a note if it has more than the leader's votes divided by this.
+const CATCH_ALL_DIVISOR: u64 = 20;
+
+/// A table with its accepted reading, and the account and station columns derived from that.
 pub(crate) struct Taken<'t> {
     pub open: &'t OpenTable,
     pub table: &'t Table,
     pub reading: Reading<'t>,
     pub accounts: Accounts,
-    /// The columns that name a station together.
+    /// The indices of the columns that together identify a station.
     pub station: Vec<usize>,
-    /// Whether a person chose the reading among those of a question.
+    /// Whether the user chose this reading with `--reading`.
     pub is_chosen: bool,
 }
 
-/// What is kept of it for whoever looks at the table again.
+/// The column roles and total rows of a table, kept in the plan for later inspection.
 #[derive(Clone)]
 pub(crate) struct TableRoles {
-    /// Its first file, and the sheet of that.
+    /// The table's first file and its sheet.
     pub file: (PathBuf, Option<String>),
     pub roles: Roles,
-    /// The lines that are sums of others.
+    /// The line numbers of the rows of totals.
     pub totals: Vec<u64>,
 }
 
 impl<'t> Taken<'t> {
     pub(crate) fn new(open: &'t OpenTable, reading: Reading<'t>, is_chosen: bool) -> Self {
         let table = &open.table;
-        let accounts = accounts::of(table, &reading, &open.given);
+        let accounts = accounts::find_accounts(table, &reading, &open.given);
         let (named, known) = (given::columns(&open.given, Role::Station), &reading.facts.places);
-        // Where hardly a number stands twice, numbers do not begin anew anywhere, and those that do stand twice are mistakes.
+        // If station numbers are nearly unique, they do not restart per region, and the few duplicates are mistakes.
         let alone = known
             .station()
             .filter(|_| named.is_empty() && known.columns.len() > 1)
@@ -62,7 +65,8 @@ impl<'t> Taken<'t> {
         self.reading.roles.votes.is_empty() && !self.reading.facts.ballots
     }
 
-    /// The column of the regions. One that is empty in a row with votes would lose that row.
+    /// The index of the region column. A column that is empty in a row with votes is not chosen, since that row would
+    /// be lost.
     pub(crate) fn region(&self) -> Option<usize> {
         let roles = &self.reading.roles;
         let is_headed = |at: &&usize| {
@@ -78,7 +82,7 @@ impl<'t> Taken<'t> {
     pub(crate) fn roles(&self) -> Roles {
         let region = self.region();
         let role = |column: &Column| {
-            let guessed = self.guessed(column, region);
+            let guessed = self.inferred_role(column, region);
             role_of(&self.open.given, column.at)
                 .map_or(guessed, |role| (if role.account().is_some() { guessed.0 } else { role }, Why::Person))
         };
@@ -92,7 +96,7 @@ impl<'t> Taken<'t> {
         Roles { layout, columns: self.table.columns.iter().map(role).collect(), station }
     }
 
-    fn guessed(&self, column: &Column, region: Option<usize>) -> (Role, Why) {
+    fn inferred_role(&self, column: &Column, region: Option<usize>) -> (Role, Why) {
         let (at, roles) = (column.at, &self.reading.roles);
         let why = if column.header.is_some() || column.account.is_some() { Why::Header } else { Why::Values };
         let accounts = self.accounts.iter().filter(|(_, columns)| columns.contains(&at));
@@ -126,13 +130,13 @@ impl<'t> Taken<'t> {
         TableRoles { file: self.open.key(), roles: self.roles(), totals: totals.map(|(line, _)| *line).collect() }
     }
 
-    /// The lines that do not fit the others.
+    /// The line numbers and classes of the malformed rows, which are not counted.
     pub(crate) fn set_aside(&self) -> Vec<(u64, Class)> {
         let classes = self.reading.classes.iter().chain(&self.table.others);
         classes.filter(|(_, class)| matches!(class, Class::SetAside(_))).copied().collect()
     }
 
-    /// Whether each station is of one contest alone.
+    /// Whether every station belongs to exactly one contest.
     pub(crate) fn shares_no_station(&self) -> bool {
         let stations = Groups::by(&self.table.at(&self.station), self.table.rows());
         self.table
@@ -141,17 +145,18 @@ impl<'t> Taken<'t> {
             .all(|contest| stations.determines(contest, Tolerance::Exactly))
     }
 
-    /// Whether a station or a contest has no figure yet.
+    /// Whether some station or contest has not reported its figures yet.
     pub(crate) fn awaits(&self) -> bool {
         !self.reading.unreported(self.table).is_empty()
     }
 
-    /// The contests in which anybody stands.
+    /// The contests that have at least one option.
     pub(crate) fn contests(&self) -> impl Iterator<Item = &saylau_reading::Contest> {
         self.reading.contests.iter().filter(|contest| !contest.options.is_empty())
     }
 
-    /// Where the votes and the names stand, and what else a reader of the result should look at.
+    /// The assumptions to state with the result: which columns hold the votes and the names, and anything else to
+    /// check.
     pub(crate) fn assumed(&self) -> Vec<Message> {
         let roles = &self.reading.roles;
         let headed =
@@ -170,19 +175,19 @@ impl<'t> Taken<'t> {
         } else {
             Some(say!("each row is a place, and all votes are for {names}"))
         };
-        let notes = self.reading.notes.iter().map(plain);
-        first.into_iter().chain(notes).chain(self.unchecked_row()).chain(self.blank_apart()).collect()
+        let notes = self.reading.notes.iter().map(sanitized);
+        first.into_iter().chain(notes).chain(self.unchecked_row_note()).chain(self.blank_ballots_note()).collect()
     }
 
-    /// What is said where blank ballots are added to the invalid ones, and no count of all ballots confirms that.
-    fn blank_apart(&self) -> Option<Message> {
+    /// The note that blank ballots were added to the invalid ones, if no total of ballots confirms that.
+    fn blank_ballots_note(&self) -> Option<Message> {
         let (invalid, blank) = (self.accounts.get(&Account::Invalid)?, self.accounts.get(&Account::Blank)?);
         let is_said = role_of(&self.open.given, *blank.first()?).is_some();
         (!is_said && invalid.contains(blank.first()?) && !self.accounts.contains_key(&Account::InBoxes))
             .then(|| say!("the blank ballots are too many to be among the invalid ones, and are added to them"))
     }
 
-    /// The texts that stand in the columns of accounts in the place of a figure.
+    /// The non-numeric texts in account columns, each with the row and column where it first occurs.
     pub(crate) fn account_gaps(&self) -> BTreeMap<&str, (usize, &Column)> {
         let mut gaps = BTreeMap::new();
         for column in self.accounts.values().flat_map(|columns| self.table.at(columns)) {
@@ -194,17 +199,18 @@ impl<'t> Taken<'t> {
         gaps
     }
 
-    /// One cell without a figure leaves one check undone, and no other.
-    fn unchecked_row(&self) -> Option<Message> {
+    /// The note on the first non-numeric cell in an account column. Such a cell disables only that one check of its
+    /// row.
+    fn unchecked_row_note(&self) -> Option<Message> {
         let (cell, (row, column)) = self.account_gaps().into_iter().min_by_key(|(_, (row, _))| *row)?;
         let (_, line) = self.table.place(self.table.lines[row]);
-        Some(plain(&say!(
+        Some(sanitized(&say!(
             "“{}” has “{cell}” in line {line}; rows without this figure are not checked against it",
             column.name
         )))
     }
 
-    /// How many votes there are for each ballot, the last one begun, where most rows have more votes than ballots.
+    /// The number of votes per ballot, rounded up, if most rows have more votes than ballots.
     pub(crate) fn votes_a_ballot(&self) -> Option<u128> {
         let of = |account| self.accounts.get(&account).map(|columns| self.table.at(columns));
         let (votes, invalid) =
@@ -213,7 +219,7 @@ impl<'t> Taken<'t> {
             of(Account::Valid).or_else(|| of(Account::InBoxes)).filter(|_| self.is_wide())?,
             invalid.unwrap_or_default(),
         );
-        // One wrong figure makes no second vote.
+        // Require most rows: a single wrong figure does not mean that voters have several votes.
         let more = (0..self.table.rows())
             .filter(|row| votes.sum_in(*row).saturating_add(invalid.sum_in(*row)) > ballots.sum_in(*row));
         let valid =
@@ -221,17 +227,17 @@ impl<'t> Taken<'t> {
         (2 * more.count() > self.table.rows()).then(|| votes.whole().div_ceil(valid))
     }
 
-    /// Several who are counted together would be taken for one by a rule.
-    pub(crate) fn lumped(&self) -> Option<Message> {
+    /// The note on a sizeable catch-all option such as "Others", which a rule would treat as one candidate.
+    pub(crate) fn catch_all_note(&self) -> Option<Message> {
         let (_, name, _) = self.contests().find_map(|contest| {
             let most = contest.options.iter().map(|(.., votes)| *votes).max()?;
-            contest.options.iter().find(|(_, name, votes)| *votes > most / 20 && Word::Rest.is(name))
+            contest.options.iter().find(|(_, name, votes)| *votes > most / CATCH_ALL_DIVISOR && Word::Rest.is(name))
         })?;
-        Some(plain(&say!("“{name}” is treated as one candidate or list, and can win seats")))
+        Some(sanitized(&say!("“{name}” is treated as one candidate or list, and can win seats")))
     }
 
-    /// The positions of the columns beside choices side by side that hold no votes: a person or a header says so, they number places, or the choices
-    /// make the stated sum without them.
+    /// The 1-based positions of the other columns of a wide table that are known to hold no votes: the user or a header
+    /// says so, they number places, or the choices add up to the stated total without them.
     pub(crate) fn no_votes(&self) -> Vec<usize> {
         let roles = &self.reading.roles;
         let used = || [&roles.choices, &self.station, &roles.contests].into_iter().chain(self.accounts.values());
@@ -247,9 +253,9 @@ impl<'t> Taken<'t> {
         others.filter(is_known).map(|column| column.at + 1).collect()
     }
 
-    /// Refuses a file that is there under two names, for its votes would count twice. Two small stations that only their files name may have the same
-    /// figures.
-    pub(crate) fn no_file_twice(open: &OpenTable, reading: &Reading) -> Result<(), Error> {
+    /// Fails if the same file was given under two names, since its votes would count twice. Skipped if stations are
+    /// named only by their files: two small stations may have identical figures.
+    pub(crate) fn ensure_no_duplicate_file(open: &OpenTable, reading: &Reading) -> Result<(), Error> {
         let (places, file) = (&reading.facts.places.columns, open.table.file_column().map(|file| file.at));
         if !places.is_empty() && places.iter().all(|column| Some(column.at) == file) {
             return Ok(());
@@ -266,7 +272,7 @@ impl<'t> Taken<'t> {
 }
 
 impl OpenTable {
-    /// What tells it from the other tables.
+    /// The key that identifies the table: its first file and sheet.
     pub(crate) fn key(&self) -> (PathBuf, Option<String>) {
         self.files.first().map(|file| (file.path.to_path_buf(), file.sheet().map(str::to_owned))).unwrap_or_default()
     }

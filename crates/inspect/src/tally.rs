@@ -1,4 +1,4 @@
-//! What programs ask of files nobody has described: their count, or the draft of their election. Both are parts of one plan.
+//! The library interface for undescribed files: count them, or draft their election. Both come from one plan.
 
 use std::path::PathBuf;
 
@@ -11,32 +11,32 @@ use crate::draft::{Draft, DraftChoices, DraftError};
 use crate::plan::{Purpose, Request, plan};
 use crate::{DraftKind, InspectOptions, Inspected};
 
-/// Files as they were counted.
+/// The result of counting files with [`tally`].
 pub struct Tally {
-    /// What they were taken for.
+    /// The drafted election, which says how the files were interpreted.
     pub draft: Draft,
-    /// What they hold.
+    /// The counts and findings.
     pub loaded: Loaded,
-    /// Present where they were read by their figures.
+    /// `Some` if the files are tables of results whose layout was inferred from their figures.
     pub proven: Option<Proven>,
 }
 
-/// Says that files were read by their figures.
+/// Marks a count of tables whose layout was inferred from their figures.
 #[derive(Debug, Default)]
 pub struct Proven {
     _private: (),
 }
 
-/// A draft, and what was counted by it where that is known.
+/// A draft, with its count if it could be counted.
 pub type Settled = (Draft, Option<Loaded>);
 
 /// Why files were not counted.
 #[derive(Debug, ToMessage, thiserror::Error)]
 pub enum TallyError {
-    /// They cannot be read, or not as what they seem to be.
+    /// A file cannot be read, or does not have the format that it seems to have.
     #[error("{0}")]
     File(Box<Error>),
-    /// What they are does not follow from them.
+    /// It is unclear how to interpret the files.
     #[error("{0}")]
     Draft(#[from] DraftError),
 }
@@ -54,14 +54,15 @@ pub fn tally(
     choices: &DraftChoices,
     options: &Options,
 ) -> Result<Tally, TallyError> {
-    // What is decided changes no sum.
+    // The kind of election and its rule do not affect the sums.
     let choices = DraftChoices { kind: DraftKind::Custom, rule: None, ..choices.clone() };
     let mut plan = plan(&Request::new(&Store::default().all(paths), look, &choices, options))?;
     let loaded = plan.sums()?;
     Ok(Tally { loaded, proven: plan.are_tables.then(Proven::default), draft: plan.draft })
 }
 
-/// The election of some files: by a description of them, else by a copy of their figures. An open question is the error.
+/// Drafts and counts the election of some files, by describing them or else by copying their figures. An open question
+/// is returned as the error.
 pub fn settled(
     paths: &[PathBuf],
     look: &InspectOptions,
@@ -75,7 +76,7 @@ pub fn settled(
     Ok((plan.draft, plan.count.ok()))
 }
 
-/// The beginning of an `election.toml` for files that have been looked at.
+/// Drafts an `election.toml` for files that have been inspected.
 pub fn draft(inspected: &[Inspected], choices: &DraftChoices) -> Result<Draft, DraftError> {
     let files = inspected.iter().flat_map(|group| group.files.iter().map(|file| &file.path).chain(&group.unread));
     let paths: Vec<PathBuf> = files.map(PathBuf::from).collect();

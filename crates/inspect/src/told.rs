@@ -1,4 +1,5 @@
-//! The options that speak of columns: `--column` gives them a role, `--only` and `--skip` choose rows by their cells. Every kind of file takes them from here.
+//! Parses the options that refer to columns, for every kind of file: `--column` assigns roles, and `--only` and
+//! `--skip` filter rows by their cells.
 
 use saylau_sheets::nearest::did_you_mean;
 use saylau_sheets::sheet::one_line;
@@ -7,7 +8,7 @@ use saylau_tally::message::{Message, say};
 
 use crate::{DraftChoices, DraftError, Role};
 
-/// The roles that `--column` can give, beside the accounts. Of two names of a role the first is the one that is printed.
+/// The role names that `--column` takes, besides the accounts. If a role has two names, the first is printed.
 const ROLES: [(&str, Role); 21] = [
     ("station", Role::Station),
     ("region", Role::Region),
@@ -32,30 +33,30 @@ const ROLES: [(&str, Role); 21] = [
     ("none", Role::Beside),
 ];
 
-/// What `--column` calls a role.
+/// The name of a role as `--column` takes it.
 pub(crate) fn name(role: Role) -> &'static str {
     let named = || ROLES.iter().find(|(_, other)| *other == role).map_or("none", |(name, _)| name);
     role.account().map_or_else(named, Account::name)
 }
 
-/// Every name that `--column` takes.
+/// Every role name that `--column` takes.
 pub fn role_names() -> impl Iterator<Item = &'static str> {
     ROLES.iter().map(|(name, _)| *name).chain(Account::ALL.map(Account::name))
 }
 
-/// The role of this name.
+/// Parses a `--column` role name.
 pub(crate) fn role(name: &str) -> Option<Role> {
     let known = ROLES.iter().find(|(other, _)| *other == name).map(|(_, role)| *role);
     known.or_else(|| Account::from_name(name).map(Role::Account))
 }
 
-/// One `--column`, before its columns are looked for in a file.
+/// One parsed `--column` option, whose columns have not yet been looked up in a file.
 #[derive(Clone, Copy)]
 pub(crate) struct Told<'t> {
-    /// As it was typed.
+    /// The option's value as it was typed.
     pub text: &'t str,
     pub role: Role,
-    /// Headers or positions.
+    /// The part after `=`: headers or positions.
     pub columns: &'t str,
 }
 
@@ -70,19 +71,19 @@ impl<'t> Told<'t> {
         })
     }
 
-    /// The error where it cannot be obeyed.
+    /// The error for when this option cannot be applied.
     pub(crate) fn refused(&self, why: Message) -> DraftError {
         DraftError::Unclear { file: format!("`--column {}`", self.text), question: why, readings: Message::default() }
     }
 
-    /// Its columns, 0 for the first, among columns with these names and whole headers.
+    /// Resolves the option's columns to zero-based indices. `names` has each column's name and full header.
     pub(crate) fn find(&self, names: &[[&str; 2]]) -> Result<Vec<usize>, DraftError> {
-        Ok(positions(names, self.text, self.columns)?.into_iter().map(|position| position - 1).collect())
+        Ok(resolve_positions(names, self.text, self.columns)?.into_iter().map(|position| position - 1).collect())
     }
 }
 
 impl DraftChoices {
-    /// Every `--column` that names a role. Any other is refused before a file is opened.
+    /// The parsed `--column` options. Invalid ones are skipped, having been rejected before any file was opened.
     pub(crate) fn told(&self) -> impl Iterator<Item = Told<'_>> {
         self.columns.iter().filter_map(|text| Told::parse(text).ok())
     }
@@ -93,28 +94,28 @@ impl DraftChoices {
     }
 }
 
-/// One `--only` or `--skip`.
+/// A row filter from one `--only` or `--skip` option.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RowFilter {
     column: String,
     value: String,
     is_only: bool,
-    /// Whether a person gave it, and is told what it left out.
+    /// Whether the user gave the filter, and is therefore told which rows it left out.
     is_said: bool,
 }
 
 impl RowFilter {
-    /// Only rows with this value in a column count, or with that of another such filter on the column.
+    /// A filter that keeps only the rows with `value` in `column`. Several on one column keep the rows that match any.
     pub fn only(column: &str, value: &str) -> Self {
         Self { column: column.trim().to_owned(), value: value.trim().to_owned(), is_only: true, is_said: true }
     }
 
-    /// Rows with this value in a column do not count.
+    /// A filter that drops the rows with `value` in `column`.
     pub fn skip(column: &str, value: &str) -> Self {
         Self { is_only: false, ..Self::only(column, value) }
     }
 
-    /// A filter of the program's own, whose rows count elsewhere or are no votes.
+    /// Marks the filter as internal, so that it is not reported: its rows are counted elsewhere or are not votes.
     pub(crate) fn unsaid(self) -> Self {
         Self { is_said: false, ..self }
     }
@@ -123,21 +124,21 @@ impl RowFilter {
         self.is_said
     }
 
-    /// The option as it is typed.
+    /// The filter as a command-line option, such as `--skip status=void`.
     pub(crate) fn option(&self) -> String {
         let Self { column, value, is_only, .. } = self;
         format!("--{} {}", if *is_only { "only" } else { "skip" }, shell_word(&format!("{column}={value}")))
     }
 
-    /// Its column, 0 for the first, where a file with these names and whole headers has it.
+    /// The zero-based index of the filter's column, if the file has it. `names` has each column's name and full header.
     pub(crate) fn find(&self, names: &[[&str; 2]]) -> Option<usize> {
-        match positions(names, "", &self.column).ok()?[..] {
+        match resolve_positions(names, "", &self.column).ok()?[..] {
             [position] => Some(position - 1),
             _ => None,
         }
     }
 
-    /// Whether a cell has its value, in whatever case.
+    /// Whether `cell` equals the filter's value, ignoring case.
     pub(crate) fn fits(&self, cell: &str) -> bool {
         one_line(cell.trim()).to_lowercase() == self.value.to_lowercase()
     }
@@ -146,7 +147,8 @@ impl RowFilter {
         self.is_only
     }
 
-    /// The error where no row has its value, or no file its column.
+    /// The error for a filter that matches no row. `values` lists what its column holds; `None` if no file has the
+    /// column.
     pub(crate) fn unmet(&self, values: Option<&Message>) -> DraftError {
         let question = match values {
             Some(values) => say!("no row has this value; the column has {values}"),
@@ -156,20 +158,21 @@ impl RowFilter {
     }
 }
 
-/// Whether the filters of one column leave out a row with this cell.
+/// Whether the filters on one column exclude a row that has `cell` in that column.
 pub(crate) fn leaves_out(filters: &[&RowFilter], cell: &str) -> bool {
     let fitting = |is_only: bool| filters.iter().any(|filter| filter.is_only == is_only && filter.fits(cell));
     fitting(false) || (filters.iter().any(|filter| filter.is_only) && !fitting(true))
 }
 
-/// A text as one word of a command, in quotes only where it needs them.
+/// Quotes a text as one shell argument, if it needs quoting.
 pub(crate) fn shell_word(text: &str) -> String {
     let is_plain = text.chars().all(|letter| letter.is_alphanumeric() || "=_-.".contains(letter));
     if is_plain && !text.is_empty() { text.to_owned() } else { crate::ballots::quoted(text) }
 }
 
-/// Positions such as `3,5-9`, or headers, among columns with these names and whole headers.
-fn positions(names: &[[&str; 2]], given: &str, columns: &str) -> Result<Vec<usize>, DraftError> {
+/// Resolves `columns`, headers or positions such as `3,5-9`, to 1-based positions. `names` has each column's name and
+/// full header; `given` is the option's text, for errors.
+fn resolve_positions(names: &[[&str; 2]], given: &str, columns: &str) -> Result<Vec<usize>, DraftError> {
     let missing = |column: &str| {
         let meant = did_you_mean(column, names.iter().flatten().copied().filter(|name| !name.is_empty()));
         DraftError::NoColumn { given: given.to_owned(), column: column.to_owned(), meant }

@@ -1,5 +1,5 @@
-//! What the table of candidates says beyond the names in the files: who withdrew, in which order lists were registered, how long they are, whose
-//! party is whose, and who stood and has no figure.
+//! Applies the `--candidates` table: withdrawals, the registration order and length of party lists, party affiliations,
+//! and candidates missing from the results.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +16,8 @@ use crate::describe::words::likeness;
 use crate::draft::options::can_be_id;
 
 impl Election<'_> {
-    /// Enters this into the first rounds, and gives the names of those who left before the runoff.
+    /// Applies the candidates table to all first-round contests. Returns the names of the candidates who withdrew
+    /// before the runoff.
     pub(super) fn enter_candidates(&mut self) -> Result<Vec<String>, TallyError> {
         let Some(path) = &self.request.hints.candidates else { return Ok(Vec::new()) };
         let mut contests = self.contests()?;
@@ -33,7 +34,7 @@ impl Election<'_> {
             let mut contest = before.clone();
             for paper in &mut contest.constituencies {
                 if self.plan.are_tables {
-                    self.add_those_without_figures(paper, &listed, (before, contests.len()));
+                    self.add_missing_candidates(paper, &listed, (before, contests.len()));
                 }
                 self.enter_facts(paper, &listed)?;
             }
@@ -45,8 +46,9 @@ impl Election<'_> {
         Ok(left.map(|one| one.name).collect())
     }
 
-    /// Totals may have no row for somebody without votes. Where it is plain on which paper of a contest among so many they stood, they are put on it.
-    fn add_those_without_figures(
+    /// Adds to `paper` the listed candidates who have no row in the results, as happens with zero votes, if their
+    /// constituency is unambiguous. `contests` is the number of contests in the election.
+    fn add_missing_candidates(
         &self,
         paper: &mut Constituency,
         listed: &[Candidate],
@@ -55,12 +57,12 @@ impl Election<'_> {
         let is_only =
             contests == 1 && contest.constituencies.len() == 1 && listed.iter().all(|one| one.constituency.is_none());
         let own: Vec<&Candidate> = listed.iter().filter(|one| is_only || stands_in(one, paper)).collect();
-        // The table of a runoff alone may be that of the first round.
+        // A runoff that is counted alone may come with the first round's candidates table.
         for one in
             own.iter().filter(|one| one.facts.withdrawal.is_none() && (!self.request.hints.is_runoff || own.len() == 2))
         {
             let is_there = paper.options.iter().any(|option| {
-                crate::totals::may_be_one(name(option), &one.name) || fold(name(option)) == fold(&one.name)
+                crate::totals::may_be_same_name(name(option), &one.name) || fold(name(option)) == fold(&one.name)
             });
             let id = Id::new(one.name.as_str()).ok().filter(|_| !is_there && !self.request.choices.answers());
             let (name, role) = (Text::same(&one.name), Role::Contender);
@@ -93,9 +95,9 @@ impl Election<'_> {
         Ok(())
     }
 
-    /// The identifier of a party, which is listed if it is new.
+    /// The id of the party called `name`. Adds a `[[party]]` table if there is none yet.
     fn party(&mut self, name: &str) -> Result<Option<Id>, TallyError> {
-        let parties = tables(self.edit()?.root(), "party");
+        let parties = tables(self.text_mut()?.root(), "party");
         let known = parties
             .iter()
             .find(|party| party.get("name").or(party.get("id")).and_then(|own| own.as_str()) == Some(name));

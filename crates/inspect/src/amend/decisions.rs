@@ -1,4 +1,4 @@
-//! What a commission has decided: lots drawn, rulings given, findings accepted and figures corrected.
+//! Records the commission's decisions: lots drawn, rulings given, findings accepted and figures corrected.
 
 use saylau_sheets::input::InputPath;
 
@@ -13,7 +13,7 @@ use saylau_tally::text::{Id, Language, Text};
 use toml_edit::{Array, Item, Table, value};
 
 use super::text::{day, name, tables};
-use super::{Election, is_one_file, refused};
+use super::{Election, is_same_file, refused};
 use crate::ballots::some;
 use crate::describe::words::likeness;
 use crate::draft::options::visible;
@@ -24,19 +24,19 @@ use crate::{DraftError, TallyError};
 /// What a commission has decided.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Decisions {
-    /// Who was drawn by lot, in the order of the ties.
+    /// The winners of drawn lots, in the order of the ties.
     pub lots: Vec<String>,
-    /// Who, or which reading of the law, was chosen by a ruling.
+    /// The candidates, or interpretations of the law, chosen by rulings.
     pub rulings: Vec<String>,
-    /// The codes of the blocking findings that it accepts.
+    /// The codes of the blocking findings that the commission accepts.
     pub accepted: Vec<String>,
-    /// Why it accepts them.
+    /// The commission's reason for accepting the findings.
     pub reason: Option<String>,
-    /// The day of all these.
+    /// The date of all these decisions.
     pub day: Option<Date>,
     /// Who decided, if not the commission of the election.
     pub author: Option<String>,
-    /// The table of corrections.
+    /// The path of the table of corrected figures.
     pub corrections: Option<InputPath>,
 }
 
@@ -53,23 +53,24 @@ impl Answer<'_> {
         refused(&format!("{option} {}", shell_word(self.chosen)), why)
     }
 
-    /// Whom it names among some options of a contest, or readings of the law.
-    fn among<'i>(self, among: &'i [Id], election: &Model) -> Option<&'i Id> {
-        let is_exact = |id: &&Id| id.as_str() == self.chosen || called(id, election) == self.chosen;
-        let is_alike = |id: &&Id| likeness(called(id, election)) == likeness(self.chosen);
+    /// Finds the id in `among`, of a ballot option or an interpretation of the law, that this answer names. An exact
+    /// match is preferred to a similar spelling.
+    fn find_in<'i>(self, among: &'i [Id], election: &Model) -> Option<&'i Id> {
+        let is_exact = |id: &&Id| id.as_str() == self.chosen || option_name(id, election) == self.chosen;
+        let is_alike = |id: &&Id| likeness(option_name(id, election)) == likeness(self.chosen);
         among.iter().find(is_exact).or_else(|| among.iter().find(is_alike))
     }
 }
 
-/// The name of an option. A reading of the law has none but its identifier.
-fn called<'e>(id: &'e Id, election: &'e Model) -> &'e str {
+/// The display name of a ballot option, or the id itself for an interpretation of the law, which has no name.
+fn option_name<'e>(id: &'e Id, election: &'e Model) -> &'e str {
     let mut constituencies = election.contests.iter().flat_map(|contest| &contest.constituencies);
     let option = constituencies.find_map(|constituency| constituency.option(id));
     option.map_or(id.as_str(), |option| option.name.get(Language::English))
 }
 
-/// The questions that a decision can answer, each with its contest and constituency.
-fn open(results: &[ContestResult]) -> impl Iterator<Item = (&Id, &Id, &Question)> {
+/// The unresolved questions that a lot or ruling can answer, each with its contest and constituency.
+fn open_questions(results: &[ContestResult]) -> impl Iterator<Item = (&Id, &Id, &Question)> {
     let all = results.iter().flat_map(|result| result.determinations.iter().map(move |one| (&result.contest, one)));
     all.filter_map(|(contest, one)| match &one.outcome {
         Outcome::Unresolved { question } if question.kind != QuestionKind::MissingFigure => {
@@ -80,8 +81,9 @@ fn open(results: &[ContestResult]) -> impl Iterator<Item = (&Id, &Id, &Question)
 }
 
 impl Election<'_> {
-    /// Answers each open question that a lot or a ruling is given for. An answer may call a runoff, whose ballot paper is then completed.
-    pub(super) fn decide_what_is_open(&mut self) -> Result<(), TallyError> {
+    /// Applies each `--lot` and `--ruling` to the open question that it answers. If that leads to a runoff, completes
+    /// the runoff's ballot paper too.
+    pub(super) fn enter_decisions(&mut self) -> Result<(), TallyError> {
         let Decisions { lots, rulings, .. } = self.request.decisions;
         let of = |by| move |chosen| Answer { by, chosen: String::as_str(chosen) };
         let mut answers: Vec<Answer> =
@@ -95,31 +97,32 @@ impl Election<'_> {
                     self.complete_pair(&contest, &constituency, &expected, &found)?;
                     continue;
                 }
-                // Whoever decides the election says why it cannot be.
+                // The error is reported later, by the caller that determines the outcome.
                 Err(_) => break,
             };
             let Some(&answer) = answers.first() else { break };
             let election = &self.loaded()?.election;
-            let asked = open(&results).find(|(.., question)| answer.among(&question.among, election).is_some());
+            let asked =
+                open_questions(&results).find(|(.., question)| answer.find_in(&question.among, election).is_some());
             let Some((contest, constituency, question)) = asked else {
-                // A command that is run again finds its decisions in the folder.
-                let is_it = |id: &Id| answer.among(std::slice::from_ref(id), election).is_some();
+                // When a command is repeated, its decisions are already stored in the folder.
+                let is_it = |id: &Id| answer.find_in(std::slice::from_ref(id), election).is_some();
                 let chosen =
                     stored.iter_mut().map(|decision| &mut decision.chosen).find(|chosen| chosen.iter().any(is_it));
-                let Some(chosen) = chosen else { return Err(unasked(answer, &results, election).into()) };
+                let Some(chosen) = chosen else { return Err(unmatched_answer(answer, &results, election).into()) };
                 chosen.retain(|id| !is_it(id));
                 answers.remove(0);
                 continue;
             };
             let mut chosen: Vec<Id> = Vec::new();
             answers.retain(|other| {
-                let id = other.among(&question.among, election).filter(|id| !chosen.contains(id));
+                let id = other.find_in(&question.among, election).filter(|id| !chosen.contains(id));
                 let id = id.filter(|_| other.by == answer.by && (chosen.len() as u64) < question.choose);
                 chosen.extend(id.cloned());
                 id.is_none()
             });
             if (chosen.len() as u64) < question.choose {
-                let tied = some(question.among.iter().map(|id| called(id, election)));
+                let tied = some(question.among.iter().map(|id| option_name(id, election)));
                 let why = say!("{} of {tied} {0|is|are} to be chosen; give the option once for each", question.choose);
                 return Err(answer.refused(why).into());
             }
@@ -143,8 +146,9 @@ impl Election<'_> {
             ("author", name(|language| decision.author.get(language).to_owned())),
             ("date", day(decision.date)),
         ]);
-        tables(self.edit()?.root(), "decision").push(table);
-        // No figure has changed, so the files are read again only for an election that is kept, whose record has the digest of its text.
+        tables(self.text_mut()?.root(), "decision").push(table);
+        // No figure has changed, so a recount is needed only for an election that is saved: its record holds the digest
+        // of the text.
         if self.request.purpose == Purpose::Outcome {
             self.loaded.decisions.push(decision);
             self.is_stale = false;
@@ -152,7 +156,8 @@ impl Election<'_> {
         Ok(())
     }
 
-    /// Who has decided, and when. Without a day it is that on which a `contest` was voted on, and the result says so.
+    /// The author and date to record for a decision. The date defaults to the polling day of `contest`, which the
+    /// result then states as an assumption.
     fn author_and_day(&mut self, contest: Option<&Id>) -> Result<(Text, Date), TallyError> {
         let decisions = self.request.decisions;
         let findings = self.loaded.findings.iter().filter(|finding| finding.code == Code::SecondRoundDay);
@@ -184,7 +189,7 @@ impl Election<'_> {
                 return Err(refused(&format!("--accept {}", shell_word(code)), why).into());
             }
             let (author, date) = self.author_and_day(None)?;
-            tables(self.edit()?.root(), "acceptance").push(Table::from_iter([
+            tables(self.text_mut()?.root(), "acceptance").push(Table::from_iter([
                 ("code", value(code)),
                 ("author", name(|language| author.get(language).to_owned())),
                 ("date", day(date)),
@@ -194,33 +199,34 @@ impl Election<'_> {
         Ok(())
     }
 
-    /// Takes a table of corrections. Where the election has one, the new one has to begin with it, so that no correction is lost.
+    /// Adds the `--corrections` file to the election. If there is one already, the new file must start with its
+    /// content, so that no correction is lost.
     pub(super) fn enter_corrections(&mut self) -> Result<(), TallyError> {
         let Some(path) = &self.request.decisions.corrections else { return Ok(()) };
         let read = |path: &InputPath| path.read().map_err(|error| cannot_read(&path.display().to_string(), &error));
-        let (new, root) = (read(path)?, self.edit()?.root());
+        let (new, root) = (read(path)?, self.text_mut()?.root());
         let named = root.get("corrections").and_then(|table| table.get("file")?.as_str()).map(str::to_owned);
         let known = self.plan.draft.files.iter_mut().find(|(_, name)| Some(name) == named.as_ref());
         if let Some((old, _)) = known {
             let held = &path.store().at(&*old);
-            if !is_one_file(held, path) && !new.starts_with(read(held)?.trim_ascii_end()) {
+            if !is_same_file(held, path) && !new.starts_with(read(held)?.trim_ascii_end()) {
                 let why = say!("the election has other corrections already; add these below them in {}", old.display());
                 return Err(refused("--corrections", why).into());
             }
             *old = path.to_path_buf();
         } else {
-            let file = self.take_file(path);
-            self.edit()?.root().insert("corrections", Item::Table(Table::from_iter([("file", file)])));
+            let file = self.add_file(path);
+            self.text_mut()?.root().insert("corrections", Item::Table(Table::from_iter([("file", file)])));
         }
         Ok(self.loaded().map(drop)?)
     }
 }
 
-/// The error about an answer that fits no open question.
-fn unasked(answer: Answer, results: &[ContestResult], election: &Model) -> DraftError {
-    answer.refused(match open(results).next() {
+/// The error for a `--lot` or `--ruling` that answers no open question.
+fn unmatched_answer(answer: Answer, results: &[ContestResult], election: &Model) -> DraftError {
+    answer.refused(match open_questions(results).next() {
         Some((.., question)) => {
-            let tied: Vec<String> = question.among.iter().map(|id| visible(called(id, election))).collect();
+            let tied: Vec<String> = question.among.iter().map(|id| visible(option_name(id, election))).collect();
             say!("it names none of the tied: {}", tied.join("; "))
         }
         None => say!("it answers no tie and no open question; leave it out"),

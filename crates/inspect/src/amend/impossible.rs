@@ -1,4 +1,5 @@
-//! Counts that no election under the law can have. They come of a wrong file or a wrong kind, so a person is asked before anything is written.
+//! Detects counts that are impossible under the law. They come from a wrong file or a wrong `--kind`, so the user is
+//! asked before anything is written.
 
 use std::collections::BTreeSet;
 
@@ -17,12 +18,12 @@ use crate::shown::joined;
 use crate::told::RowFilter;
 use crate::{DraftKind, Role, TallyError};
 
-/// So many stations are named, and so many regions offered.
-const NAMED: usize = 5;
+/// The most stations that a message names, and the most regions that a question offers.
+const MAX_NAMED: usize = 5;
 
 impl Election<'_> {
-    pub(super) fn refuse_the_impossible(&mut self) -> Result<(), TallyError> {
-        // What stands in a folder has been through this, or is what a commission wants.
+    pub(super) fn check_impossible_counts(&mut self) -> Result<(), TallyError> {
+        // An election from a folder has been checked already, or is as its commission wants it.
         if self.request.choices.kind == DraftKind::Custom {
             return Ok(());
         }
@@ -30,9 +31,9 @@ impl Election<'_> {
         let mut ledger = std::mem::take(&mut self.ledger);
         let loaded = self.loaded()?;
         for (contest, count) in loaded.election.contests.iter().zip(&loaded.counts) {
-            in_several_regions(loaded, contest, count, &file, &mut ledger);
+            check_single_region(loaded, contest, count, &file, &mut ledger);
             if purpose == Purpose::Result {
-                stations_above_voters(contest, count, &file, &mut ledger);
+                check_stations_against_voters(contest, count, &file, &mut ledger);
             }
         }
         self.ledger = ledger;
@@ -40,41 +41,43 @@ impl Election<'_> {
     }
 }
 
-/// How many ballots a count holds at least.
-pub(super) fn ballots(count: &Count, contest: &Contest) -> u64 {
+/// The number of ballots cast: the stated figure, or else a lower bound from the votes and invalid ballots.
+pub(super) fn ballots_cast(count: &Count, contest: &Contest) -> u64 {
     let valid = || count.votes_cast().unwrap_or(u64::MAX).div_ceil(contest.votes_each.max(1));
     let summed = || valid().saturating_add(count.account(Account::Invalid).unwrap_or(0));
     count.account(Account::InBoxes).unwrap_or_else(summed)
 }
 
-/// Places that have more ballots than voters, each with both numbers.
-pub(super) fn above_voters(places: &[(&str, u64, u64)]) -> Message {
-    let named = places.iter().take(NAMED).map(|(place, ballots, voters)| {
+/// The question about places with more ballots than voters. Each entry is (name, ballots, voters).
+pub(super) fn excess_ballots_question(places: &[(&str, u64, u64)]) -> Message {
+    let named = places.iter().take(MAX_NAMED).map(|(place, ballots, voters)| {
         say!("{} has {} {1|ballot|ballots} and {} {2|voter|voters}", format!("“{}”", visible(place)), *ballots, *voters)
     });
     let places =
-        joined(named.chain((places.len() > NAMED).then(|| Message::same(format!("… ({})", places.len())))), "; ");
+        joined(named.chain((places.len() > MAX_NAMED).then(|| Message::same(format!("… ({})", places.len())))), "; ");
     say!("More people have voted than may vote. Which figure is wrong? {places}")
 }
 
-/// Whoever votes is put on the list of the station first, also on the day itself.
-fn stations_above_voters(contest: &Contest, count: &ContestCount, file: &str, ledger: &mut Ledger) {
+/// Asks about stations with more ballots than registered voters. That cannot be: even a voter who registers on polling
+/// day is added to the station's list first.
+fn check_stations_against_voters(contest: &Contest, count: &ContestCount, file: &str, ledger: &mut Ledger) {
     let figures = count.stations.iter().filter_map(|station| {
-        Some((station.station.as_str(), ballots(&station.count, contest), station.count.account(Account::OnList)?))
+        Some((station.station.as_str(), ballots_cast(&station.count, contest), station.count.account(Account::OnList)?))
     });
     let above: Vec<_> = figures.filter(|(_, ballots, voters)| (1..*ballots).contains(voters)).collect();
     if !above.is_empty() {
         let accepted = say!(
             "If the commission lets the figures stand, use `saylau init` in the place of `saylau certify`, and certify the folder that it writes."
         );
-        ledger.ask(file, above_voters(&above), [say!("Correct the file."), accepted]);
+        ledger.ask(file, excess_ballots_question(&above), [say!("Correct the file."), accepted]);
     }
 }
 
-/// No maslikhat, no college of electors and no constituency of the Majilis reaches beyond its region.
-fn in_several_regions(loaded: &Loaded, contest: &Contest, count: &ContestCount, file: &str, ledger: &mut Ledger) {
+/// Asks which region is meant if one constituency has stations in several. No maslikhat (local council), Senate
+/// electoral college or Majilis constituency spans regions.
+fn check_single_region(loaded: &Loaded, contest: &Contest, count: &ContestCount, file: &str, ledger: &mut Ledger) {
     let columns = loaded.mappings.iter().filter_map(|mapping| mapping.columns.get(&Meaning::Region)?.first());
-    // A column that was only taken for the region may hold towns.
+    // Trust only a column headed as the region: one that was merely guessed may hold towns.
     let header = columns
         .filter_map(|column| column.header.as_deref())
         .find(|header| Role::of_header(header) == Some(Role::Region));
@@ -90,8 +93,10 @@ fn in_several_regions(loaded: &Loaded, contest: &Contest, count: &ContestCount, 
         "The votes of several regions would be added up: {}. No maslikhat and no constituency spans two regions. Which is meant?",
         some(regions.iter().copied())
     );
-    let each =
-        regions.iter().take(NAMED).map(|region| say!("{}    count this one", RowFilter::only(header, region).option()));
+    let each = regions
+        .iter()
+        .take(MAX_NAMED)
+        .map(|region| say!("{}    count this one", RowFilter::only(header, region).option()));
     let all = say!("{}    yes, each elects its own", crate::shown::option("constituency", header));
     ledger.ask(file, question, each.chain([all]));
 }

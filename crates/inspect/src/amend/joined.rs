@@ -1,4 +1,4 @@
-//! Makes one election of two that were drafted apart: the two votes for a Majilis, or two rounds.
+//! Merges two separately drafted elections into one: the list and constituency votes for a Majilis, or two rounds.
 
 use saylau_ingest::Loaded;
 use saylau_tally::finding::Code;
@@ -7,11 +7,11 @@ use saylau_tally::text::Id;
 use toml_edit::{Item, Value, value};
 
 use super::text::{ElectionText, inner, name, number, tables};
-use super::{Election, is_one_file, refused};
+use super::{Election, is_same_file, refused};
 use crate::plan::Plan;
 use crate::{DraftError, DraftKind, Open, TallyError};
 
-/// What the result says of a Majilis of which one vote is counted.
+/// The note for a Majilis result that covers only the party lists (`are_lists`) or only the constituencies.
 pub(crate) fn one_vote(are_lists: bool) -> Message {
     if are_lists {
         say!("only the vote for the party lists is given; the seats of the constituencies are not in this result")
@@ -21,31 +21,32 @@ pub(crate) fn one_vote(are_lists: bool) -> Message {
 }
 
 impl Election<'_> {
-    /// Adds the vote for the `lists` to that in the constituencies.
+    /// Merges the party-list vote `lists` into this constituency vote and returns the combined plan.
     pub(crate) fn with_lists(mut self, lists: Plan) -> Result<Plan, TallyError> {
-        let mut lists = Election::of(lists, self.request)?;
-        lists.give_seats()?;
+        let mut lists = Election::new(lists, self.request)?;
+        lists.make_maslikhat_lists()?;
         for (election, id, title) in
             [(&mut self, "constituencies", say!("Constituencies")), (&mut lists, "lists", say!("Party lists"))]
         {
             if let [only] = &election.loaded.election.contests.clone()[..] {
-                let text = election.edit()?;
+                let text = election.text_mut()?;
                 text.contest(&only.id).insert("title", name(|language| title.get(language).to_owned()));
                 text.rename_contest(&only.id, id);
             }
         }
-        self.call_by_its_kind()?;
-        let text = ElectionText::parse(&lists.edit()?.to_string())?;
+        self.use_election_title()?;
+        let text = ElectionText::parse(&lists.text_mut()?.to_string())?;
         self.join(lists.plan, &lists.loaded, text, "lists")?;
         self.finished()
     }
 
-    /// The election of one of the two votes, which says so where the law of the day has both.
+    /// Finishes an election that has only the list vote (`are_lists`) or only the constituency vote. Notes the omission
+    /// if the law in force provides for both.
     pub(crate) fn with_one_vote(mut self, are_lists: bool) -> Result<Plan, TallyError> {
         let choices = &self.request.choices;
         if choices.kind == DraftKind::Maslikhat && are_lists {
-            self.give_seats()?;
-            self.call_by_its_kind()?;
+            self.make_maslikhat_lists()?;
+            self.use_election_title()?;
         } else if let Some(seats) = choices.seats.filter(|seats| *seats > 1 && choices.kind == DraftKind::Maslikhat) {
             let why = say!("these are the votes of candidates, and only lists share seats; leave the option out");
             return Err(refused(&format!("--seats {seats}"), why).into());
@@ -55,15 +56,16 @@ impl Election<'_> {
         self.finished()
     }
 
-    /// Makes lists that were read as those of the nation the lists of a maslikhat, with its seats.
-    fn give_seats(&mut self) -> Result<(), TallyError> {
+    /// In a maslikhat election, turns contests that were read as national party lists into maslikhat lists with the
+    /// number of seats from `--seats`.
+    fn make_maslikhat_lists(&mut self) -> Result<(), TallyError> {
         let choices = &self.request.choices;
         for contest in self.contests()?.iter().filter(|_| choices.kind == DraftKind::Maslikhat) {
             let why =
                 || DraftError::File(say!("say how many seats of the maslikhat the lists share, such as --seats 15"));
             let seats = choices.seats.ok_or_else(why)?;
             self.list_papers(contest)?;
-            let text = self.edit()?;
+            let text = self.text_mut()?;
             text.contest(&contest.id).insert("kind", value("maslikhat-list"));
             for constituency in &contest.constituencies {
                 let id =
@@ -77,16 +79,17 @@ impl Election<'_> {
         Ok(())
     }
 
-    /// Gives it the title of the whole election, in the place of that of one vote.
-    fn call_by_its_kind(&mut self) -> Result<(), DraftError> {
+    /// Replaces the title of a single vote with that of the whole election, unless the user gave a title.
+    fn use_election_title(&mut self) -> Result<(), DraftError> {
         let choices = &self.request.choices;
         if choices.title.is_none() {
-            self.edit()?.root().insert("title", name(|language| choices.called().get(language).to_owned()));
+            self.text_mut()?.root().insert("title", name(|language| choices.called().get(language).to_owned()));
         }
         Ok(())
     }
 
-    /// Adds another election, whose `text` may have been edited. Files that this one lacks go into a `folder`.
+    /// Merges the plan `other`, with its `count` and possibly edited `text`, into this election. Files that this one
+    /// does not have yet go into the subfolder `folder`.
     pub(super) fn join(
         &mut self,
         mut other: Plan,
@@ -94,14 +97,14 @@ impl Election<'_> {
         mut text: ElectionText,
         folder: &str,
     ) -> Result<(), TallyError> {
-        has_all_stations(&other, count)?;
-        // A register of the stations is one for the whole election.
+        ensure_all_stations(&other, count)?;
+        // The whole election has a single register of stations.
         let register =
             text.root().get("register").and_then(|register| register.get("file")?.as_str()).map(str::to_owned);
         let (own, mut shared) = (self.request.store.named(&self.plan.draft.files), Vec::new());
         let files = self.request.store.named(&other.draft.files);
         for (path, name) in files.into_iter().filter(|(_, name)| Some(name) != register.as_ref()) {
-            match own.iter().find(|(known, _)| is_one_file(known, &path)) {
+            match own.iter().find(|(known, _)| is_same_file(known, &path)) {
                 Some((_, known)) => shared.push((name, known.clone())),
                 None => self.plan.draft.files.push((path.to_path_buf(), format!("{folder}/{name}"))),
             }
@@ -120,7 +123,7 @@ impl Election<'_> {
                 _ => {}
             }
         }
-        self.edit()?.absorb(text)?;
+        self.text_mut()?.absorb(text)?;
         let plan = &mut self.plan;
         other.draft.assumed.retain(|assumed| !plan.draft.assumed.contains(assumed));
         other.draft.open.retain(|open| !plan.draft.open.contains(open));
@@ -134,8 +137,9 @@ impl Election<'_> {
     }
 }
 
-/// Refuses tables that say that their count is not complete. An election states the number of its stations once, so the other contests would hide it.
-fn has_all_stations(plan: &Plan, count: &Loaded) -> Result<(), DraftError> {
+/// Fails if the tables say that not all stations are counted. An election states its number of stations only once, so
+/// after a merge the other contests would hide the gap.
+fn ensure_all_stations(plan: &Plan, count: &Loaded) -> Result<(), DraftError> {
     if plan.draft.open.contains(&Open::Stations)
         || count.findings.iter().any(|finding| finding.code == Code::StationsNotAsStated)
     {
@@ -147,7 +151,7 @@ fn has_all_stations(plan: &Plan, count: &Loaded) -> Result<(), DraftError> {
 }
 
 impl ElectionText {
-    /// Gives a contest another identifier, in its sources and in the register too.
+    /// Changes the id of a contest, and the references to it in its sources.
     pub(super) fn rename_contest(&mut self, old: &Id, new: &str) {
         let is_alone = tables(self.root(), "contest").len() == 1;
         for source in self.sources(old) {

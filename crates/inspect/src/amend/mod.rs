@@ -1,7 +1,8 @@
-//! What a person says of an election beyond its votes, written into its `election.toml`: the voters, facts about the candidates, a runoff, a lot.
+//! Edits `election.toml` to add what the user supplies besides the votes: numbers of voters, facts about the
+//! candidates, a runoff, drawn lots.
 //!
-//! It is the same whether the election was drafted just now, from ballots or from totals, or has lain in its folder for weeks. Each step looks at the
-//! count, edits the text, and has the engine count again.
+//! This works alike for a fresh draft, from ballots or from totals, and for an election stored in a folder. Each step
+//! inspects the count, edits the text, and has the engine recount.
 
 mod candidates;
 mod decisions;
@@ -32,40 +33,41 @@ use crate::ledger::Ledger;
 use crate::plan::{Plan, Request};
 use crate::{DraftError, TallyError};
 
-/// An election while it is amended.
+/// An election being amended: its plan, the editable `election.toml` and the latest count.
 pub(crate) struct Election<'r> {
     plan: Plan,
-    /// Absent until the first edit: most elections have none.
+    /// The parsed `election.toml`; `None` until the first edit, since most elections need none.
     text: Option<ElectionText>,
-    /// The last count, and whether the text was changed after it.
+    /// The latest count. `is_stale` says whether the text has been edited since.
     loaded: Loaded,
     is_stale: bool,
     ledger: Ledger,
     request: &'r Request<'r>,
 }
 
-/// The error about an option that cannot be obeyed.
+/// The error for a command-line option that cannot be applied.
 pub(crate) fn refused(option: &str, why: Message) -> DraftError {
     DraftError::Unclear { file: format!("`{option}`"), question: why, readings: Message::default() }
 }
 
 impl<'r> Election<'r> {
-    pub(crate) fn of(mut plan: Plan, request: &'r Request<'r>) -> Result<Self, Error> {
+    pub(crate) fn new(mut plan: Plan, request: &'r Request<'r>) -> Result<Self, Error> {
         let loaded = plan.take_count()?;
         Ok(Self { plan, text: None, loaded, is_stale: false, ledger: Ledger::default(), request })
     }
 
-    /// A plan with all that the request says. `runoff` adds a second round that is read apart from the first.
+    /// Applies all the request's amendments to `plan`. The callback `runoff` adds a second round that is read
+    /// separately from the first.
     pub(crate) fn amended(
         plan: Plan,
         request: &'r Request<'r>,
         runoff: impl FnOnce(&mut Self) -> Result<(), TallyError>,
     ) -> Result<Plan, TallyError> {
-        // A draft is written although it cannot be counted yet.
+        // A draft that cannot be counted yet is still written.
         if plan.count.is_err() && !request.hints.amend() && *request.decisions == Decisions::default() {
             return Ok(plan);
         }
-        let mut election = Self::of(plan, request)?;
+        let mut election = Self::new(plan, request)?;
         election.enter_commission()?;
         election.enter_amendment()?;
         let left = election.enter_candidates()?;
@@ -75,17 +77,17 @@ impl<'r> Election<'r> {
         election.enter_voters()?;
         election.enter_withdrawals(&left)?;
         election.enter_acceptances()?;
-        election.decide_what_is_open()?;
-        election.refuse_the_impossible()?;
+        election.enter_decisions()?;
+        election.check_impossible_counts()?;
         election.finished()
     }
 
-    /// The plan with the edited text and its count.
+    /// Ends the amending and returns the plan with the edited text and its count. Fails if a question is open.
     pub(crate) fn finished(mut self) -> Result<Plan, TallyError> {
         let ledger = std::mem::take(&mut self.ledger);
         ledger.settled(&self.request.paths[0].display().to_string(), self.request.is_strict)?;
         if !ledger.toml().is_empty() {
-            self.edit()?.append(&ledger.toml())?;
+            self.text_mut()?.append(&ledger.toml())?;
         }
         self.plan.reading.add_loose_ends(&ledger);
         self.loaded()?;
@@ -95,11 +97,11 @@ impl<'r> Election<'r> {
         Ok(Plan { count: Ok(self.loaded), ..self.plan })
     }
 
-    /// Has the result repeat an assumption.
+    /// Records an assumption in `election.toml`, so that the result states it.
     pub(crate) fn assume(&mut self, why: Message) -> Result<(), DraftError> {
         let assumed = Assumed::from(why);
         if !self.plan.draft.assumed.contains(&assumed) {
-            self.edit()?.append(&format!("\n{}", assumed.toml()))?;
+            self.text_mut()?.append(&format!("\n{}", assumed.toml()))?;
             self.plan.draft.assumed.push(assumed);
         }
         Ok(())
@@ -109,17 +111,17 @@ impl<'r> Election<'r> {
         self.ledger.warn(warning);
     }
 
-    /// The text, to be changed.
-    fn edit(&mut self) -> Result<&mut ElectionText, DraftError> {
+    /// The `election.toml` for editing. Marks the count as stale.
+    fn text_mut(&mut self) -> Result<&mut ElectionText, DraftError> {
         self.is_stale = true;
         let text = self.text.take().map_or_else(|| ElectionText::parse(&self.plan.draft.toml), Ok)?;
         Ok(self.text.insert(text))
     }
 
-    /// The count by the text as it is now.
+    /// The current count, recomputed first if the text has been edited.
     fn loaded(&mut self) -> Result<&Loaded, Error> {
         if std::mem::take(&mut self.is_stale)
-            && let Some(toml) = self.countable()
+            && let Some(toml) = self.countable_text()
         {
             let (files, options) = (self.plan.inputs(&self.request.store), &self.request.options);
             self.loaded = match &self.plan.groups {
@@ -130,8 +132,9 @@ impl<'r> Election<'r> {
         Ok(&self.loaded)
     }
 
-    /// The text with a stand-in for a day that nobody has said; nothing where it leaves open what a count needs.
-    fn countable(&self) -> Option<String> {
+    /// The edited TOML in a countable form, with a placeholder for a missing date. `None` if it is unedited or lacks
+    /// something else that a count needs.
+    fn countable_text(&self) -> Option<String> {
         let (open, text) = (&self.plan.draft.open, self.text.as_ref()?.to_string());
         let stand_in = open.contains(&Open::Date).then(|| format!("date = {}\n", date(2000, 1, 1)));
         open.iter().all(|open| matches!(open, Open::Date | Open::Rule)).then(|| stand_in.unwrap_or_default() + &text)
@@ -141,7 +144,7 @@ impl<'r> Election<'r> {
         Ok(self.loaded()?.election.contests.clone())
     }
 
-    /// What the law makes of the count.
+    /// Applies the electoral law to the current count and returns the result of each contest.
     fn decided(&mut self) -> Result<Result<Vec<ContestResult>, law::Error>, Error> {
         let named = self.request.edition;
         let Loaded { election, counts, rankings, decisions, .. } = self.loaded()?;
@@ -155,10 +158,10 @@ impl<'r> Election<'r> {
         Ok(kept.and_then(|()| decide_election(election, &sums, decisions, edition)))
     }
 
-    /// Writes the ballot papers of a contest out.
+    /// Writes the ballot options of each constituency of `contest` explicitly into the text.
     fn list_papers(&mut self, contest: &Contest) -> Result<(), DraftError> {
         let has_gaps = has_gaps(&self.loaded);
-        let text = self.edit()?;
+        let text = self.text_mut()?;
         text.list_papers(contest);
         if !has_gaps {
             text.count_lacking_as_zero(&contest.id);
@@ -166,10 +169,10 @@ impl<'r> Election<'r> {
         Ok(())
     }
 
-    /// Takes a file into the election's folder, and gives its name there.
-    fn take_file(&mut self, path: &InputPath) -> String {
+    /// Adds a file to those that go into the election's folder, and returns its name there.
+    fn add_file(&mut self, path: &InputPath) -> String {
         if let Some((_, name)) =
-            self.plan.draft.files.iter().find(|(other, _)| is_one_file(&path.store().at(other), path))
+            self.plan.draft.files.iter().find(|(other, _)| is_same_file(&path.store().at(other), path))
         {
             return name.clone();
         }
@@ -179,18 +182,18 @@ impl<'r> Election<'r> {
         name
     }
 
-    /// Gives an election in a folder its commission, in the place of any that it has. A draft has it from the start.
+    /// Replaces the commission of a stored election with that of the request. A fresh draft has it already.
     fn enter_commission(&mut self) -> Result<(), DraftError> {
         let commission = self.request.commission;
         if self.plan.is_stored && !self.plan.draft.toml.contains(commission) {
-            let text = self.edit()?;
+            let text = self.text_mut()?;
             text.root().remove("commission");
             text.append(commission)?;
         }
         Ok(())
     }
 
-    /// Enters whether the questions amend the Constitution.
+    /// Applies `--amends-constitution` to the referendum questions.
     fn enter_amendment(&mut self) -> Result<(), TallyError> {
         let Some(amends) = self.request.hints.amends_constitution else { return Ok(()) };
         let mut questions = self.contests()?;
@@ -199,13 +202,13 @@ impl<'r> Election<'r> {
             return Err(refused("--amends-constitution", say!("only a referendum can amend the Constitution")).into());
         }
         for question in questions {
-            self.edit()?.contest(&question.id).insert("amends_constitution", value(amends));
+            self.text_mut()?.contest(&question.id).insert("amends_constitution", value(amends));
         }
         Ok(())
     }
 }
 
-/// Whether a protocol has an empty cell. That stops the certification, and has to go on doing so.
+/// Whether a protocol has an empty cell that blocks certification. Amending must not lift that block.
 fn has_gaps(loaded: &Loaded) -> bool {
     loaded.findings.iter().any(|finding| finding.code == Code::CellEmpty && finding.severity == Severity::Blocking)
 }
@@ -214,7 +217,7 @@ fn is_second(contest: &Contest) -> bool {
     contest.round != Round::First
 }
 
-fn is_one_file(one: &InputPath, other: &InputPath) -> bool {
+fn is_same_file(one: &InputPath, other: &InputPath) -> bool {
     let full = |path: &InputPath| path.canonicalize().unwrap_or_else(|_| path.clone());
     full(one) == full(other)
 }

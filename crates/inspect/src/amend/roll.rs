@@ -1,4 +1,4 @@
-//! A table of voters with a row for each of them, and no numbers to add up.
+//! Recognises a voter roll: a table with one row per voter instead of numbers of voters per place.
 
 use saylau_sheets::error::Error;
 use saylau_tally::message::say;
@@ -7,11 +7,11 @@ use crate::ballots::lists::List;
 use crate::describe::words::{has, is_all, is_marked};
 use crate::draft::options::visible;
 
-/// The column that names each voter, where the table is a roll.
+/// The index of the column that identifies each voter, or `None` if the table is not a roll.
 pub(crate) fn column(list: &List) -> Option<usize> {
     let is_figure =
         |at: usize| list.rows[1..].iter().all(|row| row[at].replace(char::is_whitespace, "").parse::<u64>().is_ok());
-    // Beside yes or no for each row, a number is that of one elector.
+    // If every row has a yes or no for attendance, a number identifies one elector.
     let is_ticked = presence(list).is_some_and(|at| list.rows[1..].iter().all(|row| is_present(&row[at]).is_some()));
     let names_one = |at: &usize| {
         let header = &list.rows[0][*at];
@@ -25,13 +25,13 @@ pub(crate) fn column(list: &List) -> Option<usize> {
     list.columns().find(names_one).or_else(numbered).filter(|_| list.rows.len() > 1 && !list.columns().any(counts))
 }
 
-/// The column that says who was present at a sitting, or how many.
+/// The index of the attendance column, which says who or how many were present at a sitting.
 pub(crate) fn presence(list: &List) -> Option<usize> {
     let says_it = |at: &usize| list.rows[1..].iter().any(|row| is_all(&row[*at], "present"));
     list.columns().find(|at| has(&list.rows[0][*at], "present")).or_else(|| list.columns().find(says_it))
 }
 
-/// Whether a cell says that its elector was present; nothing where it says something else.
+/// Parses an attendance cell as present or absent; `None` if it says something else.
 pub(crate) fn is_present(cell: &str) -> Option<bool> {
     let is_denied = || cell.to_lowercase().starts_with("не ") && has(cell, "present");
     if is_all(cell, "absent") || is_denied() {
@@ -41,8 +41,9 @@ pub(crate) fn is_present(cell: &str) -> Option<bool> {
     }
 }
 
-/// The same table with numbers to add up: one more column counts each row once, and that of the `presence` has ones and zeros.
-pub(super) fn counted(mut list: List, presence: Option<usize>) -> Result<List, Error> {
+/// Makes a roll summable: appends a `voters` column with 1 in every row, and rewrites the column `presence` as ones and
+/// zeros.
+pub(super) fn with_voter_counts(mut list: List, presence: Option<usize>) -> Result<List, Error> {
     if let Some(at) = presence {
         for row in 1..list.rows.len() {
             let Some(is_present) = is_present(&list.rows[row][at]) else {

@@ -1,4 +1,4 @@
-//! The second round: files that are read apart from the first, who left before it, and one of the pair who got no vote.
+//! Adds a second round: its separately read files, withdrawals between the rounds, and a finalist without votes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,13 +16,13 @@ use crate::ballots::{lines, some};
 use crate::describe::words::likeness;
 use crate::plan::Plan;
 use crate::told::shell_word;
-use crate::totals::{may_be_one, same_option};
+use crate::totals::{may_be_same_name, same_option};
 use crate::{DraftChoices, DraftError, DraftKind, DraftRule, TallyError};
 
-/// Where the files of a second round lie in the election's folder.
+/// The subfolder of the election's folder that holds the files of the second round.
 const FOLDER: &str = "second-round";
 
-/// The kind and the rule by which the second round of a contest is read; nothing where it can have none.
+/// The kind and rule with which to read the second round of `contest`; `None` if it cannot have a runoff.
 fn kind_of_runoff(contest: &Contest) -> Option<(DraftKind, Option<DraftRule>)> {
     let has_lists = contest.constituencies.iter().any(|one| one.seats.is_some_and(|seats| seats > 1));
     Some(match contest.kind {
@@ -36,13 +36,13 @@ fn kind_of_runoff(contest: &Contest) -> Option<(DraftKind, Option<DraftRule>)> {
 }
 
 impl Election<'_> {
-    /// Makes second rounds of all contests, whose first are not at hand.
+    /// Applies `--round 2`: marks every contest as a second round whose first round is not available.
     pub(super) fn enter_lone_runoff(&mut self) -> Result<(), TallyError> {
         for contest in if self.request.hints.is_runoff { self.contests()? } else { Vec::new() } {
             if kind_of_runoff(&contest).is_none() {
                 return Err(refused("--round 2", no_runoff()).into());
             }
-            let table = self.edit()?.contest(&contest.id);
+            let table = self.text_mut()?.contest(&contest.id);
             table.insert("round", number(2));
             table.insert("title", text::name(|language| say!("Second round").get(language).to_owned()));
             if let Some(assumed) = table.get_mut("assumed").and_then(Item::as_array_mut) {
@@ -52,7 +52,7 @@ impl Election<'_> {
         Ok(())
     }
 
-    /// How the files of a second round are to be read; nothing where the election holds these very files already.
+    /// The draft settings for reading the second round's files; `None` if the election already has identical files.
     pub(crate) fn choices_of_runoff(&mut self) -> Result<Option<DraftChoices>, TallyError> {
         let (contests, request) = (self.contests()?, self.request);
         if contests.iter().any(is_second) {
@@ -73,22 +73,22 @@ impl Election<'_> {
         Ok(Some(DraftChoices { kind, rule, date, seats: None, ..request.choices.clone() }))
     }
 
-    /// Adds the election of some files as the second round.
+    /// Merges the plan `second` into this election as its second round.
     pub(crate) fn enter_runoff(&mut self, mut second: Plan) -> Result<(), TallyError> {
         let (contests, loaded) = (self.contests()?, second.take_count()?);
         let file = second.draft.files.first().map(|(path, _)| path.display().to_string()).unwrap_or_default();
         let mut text = ElectionText::parse(&second.draft.toml)?;
         let firsts: Vec<&Contest> = contests.iter().filter(|contest| kind_of_runoff(contest).is_some()).collect();
         for contest in &loaded.election.contests {
-            let first = followed(contest, &firsts, loaded.election.contests.len()).ok_or_else(|| {
+            let first = first_round_of(contest, &firsts, loaded.election.contests.len()).ok_or_else(|| {
                 let why = say!(
                     "these candidates stood together nowhere in the first round; name what is elected as its files do"
                 );
                 DraftError::Unclear { file: file.clone(), question: why, readings: Message::default() }
             })?;
             let id = format!("{}-2", first.id);
-            text.take_names(contest, first, &file, has_gaps(&loaded))?;
-            let of_first = self.edit()?.contest(&first.id).clone();
+            text.adopt_first_round_ids(contest, first, &file, has_gaps(&loaded))?;
+            let of_first = self.text_mut()?.contest(&first.id).clone();
             let table = text.contest(&contest.id);
             for key in ["kind", "level", "rule"] {
                 table.remove(key);
@@ -97,18 +97,19 @@ impl Election<'_> {
             }
             table.extend([("round", number(2)), ("follows", value(first.id.as_str()))]);
             table.extend(self.request.hints.second_date.map(|date| ("date", day(date))));
-            table.insert("title", title(first, &say!("Second round"), contests.len()));
+            table.insert("title", round_title(first, &say!("Second round"), contests.len()));
             table.insert("assumed", value(assumed_of_runoff(table)));
             text.rename_contest(&contest.id, &id);
-            let own = self.edit()?;
-            own.contest(&first.id).insert("title", title(first, &say!("First round"), contests.len()));
-            own.register_too(&first.id, &id);
+            let own = self.text_mut()?;
+            own.contest(&first.id).insert("title", round_title(first, &say!("First round"), contests.len()));
+            own.extend_register(&first.id, &id);
         }
         self.plan.lacks_second_date = self.request.hints.second_date.is_none();
         self.join(second, &loaded, text, FOLDER)
     }
 
-    /// Enters who left before the runoff: those whom `--withdrawn` names, and those who are `listed` as such.
+    /// Records the candidates who withdrew before the runoff: those named by `--withdrawn`, and those `listed` as
+    /// withdrawn in the candidates table.
     pub(super) fn enter_withdrawals(&mut self, listed: &[String]) -> Result<(), TallyError> {
         let said = self.request.hints.withdrawn.iter().map(|name| (name, true));
         for (gone, is_said) in said.chain(listed.iter().map(|name| (name, false))) {
@@ -130,7 +131,7 @@ impl Election<'_> {
                 [(second, constituency, one, false)] => {
                     let out =
                         InlineTable::from_iter([("constituency", constituency.as_str()), ("option", one.id.as_str())]);
-                    self.edit()?.drop_out(&second.id, out);
+                    self.text_mut()?.drop_out(&second.id, out);
                 }
                 [] if !is_said => {}
                 [] if stood.is_empty() => {
@@ -152,7 +153,8 @@ impl Election<'_> {
         Ok(())
     }
 
-    /// Puts on the ballot paper of a runoff those of the `expected` pair for whom the files have no vote.
+    /// Adds to a runoff's ballot paper the `expected` finalists who are not `found` in its files, having got no vote.
+    /// Fails if the files have a candidate who did not qualify.
     pub(super) fn complete_pair(
         &mut self,
         contest: &Id,
@@ -207,15 +209,15 @@ fn no_runoff() -> Message {
     )
 }
 
-/// What the result calls a round. That of an only contest needs no other name.
-fn title(first: &Contest, round: &Message, contests: usize) -> Item {
+/// The title of a round: the name of the `round`, prefixed by the contest's title if there are several `contests`.
+fn round_title(first: &Contest, round: &Message, contests: usize) -> Item {
     text::name(|language: Language| match contests {
         1 => round.get(language).to_owned(),
         _ => format!("{}. {}", first.title.get(language), round.get(language)),
     })
 }
 
-/// What is still assumed of a round whose constituencies and candidates the first one gives.
+/// The `assumed` entries of a runoff, without the constituencies and ballot paper, which the first round settles.
 fn assumed_of_runoff(contest: &Table) -> Array {
     let assumed = contest.get("assumed").and_then(Item::as_array).into_iter().flatten().filter_map(|one| one.as_str());
     assumed.filter(|one| !["ballot-paper", "constituencies"].contains(one)).collect()
@@ -225,8 +227,9 @@ fn has_name(paper: &Constituency, option: &BallotOption) -> bool {
     paper.options.iter().any(|other| option.role == Role::Contender && likeness(name(other)) == likeness(name(option)))
 }
 
-/// The first round of one among so many `seconds`: the only one, that of its name, or that of its candidates.
-fn followed<'f>(second: &Contest, firsts: &[&'f Contest], seconds: usize) -> Option<&'f Contest> {
+/// Finds the first-round contest that `second` follows: the only one, the one with its candidates, or the one with its
+/// id. `seconds` is the number of second-round contests.
+fn first_round_of<'f>(second: &Contest, firsts: &[&'f Contest], seconds: usize) -> Option<&'f Contest> {
     let options = || second.constituencies.iter().flat_map(|paper| &paper.options);
     let has_names =
         |first: &&&Contest| first.constituencies.iter().any(|paper| options().any(|one| has_name(paper, one)));
@@ -238,12 +241,18 @@ fn followed<'f>(second: &Contest, firsts: &[&'f Contest], seconds: usize) -> Opt
 }
 
 impl ElectionText {
-    /// Gives the constituencies and the candidates of a second round the identifiers that they have in the `first`.
-    fn take_names(&mut self, second: &Contest, first: &Contest, file: &str, has_gaps: bool) -> Result<(), DraftError> {
+    /// Renames the constituencies and candidates of the `second` round to the ids that they have in the `first`.
+    fn adopt_first_round_ids(
+        &mut self,
+        second: &Contest,
+        first: &Contest,
+        file: &str,
+        has_gaps: bool,
+    ) -> Result<(), DraftError> {
         let ask = |question, readings| DraftError::Unclear { file: file.to_owned(), question, readings };
         let (mut renamed, mut ids, mut places) = (second.clone(), BTreeMap::new(), Vec::new());
         for paper in &mut renamed.constituencies {
-            let earlier = earlier(paper, first, second.constituencies.len() == 1).ok_or_else(|| {
+            let earlier = first_round_constituency(paper, first, second.constituencies.len() == 1).ok_or_else(|| {
                 let known = some(first.constituencies.iter().map(|one| one.id.as_str()));
                 let why = say!("“{}” is no constituency of the first round, which has {known}; give the file a column that names them so", paper.id.as_str());
                 ask(why, Message::default())
@@ -262,7 +271,7 @@ impl ElectionText {
                         };
                     }
                     None if option.role != Role::Contender => {}
-                    None => return Err(stranger(name(option), earlier, file)),
+                    None => return Err(unknown_candidate(name(option), earlier, file)),
                 }
             }
             places.push((paper.id.clone(), earlier));
@@ -285,7 +294,7 @@ impl ElectionText {
         Ok(())
     }
 
-    /// Where one constituency votes again, no row has to name it.
+    /// Renames a contest's only constituency and unmaps the constituency column, since no row needs to name it.
     pub(super) fn rename_only_constituency(&mut self, contest: &Contest, old: &Id, new: &Id) {
         for source in self.sources(&contest.id) {
             inner(source, "columns").and_then(|columns| columns.remove("constituency"));
@@ -303,8 +312,8 @@ impl ElectionText {
         }
     }
 
-    /// Has the register place the stations of a second round as it does those of the first.
-    fn register_too(&mut self, first: &Id, second: &str) {
+    /// Makes the register assign stations to constituencies in the contest `second` as it does in `first`.
+    fn extend_register(&mut self, first: &Id, second: &str) {
         let columns =
             self.root().get_mut("register").and_then(|register| register.as_table_like_mut()?.get_mut("columns"));
         if let Some(each) =
@@ -323,8 +332,9 @@ impl ElectionText {
     }
 }
 
-/// The constituency of the first round that votes again. One that does so `alone` is known by its candidates, whatever it is called.
-fn earlier<'f>(paper: &Constituency, first: &'f Contest, alone: bool) -> Option<&'f Constituency> {
+/// Finds the first-round constituency that matches the runoff's `paper`. If it is the only one to vote again (`alone`),
+/// it is matched by its candidates, whatever its name.
+fn first_round_constituency<'f>(paper: &Constituency, first: &'f Contest, alone: bool) -> Option<&'f Constituency> {
     let shares = |other: &&Constituency| paper.options.iter().any(|option| has_name(other, option));
     let by_names: Vec<&Constituency> = first.constituencies.iter().filter(shares).collect();
     match (&first.constituencies[..], &by_names[..]) {
@@ -333,10 +343,10 @@ fn earlier<'f>(paper: &Constituency, first: &'f Contest, alone: bool) -> Option<
     }
 }
 
-/// The question about a name that the first round does not have.
-fn stranger(written: &str, earlier: &Constituency, file: &str) -> DraftError {
+/// The question about a name in the runoff that did not stand in the first round.
+fn unknown_candidate(written: &str, earlier: &Constituency, file: &str) -> DraftError {
     let names = || earlier.options.iter().map(name);
-    let meant = names().find(|other| may_be_one(written, other)).or_else(|| nearest(written, names()));
+    let meant = names().find(|other| may_be_same_name(written, other)).or_else(|| nearest(written, names()));
     let ways = [
         match meant {
             Some(meant) => say!("{}    another spelling of this name", same_option(written, meant)),
@@ -348,7 +358,7 @@ fn stranger(written: &str, earlier: &Constituency, file: &str) -> DraftError {
     DraftError::Unclear { file: file.to_owned(), question, readings: lines(ways) }
 }
 
-/// Makes a source count for other identifiers: each old one has its new one.
+/// Rewrites the option ids in a `[[source]]` table. `ids` maps old ids to new ones.
 fn rename_options(source: &mut Table, ids: &BTreeMap<String, String>) {
     let mut in_cells: BTreeSet<&String> = ids.keys().collect();
     for key in ["figures", "options"] {

@@ -1,4 +1,4 @@
-//! The text of an `election.toml`, edited in place: its comments, and whatever a commission has written into it, stay as they are.
+//! Edits `election.toml` in place, preserving its comments and whatever the commission has added.
 
 use std::fmt;
 
@@ -9,9 +9,10 @@ use toml_edit::{ArrayOfTables, DocumentMut, InlineTable, Item, Table, TableLike,
 
 use crate::DraftError;
 
-/// The keys of the tables that a text may have several of. Only these can be added to another text.
-const REPEATED: [&str; 4] = ["contest", "source", "assumption", "warning"];
+/// The keys of the arrays of tables that can be copied from one `election.toml` into another.
+const MERGEABLE_KEYS: [&str; 4] = ["contest", "source", "assumption", "warning"];
 
+/// An editable `election.toml` document.
 pub(crate) struct ElectionText(DocumentMut);
 
 impl fmt::Display for ElectionText {
@@ -29,9 +30,9 @@ impl ElectionText {
         self.0.as_table_mut()
     }
 
-    /// Adds the lines of further tables at the end.
+    /// Appends TOML text with further tables to the end of the document.
     pub(crate) fn append(&mut self, toml: &str) -> Result<(), DraftError> {
-        for key in REPEATED.into_iter().chain(["decision", "acceptance"]) {
+        for key in MERGEABLE_KEYS.into_iter().chain(["decision", "acceptance"]) {
             if self.0.contains_key(key) {
                 tables(self.root(), key);
             }
@@ -40,10 +41,10 @@ impl ElectionText {
         Ok(())
     }
 
-    /// Adds the contests of another election, with their sources and all that is assumed of them.
+    /// Appends the contests, sources, assumptions and warnings of another election.
     pub(crate) fn absorb(&mut self, mut other: Self) -> Result<(), DraftError> {
-        other.0.retain(|key, _| REPEATED.contains(&key));
-        // Both files are read in the same way more often than not, and a result need not say so twice.
+        other.0.retain(|key, _| MERGEABLE_KEYS.contains(&key));
+        // Both parts are usually read the same way, and the result need not say so twice.
         for key in ["assumption", "warning"] {
             let text = |table: &Table| table.get("text").map(ToString::to_string);
             let known: Vec<_> = tables(self.root(), key).iter().map(text).collect();
@@ -52,18 +53,18 @@ impl ElectionText {
         self.append(&format!("\n{}", other.to_string().trim_start()))
     }
 
-    /// The table of a contest.
+    /// The `[[contest]]` table with this id, created if it is missing.
     pub(crate) fn contest(&mut self, id: &Id) -> &mut Table {
         with_id(tables(self.root(), "contest"), id)
     }
 
-    /// The sources that may have rows of a contest.
+    /// The `[[source]]` tables that may supply rows to a contest.
     pub(crate) fn sources(&mut self, contest: &Id) -> impl Iterator<Item = &mut Table> {
         let is_own = |source: &&mut Table| text_of(source, "contest").is_none_or(|id| id == contest.as_str());
         tables(self.root(), "source").iter_mut().filter(is_own)
     }
 
-    /// The table that speaks of one constituency: that of the contest itself, where it is held in the nation.
+    /// The table with the settings of one constituency. For a nationwide contest, that is the contest's own table.
     pub(crate) fn constituency(&mut self, contest: &Contest, id: &Id) -> &mut Table {
         let table = self.contest(&contest.id);
         if table.remove("constituencies").is_some() {
@@ -75,7 +76,7 @@ impl ElectionText {
         if table.contains_key("constituency") { with_id(tables(table, "constituency"), id) } else { table }
     }
 
-    /// Lists the ballot paper of every constituency as the contest has it, in the place of whatever the text said of it.
+    /// Writes the ballot options of every constituency of `contest`, replacing those in the text.
     pub(crate) fn list_papers(&mut self, contest: &Contest) {
         let table = self.contest(&contest.id);
         table.remove("options");
@@ -86,7 +87,7 @@ impl ElectionText {
         }
     }
 
-    /// Says of the totals of a contest that whoever has no figure in them has no votes.
+    /// Sets `empty_votes = "zero"` on the contest's sources of totals, so that a missing figure counts as no votes.
     pub(crate) fn count_lacking_as_zero(&mut self, contest: &Id) {
         for source in self.sources(contest).filter(|source| is_of_totals(source)) {
             source.insert("empty_votes", value("zero"));
@@ -98,7 +99,7 @@ pub(crate) fn is_of_totals(source: &Table) -> bool {
     !source.contains_key("kind") && !source.contains_key("layout")
 }
 
-/// The tables under a key, however they were written; none where the key is new.
+/// The array of tables under `key`. Converts an inline array, and creates an empty one if the key is missing.
 pub(crate) fn tables<'t>(parent: &'t mut Table, key: &str) -> &'t mut ArrayOfTables {
     if !parent.get(key).is_some_and(Item::is_array_of_tables) {
         let inline = parent.remove(key).and_then(|item| item.into_array_of_tables().ok());
@@ -110,7 +111,7 @@ pub(crate) fn tables<'t>(parent: &'t mut Table, key: &str) -> &'t mut ArrayOfTab
     }
 }
 
-/// The table with an identifier; a new one where none has it.
+/// The table whose `id` matches, appended if there is none.
 fn with_id<'t>(tables: &'t mut ArrayOfTables, id: &Id) -> &'t mut Table {
     let found = tables.iter().position(|table| text_of(table, "id") == Some(id.as_str()));
     let at = found.unwrap_or_else(|| {
@@ -129,7 +130,7 @@ pub(crate) fn text_of<'t>(table: &'t Table, key: &str) -> Option<&'t str> {
     table.get(key)?.as_str()
 }
 
-/// The format has no larger number than 63 bits, and no election has so many voters.
+/// A TOML integer, capped at `i64::MAX`: TOML has no larger one, and no election has that many voters.
 pub(crate) fn number(number: u64) -> Item {
     value(i64::try_from(number).unwrap_or(i64::MAX))
 }
@@ -138,7 +139,7 @@ pub(crate) fn day(day: jiff::civil::Date) -> Item {
     day.to_string().parse::<Value>().map(Item::Value).unwrap_or_default()
 }
 
-/// A name: once, where all languages have the same.
+/// A TOML value for a translated name: a string if all languages agree, else an inline table by language.
 pub(crate) fn name(in_language: impl Fn(Language) -> String) -> Item {
     let names = Language::ALL.map(|language| (language.code(), in_language(language)));
     if names.iter().all(|(_, name)| *name == names[0].1) {

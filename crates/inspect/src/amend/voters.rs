@@ -1,4 +1,5 @@
-//! How many may vote, which no ballot shows and every quorum needs, and how many electors were present.
+//! Records the number of eligible voters, which every quorum needs and no ballot shows, and how many electors were
+//! present.
 
 mod table;
 
@@ -11,8 +12,8 @@ use saylau_tally::text::Id;
 use toml_edit::{Array, InlineTable, Item, Table, value};
 
 pub(crate) use self::table::whole_number;
-use self::table::{Row, Voters};
-use super::impossible::{above_voters, ballots};
+use self::table::{VoterCounts, VoterTable};
+use super::impossible::{ballots_cast, excess_ballots_question};
 use super::text::{ElectionText, number};
 use super::{Election, is_second, refused};
 use crate::ballots::lists::List;
@@ -21,22 +22,23 @@ use crate::describe::words::likeness;
 use crate::draft::options::visible;
 use crate::{DraftError, Role, TallyError};
 
-/// The voters of each constituency of each contest.
-type Entitled = Vec<BTreeMap<Id, Row>>;
+/// For each contest, the voter numbers of each of its constituencies.
+type Entitled = Vec<BTreeMap<Id, VoterCounts>>;
 
 impl Election<'_> {
-    /// Enters `--voters` and `--present`.
+    /// Applies `--voters` and `--present`.
     pub(super) fn enter_voters(&mut self) -> Result<(), TallyError> {
         let hints = self.request.hints;
         if let Some(given) = &hints.voters {
             let (option, entitled) = match given {
                 ballots::Voters::Table(path) => {
                     let list = List::read(path, &self.request.look)?;
-                    (format!("--voters {}", path.display()), self.of_table(list, false)?)
+                    (format!("--voters {}", path.display()), self.entitled_from_table(list, false)?)
                 }
                 ballots::Voters::Number(number) => {
                     let option = format!("--voters {number}");
-                    let entitled = self.one_number(&option, Row { voters: Some(*number), present: None })?;
+                    let entitled =
+                        self.entitled_from_number(&option, VoterCounts { voters: Some(*number), present: None })?;
                     (option, entitled)
                 }
             };
@@ -49,20 +51,21 @@ impl Election<'_> {
                     refused(&option, say!("only the Senate is elected at a sitting; leave the option out")).into()
                 );
             }
-            let entitled = self.one_number(&option, Row { voters: None, present: Some(present) })?;
+            let entitled = self.entitled_from_number(&option, VoterCounts { voters: None, present: Some(present) })?;
             self.enter_entitled(&option, entitled)?;
         }
         Ok(())
     }
 
-    /// Enters the electors of ballots that have a row for each of them, present or not. These rows are the `roll`.
+    /// Records the numbers of eligible and present electors from `roll`, a ballot file with a row for every elector,
+    /// present or not.
     pub(crate) fn enter_sitting(&mut self, roll: List) -> Result<(), TallyError> {
         let file = roll.path.display().to_string();
-        let entitled = self.of_table(roll, true)?;
+        let entitled = self.entitled_from_table(roll, true)?;
         self.enter_entitled(&file, entitled)
     }
 
-    fn one_number(&mut self, option: &str, row: Row) -> Result<Entitled, TallyError> {
+    fn entitled_from_number(&mut self, option: &str, row: VoterCounts) -> Result<Entitled, TallyError> {
         let of = |contest: &Contest| match &contest.constituencies[..] {
             [only] => Ok(BTreeMap::from([(only.id.clone(), row)])),
             _ => Err(refused(
@@ -75,14 +78,15 @@ impl Election<'_> {
         Ok(self.contests()?.iter().map(of).collect::<Result<_, _>>()?)
     }
 
-    /// The voters by a table. One of stations becomes the register, where it spells them as the count does.
-    fn of_table(&mut self, list: List, has_ballots: bool) -> Result<Entitled, TallyError> {
+    /// Computes the voters of each constituency from a table. A table of stations that spells them as the count does
+    /// becomes the election's register instead, and the result is empty.
+    fn entitled_from_table(&mut self, list: List, has_ballots: bool) -> Result<Entitled, TallyError> {
         let (contests, counts) = (self.contests()?, self.loaded()?.counts.clone());
         let stations = || counts.iter().flat_map(|count| &count.stations);
         let names = stations().flat_map(|one| [Some(&one.station), Some(&one.constituency), one.region.as_ref()]);
         let is_senate = contests.iter().all(|contest| contest.kind == ContestKind::Senate);
-        let table = Voters::of(list, &names.flatten().map(Id::as_str).collect(), is_senate)?;
-        let by_station = table.stations(&stations().collect::<Vec<_>>());
+        let table = VoterTable::new(list, &names.flatten().map(Id::as_str).collect(), is_senate)?;
+        let by_station = table.station_columns(&stations().collect::<Vec<_>>());
         let in_constituencies =
             contests.iter().filter(|contest| contest.constituencies.iter().any(|one| one.id != Id::nation()));
         let areas = in_constituencies.flat_map(|contest| &contest.constituencies).map(|one| one.id.as_str());
@@ -90,7 +94,7 @@ impl Election<'_> {
         let region =
             table.column_of(&stations().filter_map(|one| Some(one.region.as_ref()?.as_str())).collect(), Role::Region);
         if !has_ballots {
-            table.unused(
+            table.report_unused(
                 &[by_station.as_deref().unwrap_or_default(), area.as_slice(), region.as_slice()].concat(),
                 &mut self.ledger,
             );
@@ -99,26 +103,28 @@ impl Election<'_> {
             by_station.as_ref().filter(|columns| table.is_register(columns, stations(), &contests, area))
         {
             let has_regions = stations().any(|one| one.region.is_some());
-            self.enter_register(&table, columns, area, table.headed(Role::Region).filter(|_| !has_regions))?;
+            self.enter_register(&table, columns, area, table.column_headed(Role::Region).filter(|_| !has_regions))?;
             return Ok(Vec::new());
         }
-        table.has_each_place_once()?;
+        table.ensure_unique_places()?;
         let mut entitled = Entitled::new();
         for (contest, count) in contests.iter().zip(&counts) {
             let is_whole = contest.constituencies.len() == 1;
             let has_regions = count.stations.iter().all(|one| one.region.is_some());
-            // The lists may come as one sum beside the stations of the constituencies.
+            // The list vote may be a single total, while the constituency vote has stations.
             let has_stations = |_: &&Vec<usize>| count.stations.len() > 1 || contests.len() == 1 || !is_whole;
             let area = area.filter(|_| contest.constituencies.iter().all(|one| one.id != Id::nation()));
             entitled.push(match (by_station.as_ref().filter(has_stations), area, region.filter(|_| has_regions)) {
-                (Some(columns), ..) => {
-                    by_place(&table, columns, contest, count, |one| table::station(one, columns.len()))?
+                (Some(columns), ..) => voters_by_constituency(&table, columns, contest, count, |one| {
+                    table::name_suffix(one, columns.len())
+                })?,
+                (_, Some(at), _) => {
+                    voters_by_constituency(&table, &[at], contest, count, |one| one.constituency.as_str())?
                 }
-                (_, Some(at), _) => by_place(&table, &[at], contest, count, |one| one.constituency.as_str())?,
-                (.., Some(at)) => {
-                    by_place(&table, &[at], contest, count, |one| one.region.as_ref().map_or("", Id::as_str))?
-                }
-                _ if is_whole && table.is_all_of(contest, count, contests.len()) => {
+                (.., Some(at)) => voters_by_constituency(&table, &[at], contest, count, |one| {
+                    one.region.as_ref().map_or("", Id::as_str)
+                })?,
+                _ if is_whole && table.applies_to_whole(contest, count, contests.len()) => {
                     BTreeMap::from([(contest.constituencies[0].id.clone(), table.sum())])
                 }
                 _ => {
@@ -132,16 +138,17 @@ impl Election<'_> {
         Ok(entitled)
     }
 
-    /// Writes the numbers down. Where ballots are weighted, so are voters.
+    /// Writes the numbers of eligible and present voters into the text, scaled like the weights if ballots are
+    /// weighted. Fails if a constituency has more ballots than voters.
     fn enter_entitled(&mut self, option: &str, entitled: Entitled) -> Result<(), TallyError> {
         let unit = 10_u64.pow(self.plan.weight_decimals.unwrap_or(0).into());
         let (contests, counts) = (self.contests()?, &self.loaded.counts);
         let mut all = Vec::new();
         for ((contest, count), entitled) in contests.iter().zip(counts).zip(entitled) {
             let sums = count.sums().map(|sums| sums.constituencies).unwrap_or_default();
-            for (id, Row { voters, present }) in entitled {
+            for (id, VoterCounts { voters, present }) in entitled {
                 let voters = voters.map(|voters| voters.saturating_mul(unit));
-                let cast = sums.get(&id).map_or(0, |sum| ballots(sum, contest));
+                let cast = sums.get(&id).map_or(0, |sum| ballots_cast(sum, contest));
                 if let Some(voters) = voters.filter(|voters| cast > *voters) {
                     let (place, ballots) = (visible(id.as_str()), cast);
                     let why = if contest.constituencies.len() > 1 {
@@ -159,7 +166,7 @@ impl Election<'_> {
             }
         }
         for (contest, id, keys) in all {
-            let table = self.edit()?.constituency(contest, &id);
+            let table = self.text_mut()?.constituency(contest, &id);
             table.extend(keys.into_iter().filter_map(|(key, figure)| Some((key, number(figure?)))));
         }
         if self.plan.weight_decimals.is_some() {
@@ -170,7 +177,7 @@ impl Election<'_> {
 
     fn enter_register(
         &mut self,
-        table: &Voters,
+        table: &VoterTable,
         station: &[usize],
         area: Option<usize>,
         region: Option<usize>,
@@ -180,7 +187,7 @@ impl Election<'_> {
             let why = say!("weights have decimals, so give --voters the sum of all weights as one number");
             return Err(refused(&option, why).into());
         }
-        let (file, contests) = (self.take_file(&table.list.path), self.contests()?);
+        let (file, contests) = (self.add_file(&table.list.path), self.contests()?);
         let position = |at: usize| i64::try_from(at + 1).unwrap_or(i64::MAX);
         let mut columns =
             Table::from_iter([("station", value(station.iter().copied().map(position).collect::<Array>()))]);
@@ -191,7 +198,7 @@ impl Election<'_> {
         columns.insert("on_list", value(position(table.column)));
         let mut register = table.as_register(&file);
         register.insert("columns", Item::Table(columns));
-        Ok(self.edit()?.put_register(register, &option)?)
+        Ok(self.text_mut()?.put_register(register, &option)?)
     }
 }
 
@@ -209,23 +216,24 @@ impl ElectionText {
     }
 }
 
-/// The voters of each constituency, where some `columns` of the table name the `place` of each station. The two have to have the same places.
-fn by_place<'c>(
-    table: &Voters,
+/// Sums the voters of each constituency by matching the table's `columns` against the `place` of each station. Fails
+/// unless the table and the count have the same places.
+fn voters_by_constituency<'c>(
+    table: &VoterTable,
     columns: &[usize],
     contest: &Contest,
     count: &'c ContestCount,
     place: impl Fn(&'c StationCount) -> &'c str,
-) -> Result<BTreeMap<Id, Row>, TallyError> {
-    let mut voters = table.by(columns);
+) -> Result<BTreeMap<Id, VoterCounts>, TallyError> {
+    let mut voters = table.sums_by(columns);
     let mut places: BTreeMap<String, (&str, BTreeSet<&Id>, u64)> = BTreeMap::new();
     for station in &count.stations {
         let (_, constituencies, cast) =
             places.entry(likeness(place(station))).or_insert((place(station), BTreeSet::new(), 0));
         constituencies.insert(&station.constituency);
-        *cast = cast.saturating_add(ballots(&station.count, contest));
+        *cast = cast.saturating_add(ballots_cast(&station.count, contest));
     }
-    let (mut entitled, mut above) = (BTreeMap::<Id, Row>::new(), Vec::new());
+    let (mut entitled, mut above) = (BTreeMap::<Id, VoterCounts>::new(), Vec::new());
     for (key, (name, constituencies, cast)) in &places {
         let lacks =
             || table.list.wrong(say!("the table has no voters for {}", some([*name])), say!("add a row for it"));
@@ -243,14 +251,14 @@ fn by_place<'c>(
         );
         entitled.entry((*constituency).clone()).and_modify(|sum| *sum = sum.plus(row)).or_insert(row);
     }
-    // Only some constituencies vote again.
+    // A runoff may be held in only some of the constituencies.
     let may_lack = is_second(contest) && contest.constituencies.iter().all(|one| one.id != Id::nation());
     if !voters.is_empty() && !may_lack {
         let why = say!("there are voters and no ballots for {}", some(voters.values().map(|(name, _)| name.as_str())));
         return Err(table.list.wrong(why, say!("give the ballots of every place that is in the table")).into());
     }
     if !above.is_empty() {
-        return Err(table.list.wrong(above_voters(&above), say!("Correct the file.")).into());
+        return Err(table.list.wrong(excess_ballots_question(&above), say!("Correct the file.")).into());
     }
     Ok(entitled)
 }

@@ -1,4 +1,4 @@
-//! Of a pipe, and of a file that is longer than a person wants to wait for, the beginning is copied and looked at.
+//! Copies the start of a pipe, or of a file too long to wait for, so that the copy can be inspected instead.
 
 use std::io::{self, Read};
 use std::path::Path;
@@ -9,20 +9,20 @@ use saylau_sheets::opening::{self, Opened, explain};
 
 use crate::open::{is_markup, wanted};
 use crate::plan::{Request, is_pipe};
-use crate::{BYTES, FileRead, InspectOptions, Inspected, OF_LONG, files};
+use crate::{BYTES, FileRead, InspectOptions, Inspected, LONG_TABLE_SAMPLE_BYTES, files};
 
-/// Files that can be read whole, and more than once.
-pub(super) struct Beginnings {
+/// The inputs to inspect, with pipes and long files replaced by samples that can be read in full and repeatedly.
+pub(super) struct SampledInputs {
     pub paths: Vec<InputPath>,
-    /// Each copy with what it is a copy of.
+    /// The path of each sample, with a record of its original file.
     copies: Vec<(InputPath, FileRead)>,
-    /// The files that were not looked at, for the bound was reached.
+    /// The files that were skipped because the byte limit was reached.
     unread: Vec<String>,
     pub store: Store,
 }
 
-impl Beginnings {
-    pub(super) fn of(Request { paths, look, store, .. }: &Request) -> Result<Self, Error> {
+impl SampledInputs {
+    pub(super) fn new(Request { paths, look, store, .. }: &Request) -> Result<Self, Error> {
         let (mut all, mut left) =
             (Self { paths: Vec::new(), copies: Vec::new(), unread: Vec::new(), store: store.clone() }, look.bytes);
         for path in files::of(paths)? {
@@ -30,8 +30,8 @@ impl Beginnings {
             if left == 0 {
                 all.unread.push(path.display().to_string());
             } else if is_pipe(&path) || length > left || look.bytes < BYTES {
-                let bytes = if look.bytes == BYTES && length > left { OF_LONG } else { left };
-                let read = all.take(&path, bytes, look)?;
+                let bytes = if look.bytes == BYTES && length > left { LONG_TABLE_SAMPLE_BYTES } else { left };
+                let read = all.add(&path, bytes, look)?;
                 left = if read > bytes { 0 } else { left - read };
             } else {
                 left -= length;
@@ -42,14 +42,14 @@ impl Beginnings {
         Ok(all)
     }
 
-    /// Takes a file as it is, or a copy of its first `bytes`. Says how much text was read.
-    fn take(&mut self, path: &InputPath, bytes: u64, look: &InspectOptions) -> Result<u64, Error> {
+    /// Adds a file as it is, or a copy of its first `bytes` bytes. Returns the number of bytes of text read.
+    fn add(&mut self, path: &InputPath, bytes: u64, look: &InspectOptions) -> Result<u64, Error> {
         let name = path.display().to_string();
         let wanted = wanted(&name, look)?;
         let opened = match (name.as_str(), is_pipe(path)) {
             ("-", _) => opening::of_stream(&name, Box::new(io::stdin()), &wanted).map(Some),
             (_, true) => path.stream(&name, &wanted).map(Some),
-            // An archive may hold an export, which has no beginning of its own.
+            // An archive may hold an export, which cannot be streamed as one text.
             (_, false) => Ok(path.stream(&name, &wanted).ok()),
         };
         let Some(Opened { text: stream, read_as, stamp }) = opened? else {
@@ -78,8 +78,8 @@ impl Beginnings {
         Ok(read)
     }
 
-    /// Makes groups speak of the files themselves, and not of their copies.
-    pub(super) fn name(&self, groups: &mut [Inspected]) {
+    /// Rewrites `groups` to refer to the original files instead of their samples.
+    pub(super) fn restore_names(&self, groups: &mut [Inspected]) {
         let original =
             |path: &str| self.copies.iter().find(|(copy, _)| **copy == *Path::new(path)).map(|(_, file)| file);
         for group in groups.iter_mut() {

@@ -1,4 +1,4 @@
-//! Which columns of numbers hang together, and what contradicts itself if they mean what the plan says.
+//! Finds arithmetic relations between numeric columns, and the rows that are inconsistent under the plan's roles.
 
 use std::collections::BTreeMap;
 
@@ -12,8 +12,14 @@ use saylau_tally::relations::contradictions;
 
 use crate::{Contradiction, FileRead, Form, Inspected, Layout, OddRow, OddRows, Role, Roles, Unnamed};
 
-/// Files with a header of one row and nothing but data below it.
-pub(super) fn described(files: Vec<FileRead>, mut columns: Vec<Column>, matrix: &Matrix, roles: Roles) -> Inspected {
+/// Builds an [`Inspected`] with relations and contradictions. Its other fields describe a plain table: one header row
+/// and only data below it.
+pub(super) fn with_statistics(
+    files: Vec<FileRead>,
+    mut columns: Vec<Column>,
+    matrix: &Matrix,
+    roles: Roles,
+) -> Inspected {
     among_figures(&mut columns);
     let rows = files.iter().map(|file| file.rows).sum();
     let place = |at: &At| (files.get(at.file).map_or("", |file| &file.path).to_owned(), at.line);
@@ -25,18 +31,18 @@ pub(super) fn described(files: Vec<FileRead>, mut columns: Vec<Column>, matrix: 
         exceptions: found.exceptions,
         first: found.first.iter().map(place).collect(),
     };
-    // That a line is not smaller than the votes of one option says nothing of either.
+    // It is trivial that an account is at least as large as the votes of one option.
     let says_anything = |relation: &Relation| {
         relation.comparison == Compared::Equal
             || relation.left.iter().chain(&relation.right).all(|position| roles.columns[position - 1].0 != Role::Option)
     };
     Inspected {
-        relations: relations::find(matrix, &compared(&columns, rows))
+        relations: relations::find(matrix, &comparable_columns(&columns, rows))
             .into_iter()
             .map(relation)
             .filter(says_anything)
             .collect(),
-        contradictions: contradicted(&roles, matrix, &place),
+        contradictions: find_contradictions(&roles, matrix, &place),
         contest: None,
         unread: Vec::new(),
         form: Form::Rows,
@@ -72,10 +78,11 @@ pub(super) fn odd_row(file: String, line: u64, cells: &[String], delimiter: u8) 
     OddRow { file, line, text, cell, column }
 }
 
-/// The columns whose numbers may hang together: not those that number or name something.
-fn compared(columns: &[Column], rows: u64) -> Vec<usize> {
+/// The indices of the numeric columns to search for relations, excluding ids and labels.
+fn comparable_columns(columns: &[Column], rows: u64) -> Vec<usize> {
     let of = |kind: ColumnType| columns.iter().filter(|column| column.kind == kind).count();
-    // Where marks are many the rows are ballots, and nothing adds up but by chance; a few hold the votes of very small lists.
+    // Many columns of marks mean that the rows are ballots, where sums hold only by chance. A few such columns are the
+    // votes of very small parties.
     let marks = of(ColumnType::Marks) <= of(ColumnType::Numbers);
     let counts = |column: &&Column| {
         let digits =
@@ -87,8 +94,8 @@ fn compared(columns: &[Column], rows: u64) -> Vec<usize> {
     columns.iter().filter(counts).map(|column| column.position - 1).collect()
 }
 
-/// What contradicts itself in the rows that were compared, if the columns mean what they seem to.
-fn contradicted(roles: &Roles, matrix: &Matrix, place: &dyn Fn(&At) -> (String, u64)) -> Vec<Contradiction> {
+/// Runs the protocol consistency checks on the rows of `matrix` under `roles`, and counts the failures by code.
+fn find_contradictions(roles: &Roles, matrix: &Matrix, place: &dyn Fn(&At) -> (String, u64)) -> Vec<Contradiction> {
     let (accounts, options) = (roles.accounts(), roles.of(Role::Option));
     if !matches!(roles.layout, Layout::Wide | Layout::Columns) || options.is_empty() || accounts.is_empty() {
         return Vec::new();

@@ -1,4 +1,5 @@
-//! What a column that chooses nobody says of its rows: that some do not count, that they are of another day, or nothing that is known.
+//! Checks whether a column without votes affects the count: it may mark rows as void, date them to another day, or have
+//! an unknown meaning.
 
 use jiff::civil::Date;
 use saylau_columns::words::{Word, is_way};
@@ -11,40 +12,44 @@ use crate::plan::Request;
 use crate::told::{self, RowFilter, shell_word};
 use crate::{DraftKind, Role};
 
-/// A column with more values than this sorts no rows into kinds.
-const FEW: usize = 12;
+/// The most distinct values that a column may have to count as a category of rows.
+const MAX_CATEGORIES: usize = 12;
 
-/// Where more values are to be left out, it may be shorter to name those that stay.
-const NAMED: usize = 3;
+/// The most values that a suggestion lists. To exclude more, it may be shorter to name those that stay.
+const MAX_NAMED: usize = 3;
 
-/// Ballots may be cast so many days before the day of voting, and be entered so many after it.
-const EARLY: i32 = 30;
-const LATE: i32 = 3;
+/// How many days before polling day a ballot may be cast.
+const MAX_DAYS_EARLY: i32 = 30;
+/// How many days after polling day a ballot may be entered.
+const MAX_DAYS_LATE: i32 = 3;
+/// Only a number above this is taken for the year of a date.
+const YEAR_FLOOR: i16 = 1900;
 
-/// A column of a file that no option speaks of, and that holds neither choices nor votes.
+/// A column that holds neither choices nor votes, and that no option mentions.
 pub(crate) struct LooseColumn<'c> {
     pub file: &'c str,
-    /// All headers of the file, and the place of this one among them.
+    /// All headers of the file; `at` is this column's index among them.
     pub headers: &'c [String],
     pub at: usize,
-    /// What it is used for all the same, such as a station.
+    /// The role that the column has anyway, such as the station.
     pub role: Option<Role>,
-    /// Its values, each with the number of rows that have it; none where nearly all differ.
+    /// The column's distinct values with their row counts; empty if nearly all values differ.
     pub values: Vec<(&'c str, u64)>,
-    /// Those of them whose rows have no choice at all.
+    /// The values that occur only in rows without any choice.
     pub without_choice: Vec<&'c str>,
 }
 
 impl Ledger {
-    /// Weighs a column. `decides` says whether the outcome is another without the rows of a value.
+    /// Records a question, warning or note about an unused column, depending on how much it may matter. `decides` says
+    /// whether leaving out the rows with a given value would change the outcome.
     pub(crate) fn column(&mut self, column: &LooseColumn, decides: &dyn Fn(&str) -> bool, request: &Request) {
-        let (header, values) = (column.called(), counted(&column.values));
+        let (header, values) = (column.label(), counted(&column.values));
         let all: u64 = column.values.iter().map(|(_, rows)| rows).sum();
-        let void = column.those(|value| column.voids(value));
-        let other_days = column.those(|value| is_other_day(value, request) && column.dates_the_vote());
-        let is_few = (2..=FEW).contains(&column.values.len());
+        let void = column.values_where(|value| column.is_void_value(value));
+        let other_days = column.values_where(|value| is_other_day(value, request) && column.dates_the_vote());
+        let is_few = (2..=MAX_CATEGORIES).contains(&column.values.len());
         let deciding = || column.values.iter().filter(|_| is_few).map(|(value, _)| *value).find(|value| decides(value));
-        let unknown = column.those(|value| !(value.is_empty() || is_all(value, "counts") || is_way(value)));
+        let unknown = column.values_where(|value| !(value.is_empty() || is_all(value, "counts") || is_way(value)));
         let is_status = has(column.header(), "state") && column.is_free() && is_few && !unknown.is_empty();
         let is_by_law = request.choices.kind != DraftKind::Custom;
         if !void.is_empty() && void.len() < column.values.len() {
@@ -53,29 +58,29 @@ impl Ledger {
                 "Under “{header}”, {rows} of {all} {all|row|rows} {rows|has|have} {}. Do such rows count?",
                 counted(&void)
             );
-            self.ask(column.file, question, column.ways(&void));
+            self.ask(column.file, question, column.answers(&void));
         } else if column.tells_maslikhats_apart(request.choices.kind) {
             let question = say!("“{header}” has {values}. Each maslikhat is elected by itself. Which is meant?");
             let each = column
                 .values
                 .iter()
-                .take(NAMED)
+                .take(MAX_NAMED)
                 .map(|(value, _)| say!("{}    count this one", column.filter(value, RowFilter::only)));
             self.ask(column.file, question, each);
         } else if column.explains_empty_choices() {
-            let empty = column.those(|value| column.without_choice.contains(&value));
+            let empty = column.values_where(|value| column.without_choice.contains(&value));
             let question =
                 say!("No row with {} under “{header}” has a choice. Are these rows ballots?", counted(&empty));
-            self.ask(column.file, question, column.ways(&empty));
+            self.ask(column.file, question, column.answers(&empty));
         } else if !other_days.is_empty() {
             let (days, date) = (counted(&other_days), request.choices.date.unwrap_or_default());
             if other_days.len() < column.values.len() {
                 let question = say!("The day of voting is {date}, and “{header}” has {days}. Do these rows count?");
-                self.ask(column.file, question, column.ways(&other_days));
+                self.ask(column.file, question, column.answers(&other_days));
             } else if is_by_law {
                 let question = say!("The day of voting is {date}, and “{header}” has {days}. Which is right?");
                 let day = other_days.iter().filter_map(|(value, _)| days_in(value).next()).max().unwrap_or(date);
-                self.ask(column.file, question, [say!("--date {day}    the file"), column.kept()]);
+                self.ask(column.file, question, [say!("--date {day}    the file"), column.keep_answer()]);
             } else {
                 self.warn(say!("the day of voting is given as {date}, and “{header}” has {days}"));
             }
@@ -83,27 +88,28 @@ impl Ledger {
             self.warn(say!("all rows are counted, although “{header}” has {values}"));
         } else if is_status && deciding().is_some() {
             let question = say!("“{header}” has {values}, and the outcome depends on it. Which rows count?");
-            let each = unknown.iter().map(|value| column.skipped(&[*value]));
-            self.ask(column.file, question, each.chain([column.kept()]));
+            let each = unknown.iter().map(|value| column.skip_answer(&[*value]));
+            self.ask(column.file, question, each.chain([column.keep_answer()]));
         } else if is_status {
             self.warn(say!("all rows are counted, although “{header}” has {values}"));
         } else if column.role.is_some() {
-            // It is used, and has nothing more to say.
+            // The column has a role, so it is not a loose end.
         } else if let Some(value) = Some(()).filter(|()| !column.is_harmless()).and_then(|()| deciding()) {
             let (skip, none) = (column.filter(value, RowFilter::skip), column.option());
             self.warn(say!(
                 "all rows are counted, whatever “{header}” says: {values}. Without those of “{}” the outcome is another; {skip} leaves them out, and {none} says that the column does not matter",
                 visible(value)
             ));
-        } else if column.values.is_empty() || column.values.len() > FEW {
-            // The reading lists it among the columns.
+        } else if column.values.is_empty() || column.values.len() > MAX_CATEGORIES {
+            // No note is needed: the reading already lists it among the columns.
             self.guess(say!("“{header}” is not used ({}).", column.option()));
         } else {
             self.note(say!("“{header}” is not used ({}); it has {values}.", column.option()));
         }
     }
 
-    /// Weighs the `days` of the times under a header, each with the number of its rows. Machines are tested before the day, and their clocks may be wrong.
+    /// Warns if a timestamp column has dates other than polling day. `days` are its dates with their row counts. It is
+    /// only a warning, since machines are tested beforehand and their clocks may be wrong.
     pub(crate) fn times(&mut self, header: &str, days: &[(&str, u64)], request: &Request) {
         let Some(date) = request.choices.date.filter(|_| !has(header, "other-day")) else { return };
         let rows =
@@ -117,7 +123,7 @@ impl Ledger {
         };
         let others: Vec<(&str, u64)> =
             days.iter().copied().filter(|(day, _)| is_other_day(day, request) || is_early(day)).collect();
-        // Where no law depends on the day, all times may be of another one.
+        // Where no law depends on the date, it is fine if all timestamps are from another day.
         let are_mixed = (1..rows(&|day| !day.is_empty())).contains(&rows(&|day| is_other_day(day, request)));
         if !others.is_empty() && (request.choices.kind != DraftKind::Custom || are_mixed) {
             let (header, days) = (crate::shown::cut(header), counted(&others));
@@ -131,22 +137,22 @@ impl<'c> LooseColumn<'c> {
         &self.headers[self.at]
     }
 
-    /// Whether it has no use but to say which rows count.
+    /// Whether the column has no role, or only that of a status.
     fn is_free(&self) -> bool {
         matches!(self.role, None | Some(Role::Status))
     }
 
-    fn called(&self) -> String {
+    fn label(&self) -> String {
         if self.header().is_empty() { (self.at + 1).to_string() } else { crate::shown::cut(self.header()) }
     }
 
-    fn those(&self, fits: impl Fn(&str) -> bool) -> Vec<(&'c str, u64)> {
+    fn values_where(&self, fits: impl Fn(&str) -> bool) -> Vec<(&'c str, u64)> {
         self.values.iter().copied().filter(|(value, _)| fits(value)).collect()
     }
 
-    /// Whether a value says that its row is not to be counted: `cancelled`, or yes under `is_test`, or no under `present`.
-    fn voids(&self, value: &str) -> bool {
-        let is_yes = is_marked(value).filter(|_| !value.is_empty() && self.values.len() <= FEW);
+    /// Whether a value marks its row as not to be counted: `cancelled`, yes under `is_test`, or no under `present`.
+    fn is_void_value(&self, value: &str) -> bool {
+        let is_yes = is_marked(value).filter(|_| !value.is_empty() && self.values.len() <= MAX_CATEGORIES);
         match (is_yes, self.role.filter(|_| !self.is_free())) {
             (Some(true), None) => has(self.header(), "void"),
             (Some(false), None) => has(self.header(), "admits") && !has(self.header(), "void"),
@@ -163,7 +169,8 @@ impl<'c> LooseColumn<'c> {
         }
     }
 
-    /// Whether it names several maslikhats whose votes would be added up. Their deputies do vote together, for a senator.
+    /// Whether the column names several maslikhats whose votes would be added up. Not so for the Senate, where their
+    /// deputies do vote together.
     fn tells_maslikhats_apart(&self, kind: DraftKind) -> bool {
         matches!(kind, DraftKind::Maslikhat | DraftKind::MajilisList | DraftKind::KurultaiList)
             && !matches!(self.role, Some(Role::Contest | Role::Constituency))
@@ -171,20 +178,22 @@ impl<'c> LooseColumn<'c> {
             && (is_all(self.header(), "maslikhat") || self.values.iter().all(|(value, _)| has(value, "maslikhat")))
     }
 
-    /// Whether it tells the rows without a choice from the ballots, as a log tells other events from votes. A remark on a spoilt ballot does not.
+    /// Whether the column separates the rows without a choice from real ballots, like the event type in a log. A remark
+    /// on a spoilt ballot does not count.
     fn explains_empty_choices(&self) -> bool {
         let is_remark = |value: &&str| crate::describe::words::Spoilt::of(value).is_some() || has(value, "doubtful");
-        let empty: u64 = self.those(|value| self.without_choice.contains(&value)).iter().map(|(_, rows)| rows).sum();
+        let empty: u64 =
+            self.values_where(|value| self.without_choice.contains(&value)).iter().map(|(_, rows)| rows).sum();
         self.is_free()
             && empty > 1
             && (1..=2).contains(&(self.values.len() - self.without_choice.len()))
-            && self.values.len() <= FEW
+            && self.values.len() <= MAX_CATEGORIES
             && !self.is_harmless()
             && !has(self.header(), "remarks")
             && !self.without_choice.iter().all(is_remark)
     }
 
-    /// Whether its header or its values are known to say how a ballot was cast or handled, or who cast it.
+    /// Whether the header or the values are known to say only how a ballot was cast or handled, or who cast it.
     fn is_harmless(&self) -> bool {
         let is_known = |value: &str| {
             value.is_empty() || is_way(value) || is_all(value, "counts") || days_in(value).next().is_some()
@@ -195,10 +204,10 @@ impl<'c> LooseColumn<'c> {
     }
 
     fn dates_the_vote(&self) -> bool {
-        self.values.len() <= FEW && !has(self.header(), "other-day")
+        self.values.len() <= MAX_CATEGORIES && !has(self.header(), "other-day")
     }
 
-    /// The option that settles it as it is read.
+    /// The `--column` option that confirms the column's current role.
     fn option(&self) -> String {
         let position = (self.at + 1).to_string();
         // Another column may have this number for its header.
@@ -215,9 +224,9 @@ impl<'c> LooseColumn<'c> {
         make(&if is_plain { header.to_owned() } else { (self.at + 1).to_string() }, &visible(value)).option()
     }
 
-    fn skipped(&self, values: &[(&str, u64)]) -> Message {
-        let others = self.those(|value| values.iter().all(|(other, _)| *other != value));
-        let options: Vec<String> = if values.len() > NAMED && others.len() < values.len() {
+    fn skip_answer(&self, values: &[(&str, u64)]) -> Message {
+        let others = self.values_where(|value| values.iter().all(|(other, _)| *other != value));
+        let options: Vec<String> = if values.len() > MAX_NAMED && others.len() < values.len() {
             others.iter().map(|(value, _)| self.filter(value, RowFilter::only)).collect()
         } else {
             values.iter().map(|(value, _)| self.filter(value, RowFilter::skip)).collect()
@@ -225,22 +234,22 @@ impl<'c> LooseColumn<'c> {
         say!("{}    leave these rows out", options.join(" "))
     }
 
-    fn kept(&self) -> Message {
+    fn keep_answer(&self) -> Message {
         say!("{}    count all rows", self.option())
     }
 
-    fn ways(&self, values: &[(&str, u64)]) -> [Message; 2] {
-        [self.skipped(values), self.kept()]
+    fn answers(&self, values: &[(&str, u64)]) -> [Message; 2] {
+        [self.skip_answer(values), self.keep_answer()]
     }
 }
 
-/// The days that a cell may mean: `1/2/1999` has two.
+/// The dates that a cell may mean: `1/2/1999` gives both 1 February and 2 January.
 pub(crate) fn days_in(cell: &str) -> impl Iterator<Item = Date> {
     let day = cell.split([' ', 'T']).next().unwrap_or_default();
     let parts: Option<Vec<i16>> = day.split(['-', '.', '/']).map(|part| part.parse().ok()).collect();
     let orders = match parts.as_deref() {
-        Some(&[year, month, day]) if year > 1900 => vec![(year, month, day)],
-        Some(&[one, other, year]) if year > 1900 => vec![(year, other, one), (year, one, other)],
+        Some(&[year, month, day]) if year > YEAR_FLOOR => vec![(year, month, day)],
+        Some(&[one, other, year]) if year > YEAR_FLOOR => vec![(year, other, one), (year, one, other)],
         _ => Vec::new(),
     };
     orders
@@ -248,11 +257,11 @@ pub(crate) fn days_in(cell: &str) -> impl Iterator<Item = Date> {
         .filter_map(|(year, month, day)| Date::new(year, month.try_into().ok()?, day.try_into().ok()?).ok())
 }
 
-/// Whether a cell is a day on which nobody can have voted in either round.
+/// Whether a cell is a date too far from polling day of either round for anybody to have voted on it.
 fn is_other_day(cell: &str, request: &Request) -> bool {
     let is_near = |day: Date| {
         let mut rounds = request.choices.date.into_iter().chain(request.hints.second_date);
-        rounds.any(|date| (-EARLY..=LATE).contains(&(day - date).get_days()))
+        rounds.any(|date| (-MAX_DAYS_EARLY..=MAX_DAYS_LATE).contains(&(day - date).get_days()))
     };
     request.choices.date.is_some() && days_in(cell).next().is_some() && !days_in(cell).any(is_near)
 }

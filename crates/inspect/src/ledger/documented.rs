@@ -1,13 +1,14 @@
-//! The documented headers: the format to ask a vendor for. Each fixes the role of its column, and `--strict` takes no other without a `--column`.
+//! The documented headers, which are the format to ask a vendor for. Each fixes the role of its column, and `--strict`
+//! accepts no other header without a `--column`.
 
 use saylau_columns::words::norm;
 
 use crate::Role;
 
-/// A line for each role, as `--column` calls it, with its headers. `docs/reference/headers.md` has the same.
+/// One line per role: its `--column` name and its headers. `docs/reference/headers.md` has the same list.
 const HEADERS: &str = include_str!("documented.txt");
 
-/// The role that a whole header has by the manual, whatever its case and punctuation.
+/// The role that the manual assigns to a header, ignoring case and punctuation.
 pub(crate) fn documented(header: &str) -> Option<Role> {
     static ALL: std::sync::LazyLock<Vec<(String, Role)>> = std::sync::LazyLock::new(|| {
         let lines = HEADERS.lines().filter_map(|line| line.split_once(" = "));

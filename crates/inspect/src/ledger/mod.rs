@@ -1,7 +1,8 @@
-//! The loose ends of a reading: whatever a person gave that the election does not use. None is dropped without a word.
+//! Collects *loose ends*: input that the election does not use. None is dropped silently.
 //!
-//! Each has one of three weights. A *question* stops the command, for there is evidence that it matters. A *warning* stands beside the outcome, which depends
-//! on it. Anything else is a *line* of the reading. Under `--strict` all three stop the command, and so does a role that was only guessed.
+//! There are three severities. A *question* stops the command, because there is evidence that the input matters. A
+//! *warning* is shown with the outcome, which depends on it. Anything else is a *note*, a line in the description of
+//! the reading. Under `--strict` all three stop the command, and so does a role that was only guessed.
 
 mod column;
 mod documented;
@@ -17,42 +18,43 @@ use crate::draft::options::visible;
 use crate::shown::joined;
 use crate::{DraftError, Role, told};
 
-/// So many questions are asked at once.
-const ASKED: usize = 3;
+/// The most questions asked at once.
+const MAX_QUESTIONS: usize = 3;
 
-/// The loose ends of all files and options.
+/// The questions, warnings, notes and guesses collected from all files and options.
 #[derive(Clone, Default)]
 pub(crate) struct Ledger {
     questions: Vec<DraftError>,
     warnings: Vec<Message>,
     lines: Vec<Message>,
-    /// What `--strict` does not take, each with the option that settles it.
+    /// The guesses, which only `--strict` rejects, each with the option that settles it.
     guesses: Vec<Message>,
 }
 
 impl Ledger {
-    /// Enters a question with the ways to answer it.
+    /// Records a question about `file`, with the possible answers.
     pub(crate) fn ask(&mut self, file: &str, question: Message, ways: impl IntoIterator<Item = Message>) {
         let readings = crate::ballots::lines(ways);
         self.questions.push(DraftError::Unclear { file: file.to_owned(), question, readings });
     }
 
-    /// Enters a warning. It reaches the result, so it names no voter and no folder of this machine.
+    /// Records a warning. It appears in the result, so it must not name a voter or a local folder.
     pub(crate) fn warn(&mut self, warning: Message) {
         self.warnings.extend(Some(warning).filter(|warning| !self.warnings.contains(warning)));
     }
 
-    /// Enters a line of the reading.
+    /// Records a note, which is shown with the reading.
     pub(crate) fn note(&mut self, line: Message) {
         self.lines.extend(Some(line).filter(|line| !self.lines.contains(line)));
     }
 
-    /// Enters something that was guessed, with the option that says it.
+    /// Records a guess. The message includes the option that would confirm it.
     pub(crate) fn guess(&mut self, guess: Message) {
         self.guesses.extend(Some(guess).filter(|guess| !self.guesses.contains(guess)));
     }
 
-    /// Enters the role that a column, 0 for the first, got without a `--column`. It is a guess unless its header is the documented one.
+    /// Records as a guess the role that the zero-based column `at` got without `--column`, unless its header is
+    /// documented for that role.
     pub(crate) fn role(&mut self, at: usize, header: &str, role: Role) {
         if documented(header) != Some(role) {
             let (position, role) = (at + 1, told::name(role));
@@ -63,12 +65,13 @@ impl Ledger {
         }
     }
 
-    /// The first questions; under `--strict`, all loose ends and guesses of the `file` too.
+    /// Fails with the first few questions, if any. If `is_strict`, also fails on any guess, warning or note, naming
+    /// `file`.
     pub(crate) fn settled(&self, file: &str, is_strict: bool) -> Result<(), DraftError> {
         let open = || self.guesses.iter().chain(&self.warnings).chain(&self.lines).cloned();
         match self.questions.first() {
             Some(DraftError::Unclear { file, question, readings }) => {
-                let more = self.questions.iter().skip(1).take(ASKED - 1).map(ToMessage::to_message);
+                let more = self.questions.iter().skip(1).take(MAX_QUESTIONS - 1).map(ToMessage::to_message);
                 let readings = joined([readings.clone()].into_iter().chain(more), "\n");
                 Err(DraftError::Unclear { file: file.clone(), question: question.clone(), readings })
             }
@@ -82,7 +85,7 @@ impl Ledger {
         }
     }
 
-    /// The warnings, for the end of `election.toml`.
+    /// The warnings as `[[warning]]` tables, to append to `election.toml`.
     pub(crate) fn toml(&self) -> String {
         let entry = |warning: &Message| {
             let text = Assumed::from(warning.clone()).text();
@@ -91,13 +94,13 @@ impl Ledger {
         self.warnings.iter().map(entry).collect()
     }
 
-    /// The lines for the reading. Warnings are told with the findings of the count.
+    /// The notes to show with the reading. Warnings are not included: they appear among the count's findings.
     pub(crate) fn lines(&self) -> impl Iterator<Item = Message> {
         self.lines.iter().cloned()
     }
 }
 
-/// Values with how many rows have each, the most frequent first; of many only the first.
+/// Formats the most frequent values with their row counts, such as `“a” (12), empty (3)`.
 pub(crate) fn counted(values: &[(&str, u64)]) -> Message {
     const SHOWN: usize = 5;
     let mut values = values.to_vec();

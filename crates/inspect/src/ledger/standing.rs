@@ -1,12 +1,13 @@
-//! Who is ahead, closely enough to tell whether a loose end can change an outcome. It decides nothing: the law does that, later.
+//! Approximates who wins, closely enough to tell whether a loose end could change the outcome. The real outcome is
+//! determined later, by the law.
 
 use saylau_tally::law::Edition;
 use saylau_tally::rules::party_list::{against_bar, largest_remainders};
 
 use crate::{DraftChoices, DraftKind, DraftRule};
 
-/// What the rule makes of the `votes` on one ballot paper among so many `ballots`. Two counts that give the same here have the same outcome, as far as
-/// votes decide it.
+/// A fingerprint of the outcome for the `votes` of one contest with `ballots` cast. Two counts with equal fingerprints
+/// have the same outcome, as far as votes decide it.
 pub(crate) fn standing(votes: &[u64], ballots: u64, are_lists: bool, choices: &DraftChoices) -> Vec<u64> {
     if are_lists {
         let edition = choices.date.and_then(Edition::on).filter(|_| choices.kind != DraftKind::Custom);

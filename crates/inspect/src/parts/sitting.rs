@@ -1,4 +1,4 @@
-//! Ballots for the Senate as the record of a sitting has them: a row for each elector, with whether they were present.
+//! Reads Senate ballots from the record of a sitting, which has a row for each elector and an attendance column.
 
 use std::collections::BTreeSet;
 
@@ -14,23 +14,26 @@ use crate::plan::Request;
 use crate::told::RowFilter;
 use crate::{DraftKind, Role, TallyError, files};
 
-/// The electors of the whole country are a few thousand, so a longer file is none of theirs.
-const LONGEST: u64 = 4 << 20;
+/// The largest size, in bytes, of the record of a sitting. The whole country has only a few thousand electors.
+const MAX_BYTES: u64 = 4 << 20;
 
+/// The record of a sitting that elects a senator, prepared to be read both as ballots and as a voter roll.
 pub(super) struct Sitting {
     /// All rows, as a table of voters.
     pub roll: List,
-    /// They leave out the rows that are no ballots.
+    /// The filters that exclude the rows that are not ballots, such as those of absent electors.
     pub filters: Vec<RowFilter>,
     pub assumed: Message,
     pub warning: Option<Message>,
 }
 
 impl Sitting {
-    /// Nothing where the files are anything else, or a person has said what the column of the presence is for.
-    pub(super) fn of(paths: &[InputPath], request: &Request) -> Result<Option<Self>, TallyError> {
-        let Some(roll) =
-            Some(paths).filter(|_| request.choices.kind == DraftKind::Senate).and_then(|paths| rows(paths, request))
+    /// Reads the files as the record of a sitting. `None` if they are something else, or if the user has given the
+    /// attendance column a role or a filter.
+    pub(super) fn read(paths: &[InputPath], request: &Request) -> Result<Option<Self>, TallyError> {
+        let Some(roll) = Some(paths)
+            .filter(|_| request.choices.kind == DraftKind::Senate)
+            .and_then(|paths| concatenated_rows(paths, request))
         else {
             return Ok(None);
         };
@@ -79,12 +82,12 @@ impl Sitting {
     }
 }
 
-/// The rows of small files with the same header. Where they are several, one more column has the name of each, for that may be its region.
-fn rows(paths: &[InputPath], request: &Request) -> Option<List> {
+/// Concatenates small files with the same header. If there are several, adds a `region` column with each file's name.
+fn concatenated_rows(paths: &[InputPath], request: &Request) -> Option<List> {
     let paths = files::of(paths).ok()?;
     let read = |path: &InputPath| {
         let mut list =
-            path.length().filter(|length| *length <= LONGEST).and_then(|_| List::read(path, &request.look).ok())?;
+            path.length().filter(|length| *length <= MAX_BYTES).and_then(|_| List::read(path, &request.look).ok())?;
         let name = FileCell::NAME.of(&path.file_name()?.to_string_lossy()).ok().filter(|_| paths.len() > 1);
         for (at, row) in list.rows.iter_mut().enumerate() {
             row.extend(name.clone().map(|name| if at == 0 { "region".to_owned() } else { name }));

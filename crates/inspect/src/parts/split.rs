@@ -1,4 +1,4 @@
-//! Which files, sheets or rows of totals are of which round, and which are the vote for the lists.
+//! Splits files, sheets or rows of totals into rounds, and into the party-list vote and the constituency vote.
 
 use std::collections::BTreeSet;
 
@@ -19,7 +19,7 @@ use crate::register::Register;
 use crate::told::RowFilter;
 use crate::{DraftChoices, DraftError, DraftKind, DraftRule, InspectOptions, Role, TallyError, files};
 
-/// The tables of one file, as they are before anybody says anything of them.
+/// Opens the tables of one file without applying the user's column options or filters.
 fn tables(path: &InputPath, request: &Request) -> Result<Vec<OpenTable>, TallyError> {
     let look = InspectOptions { described: true, ..request.look };
     Ok(open::open(std::slice::from_ref(path), &look, &DraftChoices::default(), true)?.tables)
@@ -29,8 +29,8 @@ fn values(column: &Column) -> impl Iterator<Item = &str> {
     crate::totals::values(column).into_iter().map(|(value, _)| value)
 }
 
-/// The parts of one table that has some `cells` in a column, and the rest of it.
-fn by_cells(part: &Part, column: &Column, cells: &[&str]) -> [Part; 2] {
+/// Splits `part` in two: the rows that have one of `cells` in `column`, and all other rows.
+fn split_by_cells(part: &Part, column: &Column, cells: &[&str]) -> [Part; 2] {
     let position = format!("{0}-{0}", column.at + 1);
     [RowFilter::only, RowFilter::skip].map(|filter| {
         let filters = cells.iter().map(|cell| filter(&position, cell).unsaid());
@@ -38,7 +38,7 @@ fn by_cells(part: &Part, column: &Column, cells: &[&str]) -> [Part; 2] {
     })
 }
 
-/// Whether a header of the first file speaks of rounds, in an election that may have two.
+/// Whether the election may have a runoff and a header of the first file mentions a round.
 pub(super) fn is_headed_by_rounds(request: &Request) -> bool {
     let (choices, Some(path)) = (&request.choices, request.paths.first()) else { return false };
     let has_runoff =
@@ -53,11 +53,12 @@ pub(super) fn is_headed_by_rounds(request: &Request) -> bool {
         && head().is_some_and(|head| head.headers.iter().any(|header| has(header, "round")))
 }
 
-/// The first round, and the second where there is one: in files of its own, in a sheet, in a column of votes, or in rows that a column tells apart.
+/// Splits the input into the first round and the second, if any. The second may have its own files, sheet or vote
+/// column, or its rows may be marked in a column.
 pub(super) fn rounds(request: &Request, has_rounds: bool) -> Result<(Part, Option<Part>), TallyError> {
     let hints = request.hints;
     let mut first = Part { paths: request.paths.to_vec(), ..Part::default() };
-    // A table that an option names may lie among the files.
+    // Files named by other options may also lie among the input files; exclude them.
     let named = files::of(&hints.second_round).unwrap_or_default().into_iter().chain(hints.tables());
     let named: Vec<InputPath> = named.filter_map(|path| path.canonicalize().ok()).collect();
     let is_named = |path: &InputPath| path.canonicalize().is_ok_and(|path| named.contains(&path));
@@ -94,9 +95,9 @@ pub(super) fn rounds(request: &Request, has_rounds: bool) -> Result<(Part, Optio
             let columns = vec![format!("votes={0}-{0}", own.at + 1), format!("none={0}-{0}", other.at + 1)];
             Part { columns, ..first.clone() }
         };
-        // Whoever did not reach the runoff has no figure in it.
+        // Candidates who did not reach the runoff have no figure in its column.
         let lacking: Vec<&str> = values(other).filter(|cell| !cell.contains(char::is_numeric)).collect();
-        let [_, second] = by_cells(&part(other, one), other, &lacking);
+        let [_, second] = split_by_cells(&part(other, one), other, &lacking);
         return Ok((part(one, other), Some(second)));
     }
     let is_round =
@@ -104,7 +105,7 @@ pub(super) fn rounds(request: &Request, has_rounds: bool) -> Result<(Part, Optio
     match columns().filter(|column| column.distinct == 2).find(is_round) {
         Some(column) => {
             let cells: Vec<&str> = values(column).filter(|cell| is_second(cell) == Some(true)).collect();
-            let [second, first] = by_cells(&first, column, &cells);
+            let [second, first] = split_by_cells(&first, column, &cells);
             Ok((first, Some(second)))
         }
         None if hints.second_date.is_some() => {
@@ -124,8 +125,9 @@ pub(super) fn rounds(request: &Request, has_rounds: bool) -> Result<(Part, Optio
     }
 }
 
-/// What the vote in the constituencies is read as, and that for the lists. Those of a maslikhat are added up over all places, as the nation's are.
-pub(super) fn kinds(choices: &DraftChoices) -> (DraftChoices, DraftChoices) {
+/// The draft settings for the constituency vote and for the list vote. A maslikhat's lists are summed over all places,
+/// like national ones.
+pub(super) fn vote_choices(choices: &DraftChoices) -> (DraftChoices, DraftChoices) {
     let is_local = choices.kind == DraftKind::Maslikhat;
     let lists = match () {
         () if is_local && choices.tells(&[Role::Constituency]) => DraftKind::Maslikhat,
@@ -136,14 +138,14 @@ pub(super) fn kinds(choices: &DraftChoices) -> (DraftChoices, DraftChoices) {
     (DraftChoices { kind: candidates, seats: None, ..choices.clone() }, DraftChoices { kind: lists, ..choices.clone() })
 }
 
-/// A table of totals, and whether it is the vote for the lists, where that shows.
-struct Found<'f> {
+/// A table of totals, and whether it is the party-list vote, if that can be told.
+struct VoteTable<'f> {
     path: &'f InputPath,
     sheet: Option<String>,
     are_lists: Option<bool>,
 }
 
-/// The vote in the constituencies and that for the lists, as far as the files have them. A register goes with both.
+/// Splits `part` into the constituency vote and the list vote; either may be missing. A register goes with both.
 pub(super) fn votes(part: &Part, request: &Request) -> Result<(Option<Part>, Option<Part>), TallyError> {
     let choices = &request.choices;
     if choices.kind == DraftKind::Majilis && !choices.has_both_votes() {
@@ -152,12 +154,12 @@ pub(super) fn votes(part: &Part, request: &Request) -> Result<(Option<Part>, Opt
     let (paths, mut found) = (files::of(&part.paths)?, Vec::new());
     for path in &paths {
         let opened = tables(path, request)?;
-        for open in opened.iter().filter(|open| Register::of(&open.table).is_none()) {
-            if let Some([lists, others]) = both_votes(open, part).filter(|_| opened.len() == 1) {
+        for open in opened.iter().filter(|open| Register::detect(&open.table).is_none()) {
+            if let Some([lists, others]) = split_both_votes(open, part).filter(|_| opened.len() == 1) {
                 return Ok((Some(others), Some(lists)));
             }
             let sheet = open.files[0].sheet().filter(|_| opened.len() > 1).map(str::to_owned);
-            found.extend(are_lists(open).map(|are_lists| Found { path, sheet, are_lists }));
+            found.extend(are_lists(open).map(|are_lists| VoteTable { path, sheet, are_lists }));
         }
     }
     let known: BTreeSet<bool> = found.iter().filter_map(|one| one.are_lists).collect();
@@ -173,15 +175,16 @@ pub(super) fn votes(part: &Part, request: &Request) -> Result<(Option<Part>, Opt
             true
         }
         _ => {
-            return Err(
-                which_vote(found.iter().find(|one| one.are_lists.is_none()).map_or(&paths[0], |one| one.path)).into()
-            );
+            return Err(which_vote_question(
+                found.iter().find(|one| one.are_lists.is_none()).map_or(&paths[0], |one| one.path),
+            )
+            .into());
         }
     };
     let of = |wanted: bool| {
-        let (own, rest): (Vec<&Found>, Vec<&Found>) =
+        let (own, rest): (Vec<&VoteTable>, Vec<&VoteTable>) =
             found.iter().partition(|one| one.are_lists.unwrap_or(others) == wanted);
-        let has = |all: &[&Found], path: &InputPath| all.iter().any(|one| one.path == path);
+        let has = |all: &[&VoteTable], path: &InputPath| all.iter().any(|one| one.path == path);
         let paths = paths.iter().filter(|path| has(&own, path) || !has(&rest, path)).cloned().collect();
         let sheets = own.iter().filter(|one| has(&rest, one.path)).filter_map(|one| one.sheet.clone()).collect();
         (!own.is_empty() || (found.is_empty() && wanted == others)).then(|| Part { paths, sheets, ..part.clone() })
@@ -189,7 +192,7 @@ pub(super) fn votes(part: &Part, request: &Request) -> Result<(Option<Part>, Opt
     Ok((of(false), of(true)))
 }
 
-fn which_vote(path: &InputPath) -> DraftError {
+fn which_vote_question(path: &InputPath) -> DraftError {
     DraftError::Unclear {
         file: path.display().to_string(),
         question: say!("Are these the votes of party lists or of candidates?"),
@@ -199,8 +202,9 @@ fn which_vote(path: &InputPath) -> DraftError {
     }
 }
 
-/// The rows of the lists and the others, where a column of one table tells them apart: by a word, or by lacking the constituency.
-fn both_votes(open: &OpenTable, part: &Part) -> Option<[Part; 2]> {
+/// Splits a table that holds both votes into its list rows and its other rows. List rows are recognised by a word in
+/// some column, or by an empty constituency.
+fn split_both_votes(open: &OpenTable, part: &Part) -> Option<[Part; 2]> {
     open.table.columns.iter().find_map(|column| {
         let is_area = is_constituency(&column.name);
         let names_votes = is_area
@@ -209,11 +213,12 @@ fn both_votes(open: &OpenTable, part: &Part) -> Option<[Part; 2]> {
         let is_lists =
             |cell: &&str| has(cell, "lists") || (is_area && cell.is_empty() && has_rows_of_lists(open, column));
         let (lists, others): (Vec<&str>, Vec<&str>) = values(column).partition(is_lists);
-        (names_votes && !lists.is_empty() && !others.is_empty()).then(|| by_cells(part, column, &lists))
+        (names_votes && !lists.is_empty() && !others.is_empty()).then(|| split_by_cells(part, column, &lists))
     })
 }
 
-/// Whether the rows without a constituency name others than the rest do. In a merged cell only the first row has its constituency.
+/// Whether the rows with an empty constituency cell form one block, taken to be the list vote. Merged cells, where each
+/// constituency is written only once, do not count.
 fn has_rows_of_lists(open: &OpenTable, area: &Column) -> bool {
     let rows = 0..open.table.rows();
     let is_end = |empty: &[usize]| empty.len() > 1 && empty.len() == empty[empty.len() - 1] - empty[0] + 1;
@@ -221,7 +226,7 @@ fn has_rows_of_lists(open: &OpenTable, area: &Column) -> bool {
     filled > area.distinct && is_end(&rows.filter(|row| area.text(*row).is_empty()).collect::<Vec<_>>())
 }
 
-/// Nothing where a table holds no votes; else whether they are those of lists, where that shows.
+/// Whether a table holds the party-list vote: `None` if it has no votes at all, `Some(None)` if it cannot be told.
 #[expect(clippy::option_option, reason = "each of the three is an answer")]
 fn are_lists(open: &OpenTable) -> Option<Option<bool>> {
     let (table, verdict) = (&open.table, read(&open.table));

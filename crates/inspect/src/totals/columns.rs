@@ -1,4 +1,5 @@
-//! The columns of a table that hold neither choices nor figures of the count, and the roles that `--strict` takes.
+//! Checks the columns of a table that hold neither choices nor figures of the count, and records guessed roles for
+//! `--strict`.
 
 use saylau_columns::headers::{self, Says};
 use saylau_reading::column::{Column, Groups, Kind};
@@ -8,20 +9,23 @@ use saylau_reading::words::{self, Header, Word};
 use saylau_tally::message::say;
 
 use super::headed::is_flag;
-use super::papers::{Figure, Paper, Place};
+use super::papers::{Figure, Paper, PlaceResult};
 use super::said::values;
 use crate::describe::words::{has, is_address, is_all};
 use crate::given::role_of;
 use crate::ledger::{Ledger, LooseColumn, documented};
 use crate::plan::Request;
-use crate::shown::{column_word, option, plain};
+use crate::shown::{column_word, option, sanitized};
 use crate::taken::Taken;
 use crate::{DraftKind, Role};
 
-/// A column with more values than this sorts no rows into kinds, and the reading names it without them.
-const FEW: usize = 12;
+/// The most distinct values that a column may have to count as a category of rows. With more, the reading names the
+/// column without its values.
+const MAX_CATEGORIES: usize = 12;
 
-pub(super) fn look(taken: &Taken, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+/// Checks each column that the user has not assigned: records a guessed role, namesakes, and values that may say which
+/// rows count.
+pub(super) fn check(taken: &Taken, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
     let (table, open) = (taken.table, taken.open);
     let file = table.file_column().map(|column| column.at);
     for (column, (role, _)) in table.columns.iter().zip(taken.roles().columns) {
@@ -36,14 +40,15 @@ pub(super) fn look(taken: &Taken, papers: &[Paper], request: &Request, ledger: &
         }
         let namesakes = if matches!(role, Role::Beside | Role::Party) { namesakes(taken, column) } else { Vec::new() };
         if !namesakes.is_empty() {
-            ask_ids(taken, column, &namesakes, papers, ledger);
+            ask_about_namesakes(taken, column, &namesakes, papers, ledger);
         } else if (role.is_place() || matches!(role, Role::Beside | Role::Contest)) && request.choices.decides() {
-            weigh(taken, column, role, papers, request, ledger);
+            check_column(taken, column, role, papers, request, ledger);
         }
     }
 }
 
-/// Whether the manual, or the list of candidates, gives a column the role that it has. A region may be all that names a station, and a party the choice.
+/// Whether a column's role follows from a documented header or the candidates list, so that it is no guess. A region
+/// may serve as the station, and a party as the choice.
 fn is_documented(column: &Column, role: Role, request: &Request) -> bool {
     let labels = |role: Role| role.is_place() || role == Role::Contest;
     match (documented(&column.name), role) {
@@ -55,7 +60,8 @@ fn is_documented(column: &Column, role: Role, request: &Request) -> bool {
     }
 }
 
-/// Where a column has the numbers of those who stand, the rows of all who have the name of somebody with another number.
+/// If `ids` holds candidate numbers, finds the rows whose candidate shares a name with an earlier one of a different
+/// number.
 fn namesakes(taken: &Taken, ids: &Column) -> Vec<usize> {
     let (table, roles) = (taken.table, &taken.reading.roles);
     let names = table.at(&roles.choices);
@@ -78,19 +84,20 @@ fn namesakes(taken: &Taken, ids: &Column) -> Vec<usize> {
         *first = if *first == 0 { id } else { *first };
         id != 0 && id != *first
     });
-    // Numbers of rows, and places on a ballot paper that change from station to station, are nobody's own.
+    // Row numbers, and ballot positions that vary between stations, do not identify a candidate.
     let are_own =
         by_id.count() < 2 * by_name.count() && names.iter().all(|name| by_id.determines(name, Tolerance::ButForSlips));
     if are_own { rows.collect() } else { Vec::new() }
 }
 
-fn ask_ids(taken: &Taken, ids: &Column, rows: &[usize], papers: &[Paper], ledger: &mut Ledger) {
-    let is_namesake =
-        |place: &Place, figure: &Figure| std::ptr::eq(place.taken, taken) && rows.binary_search(&figure.row).is_ok();
+fn ask_about_namesakes(taken: &Taken, ids: &Column, rows: &[usize], papers: &[Paper], ledger: &mut Ledger) {
+    let is_namesake = |place: &PlaceResult, figure: &Figure| {
+        std::ptr::eq(place.taken, taken) && rows.binary_search(&figure.row).is_ok()
+    };
     if !papers.iter().any(|paper| paper.depends_on(is_namesake)) {
         let name = taken.table.columns[taken.reading.roles.choices[0]].name_of(rows[0]);
         return ledger
-            .warn(plain(&say!("“{name}” has two numbers under “{}”, and their votes are added up", ids.name)));
+            .warn(sanitized(&say!("“{name}” has two numbers under “{}”, and their votes are added up", ids.name)));
     }
     let word = |at: &usize| column_word(taken.open, *at);
     let both: Vec<String> = taken.reading.roles.choices.iter().chain([&ids.at]).map(word).collect();
@@ -104,21 +111,21 @@ fn ask_ids(taken: &Taken, ids: &Column, rows: &[usize], papers: &[Paper], ledger
         say!("{}    no, add them up", option("none", &word(&ids.at))),
     ];
     let question = say!("One name has two numbers under “{}”. Are they two of one name?", ids.name);
-    ledger.ask(&taken.open.called(), plain(&question), ways);
+    ledger.ask(&taken.open.called(), sanitized(&question), ways);
 }
 
-/// Enters a column that may say which rows count.
-fn weigh(taken: &Taken, column: &Column, role: Role, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+/// Passes a column to the ledger if it may say which rows count, such as a status, date or remark.
+fn check_column(taken: &Taken, column: &Column, role: Role, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
     let (table, header) = (taken.table, column.name.as_str());
     let is_day = headers::read(header) == Some(Says::Day) || documented(header) == Some(Role::Time) || column.time;
-    // A state is a region, unless its cells are those of a status.
+    // A column headed "state" is a region, unless its cells are status values.
     let is_region = words::norm(header).split(' ').any(|word| word == "state")
         && !column.texts.iter().any(|text| is_all(text, "counts") || is_all(text, "void"));
     let is_remark = column.header.is_none()
         && !is_region
         && (Word::Notes.heads(header)
             || ["state", "void", "admits", "remarks"].iter().any(|meaning| has(header, meaning)));
-    // Parties, winners and their like have any words in their names.
+    // Columns of parties, winners and the like may contain any word.
     if matches!(column.header, Some(Header::Party | Header::Choice | Header::List))
         || (!is_remark && has(header, "party"))
         || Word::Winner.heads(header)
@@ -127,7 +134,7 @@ fn weigh(taken: &Taken, column: &Column, role: Role, papers: &[Paper], request: 
         return;
     }
     let is_by_law = request.choices.kind != DraftKind::Custom;
-    // A table may hold the elections of several days, each a contest of its own.
+    // A table may hold elections from several dates, each a contest of its own.
     if !(column.kind == Kind::Text || is_flag(column))
         || (role == Role::Contest && !is_remark && !(is_day && is_by_law))
     {
@@ -151,15 +158,17 @@ fn weigh(taken: &Taken, column: &Column, role: Role, papers: &[Paper], request: 
             .for_each(|(_, rows)| *rows = rows.saturating_sub(1));
     }
     values.retain(|(_, rows)| *rows > 0);
-    if (values.len() > FEW && role.is_none() && !is_remark) || values.iter().any(|(value, _)| is_address(value)) {
+    if (values.len() > MAX_CATEGORIES && role.is_none() && !is_remark)
+        || values.iter().any(|(value, _)| is_address(value))
+    {
         return;
     }
-    // Without the rows of a party, or of all who won, the outcome is another, of course.
+    // Skip attributes of a choice: dropping the rows of a party, or of all winners, trivially changes the outcome.
     let of_choices = role.is_none() && !taken.is_wide() && {
         let named = [&taken.reading.roles.contests[..], &taken.reading.roles.choices].concat();
         Groups::by(&table.at(&named), table.rows()).determines(column, Tolerance::Exactly)
     };
-    // Nor does a name or a remark that each row has of its own sort them into kinds.
+    // A name or remark that differs in every row is no category either.
     let sorts = role.is_none()
         && !of_choices
         && (is_remark || 2 * values.len() <= Groups::by(&table.at(&taken.station), table.rows()).count());

@@ -1,4 +1,5 @@
-//! Files and sheets that are not counted, have no rows or seem to be cut, and those that make more contests than the law has.
+//! Checks for files and sheets that are not counted, are empty or seem truncated, and for more contests than the law
+//! allows.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,18 +12,21 @@ use super::papers::Paper;
 use crate::draft::options::role;
 use crate::ledger::Ledger;
 use crate::open::{File, OpenTable};
-use crate::shown::plain;
+use crate::shown::sanitized;
 use crate::taken::Taken;
 use crate::told::shell_word;
 use crate::{DraftChoices, DraftKind, tables};
 
-/// A last figure that is so many times less than the others of its candidate may have lost a digit.
-const CUT: u64 = 5;
+/// A file's last figure may have lost a digit if the candidate's other figures are all at least this many times larger.
+const TRUNCATION_FACTOR: u64 = 5;
 
-/// So many contests are offered.
-const OFFERED: usize = 8;
+/// The most contests that a question offers.
+const MAX_OFFERED: usize = 8;
+/// The length of a UTF-8 byte order mark, which a file's size includes and its cached start does not.
+const BYTE_ORDER_MARK_BYTES: u64 = 3;
 
-pub(super) fn look(results: &[Taken], unread: &[&OpenTable], ledger: &mut Ledger) {
+/// Reports unread tables that have figures, files without rows, truncated files, and formulas saved as zero.
+pub(super) fn check(results: &[Taken], unread: &[&OpenTable], ledger: &mut Ledger) {
     for open in unread {
         let table = &open.table;
         let cells: Vec<&str> = match table.rows() {
@@ -34,9 +38,9 @@ pub(super) fn look(results: &[Taken], unread: &[&OpenTable], ledger: &mut Ledger
         };
         let name = open.files[0].sheet().unwrap_or(&open.files[0].name);
         if table.rows() <= open.files.len() && results.iter().any(is_header) {
-            without_rows(&open.files[0], ledger);
+            report_no_rows(&open.files[0], ledger);
         } else if table.columns.iter().any(|column| column.kind == Kind::Figure && !column.coded()) {
-            ledger.warn(plain(&say!("“{name}” has figures, and is not counted")));
+            ledger.warn(sanitized(&say!("“{name}” has figures, and is not counted")));
         }
     }
     for taken in results {
@@ -44,30 +48,31 @@ pub(super) fn look(results: &[Taken], unread: &[&OpenTable], ledger: &mut Ledger
         for (at, file) in taken.open.files.iter().enumerate() {
             let end = table.lines.partition_point(|line| table.place(*line).0 <= at);
             match end.checked_sub(1).filter(|row| table.place(table.lines[*row]).0 == at) {
-                Some(row) => cut(taken, file, row).into_iter().for_each(|warning| ledger.warn(warning)),
+                Some(row) => truncation_warning(taken, file, row).into_iter().for_each(|warning| ledger.warn(warning)),
                 None if taken.open.applied.skipped.is_empty() && table.versions.is_none() && table.notes.is_empty() => {
-                    without_rows(file, ledger);
+                    report_no_rows(file, ledger);
                 }
                 None => {}
             }
-            saved_as_zero(taken, at, ledger);
+            check_zero_formulas(taken, at, ledger);
         }
     }
 }
 
-fn without_rows(file: &File, ledger: &mut Ledger) {
+fn report_no_rows(file: &File, ledger: &mut Ledger) {
     if let Some(sheet) = file.sheet() {
-        ledger.warn(plain(&say!("the sheet “{sheet}” has a header and no rows")));
+        ledger.warn(sanitized(&say!("the sheet “{sheet}” has a header and no rows")));
     } else {
         let way = say!("If so, get the whole file. If not, leave it out of the command.");
         ledger.ask(&file.path.display().to_string(), say!("The file has a header and no rows. Are they lost?"), [way]);
     }
 }
 
-/// What is said of a file that ends without a line end, in a figure that is far too small or in the first cell of another row.
-fn cut(taken: &Taken, file: &File, last: usize) -> Option<Message> {
+/// A warning if `file` seems truncated: it lacks a final newline, and ends in a far too small figure or in the first
+/// cell of a new row. `last` is the index of its last row.
+fn truncation_warning(taken: &Taken, file: &File, last: usize) -> Option<Message> {
     let (table, roles) = (taken.table, &taken.reading.roles);
-    if file.beginning.len() as u64 + 3 < file.text_bytes
+    if file.beginning.len() as u64 + BYTE_ORDER_MARK_BYTES < file.text_bytes
         || file.beginning.ends_with(b"\n")
         || table.turned
         || file.sheet().is_some()
@@ -85,19 +90,19 @@ fn cut(taken: &Taken, file: &File, last: usize) -> Option<Message> {
     };
     let fewest = (0..table.rows()).filter(|row| *row != last).filter(is_same).map(|row| votes.number(row)).min();
     let is_short = end.rsplit(char::from(file.delimiter)).next() == Some(votes.text(last))
-        && fewest.is_some_and(|fewest| (1..=fewest / CUT).contains(&votes.number(last)));
+        && fewest.is_some_and(|fewest| (1..=fewest / TRUNCATION_FACTOR).contains(&votes.number(last)));
     (is_begun || is_short)
-        .then(|| plain(&say!("{} may be cut short: it ends in “{end}”, without a line end", file.name)))
+        .then(|| sanitized(&say!("{} may be cut short: it ends in “{end}”, without a line end", file.name)))
 }
 
-/// Formulas in the place of votes, in the file of this number.
-fn saved_as_zero(taken: &Taken, at: usize, ledger: &mut Ledger) {
+/// Reports vote cells in the table's file number `at` that are formulas saved with the value zero.
+fn check_zero_formulas(taken: &Taken, at: usize, ledger: &mut Ledger) {
     let (table, file, roles) = (taken.table, &taken.open.files[at], &taken.reading.roles);
     let is_total = |line: u64| taken.reading.classes.contains(&(line, Class::Total));
     let votes = if taken.is_wide() { &roles.choices } else { &roles.votes };
     let holds_votes = |row: u32, column: u32| {
         let line = table.files[at].before + u64::from(if table.turned { column } else { row }) + 1;
-        // On its side, a table has the lines of its file for columns only roughly.
+        // In a transposed table, columns correspond only roughly to the lines of the file.
         table.lines.binary_search(&line).is_ok()
             && !is_total(line)
             && (table.turned || votes.contains(&(column as usize)))
@@ -112,8 +117,9 @@ fn saved_as_zero(taken: &Taken, at: usize, ledger: &mut Ledger) {
     }
 }
 
-/// One presidency has one first round, and the lists of one election share the seats once.
-pub(super) fn one_contest(results: &[Taken], together: bool, choices: &DraftChoices, ledger: &mut Ledger) {
+/// Asks which contest is meant if the tables hold several but the election has only one, as for a president or national
+/// party lists.
+pub(super) fn check_single_contest(results: &[Taken], together: bool, choices: &DraftChoices, ledger: &mut Ledger) {
     let mut titles: Vec<&str> =
         results.iter().flat_map(Taken::contests).map(|contest| contest.title.as_str()).collect();
     if together {
@@ -131,7 +137,7 @@ pub(super) fn one_contest(results: &[Taken], together: bool, choices: &DraftChoi
     } else {
         Vec::new()
     };
-    ways.truncate(OFFERED);
+    ways.truncate(MAX_OFFERED);
     let apart: Vec<String> =
         results[0].reading.roles.contests.iter().map(|at| crate::shown::column_word(results[0].open, *at)).collect();
     ways.push(if together && !apart.is_empty() {
@@ -140,11 +146,12 @@ pub(super) fn one_contest(results: &[Taken], together: bool, choices: &DraftChoi
         say!("To add tables up, save each as a file, with the same candidates under the same names.")
     });
     let question = say!("The tables hold {} separate votes, and this election has one. Which is meant?", titles.len());
-    ledger.ask(&results[0].open.called(), question, ways.iter().map(plain));
+    ledger.ask(&results[0].open.called(), question, ways.iter().map(sanitized));
 }
 
-/// Asks about a file with two of the names beside another with more, for the same places: added up, two rounds would be one.
-pub(super) fn runoff_among_them(paper: &Paper, choices: &DraftChoices, ledger: &mut Ledger) {
+/// Asks whether one of two files is a runoff: it has just two of the other's candidates, for the same places. Otherwise
+/// both rounds would be added up.
+pub(super) fn check_for_runoff(paper: &Paper, choices: &DraftChoices, ledger: &mut Ledger) {
     let mut files: BTreeMap<&InputPath, (BTreeSet<usize>, BTreeSet<Vec<&str>>)> = BTreeMap::new();
     for place in
         paper.places.iter().filter(|_| choices.kind == DraftKind::President || choices.kind.in_constituencies())

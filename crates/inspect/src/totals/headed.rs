@@ -1,4 +1,5 @@
-//! Headers first: a known header fixes the role of its column as `--column` does. Figures that contradict it are a finding about the figures.
+//! Assigns roles from known headers before a table is read, as `--column` would. Figures that contradict a header are
+//! then reported as wrong figures.
 
 use std::collections::BTreeMap;
 
@@ -16,16 +17,17 @@ use crate::describe::words::{has, is_all};
 use crate::ledger::documented;
 use crate::{DraftChoices, DraftKind, Role};
 
-/// No more than one ballot in so many is blank.
-const FEW_BLANK: u128 = 8;
+/// Rows without a name count as blank ballots only if they hold at most one in this many of all votes.
+const VOTES_PER_BLANK: u128 = 8;
 
-/// The roles that headers give to the columns that nobody has told. Rows are chosen by those that are `filtered`.
-pub(crate) fn bound(table: &Table, filtered: &[usize], choices: &DraftChoices) -> Vec<(usize, Is)> {
+/// The role hints that known headers give to the columns without a `--column`. `filtered` lists the columns that
+/// `--only` or `--skip` used.
+pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &DraftChoices) -> Vec<(usize, Is)> {
     let is_open = |column: &&Column| {
         column.kind == Kind::Figure && column.header.is_none() && column.account.is_none() && !column.coded()
     };
-    let rivals = table.columns.iter().filter(is_open).filter(|column| !counts_a_way(&column.name)).count();
-    let is_long = table.columns.iter().any(|column| column.kind == Kind::Text && chooses(column));
+    let rivals = table.columns.iter().filter(is_open).filter(|column| !counts_voting_method(&column.name)).count();
+    let is_long = table.columns.iter().any(|column| column.kind == Kind::Text && is_choice_column(column));
     let has_contests = table.columns.iter().any(|column| column.header == Some(Header::Contest));
     let role = |column: &Column| {
         let (is_figure, says) = (column.kind == Kind::Figure, headers::read(&column.name));
@@ -44,7 +46,7 @@ pub(crate) fn bound(table: &Table, filtered: &[usize], choices: &DraftChoices) -
                 Is::Account(account)
             }
             _ if is_unknown && counts_invalid(&column.name) && !table.grouped => Is::Account(words::Account::Invalid),
-            _ if is_unknown && rivals > 1 && !is_long && counts_a_way(&column.name) => {
+            _ if is_unknown && rivals > 1 && !is_long && counts_voting_method(&column.name) => {
                 Is::Account(words::Account::Other)
             }
             _ if is_unknown && column.distinct == 1 && (filtered.contains(&column.at) || describes()) => {
@@ -58,7 +60,7 @@ pub(crate) fn bound(table: &Table, filtered: &[usize], choices: &DraftChoices) -
             (None, Some(Says::Region)) if column.header.is_none() && column.kind == Kind::Text && choices.answers() => {
                 Is::Header(Header::Place)
             }
-            // A remark tells no two rows of one station apart.
+            // A remark must not distinguish two rows of one station.
             _ if column.kind == Kind::Text && Word::Notes.is(&column.name) => Is::Nothing,
             _ if is_long
                 && column.kind != Kind::Share
@@ -72,10 +74,11 @@ pub(crate) fn bound(table: &Table, filtered: &[usize], choices: &DraftChoices) -
     };
     let is_untold = |at: usize| table.told.columns.iter().all(|(told, _)| *told != at);
     let roles = table.columns.iter().filter_map(|column| Some((column.at, role(column)?)));
-    roles.chain(counts(table, choices).into_iter().flatten()).filter(|(at, _)| is_untold(*at)).collect()
+    roles.chain(grouped_ballot_roles(table, choices).into_iter().flatten()).filter(|(at, _)| is_untold(*at)).collect()
 }
 
-/// Whether ones and zeros say which rows count, as under `is_test`. Under `cancelled` they count ballots.
+/// Whether a column of ones and zeros says which rows count, like `is_test`. One headed `cancelled` counts ballots
+/// instead.
 pub(super) fn is_flag(column: &Column) -> bool {
     column.kind == Kind::Figure
         && words::header_account(&column.name).is_none()
@@ -83,12 +86,13 @@ pub(super) fn is_flag(column: &Column) -> bool {
         && (0..column.cells.len()).all(|row| column.number(row) < 2)
 }
 
-fn chooses(column: &Column) -> bool {
+fn is_choice_column(column: &Column) -> bool {
     matches!(column.header, Some(Header::Choice | Header::Party | Header::List))
 }
 
-/// Ballots that a program has grouped: the choice, and beside it how many have it, as in `precinct,vote,count`.
-fn counts(table: &Table, choices: &DraftChoices) -> Option<Vec<(usize, Is)>> {
+/// Role hints for grouped ballots such as `precinct,vote,count`, where one column has the choice and another its number
+/// of ballots.
+fn grouped_ballot_roles(table: &Table, choices: &DraftChoices) -> Option<Vec<(usize, Is)>> {
     let counts = |column: &&Column| {
         column.kind == Kind::Figure
             && column.account.is_none()
@@ -104,15 +108,15 @@ fn counts(table: &Table, choices: &DraftChoices) -> Option<Vec<(usize, Is)>> {
         return None;
     }
     let votes = (votes.at, Is::Header(Header::Votes));
-    if let Some(choice) = table.columns.iter().find(|column| chooses(column)) {
-        // One name shows no pattern, so the headers alone say what a unanimous vote is.
+    if let Some(choice) = table.columns.iter().find(|column| is_choice_column(column)) {
+        // With a single name the figures show no pattern, so only the headers can identify a unanimous vote.
         if choice.distinct == 1
             && choices.decides()
-            && table.columns.iter().filter(|column| chooses(column)).count() == 1
+            && table.columns.iter().filter(|column| is_choice_column(column)).count() == 1
         {
             return Some(vec![votes, (choice.at, Is::Header(Header::Choice))]);
         }
-        // Parties have members too, so only an election makes votes of a mere count.
+        // A bare count may be of party members, so it is taken for votes only in an election.
         return (is_size && (choices.decides() || is_all(&choice.name, "chosen"))).then(|| vec![votes]);
     }
     let choice = table.columns.iter().find(|column| {
@@ -123,7 +127,7 @@ fn counts(table: &Table, choices: &DraftChoices) -> Option<Vec<(usize, Is)>> {
     Some(vec![votes, (choice.at, Is::Header(Header::Choice))])
 }
 
-/// Whether a heading is that of invalid ballots, in whatever phrase. A party may have such a word in its name.
+/// Whether a heading means invalid ballots, in any wording. A party name that merely contains such a word does not.
 pub(super) fn counts_invalid(heading: &str) -> bool {
     headers::read(heading) == Some(Says::Account(Account::Invalid))
         && !Word::Refusal.is(heading)
@@ -132,15 +136,16 @@ pub(super) fn counts_invalid(heading: &str) -> bool {
         && is_mostly_known(heading)
 }
 
-/// Whether a heading counts those who voted in some way, such as early: their votes are among those of the candidates. `Early` alone may be a surname.
-pub(super) fn counts_a_way(heading: &str) -> bool {
+/// Whether a heading counts voters by voting method, such as early voting. Their votes are already among the
+/// candidates'. `Early` alone may be a surname, and does not match.
+pub(super) fn counts_voting_method(heading: &str) -> bool {
     let is_surname =
         heading.is_ascii() && heading.starts_with(char::is_uppercase) && heading.chars().all(char::is_alphabetic);
     let is_known = |word: &str| has(word, "way") || has(word, "of-lines");
     !is_surname && has(heading, "way") && words::norm(heading).split(' ').all(is_known)
 }
 
-/// Whether most words of a heading are those of protocols: “Free Voters” is a name.
+/// Whether most words of a heading are protocol vocabulary. “Free Voters” fails this test: it is a party.
 pub(super) fn is_mostly_known(heading: &str) -> bool {
     let is_known = |word: &str| {
         has(word, "of-lines")
@@ -152,7 +157,7 @@ pub(super) fn is_mostly_known(heading: &str) -> bool {
     2 * all.iter().filter(|word| is_known(word)).count() > all.len()
 }
 
-/// Makes one of the constituencies or contests that differ only by what the eye passes over, and says so.
+/// Merges constituency or contest names that differ only in trivial spelling, and adds a note for each merge.
 pub(crate) fn join_contests(table: &mut Table) {
     for column in table.columns.iter_mut().filter(|column| column.header == Some(Header::Contest)) {
         let mut values = values(column);
@@ -170,24 +175,26 @@ pub(crate) fn join_contests(table: &mut Table) {
     }
 }
 
-/// The only column of constituencies, where one of these is written in two ways: a count by the cells would make two of it.
+/// The index of the only constituency column, if it spells some constituency in two ways. A count by raw cell values
+/// would split that constituency.
 pub(crate) fn spelt_twice(table: &Table, choices: &DraftChoices) -> Option<usize> {
     let is_contest = |column: &&Column| column.header == Some(Header::Contest) && choices.kind.in_constituencies();
     let [column] = table.columns.iter().filter(is_contest).collect::<Vec<_>>()[..] else { return None };
     (values(column).iter().filter(|(text, _)| !words::is_nothing(text)).count() > column.distinct).then_some(column.at)
 }
 
-/// Takes the rows without a name for blank ballots, as a program that groups ballots writes them. A subtotal has no name either, but far more votes.
+/// Counts the rows without a candidate name as blank ballots, which is how programs that group ballots write them.
+/// Subtotals also lack a name, but have far more votes.
 pub(crate) fn blank_ballots(table: &mut Table, choices: &DraftChoices) {
     let headed = |fits: &dyn Fn(&Column) -> bool| {
         table.columns.iter().filter(|column| fits(column)).map(|column| column.at).collect::<Vec<_>>()
     };
-    let names = headed(&|column| column.kind == Kind::Text && chooses(column));
+    let names = headed(&|column| column.kind == Kind::Text && is_choice_column(column));
     let ([name], [votes]) = (&names[..], &headed(&|column| column.header == Some(Header::Votes))[..]) else { return };
     let (name, votes) = (&table.columns[*name], &table.columns[*votes]);
     let rows = (0..table.rows()).filter(|row| name.text(*row).is_empty() && name.name_code(*row) == 0);
     let blank: u128 = rows.map(|row| u128::from(votes.number(row))).sum();
-    if choices.kind != DraftKind::Custom && (1..=votes.whole() / FEW_BLANK).contains(&blank) {
+    if choices.kind != DraftKind::Custom && (1..=votes.whole() / VOTES_PER_BLANK).contains(&blank) {
         let at = name.at;
         table.columns[at].spoil_nameless();
         table.notes.push(say!("Rows without a name count as {blank} blank {blank|ballot|ballots}."));

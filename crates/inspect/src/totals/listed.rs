@@ -1,4 +1,4 @@
-//! `--candidates` closes the ballot paper of totals, and gives their codes the names.
+//! Matches tables of totals against `--candidates`, which fixes who is on the ballot paper and gives names to codes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,7 +7,7 @@ use saylau_sheets::input::InputPath;
 use saylau_sheets::nearest::nearest;
 use saylau_tally::message::say;
 
-use super::names::{may_be_one, without};
+use super::names::{exclude_option, may_be_same_name};
 use super::papers::Paper;
 use super::said::{invalid_option, same_option};
 use crate::TallyError;
@@ -15,16 +15,18 @@ use crate::ballots::lists::{Candidate, List, Withdrawal};
 use crate::draft::options::role;
 use crate::ledger::Ledger;
 use crate::plan::Request;
-use crate::shown::plain;
+use crate::shown::sanitized;
 
-/// The names and codes in the tables that the list writes otherwise, each with its name there, and the list. What is in only one of the two is a loose end.
+/// Matches the tables' names and codes against the candidates list at `path`. Returns a map from each differing
+/// spelling to the listed name, and the candidates. A name found on only one side goes to the ledger.
 pub(super) fn spellings(
     path: &InputPath,
     papers: &[Paper],
     request: &Request,
     ledger: &mut Ledger,
 ) -> Result<(BTreeMap<String, String>, Vec<Candidate>), TallyError> {
-    // Which column of the list the tables speak of shows by their codes, also once these have their names.
+    // The tables' codes show which column of the list they refer to, so use them even after they were replaced by
+    // names.
     let code =
         |name: &str| request.hints.same.iter().rfind(|(code, meant)| meant == name && code.contains(char::is_numeric));
     let names = papers.iter().flat_map(|paper| &paper.names);
@@ -46,20 +48,22 @@ pub(super) fn spellings(
         for (at, name) in paper.names.iter().enumerate() {
             let is_it = |one: &&&Candidate| {
                 one.code.iter().chain([&one.name]).any(|written| fold(written) == fold(name))
-                    || (!paper.has_plain_names() && may_be_one(name, &one.name))
+                    || (!paper.has_plain_names() && may_be_same_name(name, &one.name))
             };
             match own.iter().filter(is_it).min_by_key(|one| one.name != *name) {
                 Some(one) => {
                     found.insert((&one.name, &one.code));
                     meant.extend(paper.has_plain_names().then_some((*name, one.name.as_str())));
                 }
-                // Votes against all are nobody's, and a candidate of another constituency has none in this one.
+                // Votes against all need no list entry, and a candidate of another constituency has no votes in this
+                // one.
                 None if role(name) == Some("against-all") || paper.votes[at] == 0 => {}
-                None => ask(paper, at, &own, ledger),
+                None => ask_about_unlisted(paper, at, &own, ledger),
             }
         }
     }
-    // A runoff has two of them, the list may be of both votes, and whoever withdrew may be struck from the protocol.
+    // Some are rightly missing: a runoff has only two candidates, the list may cover both votes, and a withdrawn
+    // candidate may be struck from the protocol.
     let is_missed = |one: &Candidate| {
         !request.hints.is_runoff
             && one.facts.withdrawal != Some(Withdrawal::BeforeTheVote)
@@ -67,12 +71,14 @@ pub(super) fn spellings(
                 || listed.iter().all(|other| other.constituency.is_some() == one.constituency.is_some()))
     };
     for one in listed.iter().filter(|one| is_missed(one) && !found.contains(&(&one.name, &one.code))) {
-        ledger
-            .warn(plain(&say!("“{}” is in the list of candidates, and no table has a figure for this name", one.name)));
+        ledger.warn(sanitized(&say!(
+            "“{}” is in the list of candidates, and no table has a figure for this name",
+            one.name
+        )));
     }
     let mut spellings = BTreeMap::new();
     for (written, name) in meant.into_iter().filter(|(written, name)| written != name) {
-        // A name that stays as it is written, although it was said to be another, is not said again.
+        // Do not propose a replacement that was already requested but had no effect.
         if request.hints.same.iter().all(|(said, meant)| said != written || meant != name) {
             spellings.insert(written.to_owned(), name.to_owned());
         }
@@ -80,15 +86,15 @@ pub(super) fn spellings(
     Ok((spellings, listed))
 }
 
-fn ask(paper: &Paper, at: usize, listed: &[&Candidate], ledger: &mut Ledger) {
+fn ask_about_unlisted(paper: &Paper, at: usize, listed: &[&Candidate], ledger: &mut Ledger) {
     let (name, names) = (paper.names[at], || listed.iter().map(|one| one.name.as_str()));
-    let same = match names().find(|other| may_be_one(name, other)).or_else(|| nearest(name, names())) {
+    let same = match names().find(|other| may_be_same_name(name, other)).or_else(|| nearest(name, names())) {
         Some(meant) => say!("{}    another spelling of this name", same_option(name, meant)),
         None => say!("{}    another spelling of NAME", same_option(name, "NAME")),
     };
-    let out = without(paper, at).map(|option| say!("{option}    no votes of its own"));
+    let out = exclude_option(paper, at).map(|option| say!("{option}    no votes of its own"));
     let ways = [same, say!("{}    a spoilt ballot", invalid_option(name))].into_iter().chain(out);
     let question =
         say!("What is “{name}”? It has {} {0|vote|votes}, and is not in the list of candidates.", paper.votes[at]);
-    ledger.ask(&paper.file(), plain(&question), ways.map(|way| plain(&way)));
+    ledger.ask(&paper.file(), sanitized(&question), ways.map(|way| sanitized(&way)));
 }

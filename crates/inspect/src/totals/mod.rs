@@ -1,6 +1,8 @@
-//! What holds for tables of totals whatever their reading: known headers bind, options apply, and whatever is not used is named.
+//! Rules for tables of totals, whatever their reading: known headers fix roles, options are applied, and unused input
+//! is reported.
 //!
-//! `headed` and `said` act on a table before it is read. The others look at the `papers` that its reading gives, and fill the ledger.
+//! `headed` and `said` prepare a table before it is read. The other modules check the `papers` that its reading gives,
+//! and fill the ledger.
 
 mod columns;
 mod files;
@@ -18,7 +20,7 @@ use std::collections::BTreeSet;
 use saylau_sheets::alike::fold;
 use saylau_tally::message::{Message, say};
 
-pub(crate) use self::names::may_be_one;
+pub(crate) use self::names::may_be_same_name;
 use self::papers::Paper;
 pub(crate) use self::said::{invalid_option, same_option, values};
 use crate::ballots::Hints;
@@ -29,26 +31,28 @@ use crate::plan::Request;
 use crate::taken::Taken;
 use crate::{DraftChoices, DraftError, DraftKind, TallyError};
 
-/// Tables with more figures than this are long.
+/// The number of figures above which a plain sum skips the checks of each place.
 const MANY_FIGURES: usize = 100_000;
 
-/// What a look at the readings comes to.
-pub(crate) struct Looked {
-    /// Where some names are others: the hints with which the tables are read again, and the lines that say so.
+/// The result of checking tables of totals for loose ends.
+pub(crate) struct TotalsCheck {
+    /// If some names must be merged: the hints with which to read the tables again, and the lines that report the
+    /// merges.
     pub again: Option<(Hints, Vec<Message>)>,
-    /// The loose ends of the tables as they are read now.
+    /// The loose ends of the tables under their current reading.
     pub ledger: Ledger,
-    /// The table of candidates.
+    /// The entries of the candidates table, if one was given.
     pub listed: Option<Vec<Candidate>>,
 }
 
-/// Looks at the `results`, which may be counted `together`, and at the tables beside them that are `unread`.
-pub(crate) fn look(
+/// Checks the `results`, and the `unread` tables given with them, for loose ends. `together` says whether the results
+/// are parts of the same contests.
+pub(crate) fn check(
     results: &[Taken],
     together: bool,
     unread: &[&OpenTable],
     request: &Request,
-) -> Result<Looked, TallyError> {
+) -> Result<TotalsCheck, TallyError> {
     refuse_unusable(request.hints)?;
     let are_places = sheets::are_places(results, &request.choices);
     let papers = if is_plain_sum(results, request) {
@@ -66,24 +70,25 @@ pub(crate) fn look(
         None => (names::spellings(&papers, request), None),
     };
     let lines =
-        spellings.iter().map(|(written, name)| crate::shown::plain(&say!("“{written}” is counted as “{name}”.")));
+        spellings.iter().map(|(written, name)| crate::shown::sanitized(&say!("“{written}” is counted as “{name}”.")));
     let again = (!spellings.is_empty()).then(|| (said::with_spellings(request.hints, &spellings), lines.collect()));
-    files::look(results, unread, &mut ledger);
+    files::check(results, unread, &mut ledger);
     for taken in results {
-        columns::look(taken, &papers, request, &mut ledger);
+        columns::check(taken, &papers, request, &mut ledger);
     }
-    names::look(&papers, request, &mut ledger);
+    names::check(&papers, request, &mut ledger);
     if !are_places {
-        files::one_contest(results, together, &request.choices, &mut ledger);
+        files::check_single_contest(results, together, &request.choices, &mut ledger);
     }
     for paper in &papers {
-        places::look(paper, request, &mut ledger);
-        files::runoff_among_them(paper, &request.choices, &mut ledger);
+        places::check(paper, request, &mut ledger);
+        files::check_for_runoff(paper, &request.choices, &mut ledger);
     }
-    Ok(Looked { again, ledger, listed })
+    Ok(TotalsCheck { again, ledger, listed })
 }
 
-/// Whether long tables are only added up, and have no two names that are one: then nobody waits for a look at each of their places.
+/// Whether the slow checks of each place can be skipped: the tables are long, only sums are wanted, and no name has two
+/// spellings.
 fn is_plain_sum(results: &[Taken], request: &Request) -> bool {
     let names: BTreeSet<&str> = results
         .iter()
@@ -97,12 +102,12 @@ fn is_plain_sum(results: &[Taken], request: &Request) -> bool {
         && names.iter().map(|name| fold(name)).collect::<BTreeSet<_>>().len() == names.len()
 }
 
-/// Whether the law has the whole country decide one thing.
+/// Whether the election is by law a single nationwide contest.
 fn is_one_contest(choices: &DraftChoices) -> bool {
     matches!(choices.kind, DraftKind::President | DraftKind::MajilisList | DraftKind::KurultaiList)
 }
 
-/// An option that only ballots have a use for is never dropped.
+/// Fails if `--keep` was given: it applies only to ballots, and must not be ignored silently.
 pub(crate) fn refuse_unusable(hints: &Hints) -> Result<(), DraftError> {
     let why = || {
         say!(

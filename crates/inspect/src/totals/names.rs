@@ -1,4 +1,5 @@
-//! One candidate has one name, and a heading that is no person or party is never elected.
+//! Checks the names of choices: finds two spellings of one candidate, and headings that are no person or party and must
+//! not be elected.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,38 +10,39 @@ use saylau_sheets::alike::fold;
 use saylau_sheets::nearest::distance;
 use saylau_tally::message::{Message, say};
 
-use super::headed::{counts_a_way, is_mostly_known};
-use super::papers::{Paper, Place};
+use super::headed::{counts_voting_method, is_mostly_known};
+use super::papers::{Paper, PlaceResult};
 use super::said::{invalid_option, same_option};
 use crate::ballots::lists::List;
 use crate::describe::words::{answer, has};
 use crate::draft::options::{AGAINST_ALL, role, visible};
 use crate::ledger::Ledger;
 use crate::plan::Request;
-use crate::shown::{column_word, joined, plain};
+use crate::shown::{column_word, joined, sanitized};
 use crate::told::RowFilter;
 use crate::{DraftKind, TallyError};
 
-/// Among more names than this, none is compared with each of the others.
-const MOST_COMPARED: usize = 300;
+/// The most names that are compared pairwise. With more, the comparison is skipped.
+const MAX_COMPARED: usize = 300;
 
-/// A name of so many letters may have one wrong letter, and one of twice as many two.
-const LETTERS_A_SLIP: usize = 4;
+/// One typo is tolerated per this many letters of a name, up to two typos.
+const LETTERS_PER_TYPO: usize = 4;
 
-/// Whether a person has said what a name is.
+/// Whether a `--same` option already says what `name` means.
 pub(super) fn is_said(name: &str, request: &Request) -> bool {
     request.hints.same.iter().any(|(written, _)| words::key(written) == words::key(name))
 }
 
 impl Paper<'_> {
-    /// Whether each name is one cell or one header, so that `--same` can speak of it.
+    /// Whether every name comes from a single cell or header, so that `--same` can refer to it.
     pub(super) fn has_plain_names(&self) -> bool {
         self.places.iter().all(|place| place.taken.is_wide() || place.taken.reading.roles.choices.len() == 1)
     }
 
-    /// The names that are alike and have votes in no place together, the rarer or later one first. Two on one ballot paper are two, however alike.
-    fn alike(&self, are_alike: fn(&str, &str) -> bool) -> Vec<(usize, usize)> {
-        if self.names.len() > MOST_COMPARED || self.places.len() < 2 {
+    /// The index pairs of names that `are_alike` and never have votes in the same place, the rarer or later one first.
+    /// Names that share a place are different candidates, however similar.
+    fn similar_pairs(&self, are_alike: fn(&str, &str) -> bool) -> Vec<(usize, usize)> {
+        if self.names.len() > MAX_COMPARED || self.places.len() < 2 {
             return Vec::new();
         }
         let mut places = vec![Vec::new(); self.names.len()];
@@ -63,15 +65,15 @@ impl Paper<'_> {
     }
 }
 
-/// The names that differ from another only by what the eye passes over, each with that one.
+/// Maps each name that is only a trivial spelling variant of another to the more common spelling.
 pub(super) fn spellings(papers: &[Paper], request: &Request) -> BTreeMap<String, String> {
     let mut all = BTreeMap::new();
-    // The readings of a question are those of the names as they are written.
+    // Merge nothing under `--reading`: its numbers refer to the readings of the names as written.
     for paper in papers.iter().filter(|paper| paper.has_plain_names() && request.choices.reading.is_none()) {
-        for (one, other) in paper.alike(|one, other| !fold(one).is_empty() && fold(one) == fold(other)) {
+        for (one, other) in paper.similar_pairs(|one, other| !fold(one).is_empty() && fold(one) == fold(other)) {
             let (written, name) = (paper.names[one], paper.names[other]);
-            // Whoever gave each a column of its own may have meant two.
-            let has_both = |place: &Place| {
+            // Two spellings with a column each in one table may be two candidates.
+            let has_both = |place: &PlaceResult| {
                 [written, name].iter().all(|name| place.taken.open.headers.iter().any(|header| header == name))
             };
             if !paper.places.iter().any(has_both)
@@ -86,7 +88,8 @@ pub(super) fn spellings(papers: &[Paper], request: &Request) -> BTreeMap<String,
     all
 }
 
-/// Where one person stands and the votes are for and against: the name for the first, which a column or the list of candidates gives, and against all for the second.
+/// For a yes/no vote on a single candidate, maps "yes" to the candidate's name, taken from the candidates list or a
+/// column, and "no" to against all. Empty for any other vote.
 pub(super) fn for_and_against(papers: &[Paper], request: &Request) -> Result<BTreeMap<String, String>, TallyError> {
     let is_by_law = request.choices.kind != DraftKind::Custom && !request.choices.answers();
     let [paper] = papers else { return Ok(BTreeMap::new()) };
@@ -116,12 +119,13 @@ fn folded_words(name: &str) -> BTreeSet<String> {
     name.split(|letter: char| !letter.is_alphanumeric()).map(fold).filter(|word| !word.is_empty()).collect()
 }
 
-/// Whether two names have the same words in another order, or one has fewer words, initials, a cut end or a wrong letter.
-pub(crate) fn may_be_one(one: &str, other: &str) -> bool {
+/// Whether two names may be the same person: they have the same words in another order, or one has fewer words,
+/// initials, a truncated end or a typo.
+pub(crate) fn may_be_same_name(one: &str, other: &str) -> bool {
     let (mine, theirs) = (folded_words(one), folded_words(other));
     let only = |ones: &BTreeSet<String>, others| ones.difference(others).cloned().collect::<Vec<String>>();
     let (only_mine, only_theirs) = (only(&mine, &theirs), only(&theirs, &mine));
-    // Numbers and initials are there to tell two apart.
+    // Differing numbers or initials are there to distinguish two candidates.
     let tells = |words: &[String]| {
         !words.is_empty() && words.iter().all(|word| word.chars().count() < 2 || word.contains(char::is_numeric))
     };
@@ -132,51 +136,55 @@ pub(crate) fn may_be_one(one: &str, other: &str) -> bool {
         |short: &[String], long: &[String]| short.iter().all(|word| long.iter().any(|whole| whole.starts_with(word)));
     let shares = mine.intersection(&theirs).any(|word| word.chars().count() > 2);
     let (one, other) = (fold(one), fold(other));
-    let slips = (one.chars().count().min(other.chars().count()) / LETTERS_A_SLIP).min(2);
+    let slips = (one.chars().count().min(other.chars().count()) / LETTERS_PER_TYPO).min(2);
     (shares && (begin(&only_mine, &only_theirs) || begin(&only_theirs, &only_mine)))
         || (slips > 0 && (one.starts_with(&other) || other.starts_with(&one) || distance(&one, &other) <= slips))
 }
 
-pub(super) fn look(papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+/// Checks the names on all ballot papers for spelling variants and for entries that are not candidates.
+pub(super) fn check(papers: &[Paper], request: &Request, ledger: &mut Ledger) {
     for paper in papers {
-        // A list of candidates has settled every name.
+        // With a candidates list, every name is already settled.
         if request.hints.candidates.is_none() {
-            alike(paper, request, ledger);
-            nobody(paper, request, ledger);
+            check_similar_names(paper, request, ledger);
+            check_non_candidates(paper, request, ledger);
         }
     }
-    in_stations(papers, request, ledger);
+    check_word_order(papers, request, ledger);
 }
 
-fn ways(pairs: &[(&str, &str)]) -> [Message; 2] {
+fn merge_answers(pairs: &[(&str, &str)]) -> [Message; 2] {
     let options = |option: fn(&(&str, &str)) -> String| pairs.iter().map(option).collect::<Vec<_>>().join(" ");
     [
-        plain(&say!("{}    yes, add them up", options(|(one, other)| same_option(one, other)))),
-        plain(&say!("{}    no, each stands alone", options(|(one, _)| same_option(one, one)))),
+        sanitized(&say!("{}    yes, add them up", options(|(one, other)| same_option(one, other)))),
+        sanitized(&say!("{}    no, each stands alone", options(|(one, _)| same_option(one, one)))),
     ]
 }
 
-fn paired(pairs: &[(&str, &str)]) -> Message {
-    plain(&joined(pairs.iter().map(|(one, other)| say!("“{one}” and “{other}”")), "; "))
+fn list_pairs(pairs: &[(&str, &str)]) -> Message {
+    sanitized(&joined(pairs.iter().map(|(one, other)| say!("“{one}” and “{other}”")), "; "))
 }
 
-fn alike(paper: &Paper, request: &Request, ledger: &mut Ledger) {
+/// Reports similar names that never share a place: as a question if merging them changes the outcome, else as a
+/// warning.
+fn check_similar_names(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     let mut votes = paper.votes.clone();
     let mut pairs: Vec<(&str, &str)> = Vec::new();
     let mut meant: Vec<usize> = (0..votes.len()).collect();
     let is_kept = |name: usize| {
         request.hints.same.iter().any(|(written, meant)| written == paper.names[name] && meant == written)
     };
-    // Columns of zeros say that each stands elsewhere, so only the same words make one of two such.
+    // Zeros in each other's places suggest two candidates who stand in different places, so only names with the same
+    // words match.
     let have_zeros = |one: usize, other: usize| {
-        let has = |place: &Place, name| place.figures.iter().any(|figure| figure.name == name);
+        let has = |place: &PlaceResult, name| place.figures.iter().any(|figure| figure.name == name);
         let (mine, theirs) = (paper.names[one], paper.names[other]);
         fold(mine) != fold(theirs)
             && folded_words(mine) != folded_words(theirs)
             && paper.places.iter().any(|place| has(place, one) && has(place, other))
     };
     let is_open = |(one, other): &(usize, usize)| !is_kept(*one) && !is_kept(*other) && !have_zeros(*one, *other);
-    for (one, other) in paper.alike(may_be_one).into_iter().filter(is_open) {
+    for (one, other) in paper.similar_pairs(may_be_same_name).into_iter().filter(is_open) {
         let other = meant[other];
         (meant[one], votes[other], votes[one]) = (other, votes[other].saturating_add(votes[one]), 0);
         pairs.push((paper.names[one], paper.names[other]));
@@ -184,18 +192,19 @@ fn alike(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     if pairs.is_empty() {
         return;
     }
-    let names = paired(&pairs);
-    if paper.has_plain_names() && paper.differs(&votes, paper.invalid()) {
+    let names = list_pairs(&pairs);
+    if paper.has_plain_names() && paper.changes_outcome(&votes, paper.invalid()) {
         let question =
             say!("No place has both of these names, and the outcome depends on it: {names}. Are they the same?");
-        ledger.ask(&paper.file(), question, ways(&pairs));
+        ledger.ask(&paper.file(), question, merge_answers(&pairs));
     } else {
         ledger.warn(say!("these names are counted apart, though they are alike and no place has both: {names}"));
     }
 }
 
-/// Stations that write the names in another order seem to have candidates of their own, and so to be contests.
-fn in_stations(papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+/// Asks about names whose word order differs between stations. Such stations seem to have their own candidates, and
+/// were read as separate contests.
+fn check_word_order(papers: &[Paper], request: &Request, ledger: &mut Ledger) {
     let is_station = |paper: &&Paper| {
         let (table, roles) = (paper.places[0].taken.table, &paper.places[0].taken.reading.roles);
         let columns = table.at(&[&roles.contests[..], &roles.regions].concat());
@@ -210,25 +219,26 @@ fn in_stations(papers: &[Paper], request: &Request, ledger: &mut Ledger) {
     }
     let pairs: Vec<(&str, &str)> = pairs.into_iter().collect();
     if !pairs.is_empty() && request.choices.decides() {
-        let names = paired(&pairs);
+        let names = list_pairs(&pairs);
         let question =
             say!("No place has both of these names, and the outcome depends on it: {names}. Are they the same?");
-        ledger.ask(&papers[0].file(), question, ways(&pairs));
+        ledger.ask(&papers[0].file(), question, merge_answers(&pairs));
     }
 }
 
-/// Whether a heading seems to be a line of the protocol, or some of the votes beside it.
-fn is_line(name: &str) -> bool {
+/// Whether a name seems to be an account of the protocol, or a subset of the votes such as "of which by post", rather
+/// than a candidate.
+fn is_account_name(name: &str) -> bool {
     let counts = matches!(headers::read(name), Some(Says::Account(_) | Says::Part(_) | Says::Ballots | Says::Beside));
     (counts && is_mostly_known(name) && !crate::copy::abstains(name) && !words::is_answer(name))
         || (Word::Remark.begins(name) && has(name, "of-which"))
-        || counts_a_way(&name.to_lowercase())
+        || counts_voting_method(&name.to_lowercase())
 }
 
-/// The option by which the figures of a name are not counted.
-pub(super) fn without(paper: &Paper, name: usize) -> Option<String> {
-    let has_it = |place: &&Place| place.figures.iter().any(|figure| figure.name == name);
-    let Place { taken, figures, .. } = paper.places.iter().find(has_it)?;
+/// The `--column` or `--skip` option that excludes the figures of the name at index `name` from the count.
+pub(super) fn exclude_option(paper: &Paper, name: usize) -> Option<String> {
+    let has_it = |place: &&PlaceResult| place.figures.iter().any(|figure| figure.name == name);
+    let PlaceResult { taken, figures, .. } = paper.places.iter().find(has_it)?;
     let columns = taken.table.at(&taken.reading.roles.choices);
     if taken.is_wide() {
         let column = columns.iter().find(|column| column.name == paper.names[name])?;
@@ -238,7 +248,8 @@ pub(super) fn without(paper: &Paper, name: usize) -> Option<String> {
     Some(RowFilter::skip(&column_word(taken.open, column.at), &visible(column.text(figure.row))).option())
 }
 
-fn nobody(paper: &Paper, request: &Request, ledger: &mut Ledger) {
+/// Reports names that are counted as candidates but look like a catch-all, an answer, an account or a spoilt ballot.
+fn check_non_candidates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     let choices = &request.choices;
     let is_about_one =
         paper.places[0].taken.table.columns.iter().any(|column| {
@@ -250,13 +261,13 @@ fn nobody(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     {
         let mut others = paper.votes.clone();
         let own = std::mem::take(&mut others[at]);
-        let wins = || paper.differs(&others, paper.invalid().saturating_add(own));
+        let wins = || paper.changes_outcome(&others, paper.invalid().saturating_add(own));
         let stands = || say!("{}    a candidate or list of this name", same_option(name, name));
         if Word::Rest.is(name) && wins() {
             let question =
                 say!("“{name}” would be elected or take part in a runoff. Is it several who are counted together?");
             let way = say!("{}    yes: the ballots were cast, and elect nobody", invalid_option(name));
-            ledger.ask(&paper.file(), plain(&question), [way, stands()].iter().map(plain));
+            ledger.ask(&paper.file(), sanitized(&question), [way, stands()].iter().map(sanitized));
         } else if elects && matches!(role(name), Some("yes" | "no")) && wins() {
             let question =
                 say!("“{name}” would be elected or take part in a runoff, but it is an answer. What was voted on?");
@@ -272,19 +283,19 @@ fn nobody(paper: &Paper, request: &Request, ledger: &mut Ledger) {
                 },
                 stands(),
             ];
-            ledger.ask(&paper.file(), plain(&question), ways.iter().map(plain));
-        } else if is_line(name) && paper.differs(&others, paper.invalid()) {
+            ledger.ask(&paper.file(), sanitized(&question), ways.iter().map(sanitized));
+        } else if is_account_name(name) && paper.changes_outcome(&others, paper.invalid()) {
             let question =
                 say!("“{name}” is counted as a candidate or list, and the outcome depends on it. What is it?");
-            let out = without(paper, at).map(|option| say!("{option}    no votes of its own"));
+            let out = exclude_option(paper, at).map(|option| say!("{option}    no votes of its own"));
             let ways = out.into_iter().chain([say!("{}    a spoilt ballot", invalid_option(name)), stands()]);
-            ledger.ask(&paper.file(), plain(&question), ways.map(|way| plain(&way)));
+            ledger.ask(&paper.file(), sanitized(&question), ways.map(|way| sanitized(&way)));
         } else if choices.decides() && crate::describe::words::is(name, "doubtful") {
             let question = say!("“{name}” sounds like a spoilt ballot. What is it?");
             let ways = [say!("{}    a spoilt ballot", invalid_option(name)), stands()];
-            ledger.ask(&paper.file(), plain(&question), ways.iter().map(plain));
-        } else if is_line(name) {
-            ledger.warn(plain(&say!(
+            ledger.ask(&paper.file(), sanitized(&question), ways.iter().map(sanitized));
+        } else if is_account_name(name) {
+            ledger.warn(sanitized(&say!(
                 "“{name}” is counted as a candidate or list, though it sounds like a line of the protocol"
             )));
         }
@@ -298,12 +309,12 @@ mod tests {
     #[test]
     fn names_may_be_one_by_their_words_or_by_a_letter() {
         for other in ["Belova Irina", "Belova I.", "Irina Belova (2)", "Irina Bel", "Irina Belowa", "Belova"] {
-            assert!(may_be_one("Irina Belova", other), "{other}");
+            assert!(may_be_same_name("Irina Belova", other), "{other}");
         }
         for (one, other) in
             [("Belova I.", "Belova A."), ("List 1", "List 2"), ("Irina Belova", "Irina Kim"), ("Kim", "Lim")]
         {
-            assert!(!may_be_one(one, other), "{one} {other}");
+            assert!(!may_be_same_name(one, other), "{one} {other}");
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The figures of each ballot paper, place by place, so that a loose end can be weighed: would the outcome be another without it?
+//! Collects the figures of each ballot paper by place, to test whether a loose end would change the outcome.
 
 use std::collections::BTreeMap;
 
@@ -11,26 +11,26 @@ use crate::ledger::standing;
 use crate::taken::Taken;
 use crate::{DraftChoices, DraftKind, DraftRule, accounts};
 
-/// A contest, or a constituency that decides for itself.
+/// The names and votes of one ballot paper: a contest, or a constituency with its own outcome.
 pub(super) struct Paper<'p> {
     pub title: String,
     pub names: Vec<&'p str>,
     pub votes: Vec<u64>,
-    pub places: Vec<Place<'p>>,
+    pub places: Vec<PlaceResult<'p>>,
     choices: &'p DraftChoices,
 }
 
-/// What one place reports for it.
-pub(super) struct Place<'p> {
+/// The figures that one place reports for a ballot paper.
+pub(super) struct PlaceResult<'p> {
     pub taken: &'p Taken<'p>,
-    /// Its first row.
+    /// The index of the place's first row.
     pub row: usize,
     pub figures: Vec<Figure>,
     pub invalid: u64,
     pub on_list: Option<u64>,
 }
 
-/// The votes in a row for one of the names.
+/// The votes of one name in one row. `name` is an index into the paper's names.
 #[derive(Clone, Copy)]
 pub(super) struct Figure {
     pub row: usize,
@@ -43,7 +43,8 @@ pub(super) fn sum(numbers: impl IntoIterator<Item = u64>) -> u64 {
 }
 
 impl<'p> Paper<'p> {
-    /// Those of some tables. Contests of one title are one, where the tables are counted `together`.
+    /// Collects the ballot papers of all tables. If the tables are counted `together`, contests with the same title are
+    /// merged.
     pub(super) fn all(results: &'p [Taken<'p>], together: bool, choices: &'p DraftChoices) -> Vec<Self> {
         let mut all: Vec<Self> = Vec::new();
         let mut titled: BTreeMap<(usize, u32, String), usize> = BTreeMap::new();
@@ -71,7 +72,7 @@ impl<'p> Paper<'p> {
                 );
                 let paper = &mut all[at];
                 let place = *places.entry((at, run[0].place)).or_insert_with(|| {
-                    paper.places.push(Place::new(taken, row));
+                    paper.places.push(PlaceResult::new(taken, row));
                     paper.places.len() - 1
                 });
                 for fact in run {
@@ -108,7 +109,7 @@ impl<'p> Paper<'p> {
         self.names.len() - 1
     }
 
-    /// The file that a question about it names.
+    /// The file name to use in questions about this ballot paper.
     pub(super) fn file(&self) -> String {
         self.places[0].taken.open.called()
     }
@@ -117,7 +118,7 @@ impl<'p> Paper<'p> {
         sum(self.places.iter().map(|place| place.invalid))
     }
 
-    /// What the rule makes of some votes and invalid ballots.
+    /// The fingerprint of the outcome that these votes and invalid ballots would give.
     pub(super) fn standing(&self, votes: &[u64], invalid: u64) -> Vec<u64> {
         let DraftChoices { kind, rule, .. } = self.choices;
         let are_lists =
@@ -125,26 +126,27 @@ impl<'p> Paper<'p> {
         standing(votes, sum(votes.iter().copied().chain([invalid])), are_lists, self.choices)
     }
 
-    /// Whether the outcome would be another by these. A sum has none.
-    pub(super) fn differs(&self, votes: &[u64], invalid: u64) -> bool {
+    /// Whether these votes and invalid ballots would give another outcome than the actual ones. Always false if only
+    /// sums are wanted.
+    pub(super) fn changes_outcome(&self, votes: &[u64], invalid: u64) -> bool {
         self.choices.decides() && self.standing(votes, invalid) != self.standing(&self.votes, self.invalid())
     }
 
-    /// Whether it would be another without some figures. Without all of them there is no contest, and so no other outcome.
-    pub(super) fn depends_on(&self, is_meant: impl Fn(&Place, &Figure) -> bool) -> bool {
+    /// Whether the outcome would change without the figures that `is_meant` selects. False if no votes would remain.
+    pub(super) fn depends_on(&self, is_meant: impl Fn(&PlaceResult, &Figure) -> bool) -> bool {
         let (mut votes, mut invalid) = (vec![0_u64; self.votes.len()], 0_u64);
         for place in self.places.iter().filter(|_| self.choices.decides()) {
             let mut left = place.figures.iter().filter(|figure| !is_meant(place, figure)).peekable();
             invalid = invalid.saturating_add(if left.peek().is_some() { place.invalid } else { 0 });
             left.for_each(|figure| votes[figure.name] = votes[figure.name].saturating_add(figure.votes));
         }
-        votes.iter().any(|votes| *votes > 0) && self.differs(&votes, invalid)
+        votes.iter().any(|votes| *votes > 0) && self.changes_outcome(&votes, invalid)
     }
 }
 
-impl<'p> Place<'p> {
+impl<'p> PlaceResult<'p> {
     fn new(taken: &'p Taken<'p>, row: usize) -> Self {
-        let account = |account| accounts::figure(taken.table, taken.accounts.get(&account)?, row);
+        let account = |account| accounts::row_sum(taken.table, taken.accounts.get(&account)?, row);
         Self {
             taken,
             row,
@@ -158,19 +160,19 @@ impl<'p> Place<'p> {
         sum(self.figures.iter().map(|figure| figure.votes))
     }
 
-    /// The cells that name its station.
+    /// The non-empty cells that name the place's station.
     pub(super) fn station(&self) -> Vec<&'p str> {
         let file = self.taken.table.file_column().map(|column| column.at);
         let own = self.taken.station.iter().filter(|at| Some(**at) != file);
         own.map(|at| self.taken.table.columns[*at].text(self.row)).filter(|cell| !cell.is_empty()).collect()
     }
 
-    /// Its file by its number among those of its table, and its first line there.
+    /// The index of the place's file within its table, and its first line number there.
     pub(super) fn line(&self) -> (usize, u64) {
         self.taken.table.place(self.taken.table.lines[self.row])
     }
 
-    /// What a message calls it.
+    /// The place's name in messages: its station, file and line.
     pub(super) fn called(&self) -> String {
         let (file, line) = self.line();
         let at = format!("{}:{line}", self.taken.open.files[file].name);

@@ -1,4 +1,5 @@
-//! What cannot be in the places of one ballot paper: a station that is there twice, a row that only one lacks, more ballots than voters.
+//! Checks the places of one ballot paper for duplicate stations, a candidate's missing row, and more ballots than
+//! voters.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,43 +11,48 @@ use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
 use super::names::is_said;
-use super::papers::{Paper, Place, sum};
+use super::papers::{Paper, PlaceResult, sum};
 use super::said::same_option;
 use crate::ledger::Ledger;
 use crate::plan::Request;
-use crate::shown::{column_word, joined, option, plain};
+use crate::shown::{column_word, joined, option, sanitized};
 use crate::told::RowFilter;
 use crate::{DraftKind, Role, given};
 
-/// Two stations hardly have the same figures by chance where two of these are so large.
-const TELLING: u64 = 50;
+/// Two stations hardly have identical figures by chance if at least two of the figures are this large.
+const MIN_DISTINCTIVE_VOTES: u64 = 50;
 
-/// Among many stations with only two figures each, these have to be larger.
-const TELLING_OF_TWO: u64 = 300;
+/// The higher threshold that replaces [`MIN_DISTINCTIVE_VOTES`] when there are many stations with only two figures each.
+const MIN_DISTINCTIVE_VOTES_OF_TWO: u64 = 300;
 
-/// A program that groups ballots writes no row for a candidate without votes. One who should have so many is missed.
-const MISSED: u64 = 20;
+/// A missing row is reported only if the candidate would be expected to have this many votes there. Programs that group
+/// ballots write no row for zero votes.
+const MIN_EXPECTED_VOTES: u64 = 20;
 
-/// A row is missed where no more than one place in so many lacks it.
-const USUAL: usize = 10;
+/// A missing row is reported only if at most one place in this many lacks it.
+const PLACES_PER_MISSING_ROW: usize = 10;
 
-/// A question offers the options for so many stations.
-const OFFERED: usize = 12;
+/// The most stations for which a question suggests options.
+const MAX_OFFERED: usize = 12;
 
-/// So many stations are named in a warning.
-const NAMED: usize = 5;
+/// The most stations that a message names.
+const MAX_NAMED: usize = 5;
+/// Among more places than this, two may well have the same pair of figures by chance.
+const FEW_PLACES: usize = 10;
 
-pub(super) fn look(paper: &Paper, request: &Request, ledger: &mut Ledger) {
-    above_voters(paper, request, ledger);
-    // Sums are what the rows say, and the engine reports protocols that are alike.
+/// Checks the places of `paper` for more ballots than voters and, if an outcome is wanted, for duplicates and missing
+/// rows.
+pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
+    check_against_voters(paper, request, ledger);
+    // A plain sum takes the rows as they are, and the engine reports identical protocols itself.
     if request.choices.decides() && !paper.places[0].taken.reading.facts.ballots {
-        doubles(paper, request, ledger);
-        missing_row(paper, ledger);
+        check_duplicates(paper, request, ledger);
+        check_missing_rows(paper, ledger);
     }
 }
 
-/// Whether the table states a number of ballots, against which the engine holds the votes.
-fn has_ballots(place: &Place) -> bool {
+/// Whether the place's table states a number of ballots, against which the engine checks the votes.
+fn has_ballots(place: &PlaceResult) -> bool {
     let is_sum = |account| matches!(account, words::Account::Ballots | words::Account::Valid | words::Account::Total);
     [Account::InBoxes, Account::Valid].iter().any(|account| place.taken.accounts.contains_key(account))
         || place
@@ -59,19 +65,19 @@ fn has_ballots(place: &Place) -> bool {
             .any(|(account, _)| is_sum(*account))
 }
 
-fn above_voters(paper: &Paper, request: &Request, ledger: &mut Ledger) {
+fn check_against_voters(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     let choices = &request.choices;
     let has_seats = choices.kind == DraftKind::Senate || choices.rule == Some(crate::DraftRule::Plurality);
     let said = saylau_cvr::votes_in(&paper.title).or(choices.seats.filter(|_| has_seats));
     let each = choices.votes_each.or(said).unwrap_or(1).max(1);
-    let cast = |place: &Place| place.votes().div_ceil(each).saturating_add(place.invalid);
-    let is_above = |place: &&Place| {
+    let cast = |place: &PlaceResult| place.votes().div_ceil(each).saturating_add(place.invalid);
+    let is_above = |place: &&PlaceResult| {
         place.on_list.is_some_and(|voters| (1..cast(place)).contains(&voters))
             && !place.taken.accounts.contains_key(&Account::InBoxes)
     };
-    let above: Vec<&Place> = paper.places.iter().filter(is_above).collect();
+    let above: Vec<&PlaceResult> = paper.places.iter().filter(is_above).collect();
     let Some(first) = above.first().filter(|_| choices.decides()) else { return };
-    let named = above.iter().take(NAMED).map(|place| {
+    let named = above.iter().take(MAX_NAMED).map(|place| {
         say!(
             "{} has {} {1|ballot|ballots} and {} {2|voter|voters}",
             place.called(),
@@ -80,8 +86,8 @@ fn above_voters(paper: &Paper, request: &Request, ledger: &mut Ledger) {
         )
     });
     let places =
-        joined(named.chain((above.len() > NAMED).then(|| Message::same(format!("… ({})", above.len())))), "; ");
-    // Voters who are added to the list on the day explain one station, and no whole constituency.
+        joined(named.chain((above.len() > MAX_NAMED).then(|| Message::same(format!("… ({})", above.len())))), "; ");
+    // Same-day registration can explain an excess at one station, but not in a whole constituency.
     let voters: Option<Vec<u64>> = paper.places.iter().map(|place| place.on_list).collect();
     if choices.kind != DraftKind::Custom
         && voters.is_some_and(|voters| sum(voters) < sum(paper.places.iter().map(cast)))
@@ -100,20 +106,25 @@ fn above_voters(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     }
 }
 
-/// Places with the same figures, or with names that differ only by what the eye passes over.
-fn doubles(paper: &Paper, request: &Request, ledger: &mut Ledger) {
+/// Asks about places that may be duplicates, having identical figures or trivially different names, if the outcome
+/// depends on them.
+fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     let (mut by_figures, mut by_name) = (FxHashMap::default(), BTreeMap::new());
-    let mut pairs: Vec<(&Place, &Place)> = Vec::new();
+    let mut pairs: Vec<(&PlaceResult, &PlaceResult)> = Vec::new();
     for place in &paper.places {
         let mut figures: Vec<(usize, u64)> = place.figures.iter().map(|figure| (figure.name, figure.votes)).collect();
         figures.sort_unstable();
-        let telling = if figures.len() < 3 && paper.places.len() > USUAL { TELLING_OF_TWO } else { TELLING };
+        let telling = if figures.len() < 3 && paper.places.len() > FEW_PLACES {
+            MIN_DISTINCTIVE_VOTES_OF_TWO
+        } else {
+            MIN_DISTINCTIVE_VOTES
+        };
         let is_telling = figures.iter().filter(|(_, votes)| *votes >= telling).count() > 1;
         let station = place.station();
         let name: Vec<String> = station.iter().map(|cell| fold(cell)).collect();
-        let same_name: &Place = by_name.entry(name).or_insert(place);
-        let same_figures: &Place = by_figures.entry((figures, place.invalid, place.on_list)).or_insert(place);
-        let is_file = station.is_empty() && place.figures.len() > 1 && place.votes() >= TELLING;
+        let same_name: &PlaceResult = by_name.entry(name).or_insert(place);
+        let same_figures: &PlaceResult = by_figures.entry((figures, place.invalid, place.on_list)).or_insert(place);
+        let is_file = station.is_empty() && place.figures.len() > 1 && place.votes() >= MIN_DISTINCTIVE_VOTES;
         let first = match () {
             () if same_name.station() != station => same_name,
             () if is_telling || is_file || (!station.is_empty() && std::ptr::eq(same_name, same_figures)) => {
@@ -125,15 +136,15 @@ fn doubles(paper: &Paper, request: &Request, ledger: &mut Ledger) {
         pairs.extend((!std::ptr::eq(first, place) && !is_own).then_some((first, place)));
     }
     let Some((first, again)) = pairs.first() else { return };
-    let are_again: BTreeSet<*const Place> = pairs.iter().map(|(_, again)| std::ptr::from_ref(*again)).collect();
+    let are_again: BTreeSet<*const PlaceResult> = pairs.iter().map(|(_, again)| std::ptr::from_ref(*again)).collect();
     if !paper.depends_on(|place, _| are_again.contains(&std::ptr::from_ref(place))) {
         return;
     }
     let question =
         say!("{} may be {} once more, and the outcome depends on it. Is it?", again.called(), first.called());
-    let pairs = &pairs[..pairs.len().min(OFFERED)];
+    let pairs = &pairs[..pairs.len().min(MAX_OFFERED)];
     let cells = || pairs.iter().filter_map(|(_, again)| again.station().pop());
-    let skips: Option<Vec<String>> = pairs.iter().map(|(_, again)| skipped(paper, again)).collect();
+    let skips: Option<Vec<String>> = pairs.iter().map(|(_, again)| skip_option(paper, again)).collect();
     let yes = match skips {
         Some(skips) => say!("{}    leave these rows out", skips.join(" ")),
         None => say!("If so, take the second out of its file, or leave that file out of the command."),
@@ -144,19 +155,20 @@ fn doubles(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     } else {
         say!("{}    no, each stands alone", own.join(" "))
     };
-    ledger.ask(&again.taken.open.called(), question, [yes, no].iter().map(plain));
+    ledger.ask(&again.taken.open.called(), question, [yes, no].iter().map(sanitized));
 }
 
-/// The option that leaves out a place and no other.
-fn skipped(paper: &Paper, place: &Place) -> Option<String> {
-    let Place { taken, row, .. } = place;
+/// The `--skip` option that excludes `place` and no other place, if there is one.
+fn skip_option(paper: &Paper, place: &PlaceResult) -> Option<String> {
+    let PlaceResult { taken, row, .. } = place;
     let is_own = |at: &&usize| {
         let column = &taken.table.columns[**at];
         let filter = RowFilter::skip("", column.text(*row));
         let rows = (0..taken.table.rows()).filter(|other| filter.fits(column.text(*other)));
         let is_file = taken.table.file_column().is_some_and(|file| file.at == **at);
-        let elsewhere =
-            |other: &Place| !std::ptr::eq(other.taken, *taken) && other.station().iter().any(|cell| filter.fits(cell));
+        let elsewhere = |other: &PlaceResult| {
+            !std::ptr::eq(other.taken, *taken) && other.station().iter().any(|cell| filter.fits(cell))
+        };
         !is_file
             && rows.into_iter().all(|other| {
                 taken
@@ -170,9 +182,10 @@ fn skipped(paper: &Paper, place: &Place) -> Option<String> {
     Some(RowFilter::skip(&column_word(taken.open, at), taken.table.columns[at].text(*row)).option())
 }
 
-/// A candidate who has a row nearly everywhere, and none in some place. A file that is cut at the end of a line looks so too.
-fn missing_row(paper: &Paper, ledger: &mut Ledger) {
-    let places: Vec<&Place> = paper.places.iter().filter(|place| place.votes() > 0).collect();
+/// Reports a candidate who has a row in nearly every place but lacks one somewhere. A file truncated at a line end
+/// looks like this too.
+fn check_missing_rows(paper: &Paper, ledger: &mut Ledger) {
+    let places: Vec<&PlaceResult> = paper.places.iter().filter(|place| place.votes() > 0).collect();
     let mut rows = vec![0_usize; paper.names.len()];
     let mut last = vec![usize::MAX; paper.names.len()];
     for (at, figure) in
@@ -181,18 +194,21 @@ fn missing_row(paper: &Paper, ledger: &mut Ledger) {
         rows[figure.name] += usize::from(std::mem::replace(&mut last[figure.name], at) != at);
     }
     let all = sum(paper.votes.iter().copied());
-    let is_usual = |name: &usize| (1..=(places.len() / USUAL).max(1)).contains(&(places.len() - rows[*name]));
+    let is_usual =
+        |name: &usize| (1..=(places.len() / PLACES_PER_MISSING_ROW).max(1)).contains(&(places.len() - rows[*name]));
     let (mut votes, mut missed) = (paper.votes.clone(), Vec::new());
     for name in (0..paper.names.len()).filter(is_usual) {
-        let lacks = |place: &&&Place| {
+        let lacks = |place: &&&PlaceResult| {
             place.figures.iter().all(|figure| figure.name != name) && !place.taken.is_wide() && !has_ballots(place)
         };
         for place in places.iter().filter(lacks) {
-            // As many for each vote of the others as elsewhere.
+            // Estimate the missing votes from the candidate's ratio to the others' votes elsewhere.
             let others = all.saturating_sub(paper.votes[name]).saturating_sub(place.votes()).max(1);
             let likely = u128::from(paper.votes[name]) * u128::from(place.votes()) / u128::from(others);
             let likely = u64::try_from(likely).unwrap_or(u64::MAX);
-            if likely >= MISSED && place.taken.reading.classes.iter().all(|(_, class)| *class != Class::Total) {
+            if likely >= MIN_EXPECTED_VOTES
+                && place.taken.reading.classes.iter().all(|(_, class)| *class != Class::Total)
+            {
                 votes[name] = votes[name].saturating_add(likely);
                 missed.push((name, *place));
             }
@@ -201,13 +217,13 @@ fn missing_row(paper: &Paper, ledger: &mut Ledger) {
     let Some((_, place)) = missed.first() else { return };
     let named = missed
         .iter()
-        .take(NAMED)
+        .take(MAX_NAMED)
         .map(|(name, place)| say!("“{}” has no row in {}", paper.names[*name], place.called()));
-    let rows = plain(&joined(named, "; "));
+    let rows = sanitized(&joined(named, "; "));
     let (taken, column) = (place.taken, place.taken.reading.roles.votes[0]);
     let is_said = given::role_of(&taken.open.given, column) == Some(Role::Votes);
-    let decides = paper.differs(&votes, paper.invalid());
-    // One other place does not show who stands everywhere.
+    let decides = paper.changes_outcome(&votes, paper.invalid());
+    // A single other place does not show who stands everywhere.
     if decides && !is_said && places.len() > 2 {
         let question = say!("{rows}, unlike in the other places, and the outcome may depend on it. Is a row lost?");
         let none = say!(

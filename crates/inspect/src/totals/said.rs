@@ -1,4 +1,4 @@
-//! What `--only`, `--skip`, `--same` and `--invalid` do to a table before it is read.
+//! Applies `--only`, `--skip`, `--same` and `--invalid` to a table before it is read.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,34 +12,34 @@ use super::headed;
 use crate::amend::refused;
 use crate::ballots::Hints;
 use crate::draft::Cells;
-use crate::given::{self, Given};
+use crate::given::{self, AssignedRole};
 use crate::ledger::counted;
 use crate::open::OpenTable;
 use crate::told::{RowFilter, leaves_out, shell_word};
 use crate::{DraftError, Role};
 
-/// So many lines of rows that are left out are listed.
-const LISTED: usize = 10;
+/// The most line numbers listed for the rows that a filter leaves out.
+const MAX_LISTED_LINES: usize = 10;
 
-/// What a person says of rows and names.
+/// The user's options on rows and names: `--only`, `--skip`, `--same` and `--invalid`.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct Said<'s> {
+pub(crate) struct RowOptions<'s> {
     pub filters: &'s [RowFilter],
     pub same: &'s [(String, String)],
     pub invalid: &'s [String],
 }
 
-/// What came of that in one table.
+/// The effects of the row and name options on one table.
 #[derive(Default)]
-pub(crate) struct Applied {
-    /// The columns by which rows are chosen, 0 for the first.
+pub(crate) struct RowOptionEffects {
+    /// The zero-based indices of the columns that filters refer to.
     pub filtered: Vec<usize>,
-    /// The cells that tell the rows that are left out, and what is said of these.
+    /// The cell values that identify the excluded rows. `left_out` has the messages about those rows.
     pub skipped: Cells,
     pub left_out: Vec<Message>,
-    /// The options that speak of anything in it, as they are typed.
+    /// The options that matched something in the table, as typed.
     met: BTreeSet<String>,
-    /// The values in the column of each filter that no row fits.
+    /// For each filter that matched no row, the values that its column has.
     unmet: BTreeMap<String, Message>,
 }
 
@@ -51,7 +51,8 @@ pub(crate) fn invalid_option(name: &str) -> String {
     format!("--invalid {}", shell_word(name))
 }
 
-/// The hints with more spellings. Whatever was said to mean one of these means its name.
+/// A copy of `hints` with `spellings` added as `--same` pairs. Existing pairs that point to one of those spellings are
+/// redirected to its name.
 pub(super) fn with_spellings(hints: &Hints, spellings: &BTreeMap<String, String>) -> Hints {
     let mut hints = hints.clone();
     for (_, name) in &mut hints.same {
@@ -61,7 +62,7 @@ pub(super) fn with_spellings(hints: &Hints, spellings: &BTreeMap<String, String>
     hints
 }
 
-/// The texts of a column, each with the number of rows that have it.
+/// The distinct values of a column, each with its row count.
 pub(crate) fn values(column: &Column) -> Vec<(&str, u64)> {
     let mut rows = vec![0; column.texts.len()];
     for cell in &column.cells {
@@ -70,13 +71,13 @@ pub(crate) fn values(column: &Column) -> Vec<(&str, u64)> {
     column.texts.iter().map(|text| &**text).zip(rows).filter(|(_, rows)| *rows > 0).collect()
 }
 
-impl<'s> Said<'s> {
-    pub(crate) fn of(request: &crate::plan::Request<'s>) -> Self {
+impl<'s> RowOptions<'s> {
+    pub(crate) fn from_request(request: &crate::plan::Request<'s>) -> Self {
         Self { filters: request.filters, same: &request.hints.same, invalid: &request.hints.invalid }
     }
 
-    /// The table without the rows that do not count.
-    pub(crate) fn filtered(self, table: Table, applied: &mut Applied) -> Table {
+    /// Removes the rows that `--only` and `--skip` exclude, and records the effects in `applied`.
+    pub(crate) fn filtered(self, table: Table, applied: &mut RowOptionEffects) -> Table {
         let names: Vec<[&str; 2]> = table.columns.iter().map(|column| [column.name.as_str(); 2]).collect();
         let mut of_columns: BTreeMap<usize, Vec<&RowFilter>> = BTreeMap::new();
         for (at, filter) in self.filters.iter().filter_map(|filter| Some((filter.find(&names)?, filter))) {
@@ -109,8 +110,9 @@ impl<'s> Said<'s> {
         table.of_rows(&rows)
     }
 
-    /// The columns that `--invalid` names, as `--column invalid=…` would, with those that are headed so.
-    pub(crate) fn invalid_columns(self, table: &Table, given: &mut Vec<Given>) {
+    /// If `--invalid` names numeric columns, adds the equivalent `--column invalid=…` to `given`, including the columns
+    /// that are headed as invalid ballots.
+    pub(crate) fn invalid_columns(self, table: &Table, given: &mut Vec<AssignedRole>) {
         let is_free = |column: &&Column| column.kind == Kind::Figure && given::role_of(given, column.at).is_none();
         let is_named = |column: &Column| self.invalid.iter().any(|name| key(name) == key(&column.name));
         let free = || table.columns.iter().filter(is_free);
@@ -118,13 +120,13 @@ impl<'s> Said<'s> {
             let role = Role::Account(Account::Invalid);
             let is_invalid = |column: &&Column| is_named(column) || headed::counts_invalid(&column.name);
             let columns = free().filter(is_invalid).map(|column| column.at).chain(given::columns(given, role));
-            given.push(Given::of(role, columns.collect()));
+            given.push(AssignedRole::new(role, columns.collect()));
         }
     }
 
-    /// Gives the cells and the headers of a table the names that they mean.
-    pub(crate) fn rename(self, table: &mut Table, applied: &mut Applied) {
-        // A name is one of its own spellings, unless it is said to be another.
+    /// Applies `--same` and `--invalid` to the cells and headers of a table.
+    pub(crate) fn rename(self, table: &mut Table, applied: &mut RowOptionEffects) {
+        // A target name also maps to itself, unless another `--same` renames it.
         let names = self.same.iter().map(|(_, name)| (key(name), name));
         let meant: BTreeMap<String, &String> =
             names.chain(self.same.iter().map(|(written, name)| (key(written), name))).collect();
@@ -138,7 +140,7 @@ impl<'s> Said<'s> {
             };
             let has_names = chooses || column.kind == Kind::Text;
             if !self.same.is_empty() || !invalid.is_empty() {
-                self.meet(column, has_names, applied);
+                self.record_matches(column, has_names, applied);
                 if has_names {
                     column.rename(meant);
                 } else if let Some(name) = meant(&column.name) {
@@ -152,8 +154,9 @@ impl<'s> Said<'s> {
         }
     }
 
-    /// Notes the options that speak of a column. That a name is its own can be said of the number of a station, too.
-    fn meet(self, column: &Column, has_names: bool, applied: &mut Applied) {
+    /// Records in `applied` which `--same` and `--invalid` options match `column`. `--same X=X` may also match a
+    /// station number.
+    fn record_matches(self, column: &Column, has_names: bool, applied: &mut RowOptionEffects) {
         let cells: BTreeSet<String> = column.texts.iter().map(|text| key(text)).collect();
         let has = |name: &str| if has_names { cells.contains(&key(name)) } else { key(name) == key(&column.name) };
         let same =
@@ -162,8 +165,8 @@ impl<'s> Said<'s> {
         applied.met.extend(self.invalid.iter().filter(|name| has(name)).map(|name| invalid_option(name)));
     }
 
-    /// Refuses an option that speaks of nothing in these tables, or cannot be kept to.
-    pub(crate) fn are_met(self, tables: &[&OpenTable]) -> Result<(), DraftError> {
+    /// Fails if an option matched nothing in these tables, or if a filter was given for a table too long for memory.
+    pub(crate) fn ensure_matched(self, tables: &[&OpenTable]) -> Result<(), DraftError> {
         let is_met = |option: &String| tables.iter().any(|open| open.applied.met.contains(option));
         if let Some(filter) = self.filters.iter().find(|filter| !is_met(&filter.option())) {
             return Err(filter.unmet(tables.iter().find_map(|open| open.applied.unmet.get(&filter.option()))));
@@ -185,11 +188,15 @@ fn left_out(table: &Table, filters: &[&RowFilter], rows: &[usize]) -> Message {
         (file, line) if table.files.len() > 1 => format!("{}:{line}", table.files[file].name),
         (_, line) => line.to_string(),
     };
-    let lines: Vec<String> =
-        rows.iter().take(LISTED).map(place).chain((rows.len() > LISTED).then(|| "…".to_owned())).collect();
+    let lines: Vec<String> = rows
+        .iter()
+        .take(MAX_LISTED_LINES)
+        .map(place)
+        .chain((rows.len() > MAX_LISTED_LINES).then(|| "…".to_owned()))
+        .collect();
     let options: Vec<String> = filters.iter().map(|filter| filter.option()).collect();
     let (options, lines, rows, all) = (options.join(" "), lines.join(", "), rows.len(), table.rows());
-    crate::shown::plain(&if table.turned {
+    crate::shown::sanitized(&if table.turned {
         say!("{options} leaves out {rows} of {all} {all|column|columns} ({lines}).")
     } else {
         say!("{options} leaves out {rows} of {all} {all|row|rows} ({rows|line|lines} {lines}).")

@@ -1,4 +1,4 @@
-//! A workbook with a sheet for each district of one contest, and perhaps one that sums them.
+//! Handles a workbook with one sheet per district of a single contest, and perhaps a summary sheet.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,13 +6,13 @@ use saylau_columns::words::{begins_total, ends_in_total, key};
 use saylau_tally::message::{Message, say};
 
 use crate::describe::words::{has, is_second};
-use crate::shown::plain;
+use crate::shown::sanitized;
 use crate::tables::label;
 use crate::taken::Taken;
 use crate::told::shell_word;
 use crate::{DraftChoices, DraftError, DraftKind};
 
-/// The votes of a table by name.
+/// The vote totals of a table, by normalised option name.
 fn votes(taken: &Taken) -> BTreeMap<String, u64> {
     let mut votes = BTreeMap::new();
     for (_, name, more) in taken.contests().flat_map(|contest| &contest.options).filter(|(.., votes)| *votes > 0) {
@@ -26,7 +26,8 @@ fn are_sheets(results: &[Taken]) -> bool {
     results.len() > 1 && results.iter().all(|taken| taken.open.files[0].path == results[0].open.files[0].path)
 }
 
-/// Whether the sheets are places of the one contest that the law has. Sheets that are called as rounds or questions are none.
+/// Whether the tables are sheets that each hold one place of the election's single contest. Sheets named as rounds or
+/// referendum questions are not places.
 pub(crate) fn are_places(results: &[Taken], choices: &DraftChoices) -> bool {
     let is_referendum = choices.kind == DraftKind::Referendum;
     let is_place = |taken: &Taken| {
@@ -38,7 +39,7 @@ pub(crate) fn are_places(results: &[Taken], choices: &DraftChoices) -> bool {
     };
     let papers: Vec<BTreeSet<String>> = results.iter().map(|taken| votes(taken).into_keys().collect()).collect();
     let all: BTreeSet<&String> = papers.iter().flatten().collect();
-    // Somebody may have no votes in a district. Two names of many are a runoff.
+    // A district may lack a candidate who has no votes there, but only two names out of many suggest a runoff.
     let is_alike =
         |paper: &BTreeSet<String>| paper.len() == all.len() || (paper.len() > 2 && 2 * paper.len() > all.len());
     are_sheets(results)
@@ -47,8 +48,9 @@ pub(crate) fn are_places(results: &[Taken], choices: &DraftChoices) -> bool {
         && papers.iter().all(is_alike)
 }
 
-/// Takes out the sheet that sums the others, and says so. One that is called a total and differs from them is a question.
-pub(crate) fn without_summary(results: &mut Vec<Taken>, choices: &DraftChoices) -> Result<Option<Message>, DraftError> {
+/// Removes the sheet that sums all others from `results`, and returns a note about it. Fails with a question if a sheet
+/// is named as a total but differs from the sum.
+pub(crate) fn remove_summary(results: &mut Vec<Taken>, choices: &DraftChoices) -> Result<Option<Message>, DraftError> {
     if !are_sheets(results) || choices.kind == DraftKind::Custom {
         return Ok(None);
     }
@@ -63,7 +65,7 @@ pub(crate) fn without_summary(results: &mut Vec<Taken>, choices: &DraftChoices) 
     };
     if let Some(at) = (0..all.len()).find(|at| of_others(*at) == all[*at]) {
         let label = label(&results.remove(at));
-        return Ok(Some(plain(&say!("the sheet “{label}” is the sum of the others, and is not counted again"))));
+        return Ok(Some(sanitized(&say!("the sheet “{label}” is the sum of the others, and is not counted again"))));
     }
     let is_total =
         |label: &String| begins_total(&format!("{label} of")) || ends_in_total(label) || has(label, "summary");
@@ -76,7 +78,7 @@ pub(crate) fn without_summary(results: &mut Vec<Taken>, choices: &DraftChoices) 
     let name = names.into_iter().find(|name| of(&all[at], name) != of(&others, name)).map_or("", String::as_str);
     Err(DraftError::Unclear {
         file: results[at].open.called(),
-        question: plain(&say!(
+        question: sanitized(&say!(
             "The sheet “{label}” gives “{name}” {} {0|vote|votes}, and the other sheets together {}. Which is right?",
             of(&all[at], name),
             of(&others, name)

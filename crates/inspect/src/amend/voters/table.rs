@@ -1,4 +1,4 @@
-//! A table of voters: which column has their numbers, and which name the places of a count.
+//! Parses the `--voters` table: finds the column with the numbers of voters and those that name the count's places.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,47 +19,49 @@ use crate::ballots::some;
 use crate::describe::words::{self, likeness};
 use crate::ledger::Ledger;
 
-pub(super) struct Voters {
+/// The `--voters` table, with its columns identified.
+pub(super) struct VoterTable {
     pub list: List,
-    /// The column of their numbers.
+    /// The index of the column with the numbers of voters.
     pub column: usize,
-    /// That of the electors who are present.
+    /// The index of the column with the numbers of electors present.
     present: Option<usize>,
-    /// That which names each voter, where the table has a row for each.
+    /// The index of the column that identifies each voter, if the table has one row per voter.
     roll: Option<usize>,
     has_header: bool,
 }
 
-/// The numbers of one place.
+/// The numbers of eligible and present voters of one place.
 #[derive(Clone, Copy)]
-pub(super) struct Row {
+pub(super) struct VoterCounts {
     pub voters: Option<u64>,
     pub present: Option<u64>,
 }
 
-impl Row {
+impl VoterCounts {
     pub(super) fn plus(self, other: Self) -> Self {
         let sum = |one: Option<u64>, other: Option<u64>| Some(one?.saturating_add(other?));
         Self { voters: sum(self.voters, other.voters), present: sum(self.present, other.present) }
     }
 }
 
-/// A whole number, with or without spaces between its thousands.
+/// Parses a whole number, allowing spaces as thousands separators.
 pub(crate) fn whole_number(text: &str) -> Option<u64> {
     words::whole(&text.replace(char::is_whitespace, "")).parse().ok().filter(|_| !text.starts_with('+'))
 }
 
-/// The last parts of a station's name, which may begin with its region or constituency.
-pub(super) fn station(station: &StationCount, parts: usize) -> &str {
+/// The last `parts` segments of a station's `/`-separated name, which may start with its region or constituency.
+pub(super) fn name_suffix(station: &StationCount, parts: usize) -> &str {
     let name = station.station.as_str();
     name.rmatch_indices('/').nth(parts - 1).map_or(name, |(at, _)| &name[at + 1..])
 }
 
-impl Voters {
-    /// The table of a count that has these `places`. Who was present matters only at a sitting.
-    pub(super) fn of(list: List, places: &BTreeSet<&str>, is_sitting: bool) -> Result<Self, Error> {
+impl VoterTable {
+    /// Identifies the columns of `list`, given the names of the count's `places`. Attendance is read only if
+    /// `is_sitting`.
+    pub(super) fn new(list: List, places: &BTreeSet<&str>, is_sitting: bool) -> Result<Self, Error> {
         let (roll, presence) = (roll::column(&list), roll::presence(&list));
-        let list = if roll.is_some() { roll::counted(list, presence.filter(|_| is_sitting))? } else { list };
+        let list = if roll.is_some() { roll::with_voter_counts(list, presence.filter(|_| is_sitting))? } else { list };
         let places: BTreeSet<String> = places.iter().flat_map(|name| name.split('/')).map(fold).collect();
         let is_figures = |at: &usize| {
             2 * list.rows.iter().filter(|row| whole_number(&row[*at]).is_some()).count() >= list.rows.len()
@@ -96,7 +98,7 @@ impl Voters {
         }
     }
 
-    /// The cell by which a row says that it is a total.
+    /// The index of the cell that labels `row` as a total, if it is one.
     fn total(row: &[String]) -> Option<usize> {
         row.iter().position(|cell| !cell.is_empty()).filter(|at| begins_total(&format!("{} of", row[*at])))
     }
@@ -105,15 +107,18 @@ impl Voters {
         self.list.rows.iter().skip(usize::from(self.has_header)).filter(|row| Self::total(row).is_none())
     }
 
-    fn figures(&self, row: &[String]) -> Row {
-        Row { voters: whole_number(&row[self.column]), present: self.present.and_then(|at| whole_number(&row[at])) }
+    fn figures(&self, row: &[String]) -> VoterCounts {
+        VoterCounts {
+            voters: whole_number(&row[self.column]),
+            present: self.present.and_then(|at| whole_number(&row[at])),
+        }
     }
 
-    pub(super) fn headed(&self, role: Role) -> Option<usize> {
+    pub(super) fn column_headed(&self, role: Role) -> Option<usize> {
         self.list.columns().find(|at| self.has_header && self.list.hint(*at) == Some(role))
     }
 
-    /// The column that has most of some places of one `level`, and is not headed as a place of another.
+    /// Finds the column that holds at least half of `places`, all of one `level`, and is not headed as another level.
     pub(super) fn column_of(&self, places: &BTreeSet<&str>, level: Role) -> Option<usize> {
         let names: BTreeSet<String> = places.iter().map(|name| likeness(name)).collect();
         let is_other = |hint: Role| match level {
@@ -126,15 +131,19 @@ impl Voters {
             ![Some(self.column), self.present, self.roll].contains(&Some(*at))
                 && !self.list.hint(*at).is_some_and(is_other)
         };
-        let found = |at: &usize| self.by(&[*at]).keys().filter(|name| names.contains(*name)).count();
+        let found = |at: &usize| self.sums_by(&[*at]).keys().filter(|name| names.contains(*name)).count();
         let best = self.list.columns().filter(may_be).max_by_key(|at| (found(at), self.list.hint(*at) == Some(level)));
         best.filter(|at| !names.is_empty() && 2 * found(at) >= names.len())
     }
 
-    /// The columns that name some stations, or the last part of their names where that tells them apart.
-    pub(super) fn stations(&self, stations: &[&StationCount]) -> Option<Vec<usize>> {
+    /// Finds the columns that name the `stations`: one per segment of their names, or just one for the last segment if
+    /// that is unique.
+    pub(super) fn station_columns(&self, stations: &[&StationCount]) -> Option<Vec<usize>> {
         let is_area = |one: &&StationCount| {
-            [Some(&one.constituency), one.region.as_ref()].iter().flatten().any(|area| area.as_str() == station(one, 1))
+            [Some(&one.constituency), one.region.as_ref()]
+                .iter()
+                .flatten()
+                .any(|area| area.as_str() == name_suffix(one, 1))
         };
         if self.roll.is_some() || stations.iter().all(is_area) {
             return None;
@@ -145,13 +154,14 @@ impl Voters {
             let level = if at == 0 { Role::Station } else { Role::Place };
             self.column_of(&names.iter().filter_map(|name| name.rsplit('/').nth(at)).collect(), level)
         };
-        let is_enough = || stations.iter().map(|one| station(one, 1)).collect::<BTreeSet<_>>().len() == names.len();
+        let is_enough = || stations.iter().map(|one| name_suffix(one, 1)).collect::<BTreeSet<_>>().len() == names.len();
         let all: Option<Vec<usize>> = (0..parts).rev().map(part).collect();
         let all = all.filter(|all| all.iter().collect::<BTreeSet<_>>().len() == parts);
         all.or_else(|| part(0).filter(|_| is_enough()).map(|at| vec![at]))
     }
 
-    /// Whether the engine can take it for the register: it has to find each station as it is spelt, and to miss none of a constituency.
+    /// Whether the engine can use this table as the register: it must spell each station exactly as the count does, and
+    /// every row must be assignable to a constituency.
     pub(super) fn is_register<'s>(
         &self,
         columns: &[usize],
@@ -160,7 +170,7 @@ impl Voters {
         area: Option<usize>,
     ) -> bool {
         let (listed, names) =
-            (self.by(columns), stations.map(|one| (one.station.as_str(), station(one, columns.len()))));
+            (self.sums_by(columns), stations.map(|one| (one.station.as_str(), name_suffix(one, columns.len()))));
         let names: BTreeSet<(&str, &str)> = names.collect();
         let is_spelt = |(name, part): &(&str, &str)| listed.get(&likeness(part)).is_none_or(|(spelt, _)| spelt == name);
         let areas: BTreeSet<&str> =
@@ -172,20 +182,21 @@ impl Voters {
         self.present.is_none() && is_placed && names.iter().all(is_spelt)
     }
 
-    /// Whether all rows are of a contest that has none of their places: they are the voters themselves, or it is one sum for the whole country.
-    pub(super) fn is_all_of(&self, contest: &Contest, count: &ContestCount, contests: usize) -> bool {
+    /// Whether the whole table applies to `contest` although no column matches its places: the table is a voter roll,
+    /// or a single sum, or the contest is nationwide.
+    pub(super) fn applies_to_whole(&self, contest: &Contest, count: &ContestCount, contests: usize) -> bool {
         let is_nation = contest.constituencies[0].id == Id::nation();
         let is_one = self.rows().count() == 1 && count.stations.iter().all(|one| one.region.is_none());
         self.roll.is_some() || is_one || (is_nation && (count.stations.len() == 1 || contests > 1))
     }
 
-    /// Refuses two rows that nothing but their number of voters can tell apart: added up, they would raise the quorum.
-    pub(super) fn has_each_place_once(&self) -> Result<(), Error> {
+    /// Fails if two rows differ in nothing but their number of voters: adding them up would raise the quorum.
+    pub(super) fn ensure_unique_places(&self) -> Result<(), Error> {
         let is_name = |at: &usize| {
             ![Some(self.column), self.present].contains(&Some(*at)) && self.list.hint(*at) != Some(Role::RowNumber)
         };
         let is_place = |at: &usize| self.list.hint(*at).is_some_and(Role::is_place);
-        // Electors may be numbered anew in each region.
+        // Electors may be numbered from 1 in each region.
         let names: Vec<usize> = match self.roll {
             Some(at) => self.list.columns().filter(is_place).filter(|_| self.present.is_some()).chain([at]).collect(),
             None => self.list.columns().filter(is_name).collect(),
@@ -202,9 +213,9 @@ impl Voters {
         }
     }
 
-    /// The name and the numbers of each place that some columns name together.
-    pub(super) fn by(&self, columns: &[usize]) -> BTreeMap<String, (String, Row)> {
-        let mut sums: BTreeMap<String, (String, Row)> = BTreeMap::new();
+    /// Groups the rows by the place that `columns` name. Maps each normalised name to its spelling and summed numbers.
+    pub(super) fn sums_by(&self, columns: &[usize]) -> BTreeMap<String, (String, VoterCounts)> {
+        let mut sums: BTreeMap<String, (String, VoterCounts)> = BTreeMap::new();
         for row in self.rows() {
             let name = columns.iter().map(|at| row[*at].as_str()).collect::<Vec<_>>().join("/");
             let figures = self.figures(row);
@@ -213,17 +224,21 @@ impl Voters {
         sums
     }
 
-    pub(super) fn sum(&self) -> Row {
-        self.rows().map(|row| self.figures(row)).reduce(Row::plus).unwrap_or(Row { voters: Some(0), present: None })
+    pub(super) fn sum(&self) -> VoterCounts {
+        self.rows()
+            .map(|row| self.figures(row))
+            .reduce(VoterCounts::plus)
+            .unwrap_or(VoterCounts { voters: Some(0), present: None })
     }
 
-    /// Names the columns that hold neither these `places` nor numbers that are used.
-    pub(super) fn unused(&self, places: &[usize], ledger: &mut Ledger) {
+    /// Reports to the ledger the columns that are neither among `places` nor hold numbers in use.
+    pub(super) fn report_unused(&self, places: &[usize], ledger: &mut Ledger) {
         let used = [self.roll.as_slice(), places, &[self.column], self.present.as_slice()].concat();
         self.list.unused(&used, self.has_header, ledger);
     }
 
-    /// The keys of `[register]` that say how the table is written, which has this name in the election's folder.
+    /// Builds the `[register]` table with this table's CSV dialect and number format. `file` is its name in the
+    /// election's folder.
     pub(super) fn as_register(&self, file: &str) -> Table {
         let lie = &self.list.lie;
         let totals = self.list.rows.iter().filter_map(|row| Self::total(row).map(|at| (at, row[at].as_str())));
