@@ -22,7 +22,7 @@ use crate::{DraftKind, Role, given};
 /// Two stations hardly have identical figures by chance if at least two of the figures are this large.
 const MIN_DISTINCTIVE_VOTES: u64 = 50;
 
-/// The higher threshold that replaces [`MIN_DISTINCTIVE_VOTES`] when there are many stations with only two figures each.
+/// The higher threshold that replaces [`MIN_DISTINCTIVE_VOTES`] among many stations with only two figures each.
 const MIN_DISTINCTIVE_VOTES_OF_TWO: u64 = 300;
 
 /// A missing row is reported only if the candidate would be expected to have this many votes there. Programs that group
