@@ -1,4 +1,4 @@
-//! Which contests the ballots are of: by their round, their ballot paper and their constituency.
+//! Splits ballots into contests by round, ballot paper and constituency.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,74 +12,74 @@ use saylau_tally::message::{Message, say};
 use super::lists::{Candidate, List};
 use super::names::{self, Meaning, Paper};
 use super::table::Column;
-use super::table::NEARLY_ALL;
-use super::{Asking, Read, Stop, areas, lines, roles, some};
+use super::table::{ALL, NEARLY_ALL};
+use super::{BallotContext, BallotSet, Stop, areas, lines, roles, some};
 use crate::Role;
 use crate::describe::words;
 use crate::draft::options::{can_be_id, visible};
 use crate::draft::{Assumed, DraftError, DraftKind, DraftRule};
 use crate::ledger::Ledger;
 
-/// The identifier of the only contest.
+/// The contest id used when there is only one contest.
 const CONTEST: &str = "contest";
 
-/// The constituency of ballots that name none.
-pub(super) const ONLY: &str = "1";
+/// The constituency id used when the ballots name no constituency.
+pub(super) const ONLY_CONSTITUENCY: &str = "1";
 
-/// The contests of all files.
+/// The contests found in all ballot files.
 pub(super) struct Election {
     pub contests: Vec<Contest>,
-    /// For each table the column of its constituencies.
+    /// The index of the constituency column of each ballot set.
     pub areas: Vec<Option<usize>>,
     pub assumed: Vec<Assumed>,
-    /// The table of candidates.
+    /// The candidates from `--candidates`, if given.
     pub listed: Option<Vec<Candidate>>,
 }
 
-/// One round of one vote.
+/// One round of one contest, with its ballot papers and the ballots that belong to it.
 pub(crate) struct Contest {
     pub id: String,
-    /// What the files call it; empty where they have only one.
+    /// The contest's name in the files; empty if they hold only one contest.
     pub name: String,
     pub title: Option<Message>,
     pub vote: Vote,
-    /// The first round of a second one.
+    /// For a runoff, the id of its first round.
     pub follows: Option<String>,
-    /// The ballot paper of each constituency, or that of the nation.
+    /// One ballot paper per constituency, or a single one for the whole nation.
     pub papers: Vec<Paper>,
     pub in_constituencies: bool,
-    /// Whether a person or the header gave the ballot paper.
+    /// Whether the options are a fixed list, given by the user or the headers rather than collected from the votes.
     pub is_closed: bool,
-    /// Whether all of its ballots have numbers.
+    /// Whether every ballot has a number or a voter id, so that duplicates can be found.
     pub is_numbered: bool,
-    /// What the reader of an export or a form says of it.
+    /// The contest as described by the export or form reader, if one read it.
     pub in_file: Option<FileContest>,
     pub(super) parts: Vec<Part>,
     pub(super) meanings: BTreeMap<String, Meaning>,
 }
 
-/// Which of a voter's votes a contest is.
+/// Which vote a contest is, in an election where a voter may have one for a candidate and one for a party list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Vote {
-    /// The only one.
+    /// The voter's only vote.
     Only,
-    /// That for a candidate, where there may be one for a list too.
+    /// The vote for a candidate, in an election that may also have a list vote.
     Candidate,
     List,
 }
 
-/// The ballots of one contest in one column of one table.
+/// The ballots of one contest within one choice column of one ballot set.
 pub(super) struct Part {
     pub table: usize,
     pub choice: usize,
-    /// The column that names the contest, and that of the constituency.
+    /// The index of the column that names the contest; `area` is that of the constituency column.
     pub paper: Option<usize>,
     pub area: Option<usize>,
     pub groups: Vec<u32>,
 }
 
 impl Part {
-    /// The values that a column has in it.
+    /// The distinct values of `column` among this part's ballots.
     pub(super) fn values<'c>(&self, column: &'c Column) -> impl Iterator<Item = &'c str> + use<'c> {
         let mut has = vec![false; column.values.len()];
         self.groups().for_each(|group| has[column.code(group)] = true);
@@ -91,28 +91,29 @@ impl Part {
     }
 }
 
-/// Ballots that are of one contest for certain: those of one file, round and ballot paper.
-struct Cell {
+/// Ballots that certainly belong to one contest, because they share a ballot set, round and ballot paper.
+struct ContestSlice {
     part: Part,
     is_second: bool,
     name: String,
     vote: Vote,
 }
 
-/// The contests of all tables, with their ballot papers.
-pub(super) fn of(
-    all: &[Read],
+/// Finds the contests in all ballot sets and builds their ballot papers.
+pub(super) fn find(
+    all: &[BallotSet],
     grouped: Option<&Grouped>,
     candidates: Option<&List>,
     ledger: &mut Ledger,
-    asking: &Asking,
+    asking: &BallotContext,
 ) -> Result<Election, Stop> {
-    let areas = areas::of(all, asking);
-    let mut cells: Vec<Cell> = (0..all.len()).flat_map(|table| cells(all, table, areas[table], asking)).collect();
+    let areas = areas::constituency_columns(all, asking);
+    let mut cells: Vec<ContestSlice> =
+        (0..all.len()).flat_map(|table| slices(all, table, areas[table], asking)).collect();
     if asking.has_two_votes() && all.iter().all(|read| read.survey.is_none()) {
         tell_votes_apart(&mut cells, all, asking);
     }
-    let mut contests = together(wanted(cells, asking)?, all, asking)?;
+    let mut contests = merge_slices(select_contest(cells, asking)?, all, asking)?;
     let (chosen, places) = chosen_and_places(all);
     let listed: Option<Vec<Candidate>> = candidates.map(|list| list.candidates(&chosen, &places)).transpose()?;
     if let Some(list) = candidates {
@@ -123,12 +124,12 @@ pub(super) fn of(
     let mut ids = names::Ids::default();
     for mut contest in contests.drain(..) {
         let first = election.contests.iter().find(|first| Some(&first.id) == contest.follows.as_ref());
-        let known = names::Known { listed: listed.as_deref(), first, grouped };
-        election.assumed.extend(names::enter(&mut contest, all, &known, &mut ids, ledger, asking)?);
-        has_one_paper_each(&contest, all, asking)?;
+        let known = names::PriorKnowledge { listed: listed.as_deref(), first, grouped };
+        election.assumed.extend(names::build_papers(&mut contest, all, &known, &mut ids, ledger, asking)?);
+        check_constituencies(&contest, all, asking)?;
         election.contests.push(contest);
     }
-    obeys(&election, all, asking)?;
+    check_constituency_option(&election, all, asking)?;
     let votes: BTreeSet<Vote> = election.contests.iter().map(|contest| contest.vote).collect();
     if votes.len() == 1 && asking.choices.has_both_votes() {
         election.assumed.push(crate::amend::one_vote(votes.contains(&Vote::List)).into());
@@ -137,28 +138,32 @@ pub(super) fn of(
     Ok(election)
 }
 
-/// The values of all choices and of all places above the stations, as names are compared.
-pub(super) fn chosen_and_places(all: &[Read]) -> (BTreeSet<String>, BTreeSet<String>) {
-    let values = |columns: &dyn Fn(&Read) -> Vec<usize>| {
+/// The folded values of all choice columns, and those of all place columns above the station level.
+pub(super) fn chosen_and_places(all: &[BallotSet]) -> (BTreeSet<String>, BTreeSet<String>) {
+    let values = |columns: &dyn Fn(&BallotSet) -> Vec<usize>| {
         let columns = all.iter().flat_map(|read| columns(read).into_iter().map(|at| &read.table.columns[at]));
         columns.flat_map(|column| &column.values).map(|value| fold(words::whole(value))).collect()
     };
     let places =
-        |read: &Read| read.roles.places.iter().copied().filter(|at| Some(*at) != read.roles.stations).collect();
+        |read: &BallotSet| read.roles.places.iter().copied().filter(|at| Some(*at) != read.roles.stations).collect();
     (values(&|read| read.roles.choices.clone()), values(&places))
 }
 
-/// Splits the groups of a table by all that may tell contests apart.
-fn cells(all: &[Read], at: usize, area: Option<usize>, asking: &Asking) -> Vec<Cell> {
-    let read @ Read { files, table, roles, .. } = &all[at];
+/// Splits the groups of ballot set `at` by choice column, ballot paper, round and, with two votes, by file.
+fn slices(all: &[BallotSet], at: usize, area: Option<usize>, asking: &BallotContext) -> Vec<ContestSlice> {
+    let read @ BallotSet { files, table, roles, .. } = &all[at];
     let mut found = Vec::new();
     for &choice in &roles.choices {
         let is_custom = asking.choices.kind == DraftKind::Custom;
-        let area =
-            area.filter(|area| !is_custom || read.elect_their_own(*area) || read.stay(choice, *area) >= areas::STAY);
-        // Each maslikhat numbers its own constituencies.
+        let area = area.filter(|area| {
+            !is_custom
+                || read.elect_their_own(*area)
+                || read.confined_per_mille(choice, *area) >= areas::CONFINED_PER_MILLE
+        });
+        // Each maslikhat numbers its own constituencies, so the region then identifies the contest.
         let restarts = |region: &usize| {
-            area.is_some_and(|area| !table.fixes(area, *region)) && read.stay(choice, *region) >= areas::STAY
+            area.is_some_and(|area| !table.determines(area, *region))
+                && read.confined_per_mille(choice, *region) >= areas::CONFINED_PER_MILLE
         };
         let region = roles.region.filter(restarts).filter(|_| asking.choices.kind != DraftKind::Majilis);
         let paper = roles.paper.filter(|paper| Some(*paper) != area || asking.has_two_votes()).or(region);
@@ -178,29 +183,30 @@ fn cells(all: &[Read], at: usize, area: Option<usize>, asking: &Asking) -> Vec<C
         }
         found.extend(parts.into_iter().map(|((code, is_second, _), groups)| {
             let header = &table.columns[choice].header;
-            // `Mayor` names its contest, and `Choice` does not.
+            // A header like `Mayor` names the contest; a generic one like `Choice` does not.
             let is_title = is_custom
                 && paper.is_none()
                 && header.contains(char::is_alphabetic)
                 && Role::of_header(header).is_none_or(|hint| hint == Role::Contest);
-            let column = (roles.choices.len() > 1 || is_title).then(|| table.columns[choice].called());
+            let column = (roles.choices.len() > 1 || is_title).then(|| table.columns[choice].display_name());
             let name = paper.map(|paper| table.columns[paper].values[code].clone()).into_iter().chain(column);
             let name = name.collect::<Vec<_>>().join(" ");
-            Cell { part: Part { table: at, choice, paper, area, groups }, is_second, name, vote: Vote::Only }
+            ContestSlice { part: Part { table: at, choice, paper, area, groups }, is_second, name, vote: Vote::Only }
         }));
     }
     found
 }
 
-/// The stations in which a part has ballots.
-fn stations<'a>(part: &Part, all: &'a [Read]) -> BTreeSet<&'a str> {
-    let Read { table, roles, .. } = &all[part.table];
+/// The names of the polling stations in which `part` has ballots.
+fn stations<'a>(part: &Part, all: &'a [BallotSet]) -> BTreeSet<&'a str> {
+    let BallotSet { table, roles, .. } = &all[part.table];
     roles.stations.map(|at| part.values(&table.columns[at]).collect()).unwrap_or_default()
 }
 
-/// Says of each cell whether it is the vote for a list: its names are found in several constituencies, or a word says so.
-fn tell_votes_apart(cells: &mut [Cell], all: &[Read], asking: &Asking) {
-    let found: Vec<_> = cells.iter().map(|cell| names::found(&cell.part, all)).collect();
+/// Marks each slice as the list vote or the candidate vote. A list vote has names that appear in several
+/// constituencies, or a header, value or file name that says "lists".
+fn tell_votes_apart(cells: &mut [ContestSlice], all: &[BallotSet], asking: &BallotContext) {
+    let found: Vec<_> = cells.iter().map(|cell| names::count_values(&cell.part, all)).collect();
     let mut homes: FxHashMap<&str, BTreeSet<&str>> = FxHashMap::default();
     for (name, constituency) in
         cells.iter().zip(&found).filter(|(cell, _)| cell.part.area.is_some()).flat_map(|(_, found)| found.keys())
@@ -208,7 +214,7 @@ fn tell_votes_apart(cells: &mut [Cell], all: &[Read], asking: &Asking) {
         homes.entry(name).or_default().insert(constituency);
     }
     for (cell, found) in cells.iter_mut().zip(&found) {
-        let Read { table, roles, files, .. } = &all[cell.part.table];
+        let BallotSet { table, roles, files, .. } = &all[cell.part.table];
         let named = || found.iter().filter(|(_, found)| found.spoilt.is_none());
         let crosses = |name: &str| homes.get(name).is_some_and(|homes| homes.len() > 1);
         let crossing: u64 = named().filter(|((name, _), _)| crosses(name)).map(|(_, found)| found.ballots).sum();
@@ -232,7 +238,7 @@ fn tell_votes_apart(cells: &mut [Cell], all: &[Read], asking: &Asking) {
             2 * crossing > named().map(|(_, found)| found.ballots).sum() || is_said || is_placeless || has_seats;
         cell.vote = if is_list && !cell.is_second { Vote::List } else { Vote::Candidate };
     }
-    // Beside a file or a name for each constituency, the lists are those whose stations lie in several.
+    // With a file or contest name per constituency, the list vote is the slice whose stations span several of them.
     if cells.len() > 2 && cells.iter().all(|cell| cell.vote == Vote::Candidate) {
         let first: Vec<_> =
             cells.iter().map(|cell| if cell.is_second { BTreeSet::new() } else { stations(&cell.part, all) }).collect();
@@ -255,10 +261,11 @@ fn tell_votes_apart(cells: &mut [Cell], all: &[Read], asking: &Asking) {
     }
 }
 
-/// The cells of the contest that was asked for. The law decides one contest of a kind, so it is asked which, where there are several.
-fn wanted(mut cells: Vec<Cell>, asking: &Asking) -> Result<Vec<Cell>, Stop> {
-    // A contest in other letters is the same, and is called as most of its groups call it.
-    let mut usual: Vec<&Cell> = cells.iter().collect();
+/// Keeps the slices of the contest chosen with `--contest`. If none was chosen and the law decides only one contest of
+/// this kind, asks the user to pick among several.
+fn select_contest(mut cells: Vec<ContestSlice>, asking: &BallotContext) -> Result<Vec<ContestSlice>, Stop> {
+    // Names that differ only in case or spacing are one contest; use the spelling with the most groups.
+    let mut usual: Vec<&ContestSlice> = cells.iter().collect();
     usual.sort_by_key(|cell| cell.part.groups.len());
     let usual: BTreeMap<String, String> = usual.into_iter().map(|cell| (key(&cell.name), cell.name.clone())).collect();
     for cell in &mut cells {
@@ -286,7 +293,7 @@ fn wanted(mut cells: Vec<Cell>, asking: &Asking) -> Result<Vec<Cell>, Stop> {
             lines(both.into_iter().chain(each)),
         ));
     }
-    // Files that name their only contest and files that don't are of the same.
+    // With a single contest name, files that give it and files that don't belong to the same contest.
     if names.len() == 1 && kind != DraftKind::Custom {
         for cell in &mut cells {
             cell.name.clear();
@@ -295,11 +302,11 @@ fn wanted(mut cells: Vec<Cell>, asking: &Asking) -> Result<Vec<Cell>, Stop> {
     Ok(cells)
 }
 
-/// Puts the cells of each contest together, first rounds first.
-fn together(cells: Vec<Cell>, all: &[Read], asking: &Asking) -> Result<Vec<Contest>, Stop> {
+/// Merges slices into contests and gives each an id and a title. First rounds come before runoffs.
+fn merge_slices(cells: Vec<ContestSlice>, all: &[BallotSet], asking: &BallotContext) -> Result<Vec<Contest>, Stop> {
     let mut found: Vec<((bool, Vote, String), Vec<Part>)> = Vec::new();
     let mut places = BTreeMap::new();
-    for Cell { part, is_second, name, vote } in cells {
+    for ContestSlice { part, is_second, name, vote } in cells {
         let key = (is_second, vote, name);
         let at = *places.entry(key.clone()).or_insert(found.len());
         found.extend((at == found.len()).then(|| (key, Vec::new())));
@@ -315,7 +322,7 @@ fn together(cells: Vec<Cell>, all: &[Read], asking: &Asking) -> Result<Vec<Conte
     let votes: BTreeSet<(Vote, &String)> = found.iter().map(|((_, vote, name), _)| (*vote, name)).collect();
     let (is_alone, has_rounds) = (votes.len() == 1, found.iter().any(|((is_second, ..), _)| *is_second));
     let has_areas = found.iter().flat_map(|(_, parts)| parts).all(|part| part.area.is_some());
-    has_every_vote(&votes, (has_rounds, has_areas), all, asking)?;
+    check_votes_and_rounds(&votes, (has_rounds, has_areas), all, asking)?;
     let has_runoff = asking.choices.kind != DraftKind::Custom || asking.choices.rule == Some(DraftRule::Majority);
     let mut contests: Vec<Contest> = Vec::new();
     for ((is_second, vote, name), parts) in found {
@@ -344,7 +351,7 @@ fn together(cells: Vec<Cell>, all: &[Read], asking: &Asking) -> Result<Vec<Conte
             in_constituencies: is_local || parts.iter().any(|part| part.area.is_some()),
             is_numbered: parts.iter().all(|part| all[part.table].finds_repeats()),
             is_closed: false,
-            in_file: in_file(&parts, all),
+            in_file: contest_from_readers(&parts, all),
             papers: Vec::new(),
             meanings: BTreeMap::new(),
             name,
@@ -355,16 +362,16 @@ fn together(cells: Vec<Cell>, all: &[Read], asking: &Asking) -> Result<Vec<Conte
     Ok(contests)
 }
 
-/// What the readers of exports and forms say of the contest of these parts.
-fn in_file(parts: &[Part], all: &[Read]) -> Option<FileContest> {
+/// Merges what the export and form readers report about the contest that `parts` belong to.
+fn contest_from_readers(parts: &[Part], all: &[BallotSet]) -> Option<FileContest> {
     let mut said = parts.iter().filter_map(|part| all[part.table].contest_in_file(part.groups().next()?));
     let mut contest = said.next()?.clone();
     said.for_each(|more| crate::export::add(&mut contest, more));
     Some(contest)
 }
 
-/// What a contest is called: by its name in the files, by its vote, and by its round where there are two.
-fn title(name: &str, vote: Vote, is_second: Option<bool>, asking: &Asking) -> Option<Message> {
+/// Builds a contest's title from its name in the files, its vote, and its round if there are two.
+fn title(name: &str, vote: Vote, is_second: Option<bool>, asking: &BallotContext) -> Option<Message> {
     let of_vote = match vote {
         Vote::Candidate => Some(say!("Constituencies")),
         Vote::List => Some(say!("Party lists")),
@@ -376,16 +383,16 @@ fn title(name: &str, vote: Vote, is_second: Option<bool>, asking: &Asking) -> Op
     if parts.is_empty() { asking.choices.kind.title() } else { Some(super::joined(parts, ". ")) }
 }
 
-/// Refuses where the law has a vote that the files lack, or the files have a round that the law lacks.
-fn has_every_vote(
+/// Fails if the files lack a vote that the law requires, or if their rounds do not fit the law and the options given.
+fn check_votes_and_rounds(
     votes: &BTreeSet<(Vote, &String)>,
     (has_rounds, has_areas): (bool, bool),
-    all: &[Read],
-    asking: &Asking,
+    all: &[BallotSet],
+    asking: &BallotContext,
 ) -> Result<(), Stop> {
     let has = |wanted: Vote| votes.iter().any(|(vote, _)| *vote == wanted);
-    // One vote is counted alone where it is plain which it is, and no column may hold the other.
-    let may_hold_votes = |read: &Read| {
+    // A single vote is counted alone only if it is clear which one it is and no column could hold the other.
+    let may_hold_votes = |read: &BallotSet| {
         let is_open = |at: &&usize| {
             let column = &read.table.columns[**at];
             !column.is_told
@@ -397,7 +404,7 @@ fn has_every_vote(
             .iter()
             .filter(|at| **at < read.table.file())
             .filter(is_open)
-            .any(|at| read.roles.stations.is_none_or(|stations| !read.table.fixes(stations, *at)))
+            .any(|at| read.roles.stations.is_none_or(|stations| !read.table.determines(stations, *at)))
     };
     let is_plain = (has(Vote::List) || has_areas) && !all.iter().any(may_hold_votes);
     if asking.choices.has_both_votes() && !(has(Vote::Candidate) && has(Vote::List)) && !is_plain {
@@ -424,8 +431,8 @@ fn has_every_vote(
             "--second-date is given, and no ballots of a second round; add --second-round FILE, or --column round=N"
         )));
     }
-    // Two files of the same stations, one of them with two names.
-    let is_runoff = |read: &Read| {
+    // Two files with the same stations, one of them with only two names, look like an undeclared runoff.
+    let is_runoff = |read: &BallotSet| {
         let file = &read.table.columns[read.table.file()];
         (0..file.values.len()).filter(|_| file.values.len() == 2 && read.roles.round.is_none()).find_map(|second| {
             read.roles
@@ -442,13 +449,14 @@ fn has_every_vote(
     }
 }
 
-/// Asks where the stations of one constituency fall into sets that have no name in common, or where the same names stand in all constituencies.
-fn has_one_paper_each(contest: &Contest, all: &[Read], asking: &Asking) -> Result<(), Stop> {
-    let Read { table, roles, .. } = &all[contest.parts[0].table];
+/// Asks the user if the constituencies look wrong: the stations of one fall into sets with no candidate in common, or
+/// the same candidates stand in all of them.
+fn check_constituencies(contest: &Contest, all: &[BallotSet], asking: &BallotContext) -> Result<(), Stop> {
+    let BallotSet { table, roles, .. } = &all[contest.parts[0].table];
     if asking.choices.kind == DraftKind::Custom || contest.follows.is_some() {
         return Ok(());
     }
-    let offered = || match roles::options(table, "constituency", &roles.places) {
+    let offered = || match roles::column_suggestions(table, "constituency", &roles.places) {
         _ if !contest.in_constituencies => say!(
             "\n  --kind majilis-constituency, senate or maslikhat    they are constituencies\n  --candidates FILE    all stand on one ballot paper, which this file lists"
         ),
@@ -462,7 +470,9 @@ fn has_one_paper_each(contest: &Contest, all: &[Read], asking: &Asking) -> Resul
             "",
         ),
     };
-    if let Some([one, other]) = names::apart(contest, all).filter(|_| !contest.is_closed || contest.in_constituencies) {
+    if let Some([one, other]) =
+        names::disjoint_name_sets(contest, all).filter(|_| !contest.is_closed || contest.in_constituencies)
+    {
         let question = say!(
             "some stations choose among {one}, others among {other}, so these are different ballot papers. What tells them apart?"
         );
@@ -470,14 +480,15 @@ fn has_one_paper_each(contest: &Contest, all: &[Read], asking: &Asking) -> Resul
     }
     let is_lists = |part: &&Part| {
         let read = &all[part.table];
-        part.area
-            .is_some_and(|area| !read.table.columns[area].is_told && read.stay(part.choice, area) < 1000 - NEARLY_ALL)
+        part.area.is_some_and(|area| {
+            !read.table.columns[area].is_told && read.confined_per_mille(part.choice, area) < ALL - NEARLY_ALL
+        })
     };
     match contest.parts.iter().find(is_lists).filter(|_| contest.papers.len() > 1 && contest.vote != Vote::List) {
         Some(Part { table, area: Some(area), .. }) => {
             let column = &all[*table].table.columns[*area];
             Err(asking.ask(
-                say!("“{}” is headed as the constituency, but the same names stand in all of them. Is it one?", column.called()),
+                say!("“{}” is headed as the constituency, but the same names stand in all of them. Is it one?", column.display_name()),
                 say!("\n  --column constituency={at}    yes, each elects its own\n  --column none={at}    no, the ballots are of one constituency\n  --kind majilis-list    these are party lists", at = column.option()),
             ))
         }
@@ -485,8 +496,8 @@ fn has_one_paper_each(contest: &Contest, all: &[Read], asking: &Asking) -> Resul
     }
 }
 
-/// Refuses a column of constituencies that a person names where the contests have none.
-fn obeys(election: &Election, all: &[Read], asking: &Asking) -> Result<(), Stop> {
+/// Fails if the user named a constituency column although every contest is counted nationwide.
+fn check_constituency_option(election: &Election, all: &[BallotSet], asking: &BallotContext) -> Result<(), Stop> {
     let mut columns = all.iter().flat_map(|read| &read.table.columns);
     match columns.find(|column| column.is_told && column.hint == Some(Role::Constituency)) {
         Some(column) if election.contests.iter().all(|contest| !contest.in_constituencies) => Err(asking.refuse(say!(
@@ -497,8 +508,8 @@ fn obeys(election: &Election, all: &[Read], asking: &Asking) -> Result<(), Stop>
     }
 }
 
-/// What a person should know of the constituencies.
-fn places_assumed(election: &Election, all: &[Read], asking: &Asking) -> Option<Assumed> {
+/// The assumption to report if all ballots were taken for one constituency, or if districts were added up.
+fn places_assumed(election: &Election, all: &[BallotSet], asking: &BallotContext) -> Option<Assumed> {
     let is_one = |contest: &Contest| contest.in_constituencies && contest.parts.iter().all(|part| part.area.is_none());
     if election.contests.iter().any(is_one) {
         return Some(say!("all ballots are of one constituency, as no column names any").into());
@@ -507,7 +518,7 @@ fn places_assumed(election: &Election, all: &[Read], asking: &Asking) -> Option<
     let added_up = asking.choices.splits() && election.contests.iter().all(|contest| !contest.in_constituencies);
     let option = format!(
         "constituency={}",
-        all.iter().flat_map(|read| &read.table.columns).find(is_district).filter(|_| added_up)?.called()
+        all.iter().flat_map(|read| &read.table.columns).find(is_district).filter(|_| added_up)?.display_name()
     );
     Some(say!("all districts are added up; for a result in each, add --column \"{option}\"").into())
 }

@@ -1,4 +1,5 @@
-//! Counts ballots by their draft, and asks about what only that count can show: a voter who votes again, or a reading that spoils many ballots.
+//! Counts ballots by their draft, and asks about what only the count reveals: repeat voters, or an interpretation of
+//! ranks that spoils many ballots.
 
 use std::collections::BTreeSet;
 
@@ -11,30 +12,36 @@ use saylau_tally::finding::Code;
 use saylau_tally::message::say;
 use saylau_tally::rules::ranked::{End, Path};
 
-use super::{Asking, Hints, Read, Stop, lines};
+use super::{BallotContext, BallotSet, Hints, Stop, lines};
 use crate::attempt::is_countable;
 use crate::draft::{self, Draft, DraftChoices, DraftKind};
 use crate::ledger::Ledger;
 use crate::plan::Request;
 use crate::typed_lists;
 
-/// The draft of what was `found`, and the count by it.
-pub(super) fn of(
+/// If more than one in this many ranked ballots is spoilt, the ranks are probably misread.
+const SPOILT_ONE_IN: u64 = 3;
+
+/// This many spoilt ranked ballots never raise a question, however small the vote.
+const TOLERATED_SPOILT: u64 = 2;
+
+/// Drafts `election.toml` for the ballots that were `found`, and counts them by it.
+pub(super) fn draft_and_count(
     found: &draft::Ballots,
     ledger: &Ledger,
     grouped: Option<&Grouped>,
     request: &Request,
 ) -> Result<(Draft, Result<Loaded, Error>), Stop> {
     let Request { choices, hints, options, .. } = request;
-    let mut draft = draft::of_ballots(found, choices, hints)?;
+    let mut draft = draft::from_ballots(found, choices, hints)?;
     draft.toml.extend([&ledger.toml(), request.commission]);
     let toml = if is_countable(&draft) {
         draft.toml.clone()
     } else {
-        // A count needs neither a day nor a rule.
+        // Adding up needs neither a date nor a rule, so use placeholders.
         let stand_in = if choices.kind == DraftKind::KurultaiList { date(2026, 7, 1) } else { date(2000, 1, 1) };
         let to_count = DraftChoices { date: choices.date.or(Some(stand_in)), rule: None, ..choices.clone() };
-        draft::of_ballots(found, &to_count, &Hints { second_date: None, ..(*hints).clone() })?.toml + &ledger.toml()
+        draft::from_ballots(found, &to_count, &Hints { second_date: None, ..(*hints).clone() })?.toml + &ledger.toml()
     };
     let count = match grouped {
         Some(grouped) => Ok(grouped.load(&toml, &draft.inputs(&request.store), options)?),
@@ -43,12 +50,14 @@ pub(super) fn of(
     Ok((draft, count))
 }
 
+/// Whether the count found a duplicate ballot number.
 pub(super) fn has_repeats(count: &Result<Loaded, Error>) -> bool {
     count.iter().flat_map(|loaded| &loaded.findings).any(|finding| finding.code == Code::BallotRepeated)
 }
 
-/// Gives the weights of all files the same unit. Ballots with weights and ballots without cannot be added up.
-pub(super) fn weigh_alike(all: &mut [Read], asking: &Asking) -> Result<(), Stop> {
+/// Gives the weights in all files the same number of decimals. Fails if only some files have weights, because weighted
+/// and unweighted ballots cannot be added up.
+pub(super) fn align_weights(all: &mut [BallotSet], asking: &BallotContext) -> Result<(), Stop> {
     let Some(decimals) = all.iter().filter_map(|read| Some(read.files.voters.weight?.decimals)).max() else {
         return Ok(());
     };
@@ -57,7 +66,7 @@ pub(super) fn weigh_alike(all: &mut [Read], asking: &Asking) -> Result<(), Stop>
             let why = say!(
                 "other files weigh their ballots, and this one does not; give all the same columns, or count each by itself"
             );
-            return Err(Asking { file: files.called.clone(), ..asking.clone() }.refuse(why));
+            return Err(BallotContext { file: files.display_name.clone(), ..asking.clone() }.refuse(why));
         };
         weight.decimals = decimals;
         files.form.iter_mut().for_each(|guess| guess.form.weight = Some(*weight));
@@ -65,10 +74,15 @@ pub(super) fn weigh_alike(all: &mut [Read], asking: &Asking) -> Result<(), Stop>
     Ok(())
 }
 
-/// The first question that a count raises.
-pub(super) fn doubts(loaded: &Loaded, draft: &Draft, all: &[Read], asking: &Asking) -> Result<(), Stop> {
-    answered_again(loaded, draft, all, asking)?;
-    spoilt_by_reading(loaded, all, asking)?;
+/// Returns the first question for the user that the finished count raises, if any.
+pub(super) fn check_count(
+    loaded: &Loaded,
+    draft: &Draft,
+    all: &[BallotSet],
+    asking: &BallotContext,
+) -> Result<(), Stop> {
+    check_repeat_voters(loaded, draft, all, asking)?;
+    check_spoilt_rankings(loaded, all, asking)?;
     let is_typed = all.iter().any(|read| read.files.form.is_some()) && asking.choices.votes_each.is_none();
     if let Some(question) = typed_lists::votes_each(&asking.file, loaded, asking.choices).filter(|_| is_typed) {
         return Err(question.into());
@@ -76,8 +90,9 @@ pub(super) fn doubts(loaded: &Loaded, draft: &Draft, all: &[Read], asking: &Aski
     Ok(())
 }
 
-/// Asks where more than a third of the ranked ballots of a form count for nobody. Voters do not slip so often: the ranks mean something else.
-fn spoilt_by_reading(loaded: &Loaded, all: &[Read], asking: &Asking) -> Result<(), Stop> {
+/// Asks how ranks are meant if over a third of a form's ranked ballots are spoilt at the first rank. Voters do not err
+/// that often, so the numbers probably mean something else.
+fn check_spoilt_rankings(loaded: &Loaded, all: &[BallotSet], asking: &BallotContext) -> Result<(), Stop> {
     let forms = || all.iter().filter_map(|read| Some((&read.files.form.as_ref()?.form, &read.files.rows)));
     let is_said = |wanted: &str| asking.choices.ranked.iter().any(|(key, _)| *key == wanted);
     for papers in loaded.rankings.values().filter(|_| forms().next().is_some()) {
@@ -91,7 +106,7 @@ fn spoilt_by_reading(loaded: &Loaded, all: &[Read], asking: &Asking) -> Result<(
         let marked = ballots(&|path| path.end != End::Blank);
         let spoilt = |end: End, key: &str| {
             let spoilt = ballots(&|path| path.through.is_empty() && path.end == end);
-            Some(spoilt).filter(|spoilt| *spoilt > (marked / 3).max(2) && !is_said(key))
+            Some(spoilt).filter(|spoilt| *spoilt > (marked / SPOILT_ONE_IN).max(TOLERATED_SPOILT) && !is_said(key))
         };
         let (question, mut ways) = if let Some(spoilt) = spoilt(End::Overvote, "overvote") {
             let question = say!(
@@ -122,8 +137,8 @@ fn spoilt_by_reading(loaded: &Loaded, all: &[Read], asking: &Asking) -> Result<(
     Ok(())
 }
 
-/// Asks which ballot counts of those who cast several.
-fn answered_again(loaded: &Loaded, draft: &Draft, all: &[Read], asking: &Asking) -> Result<(), Stop> {
+/// Asks which ballot counts (`--keep`) if a voter cast more than one.
+fn check_repeat_voters(loaded: &Loaded, draft: &Draft, all: &[BallotSet], asking: &BallotContext) -> Result<(), Stop> {
     let again = loaded.findings.iter().filter(|finding| finding.code == Code::VoterRepeated);
     let again: Vec<_> = again.filter_map(|finding| finding.place.as_ref()).collect();
     let Some(first) = again.first() else { return Ok(()) };
@@ -140,5 +155,5 @@ fn answered_again(loaded: &Loaded, draft: &Draft, all: &[Read], asking: &Asking)
     ];
     let may_join = all.iter().any(|read| read.files.form.as_ref().is_some_and(|guess| guess.may_join));
     let joined = may_join.then(|| say!("--votes-each N  the rows of a voter are one ballot with up to N votes"));
-    Err(Asking { file, ..asking.clone() }.ask(question, lines(ways.into_iter().chain(joined))))
+    Err(BallotContext { file, ..asking.clone() }.ask(question, lines(ways.into_iter().chain(joined))))
 }

@@ -1,4 +1,4 @@
-//! One pass of the scanner over all ballots that name or mark their choice, and the names that their files get in the election's folder.
+//! Groups all plain ballots in one pass of the scanner, and names their files in the election folder.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,29 +7,30 @@ use saylau_ingest::grouped::{BallotFile, Grouped};
 use saylau_sheets::error::Error;
 
 use crate::Role;
-use crate::describe::Files;
+use crate::describe::FileSet;
 use crate::describe::heads::Head;
 use crate::draft::place;
 use crate::plan::Request;
 
-/// Two files with so many bytes are not the same by chance, as those of two tiny stations may be.
-const LONG: u64 = 200;
+/// Identical files with more bytes than this below the header are duplicates; those of two tiny stations may match by
+/// chance.
+const DUPLICATE_BYTES: u64 = 200;
 
-/// Groups the rows of these files. Their names in the folder are none that is `taken`.
-pub(super) fn of(
-    all: Vec<(Files, Vec<Head>)>,
+/// Scans the files and groups identical rows. Each file gets a name in the election folder that is not yet `taken`.
+pub(super) fn scan(
+    all: Vec<(FileSet, Vec<Head>)>,
     mut taken: BTreeSet<String>,
     request: &Request,
-) -> Result<(Vec<Files>, Grouped), Error> {
+) -> Result<(Vec<FileSet>, Grouped), Error> {
     let mut names = Vec::new();
     for (is_second, folder) in [(false, "ballots"), (true, "second-round")] {
         let of_round = all.iter().filter(|(files, _)| files.is_second == is_second);
         let paths: BTreeSet<_> = of_round.flat_map(|(files, _)| &files.paths).map(|path| path.to_path_buf()).collect();
-        names.push(place::of_ballots(&mut taken, paths, folder));
+        names.push(place::name_ballot_files(&mut taken, paths, folder));
     }
     let (mut sets, mut inputs) = (Vec::new(), Vec::new());
     for (mut files, heads) in all {
-        // A column that chooses rows has to be seen in every group.
+        // A column used by `--only` or `--skip` must be part of the group key.
         for (at, _) in files.filters(request.filters) {
             if files.serial.left_out.contains(&at) {
                 files.serial.left_out.retain(|other| *other != at);
@@ -54,17 +55,17 @@ pub(super) fn of(
         sets.push(files);
     }
     let grouped = Grouped::of(inputs, &request.options, request.digests)?;
-    no_file_twice(&grouped)?;
+    reject_duplicate_files(&grouped)?;
     Ok((sets, grouped))
 }
 
-/// Refuses a file that is there under two names, for its ballots would count twice.
-fn no_file_twice(grouped: &Grouped) -> Result<(), Error> {
+/// Fails if two files have identical content, because their ballots would count twice.
+fn reject_duplicate_files(grouped: &Grouped) -> Result<(), Error> {
     let mut first = BTreeMap::new();
     for (input, file) in grouped.files.iter().enumerate() {
         let (sha256, length) = grouped.groups.digest(input);
         let other = first.entry((sha256, length)).or_insert(&file.path);
-        if **other != file.path && length > LONG + file.head.content.len() as u64 {
+        if **other != file.path && length > DUPLICATE_BYTES + file.head.content.len() as u64 {
             return Err(Error::held_twice(file.path.display().to_string(), &other.display().to_string()));
         }
     }

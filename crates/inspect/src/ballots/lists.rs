@@ -1,4 +1,4 @@
-//! The small tables that a person gives beside the ballots: who stands, how many may vote, and who signs.
+//! Reads the small tables that the user supplies besides the ballots: candidates, voters and signatories.
 
 mod facts;
 
@@ -16,28 +16,28 @@ use self::facts::FactColumns;
 pub(crate) use self::facts::{Facts, Withdrawal};
 use crate::InspectOptions;
 use crate::Role;
-use crate::describe::heads::{self, Head, Lie};
+use crate::describe::heads::{self, CsvDialect, Head};
 use crate::describe::words::{self, has_digit};
 use crate::draft::options::visible;
 use crate::ledger::{Ledger, documented};
 
-/// Such a table.
+/// A small table read fully into memory, such as a list of candidates or a voter roll.
 pub(crate) struct List {
     pub path: InputPath,
-    pub lie: Lie,
-    /// Its rows from the header on, if it has one; all are as wide as the first.
+    pub lie: CsvDialect,
+    /// The non-empty rows, starting with the header if there is one. All have the same width.
     pub rows: Vec<Vec<String>>,
-    /// The line on which each of them ends.
+    /// The line number on which each row ends.
     pub lines: Vec<usize>,
-    /// What stands above them.
+    /// The first title line above the table, if any.
     pub title: Option<String>,
 }
 
-/// A line of the ballot paper.
+/// A candidate or party list from the table of candidates.
 #[derive(Clone)]
 pub(crate) struct Candidate {
     pub name: String,
-    /// What the files have in the place of the name.
+    /// The code that the ballot files use instead of the name.
     pub code: Option<String>,
     pub constituency: Option<String>,
     pub party: Option<String>,
@@ -45,6 +45,7 @@ pub(crate) struct Candidate {
 }
 
 impl List {
+    /// Reads the table at `path`, detecting its dialect. Fails if the file is empty.
     pub(crate) fn read(path: &InputPath, look: &InspectOptions) -> Result<Self, Error> {
         let name = path.display().to_string();
         crate::files::of(&[path.to_owned()])?;
@@ -64,7 +65,7 @@ impl List {
         Ok(Self { path: path.to_owned(), lie, rows, lines, title: titles.into_iter().next() })
     }
 
-    /// The name in a table of one candidate.
+    /// The candidate's name, if the table lists exactly one.
     pub(crate) fn only_name(&self) -> Option<&str> {
         let is_named = |at: &usize| self.hint(*at) == Some(Role::Choice) || words::has(&self.rows[0][*at], "name");
         match (&self.rows[..], self.columns().find(is_named)) {
@@ -74,7 +75,7 @@ impl List {
         }
     }
 
-    /// All cells, as names are compared.
+    /// The set of all cells, folded for comparing names.
     pub(crate) fn folded(&self) -> BTreeSet<String> {
         self.rows.iter().flatten().map(|cell| fold(cell)).collect()
     }
@@ -83,21 +84,23 @@ impl List {
         0..self.rows[0].len()
     }
 
-    /// What the first cell of a column says, if it is a header.
+    /// The role suggested by the first cell of `column`, read as a header.
     pub(crate) fn hint(&self, column: usize) -> Option<Role> {
         Role::of_header(&self.rows[0][column])
     }
 
-    /// How many cells of a column are among some folded values.
+    /// Counts the cells of `column` that, once folded, are among `values`.
     pub(crate) fn among(&self, column: usize, values: &BTreeSet<String>) -> usize {
         self.rows.iter().filter(|row| !row[column].is_empty() && values.contains(&fold(&row[column]))).count()
     }
 
+    /// Builds an error about this table, with `help` on how to fix it.
     pub(crate) fn wrong(&self, why: Message, help: Message) -> Error {
         Error::new(ErrorKind::Setting, self.path.display().to_string(), why).help(help)
     }
 
-    /// Enters the columns that are not `used`. One that says of a row that it does not count is asked about.
+    /// Notes in the ledger the columns that are not `used`, and asks the user about any that seems to mark a row as
+    /// void.
     pub(crate) fn unused(&self, used: &[usize], has_header: bool, ledger: &mut Ledger) {
         let (file, rows) = (self.path.display().to_string(), &self.rows[usize::from(has_header)..]);
         for at in self.columns().filter(|at| !used.contains(at) && rows.iter().any(|row| !row[*at].is_empty())) {
@@ -123,7 +126,8 @@ impl List {
         }
     }
 
-    /// Who stands, where the files have these `chosen` values and these `places`, all folded.
+    /// Reads the table as a list of candidates. `chosen` and `places` are the folded choices and places on the ballots,
+    /// which help to identify its columns.
     pub(crate) fn candidates(
         &self,
         chosen: &BTreeSet<String>,
@@ -131,7 +135,7 @@ impl List {
     ) -> Result<Vec<Candidate>, Error> {
         let layout = self.layout(chosen, places)?;
         let cell = |row: &[String], at: Option<usize>| at.map(|at| visible(&row[at])).filter(|cell| !cell.is_empty());
-        // The row of a list may have its name under the party.
+        // A party list may have its name only in the party column.
         let rows = &self.rows[usize::from(layout.has_header)..];
         let of = |(row, facts): (&Vec<String>, Facts)| {
             Some(Candidate {
@@ -154,7 +158,7 @@ impl List {
                 say!("give each candidate a code of their own, here and in the files"),
             ));
         }
-        // Two codes are two people, whatever they are called.
+        // Namesakes with different codes are different people, so append the code to the name.
         let namesakes: Vec<bool> =
             all.iter().map(|one| all.iter().any(|other| one.name == other.name && rivals(one, other))).collect();
         for (one, _) in all.iter_mut().zip(namesakes).filter(|(_, is_namesake)| *is_namesake) {
@@ -163,15 +167,20 @@ impl List {
         Ok(all)
     }
 
-    /// The columns of a table of candidates. The files have the cells of one of them: the names, or codes for them.
-    pub(crate) fn layout(&self, chosen: &BTreeSet<String>, places: &BTreeSet<String>) -> Result<Layout, Error> {
+    /// Works out which columns of a table of candidates hold the name, code, constituency and party. Fails unless one
+    /// column matches the `chosen` values on the ballots.
+    pub(crate) fn layout(
+        &self,
+        chosen: &BTreeSet<String>,
+        places: &BTreeSet<String>,
+    ) -> Result<CandidateColumns, Error> {
         let first = &self.rows[0];
         let is_named = |at: &usize| self.hint(*at) == Some(Role::Choice) || words::has(&first[*at], "name");
         let is_coded = |at: &usize| self.rows[1..].iter().all(|row| has_digit(&row[*at])) && self.rows.len() > 1;
         let is_code = |at: &usize| is_coded(at) || words::has(&first[*at], "row-number");
         let is_placed = |at: &usize| self.hint(*at).is_some_and(Role::is_place);
-        let facts = FactColumns::of(self);
-        // Votes for and against name nobody.
+        let facts = FactColumns::find(self);
+        // Yes/no ballots for a sole candidate do not contain the name.
         let is_only = |at: &usize| self.only_name().is_some_and(|name| self.rows[self.rows.len() - 1][*at] == name);
         let key = self.columns().filter(|at| (self.among(*at, chosen) > 0 || is_only(at)) && !facts.all().contains(at));
         let key = key
@@ -196,7 +205,7 @@ impl List {
         let (name, code) = named.filter(|_| is_code(&key)).map_or((key, None), |name| (name, Some(key)));
         let others = || self.columns().filter(|at| *at != name && *at != key && !facts.all().contains(at));
         let hinted = |hint: Role| others().find(|at| self.hint(*at) == Some(hint));
-        // The places on the ballot paper are numbers too, but they do not come again.
+        // Ballot positions are numbers too, but unlike constituencies they do not repeat.
         let is_place = |at: &usize| {
             let distinct: BTreeSet<&String> = self.rows.iter().map(|row| &row[*at]).collect();
             self.hint(*at).is_none()
@@ -212,12 +221,12 @@ impl List {
             && (is_named(&name)
                 || self.hint(name).is_some()
                 || (first.len() > 1 && !first.iter().any(|cell| has_digit(cell))));
-        Ok(Layout { name, code, constituency, party: hinted(Role::Party), facts, has_header })
+        Ok(CandidateColumns { name, code, constituency, party: hinted(Role::Party), facts, has_header })
     }
 }
 
-/// Which columns of a table of candidates are used.
-pub(crate) struct Layout {
+/// The indices of the columns used in a table of candidates.
+pub(crate) struct CandidateColumns {
     name: usize,
     code: Option<usize>,
     constituency: Option<usize>,
@@ -226,8 +235,8 @@ pub(crate) struct Layout {
     pub has_header: bool,
 }
 
-impl Layout {
-    /// All of them, that of the names first.
+impl CandidateColumns {
+    /// The indices of all used columns, starting with the name column.
     pub(crate) fn columns(&self) -> Vec<usize> {
         [Some(self.name), self.code, self.constituency, self.party]
             .into_iter()

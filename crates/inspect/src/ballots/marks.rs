@@ -1,14 +1,28 @@
-//! Ballots with a column of marks for each candidate. They get one more column, which names whoever is marked, and are like all others from then on.
+//! Handles ballots with a column of marks per candidate, by adding a choice column that names the marked candidate.
 
-use super::table::{At, Column, Table};
-use super::{Asking, Stop};
+use super::table::{Column, ColumnSource, Table};
+use super::{BallotContext, Stop};
 use crate::Role;
 use crate::describe::words::{self, Spoilt};
 use saylau_tally::message::say;
 
-/// Adds a column of choices for the columns of marks: two of them where a row may have `two_votes`, and does. Gives them, or none.
-pub(super) fn as_choices(table: &mut Table, two_votes: bool, asking: &Asking) -> Result<Vec<usize>, Stop> {
-    let mut columns = of_marks(table, asking);
+/// If more than one in this many ballots has several marks, voters may have several votes.
+const OVERVOTED_ONE_IN: u64 = 10;
+
+/// This many ballots with several marks never raise a question, however small the vote.
+const TOLERATED_OVERVOTES: u64 = 2;
+
+/// A column of marks has fewer distinct values than this.
+const MARK_VALUES_LIMIT: usize = 20;
+
+/// Adds a choice column derived from the columns of marks, or two if `two_votes` is allowed and most rows have several
+/// marks. Returns the indices of the added columns; none if the table has no marks.
+pub(super) fn add_choice_columns(
+    table: &mut Table,
+    two_votes: bool,
+    asking: &BallotContext,
+) -> Result<Vec<usize>, Stop> {
+    let mut columns = mark_columns(table, asking);
     if columns.is_empty() {
         return Ok(Vec::new());
     }
@@ -20,7 +34,7 @@ pub(super) fn as_choices(table: &mut Table, two_votes: bool, asking: &Asking) ->
     let ballots = |table: &Table, fits: &dyn Fn(usize) -> bool| {
         table.groups().filter(|group| fits(*group)).map(|group| table.ballots[group]).sum::<u64>()
     };
-    // `Postal` or `Valid` is marked beside a candidate.
+    // Drop flag columns such as `Postal` or `Valid`, which are mostly marked along with a candidate.
     let all = columns.clone();
     columns.retain(|&at| {
         let column = &table.columns[at];
@@ -43,10 +57,10 @@ pub(super) fn as_choices(table: &mut Table, two_votes: bool, asking: &Asking) ->
     }
     let mut added = Vec::new();
     for paper in papers {
-        let mut choice = Column::new(At::Marks(paper.to_vec()), "");
+        let mut choice = Column::new(ColumnSource::Marks(paper.to_vec()), "");
         choice.values =
             paper.iter().map(|at| table.columns[*at].header.clone()).chain([String::new(), String::new()]).collect();
-        // The column of a protocol's line may stand among the candidates.
+        // A column such as `Invalid` may stand among the candidates.
         choice.spoilt = paper
             .iter()
             .map(|at| Spoilt::of(&table.columns[*at].header))
@@ -62,7 +76,7 @@ pub(super) fn as_choices(table: &mut Table, two_votes: bool, asking: &Asking) ->
         if !asking.insists && 2 * blank > total {
             return Err(Stop::NoBallots);
         }
-        if several > (total / 10).max(2) && asking.choices.votes_each.is_none() {
+        if several > (total / OVERVOTED_ONE_IN).max(TOLERATED_OVERVOTES) && asking.choices.votes_each.is_none() {
             let question = say!(
                 "{several} of {all} {all|ballot|ballots} {several|has|have} more than one mark. How many votes does a voter have?",
                 all = total
@@ -79,8 +93,9 @@ pub(super) fn as_choices(table: &mut Table, two_votes: bool, asking: &Asking) ->
     Ok(added)
 }
 
-/// The columns that a person names, else those that hold little but marks, where there are several.
-fn of_marks(table: &Table, asking: &Asking) -> Vec<usize> {
+/// The indices of the columns of marks: those the user named, or else those that hold almost only marks, if there are
+/// at least two.
+fn mark_columns(table: &Table, asking: &BallotContext) -> Vec<usize> {
     let cells = || table.columns.iter().enumerate().take(table.file());
     let told: Vec<usize> = cells().filter(|(_, column)| column.hint == Some(Role::Option)).map(|(at, _)| at).collect();
     if !told.is_empty() || cells().any(|(_, column)| column.is_told && column.hint == Some(Role::Choice)) {
@@ -97,7 +112,7 @@ fn of_marks(table: &Table, asking: &Asking) -> Vec<usize> {
     };
     let holds_marks = |column: &Column| {
         let answers = |wanted| column.values.iter().any(|value| words::answer(value) == Some(wanted));
-        // Where somebody says no, yes answers the question above it; but on a ballot for people, yes and no are marks.
+        // A column with both yes and no answers a question, except in an election of people, where they are marks.
         let is_question = answers(true) && answers(false) && (asking.choices.answers() || !asking.insists);
         let ballots = |wanted| {
             column
@@ -108,9 +123,9 @@ fn of_marks(table: &Table, asking: &Asking) -> Vec<usize> {
                 .map(|(_, ballots)| ballots)
                 .sum::<u64>()
         };
-        // A few odd marks set their own rows aside, and take no candidate off the ballot paper.
+        // A few unreadable marks set their own rows aside; they must not take a candidate off the ballot paper.
         let has_odd_marks = || ballots(Some(false)) > 0 && ballots(Some(true)) >= ballots(None).max(1);
-        column.values.len() < 20
+        column.values.len() < MARK_VALUES_LIMIT
             && !is_question
             && (column.mostly(|_, value| words::is_marked(value).is_some()) || has_odd_marks())
     };
@@ -121,7 +136,7 @@ fn of_marks(table: &Table, asking: &Asking) -> Vec<usize> {
     if found.len() < 2 || cells().any(names_choice) {
         return Vec::new();
     }
-    // Somebody for whom nobody voted has an empty column.
+    // A candidate without any votes has an empty column.
     let is_empty = |column: &Column| may_be(column) && column.hint.is_none() && column.values == [""];
     cells()
         .filter(|(at, column)| found.contains(at) || (is_empty(column) && at + 1 >= found[0]))

@@ -1,9 +1,13 @@
-//! From files of ballots to an election: describe, add up, then draft.
+//! Turns ballot files into an election: describes them, groups their rows, then drafts and counts.
 //!
-//! The beginning of a national file holds one region and one constituency, so it cannot say who stands where. The whole file, added up, is small. `describe`
-//! gives each column its role. Then one pass makes a `table` of groups: the scanner for ballots that name or mark their choice (`groups`), or the reader of a
-//! form or an export (`surveyed`). From there all ballots go one way: `roles` completes the places and choices, `contests` finds the constituencies and rounds,
-//! `names` each ballot paper, and `loose` whatever is left over. What comes out is the text of an `election.toml`, and the count by it.
+//! A sample cannot say who stands where, since the start of a national file covers one region and one constituency. The
+//! whole file is small once identical rows are grouped, so the decisions are made on the groups.
+//!
+//! `describe` gives each column its role. One pass then builds a `table` of groups, with the scanner for plain ballots,
+//! which name or mark their choice (`groups`), or with the reader of a form or an export (`surveyed`). From there all
+//! ballots are treated alike: `roles` completes the places and choices, `contests` finds the constituencies and rounds,
+//! `names` builds each ballot paper, and `loose` checks what is left over. The result is the text of an `election.toml`
+//! and the count by it.
 
 mod areas;
 pub(crate) mod contests;
@@ -31,11 +35,11 @@ use saylau_sheets::form::Keep;
 use saylau_tally::message::{Message, say};
 
 use self::lists::List;
-pub(crate) use self::names::{Standing, quoted};
+pub(crate) use self::names::{PaperOption, quoted};
 use self::roles::Roles;
 use self::surveyed::Survey;
 use self::table::Table;
-use crate::describe::{self, Described, Files, serial};
+use crate::describe::{self, DescribedFiles, FileSet, serial};
 use crate::draft::{self, Assumed, DraftChoices, DraftError, DraftKind, DraftRule, place};
 use crate::export::Export;
 use crate::ledger::Ledger;
@@ -44,44 +48,44 @@ use crate::shown::joined;
 use crate::source::Source;
 use crate::{Role, TallyError};
 
-/// What a person says of an election, beyond its kind and the columns of its files.
+/// What the user says about an election, beyond its kind and the columns of its files.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Hints {
     /// The files of the second round.
     pub second_round: Vec<InputPath>,
-    /// Its day.
+    /// The date of the second round.
     pub second_date: Option<Date>,
-    /// Whether the files themselves are of a second round.
+    /// Whether the main input files are themselves a second round.
     pub is_runoff: bool,
-    /// Who left between the rounds.
+    /// The candidates who withdrew between the rounds.
     pub withdrawn: Vec<String>,
     /// How many electors were present at a sitting.
     pub present: Option<u64>,
-    /// How many may vote.
+    /// The number of eligible voters, or a table of them.
     pub voters: Option<Voters>,
-    /// A table of who stands.
+    /// The path of the table of candidates.
     pub candidates: Option<InputPath>,
     /// Values that mark a spoilt ballot.
     pub invalid: Vec<String>,
-    /// Spellings, each with the name that it means.
+    /// Alternative spellings, as pairs of a spelling and the name it stands for.
     pub same: Vec<(String, String)>,
     /// Whether the question of a referendum amends the Constitution.
     pub amends_constitution: Option<bool>,
-    /// Which answer counts of a voter who gave several.
+    /// Which ballot counts if a voter cast several.
     pub keep: Option<Keep>,
 }
 
-/// How many may vote.
+/// How the user gives the number of eligible voters.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Voters {
-    /// In the one constituency that there is.
+    /// The number of voters in the only constituency.
     Number(u64),
     /// A table by station, constituency or region, or with a row for each voter.
     Table(InputPath),
 }
 
 impl Voters {
-    /// A number as people write it.
+    /// Parses a number of voters, ignoring spaces between the digits and a trailing `.0`.
     pub fn number(text: &str) -> Option<u64> {
         crate::amend::whole_number(text)
     }
@@ -92,20 +96,21 @@ impl Hints {
         if let Some(Voters::Table(path)) = &self.voters { Some(path) } else { None }
     }
 
-    /// The tables that say who stands and who may vote.
+    /// The paths of the table of candidates and the table of voters, where given.
     pub fn tables(&self) -> impl Iterator<Item = InputPath> {
         self.candidates.iter().chain(self.table_of_voters()).cloned()
     }
 
-    /// Whether they say anything that is written into an election once it is counted.
+    /// Whether any hint has to be written into `election.toml` after the count: all but `invalid`, `same` and `keep`
+    /// do.
     pub(crate) fn amend(&self) -> bool {
         *self != Self { invalid: self.invalid.clone(), same: self.same.clone(), keep: self.keep, ..Self::default() }
     }
 }
 
-/// Why there is no plan.
+/// Why planning a ballot count stopped.
 pub(crate) enum Stop {
-    /// The rows are something else, or ballots of a sort that another reader knows better.
+    /// The rows are not ballots, or are ballots that another reader handles better.
     NoBallots,
     Error(TallyError),
 }
@@ -116,32 +121,34 @@ impl<E: Into<TallyError>> From<E> for Stop {
     }
 }
 
-/// All that a person has said, and the files that a question would be about.
+/// The user's options and the current file name: what is needed to interpret ballots and to ask about them.
 #[derive(Clone)]
-pub(crate) struct Asking<'a> {
+pub(crate) struct BallotContext<'a> {
     pub choices: &'a DraftChoices,
     pub hints: &'a Hints,
-    /// Whether what was said is about ballots of an election: then what is unclear is asked, and not left to the readers of forms and tables.
+    /// Whether the user's options imply ballots. If so, an ambiguity raises a question instead of passing the files on
+    /// to the readers of forms and tables.
     pub insists: bool,
-    /// Whether the reading of the table has shown that its rows are ballots with marks.
+    /// Whether the table reader has already found that the rows are ballots with marks.
     pub are_marks: bool,
     /// The cells of the list of candidates, folded.
     pub listed: &'a BTreeSet<String>,
     pub file: String,
 }
 
-impl Asking<'_> {
-    /// A question with the ways to answer it.
+impl BallotContext<'_> {
+    /// Builds the error that asks the user `question` about the current file; `readings` lists the possible answers.
     fn ask(&self, question: Message, readings: Message) -> Stop {
         DraftError::Unclear { file: self.file.clone(), question, readings }.into()
     }
 
-    /// The same, unless another reader may know the answer.
+    /// Asks `question` if the user's options imply ballots; otherwise returns [`Stop::NoBallots`], so that another
+    /// reader can try.
     pub(crate) fn unclear(&self, question: Message, readings: Message) -> Stop {
         if self.insists { self.ask(question, readings) } else { Stop::NoBallots }
     }
 
-    /// Something that was said cannot be done.
+    /// Builds the error that rejects the user's options or files, with the reason `why` and no answers to choose from.
     pub(crate) fn refuse(&self, why: Message) -> Stop {
         self.ask(why, Message::default())
     }
@@ -151,7 +158,7 @@ impl Asking<'_> {
         self.choices.has_both_votes() || self.choices.has_local_lists()
     }
 
-    /// Whether nothing but lists is voted for.
+    /// Whether the election is for party lists only.
     fn elects_lists(&self) -> bool {
         match self.choices.kind {
             DraftKind::MajilisList | DraftKind::KurultaiList => true,
@@ -167,30 +174,31 @@ impl Asking<'_> {
     }
 }
 
-/// Files with the same header, grouped, and what their columns are for.
-struct Read {
-    files: Files,
+/// Ballot files with the same header: their description, their grouped rows, and the roles of their columns.
+struct BallotSet {
+    files: FileSet,
     table: Table,
     roles: Roles,
-    /// Present where another reader than the scanner has made the groups.
+    /// Present if the reader of forms or exports made the groups, rather than the scanner.
     survey: Option<Survey>,
 }
 
-/// All ballots added up, and what was named beside them.
-struct Summed {
-    all: Vec<Read>,
+/// All ballots after grouping, with the other files that were given alongside them.
+struct GroupedBallots {
+    all: Vec<BallotSet>,
     grouped: Option<Grouped>,
-    /// Registers and protocols.
+    /// The registers and protocols given alongside the ballots.
     others: Vec<Source>,
     assumed: Vec<Assumed>,
     ledger: Ledger,
 }
 
-/// Drafts and counts the election of some files; nothing where they hold totals or the export of a voting system.
-/// Once a reading has shown that the rows `are_marks`, what is unclear in them is asked.
+/// Drafts and counts an election from ballot files. Returns `None` if they hold totals or a voting system's export.
+///
+/// `are_marks` says that the table reader found ballots with marks; any ambiguity then raises a question.
 pub(crate) fn plan(request: &Request, are_marks: bool) -> Result<Option<Plan>, TallyError> {
     let Request { choices, hints, .. } = request;
-    match drafted(request, are_marks, &|asking| summed(request, asking)) {
+    match plan_grouped(request, are_marks, &|asking| group_ballots(request, asking)) {
         Ok(plan) => Ok(Some(plan)),
         Err(Stop::Error(error)) => Err(error),
         Err(Stop::NoBallots)
@@ -202,7 +210,8 @@ pub(crate) fn plan(request: &Request, are_marks: bool) -> Result<Option<Plan>, T
     }
 }
 
-/// Drafts and counts the election of exports, with the registers and protocols beside them. What is said of columns is said of the first.
+/// Drafts and counts an election from voting system exports, with the registers and protocols in `others`. `--column`
+/// applies to the first export only.
 pub(crate) fn of_exports(
     exports: &[Export],
     others: &[Source],
@@ -210,14 +219,20 @@ pub(crate) fn of_exports(
     request: &Request,
 ) -> Result<Plan, TallyError> {
     let untold = DraftChoices { columns: Vec::new(), ..request.choices.clone() };
-    let summed = |_: &Asking| {
+    let summed = |_: &BallotContext| {
         let read = |(at, export): (usize, &Export)| {
-            Read::of_export(export.clone(), if at == 0 { &request.choices } else { &untold }, request)
+            BallotSet::from_export(export.clone(), if at == 0 { &request.choices } else { &untold }, request)
         };
         let all = exports.iter().enumerate().map(read).collect::<Result<_, _>>()?;
-        Ok(Summed { all, grouped: None, others: others.to_vec(), assumed: assumed.to_vec(), ledger: Ledger::default() })
+        Ok(GroupedBallots {
+            all,
+            grouped: None,
+            others: others.to_vec(),
+            assumed: assumed.to_vec(),
+            ledger: Ledger::default(),
+        })
     };
-    drafted(request, false, &summed).map_err(|stop| match stop {
+    plan_grouped(request, false, &summed).map_err(|stop| match stop {
         Stop::Error(error) => error,
         Stop::NoBallots => DraftError::NothingToCount.into(),
     })
@@ -229,10 +244,10 @@ fn tells_of_ballots(choices: &DraftChoices) -> bool {
         || (choices.tells(&[Role::Party]) && !choices.tells(&[Role::Votes]))
 }
 
-/// Describes the files, and adds up their ballots.
-fn summed(request: &Request, asking: &Asking) -> Result<Summed, Stop> {
+/// Describes the input files and groups their ballots.
+fn group_ballots(request: &Request, asking: &BallotContext) -> Result<GroupedBallots, Stop> {
     let mut ledger = Ledger::default();
-    let Described { ballots, others, assumed } = describe::all(request, asking, &mut ledger)?;
+    let DescribedFiles { ballots, others, assumed } = describe::all(request, asking, &mut ledger)?;
     let (forms, plain): (Vec<_>, Vec<_>) = ballots.into_iter().partition(|(files, _)| files.form.is_some());
     let mut all = Vec::new();
     let stored: Vec<Source> = others
@@ -241,12 +256,13 @@ fn summed(request: &Request, asking: &Asking) -> Result<Summed, Stop> {
         .chain(forms.iter().map(|(files, _)| files.as_source(sources::Source::default())))
         .collect();
     let (sets, grouped) =
-        (!plain.is_empty()).then(|| groups::of(plain, place::taken(&stored), request)).transpose()?.unzip();
+        (!plain.is_empty()).then(|| groups::scan(plain, place::taken(&stored), request)).transpose()?.unzip();
     for (files, grouped) in sets.into_iter().flatten().zip(grouped.iter().cycle()) {
-        let mut table = Table::of(&files, grouped, request)?;
+        let mut table = Table::from_groups(&files, grouped, request)?;
         let ballots = usize::try_from(table.ballots.iter().sum::<u64>()).unwrap_or(usize::MAX);
         let is_filtered = !table.left_out.is_empty();
-        if (ballots == 0 && !is_filtered) || (files.serial.is_doubtful && !serial::repeat(table.ballots.len(), ballots))
+        if (ballots == 0 && !is_filtered)
+            || (files.serial.is_doubtful && !serial::repeat_like_ballots(table.ballots.len(), ballots))
         {
             return Err(Stop::NoBallots);
         }
@@ -255,28 +271,33 @@ fn summed(request: &Request, asking: &Asking) -> Result<Summed, Stop> {
         let roles = if ballots == 0 {
             Roles::default()
         } else {
-            Roles::of(&mut table, &Asking { file: files.called.clone(), insists, ..asking.clone() })?
+            Roles::infer(&mut table, &BallotContext { file: files.display_name.clone(), insists, ..asking.clone() })?
         };
-        all.push(Read { files, table, roles, survey: None });
+        all.push(BallotSet { files, table, roles, survey: None });
     }
     for (files, heads) in forms {
-        all.push(Read::of_form(files, &heads, request)?);
+        all.push(BallotSet::from_form(files, &heads, request)?);
     }
     all.sort_by_key(|read| read.files.is_second);
-    Ok(Summed { all, grouped, others, assumed, ledger })
+    Ok(GroupedBallots { all, grouped, others, assumed, ledger })
 }
 
-/// The one way from ballots that were added up to their election and its count.
-fn drafted(request: &Request, are_marks: bool, summed: &dyn Fn(&Asking) -> Result<Summed, Stop>) -> Result<Plan, Stop> {
+/// Turns the ballots that `summed` groups into contests, a draft and a count. Plain ballots, forms and exports all pass
+/// through here.
+fn plan_grouped(
+    request: &Request,
+    are_marks: bool,
+    summed: &dyn Fn(&BallotContext) -> Result<GroupedBallots, Stop>,
+) -> Result<Plan, Stop> {
     let &Request { ref look, ref choices, hints, .. } = request;
     let candidates = hints.candidates.as_ref().map(|path| List::read(path, look)).transpose()?;
     let listed = candidates.as_ref().map(List::folded).unwrap_or_default();
     let is_told = choices.describe_votes() || tells_of_ballots(choices);
     let insists = are_marks || choices.kind != DraftKind::Custom || *hints != Hints::default() || is_told;
-    let asking = Asking { choices, hints, insists, are_marks, listed: &listed, file: String::new() };
-    let Summed { mut all, grouped, others, mut assumed, mut ledger } = summed(&asking)?;
+    let asking = BallotContext { choices, hints, insists, are_marks, listed: &listed, file: String::new() };
+    let GroupedBallots { mut all, grouped, others, mut assumed, mut ledger } = summed(&asking)?;
     let insists = insists || all.iter().any(|read| read.survey.is_some() || !read.files.voters.columns.is_empty());
-    let asking = Asking { file: all[0].files.called.clone(), insists, ..asking };
+    let asking = BallotContext { file: all[0].files.display_name.clone(), insists, ..asking };
     let left_out = loose::left_out(&all, request)?;
     if all.iter().all(|read| read.table.ballots.is_empty()) {
         return Err(if left_out.is_empty() {
@@ -285,15 +306,15 @@ fn drafted(request: &Request, are_marks: bool, summed: &dyn Fn(&Asking) -> Resul
             asking.refuse(say!("--only and --skip leave no row to count"))
         });
     }
-    counted::weigh_alike(&mut all, &asking)?;
+    counted::align_weights(&mut all, &asking)?;
     let voters = hints.table_of_voters().map(|path| List::read(path, look)).transpose()?;
-    let places = places::join(&mut all, voters.as_ref(), &asking)?;
-    let mut election = contests::of(&all, grouped.as_ref(), candidates.as_ref(), &mut ledger, &asking)?;
+    let places = places::unify_spellings(&mut all, voters.as_ref(), &asking)?;
+    let mut election = contests::find(&all, grouped.as_ref(), candidates.as_ref(), &mut ledger, &asking)?;
     if let Some(list) = &voters {
-        roll::has_all_who_voted(list, &all, &mut ledger);
+        roll::check_voters(list, &all, &mut ledger);
     }
-    let within = numbering::within(&all, &election, grouped.as_ref());
-    loose::Loose { election: &election, all: &all, within: &within, request, asking: &asking }.enter(&mut ledger);
+    let within = numbering::restart_columns(&all, &election, grouped.as_ref());
+    loose::LooseEnds { election: &election, all: &all, within: &within, request, asking: &asking }.check(&mut ledger);
     ledger.settled(&asking.file, request.is_strict)?;
     assumed.extend(all.iter().flat_map(|read| read.files.voters.assumed.clone()).map(Assumed::from));
     assumed.extend(left_out.into_iter().chain(places::assumed(&places)).chain(std::mem::take(&mut election.assumed)));
@@ -306,33 +327,33 @@ fn drafted(request: &Request, are_marks: bool, summed: &dyn Fn(&Asking) -> Resul
     let names_voters =
         all.iter().any(|read| read.files.hints.iter().chain(&read.files.told).any(|role| *role == Some(Role::Voter)));
     let attempt = |scans_voters: bool| {
-        let shared = sources::Shared { within: &within, places: &places, scans_voters };
+        let shared = sources::SourceSettings { within: &within, places: &places, scans_voters };
         let found = draft::Ballots {
             contests: &election.contests,
             sources: grouped
                 .iter()
-                .flat_map(|grouped| sources::of_groups(&election, &all, &shared, grouped, &asking))
+                .flat_map(|grouped| sources::from_groups(&election, &all, &shared, grouped, &asking))
                 .collect(),
             files: &files.iter().map(|(path, name)| (path.to_path_buf(), name.clone())).collect::<Vec<_>>(),
-            others: [others.clone(), sources::of_surveys(&election, &all, &shared)].concat(),
+            others: [others.clone(), sources::from_surveys(&election, &all, &shared)].concat(),
             titles: if all[0].survey.is_none() { &all[0].files.titles } else { &[] },
             assumed: &assumed,
             names_voters,
         };
-        counted::of(&found, &ledger, grouped.as_ref(), request)
+        counted::draft_and_count(&found, &ledger, grouped.as_ref(), request)
     };
     let (mut draft, mut count) = attempt(true)?;
-    if all.iter().any(Read::numbers_voters) && counted::has_repeats(&count) {
+    if all.iter().any(BallotSet::numbers_voters) && counted::has_repeats(&count) {
         (draft, count) = attempt(false)?;
     }
     if let Ok(loaded) = &count {
-        counted::doubts(loaded, &draft, &all, &asking)?;
+        counted::check_count(loaded, &draft, &all, &asking)?;
     }
     if counted::has_repeats(&count) && all.iter().all(|read| read.files.voters.columns.is_empty() && !read.is_export())
     {
         ledger.note(say!("If a number that stands twice is one ballot, --keep first counts it once."));
     }
-    let is_form = |read: &&Read| read.files.form.is_some();
+    let is_form = |read: &&BallotSet| read.files.form.is_some();
     let mut reading = shown::reading(&election, &all, &within);
     reading.add_loose_ends(&ledger);
     Ok(Plan {
@@ -349,12 +370,12 @@ fn drafted(request: &Request, are_marks: bool, summed: &dyn Fn(&Asking) -> Resul
     })
 }
 
-/// The ways to answer a question, each in a line of its own.
+/// Formats the possible answers to a question, each on its own indented line.
 pub(crate) fn lines(ways: impl IntoIterator<Item = Message>) -> Message {
     joined([Message::default()].into_iter().chain(ways), "\n  ")
 }
 
-/// Names in quotes, of many only the first.
+/// Formats the first few names in quotes, with an ellipsis if there are more.
 pub(crate) fn some<'n>(names: impl IntoIterator<Item = &'n str>) -> Message {
     const SHOWN: usize = 4;
     let names: Vec<&str> = names.into_iter().collect();

@@ -1,4 +1,4 @@
-//! The ballot paper of a contest: what each value in the column of choices means, and a question about each that may be no candidate.
+//! Builds a contest's ballot papers: resolves each value in the choice column, and asks about doubtful ones.
 
 mod strange;
 
@@ -12,30 +12,36 @@ use saylau_sheets::natural::natural;
 use saylau_tally::message::{Message, say};
 
 pub(crate) use self::strange::quoted;
-use super::contests::{Contest, ONLY, Part, Vote};
+use super::contests::{Contest, ONLY_CONSTITUENCY, Part, Vote};
 use super::lists::{Candidate, Facts};
-use super::table::At;
-use super::{Asking, Read, Stop, some};
+use super::table::ColumnSource;
+use super::{BallotContext, BallotSet, Stop, some};
 use crate::describe::words::{self, Spoilt, likeness};
 use crate::draft::options::{AGAINST_ALL, can_be_id, role, visible};
 use crate::draft::{Assumed, DraftKind};
 use crate::ledger::Ledger;
 
-/// What the engine can take for the sign between several names in one cell.
+/// The separators between names in one cell that the counting engine supports.
 const SEPARATORS: [char; 2] = ['|', ';'];
 
-/// What else people write there.
-const BETWEEN: [char; 6] = ['|', ';', ',', '/', '+', '&'];
+/// All separators that people write between names in one cell.
+const ALL_SEPARATORS: [char; 6] = ['|', ';', ',', '/', '+', '&'];
+
+/// If more than one in this many ballots names several candidates, voters may have several votes.
+const OVERVOTED_ONE_IN: u64 = 10;
+
+/// A look-alike spelling that is at least this many times rarer than the usual one is merged with it as a typo.
+const VARIANT_RARITY: u64 = 20;
 
 /// The ballot paper of a constituency.
 pub(crate) struct Paper {
     pub constituency: String,
-    pub options: Vec<Standing>,
+    pub options: Vec<PaperOption>,
 }
 
-/// A candidate, a list or an answer.
+/// An option on a ballot paper: a candidate, a party list or an answer.
 #[derive(Clone)]
-pub(crate) struct Standing {
+pub(crate) struct PaperOption {
     pub id: String,
     pub name: String,
     pub role: Option<&'static str>,
@@ -47,38 +53,39 @@ pub(crate) struct Standing {
 pub(super) enum Meaning {
     Name(String),
     Spoilt(Spoilt),
-    /// Several votes, with this sign between their names.
+    /// Several names in one cell, with this separator between them.
     Several(char),
 }
 
-/// The ballots with one value in one constituency.
+/// The ballots that have one choice value in one constituency.
 #[derive(Default)]
-pub(super) struct Found<'a> {
+pub(super) struct ValueCount<'a> {
     pub ballots: u64,
     pub spoilt: Option<Spoilt>,
     party: Option<&'a str>,
-    /// The name that stands beside a code.
+    /// The candidate's name from a neighbouring column, if the value is a code.
     name: Option<&'a str>,
 }
 
-/// Those of some ballots, by value and constituency.
-type Values<'a> = BTreeMap<(&'a str, &'a str), Found<'a>>;
+/// Ballot counts keyed by choice value and constituency.
+type ValueCounts<'a> = BTreeMap<(&'a str, &'a str), ValueCount<'a>>;
 
-/// What is known of a ballot paper from elsewhere.
-pub(super) struct Known<'k> {
+/// What is known about a ballot paper from sources other than the contest's own ballots.
+pub(super) struct PriorKnowledge<'k> {
     /// The list of candidates.
     pub listed: Option<&'k [Candidate]>,
-    /// The first round of a second one.
+    /// For a runoff, its first round.
     pub first: Option<&'k Contest>,
     pub grouped: Option<&'k Grouped>,
 }
 
-/// The identifier of each name: the same in all contests, so that a second round has those of the first.
+/// Maps each option's name to its id. It is shared by all contests, so that a runoff reuses the first round's ids.
 #[derive(Default)]
 pub(super) struct Ids(BTreeMap<String, String>);
 
 impl Ids {
-    fn of(&mut self, name: &str) -> String {
+    /// Returns the id for `name`, assigning one on first use.
+    fn id_for(&mut self, name: &str) -> String {
         let id = if can_be_id(name) && !name.starts_with("option-") {
             name.to_owned()
         } else {
@@ -88,9 +95,10 @@ impl Ids {
     }
 }
 
-/// The values of a part. Ballots that another column says are spoilt have none.
-pub(super) fn found<'a>(part: &Part, all: &'a [Read]) -> Values<'a> {
-    let Read { table, roles, .. } = &all[part.table];
+/// Counts the ballots of `part` by choice value and constituency, skipping those that the status column marks as
+/// spoilt.
+pub(super) fn count_values<'a>(part: &Part, all: &'a [BallotSet]) -> ValueCounts<'a> {
+    let BallotSet { table, roles, .. } = &all[part.table];
     let (choice, area) = (&table.columns[part.choice], part.area.map(|area| &table.columns[area]));
     let party = roles.parties.get(&part.choice).map(|party| &table.columns[*party]);
     let named = roles.names.get(&part.choice).map(|named| &table.columns[*named]);
@@ -98,7 +106,8 @@ pub(super) fn found<'a>(part: &Part, all: &'a [Read]) -> Values<'a> {
     for group in part.groups().filter(|group| !all[part.table].is_spoilt(*group)) {
         let area = area.map_or(0, |area| area.code(group));
         sums.entry((choice.code(group), area)).or_insert((0, group)).0 += table.ballots[group];
-        if let (At::Marks(columns), Some(Spoilt::Overvoted)) = (&choice.at, choice.spoilt[choice.code(group)]) {
+        if let (ColumnSource::Marks(columns), Some(Spoilt::Overvoted)) = (&choice.at, choice.spoilt[choice.code(group)])
+        {
             let is_marked =
                 |at: usize| words::is_marked(&table.columns[at].values[table.columns[at].code(group)]) == Some(true);
             (0..columns.len())
@@ -106,13 +115,15 @@ pub(super) fn found<'a>(part: &Part, all: &'a [Read]) -> Values<'a> {
                 .for_each(|code| _ = sums.entry((code, area)).or_insert((0, group)));
         }
     }
-    // A header names its candidate even where nobody voted for them.
-    if let (At::Marks(columns), None) = (&choice.at, area) {
+    // A column of marks names its candidate even if nobody voted for them.
+    if let (ColumnSource::Marks(columns), None) = (&choice.at, area) {
         (0..columns.len()).for_each(|code| _ = sums.entry((code, 0)).or_default());
     }
-    let mut values = Values::new();
+    let mut values = ValueCounts::new();
     for ((code, place), (ballots, group)) in BTreeMap::from_iter(sums) {
-        let found = values.entry((&choice.values[code], area.map_or(ONLY, |area| &area.values[place]))).or_default();
+        let found = values
+            .entry((&choice.values[code], area.map_or(ONLY_CONSTITUENCY, |area| &area.values[place])))
+            .or_default();
         found.ballots += ballots;
         found.spoilt = choice.spoilt[code];
         found.name = named.map(|named| named.values[named.code(group)].as_str()).filter(|name| !name.is_empty());
@@ -120,7 +131,7 @@ pub(super) fn found<'a>(part: &Part, all: &'a [Read]) -> Values<'a> {
     }
     let read = &all[part.table];
     let in_file = part.groups().next().and_then(|group| read.contest_in_file(group));
-    if let Some(contest) = in_file.filter(|contest| read.prints(contest)) {
+    if let Some(contest) = in_file.filter(|contest| read.lists_options(contest)) {
         let areas: BTreeSet<&str> = values.keys().map(|(_, area)| *area).collect();
         for value in areas.into_iter().flat_map(|area| contest.choices.iter().map(move |name| (name.as_str(), area))) {
             values.entry(value).or_default();
@@ -129,45 +140,47 @@ pub(super) fn found<'a>(part: &Part, all: &'a [Read]) -> Values<'a> {
     values
 }
 
-impl Read {
-    /// Whether the files themselves list who stands on the ballots of a part: in their headers, or as a voting system does.
+impl BallotSet {
+    /// Whether the files themselves list the options for `part`, in their headers or in a voting system's export.
     fn has_printed_paper(&self, part: &Part) -> bool {
         let in_file = part.groups().next().and_then(|group| self.contest_in_file(group));
-        matches!(self.table.columns[part.choice].at, At::Marks(_))
-            || in_file.is_some_and(|contest| self.prints(contest))
+        matches!(self.table.columns[part.choice].at, ColumnSource::Marks(_))
+            || in_file.is_some_and(|contest| self.lists_options(contest))
     }
 
-    /// Whether the column of the status says that the ballots of a group are spoilt.
+    /// Whether the status column marks the ballots of `group` as spoilt.
     pub(super) fn is_spoilt(&self, group: usize) -> bool {
         self.roles.status.as_ref().is_some_and(|(at, spoilt)| spoilt[self.table.columns[*at].code(group)])
     }
 }
 
-/// Gives a contest its ballot papers, and the meaning of each value. Says which spellings it takes for one.
-pub(super) fn enter(
+/// Fills in the ballot papers of `contest` and the meaning of each choice value. Returns the assumptions made, such as
+/// merged spellings.
+pub(super) fn build_papers(
     contest: &mut Contest,
-    all: &[Read],
-    known: &Known,
+    all: &[BallotSet],
+    known: &PriorKnowledge,
     ids: &mut Ids,
     ledger: &mut Ledger,
-    asking: &Asking,
+    asking: &BallotContext,
 ) -> Result<Vec<Assumed>, Stop> {
-    let mut values = Values::new();
-    for (value, more) in contest.parts.iter().flat_map(|part| found(part, all)) {
+    let mut values = ValueCounts::new();
+    for (value, more) in contest.parts.iter().flat_map(|part| count_values(part, all)) {
         let found = values.entry(value).or_default();
-        *found = Found { ballots: found.ballots + more.ballots, party: found.party.or(more.party), ..more };
+        *found = ValueCount { ballots: found.ballots + more.ballots, party: found.party.or(more.party), ..more };
     }
-    let listed = listed(contest, &values, known, asking);
+    let listed = allowed_candidates(contest, &values, known, asking);
     let is_marked = contest.parts.iter().all(|part| all[part.table].has_printed_paper(part));
-    let mut names = Names { contest, all, meanings: BTreeMap::new(), votes: BTreeMap::new(), values: &values, asking };
-    names.take_words(listed.as_deref());
+    let mut names =
+        NameResolver { contest, all, meanings: BTreeMap::new(), votes: BTreeMap::new(), values: &values, asking };
+    names.assign_meanings(listed.as_deref());
     if !is_marked && contest.in_file.is_none() {
-        names.take_several()?;
+        names.find_multiple_names()?;
     }
-    let mut assumed = names.take_truths();
+    let mut assumed = names.map_booleans();
     names.count();
-    assumed.extend(names.take_spellings(listed.is_some() || is_marked));
-    names.ask(listed.as_deref(), is_marked, known, ledger)?;
+    assumed.extend(names.merge_spellings(listed.is_some() || is_marked));
+    names.check_names(listed.as_deref(), is_marked, known, ledger)?;
     names.warn_of_hidden(ledger);
     for name in names.votes.keys().filter(|name| names.is_written_in(name) && names.ballots(name) > 0) {
         assumed.push(say!("the law has no names written in: the votes of {name} are not counted, and you have to say what they are").into());
@@ -182,11 +195,16 @@ pub(super) fn enter(
     Ok(assumed)
 }
 
-/// Who may stand in a contest, where a person or the first round says it.
-fn listed(contest: &Contest, values: &Values, known: &Known, asking: &Asking) -> Option<Vec<Candidate>> {
+/// The candidates allowed in `contest`, from its first round or the user's table; `None` if neither applies.
+fn allowed_candidates(
+    contest: &Contest,
+    values: &ValueCounts,
+    known: &PriorKnowledge,
+    asking: &BallotContext,
+) -> Option<Vec<Candidate>> {
     if let Some(first) = known.first {
         let of_paper = |paper: &Paper| {
-            let of = |one: &Standing| Candidate {
+            let of = |one: &PaperOption| Candidate {
                 name: one.name.clone(),
                 code: known
                     .listed
@@ -230,24 +248,25 @@ fn listed(contest: &Contest, values: &Values, known: &Known, asking: &Asking) ->
         let against = answer(false).map(against);
         own.extend(against);
     }
-    // The list may be of one of two votes only.
+    // The table of candidates may cover only one of the two votes.
     (!own.is_empty() || !asking.has_two_votes()).then_some(own)
 }
 
-/// The values of a contest while their meanings are worked out.
-struct Names<'n> {
+/// Works out what each choice value of a contest means: a name, a spoilt ballot or several names.
+struct NameResolver<'n> {
     contest: &'n Contest,
-    all: &'n [Read],
-    values: &'n Values<'n>,
+    all: &'n [BallotSet],
+    values: &'n ValueCounts<'n>,
     meanings: BTreeMap<String, Meaning>,
-    /// For each name its ballots in each constituency.
+    /// The number of ballots for each name, by constituency.
     votes: BTreeMap<String, BTreeMap<&'n str, u64>>,
-    asking: &'n Asking<'n>,
+    asking: &'n BallotContext<'n>,
 }
 
-impl Names<'_> {
-    /// Takes what a person says of values, then the list of candidates, then the usual words for spoilt ballots.
-    fn take_words(&mut self, listed: Option<&[Candidate]>) {
+impl NameResolver<'_> {
+    /// Gives each value its initial meaning: from `--same` and `--invalid`, else from the list of candidates, else from
+    /// the usual words for spoilt ballots.
+    fn assign_meanings(&mut self, listed: Option<&[Candidate]>) {
         let hints = self.asking.hints;
         let listed: BTreeMap<String, &String> = listed
             .into_iter()
@@ -259,10 +278,10 @@ impl Names<'_> {
                     .map(|called| (called, &one.name))
             })
             .collect();
-        // Where answers are only added up, an abstention is one of them.
+        // If answers are only added up, without a rule, an abstention is an answer of its own.
         let has_answers =
             !self.asking.choices.answers() && self.values.keys().any(|(value, _)| words::answer(value) == Some(true));
-        // The reader of an export or a form knows its own words for that.
+        // The readers of exports and forms have their own words for blank ballots.
         let is_nobody = |name: &str| {
             self.contest.in_file.is_none()
                 && ((is_abstention(name) && !has_answers) || (!self.asking.insists && is_hidden(name)))
@@ -273,8 +292,10 @@ impl Names<'_> {
                 .iter()
                 .find(|(spelling, _)| spelling.trim() == visible(value))
                 .map(|(_, name)| visible(name));
-            let beside =
-                found.name.filter(|_| !listed.contains_key(&likeness(value))).map(|name| self.named(value, name));
+            let beside = found
+                .name
+                .filter(|_| !listed.contains_key(&likeness(value)))
+                .map(|name| self.name_for_code(value, name));
             let name = same.clone().or(beside).unwrap_or_else(|| visible(value));
             let is_invalid = hints.invalid.iter().any(|word| word.trim() == name);
             let spoilt =
@@ -290,18 +311,19 @@ impl Names<'_> {
         }
     }
 
-    /// The name that stands beside a code. Two codes are two people, whatever they are called.
-    fn named(&self, code: &str, name: &str) -> String {
+    /// The name to show for a candidate `code`: `name`, with the code appended if a namesake has a different code.
+    fn name_for_code(&self, code: &str, name: &str) -> String {
         let is_shared =
             self.values.iter().any(|((other, _), found)| found.name == Some(name) && likeness(other) != likeness(code));
         visible(&if is_shared { format!("{name} ({code})") } else { name.to_owned() })
     }
 
-    /// Makes yes and no of what a database writes for true and false, unless the header asks who is against.
-    fn take_truths(&mut self) -> Vec<Assumed> {
+    /// In a yes/no vote, maps database booleans such as `t` and `0` to Yes and No, unless the header asks who is
+    /// against.
+    fn map_booleans(&mut self) -> Vec<Assumed> {
         let header = |part: &Part| &self.all[part.table].table.columns[part.choice].header;
         let mut titles = self.contest.parts.iter().map(header).chain([&self.contest.name]);
-        let is_truth = |meaning: &Meaning| !matches!(meaning, Meaning::Name(name) if words::truth(name).or(words::answer(name)).is_none());
+        let is_truth = |meaning: &Meaning| !matches!(meaning, Meaning::Name(name) if words::parse_boolean(name).or(words::answer(name)).is_none());
         if !self.asking.choices.answers()
             || titles.any(|title| words::has(title, "opposes"))
             || !self.meanings.values().all(is_truth)
@@ -311,7 +333,7 @@ impl Names<'_> {
         let mut assumed = Vec::new();
         for meaning in self.meanings.values_mut() {
             if let Meaning::Name(name) = meaning
-                && let Some(is_yes) = words::truth(name).filter(|_| words::answer(name).is_none())
+                && let Some(is_yes) = words::parse_boolean(name).filter(|_| words::answer(name).is_none())
             {
                 let answer = if is_yes { "Yes" } else { "No" };
                 assumed.push(say!("“{}” counts as “{}”", name.as_str(), answer).into());
@@ -321,8 +343,9 @@ impl Names<'_> {
         assumed
     }
 
-    /// Finds the cells that name several: spoilt ballots where a voter has one vote.
-    fn take_several(&mut self) -> Result<(), Stop> {
+    /// Finds cells that hold several names. They are overvotes if a voter has one vote; if there are many, asks the
+    /// user.
+    fn find_multiple_names(&mut self) -> Result<(), Stop> {
         let choices = self.asking.choices;
         let alone: BTreeSet<String> = self.meanings.keys().map(|value| likeness(value)).collect();
         let votes_each = choices.votes_each.unwrap_or(1);
@@ -344,10 +367,13 @@ impl Names<'_> {
             let is_said = self.asking.hints.same.iter().any(|(_, name)| *name == *value)
                 || self.asking.listed.contains(&saylau_sheets::alike::fold(value));
             // One answer may be written in two languages.
-            let answers: BTreeSet<Option<bool>> = value.split(BETWEEN).map(|part| words::answer(part.trim())).collect();
-            if let (Some(Some(_)), 1, Some((first, _))) = (answers.first(), answers.len(), value.split_once(BETWEEN)) {
+            let answers: BTreeSet<Option<bool>> =
+                value.split(ALL_SEPARATORS).map(|part| words::answer(part.trim())).collect();
+            if let (Some(Some(_)), 1, Some((first, _))) =
+                (answers.first(), answers.len(), value.split_once(ALL_SEPARATORS))
+            {
                 *meaning = Meaning::Name(visible(first));
-            } else if let Some(sign) = BETWEEN.into_iter().find(are_names).filter(|_| !is_said) {
+            } else if let Some(sign) = ALL_SEPARATORS.into_iter().find(are_names).filter(|_| !is_said) {
                 several.insert(value.clone());
                 *meaning = if votes_each > 1 { Meaning::Several(sign) } else { Meaning::Spoilt(Spoilt::Overvoted) };
             }
@@ -368,19 +394,19 @@ impl Names<'_> {
         if signs.len() > 1 || (signs.iter().any(|sign| !SEPARATORS.contains(sign)) && !self.asking.insists) {
             return Err(Stop::NoBallots);
         }
-        if several > all / 10 && choices.kind == DraftKind::Custom && choices.votes_each.is_none() {
+        if several > all / OVERVOTED_ONE_IN && choices.kind == DraftKind::Custom && choices.votes_each.is_none() {
             let question = say!(
                 "{several} of {all} {all|ballot|ballots} {several|has|have} more than one mark. How many votes does a voter have?"
             );
             return Err(self.asking.unclear(question, say!(
                 "\n  --votes-each {most}    every mark counts; give a smaller number if there is a limit\n  --votes-each 1    these ballots are invalid\n  --column none=…   a column with marks is no candidate",
-                most = choices.likely_votes(self.meanings.keys().map(|value| value.split(BETWEEN).count()).max().unwrap_or(2))
+                most = choices.likely_votes(self.meanings.keys().map(|value| value.split(ALL_SEPARATORS).count()).max().unwrap_or(2))
             )));
         }
         Ok(())
     }
 
-    /// Adds up the ballots of each name. The names in a cell with several get their meanings here.
+    /// Recomputes the ballots per name. Cells with several names are split, and their parts get a meaning too.
     fn count(&mut self) {
         self.votes.clear();
         for ((value, constituency), found) in self.values {
@@ -402,15 +428,16 @@ impl Names<'_> {
         self.votes[name].values().sum()
     }
 
+    /// Whether both names occur in a common constituency.
     fn stand_together(&self, one: &str, other: &str) -> bool {
         self.votes[one].keys().any(|constituency| self.votes[other].contains_key(constituency))
     }
 
-    /// Whether no station has both names, as where each clerk spells in one way.
+    /// Whether no polling station has both names, as happens when each clerk keeps to one spelling.
     fn never_meet(&self, one: &str, other: &str) -> bool {
         let (mut ones, mut others) = (BTreeSet::new(), BTreeSet::new());
         for part in &self.contest.parts {
-            let Read { table, roles, .. } = &self.all[part.table];
+            let BallotSet { table, roles, .. } = &self.all[part.table];
             let (choice, station) =
                 (&table.columns[part.choice], &table.columns[roles.stations.unwrap_or(table.file())]);
             let is = |name: &str| {
@@ -431,7 +458,7 @@ impl Names<'_> {
         ones.is_disjoint(&others)
     }
 
-    /// Warns of ballots that count as blank because somebody has blacked out their choice.
+    /// Warns of ballots that count as blank because their choice was redacted.
     fn warn_of_hidden(&self, ledger: &mut Ledger) {
         let hides = |value: &str| says_that_it_hides(value) || value.starts_with(['*', '█']);
         let is_blank = |value: &str| self.meanings[value] == Meaning::Spoilt(Spoilt::Blank);
@@ -444,19 +471,19 @@ impl Names<'_> {
         }
     }
 
-    /// Whether all ballots come from a voting system.
+    /// Whether all ballots of the contest come from a voting system's export.
     fn is_exported(&self) -> bool {
         self.contest.parts.iter().all(|part| self.all[part.table].is_export())
     }
 
-    /// The names that are this one with something in brackets behind it.
+    /// The names that consist of `bare` followed by something in brackets.
     fn bracketed(&self, bare: &str) -> impl Iterator<Item = &String> + use<'_> {
         let bare = likeness(bare);
         self.votes.keys().filter(move |name| in_brackets(name).is_some_and(|(own, _)| likeness(own) == bare))
     }
 
-    /// Makes one name of spellings that nobody can tell apart, and of two words for one answer.
-    fn take_spellings(&mut self, is_closed: bool) -> Vec<Assumed> {
+    /// Merges spellings of one name, and synonyms for one answer, into the usual form. Returns an assumption per merge.
+    fn merge_spellings(&mut self, is_closed: bool) -> Vec<Assumed> {
         let answers = self.asking.choices.answers();
         let kind = |name: &str| match (role(name), words::answer(name).filter(|_| answers)) {
             (Some(role @ "against-all"), _) => role.to_owned(),
@@ -488,14 +515,14 @@ impl Names<'_> {
             };
             let is_slip = |usual: &str| {
                 self.stand_together(name, usual)
-                    && (20 * self.ballots(name) <= self.ballots(usual) || self.never_meet(name, usual))
+                    && (VARIANT_RARITY * self.ballots(name) <= self.ballots(usual) || self.never_meet(name, usual))
             };
-            // A party may stand behind the name in brackets.
+            // The party may follow the name in brackets.
             let bare = || {
                 usual(&likeness(in_brackets(name)?.0))
                     .filter(|usual| self.stand_together(name, usual) && self.never_meet(name, usual))
             };
-            // ES&S writes a candidate's number behind the name, in some columns or files only. Two numbers are two people.
+            // ES&S appends a candidate's number in some columns or files only. Different numbers mean different people.
             let numbered = || {
                 let (bare, number) = in_brackets(name).filter(|_| self.is_exported())?;
                 let usual = usual(&likeness(bare)).filter(|usual| self.stand_together(name, usual))?;
@@ -515,7 +542,8 @@ impl Names<'_> {
         same.iter().map(|(name, usual)| say!("“{}” counts as “{}”", name, usual).into()).collect()
     }
 
-    /// The ballot paper of each constituency that has ballots: in the order of the list of candidates, else in that of the alphabet.
+    /// Builds the ballot paper of each constituency that has ballots, ordered like the list of candidates or else
+    /// alphabetically.
     fn papers(&self, listed: Option<&[Candidate]>, first: Option<&Contest>, ids: &mut Ids) -> Result<Vec<Paper>, Stop> {
         let mut names: BTreeMap<&str, Vec<&str>> =
             self.values.keys().map(|(_, constituency)| (*constituency, Vec::new())).collect();
@@ -548,7 +576,7 @@ impl Names<'_> {
         parties.extend(before.filter_map(|one| Some((one.name.as_str(), one.party.clone()?))));
         let mut papers = Vec::new();
         for (constituency, mut names) in names.into_iter().filter(|(constituency, _)| !constituency.is_empty()) {
-            self.in_order(&mut names, listed.is_some());
+            self.sort_options(&mut names, listed.is_some());
             names.retain(|name| !self.is_written_in(name));
             if names.is_empty() {
                 let why = say!(
@@ -557,8 +585,8 @@ impl Names<'_> {
                 );
                 return Err(self.asking.unclear(why, Message::default()));
             }
-            let standing = |name: &str| Standing {
-                id: ids.of(name),
+            let standing = |name: &str| PaperOption {
+                id: ids.id_for(name),
                 name: name.to_owned(),
                 role: self.role(name),
                 party: parties.get(name).cloned(),
@@ -572,11 +600,11 @@ impl Names<'_> {
         Ok(papers)
     }
 
-    /// Puts names into the order of their columns of marks, and gives a question the answer that nobody gave.
-    fn in_order(&self, names: &mut Vec<&str>, is_listed: bool) {
+    /// Sorts `names` into the order they have in the file, and adds a missing Yes or No to a question.
+    fn sort_options(&self, names: &mut Vec<&str>, is_listed: bool) {
         let part = &self.contest.parts[0];
         let choice = &self.all[part.table].table.columns[part.choice];
-        if matches!(choice.at, At::Marks(_)) && !is_listed {
+        if matches!(choice.at, ColumnSource::Marks(_)) && !is_listed {
             names.sort_by_cached_key(|name| choice.values.iter().position(|value| visible(value) == *name));
         }
         if let Some(in_file) = self.contest.in_file.as_ref().filter(|_| !is_listed) {
@@ -592,11 +620,12 @@ impl Names<'_> {
         }
     }
 
-    /// Whether a name is a voting system's line for names written in, where the rule knows none.
+    /// Whether `name` is an export's write-in line in an election whose rule allows no write-ins.
     fn is_written_in(&self, name: &str) -> bool {
         self.contest.in_file.is_some() && role(name) == Some("write-in") && self.role(name).is_none()
     }
 
+    /// The special role of the option `name` in `election.toml`, such as `yes`, `withdrawn` or `against-all`.
     fn role(&self, name: &str) -> Option<&'static str> {
         if self.asking.choices.answers() {
             return words::answer(name).map(|yes| if yes { "yes" } else { "no" });
@@ -610,20 +639,20 @@ impl Names<'_> {
     }
 }
 
-/// A name, and what stands in brackets behind it.
+/// Splits `Name (text)` into the name and the text in brackets.
 fn in_brackets(name: &str) -> Option<(&str, &str)> {
     name.strip_suffix(')')?.rsplit_once('(').map(|(bare, inside)| (bare.trim_end(), inside))
 }
 
-/// Whether a word of a name has both Latin and Cyrillic letters, as only one has that was typed on the wrong keyboard.
+/// Whether a word in `name` mixes Latin and Cyrillic letters, a sign of the wrong keyboard layout.
 fn mixes_scripts(name: &str) -> bool {
     let is_cyrillic = |letter: char| ('Ѐ'..='ӿ').contains(&letter);
     name.split_whitespace()
         .any(|word| word.contains(is_cyrillic) && word.contains(|letter: char| letter.is_ascii_alphabetic()))
 }
 
-/// Two sets of names that share a constituency and no station.
-pub(super) fn apart(contest: &Contest, all: &[Read]) -> Option<[Message; 2]> {
+/// Finds two sets of candidates in one constituency that share no polling station, and formats them for a question.
+pub(super) fn disjoint_name_sets(contest: &Contest, all: &[BallotSet]) -> Option<[Message; 2]> {
     let options = contest.papers.iter().flat_map(|paper| {
         paper
             .options
@@ -638,7 +667,7 @@ pub(super) fn apart(contest: &Contest, all: &[Read]) -> Option<[Message; 2]> {
         std::iter::successors(Some(from), |at| (sets[*at] != *at).then(|| sets[*at])).last().unwrap_or(from)
     };
     for part in &contest.parts {
-        let Read { table, roles, .. } = &all[part.table];
+        let BallotSet { table, roles, .. } = &all[part.table];
         let (choice, station) = (&table.columns[part.choice], &table.columns[roles.stations.unwrap_or(table.file())]);
         let (mut first, mut known) = (FxHashMap::default(), FxHashMap::default());
         for group in part.groups() {
@@ -649,7 +678,7 @@ pub(super) fn apart(contest: &Contest, all: &[Read]) -> Option<[Message; 2]> {
                 };
                 numbers
                     .get(&(
-                        part.area.zip(area).map_or(ONLY, |(at, code)| &table.columns[at].values[code]),
+                        part.area.zip(area).map_or(ONLY_CONSTITUENCY, |(at, code)| &table.columns[at].values[code]),
                         name.as_str(),
                     ))
                     .copied()

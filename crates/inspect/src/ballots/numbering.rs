@@ -1,19 +1,20 @@
-//! Where ballot numbers begin anew. In each station they may run from 1, and then the same number in two stations is no repeat.
+//! Finds where ballot numbers restart. If each station numbers from 1, equal numbers in two stations are no duplicate.
 
 use std::collections::BTreeMap;
 
 use rustc_hash::FxHashMap;
 use saylau_ingest::grouped::Grouped;
 
-use super::Read;
+use super::BallotSet;
 use super::contests::Election;
+use super::table::ALL;
 use crate::Role;
 
-/// For each table the columns in each of whose values the numbers begin anew; none where they run through.
-pub(super) fn within(all: &[Read], election: &Election, grouped: Option<&Grouped>) -> Vec<Vec<usize>> {
+/// For each ballot set, finds the columns within whose values the ballot numbers restart; none if they run through.
+pub(super) fn restart_columns(all: &[BallotSet], election: &Election, grouped: Option<&Grouped>) -> Vec<Vec<usize>> {
     let lowest: Vec<_> = all.iter().map(|read| (read.files.is_second, read.table.lowest.iter().min())).collect();
-    let of = |(at, read): (usize, &Read)| {
-        let Read { files, table, roles, survey } = read;
+    let of = |(at, read): (usize, &BallotSet)| {
+        let BallotSet { files, table, roles, survey } = read;
         if survey.is_some() {
             return Vec::from_iter(files.within);
         }
@@ -26,15 +27,16 @@ pub(super) fn within(all: &[Read], election: &Election, grouped: Option<&Grouped
         {
             return told;
         }
-        // Two files with the same stations may be one and its copy, and without stations two files do not show that they are not.
+        // Two files with the same stations may be copies, and without stations two files are too few to rule that out.
         let file = table.file();
-        let is_apart =
-            roles.stations.map_or(files.inputs.len() > 2, |stations| table.fixed_by(stations, file, None) == 1000);
+        let is_apart = roles
+            .stations
+            .map_or(files.inputs.len() > 2, |stations| table.determined_per_mille(stations, file, None) == ALL);
         let by_file = read.by_file();
         let places = roles.places.iter().copied().filter(|place| *place < file && Some(*place) != roles.stations);
         let is_above = |place: &usize| {
             roles.stations.map_or(Some(*place) == election.areas[at] || Some(*place) == roles.region, |stations| {
-                table.fixes(stations, *place)
+                table.determines(stations, *place)
             })
         };
         let mut levels: Vec<(usize, Vec<usize>)> = places.filter(is_above).map(|place| (place, vec![place])).collect();
@@ -43,11 +45,11 @@ pub(super) fn within(all: &[Read], election: &Election, grouped: Option<&Grouped
         levels.extend(roles.stations.map(|stations| (stations, roles.station.clone())));
         let mut found: Option<&(usize, Vec<usize>)> = None;
         for level in &levels {
-            if read.begin_alike(found.map(|(above, _)| *above), level.0) {
+            if read.restarts_in(found.map(|(above, _)| *above), level.0) {
                 found = Some(level);
             }
         }
-        // Files with other headers may each begin anew too.
+        // Files with different headers may each restart the numbering too.
         let is_one_of_many = lowest.iter().filter(|other| **other == lowest[at]).count() > 1;
         let found = found.or_else(|| {
             levels.last().filter(|_| is_one_of_many && all.iter().all(|other| other.roles.stations.is_some()))
@@ -57,24 +59,25 @@ pub(super) fn within(all: &[Read], election: &Election, grouped: Option<&Grouped
     all.iter().enumerate().map(of).collect()
 }
 
-impl Read {
-    /// The parts of a file's name that tell the files apart; none where there is one, or sheets are among them.
+impl BallotSet {
+    /// The columns (file name, and folder if needed) that tell the files apart. Empty for a single file or for sheets.
     pub(super) fn by_file(&self) -> Vec<usize> {
         let (file, files) = (self.table.file(), self.files.inputs.len());
-        if files < 2 || self.files.lies.iter().any(|lie| lie.sheet.is_some()) {
+        if files < 2 || self.files.dialects.iter().any(|lie| lie.sheet.is_some()) {
             return Vec::new();
         }
-        if self.table.fixed_by(file, file + 1, None) == 1000 { vec![file] } else { vec![file + 1, file] }
+        if self.table.determined_per_mille(file, file + 1, None) == ALL { vec![file] } else { vec![file + 1, file] }
     }
 
-    /// Whether most places of a level begin with the same number as another one within the same place `above`.
-    fn begin_alike(&self, above: Option<usize>, level: usize) -> bool {
+    /// Whether the numbering restarts in each place of column `level`: most share their lowest ballot number with
+    /// another place under the same value of column `above`.
+    fn restarts_in(&self, above: Option<usize>, level: usize) -> bool {
         let Self { table, roles, .. } = self;
         let code = |column: Option<usize>, group| column.map(|column| table.columns[column].code(group));
         let round = roles.round.as_ref().map(|(round, _)| *round);
         let mut lowest: FxHashMap<_, u64> = FxHashMap::default();
         for group in table.groups() {
-            // Files of one name may lie in several folders.
+            // Files with the same name may be in different folders.
             let place =
                 if level == table.file() { table.inputs[group] as usize } else { table.columns[level].code(group) };
             let above =

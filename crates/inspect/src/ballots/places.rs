@@ -1,4 +1,5 @@
-//! One place has one name: stations, constituencies and regions that differ in case, spaces, look-alike letters or leading zeros are the same.
+//! Unifies place names: stations, constituencies and regions that differ only in case, spaces, look-alike letters or
+//! leading zeros are the same place.
 
 use std::collections::BTreeMap;
 
@@ -6,35 +7,40 @@ use saylau_tally::message::say;
 
 use super::lists::List;
 use super::roles::Roles;
-use super::table::At;
-use super::{Asking, Read, Stop};
+use super::table::ColumnSource;
+use super::{BallotContext, BallotSet, Stop};
 use crate::Role;
 use crate::describe::words::likeness;
 use crate::draft::Assumed;
 use crate::draft::options::visible;
 
-/// So many spellings are named.
-const NAMED: usize = 10;
+/// The most merged spellings that are listed among the assumptions.
+const MOST_LISTED: usize = 10;
 
-/// Other spellings of places, each with the usual one.
+/// Maps each variant spelling of a place to its usual spelling.
 pub(crate) type Spellings = BTreeMap<String, String>;
 
-impl Read {
-    /// The columns that name places, or may.
+impl BallotSet {
+    /// The indices of the columns that name places, or might.
     fn place_columns(&self, has_constituencies: bool) -> Vec<usize> {
         let (roles, columns) = (&self.roles, &self.table.columns);
         let may_be = |at: &&usize| columns[**at].hint.map_or(has_constituencies, Role::is_place);
         let mut all: Vec<usize> =
             roles.station.iter().chain(&roles.region).chain(roles.places.iter().filter(may_be)).copied().collect();
-        all.retain(|at| matches!(columns[*at].at, At::Cell(_)));
+        all.retain(|at| matches!(columns[*at].at, ColumnSource::Cell(_)));
         all.sort_unstable();
         all.dedup();
         all
     }
 }
 
-/// Gives every place its usual spelling, and says which others there were. The roles of columns rest on their values, so they are found again.
-pub(super) fn join(all: &mut [Read], voters: Option<&List>, asking: &Asking) -> Result<Spellings, Stop> {
+/// Replaces variant spellings of places with the usual one, and returns the replacements. Column roles depend on the
+/// values, so they are detected again.
+pub(super) fn unify_spellings(
+    all: &mut [BallotSet],
+    voters: Option<&List>,
+    asking: &BallotContext,
+) -> Result<Spellings, Stop> {
     let is_station = |list: &List, at: usize| list.hint(at) == Some(Role::Station);
     let listed = voters.iter().flat_map(|list| {
         list.columns().filter(|at| is_station(list, *at)).flat_map(|at| list.rows.iter().map(move |row| &row[at]))
@@ -48,14 +54,18 @@ pub(super) fn join(all: &mut [Read], voters: Option<&List>, asking: &Asking) -> 
             read.roles.stations = read.roles.stations.map(|_| read.table.join(&read.roles.station));
         } else {
             read.table.columns.truncate(read.files.headers.len() + 2);
-            read.roles = Roles::of(&mut read.table, &Asking { file: read.files.called.clone(), ..asking.clone() })?;
+            read.roles = Roles::infer(
+                &mut read.table,
+                &BallotContext { file: read.files.display_name.clone(), ..asking.clone() },
+            )?;
         }
     }
     Ok(spellings)
 }
 
-/// The places that are spelled in several ways. The usual spelling is that of most ballots, unless the station is `listed` in a table of voters.
-fn spellings(all: &[Read], listed: &[&String], has_constituencies: bool) -> Spellings {
+/// Finds the places that are spelled in several ways. The usual spelling is the one `listed` in the table of voters, or
+/// else the one on most ballots.
+fn spellings(all: &[BallotSet], listed: &[&String], has_constituencies: bool) -> Spellings {
     let mut alike: BTreeMap<String, BTreeMap<&String, u64>> = BTreeMap::new();
     let columns = all
         .iter()
@@ -74,13 +84,13 @@ fn spellings(all: &[Read], listed: &[&String], has_constituencies: bool) -> Spel
     spellings
 }
 
-/// What the result says of them.
+/// The assumptions that report the merged spellings of places.
 pub(super) fn assumed(spellings: &Spellings) -> impl Iterator<Item = Assumed> {
     let named = spellings
         .iter()
-        .take(NAMED)
+        .take(MOST_LISTED)
         .map(|(spelling, usual)| say!("“{}” counts as “{}”", visible(spelling), visible(usual)));
-    let more =
-        (spellings.len() > NAMED).then(|| say!("election.toml lists further spellings that count as the same place"));
+    let more = (spellings.len() > MOST_LISTED)
+        .then(|| say!("election.toml lists further spellings that count as the same place"));
     named.chain(more).map(Assumed::from)
 }

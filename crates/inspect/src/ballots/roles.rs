@@ -1,6 +1,8 @@
-//! The roles of the columns, from the groups: whatever the station fixes is a place, and what varies within a station is on the ballot.
+//! Infers column roles from the groups: what is constant within a polling station is a place, and what varies within it
+//! is on the ballot.
 //!
-//! A header settles what the groups leave open. Where it contradicts them, or two columns fit one role, a person is asked.
+//! Headers settle what the data leaves open. If a header contradicts the data, or two columns fit one role, the user is
+//! asked.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,49 +11,66 @@ use saylau_columns::words::norm;
 use saylau_sheets::alike::fold;
 use saylau_tally::message::{Message, say};
 
-use super::table::{At, Column, NEARLY_ALL, Table};
-use super::{Asking, Stop, lines, marks};
+use super::table::{Column, ColumnSource, NEARLY_ALL, Table};
+use super::{BallotContext, Stop, lines, marks};
 use crate::DraftKind;
 use crate::Role;
 use crate::describe::words::{self, has_digit};
 
-/// So many ballots in one station do not all choose alike by chance.
+/// With this many ballots, a pattern such as everyone in a station choosing alike is not chance.
 const MANY: u64 = 20;
 
-/// What the columns of a table are for, each by its place in the table.
+/// A column without a known header needs this many ballots per distinct value, on average, to pass as a choice.
+const BALLOTS_PER_VALUE: u64 = 4;
+
+/// A column of yes/no answers has fewer distinct values than this.
+const ANSWER_VALUES_LIMIT: usize = 20;
+
+/// A round column has fewer distinct values than this, which allows two spellings of each round.
+const ROUND_VALUES_LIMIT: usize = 5;
+
+/// A part of a date that is greater than this is the year.
+const YEARS_AFTER: u32 = 1900;
+
+/// The roles of a table's columns, given as column indices.
 #[derive(Default)]
 pub(super) struct Roles {
-    /// The columns that name the station together, and one that has their values joined.
+    /// The columns that together identify the polling station; `stations` is one column with their values joined.
     pub station: Vec<usize>,
     pub stations: Option<usize>,
     pub region: Option<usize>,
-    /// Those that may be the constituency.
+    /// The place columns, any of which may be the constituency.
     pub places: Vec<usize>,
     pub paper: Option<usize>,
-    /// The column of the round, and for each of its values whether it is the second.
+    /// The round column, and for each of its values whether it means the second round.
     pub round: Option<(usize, Vec<bool>)>,
     pub choices: Vec<usize>,
-    /// For a column of candidates, that of their parties.
+    /// Maps a candidate column to the column of the candidates' parties.
     pub parties: BTreeMap<usize, usize>,
-    /// For a column of codes, that of the names beside them.
+    /// Maps a column of candidate codes to the column of their names.
     pub names: BTreeMap<usize, usize>,
-    /// A column that says of some ballots that they are spoilt, and for each of its values whether it does.
+    /// The status column, and for each of its values whether it marks the ballot as spoilt.
     pub status: Option<(usize, Vec<bool>)>,
 }
 
 impl Roles {
-    pub(super) fn of(table: &mut Table, asking: &Asking) -> Result<Self, Stop> {
-        let mut roles = Self { choices: marks::as_choices(table, asking.has_two_votes(), asking)?, ..Self::default() };
-        let is_marks =
-            |at: &usize| table.columns.iter().any(|column| matches!(&column.at, At::Marks(all) if all.contains(at)));
+    /// Infers the role of each column. May add derived columns to `table`, such as the choice made by marks.
+    pub(super) fn infer(table: &mut Table, asking: &BallotContext) -> Result<Self, Stop> {
+        let mut roles =
+            Self { choices: marks::add_choice_columns(table, asking.has_two_votes(), asking)?, ..Self::default() };
+        let is_marks = |at: &usize| {
+            table.columns.iter().any(|column| matches!(&column.at, ColumnSource::Marks(all) if all.contains(at)))
+        };
         let is_filled =
             |at: &usize| table.columns[*at].values.iter().any(|value| !value.is_empty()) || table.columns[*at].is_told;
         let mut free: Vec<usize> = (0..table.file())
             .filter(|at| !matches!(table.columns[*at].hint, Some(Role::Voter | Role::Weight | Role::Time)))
             .filter(|at| !is_marks(at) && is_filled(at) && !table.columns[*at].values.is_empty())
             .collect();
-        for column in table.columns.iter_mut().filter(|column| !column.is_told && matches!(column.at, At::Cell(_))) {
-            // A question may be the header of its answers.
+        for column in
+            table.columns.iter_mut().filter(|column| !column.is_told && matches!(column.at, ColumnSource::Cell(_)))
+        {
+            // A column of answers may have the question as its header.
             let says_else = column.hint == Some(Role::Status) || words::is_flag(&column.header);
             if asking.choices.answers() && !says_else && are_answers(column) {
                 column.hint = Some(Role::Choice);
@@ -60,7 +79,7 @@ impl Roles {
         let is_truth = |at: &&usize| {
             let column = &table.columns[**at];
             column.hint.is_none()
-                && column.mostly(|code, value| words::truth(value).is_some() || column.spoilt[code].is_some())
+                && column.mostly(|code, value| words::parse_boolean(value).is_some() || column.spoilt[code].is_some())
         };
         let is_open = asking.choices.answers()
             && roles.choices.is_empty()
@@ -68,7 +87,7 @@ impl Roles {
         if let (&[only], true) = (&free.iter().filter(is_truth).copied().collect::<Vec<_>>()[..], is_open) {
             table.columns[only].hint = Some(Role::Choice);
         }
-        doubt_headers(table, &free, asking)?;
+        check_choice_headers(table, &free, asking)?;
         roles.find_places(table, &mut free, asking)?;
         roles.find_choices(table, &mut free, asking)?;
         roles.find_status(table, &mut free);
@@ -85,8 +104,8 @@ impl Roles {
         Ok(roles)
     }
 
-    /// Finds the station and the region, and takes all places out of the `free` columns.
-    fn find_places(&mut self, table: &mut Table, free: &mut Vec<usize>, asking: &Asking) -> Result<(), Stop> {
+    /// Finds the station and region columns, and removes all place columns from `free`.
+    fn find_places(&mut self, table: &mut Table, free: &mut Vec<usize>, asking: &BallotContext) -> Result<(), Stop> {
         let all: Vec<usize> = free.iter().copied().chain([table.file(), table.file() + 1]).collect();
         let columns = &table.columns;
         let finest = |found: &mut dyn Iterator<Item = &usize>| {
@@ -108,9 +127,9 @@ impl Roles {
                 && !is_last
                 && column.varies()
                 && column.is_coded()
-                && !column.values.iter().all(|value| words::truth(value).is_some())
+                && !column.values.iter().all(|value| words::parse_boolean(value).is_some())
                 && rounds(column).is_none()
-                && !is_chosen(column, asking)
+                && !has_choice_values(column, asking)
         };
         let station = hinted(Role::Station).or_else(|| finest(&mut free.iter().filter(may_be)));
         self.region = hinted(Role::Region);
@@ -118,15 +137,15 @@ impl Roles {
         let is_headed =
             |at: &usize| columns[*at].hint.is_some_and(Role::is_place) && columns[*at].hint != Some(Role::Station);
         if let Some(station) = station.filter(|station| !columns[*station].is_told) {
-            // Stations may be numbered anew in each region.
+            // Station numbers may restart in each region.
             let mut above: Vec<usize> = all
                 .iter()
                 .copied()
-                .filter(|at| is_headed(at) && *at != station && !table.fixes(station, *at))
+                .filter(|at| is_headed(at) && *at != station && !table.determines(station, *at))
                 .collect();
             above.retain(|at| {
                 !columns[*at].values.contains(&String::new())
-                    && (columns[*at].is_told || !is_chosen(&columns[*at], asking))
+                    && (columns[*at].is_told || !has_choice_values(&columns[*at], asking))
             });
             above.sort_by_key(|at| columns[*at].values.len());
             self.station.splice(0..0, above);
@@ -134,7 +153,7 @@ impl Roles {
         let headed: Vec<usize> = free
             .iter()
             .copied()
-            .filter(|at| is_headed(at) && (columns[*at].is_told || !is_chosen(&columns[*at], asking)))
+            .filter(|at| is_headed(at) && (columns[*at].is_told || !has_choice_values(&columns[*at], asking)))
             .collect();
         self.stations = (!self.station.is_empty()).then(|| table.join(&self.station));
         let stays = |at: &usize| {
@@ -143,11 +162,11 @@ impl Roles {
                 Some(Role::Choice | Role::Party | Role::Contest | Role::Round | Role::Status)
             )
         };
-        let is_fixed = |at: &usize| self.stations.is_some_and(|stations| table.fixes(stations, *at));
+        let is_fixed = |at: &usize| self.stations.is_some_and(|stations| table.determines(stations, *at));
         let is_place = |at: &mut usize| {
             self.station.contains(at)
                 || headed.contains(at)
-                || (!stays(at) && !is_chosen(&table.columns[*at], asking) && is_fixed(at))
+                || (!stays(at) && !has_choice_values(&table.columns[*at], asking) && is_fixed(at))
         };
         self.places =
             free.extract_if(.., is_place).filter(|at| table.columns[*at].hint != Some(Role::Beside)).collect();
@@ -167,16 +186,17 @@ impl Roles {
             {
                 let question = say!(
                     "“{}” is headed as the choice, but it is the same on all ballots of a station. Which column holds the votes?",
-                    table.columns[fixed].called()
+                    table.columns[fixed].display_name()
                 );
-                Err(asking.unclear(question, options(table, "choice", free)))
+                Err(asking.unclear(question, column_suggestions(table, "choice", free)))
             }
             _ => Ok(()),
         }
     }
 
-    /// Whether the rows are ranked ballots, have several columns for the votes of one contest, or show too little to be taken for ballots unasked.
-    fn is_something_else(&self, table: &Table, free: &[usize], asking: &Asking) -> bool {
+    /// Whether another reader should take these rows: they are ranked, spread one contest over several columns, or show
+    /// too little evidence of being ballots unless the user says so.
+    fn is_something_else(&self, table: &Table, free: &[usize], asking: &BallotContext) -> bool {
         let names = |at: &usize| {
             let column = &table.columns[*at];
             column
@@ -196,24 +216,26 @@ impl Roles {
         let is_doubtful = |at: &usize| {
             let column = &table.columns[*at];
             let is_headed = matches!(Role::of_header(&column.header), Some(Role::Choice | Role::Party))
-                || matches!(column.at, At::Marks(_));
-            let is_rare = column.ballots.iter().sum::<u64>() < 4 * column.values.len() as u64;
-            // Among several contests, an empty cell may say that one is not on the ballot.
+                || matches!(column.at, ColumnSource::Marks(_));
+            let is_rare = column.ballots.iter().sum::<u64>() < BALLOTS_PER_VALUE * column.values.len() as u64;
+            // With several contests, an empty cell may mean that the contest is not on that ballot.
             let has_gaps = self.choices.len() > 1
                 && column.values.iter().any(|value| value.is_empty() || value.eq_ignore_ascii_case("n/a"));
-            let is_paper = self.paper.is_some_and(|paper| table.columns[paper].varies() && table.fixes(paper, *at));
+            let is_paper =
+                self.paper.is_some_and(|paper| table.columns[paper].varies() && table.determines(paper, *at));
             !is_headed && (has_gaps || (column.hint.is_none() && (is_rare || is_paper || !column.varies())))
         };
         self.choices.iter().filter(is_open).any(shares_names)
             || (!asking.insists && self.choices.iter().any(is_doubtful))
     }
 
+    /// Whether some station has enough ballots for patterns within it to be meaningful.
     fn is_large(&self, table: &Table) -> bool {
         self.stations.is_some_and(|at| table.columns[at].ballots.iter().any(|ballots| *ballots >= MANY))
     }
 
-    /// Finds the columns of choices, and what stands beside them.
-    fn find_choices(&mut self, table: &Table, free: &mut Vec<usize>, asking: &Asking) -> Result<(), Stop> {
+    /// Finds the choice columns, and the columns with the candidates' names or parties that go with them.
+    fn find_choices(&mut self, table: &Table, free: &mut Vec<usize>, asking: &BallotContext) -> Result<(), Stop> {
         let column = |at: &usize| &table.columns[*at];
         let is_open = |at: &usize| {
             !column(at).is_told && column(at).hint.is_none_or(|hint| hint.is_place() || hint == Role::RowNumber)
@@ -223,19 +245,19 @@ impl Roles {
         let is_settled = !(told.is_empty() && self.choices.is_empty());
         self.choices.extend(told);
         let is_headed = |at: &usize| matches!(column(at).hint, Some(Role::Choice | Role::Party));
-        let is_likely = |at: &usize| is_headed(at) || (is_open(at) && is_chosen(column(at), asking));
+        let is_likely = |at: &usize| is_headed(at) || (is_open(at) && has_choice_values(column(at), asking));
         let is_possible = |at: &usize| {
             is_likely(at)
                 || (is_open(at) && column(at).varies() && !column(at).is_coded() && rounds(column(at)).is_none())
         };
         let mut found: Vec<usize> =
             free.iter().copied().filter(|at| is_possible(at) && !self.choices.contains(at)).collect();
-        // Of two columns that fix each other, the choice is the one that is headed so, or holds names and not their numbers.
+        // Of two columns that determine each other, prefer the one headed as the choice, then names over codes.
         let merit = |at: &usize| {
             (column(at).hint == Some(Role::Choice), !column(at).is_coded(), is_likely(at), column(at).values.len())
         };
         let fixes = |one: &usize, other: &usize| {
-            column(other).varies() && table.fixed_by(*one, *other, Some(&column(one).names())) >= NEARLY_ALL
+            column(other).varies() && table.determined_per_mille(*one, *other, Some(&column(one).names())) >= NEARLY_ALL
         };
         // Two parties may nominate one candidate, or each a namesake.
         let nominates = |party: &usize, choice: &usize| {
@@ -249,14 +271,14 @@ impl Roles {
                 let is_owned = (column(at).hint != Some(Role::Choice) || !is_open(one) || column(one).is_coded())
                     && fixes(one, at)
                     && (self.choices.contains(one) || !fixes(at, one) || merit(one) > merit(at));
-                // Two questions are two, however alike people answer them.
+                // Two questions stay separate, however alike the answers are.
                 let are_questions = asking.choices.answers()
                     && are_answers(column(at))
                     && are_answers(column(one))
                     && column(at).values.iter().any(|value| !value.is_empty() && column(one).values.contains(value));
                 *one != at && !are_questions && (nominates(at, one) || (is_owned && !nominates(one, at)))
             };
-            // A column that is headed as the choice belongs to no town, however few ballots that has.
+            // A column headed as the choice is never an attribute of a town, however few ballots the town has.
             self.choices.iter().chain(found.iter().filter(|one| is_likely(one) || !is_likely(at))).find(owns).copied()
         };
         let beside: Vec<(usize, usize)> = found.iter().filter_map(|at| Some((*at, owner(at)?))).collect();
@@ -269,14 +291,18 @@ impl Roles {
                     && (column(at).hint == Some(Role::Contest)
                         || beside.iter().any(|(other, _)| other == at && column(at).hint.is_none()))
             };
-            self.choices = pick(table, &found, &is_likely, free.iter().any(is_paper), asking).ok_or_else(|| {
-                let offered = if found.is_empty() { &*free } else { &found };
-                if offered.is_empty() {
-                    Stop::NoBallots
-                } else {
-                    asking.unclear(say!("Which column holds the votes?"), options(table, "choice", offered))
-                }
-            })?;
+            self.choices =
+                pick_choices(table, &found, &is_likely, free.iter().any(is_paper), asking).ok_or_else(|| {
+                    let offered = if found.is_empty() { &*free } else { &found };
+                    if offered.is_empty() {
+                        Stop::NoBallots
+                    } else {
+                        asking.unclear(
+                            say!("Which column holds the votes?"),
+                            column_suggestions(table, "choice", offered),
+                        )
+                    }
+                })?;
         }
         free.retain(|at| !self.choices.contains(at));
         let is_named = |(at, of): &(usize, usize)| {
@@ -303,12 +329,12 @@ impl Roles {
         }
     }
 
-    /// Finds a column that says which ballots are spoilt, whatever is marked on them.
+    /// Finds the status column, which marks ballots as spoilt regardless of their choice.
     fn find_status(&mut self, table: &Table, free: &mut Vec<usize>) {
         let status = |at: &usize| {
             let column = &table.columns[*at];
             let is_headed = column.hint == Some(Role::Status);
-            // Yes under `Spoilt` is no under `Valid`.
+            // Yes under `Spoilt` means the same as no under `Valid`.
             let yes_is_bad = words::has(&column.header, "spoilt");
             let is_spoilt = |(value, spoilt): (&String, &Option<words::Spoilt>)| match words::is_marked(value)
                 .filter(|_| is_headed && !value.is_empty())
@@ -327,11 +353,13 @@ impl Roles {
         free.retain(|at| self.status.as_ref().is_none_or(|(status, _)| status != at));
     }
 
-    /// Finds the column of the round: it is headed so, or it numbers or dates two rounds, the second of which has two of the names.
-    fn find_round(&mut self, table: &Table, free: &mut Vec<usize>, asking: &Asking) -> Result<(), Stop> {
+    /// Finds the round column: by its header, or because it numbers or dates two rounds and the second looks like a
+    /// runoff.
+    fn find_round(&mut self, table: &Table, free: &mut Vec<usize>, asking: &BallotContext) -> Result<(), Stop> {
         if let Some(&at) = free.iter().find(|at| table.columns[**at].hint == Some(Role::Round)) {
             let column = &table.columns[at];
-            let odd = || say!("“{}” is headed as the round, and does not hold 1 and 2. What is it?", column.called());
+            let odd =
+                || say!("“{}” is headed as the round, and does not hold 1 and 2. What is it?", column.display_name());
             let way_out = || {
                 say!(
                     "\n  --column contest={at}    each value has a result of its own\n  --column none={at}    nothing to count by",
@@ -350,7 +378,8 @@ impl Roles {
         Ok(())
     }
 
-    /// Whether the ballots with a `second` value choose between two names in every station, and the others among more.
+    /// Whether the ballots that column `at` puts in the `second` round look like a runoff: at most two names per
+    /// station, where the other ballots have more.
     pub(super) fn is_runoff(&self, table: &Table, at: usize, second: &[bool]) -> bool {
         let Some(choice) = self.choices.first().map(|at| &table.columns[*at]) else { return false };
         let (is_name, mut names, mut ballots) = (choice.names(), BTreeMap::<_, BTreeSet<usize>>::new(), 0);
@@ -368,12 +397,14 @@ impl Roles {
         ballots >= MANY && most(true) == Some(2) && most(false) > Some(2) && names.keys().all(votes_again)
     }
 
-    /// Finds the column that says which ballot paper or question a row is.
-    fn find_paper(&mut self, table: &Table, free: &[usize], asking: &Asking) -> Result<(), Stop> {
+    /// Finds the column that says which ballot paper or question each row belongs to.
+    fn find_paper(&mut self, table: &Table, free: &[usize], asking: &BallotContext) -> Result<(), Stop> {
         let column = |at: &usize| &table.columns[*at];
         let names = |choice: &usize| column(choice).names();
         let has_own_names = |at: &usize| {
-            self.choices.iter().all(|choice| table.fixed_by(*choice, *at, Some(&names(choice))) >= NEARLY_ALL)
+            self.choices
+                .iter()
+                .all(|choice| table.determined_per_mille(*choice, *at, Some(&names(choice))) >= NEARLY_ALL)
         };
         let is_by_law = asking.choices.kind != DraftKind::Custom && !asking.choices.answers();
         let headed: Vec<usize> = free.iter().copied().filter(|at| column(at).hint == Some(Role::Contest)).collect();
@@ -386,11 +417,11 @@ impl Roles {
             [only] => Some(only),
             [] => None,
             _ => {
-                let finest = found.iter().copied().find(|one| found.iter().all(|other| table.fixes(*one, *other)));
+                let finest = found.iter().copied().find(|one| found.iter().all(|other| table.determines(*one, *other)));
                 Some(finest.ok_or_else(|| {
                     asking.unclear(
                         say!("Which column says what a ballot was cast for?"),
-                        options(table, "contest", &found),
+                        column_suggestions(table, "contest", &found),
                     )
                 })?)
             }
@@ -399,7 +430,7 @@ impl Roles {
             free.iter().filter(|at| column(at).hint.is_none() && column(at).varies() && self.paper.is_none());
         if asking.choices.answers() {
             if let Some(at) = open.find(|at| !column(at).is_coded() || self.is_balanced(table, **at)) {
-                let question = say!("Does “{}” say which question a ballot answers?", column(at).called());
+                let question = say!("Does “{}” say which question a ballot answers?", column(at).display_name());
                 return Err(asking.unclear(question, say!("\n  --column contest={at}    each value has a result of its own\n  --column none={at}    nothing to count by", at = column(at).option())));
             }
         } else if self.stations.is_some() || !asking.has_constituencies() {
@@ -410,7 +441,8 @@ impl Roles {
         Ok(())
     }
 
-    /// Whether some value of a column goes with several names in one station: a party has one candidate there.
+    /// Whether at least two values of column `at` each go with several names in one station. That rules out a party
+    /// column, since a party has one candidate there.
     fn has_several_names(&self, table: &Table, at: usize) -> bool {
         let Some(choice) = self.choices.first().map(|at| &table.columns[*at]) else { return false };
         let (is_name, mut first) = (choice.names(), FxHashMap::default());
@@ -424,14 +456,15 @@ impl Roles {
         several.len() > 1
     }
 
-    /// Whether each value has as many ballots as every other, as each question has.
+    /// Whether all values of column `at` have equally many ballots, as the questions of a referendum would.
     fn is_balanced(&self, table: &Table, at: usize) -> bool {
         self.is_large(table) && table.columns[at].ballots.windows(2).all(|pair| pair[0] == pair[1])
     }
 }
 
-/// `Place of the vote` is headed like a choice, and holds stations. Numbers are no choice where the spoilt ballots stand among the names of another column.
-fn doubt_headers(table: &mut Table, free: &[usize], asking: &Asking) -> Result<(), Stop> {
+/// Double-checks numeric columns headed like a choice, such as `Place of the vote`, which holds stations. Clears the
+/// hint if another column clearly holds the votes, for example because it has spoilt ballots; asks if unsure.
+fn check_choice_headers(table: &mut Table, free: &[usize], asking: &BallotContext) -> Result<(), Stop> {
     for &at in free {
         let column = &table.columns[at];
         if column.is_told
@@ -445,7 +478,7 @@ fn doubt_headers(table: &mut Table, free: &[usize], asking: &Asking) -> Result<(
             let rival = &table.columns[*other];
             matches!(rival.hint, None | Some(Role::Choice | Role::Party))
                 && !rival.is_coded()
-                && !table.fixes(at, *other)
+                && !table.determines(at, *other)
         };
         let rivals: Vec<usize> = free.iter().copied().filter(is_rival).collect();
         let is_proven = |rival: &Column| {
@@ -460,23 +493,23 @@ fn doubt_headers(table: &mut Table, free: &[usize], asking: &Asking) -> Result<(
         } else if rivals.iter().any(|rival| is_proven(&table.columns[*rival])) {
             table.columns[at].hint = None;
         } else if !rivals.is_empty() && column.values.iter().all(|value| value.len() > 2) {
-            // Candidates are numbered from 1.
+            // Candidates are numbered from 1, so long numbers are suspect.
             return Err(asking.unclear(
                 say!("Which column holds the votes?"),
-                options(table, "choice", &[&[at], &rivals[..]].concat()),
+                column_suggestions(table, "choice", &[&[at], &rivals[..]].concat()),
             ));
         }
     }
     Ok(())
 }
 
-/// The columns of choices among those that may be; nothing where that is open.
-fn pick(
+/// Picks the choice columns among those `found`, according to the kind of election; `None` if that is ambiguous.
+fn pick_choices(
     table: &Table,
     found: &[usize],
     is_likely: &dyn Fn(&usize) -> bool,
     has_papers: bool,
-    asking: &Asking,
+    asking: &BallotContext,
 ) -> Option<Vec<usize>> {
     let only = |fits: &dyn Fn(&usize) -> bool| found.iter().copied().filter(fits).collect::<Vec<_>>();
     let hinted = |hint: Role| only(&|at| table.columns[*at].hint == Some(hint));
@@ -484,7 +517,7 @@ fn pick(
     let likely = only(&|at| is_likely(at) && (table.columns[*at].varies() || varying.is_empty()));
     let (candidates, parties) = (hinted(Role::Choice), hinted(Role::Party));
     let tried = match asking.choices.kind {
-        // A further column of names may be a further contest: only a header says that it is not.
+        // Another column of names may be another contest; only a header can rule that out.
         DraftKind::Custom if found.len() > likely.len() && candidates.len() != 1 => {
             return (found.len() == 1).then(|| found.to_vec());
         }
@@ -498,7 +531,7 @@ fn pick(
         }
         DraftKind::Custom | DraftKind::Referendum => return Some(likely).filter(|likely| !likely.is_empty()),
         _ if asking.has_two_votes() => {
-            // Under unknown headers, a further column of several names is the other vote; the contests show whether that fits.
+            // Under unknown headers, take a second column of names for the other vote; the contests are checked later.
             let is_vote = |at: &usize| likely.contains(at) || table.columns[*at].values.len() > 2;
             let both = varying.len() == 2
                 && varying.iter().all(is_vote)
@@ -513,8 +546,9 @@ fn pick(
     tried.into_iter().find(|found| !found.is_empty()).filter(|found| found.len() == 1)
 }
 
-/// Whether a column holds something that only a choice can be: a spoilt ballot in words, a vote against all, a name from the list of candidates.
-fn is_chosen(column: &Column, asking: &Asking) -> bool {
+/// Whether `column` holds values that only a choice can have: a word for a spoilt ballot, a vote against all, or names
+/// from the list of candidates.
+fn has_choice_values(column: &Column, asking: &BallotContext) -> bool {
     let is_word = |(value, is_name): (&String, bool)| !is_name && value.contains(char::is_alphabetic);
     column.values.iter().zip(column.names()).any(is_word)
         || (column.hint.is_none()
@@ -523,17 +557,18 @@ fn is_chosen(column: &Column, asking: &Asking) -> bool {
             }))
 }
 
+/// Whether `column` mostly holds yes, no or spoilt ballots.
 fn are_answers(column: &Column) -> bool {
-    column.values.len() < 20
+    column.values.len() < ANSWER_VALUES_LIMIT
         && column.mostly(|code, value| words::answer(value).is_some() || column.spoilt[code].is_some())
 }
 
-/// For each value of a column whether it names the second round; nothing where they are neither rounds nor two days.
+/// For each value of `column`, whether it means the second round; `None` unless the values are rounds or two dates.
 fn rounds(column: &Column) -> Option<Vec<bool>> {
     let day = |value: &String| {
         let parts: Vec<u32> = value.split(['-', '.', '/']).map(|part| part.parse().ok()).collect::<Option<_>>()?;
         match parts[..] {
-            [year, month, day] | [day, month, year] if year > 1900 => Some((year, month, day)),
+            [year, month, day] | [day, month, year] if year > YEARS_AFTER => Some((year, month, day)),
             _ => None,
         }
     };
@@ -541,13 +576,13 @@ fn rounds(column: &Column) -> Option<Vec<bool>> {
         [one, other] if day(one).is_some() && day(other).is_some() => {
             Some(vec![day(one) > day(other), day(other) > day(one)])
         }
-        values if values.len() < 5 => values.iter().map(|value| words::is_second(value)).collect(),
+        values if values.len() < ROUND_VALUES_LIMIT => values.iter().map(|value| words::is_second(value)).collect(),
         _ => None,
     }
 }
 
-/// A line for each column, with the option that gives it a role.
-pub(super) fn options(table: &Table, role: &str, columns: &[usize]) -> Message {
+/// Formats a `--column ROLE=N` suggestion for each of `columns`, with its header and sample values.
+pub(super) fn column_suggestions(table: &Table, role: &str, columns: &[usize]) -> Message {
     lines(columns.iter().map(|at| {
         let column = &table.columns[*at];
         let values = column
@@ -559,7 +594,7 @@ pub(super) fn options(table: &Table, role: &str, columns: &[usize]) -> Message {
         Message::same(format!(
             "--column {role}={}    {}: {}",
             column.option(),
-            column.called(),
+            column.display_name(),
             values.collect::<Vec<_>>().join(", ")
         ))
     }))

@@ -1,26 +1,26 @@
-//! Holds those who have voted against the roll of voters.
+//! Checks the voters named on the ballots against the voter roll.
 
 use std::collections::BTreeSet;
 
 use saylau_sheets::form::{self, Position};
 use saylau_tally::message::say;
 
-use super::Read;
+use super::BallotSet;
 use super::lists::List;
 use crate::amend::roll;
 use crate::describe::words::likeness;
 use crate::ledger::Ledger;
 use crate::told::RowFilter;
 
-/// So many voters who are not on the roll are offered to be left out.
+/// The most voters for whom a `--skip` option is suggested.
 const OFFERED: usize = 20;
 
-/// Asks about those who have voted and are not on the roll, where ballots and roll name voters in the same way.
-pub(super) fn has_all_who_voted(list: &List, all: &[Read], ledger: &mut Ledger) {
+/// Asks about voters who cast a ballot but are not on the roll, provided that ballots and roll identify voters alike.
+pub(super) fn check_voters(list: &List, all: &[BallotSet], ledger: &mut Ledger) {
     let (Some(at), presence) = (roll::column(list), roll::presence(list)) else { return };
     let may_vote = |row: &&Vec<String>| presence.is_none_or(|at| roll::is_present(&row[at]) != Some(false));
     let roll: BTreeSet<String> = list.rows[1..].iter().filter(may_vote).map(|row| likeness(&row[at])).collect();
-    for Read { files, table, .. } in all {
+    for BallotSet { files, table, .. } in all {
         let [Position(own)] = files.voters.columns[..] else { continue };
         let counted = |row: &&Vec<String>| table.left_out.keys().all(|(at, cell)| row.get(*at) != Some(cell));
         let voters: BTreeSet<&str> = files.rows.iter().filter(counted).map(|row| row[own].as_str()).collect();
@@ -42,7 +42,7 @@ pub(super) fn has_all_who_voted(list: &List, all: &[Read], ledger: &mut Ledger) 
                 voters.len()
             );
             ledger.ask(
-                &files.called,
+                &files.display_name,
                 question,
                 [say!("{}    leave these rows out", skips.join(" ")), say!("If they do, add them to the roll.")],
             );

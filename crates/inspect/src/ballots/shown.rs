@@ -1,4 +1,4 @@
-//! How the files are read, for a person to check: the role of every column, and the words that were taken for spoilt ballots.
+//! Explains to the user how ballot files were read: the role of each column, and the words taken for spoilt ballots.
 
 use std::collections::BTreeSet;
 
@@ -8,22 +8,24 @@ use saylau_tally::message::{Message, say};
 use super::contests::{Election, Vote};
 use super::names::Meaning;
 use super::surveyed::Survey;
-use super::table::At;
-use super::{Read, joined, some};
+use super::table::ColumnSource;
+use super::{BallotSet, joined, some};
 use crate::Role;
 use crate::describe::questions::UNTITLED;
 use crate::draft::options::visible;
 use crate::in_short::Uses;
 use crate::shown::{EXAMPLES, Shown, ShownColumn, cut, not_counted, numbered};
 
-/// Longer headers are not aligned with the others.
+/// Headers longer than this are not aligned with the others.
 const WIDEST: usize = 24;
 
-/// More columns than this that are not used share one line.
+/// If more columns than this are unused, they share one line.
 const UNUSED: usize = 3;
 
-/// The lines that show it. `within` has for each table where its numbers begin anew. No cell of a voter is shown.
-pub(super) fn reading(election: &Election, all: &[Read], within: &[Vec<usize>]) -> Shown {
+/// Builds the explanation of how the files were read. It never shows a cell that identifies a voter.
+///
+/// `within` has, for each ballot set, the columns within whose values the ballot numbers restart.
+pub(super) fn reading(election: &Election, all: &[BallotSet], within: &[Vec<usize>]) -> Shown {
     let mut shown = Shown::default();
     for (at, read) in all.iter().enumerate() {
         shown.append(match &read.survey {
@@ -33,7 +35,7 @@ pub(super) fn reading(election: &Election, all: &[Read], within: &[Vec<usize>]) 
             }),
             _ => read.columns(&|column| read.roles_of(column, at, election, &within[at])),
         });
-        shown.lines.extend(read.files.form.iter().flat_map(|guess| cells(&guess.form)));
+        shown.lines.extend(read.files.form.iter().flat_map(|guess| special_cells(&guess.form)));
     }
     let meanings = election.contests.iter().flat_map(|contest| {
         contest.meanings.iter().filter(|(value, _)| contest.in_file.is_none() || !value.is_empty())
@@ -48,8 +50,8 @@ pub(super) fn reading(election: &Election, all: &[Read], within: &[Vec<usize>]) 
     shown
 }
 
-/// What the cells of a form are taken for that name nobody, or somebody in another spelling.
-fn cells(form: &Form) -> Vec<Message> {
+/// Lines that list which cells of a form count as blank, spoilt, absent or another spelling.
+fn special_cells(form: &Form) -> Vec<Message> {
     let questions = || form.questions.iter().filter(|one| !one.holds.is_by_candidate());
     let cells = |list: fn(&Question) -> Vec<String>| {
         let all: BTreeSet<String> = questions().flat_map(list).collect();
@@ -66,8 +68,8 @@ fn cells(form: &Form) -> Vec<Message> {
     lines.into_iter().flatten().collect()
 }
 
-/// What a column of a form holds, where it belongs to a question.
-fn of_question(form: &Form, column: usize) -> Option<(Role, Message)> {
+/// The role and description of a form's `column`, if it belongs to a question.
+fn question_role(form: &Form, column: usize) -> Option<(Role, Message)> {
     let is = |position: Option<Position>| position == Some(Position(column));
     let question = form.questions.iter().find(|question| question.positions().any(|at| at == column))?;
     let Some(place) = question.columns.iter().position(|at| at.0 == column) else {
@@ -93,8 +95,8 @@ fn of_question(form: &Form, column: usize) -> Option<(Role, Message)> {
     ))
 }
 
-impl Read {
-    /// A line for each column, with what it is used for.
+impl BallotSet {
+    /// Lists each column with its use, as given by `roles_of`.
     fn columns(&self, roles_of: &dyn Fn(usize) -> Vec<(Role, Message)>) -> Shown {
         let Self { files, table, .. } = self;
         let said = |column: usize| {
@@ -110,7 +112,7 @@ impl Read {
             .map(|(at, header, _)| numbered(at, &header))
             .collect();
         let width = columns.iter().map(|(_, header, _)| header.chars().count()).max().unwrap_or(0).min(WIDEST);
-        let mut lines = vec![say!("{}: each row is a ballot. Its columns:", visible(&files.called))];
+        let mut lines = vec![say!("{}: each row is a ballot. Its columns:", visible(&files.display_name))];
         for (at, header, said) in columns {
             lines.push(joined(
                 [Message::same(format!("{at:>4}  {header:width$}")), said.unwrap_or_else(|| say!("not used"))],
@@ -126,22 +128,22 @@ impl Read {
         }
         let column = |(at, header): (usize, &String)| {
             let role = roles_of(at).first().map(|(role, _)| *role);
-            // A column that is not used may name the voters too.
+            // Show no examples from an unused column, since it may identify voters too.
             let values = table.columns.get(at).filter(|_| role.is_some_and(|role| role != Role::Voter));
             let examples = values.iter().flat_map(|column| &column.values).take(EXAMPLES).cloned().collect();
-            let (file, header) = (files.called.clone(), header.clone());
+            let (file, header) = (files.display_name.clone(), header.clone());
             ShownColumn { file, position: at + 1, header, role, examples, first: Vec::new() }
         };
         let mut shown =
             Shown { lines, columns: files.headers.iter().enumerate().map(column).collect(), ..Shown::default() };
         let roles = files.headers.iter().enumerate().map(|(at, header)| (header.as_str(), roles_of(at)));
-        // Ranks and marks keep their lines, which say whose they are.
+        // Ranks and marks keep their own lines, which name the candidate.
         let is_plain =
             shown.columns.iter().all(|column| !matches!(column.role, Some(Role::Rank | Role::Option | Role::Score)));
         let uses = Uses::of(roles, |role| role == Role::Choice).filter(|_| is_plain);
-        shown.shorten(of_columns, visible(&files.called), uses);
+        shown.shorten(of_columns, visible(&files.display_name), uses);
         if !self.finds_repeats() {
-            // A result says it among its assumptions.
+            // A result already states this among its assumptions.
             shown.add_detail(say!(
                 "No column numbers the ballots or names the voter, so repeated ones cannot be found."
             ));
@@ -149,7 +151,7 @@ impl Read {
         shown
     }
 
-    /// All that a column of this table, which is the one at a place, is used for.
+    /// Every role that `column` plays, each with a description. `table` is the index of this ballot set in `election`.
     pub(super) fn roles_of(
         &self,
         column: usize,
@@ -161,14 +163,14 @@ impl Read {
         let parts = election.contests.iter().flat_map(|contest| contest.parts.iter().map(move |part| (contest, part)));
         let parts = || parts.clone().filter(|(_, part)| part.table == table);
         let is_marks =
-            |choice: usize| matches!(&self.table.columns[choice].at, At::Marks(all) if all.contains(&column));
+            |choice: usize| matches!(&self.table.columns[choice].at, ColumnSource::Marks(all) if all.contains(&column));
         let votes: BTreeSet<Vote> =
             parts().filter(|(_, part)| part.choice == column).map(|(contest, _)| contest.vote).collect();
         let number = match within {
             [] => say!("ballot number"),
             _ => say!(
                 "ballot number, which begins anew with each {}",
-                joined(within.iter().map(|at| say!("“{}”", self.table.columns[*at].called())), " + ")
+                joined(within.iter().map(|at| say!("“{}”", self.table.columns[*at].display_name())), " + ")
             ),
         };
         let cast_by = &self.files.voters;
@@ -201,7 +203,7 @@ impl Read {
             ),
             (self.table.left_out.keys().any(|(at, _)| *at == column), Role::Status, say!("which rows count")),
         ];
-        let asked = self.files.form.as_ref().and_then(|guess| of_question(&guess.form, column));
+        let asked = self.files.form.as_ref().and_then(|guess| question_role(&guess.form, column));
         asked.into_iter().chain(all.into_iter().filter(|(is, ..)| *is).map(|(_, role, said)| (role, said))).collect()
     }
 }

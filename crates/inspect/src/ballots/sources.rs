@@ -1,4 +1,5 @@
-//! The sources of the election: which rows of which files are ballots of which contest, and how their cells are read.
+//! Builds the `[[source]]` entries of `election.toml`: which rows of which files belong to which contest, and how their
+//! cells are read.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,65 +9,69 @@ use saylau_sheets::form::{Form, Holds, Keep, Marker, Position, Question};
 use super::contests::{Contest, Election, Part};
 use super::names::Meaning;
 use super::places::Spellings;
-use super::table::At;
-use super::{Asking, Read};
-use crate::describe::Files;
-use crate::describe::heads::Lie;
+use super::table::ColumnSource;
+use super::{BallotContext, BallotSet};
+use crate::describe::FileSet;
+use crate::describe::heads::CsvDialect;
 use crate::describe::questions::UNTITLED;
 use crate::describe::words::{Spoilt, is_marked};
 
-/// One `[[source]]`.
+/// One `[[source]]` entry for ballots in `election.toml`.
 #[derive(Clone, Default)]
 pub(crate) struct Source {
     pub files: Vec<String>,
-    pub lie: Lie,
+    pub lie: CsvDialect,
     pub headers: Vec<String>,
-    /// The contest of all rows; absent where the columns have one that names it.
+    /// The id of the contest that all rows belong to; `None` if a column names the contest.
     pub contest: Option<String>,
     /// The keys of `[source.columns]`, each with its columns.
-    pub columns: Vec<(&'static str, Vec<At>)>,
-    /// The rows that are its own, and those that are nobody's, by a cell.
+    pub columns: Vec<(&'static str, Vec<ColumnSource>)>,
+    /// The cell values, by column, that select this source's rows; `skip` has those of rows that are not ballots.
     pub only: BTreeMap<usize, BTreeSet<String>>,
     pub skip: BTreeMap<usize, BTreeSet<String>>,
-    /// Spellings, each with the identifier of its option.
+    /// Maps each spelling in the files to the id of its option.
     pub spellings: BTreeMap<String, String>,
-    /// For each option the column of its marks; none where a column names the choice.
+    /// Each option's id and its column of marks; empty if one column names the choice.
     pub options: Vec<(String, usize)>,
     /// The keys of `[source.marks]`, each with its cells.
     pub marks: BTreeMap<&'static str, BTreeSet<String>>,
     pub separator: Option<char>,
-    /// How many ballots of its files lack their number.
+    /// The number of ballots without a ballot number.
     pub unnumbered: u64,
-    /// The cells by which `--only` and `--skip` leave rows out.
+    /// The cell values, by column, of the rows that `--only` and `--skip` leave out.
     pub left_out: BTreeMap<usize, BTreeSet<String>>,
     pub places: Spellings,
-    /// The reader that it needs, where the scanner is not enough.
+    /// Settings for the form or export reader, if the scanner cannot read these ballots.
     pub reader: Option<Reader>,
 }
 
-/// How ballots are read that have voters, weights or a way of their own.
+/// Reader settings for ballots that the scanner cannot count: those with voters, weights or a format of their own.
 #[derive(Clone, Default)]
 pub(crate) struct Reader {
-    /// Absent for an export.
+    /// The layout of the form; `None` for a voting system's export.
     pub form: Option<Form>,
-    /// Each contest by its name in the files, with its identifier.
+    /// Each contest's name in the files, paired with its id.
     pub contests: Vec<(String, String)>,
     /// Whether some ballots may lack their number.
     pub lacks_numbers: bool,
 }
 
-/// What holds for the sources of all files.
-pub(super) struct Shared<'s> {
-    /// For each table where its numbers begin anew.
+/// Settings shared by all ballot sources of an election.
+pub(super) struct SourceSettings<'s> {
+    /// For each ballot set, the columns within whose values the ballot numbers restart.
     pub within: &'s [Vec<usize>],
     pub places: &'s Spellings,
-    /// Whether the scanner compares the codes of voters as it does numbers, where it can.
+    /// Whether the scanner should check voter codes for duplicates as it does ballot numbers, where possible.
     pub scans_voters: bool,
 }
 
-/// The source of each form and export.
-pub(super) fn of_surveys(election: &Election, all: &[Read], shared: &Shared) -> Vec<crate::source::Source> {
-    let of = |(at, read): (usize, &Read)| {
+/// Builds one source for each form and each export.
+pub(super) fn from_surveys(
+    election: &Election,
+    all: &[BallotSet],
+    shared: &SourceSettings,
+) -> Vec<crate::source::Source> {
+    let of = |(at, read): (usize, &BallotSet)| {
         let parts = election.contests.iter().flat_map(|contest| contest.parts.iter().map(move |part| (contest, part)));
         let mut reader = Reader {
             form: read.files.form.as_ref().map(|guess| guess.form.clone()),
@@ -91,7 +96,7 @@ pub(super) fn of_surveys(election: &Election, all: &[Read], shared: &Shared) -> 
         }
         let mut source = whole?;
         source.marks.values_mut().for_each(|cells| _ = cells.remove(""));
-        // The rows of one voter are put together before any ballot is passed over.
+        // A voter's rows are merged before ballots are filtered, so the form itself must drop the filtered rows.
         if let Some(form) = reader.form.as_mut().filter(|form| form.keep == Some(Keep::Together)) {
             let cells =
                 read.table.left_out.keys().map(|(at, cell)| Marker { column: Position(*at), equals: cell.clone() });
@@ -102,13 +107,13 @@ pub(super) fn of_surveys(election: &Election, all: &[Read], shared: &Shared) -> 
     all.iter().enumerate().filter(|(_, read)| read.survey.is_some()).filter_map(of).collect()
 }
 
-/// The sources of all ballots that the scanner has grouped.
-pub(super) fn of_groups(
+/// Builds the sources for the ballots that the scanner grouped.
+pub(super) fn from_groups(
     election: &Election,
-    all: &[Read],
-    shared: &Shared,
+    all: &[BallotSet],
+    shared: &SourceSettings,
     grouped: &Grouped,
-    asking: &Asking,
+    asking: &BallotContext,
 ) -> Vec<Source> {
     let mut sources = Vec::new();
     for (at, read) in all.iter().enumerate().filter(|(_, read)| read.survey.is_none()) {
@@ -127,24 +132,26 @@ pub(super) fn of_groups(
                 .collect::<BTreeSet<_>>()
         };
         let counted: BTreeSet<usize> = read.table.inputs.iter().map(|input| *input as usize).collect();
-        // A file without a ballot that can be read is named too, so that its rows are accounted for.
+        // List files without a readable ballot too, so that their rows are accounted for.
         let mut idle: BTreeSet<usize> = read.files.inputs.clone().filter(|input| !counted.contains(input)).collect();
-        let found: Vec<(Source, BTreeSet<usize>)> =
-            match Read::by_contest(&parts, &each).filter(|_| asking.choices.contest.is_none() && !needs_form) {
-                Some(all) => vec![(all, counted)],
-                None => each.into_iter().zip(parts.iter().map(|(_, part)| inputs(part))).collect(),
-            };
+        let found: Vec<(Source, BTreeSet<usize>)> = match BallotSet::merge_contests(&parts, &each)
+            .filter(|_| asking.choices.contest.is_none() && !needs_form)
+        {
+            Some(all) => vec![(all, counted)],
+            None => each.into_iter().zip(parts.iter().map(|(_, part)| inputs(part))).collect(),
+        };
         for (source, mut inputs) in found {
             inputs.append(&mut idle);
-            let mut lies: BTreeMap<&Lie, Vec<String>> = BTreeMap::new();
+            let mut dialects: BTreeMap<&CsvDialect, Vec<String>> = BTreeMap::new();
             for input in inputs {
-                lies.entry(&read.files.lies[input - read.files.inputs.start])
+                dialects
+                    .entry(&read.files.dialects[input - read.files.inputs.start])
                     .or_default()
                     .push(grouped.files[input].head.path.clone());
             }
-            for source in read.by_status(source) {
+            for source in read.split_by_status(source) {
                 let source = if needs_form { read.as_form(source) } else { source };
-                sources.extend(lies.iter().map(|(lie, files)| Source {
+                sources.extend(dialects.iter().map(|(lie, files)| Source {
                     files: files.clone(),
                     lie: (*lie).clone(),
                     ..source.clone()
@@ -155,8 +162,9 @@ pub(super) fn of_groups(
     sources
 }
 
-impl Read {
-    /// The columns that name the station: those of the rows, else the place that the ballots are counted in, else the name of the file.
+impl BallotSet {
+    /// The columns that identify the polling station: the station columns, else the constituency or region, else the
+    /// file name.
     pub(super) fn station(&self, area: Option<usize>) -> Vec<usize> {
         let Self { table, roles, .. } = self;
         let is_filled = |at: &usize| !table.columns[*at].values.contains(&String::new());
@@ -167,11 +175,11 @@ impl Read {
         };
         match place {
             _ if !roles.station.is_empty() => roles.station.clone(),
-            Some(place) if by_file.is_empty() || !is_finer(place) || !table.fixes(table.file(), place) => {
-                // The same number may be that of a constituency in each region.
+            Some(place) if by_file.is_empty() || !is_finer(place) || !table.determines(table.file(), place) => {
+                // Constituency numbers may repeat in each region.
                 roles
                     .region
-                    .filter(|region| is_filled(region) && !table.fixes(place, *region))
+                    .filter(|region| is_filled(region) && !table.determines(place, *region))
                     .into_iter()
                     .chain([place])
                     .collect()
@@ -180,7 +188,7 @@ impl Read {
         }
     }
 
-    /// The source of one part, without its files.
+    /// Builds the source for one `part` of a contest, leaving its list of files empty.
     fn source(
         &self,
         contest: &Contest,
@@ -197,7 +205,7 @@ impl Read {
             ("station", places(&self.station(area))),
             ("region", places(roles.region.as_slice())),
             ("constituency", places(part.area.as_slice())),
-            ("choice", places(Some(part.choice).filter(|_| matches!(choice.at, At::Cell(_))).as_slice())),
+            ("choice", places(Some(part.choice).filter(|_| matches!(choice.at, ColumnSource::Cell(_))).as_slice())),
         ];
         let values = |at: usize| {
             let mut values: BTreeSet<String> = part.values(&table.columns[at]).map(str::to_owned).collect();
@@ -214,7 +222,7 @@ impl Read {
         table.left_out.keys().for_each(|(at, cell)| _ = left_out.entry(*at).or_default().insert(cell.clone()));
         let told_apart = part.paper.into_iter().chain(roles.round.as_ref().map(|(round, _)| *round));
         let mut source = Source {
-            lie: files.lies[0].clone(),
+            lie: files.dialects[0].clone(),
             headers: files.headers.clone(),
             contest: Some(contest.id.clone()),
             columns: columns.into_iter().filter(|(_, columns)| !columns.is_empty()).collect(),
@@ -230,7 +238,7 @@ impl Read {
         let id = |value: &String| {
             if let Some(Meaning::Name(name)) = contest.meanings.get(value) { ids.get(name).copied() } else { None }
         };
-        if let At::Marks(columns) = &choice.at {
+        if let ColumnSource::Marks(columns) = &choice.at {
             source.options = columns
                 .iter()
                 .zip(&choice.values)
@@ -257,25 +265,26 @@ impl Read {
         source
     }
 
-    /// Whether a number or a voter tells one ballot from another.
+    /// Whether duplicate ballots can be detected, by a ballot number or a voter column.
     pub(super) fn finds_repeats(&self) -> bool {
         self.files.serial.number.is_some() || !self.files.voters.columns.is_empty()
     }
 
-    /// Whether the column that the scanner takes for the number is that of the voters.
+    /// Whether the voter column serves as the scanner's ballot number.
     pub(super) fn numbers_voters(&self) -> bool {
         self.files.serial.number.is_some_and(|at| self.files.voters.columns.contains(&Position(at)))
     }
 
-    /// Whether the ballots are more than the scanner can count. It compares bytes, and keeps no ballot of a voter rather than another.
+    /// Whether these ballots need the form reader. The scanner only compares bytes: it applies no weights, and cannot
+    /// choose among a voter's ballots.
     pub(super) fn needs_form(&self, within: &[usize], scans_voters: bool) -> bool {
-        let Files { voters, serial, is_whole, .. } = &self.files;
+        let FileSet { voters, serial, is_whole, .. } = &self.files;
         let is_scanned =
             self.numbers_voters() && voters.keep.is_none() && scans_voters && (!is_whole || !within.is_empty());
         voters.weight.is_some() || serial.keeps_numbers || !(voters.columns.is_empty() || is_scanned)
     }
 
-    /// The same source as a form with one question, for only the reader of forms knows voters and weights.
+    /// Converts `source` into a form with one question, because only the form reader supports voters and weights.
     fn as_form(&self, mut source: Source) -> Source {
         let voters = &self.files.voters;
         let mut cells = |key: &str| {
@@ -296,13 +305,15 @@ impl Read {
             question.columns.push(Position(at));
         }
         let choices = source.columns.extract_if(.., |(key, _)| *key == "choice").flat_map(|(_, columns)| columns);
-        question.columns.extend(choices.filter_map(|at| if let At::Cell(at) = at { Some(Position(at)) } else { None }));
+        question
+            .columns
+            .extend(choices.filter_map(|at| if let ColumnSource::Cell(at) = at { Some(Position(at)) } else { None }));
         let mut voter = voters.columns.clone();
         if self.numbers_voters() {
             let within =
                 source.columns.extract_if(.., |(key, _)| key.starts_with("ballot")).flat_map(|(_, columns)| columns);
             voter = within
-                .filter_map(|at| if let At::Cell(at) = at { Some(Position(at)) } else { None })
+                .filter_map(|at| if let ColumnSource::Cell(at) = at { Some(Position(at)) } else { None })
                 .chain(voter)
                 .collect::<BTreeSet<_>>()
                 .into_iter()
@@ -320,8 +331,9 @@ impl Read {
         Source { reader: Some(Reader { form: Some(form), ..Reader::default() }), ..source }
     }
 
-    /// One source for all contests, where a column has the identifier of each. With thousands of contests, a source each would take long.
-    fn by_contest(parts: &[(&Contest, &Part)], each: &[Source]) -> Option<Source> {
+    /// Merges the sources of all contests into one, if a column holds each row's contest id. With thousands of
+    /// contests, a source for each would be slow.
+    fn merge_contests(parts: &[(&Contest, &Part)], each: &[Source]) -> Option<Source> {
         let paper = parts.first()?.1.paper.filter(|_| parts.len() > 1)?;
         let mut all = Source { contest: None, only: BTreeMap::new(), ..each[0].clone() };
         for ((contest, _), source) in parts.iter().zip(each) {
@@ -333,13 +345,14 @@ impl Read {
             all.separator = all.separator.or(source.separator);
             source.marks.iter().for_each(|(key, cells)| all.marks.entry(key).or_default().extend(cells.clone()));
         }
-        all.columns.push(("contest", vec![At::Cell(paper)]));
+        all.columns.push(("contest", vec![ColumnSource::Cell(paper)]));
         let mut options = parts.iter().flat_map(|(contest, _)| &contest.papers).flat_map(|paper| &paper.options);
         options.all(|one| !all.spellings.contains_key(&one.id)).then_some(all)
     }
 
-    /// Where a column says which ballots are spoilt, these are a source of their own, in which that column is the choice.
-    fn by_status(&self, mut source: Source) -> Vec<Source> {
+    /// If there is a status column, splits the spoilt ballots off into a second source, which reads that column as the
+    /// choice.
+    fn split_by_status(&self, mut source: Source) -> Vec<Source> {
         let Some((at, is_spoilt)) = &self.roles.status else { return vec![source] };
         let values = |wanted: bool| -> BTreeSet<String> {
             self.table.columns[*at]
@@ -354,7 +367,7 @@ impl Read {
         let mut spoilt =
             Source { spellings: BTreeMap::new(), options: Vec::new(), marks, separator: None, ..source.clone() };
         spoilt.columns.retain(|(key, _)| *key != "choice");
-        spoilt.columns.push(("choice", vec![At::Cell(*at)]));
+        spoilt.columns.push(("choice", vec![ColumnSource::Cell(*at)]));
         spoilt.only.insert(*at, values(true));
         source.only.insert(*at, values(false));
         vec![source, spoilt]

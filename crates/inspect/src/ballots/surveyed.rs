@@ -1,4 +1,5 @@
-//! The ballots of a form or an export as a table of groups. Their reader gives each mark its contest and its name, and from there they are like all others.
+//! Turns the ballots of a form or an export into a table of groups. Their reader supplies the contest and name of each
+//! mark; after that they are treated like any other ballots.
 
 use std::collections::BTreeMap;
 
@@ -8,29 +9,29 @@ use saylau_cvr::{System, votes_in};
 use saylau_sheets::form::{Form, Holds, Keep};
 use saylau_tally::message::{Message, say};
 
-use super::Read;
+use super::BallotSet;
 use super::roles::Roles;
-use super::table::{At, Column, Table};
-use crate::describe::heads::{Head, Lie};
-use crate::describe::serial::Serial;
+use super::table::{Column, ColumnSource, Table};
+use crate::describe::heads::{CsvDialect, Head};
+use crate::describe::serial::GroupingColumns;
 use crate::describe::words::{self, Spoilt};
-use crate::describe::{Files, cells};
+use crate::describe::{FileSet, cells};
 use crate::draft::options::visible;
 use crate::export::{Export, Members, Part};
 use crate::plan::Request;
 use crate::told::leaves_out;
 use crate::{DraftChoices, DraftError, Role, TallyError, Why};
 
-/// What a reader has made of a form or an export.
+/// The summary that the reader made of a form or an export.
 pub(super) struct Survey {
     pub export: Export,
-    /// What stands beside the marks of an export.
+    /// The metadata fields of an export's ballots, such as the precinct; `None` for a form.
     pub members: Option<Members>,
 }
 
-impl Read {
-    /// Reads the answers of a form.
-    pub(super) fn of_form(mut files: Files, heads: &[Head], request: &Request) -> Result<Self, TallyError> {
+impl BallotSet {
+    /// Reads a form's responses and groups them.
+    pub(super) fn from_form(mut files: FileSet, heads: &[Head], request: &Request) -> Result<Self, TallyError> {
         let Some(mut guess) = files.form.take() else { return Err(DraftError::NothingToCount.into()) };
         let filters = files.filters(request.filters);
         let role = |at: usize| files.told[at].or(files.hints[at]);
@@ -59,7 +60,7 @@ impl Read {
             all.ok_or(TallyError::from(DraftError::NothingToCount))
         };
         let mut export = surveyed(&guess.form)?;
-        // Somebody may abstain or spoil a ballot only behind the rows that were looked at.
+        // An abstention or spoilt ballot may first appear after the sampled rows.
         let late = export
             .contests
             .iter()
@@ -74,11 +75,15 @@ impl Read {
         }
         export.contests.iter_mut().for_each(|contest| fit_paper(contest, &guess.form, &guess.votes_each));
         files.form = Some(guess);
-        Ok(Self::surveyed(files, Survey { export, members: None }, request))
+        Ok(Self::from_survey(files, Survey { export, members: None }, request))
     }
 
-    /// The ballots of a voting system, or of a list that somebody typed.
-    pub(super) fn of_export(mut export: Export, choices: &DraftChoices, request: &Request) -> Result<Self, TallyError> {
+    /// Groups the ballots of a voting system's export, or of a hand-typed list.
+    pub(super) fn from_export(
+        mut export: Export,
+        choices: &DraftChoices,
+        request: &Request,
+    ) -> Result<Self, TallyError> {
         let members = export.members(choices)?;
         let sums = &export.parts[0].sums;
         let (mut hints, mut told) = (vec![None; sums.headers.len() + 2], vec![None; sums.headers.len() + 2]);
@@ -97,17 +102,17 @@ impl Read {
             .position(|(role, _)| *role == Role::Ballot)
             .filter(|at| *at < sums.members.len());
         let encoding = export.files.iter().find_map(|file| file.read_as.as_ref()?.encoding.clone());
-        let lie = Lie { delimiter: b',', has_header: true, encoding, sheet: choices.sheet.clone(), titles: 0 };
-        let files = Files {
-            called: export.files[0].path.clone(),
+        let lie = CsvDialect { delimiter: b',', has_header: true, encoding, sheet: choices.sheet.clone(), titles: 0 };
+        let files = FileSet {
+            display_name: export.files[0].path.clone(),
             paths: export.paths().collect(),
-            lies: vec![lie; export.files.len()],
+            dialects: vec![lie; export.files.len()],
             headers: sums.headers.clone(),
-            serial: Serial { number: number.map(|at| sums.members[at]), ..Serial::default() },
+            serial: GroupingColumns { number: number.map(|at| sums.members[at]), ..GroupingColumns::default() },
             lacks_numbers: number.is_some_and(|at| members.columns[at].blank > 0),
             hints,
             told,
-            ..Files::default()
+            ..FileSet::default()
         };
         let is_told_place = |at: &usize| files.told[*at].is_some_and(Role::is_place);
         let wanted: Vec<usize> =
@@ -115,10 +120,11 @@ impl Read {
         if !wanted.is_empty() {
             export.sum_by(&wanted)?;
         }
-        Ok(Self::surveyed(files, Survey { export, members: Some(members) }, request))
+        Ok(Self::from_survey(files, Survey { export, members: Some(members) }, request))
     }
 
-    fn surveyed(mut files: Files, mut survey: Survey, request: &Request) -> Self {
+    /// Builds the table and roles from a reader's summary, keeping only the contests that the rule can count.
+    fn from_survey(mut files: FileSet, mut survey: Survey, request: &Request) -> Self {
         survey.export.contests.retain(|contest| !contest.choices.is_empty());
         if survey.export.system == System::List && files.voters.keep != Some(Keep::Together) {
             let taken = say!("each row is a ballot, and each column of choices or answers is a vote of its own");
@@ -148,19 +154,19 @@ impl Read {
         self.survey.as_ref().is_some_and(|survey| survey.members.is_some())
     }
 
-    /// Whether the reader knows what each status of its system means.
+    /// Whether the export's reader interprets the status column itself, as it does for Clear Ballot.
     pub(super) fn knows_statuses(&self) -> bool {
         self.survey.as_ref().is_some_and(|survey| survey.export.system == System::ClearBallot)
     }
 
-    /// What the reader says of the contest that a group is of.
+    /// The reader's description of the contest that `group` belongs to.
     pub(super) fn contest_in_file(&self, group: usize) -> Option<&FileContest> {
         let contests = &self.survey.as_ref()?.export.contests;
         contests.get(self.table.columns[self.roles.paper?].code(group))
     }
 
-    /// Whether the files list who stands in a contest, so that no name in it is a voter's slip.
-    pub(super) fn prints(&self, contest: &FileContest) -> bool {
+    /// Whether the files list the options of `contest` themselves, so that none of its names can be a voter's typo.
+    pub(super) fn lists_options(&self, contest: &FileContest) -> bool {
         match (&self.files.form, self.survey.as_ref().map(|survey| survey.export.system)) {
             (Some(guess), _) => guess
                 .form
@@ -175,10 +181,11 @@ impl Read {
     }
 }
 
-/// A group for each set of cells and each choice that goes with it. Behind the columns of the files stand those of the contest and of the choice.
-fn table(files: &Files, export: &Export, request: &Request) -> Table {
+/// Builds a table with one group per combination of cells and choice. Columns for the contest and the choice are
+/// appended.
+fn table(files: &FileSet, export: &Export, request: &Request) -> Table {
     let (mut table, filters, width) = (Table::empty(files), files.filters(request.filters), files.headers.len());
-    table.columns.extend([Column::new(At::Reader, ""), Column::new(At::Reader, "")]);
+    table.columns.extend([Column::new(ColumnSource::Reader, ""), Column::new(ColumnSource::Reader, "")]);
     table.columns[width + 2].values = export.contests.iter().map(|contest| contest.name.clone()).collect();
     let contests: BTreeMap<&String, usize> = export.contests.iter().map(|contest| &contest.name).zip(0..).collect();
     let place_in =
@@ -229,11 +236,11 @@ fn table(files: &Files, export: &Export, request: &Request) -> Table {
     table
 }
 
-/// Keeps the contests that are answered with yes or no, and says which are not.
+/// Drops the contests that are not yes/no questions, unless none is one. Returns a message for each dropped contest.
 fn keep_motions(contests: &mut Vec<FileContest>) -> Vec<Message> {
     let is_motion = |contest: &FileContest| {
         contest.choices.iter().any(|name| words::answer(name).is_some())
-            || contest.choices.iter().all(|name| words::truth(name).is_some())
+            || contest.choices.iter().all(|name| words::parse_boolean(name).is_some())
     };
     let has_motions = contests.iter().any(is_motion);
     let others = contests.extract_if(.., |contest| has_motions && !is_motion(contest));
@@ -242,7 +249,7 @@ fn keep_motions(contests: &mut Vec<FileContest>) -> Vec<Message> {
         .collect()
 }
 
-/// Keeps the contests in which voters rank, and says in which they do not.
+/// Drops the contests without ranks, unless none has any. Returns a message for each dropped contest.
 fn keep_ranked(contests: &mut Vec<FileContest>) -> Vec<Message> {
     let has_ranks = contests.iter().any(|contest| contest.ranked);
     let others = contests.extract_if(.., |contest| has_ranks && !contest.ranked);
@@ -251,7 +258,7 @@ fn keep_ranked(contests: &mut Vec<FileContest>) -> Vec<Message> {
         .collect()
 }
 
-/// Gives the contest of a form the order of its ranked candidates, and the votes of a voter: as its title says, else as its columns show.
+/// Orders a form's ranked candidates like its columns, and sets the votes per voter from the title or else the columns.
 fn fit_paper(contest: &mut FileContest, form: &Form, votes_each: &[Option<u64>]) {
     let mut questions = form.questions.iter().zip(votes_each);
     let Some((question, shown)) = questions.find(|(question, _)| folded(&question.title) == contest.name) else {

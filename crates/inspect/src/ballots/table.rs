@@ -1,4 +1,5 @@
-//! The groups of files with the same header, column by column: small enough to ask any question of.
+//! A column-oriented table of groups. A group is all ballots with identical cells, so the table is small enough to
+//! query freely.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -10,48 +11,51 @@ use saylau_sheets::error::Error;
 use saylau_sheets::sheet::{Shape, Sheet, one_line, text};
 
 use crate::Role;
-use crate::describe::Files;
+use crate::describe::FileSet;
 use crate::describe::words::{self, Spoilt, has_digit};
 use crate::draft::options::{role, visible};
 use crate::plan::Request;
 use crate::told::leaves_out;
 
-/// A column with more values is none of choices, and its values are not looked up in the vocabulary.
+/// A column with more distinct values than this is not a choice column, so its values are not looked up as words.
 const MOST_WORDS: usize = 5000;
+
+/// A column still counts as uniform if up to one in this many ballots has a value that does not fit.
+const MISFITS_ONE_IN: u64 = 10;
 
 /// Where the values of a column come from.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum At {
-    /// The cell at this position, 0 for the first.
+pub(crate) enum ColumnSource {
+    /// The cell at this 0-based index.
     Cell(usize),
     /// The name of the file.
     File,
-    /// The name of its folder.
+    /// The name of the file's folder.
     Folder,
-    /// Which of the cells at these positions is marked.
+    /// The header of whichever of these columns is marked.
     Marks(Vec<usize>),
-    /// What the reader of an export or a form makes of the row: a contest, or a choice in it.
+    /// The contest or choice, as supplied by the reader of an export or a form.
     Reader,
 }
 
-/// One column.
+/// A dictionary-encoded column: its distinct values, and the index of a value for each group.
 pub(super) struct Column {
-    pub at: At,
+    pub at: ColumnSource,
     pub header: String,
-    /// What a person says it is, else its header.
+    /// The role given by the user (then `is_told` is set), or else the one that the header suggests.
     pub hint: Option<Role>,
     pub is_told: bool,
-    /// Its different values, in the order in which they first come.
+    /// The distinct values, in order of first appearance.
     pub values: Vec<String>,
-    /// For each value: how many ballots have it, and whether it chooses nobody.
+    /// The number of ballots with each value; `spoilt` says for each value whether it means a spoilt ballot.
     pub ballots: Vec<u64>,
     pub spoilt: Vec<Option<Spoilt>>,
-    /// The value of each group.
+    /// For each group, the index of its value in `values`.
     pub codes: Vec<u32>,
 }
 
 impl Column {
-    pub(super) fn new(at: At, header: &str) -> Self {
+    pub(super) fn new(at: ColumnSource, header: &str) -> Self {
         let (values, ballots, spoilt, codes) = Default::default();
         Self { at, header: header.to_owned(), hint: None, is_told: false, values, ballots, spoilt, codes }
     }
@@ -60,7 +64,7 @@ impl Column {
         self.codes[group] as usize
     }
 
-    /// Gives the next group the value at a place.
+    /// Appends a group of `ballots` ballots whose value has the index `code`.
     #[expect(clippy::cast_possible_truncation, reason = "there are fewer values than groups, and those fit")]
     pub(super) fn push(&mut self, code: usize, ballots: u64) {
         self.ballots.resize(self.values.len(), 0);
@@ -68,8 +72,8 @@ impl Column {
         self.codes.push(code as u32);
     }
 
-    /// Finds the values that choose nobody: the usual words for that, and those that a person calls `invalid`.
-    fn read_words(&mut self, invalid: &[String]) {
+    /// Flags the values that mean a spoilt ballot: the usual words for one, and those the user calls `invalid`.
+    fn flag_spoilt(&mut self, invalid: &[String]) {
         let is_read =
             |value: &str| self.values.len() <= MOST_WORDS && (value.contains(char::is_alphabetic) || !has_digit(value));
         let spoilt = |value: &String| {
@@ -82,7 +86,7 @@ impl Column {
         self.spoilt = self.values.iter().map(spoilt).collect();
     }
 
-    /// Makes one value of all that have the same `usual` spelling.
+    /// Replaces values with their `usual` spelling, merging those that become equal. `ballots` has each group's size.
     pub(super) fn respell(&mut self, usual: &BTreeMap<String, String>, ballots: &[u64]) {
         let mut respelled = Self { hint: self.hint, is_told: self.is_told, ..Self::new(self.at.clone(), &self.header) };
         let mut known = FxHashMap::default();
@@ -103,21 +107,22 @@ impl Column {
         self.values.len() > 1
     }
 
-    /// Whether nine in ten of the ballots with a filled cell have a value that fits.
+    /// Whether `fits` holds for at least 90% of the ballots with a non-empty cell.
     pub(super) fn mostly(&self, fits: impl Fn(usize, &str) -> bool) -> bool {
         let filled = || self.values.iter().enumerate().filter(|(_, value)| !value.is_empty());
         let all: u64 = filled().map(|(code, _)| self.ballots[code]).sum();
         let fitting: u64 =
             filled().filter(|(code, value)| fits(*code, value)).map(|(code, _)| self.ballots[code]).sum();
-        all > 0 && fitting >= all - all / 10
+        all > 0 && fitting >= all - all / MISFITS_ONE_IN
     }
 
-    /// Whether it holds numbers or codes such as `S1`, and no names.
+    /// Whether the column mostly holds numbers or codes such as `S1`, rather than names.
     pub(super) fn is_coded(&self) -> bool {
         self.mostly(|_, value| has_digit(value))
     }
 
-    /// For each value whether it is somebody's name: spoilt ballots and votes against all are found on every ballot paper.
+    /// For each value, whether it is a candidate's name. Spoilt ballots, write-ins and votes against all are not, since
+    /// they occur on every ballot paper.
     pub(super) fn names(&self) -> Vec<bool> {
         let is_name = |(value, spoilt): (&String, &Option<Spoilt>)| {
             spoilt.is_none()
@@ -126,50 +131,54 @@ impl Column {
         self.values.iter().zip(&self.spoilt).map(is_name).collect()
     }
 
-    /// As a person knows it: by its header, else by its position.
-    pub(super) fn called(&self) -> String {
+    /// The column's name for messages: its header, or else its position.
+    pub(super) fn display_name(&self) -> String {
         if self.header.is_empty() { self.option() } else { visible(&self.header) }
     }
 
-    /// As `--column` names it.
+    /// The column as written in `--column`: a 1-based position, `file` or `folder`.
     pub(super) fn option(&self) -> String {
         match &self.at {
-            At::Cell(at) => (at + 1).to_string(),
-            At::File | At::Reader => "file".to_owned(),
-            At::Folder => "folder".to_owned(),
-            At::Marks(all) => all.iter().map(|at| (at + 1).to_string()).collect::<Vec<_>>().join(","),
+            ColumnSource::Cell(at) => (at + 1).to_string(),
+            ColumnSource::File | ColumnSource::Reader => "file".to_owned(),
+            ColumnSource::Folder => "folder".to_owned(),
+            ColumnSource::Marks(all) => all.iter().map(|at| (at + 1).to_string()).collect::<Vec<_>>().join(","),
         }
     }
 }
 
-/// Files with the same header.
+/// The grouped ballots of files with the same header.
 #[derive(Default)]
 pub(super) struct Table {
-    /// The cells by their positions, then the name of the file and that of its folder. Those that were left out of the groups have no values.
+    /// The files' columns in order, then the file name and the folder name. Columns not used for grouping have no
+    /// values.
     pub columns: Vec<Column>,
-    /// For each group: its ballots, its lowest number, its place among all groups, and its file.
+    /// The number of ballots in each group. The next three fields have each group's lowest ballot number, its index
+    /// among the groups of all files, and the index of its file.
     pub ballots: Vec<u64>,
     pub lowest: Vec<u64>,
     pub indexes: Vec<u32>,
     pub inputs: Vec<u32>,
-    /// For each group: how many rows of the files it stands for, and its votes. They differ from its ballots where these are weighted or have several marks.
+    /// The number of rows in each group; `votes` has its votes. Both differ from `ballots` if ballots are weighted or
+    /// have several marks.
     pub rows: Vec<u64>,
     pub votes: Vec<u64>,
-    /// The cells by which `--only` or `--skip` leave rows out, each with its column and how many rows have it.
+    /// The number of rows that `--only` or `--skip` left out, by column index and cell value.
     pub left_out: BTreeMap<(usize, String), u64>,
-    /// How many ballots have an empty cell for their number.
+    /// The number of ballots whose number cell is empty.
     pub unnumbered: u64,
-    /// The cells by which totals, headers that stand again and empty rows are passed over.
+    /// The cell values, by column, that identify rows to skip: totals, repeated headers and empty rows.
     pub skip: BTreeMap<usize, BTreeSet<String>>,
 }
 
 impl Table {
-    /// Takes the groups of these inputs apart. Rows that cannot be read are left to the count, which says where they stand.
+    /// Parses the scanner's groups for `files` into columns. Unreadable rows are left for the count, which reports
+    /// their location.
     #[expect(
         clippy::cast_possible_truncation,
         reason = "the groups are bounded far below 32 bits, and each input has one"
     )]
-    pub(super) fn of(files: &Files, grouped: &Grouped, request: &Request) -> Result<Self, Error> {
+    pub(super) fn from_groups(files: &FileSet, grouped: &Grouped, request: &Request) -> Result<Self, Error> {
         let (width, number, filters) = (files.headers.len(), files.serial.scanned(), files.filters(request.filters));
         let mut table = Self::empty(files);
         let is_kept = |at: &usize| Some(*at) != number && !files.serial.left_out.contains(at);
@@ -194,7 +203,7 @@ impl Table {
                     || kept.iter().all(|at| row.cell(*at).is_empty())
                 {
                     let cells: Vec<String> = (0..width).map(|at| text(row.cell(at)).to_owned()).collect();
-                    // Below the ballots, the sum of a candidate stands beside the name.
+                    // In a summary below the ballots, a candidate's name stands in the number column, next to the sum.
                     let is_name =
                         |cell: &str| !cell.is_empty() && kept.iter().any(|at| known[*at].contains_key(cell.as_bytes()));
                     let is_sum = !has_number && number.is_some_and(|at| is_name(&cells[at]));
@@ -235,25 +244,26 @@ impl Table {
             }
         }
         for cells in strays {
-            table.pass_over(&cells, &kept, number);
+            table.add_skip_rule(&cells, &kept, number);
         }
         table.rows.clone_from(&table.ballots);
-        table.columns.iter_mut().for_each(|column| column.read_words(&request.hints.invalid));
+        table.columns.iter_mut().for_each(|column| column.flag_spoilt(&request.hints.invalid));
         Ok(table)
     }
 
-    /// The columns of some files, without a group yet.
-    pub(super) fn empty(files: &Files) -> Self {
-        let cells = files.headers.iter().enumerate().map(|(at, header)| Column::new(At::Cell(at), header));
-        let mut columns: Vec<Column> = cells.chain([Column::new(At::File, ""), Column::new(At::Folder, "")]).collect();
+    /// A table with the columns of `files` and no groups.
+    pub(super) fn empty(files: &FileSet) -> Self {
+        let cells = files.headers.iter().enumerate().map(|(at, header)| Column::new(ColumnSource::Cell(at), header));
+        let mut columns: Vec<Column> =
+            cells.chain([Column::new(ColumnSource::File, ""), Column::new(ColumnSource::Folder, "")]).collect();
         for (at, column) in columns.iter_mut().enumerate() {
             (column.hint, column.is_told) = (files.told[at].or(files.hints[at]), files.told[at].is_some());
         }
         Self { columns, ..Self::default() }
     }
 
-    /// Finds a cell that a row without a ballot has, and no ballot.
-    fn pass_over(&mut self, cells: &[String], kept: &[usize], number: Option<usize>) {
+    /// Adds a skip rule for a row that is not a ballot, using one of its `cells` that no ballot has.
+    fn add_skip_rule(&mut self, cells: &[String], kept: &[usize], number: Option<usize>) {
         let tells = |at: &usize| !self.columns[*at].values.contains(&cells[*at]);
         let filled = kept.iter().copied().filter(|at| !cells[*at].is_empty()).find(tells);
         let word = number.filter(|at| !cells[*at].is_empty() && !has_digit(&cells[*at]));
@@ -268,13 +278,14 @@ impl Table {
         0..self.ballots.len()
     }
 
-    /// The column of the files' names. That of their folders stands behind it.
+    /// The index of the file name column. The folder name column follows it.
     pub(super) fn file(&self) -> usize {
-        self.columns.iter().position(|column| column.at == At::File).unwrap_or(0)
+        self.columns.iter().position(|column| column.at == ColumnSource::File).unwrap_or(0)
     }
 
-    /// Of the ballots whose value in `one` is `counted`, the thousandths whose value goes with a single value of the `other` column.
-    pub(super) fn fixed_by(&self, one: usize, other: usize, counted: Option<&[bool]>) -> u64 {
+    /// Per mille of ballots whose value in column `one` always goes with the same value in column `other`. `counted`
+    /// restricts this to some values of `one`.
+    pub(super) fn determined_per_mille(&self, one: usize, other: usize, counted: Option<&[bool]>) -> u64 {
         let (one, other) = (&self.columns[one], &self.columns[other]);
         let (mut beside, mut several) = (vec![None; one.values.len()], vec![false; one.values.len()]);
         for (code, with) in one.codes.iter().zip(&other.codes) {
@@ -283,20 +294,21 @@ impl Table {
         let counted = || (0..one.values.len()).filter(|code| counted.is_none_or(|counted| counted[*code]));
         let all: u128 = counted().map(|code| u128::from(one.ballots[code])).sum();
         let single: u128 = counted().filter(|code| !several[*code]).map(|code| u128::from(one.ballots[code])).sum();
-        u64::try_from(1000 * single / all.max(1)).unwrap_or(0)
+        u64::try_from(u128::from(ALL) * single / all.max(1)).unwrap_or(0)
     }
 
-    /// Whether nearly every value of one column goes with a single value of the other.
-    pub(super) fn fixes(&self, one: usize, other: usize) -> bool {
-        self.fixed_by(one, other, None) >= NEARLY_ALL
+    /// Whether column `one` determines column `other` for nearly all ballots.
+    pub(super) fn determines(&self, one: usize, other: usize) -> bool {
+        self.determined_per_mille(one, other, None) >= NEARLY_ALL
     }
 
-    /// Adds a column whose values are those of several together.
+    /// Adds a column that joins the values of the columns `parts` with `/`, and returns its index. A single column is
+    /// returned as it is.
     pub(super) fn join(&mut self, parts: &[usize]) -> usize {
         if let [only] = parts {
             return *only;
         }
-        let mut joined = Column::new(At::Marks(Vec::new()), "");
+        let mut joined = Column::new(ColumnSource::Marks(Vec::new()), "");
         let (mut known, mut key) = (FxHashMap::<Vec<usize>, usize>::default(), Vec::new());
         for group in self.groups() {
             key.clear();
@@ -314,11 +326,14 @@ impl Table {
     }
 }
 
-/// In thousandths: one mistyped station among many changes no role.
+/// The per mille that counts as nearly all ballots, so that one mistyped station among many changes no role.
 pub(super) const NEARLY_ALL: u64 = 900;
 
-impl Files {
-    /// Whether rows are no ballots: empty ones, the header or a title again, a total, a signature.
+/// All ballots, in per mille.
+pub(super) const ALL: u64 = 1000;
+
+impl FileSet {
+    /// Whether a group of rows is not ballots: empty rows, a repeated header or title, a total or a signature.
     fn is_stray(&self, cells: &[String], kept: &[usize], rows: u64, is_sum: bool) -> bool {
         let is_numbered = self.serial.scanned().is_some_and(|at| cells[at] == "0");
         let mut filled = cells
@@ -344,7 +359,7 @@ impl Files {
     }
 }
 
-/// What the name of a file says of all its rows: the name itself without its endings, and its folder.
+/// The values of the file and folder columns for a path: the file name without extensions, and its folder's name.
 fn name_cells(name: &str) -> [String; 2] {
     let (folders, _) = name.rsplit_once('/').unwrap_or_default();
     let name = saylau_sheets::column_name::FileCell::NAME.of(name).unwrap_or_default();

@@ -1,15 +1,18 @@
-//! Cells that name choices: what separates several, and which are other spellings, abstentions or spoilt ballots.
+//! Interprets a form's choice cells: separators between names, variant spellings, abstentions and spoilt ballots.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::words::Word;
 use saylau_sheets::form::Question;
 
-use super::grids::is_sign;
+use super::grids::is_placeholder;
 use crate::ballots::Hints;
 use crate::describe::words::{self, Spoilt, is_all};
 
-/// Whether a cell says yes or no and nothing more.
+/// `>` separates ranks only if more than one in this many cells contains it; fewer may be free text.
+const RANKED_ONE_IN: usize = 10;
+
+/// Parses a cell that is just a yes or a no.
 fn answer(cell: &str) -> Option<bool> {
     let says = |word: Word, meaning: &str| word.is(cell) || is_all(cell, meaning);
     if says(Word::Yes, "agrees") {
@@ -19,32 +22,38 @@ fn answer(cell: &str) -> Option<bool> {
     }
 }
 
-/// Whether a cell says that somebody abstained or was absent, or that nobody knows.
+/// Whether a cell means abstained, absent or unknown.
 pub(crate) fn takes_no_side(cell: &str) -> bool {
     cell == "?" || is_all(cell, "abstains") || is_all(cell, "absent")
 }
 
-/// Whether a cell is one of those that stand below a motion.
+/// Whether a cell is an answer to a motion: yes, no, or taking no side.
 pub(super) fn is_answer(cell: &str) -> bool {
     answer(cell).or_else(|| words::answer(cell)).is_some() || takes_no_side(cell)
 }
 
-/// Finds what stands between names in these cells, each with how often it stands there. Where a voter has `several` votes, less shows it.
-pub(super) fn separate(question: &mut Question, times: &BTreeMap<&str, usize>, several: bool, counts_rounds: bool) {
+/// Detects the separator between names in a question's cells, and whether their order is a ranking. `times` counts each
+/// distinct cell. Less evidence is needed if a voter has `several` votes.
+pub(super) fn detect_separator(
+    question: &mut Question,
+    times: &BTreeMap<&str, usize>,
+    several: bool,
+    counts_rounds: bool,
+) {
     let rows = |fits: &dyn Fn(&str) -> bool| times.iter().filter(|(cell, _)| fits(cell)).map(|(_, times)| times).sum();
     let with = |sign: &str| -> usize { rows(&|cell| cell.contains(sign)) };
-    // A voter may type any sign into an answer of their own, so that of most cells decides.
+    // Free-text answers may contain any character, so the separator found in most cells wins.
     let plain: BTreeSet<&str> = times.keys().copied().filter(|cell| !cell.contains(['>', ';', '|'])).collect();
     let by_commas =
-        Question { separator: Some(",".to_owned()), whole: with_commas(&plain, several), ..Question::default() };
+        Question { separator: Some(",".to_owned()), whole: names_with_commas(&plain, several), ..Question::default() };
     let most = rows(&|cell| plain.contains(cell) && by_commas.names(cell).len() > 1).max(with(";")).max(with("|"));
-    if with(">") >= most && 10 * with(">") > rows(&|_| true) {
+    if with(">") >= most && RANKED_ONE_IN * with(">") > rows(&|_| true) {
         (question.order, question.separator) = (Some(">".to_owned()), (with("=") > 0).then(|| "=".to_owned()));
         return;
     }
     let has = |sign: &str| with(sign) >= most.max(1);
     let cells: &BTreeSet<&str> = &times.keys().copied().collect();
-    // These stand in names too, unless all that they join stand alone elsewhere.
+    // `/`, `&` and `+` occur in names too, so they separate only if every part also occurs alone.
     let joins = |sign: &str| {
         cells
             .iter()
@@ -55,11 +64,11 @@ pub(super) fn separate(question: &mut Question, times: &BTreeMap<&str, usize>, s
     let Some(sign) = signs.find(|sign| has(sign)) else { return };
     question.separator = Some(sign.to_owned());
     if sign == "," {
-        question.whole = with_commas(cells, several);
+        question.whole = names_with_commas(cells, several);
     }
     let lists: BTreeSet<Vec<&str>> =
         cells.iter().map(|cell| question.names(cell).into_iter().map(|(_, name)| name).collect()).collect();
-    // A form lists the ticked boxes in the order of the form, and ranked names in that of the voter.
+    // A form lists ticked boxes in its own order, but ranked names in the voter's order.
     let sets: BTreeSet<BTreeSet<&str>> = lists.iter().map(|list| list.iter().copied().collect()).collect();
     let says_so = |word: &str| words::has(word, "ranking") && (counts_rounds || !words::has(word, "loosely-ranking"));
     let is_titled = question.title.split_whitespace().any(says_so) && !words::has(&question.title, "ticks");
@@ -71,8 +80,9 @@ pub(super) fn separate(question: &mut Question, times: &BTreeMap<&str, usize>, s
     }
 }
 
-/// The names that have a comma in them: `Hill, Ann`, `Yes, with changes`. No cell ends with their first part, and none begins with the second.
-fn with_commas(cells: &BTreeSet<&str>, several: bool) -> Vec<String> {
+/// Finds the names that contain a comma, such as `Hill, Ann` or `Yes, with changes`. No cell ends with their first
+/// part, and none begins with their second.
+fn names_with_commas(cells: &BTreeSet<&str>, several: bool) -> Vec<String> {
     let lists: Vec<Vec<&str>> = cells.iter().map(|cell| cell.trim_end_matches(',').split(',').collect()).collect();
     let first: BTreeSet<&str> = lists.iter().map(|list| list[0].trim()).collect();
     let mut open: BTreeSet<&str> = lists.iter().flatten().map(|part| part.trim()).collect();
@@ -82,7 +92,7 @@ fn with_commas(cells: &BTreeSet<&str>, several: bool) -> Vec<String> {
             open.remove(part.trim());
         }
     }
-    // Where some commas have no space behind them, those alone stand between names.
+    // If some commas have no space after them, only those separate names.
     let is_tight = lists.iter().any(|list| list.iter().skip(1).any(|part| !part.starts_with(' ')));
     let goes_on = |before: &&str, next: &&str| {
         let (is_spaced, before, next) = (next.starts_with(' '), before.trim(), next.trim());
@@ -96,13 +106,15 @@ fn with_commas(cells: &BTreeSet<&str>, several: bool) -> Vec<String> {
     joined.map(|parts| parts.join(",").trim().to_owned()).collect::<BTreeSet<_>>().into_iter().collect()
 }
 
-/// Says what these names, each with how often it stands there, mean. An abstention chooses nobody where people are voted for, or anything is `decided`.
+/// Sorts `names` (each with its frequency) into the question's lists of blank, invalid, overvoted and absent cells and
+/// variant spellings. An abstention is blank in a vote on people, or if the outcome is `decided` by a rule.
 pub(crate) fn explain(question: &mut Question, names: &BTreeMap<&str, usize>, hints: &Hints, decided: bool) {
     let is_motion = 2 * names.iter().filter(|(name, _)| is_answer(name)).map(|(_, times)| times).sum::<usize>()
         > names.values().sum();
     let is_ranked = question.is_ranked();
-    let is_no_rank =
-        |name: &str| is_ranked && (is_sign(name) || (is_all(name, "unranked") && !name.contains(char::is_uppercase)));
+    let is_no_rank = |name: &str| {
+        is_ranked && (is_placeholder(name) || (is_all(name, "unranked") && !name.contains(char::is_uppercase)))
+    };
     let mut alike: BTreeMap<Result<bool, String>, Vec<(&str, usize)>> = BTreeMap::new();
     for (&name, &times) in names {
         let said = hints.same.iter().find(|(spelling, _)| spelling == name).map(|(_, meant)| meant.as_str());
@@ -146,7 +158,7 @@ mod tests {
 
     fn names(cells: &[&str]) -> Vec<String> {
         let mut question = Question::default();
-        separate(&mut question, &cells.iter().map(|cell| (*cell, 1)).collect(), false, false);
+        detect_separator(&mut question, &cells.iter().map(|cell| (*cell, 1)).collect(), false, false);
         let all = cells.iter().flat_map(|cell| question.names(cell)).map(|(_, name)| name.to_owned());
         all.collect::<BTreeSet<_>>().into_iter().collect()
     }

@@ -1,5 +1,7 @@
-//! What each column of a file of ballots is: who voted, when, where, with which weight, or what was chosen. What a person says comes first. Addresses and times
-//! are known by their cells, and all else by its header; only under an unknown one do the cells decide.
+//! Classifies the columns of a ballot file: voter, time, place, weight or choice.
+//!
+//! The user's `--column` comes first. E-mail addresses and times are recognised by their cells, and everything else by
+//! its header. The cells decide only under an unknown header.
 
 use std::collections::BTreeMap;
 
@@ -11,29 +13,51 @@ use super::header::{Header, Heading};
 use crate::Role;
 use crate::describe::words::{counts, has, is_address, is_all, is_flag, is_unanswered};
 
-/// A column of statuses has no more values.
-const STATES: usize = 6;
+/// The most distinct values that a status column may have.
+const MOST_STATUSES: usize = 6;
 
-/// What a column is.
+/// A `Member` column with fewer distinct names than this, per hundred voters, holds candidates rather than voters.
+const MEMBERS_PERCENT: usize = 90;
+
+/// With this many distinct values per hundred cells, a column holds identifiers rather than choices.
+const DISTINCT_PERCENT: usize = 70;
+
+/// A header with fewer words than this is a label; a longer one is probably the text of a question.
+const LABEL_WORDS_LIMIT: usize = 5;
+
+/// A header with fewer words than this is short enough for a keyword in it to be its meaning.
+const KEYWORD_WORDS_LIMIT: usize = 3;
+
+/// A person's name has fewer words than this.
+const NAME_WORDS_LIMIT: usize = 5;
+
+/// In up to this many rows, choices may all differ by chance and look like voters' names.
+const FEW_ROWS: usize = 7;
+
+/// Under an unknown header, this many distinct names per hundred rows suggest that they are the voters.
+const VOTER_NAMES_PERCENT: usize = 75;
+
+/// The classification of a sampled column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     Voter(Voter),
     Is(Role),
-    /// Its header is a word about ballots and a surname too, so that its cells have to show which.
+    /// The header is a ballot term that is also a surname, such as `Ward`, so the cells must show which is meant.
     Word,
-    /// It may hold answers, or it does.
+    /// Not yet classified: the column may hold answers.
     Open,
+    /// Already part of a question.
     Counted,
 }
 
-/// How a column names voters, from the least sure way on.
+/// How a column identifies voters, ordered from least to most certain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Voter {
-    /// It numbers the answers, so that a second one of a voter has another number.
+    /// A response number, which differs between two responses of one voter.
     Response,
-    /// Its texts nearly all differ.
+    /// An unknown header above texts that nearly all differ.
     Unknown,
-    /// Any list of people has names, and many have members.
+    /// A header like `Name`, which any list of people has. Many have one like `Member` too.
     Name,
     Member,
     Headed,
@@ -41,26 +65,27 @@ pub(super) enum Voter {
     Told,
 }
 
-/// The columns of one `--column`, 0 for the first. The name of the file and that of its folder come behind the last.
+/// One `--column` option, resolved to 0-based indices. The file name and folder name follow the last column.
 #[derive(Clone)]
-pub(super) struct Told {
+pub(super) struct ColumnOption {
     pub role: Role,
     pub columns: Vec<usize>,
 }
 
-/// The first answers, column by column.
+/// The first rows of a file, with the values and classification of each column.
 pub(super) struct Sample<'s> {
     pub header: &'s Header,
     pub rows: &'s [Vec<String>],
     pub columns: Vec<Column<'s>>,
-    pub told: Vec<Told>,
-    /// The columns that the rows of one ballot share, where each rank has a row.
+    pub told: Vec<ColumnOption>,
+    /// The columns that identify a ballot, if each rank has its own row.
     pub together: Vec<Position>,
 }
 
+/// One column of a [`Sample`].
 pub(super) struct Column<'s> {
     pub heading: &'s Heading,
-    /// How often each text stands in it.
+    /// How often each non-empty value occurs.
     pub values: BTreeMap<&'s str, usize>,
     pub filled: usize,
     pub kind: Kind,
@@ -68,7 +93,8 @@ pub(super) struct Column<'s> {
 }
 
 impl<'s> Sample<'s> {
-    pub(super) fn of(header: &'s Header, rows: &'s [Vec<String>], told: &[Told]) -> Self {
+    /// Classifies the columns of `rows`, then applies the user's `--column` options (`told`).
+    pub(super) fn new(header: &'s Header, rows: &'s [Vec<String>], told: &[ColumnOption]) -> Self {
         let column = |(at, heading): (usize, &'s Heading)| {
             let mut values = BTreeMap::new();
             rows.iter()
@@ -76,12 +102,12 @@ impl<'s> Sample<'s> {
                 .filter(|cell| !cell.is_empty())
                 .for_each(|cell| *values.entry(cell).or_default() += 1);
             let column = Column { heading, filled: values.values().sum(), values, kind: Kind::Open, is_told: false };
-            Column { kind: column.seems(rows.len()), ..column }
+            Column { kind: column.classify(rows.len()), ..column }
         };
         let columns = header.headings.iter().enumerate().map(column).collect();
         let mut sample = Self { header, rows, columns, told: Vec::new(), together: Vec::new() };
         sample.doubt_voters();
-        for Told { role, columns } in told {
+        for ColumnOption { role, columns } in told {
             let kind = match role {
                 Role::Voter => Kind::Voter(Voter::Told),
                 Role::Votes => Kind::Is(Role::Weight),
@@ -98,24 +124,25 @@ impl<'s> Sample<'s> {
                 (sample.columns[*at].kind, sample.columns[*at].is_told) = (kind, true);
             }
             sample.told.iter_mut().for_each(|earlier| earlier.columns.retain(|at| !columns.contains(at)));
-            sample.told.push(Told { role: *role, columns });
+            sample.told.push(ColumnOption { role: *role, columns });
         }
         sample.told.retain(|told| !told.columns.is_empty());
         sample
     }
 
-    /// `Board member` and `Delegate` are offices where fewer people stand under them than vote.
+    /// Reclassifies a header like `Board member` or `Delegate` as an office if it has fewer names than there are
+    /// voters.
     fn doubt_voters(&mut self) {
         let is_surer = |column: &&Column| matches!(column.kind, Kind::Voter(voter) if voter > Voter::Member);
         let Some(voters) = self.columns.iter().filter(is_surer).map(|column| column.values.len()).max() else { return };
         for column in self.columns.iter_mut().filter(|column| column.kind == Kind::Voter(Voter::Member)) {
-            if 10 * column.values.len() < 9 * voters && !Word::Called.is_in(&column.heading.text) {
+            if 100 * column.values.len() < MEMBERS_PERCENT * voters && !Word::Called.is_in(&column.heading.text) {
                 column.kind = Kind::Open;
             }
         }
     }
 
-    /// The columns of a kind.
+    /// The indices of the columns of this `kind`.
     pub(super) fn all(&self, kind: Kind) -> impl Iterator<Item = usize> {
         (0..self.columns.len()).filter(move |at| self.columns[*at].kind == kind)
     }
@@ -124,10 +151,11 @@ impl<'s> Sample<'s> {
         self.all(kind).next()
     }
 
-    /// The surest way in which most voters are named, and the columns that do so together.
+    /// The most certain way in which most rows identify their voter, and the columns that do so together.
     pub(super) fn voter(&self) -> Option<(Voter, Vec<Position>)> {
-        let names =
-            |column: &Column| 2 * column.share(|cell| !form::voter([cell].into_iter()).is_empty()) > self.rows.len();
+        let names = |column: &Column| {
+            2 * column.count_cells(|cell| !form::voter([cell].into_iter()).is_empty()) > self.rows.len()
+        };
         let ways = self.columns.iter().enumerate().filter_map(|(at, column)| match column.kind {
             Kind::Voter(voter) if column.is_told || names(column) => Some((voter, column.values.len(), at)),
             _ => None,
@@ -139,7 +167,7 @@ impl<'s> Sample<'s> {
         Some((voter, ways.filter(is_part).map(|(.., at)| Position(at)).collect()))
     }
 
-    /// How many different voters there are, and how many rows name one.
+    /// Counts the distinct voters that `columns` identify, and the rows that identify one.
     pub(super) fn voters(&self, columns: &[Position]) -> (usize, usize) {
         let mut all: Vec<String> =
             self.rows.iter().map(|row| form::voter(columns.iter().map(|at| row[at.0].as_str()))).collect();
@@ -152,53 +180,57 @@ impl<'s> Sample<'s> {
 }
 
 impl Column<'_> {
-    /// How many cells fit.
-    pub(super) fn share(&self, fits: impl Fn(&str) -> bool) -> usize {
+    /// Counts the non-empty cells for which `fits` holds.
+    pub(super) fn count_cells(&self, fits: impl Fn(&str) -> bool) -> usize {
         self.values.iter().filter(|(cell, _)| fits(cell)).map(|(_, times)| times).sum()
     }
 
-    /// Whether all filled cells fit but for a slip.
+    /// Whether `fits` holds for all non-empty cells, apart from the odd slip.
     pub(super) fn mostly(&self, fits: impl Fn(&str) -> bool) -> bool {
-        self.filled > 0 && saylau_cvr::boxes::is_slip(self.filled - self.share(fits), self.filled)
+        self.filled > 0 && saylau_cvr::boxes::is_slip(self.filled - self.count_cells(fits), self.filled)
     }
 
+    /// Whether most answered cells are numbers.
     pub(super) fn has_figures(&self) -> bool {
-        2 * self.share(|cell| is_figure(cell) && !is_unanswered(cell)) > self.filled - self.share(is_unanswered)
+        2 * self.count_cells(|cell| is_figure(cell) && !is_unanswered(cell))
+            > self.filled - self.count_cells(is_unanswered)
     }
 
-    /// Whether its header says which rows count, as `is_test` does, or its cells, as `LIVE` and `TEST` do.
+    /// Whether the column flags which rows count, by its header (`is_test`) or its cells (`LIVE`, `TEST`).
     pub(super) fn says_which_rows_count(&self) -> bool {
         let is_void = |cell: &&str| is_all(cell, "void");
         is_flag(&self.heading.text)
             || self.says_which_are_invalid()
-            || self.values.len() <= STATES
+            || self.values.len() <= MOST_STATUSES
                 && self.values.keys().any(is_void)
                 && self.values.keys().all(|cell| is_void(cell) || is_all(cell, "counts"))
     }
 
-    /// Whether its cells are a ruling on each ballot, as `Accepted` and `Rejected: no stamp` are. `Approved` may answer a question.
+    /// Whether the cells are rulings on validity, like `Accepted` and `Rejected: no stamp`. `Approved` is not one,
+    /// since it may answer a question.
     pub(super) fn says_which_are_invalid(&self) -> bool {
         let counts = |cell: &&str| is_all(cell, "counts") && !is_all(cell, "ticked");
         let is_spoilt = |cell: &&str| has(cell, "spoilt");
-        self.values.len() <= STATES
+        self.values.len() <= MOST_STATUSES
             && self.values.keys().any(counts)
             && self.values.keys().any(is_spoilt)
             && self.values.keys().all(|cell| counts(cell) || is_spoilt(cell) || has(cell, "void"))
     }
 
-    fn seems(&self, rows: usize) -> Kind {
+    /// Classifies the column by its header and cells, given the number of sampled `rows`.
+    fn classify(&self, rows: usize) -> Kind {
         let Heading { own, text, of } = self.heading;
         if text.is_empty() && self.filled == 0 {
             return Kind::Open;
         }
         let says = |meaning: &str| is_all(own, meaning) || is_all(text, meaning);
-        let is_short = !text.contains('?') && of.is_none() && norm(text).split(' ').count() < 5;
+        let is_short = !text.contains('?') && of.is_none() && norm(text).split(' ').count() < LABEL_WORDS_LIMIT;
         let hint = Role::of_header(text).filter(|_| is_short);
-        let differs = self.values.len() > 1 && 10 * self.values.len() >= 7 * self.filled;
+        let differs = self.values.len() > 1 && 100 * self.values.len() >= DISTINCT_PERCENT * self.filled;
         let names = |meaning: &str| {
             has(text, meaning) && (is_all(text, meaning) || differs || (is_short && has(text, "response")))
         };
-        if 2 * self.share(is_address) > self.filled {
+        if 2 * self.count_cells(is_address) > self.filled {
             Kind::Voter(Voter::Address)
         } else if self.mostly(is_time) && !is_flag(text) {
             Kind::Is(Role::Time)
@@ -242,11 +274,17 @@ impl Column<'_> {
                 Some(Role::Constituency) => Kind::Is(Role::Constituency),
                 Some(Role::Choice | Role::Rank) => Kind::Open,
                 _ if is_beside(text)
-                    || hint.is_some_and(|hint| hint != Role::RowNumber && norm(text).split(' ').count() < 3) =>
+                    || hint.is_some_and(|hint| {
+                        hint != Role::RowNumber && norm(text).split(' ').count() < KEYWORD_WORDS_LIMIT
+                    }) =>
                 {
                     Kind::Word
                 }
-                _ if rows > 7 && self.filled == rows && 4 * self.values.len() >= 3 * rows && self.mostly(is_a_name) => {
+                _ if rows > FEW_ROWS
+                    && self.filled == rows
+                    && 100 * self.values.len() >= VOTER_NAMES_PERCENT * rows
+                    && self.mostly(is_a_name) =>
+                {
                     Kind::Voter(Voter::Unknown)
                 }
                 _ => Kind::Open,
@@ -261,11 +299,12 @@ pub(super) fn is_figure(cell: &str) -> bool {
         && cell.chars().all(|c| c.is_ascii_digit() || " \u{a0}.,%/-".contains(c))
 }
 
-/// Whether a cell could be one person's name or key, and no list of names.
+/// Whether a cell could be one person's name or id, rather than a number or a list of names.
 fn is_a_name(cell: &str) -> bool {
-    !is_figure(cell) && cell.split(' ').count() < 5 && !cell.contains([',', ';', '>', '|'])
+    !is_figure(cell) && cell.split(' ').count() < NAME_WORDS_LIMIT && !cell.contains([',', ';', '>', '|'])
 }
 
+/// Whether a cell looks like a date or a time of day.
 fn is_time(cell: &str) -> bool {
     let has_clock =
         cell.as_bytes().windows(4).any(|w| w[1] == b':' && [w[0], w[2], w[3]].iter().all(u8::is_ascii_digit));

@@ -1,4 +1,4 @@
-//! The description of files with the same header: the role of each column, found once, and whether their rows are ballots.
+//! Describes a set of files with the same header: whether their rows are ballots, and the role of each column.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -11,107 +11,121 @@ use saylau_sheets::form::{Keep, Position};
 use saylau_sheets::input::InputPath;
 use saylau_tally::message::say;
 
-use super::columns::{Column, Kind, Sample, Told, Voter};
-use super::form::{self, Asked, Guess};
+use super::columns::{Column, ColumnOption, Kind, Sample, Voter};
+use super::form::{self, FormContext, FormGuess};
 use super::header::Header;
-use super::heads::{Head, Lie};
-use super::serial::{Beginning, Serial};
+use super::heads::{CsvDialect, Head};
+use super::serial::{GroupingColumns, SampledRows};
 use super::voters::Voters;
 use super::words::{is_address, is_marked};
-use crate::ballots::{Asking, Stop};
+use crate::ballots::{BallotContext, Stop};
 use crate::draft::reported::Remarks;
 use crate::source::{Holds, Opening, Source, SourceFile};
 use crate::{DraftError, DraftKind, Role, RowFilter, told};
 
-/// Further files are sampled until there are so many rows.
-const GROUPED: usize = 2000;
+/// For plain ballots, further files are sampled until there are this many rows.
+const PLAIN_SAMPLE_ROWS: usize = 2000;
 
-/// So many rows show whether a table has voters, weights or questions at all, and so many what their cells say.
-const GLANCE: usize = 300;
-const STUDIED: usize = 20_000;
+/// The number of rows sampled to see whether a table has voters, weights or questions at all.
+const SMALL_SAMPLE_ROWS: usize = 300;
+/// The number of rows sampled to learn what the cells of such a table mean.
+const LARGE_SAMPLE_ROWS: usize = 20_000;
 
-/// No form has more columns.
-const WIDEST: usize = 1000;
+/// The most columns that a form is assumed to have.
+const MOST_FORM_COLUMNS: usize = 1000;
 
-/// Files of ballots with the same header.
+/// Next to a voter column, a `Ballot` column with this many rows per value names the paper rather than numbering it.
+const ROWS_PER_NUMBER_LIMIT: usize = 3;
+
+/// A column of marks may have something else in up to one in this many rows.
+const NON_MARKS_ONE_IN: usize = 10;
+
+/// A set of ballot files with the same header, and what sampling found out about them.
 #[derive(Default)]
-pub(crate) struct Files {
-    /// What messages call them.
-    pub called: String,
-    /// Each file or sheet, and how it lies.
+pub(crate) struct FileSet {
+    /// The name of the set in messages.
+    pub display_name: String,
+    /// The path of each file or sheet; `dialects` has the dialect of each.
     pub paths: Vec<InputPath>,
-    pub lies: Vec<Lie>,
-    /// For each a hash of its first rows: two with the same sums are copies only if these come in the same order.
+    pub dialects: Vec<CsvDialect>,
+    /// A hash of each file's first rows. Files with equal sums are copies only if their rows are in the same order.
     pub orders: Vec<u64>,
-    /// Their places among the inputs of the groups.
+    /// The indices of these files among the scanner's inputs.
     pub inputs: Range<usize>,
-    /// Whether they were named as the second round.
+    /// Whether the user gave these files as the second round.
     pub is_second: bool,
     pub headers: Vec<String>,
     pub titles: Vec<String>,
-    /// For each column, then for the name of the file and that of its folder: the role that its header or its cells show, and the one that a person gives.
+    /// The role that its header or cells suggest for each column, then for the file name and the folder name. `told`
+    /// has the roles given by the user, in the same order.
     pub hints: Vec<Option<Role>>,
     pub told: Vec<Option<Role>>,
-    pub serial: Serial,
+    pub serial: GroupingColumns,
     pub voters: Voters,
-    /// The questions, where the ballots are read as the answers of a form and not by the scanner.
-    pub form: Option<Guess>,
-    /// The column in each of whose values the numbers of such ballots begin anew, and whether some have none.
+    /// The form's layout, if the ballots are read as form responses rather than by the scanner.
+    pub form: Option<FormGuess>,
+    /// For a form, the column within whose values the ballot numbers restart.
     pub within: Option<usize>,
     pub lacks_numbers: bool,
-    /// The first rows, and whether they are all.
+    /// The sampled rows; `is_whole` says whether they are all the rows.
     pub rows: Vec<Vec<String>>,
     pub is_whole: bool,
 }
 
-/// For each `--column`, whether any files have its columns.
-pub(super) type Met = Vec<Option<Result<(), DraftError>>>;
+/// For each `--column` option, whether any files have its columns, or else the error; `None` before any were checked.
+pub(super) type ColumnMatches = Vec<Option<Result<(), DraftError>>>;
 
-impl Files {
-    /// Describes files with the same header; nothing where their rows are no ballots, or a voting system wrote them in a way of its own.
-    pub(super) fn of(heads: &[Head], asking: &Asking, met: &mut Met) -> Result<Option<Self>, Stop> {
+impl FileSet {
+    /// Describes files with the same header. Returns `None` if their rows are not ballots, or are in a voting system's
+    /// own format.
+    pub(super) fn describe(
+        heads: &[Head],
+        asking: &BallotContext,
+        met: &mut ColumnMatches,
+    ) -> Result<Option<Self>, Stop> {
         let first = &heads[0];
         let records = first.as_records();
         let system = records.as_ref().ok().and_then(|records| Some(records.as_ref()?.system));
-        let glance = first.first_rows(GLANCE)?;
-        let header = Header::of(&glance, first.headers.iter().any(|cell| !cell.is_empty()));
+        let glance = first.first_rows(SMALL_SAMPLE_ROWS)?;
+        let header = Header::find(&glance, first.headers.iter().any(|cell| !cell.is_empty()));
         let Some(header) =
             header.filter(|_| matches!(system, None | Some(System::List | System::Qualtrics | System::Ess)))
         else {
             return Ok(None);
         };
         let path = |head: &Head| head.path.display().to_string();
-        let called = match heads {
+        let display_name = match heads {
             [first, .., last] if first.path != last.path => format!("{} … {}", path(first), path(last)),
             _ => path(first),
         };
-        let Asking { choices, hints, .. } = *asking;
+        let BallotContext { choices, hints, .. } = *asking;
         let insists = hints.keep.is_some()
             || choices.tells(&[Role::Voter, Role::Weight, Role::Rank, Role::Preference, Role::Score]);
-        let asked = Asked { file: &called, delimiter: first.lie.delimiter, choices, hints, insists };
+        let asked = FormContext { file: &display_name, delimiter: first.lie.delimiter, choices, hints, insists };
         if glance[0][0] == "META" && glance.iter().any(|row| row[0] == "PROJECTS") {
             let why = say!("This is a participatory budget. Saylau has no rule that spends a budget on projects.");
             return Err(asked.ask(why, []).into());
         }
-        let found: Vec<Result<Told, DraftError>> = choices.told().map(|told| columns_of(told, &header)).collect();
-        let told: Vec<Told> = found.iter().flatten().cloned().collect();
-        let mut rows = below(glance, &header);
-        let is_narrow = insists || header.headings.len() <= WIDEST;
-        if is_narrow && is_worth_study(&mut Sample::of(&header, &rows, &told), &asked) {
-            rows = studied(heads, &header)?;
+        let found: Vec<Result<ColumnOption, DraftError>> =
+            choices.told().map(|told| resolve_columns(told, &header)).collect();
+        let told: Vec<ColumnOption> = found.iter().flatten().cloned().collect();
+        let mut rows = data_rows(glance, &header);
+        let is_narrow = insists || header.headings.len() <= MOST_FORM_COLUMNS;
+        if is_narrow && needs_large_sample(&mut Sample::new(&header, &rows, &told), &asked) {
+            rows = large_sample(heads, &header)?;
         }
-        // Finding the questions of a form takes their columns, and the groups need them all.
-        let (sample, mut answers) = (Sample::of(&header, &rows, &told), Sample::of(&header, &rows, &told));
-        keep_private(&sample, &asked)?;
+        // Finding a form's questions changes the columns' kinds, and grouping needs them untouched, so sample twice.
+        let (sample, mut answers) = (Sample::new(&header, &rows, &told), Sample::new(&header, &rows, &told));
+        reject_published_addresses(&sample, &asked)?;
         if choices.counts_rounds() && !insists && sample.has_voters_in_columns() {
             let question = say!("This table has a column for each voter, and ballots are read from rows.");
             let way = say!("Copy it in a spreadsheet, paste it transposed into a new file, and count that one.");
             return Err(asked.ask(question, [way]).into());
         }
-        let is_personal = !sample.compared().is_empty() || sample.first(Kind::Is(Role::Weight)).is_some();
+        let is_personal = !sample.voter_key().is_empty() || sample.first(Kind::Is(Role::Weight)).is_some();
         let is_exported = records.is_err() || (system == Some(System::Ess) && !is_personal);
         let may_be_form = is_narrow && !rows.is_empty() && (insists || header.is_survey || !is_exported);
-        let guess = if may_be_form { form::of(&mut answers, &asked)? } else { None };
+        let guess = if may_be_form { form::detect(&mut answers, &asked)? } else { None };
         // Constituencies, rounds and the two votes of a Majilis show only in the groups of all rows.
         let has_role = |role: Role| {
             sample.columns.iter().any(|column| {
@@ -125,15 +139,15 @@ impl Files {
         let grouped = match (&guess, records) {
             (Some(guess), _) if !(needs_groups && guess.is_plain()) => None,
             (guess, Ok(records)) => {
-                Grouping { heads, sample: &sample, guess: guess.as_ref(), records }.of(asking, &asked)?
+                PlainBallots { heads, sample: &sample, guess: guess.as_ref(), records }.describe(asking, &asked)?
             }
             (_, Err(_)) => None,
         };
         let files = match (grouped, guess) {
             (Some(grouped), _) => grouped,
             (None, Some(guess)) => Self {
-                is_whole: heads.len() == 1 && first.whole && rows.len() + header.rows < STUDIED,
-                ..Self::of_form(&answers, guess)
+                is_whole: heads.len() == 1 && first.whole && rows.len() + header.rows < LARGE_SAMPLE_ROWS,
+                ..Self::from_form(&answers, guess)
             },
             (None, None) => return Ok(None),
         };
@@ -142,16 +156,16 @@ impl Files {
         }
         Ok(Some(Self {
             paths: heads.iter().map(|head| head.path.clone()).collect(),
-            lies: heads.iter().map(|head| head.lie.clone()).collect(),
+            dialects: heads.iter().map(|head| head.lie.clone()).collect(),
             orders: heads.iter().map(|head| head.order).collect(),
             titles: first.titles.clone(),
-            called,
+            display_name,
             ..files
         }))
     }
 
-    /// The columns of a form.
-    fn of_form(sample: &Sample, guess: Guess) -> Self {
+    /// Describes files that are read as a form, with the column roles from `sample`.
+    fn from_form(sample: &Sample, guess: FormGuess) -> Self {
         let role = |(at, column): (usize, &Column)| match column.kind {
             Kind::Voter(Voter::Response) => Some(Role::RowNumber),
             Kind::Voter(_) => Some(Role::Voter),
@@ -166,22 +180,22 @@ impl Files {
             told[at] = Some(role);
         }
         let form = &guess.form;
-        // Beside a voter, `Ballot` may only say which paper that one got.
+        // Next to a voter column, `Ballot` may only say which paper the voter got.
         let numbers = |at: &usize| {
             let column = &sample.columns[*at];
             form.voter.is_empty()
                 || (form.keep == Some(Keep::Together) && form.voter.contains(&Position(*at)))
                 || column.is_told
-                || 3 * column.values.len() > column.filled
-                || sample.begins_anew(*at).is_some()
+                || ROWS_PER_NUMBER_LIMIT * column.values.len() > column.filled
+                || sample.restart_column(*at).is_some()
         };
         let number = sample.first(Kind::Is(Role::Ballot)).filter(numbers);
         Self {
             headers: sample.columns.iter().map(|column| column.heading.text.clone()).collect(),
             hints,
             told,
-            serial: Serial { number, ..Serial::default() },
-            within: number.and_then(|at| sample.begins_anew(at)),
+            serial: GroupingColumns { number, ..GroupingColumns::default() },
+            within: number.and_then(|at| sample.restart_column(at)),
             lacks_numbers: number.is_some_and(|at| sample.columns[at].filled < sample.rows.len()),
             voters: Voters {
                 columns: form.voter.clone(),
@@ -195,7 +209,7 @@ impl Files {
         }
     }
 
-    /// The columns that `--only` or `--skip` speak of, each with its filters.
+    /// The `--only` and `--skip` filters that apply to these files, by column index.
     pub(crate) fn filters<'f>(&self, filters: &'f [RowFilter]) -> BTreeMap<usize, Vec<&'f RowFilter>> {
         let names: Vec<[&str; 2]> = self.headers.iter().map(|header| [header.as_str(); 2]).collect();
         let mut found: BTreeMap<usize, Vec<&RowFilter>> = BTreeMap::new();
@@ -205,19 +219,19 @@ impl Files {
         found
     }
 
-    /// The files as an election names them, read as these `keys` say.
+    /// Wraps these files as a source of the election, to be read with the settings in `keys`.
     pub(crate) fn as_source(&self, keys: crate::ballots::sources::Source) -> Source {
-        let file = |(path, Lie { encoding, delimiter, sheet, .. }): (&InputPath, &Lie)| SourceFile {
+        let file = |(path, CsvDialect { encoding, delimiter, sheet, .. }): (&InputPath, &CsvDialect)| SourceFile {
             path: path.clone(),
             opening: Opening { encoding: encoding.clone(), delimiter: *delimiter, sheet: sheet.clone() },
         };
-        let files = self.paths.iter().zip(&self.lies).map(file).collect();
+        let files = self.paths.iter().zip(&self.dialects).map(file).collect();
         Source { files, remarks: Remarks::default(), holds: Holds::Ballots(keys.into()) }
     }
 }
 
-/// The columns that a `--column` names. The error says that these files have no such column; others may.
-fn columns_of(told: told::Told, header: &Header) -> Result<Told, DraftError> {
+/// Resolves one `--column` option to column indices. An error may only mean that it refers to other files.
+fn resolve_columns(told: told::Told, header: &Header) -> Result<ColumnOption, DraftError> {
     let names: Vec<[&str; 2]> =
         header.headings.iter().map(|heading| [heading.own.as_str(), heading.text.as_str()]).collect();
     let of_name = |name: &str| {
@@ -232,11 +246,11 @@ fn columns_of(told: told::Told, header: &Header) -> Result<Told, DraftError> {
     let mut columns =
         if cells.is_empty() { Vec::new() } else { told::Told { columns: &cells.join(","), ..told }.find(&names)? };
     columns.extend(of_files.into_iter().filter_map(of_name).map(|at| names.len() + at));
-    Ok(Told { role: told.role, columns })
+    Ok(ColumnOption { role: told.role, columns })
 }
 
-/// The rows below a header, each with a cell for every heading. Those that repeat it are left out.
-fn below(mut rows: Vec<Vec<String>>, header: &Header) -> Vec<Vec<String>> {
+/// The data rows below `header`, padded or cut to its width, without empty rows and repeats of the header.
+fn data_rows(mut rows: Vec<Vec<String>>, header: &Header) -> Vec<Vec<String>> {
     let own: Vec<Vec<String>> = rows.drain(..(header.skip + header.rows).min(rows.len())).skip(header.skip).collect();
     rows.retain(|row| !own.contains(row) && row.iter().any(|cell| !cell.is_empty()));
     for row in &mut rows {
@@ -245,30 +259,34 @@ fn below(mut rows: Vec<Vec<String>>, header: &Header) -> Vec<Vec<String>> {
     rows
 }
 
-/// Whether the first rows have voters, weights or the questions of a form. Plain ballots of a nation are not held up by a long look at their cells.
-fn is_worth_study(sample: &mut Sample, asked: &Asked) -> bool {
+/// Whether a small sample shows voters, weights or form questions, and so justifies a larger one. This spares plain
+/// national ballot files a slow look at their cells.
+fn needs_large_sample(sample: &mut Sample, asked: &FormContext) -> bool {
     asked.insists
-        || !sample.personal().is_empty()
+        || !sample.personal_columns().is_empty()
         || sample.weight().is_some()
-        || (!sample.rows.is_empty() && !matches!(form::of(sample, asked), Ok(None)))
+        || (!sample.rows.is_empty() && !matches!(form::detect(sample, asked), Ok(None)))
 }
 
-/// The first rows of the files together, as far as their headers stand in the same row.
-fn studied(heads: &[Head], header: &Header) -> Result<Vec<Vec<String>>, Error> {
+/// Reads a large sample of data rows from the files whose header is in the same row as the first file's.
+fn large_sample(heads: &[Head], header: &Header) -> Result<Vec<Vec<String>>, Error> {
     let mut rows = Vec::new();
     for head in heads {
         if (head.lie.titles, head.lie.has_header) != (heads[0].lie.titles, heads[0].lie.has_header) {
             continue;
         }
-        if rows.len() < STUDIED {
-            rows.append(&mut below(head.first_rows(STUDIED - rows.len() + header.skip + header.rows)?, header));
+        if rows.len() < LARGE_SAMPLE_ROWS {
+            rows.append(&mut data_rows(
+                head.first_rows(LARGE_SAMPLE_ROWS - rows.len() + header.skip + header.rows)?,
+                header,
+            ));
         }
     }
     Ok(rows)
 }
 
-/// Refuses to make a place or a number of addresses.
-fn keep_private(sample: &Sample, asked: &Asked) -> Result<(), DraftError> {
+/// Fails if a column of e-mail addresses would be published as a place or a ballot number.
+fn reject_published_addresses(sample: &Sample, asked: &FormContext) -> Result<(), DraftError> {
     let is_published = |kind: Kind| matches!(kind, Kind::Is(role) if role.is_place() || role == Role::Ballot);
     match sample.columns.iter().position(|column| is_published(column.kind) && column.mostly(is_address)) {
         Some(at) => Err(asked.ask(
@@ -279,38 +297,55 @@ fn keep_private(sample: &Sample, asked: &Asked) -> Result<(), DraftError> {
     }
 }
 
-/// Files whose rows the scanner may group.
-struct Grouping<'g> {
+/// Files being checked for plain ballots, which the scanner can group.
+struct PlainBallots<'g> {
     heads: &'g [Head],
     sample: &'g Sample<'g>,
-    guess: Option<&'g Guess>,
+    guess: Option<&'g FormGuess>,
     records: Option<Described>,
 }
 
-impl Grouping<'_> {
-    /// Their columns; nothing where the rows are no ballots that name or mark their choice.
-    fn of(self, asking: &Asking, asked: &Asked) -> Result<Option<Files>, Stop> {
+impl PlainBallots<'_> {
+    /// Describes the files for the scanner; `None` unless their rows are ballots that name or mark their choice.
+    fn describe(self, asking: &BallotContext, asked: &FormContext) -> Result<Option<FileSet>, Stop> {
         let (sample, headers) = (self.sample, &self.heads[0].headers);
         let (rows, is_whole) = self.rows()?;
         let Some(told) = self.told(&rows, asking)? else { return Ok(None) };
         let hints = self.hints();
-        let voter = sample.compared();
+        let voter = sample.voter_key();
         let are_ballots = self.guess.is_some() || asked.insists;
-        let first =
-            Beginning { headers, hints: &hints, told: &told, rows: &rows, whole: is_whole, voter: &voter, are_ballots };
+        let first = SampledRows {
+            headers,
+            hints: &hints,
+            told: &told,
+            rows: &rows,
+            whole: is_whole,
+            voter: &voter,
+            are_ballots,
+        };
         let lacks_votes = !asking.insists && list_ballots_alone(headers.iter().map(String::as_str));
         let is_export = self.records.is_some_and(|records| first.is_export(&records, asking.insists || are_ballots));
         let Some(serial) = first.serial(asking).filter(|_| !(rows.is_empty() || lacks_votes || is_export)) else {
             return Ok(None);
         };
-        let voters = Voters::of(sample, voter, sample.weight(), asked)?;
-        Ok(Some(Files { headers: headers.clone(), hints, told, serial, voters, rows, is_whole, ..Files::default() }))
+        let voters = Voters::new(sample, voter, sample.weight(), asked)?;
+        Ok(Some(FileSet {
+            headers: headers.clone(),
+            hints,
+            told,
+            serial,
+            voters,
+            rows,
+            is_whole,
+            ..FileSet::default()
+        }))
     }
 
+    /// Samples rows from the first files, and says whether those are all the rows.
     fn rows(&self) -> Result<(Vec<Vec<String>>, bool), Error> {
         let (mut rows, mut whole) = (Vec::new(), true);
         for head in self.heads {
-            whole &= rows.len() < GROUPED;
+            whole &= rows.len() < PLAIN_SAMPLE_ROWS;
             if whole {
                 let (more, all) = head.sample()?;
                 rows.extend(more);
@@ -320,9 +355,9 @@ impl Grouping<'_> {
         Ok((rows, whole))
     }
 
-    /// The role of each column before its groups are known.
+    /// The role that the header and the sample suggest for each column, before the rows are grouped.
     fn hints(&self) -> Vec<Option<Role>> {
-        let (personal, weight) = (self.sample.personal(), self.sample.weight());
+        let (personal, weight) = (self.sample.personal_columns(), self.sample.weight());
         let exported =
             self.records.iter().filter(|records| records.system == System::Ess).flat_map(|records| &records.contests);
         let asked = self.guess.and_then(|guess| match &guess.form.questions[..] {
@@ -343,16 +378,17 @@ impl Grouping<'_> {
         self.heads[0].headers.iter().enumerate().map(role).chain([None; 2]).collect()
     }
 
-    /// The role that a person gives each column; nothing where one is none that such ballots have.
-    fn told(&self, rows: &[Vec<String>], asking: &Asking) -> Result<Option<Vec<Option<Role>>>, Stop> {
+    /// The role that the user gave each column; `None` if one of them is impossible for plain ballots.
+    fn told(&self, rows: &[Vec<String>], asking: &BallotContext) -> Result<Option<Vec<Option<Role>>>, Stop> {
         let (header, width) = (self.sample.header, self.heads[0].headers.len());
         let mut all: Vec<Option<Role>> = vec![None; width + 2];
         let holds_marks = |at: &usize| {
-            *at < width && 10 * rows.iter().filter(|row| is_marked(&row[*at]).is_none()).count() <= rows.len()
+            *at < width
+                && NON_MARKS_ONE_IN * rows.iter().filter(|row| is_marked(&row[*at]).is_none()).count() <= rows.len()
         };
         let is_text = |at: &usize| *at < width && rows.iter().any(|row| row[*at].contains(char::is_alphabetic));
         for given in asking.choices.told() {
-            let Ok(Told { role, columns }) = columns_of(given, header) else { continue };
+            let Ok(ColumnOption { role, columns }) = resolve_columns(given, header) else { continue };
             let role = match (role, &columns[..]) {
                 (Role::Option, [only]) if is_text(only) && !holds_marks(only) => Role::Choice,
                 (Role::Option, _) if !columns.iter().all(holds_marks) => return Ok(None),
@@ -363,7 +399,8 @@ impl Grouping<'_> {
             for at in columns {
                 let at = if at < header.headings.len() { at } else { at - header.headings.len() + width };
                 match all[at] {
-                    // A constituency or region may be a part of the station's name, and ballots may be numbered within any place.
+                    // A constituency or region may be part of the station's name, and ballots may be numbered within
+                    // any place.
                     Some(other) if other != role && !(other.is_place() && role.is_place()) => {
                         return Err(given.refused(say!("column {} was given another role already", at + 1)).into());
                     }

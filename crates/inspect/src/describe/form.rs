@@ -1,5 +1,7 @@
-//! Whether a table is the answers of a form, and how it is described. Tables of results and lists of people have names and numbers too, so something has to
-//! show it: a voter, the time of an answer, a weight, ranks, or what a person says.
+//! Decides whether a table holds form responses, and describes the form.
+//!
+//! Result tables and lists of people also have names and numbers, so evidence is needed: a voter, a timestamp, a
+//! weight, ranks, or the user's options.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +11,7 @@ use saylau_tally::message::{Message, say};
 use super::cells::{is_answer, takes_no_side};
 use super::columns::{Kind, Sample, Voter};
 use super::grids::{self, Grid};
-use super::questions::{self, Unclear, is_voted_on};
+use super::questions::{self, RanksOrScores, is_voted_on};
 use super::voters::Voters;
 use crate::Role;
 use crate::ballots::{Hints, lines};
@@ -18,21 +20,36 @@ use crate::draft::options::{role, visible};
 use crate::shown::option;
 use crate::{DraftChoices, DraftError};
 
-/// The statuses of Qualtrics for a preview, a test, spam, and their combinations, where it exports values in place of labels.
+/// Qualtrics status codes for previews, tests, spam and their combinations, in exports with values instead of labels.
 const NO_ANSWERS: [&str; 6] = ["1", "2", "8", "9", "12", "17"];
 
-/// A form as its first answers show it.
-pub(crate) struct Guess {
+/// With more distinct places per hundred rows than this, each row has a place of its own, as protocols do.
+const OWN_PLACE_PERCENT: usize = 75;
+
+/// Up to this many rows with several marks are too few to be taken for approval ballots unasked.
+const FEW_APPROVAL_ROWS: usize = 9;
+
+/// Up to this many rows of bare numbers are too few to be taken for ranks or scores unasked.
+const FEW_NUMERIC_ROWS: usize = 7;
+
+/// The top of the usual rating scale. Numbers above both this and the number of candidates look like vote totals.
+const USUAL_SCALE: usize = 10;
+
+/// With fewer distinct voters per hundred rows than this, voters repeat too often to have one row each.
+pub(super) const ONE_ROW_EACH_PERCENT: usize = 60;
+
+/// The layout of a form, as inferred from its first responses.
+pub(crate) struct FormGuess {
     pub form: Form,
     pub assumed: Vec<Message>,
-    /// Whether the rows of a voter may be one ballot.
+    /// Whether a voter's several rows could together be one ballot.
     pub may_join: bool,
-    /// For each question the votes of a voter, where its columns show them.
+    /// The votes per voter in each question, if its columns reveal that.
     pub votes_each: Vec<Option<u64>>,
 }
 
-impl Guess {
-    /// Whether each row is a ballot with names or marks below one header, as the scanner can group them.
+impl FormGuess {
+    /// Whether the scanner could group this form: one header row, and one ballot of names or marks per row.
     pub(super) fn is_plain(&self) -> bool {
         let is_plain = |question: &Question| {
             !question.is_ranked() && question.holds != Holds::Scores && question.written_in.is_none()
@@ -41,37 +58,38 @@ impl Guess {
     }
 }
 
-/// All that a person has said of a file.
-pub(super) struct Asked<'a> {
+/// The user's options and the file's name and delimiter: what is needed to interpret a form and to ask about it.
+pub(super) struct FormContext<'a> {
     pub file: &'a str,
     pub delimiter: u8,
     pub choices: &'a DraftChoices,
     pub hints: &'a Hints,
-    /// Whether that is something which only a form has.
+    /// Whether the user gave an option that only applies to forms, such as `--keep` or a voter column.
     pub insists: bool,
 }
 
-impl Asked<'_> {
+impl FormContext<'_> {
+    /// Builds the error that asks the user `question`, with the `ways` to answer it.
     pub(super) fn ask(&self, question: Message, ways: impl IntoIterator<Item = Message>) -> DraftError {
         DraftError::Unclear { file: self.file.to_owned(), question, readings: lines(ways) }
     }
 }
 
-/// What the columns beside the questions show.
-struct Around {
-    /// The surest way in which voters are named, unless only by numbers.
+/// Evidence from the columns besides the questions on whether a table is a form.
+struct FormEvidence {
+    /// The most certain way in which voters are identified; `None` if by nothing better than response numbers.
     named: Option<Voter>,
-    /// Whether nothing but a form has such columns.
+    /// Whether the table has features that only forms have, such as a submission time.
     is_form: bool,
     places: Vec<usize>,
-    /// Those of the places that differ from row to row.
+    /// The place columns that differ in nearly every row.
     own_places: Vec<usize>,
-    /// Whether the rows may be the protocols of stations, which are sent in by forms too.
+    /// Whether the rows may be polling station protocols, which are also submitted through forms.
     may_be_protocols: bool,
 }
 
-impl Around {
-    fn of(sample: &Sample, asked: &Asked) -> Self {
+impl FormEvidence {
+    fn new(sample: &Sample, asked: &FormContext) -> Self {
         let named = sample.voter().map(|(voter, _)| voter).filter(|voter| *voter >= Voter::Name);
         let is_stamped = sample.all(Kind::Is(Role::Time)).any(|at| has(&sample.columns[at].heading.text, "submitted"));
         let is_form = asked.insists || sample.header.is_survey || is_stamped || named >= Some(Voter::Headed);
@@ -82,7 +100,9 @@ impl Around {
                 && !column.is_told
         };
         let places: Vec<usize> = (0..sample.columns.len()).filter(is_place).collect();
-        let is_own = |at: &usize| 4 * sample.columns[*at].values.len() > 3 * sample.rows.len() && sample.rows.len() > 2;
+        let is_own = |at: &usize| {
+            100 * sample.columns[*at].values.len() > OWN_PLACE_PERCENT * sample.rows.len() && sample.rows.len() > 2
+        };
         let own_places: Vec<usize> = places.iter().copied().filter(is_own).collect();
         let is_unknown = named.is_none() && !is_form && sample.first(Kind::Voter(Voter::Unknown)).is_some();
         Self {
@@ -94,8 +114,8 @@ impl Around {
         }
     }
 
-    /// Whether rows with these questions, and with so many columns of other `figures`, are ballots.
-    fn are_ballots(&self, sample: &Sample, questions: &[Question], figures: usize, asked: &Asked) -> bool {
+    /// Whether rows with these `questions` are ballots, given the number of unexplained numeric columns (`figures`).
+    fn are_ballots(&self, sample: &Sample, questions: &[Question], figures: usize, asked: &FormContext) -> bool {
         let (is_voted, is_ranked) =
             (questions.iter().any(|question| is_voted_on(sample, question)), questions.iter().any(Question::is_ranked));
         if asked.insists
@@ -112,11 +132,11 @@ impl Around {
         let columns = || questions.iter().flat_map(Question::positions).map(|at| &sample.columns[at]);
         let is_weighed =
             sample.first(Kind::Is(Role::Weight)).is_some_and(|at| !has(&sample.columns[at].heading.text, "portion"));
-        let abstains = columns().any(|column| column.mostly(is_answer) && column.share(takes_no_side) > 0);
-        // A reader of tables would take the number of each answer for a station, and publish it.
+        let abstains = columns().any(|column| column.mostly(is_answer) && column.count_cells(takes_no_side) > 0);
+        // The table reader would take each response number for a station, and publish it.
         let approves = sample.first(Kind::Voter(Voter::Response)).is_some()
-            && sample.rows.len() > 9
-            && matches!(questions, [only] if only.holds == Holds::Marks && Grid::of(sample, &only.positions().collect::<Vec<_>>()).has_several());
+            && sample.rows.len() > FEW_APPROVAL_ROWS
+            && matches!(questions, [only] if only.holds == Holds::Marks && Grid::new(sample, &only.positions().collect::<Vec<_>>()).has_several());
         figures == 0
             && is_voted
             && self.own_places.is_empty()
@@ -124,27 +144,27 @@ impl Around {
     }
 }
 
-/// Nothing where the table is something else.
-pub(super) fn of(sample: &mut Sample, asked: &Asked) -> Result<Option<Guess>, DraftError> {
-    let around = Around::of(sample, asked);
-    let Some(questions) = found(sample, &around, asked)? else { return Ok(None) };
-    if !weighed(sample, &questions, &around, asked)? {
+/// Infers the layout of a form from `sample`; `None` if the table is not a form.
+pub(super) fn detect(sample: &mut Sample, asked: &FormContext) -> Result<Option<FormGuess>, DraftError> {
+    let around = FormEvidence::new(sample, asked);
+    let Some(questions) = find_questions(sample, &around, asked)? else { return Ok(None) };
+    if !check_count_columns(sample, &questions, &around, asked)? {
         return Ok(None);
     }
-    let spread = spread(sample, &questions, asked)?;
+    let spread = distributed_weight(sample, &questions, asked)?;
     let figures: Vec<usize> = figures(sample).collect();
     let (voter, columns) = sample.voter().unzip();
     let (voters, rows) = columns.as_ref().map_or((0, 0), |columns| sample.voters(columns));
-    // A column of members who come again and again may be one of candidates.
+    // A column of members whose names keep repeating may hold candidates.
     let is_long = matches!(&questions[..], [only] if only.contest.is_some() || is_voted_on(sample, only));
     if !around.are_ballots(sample, &questions, figures.len(), asked)
-        || (5 * voters < 3 * rows && voter < Some(Voter::Headed) && !is_long)
+        || (100 * voters < ONE_ROW_EACH_PERCENT * rows && voter < Some(Voter::Headed) && !is_long)
     {
         return Ok(None);
     }
     // A place with one voter would publish that voter's ballot.
     around.own_places.into_iter().for_each(|at| sample.columns[at].kind = Kind::Is(Role::Beside));
-    // Whoever leaves the place out has voted all the same.
+    // A voter who leaves the station blank has still voted.
     for column in sample.columns.iter_mut().filter(|column| !column.is_told && column.filled < sample.rows.len()) {
         if column.kind == Kind::Is(Role::Station) {
             column.kind = Kind::Is(Role::Beside);
@@ -152,13 +172,13 @@ pub(super) fn of(sample: &mut Sample, asked: &Asked) -> Result<Option<Guess>, Dr
     }
     let is_unnumbered = sample.first(Kind::Is(Role::Ballot)).is_none();
     let columns = match columns.filter(|_| voter > Some(Voter::Response) || is_unnumbered) {
-        Some(columns) if voter >= Some(Voter::Name) || sample.compared().is_empty() => columns,
-        _ => sample.compared(),
+        Some(columns) if voter >= Some(Voter::Name) || sample.voter_key().is_empty() => columns,
+        _ => sample.voter_key(),
     };
     if let Some(at) = spread {
         sample.columns[at].kind = Kind::Is(Role::Beside);
     }
-    let mut guess = described(sample, questions, columns, asked)?;
+    let mut guess = build_form(sample, questions, columns, asked)?;
     guess.assumed.extend(spread.map(|at| {
         let name = visible(&sample.columns[at].heading.text);
         say!("the numbers in each row add up to its “{name}”, so they are weighted already; if not, say --column weight={}", at + 1)
@@ -173,8 +193,13 @@ pub(super) fn of(sample: &mut Sample, asked: &Asked) -> Result<Option<Guess>, Dr
     Ok(Some(guess))
 }
 
-/// The column of weights, where each voter has spread that weight over the candidates. Multiplied by it, the figures would be weighted twice.
-fn spread(sample: &Sample, questions: &[Question], asked: &Asked) -> Result<Option<usize>, DraftError> {
+/// Finds a weight column that each voter has already distributed over the candidates. Multiplying by it would apply the
+/// weight twice. Asks if only most rows fit.
+fn distributed_weight(
+    sample: &Sample,
+    questions: &[Question],
+    asked: &FormContext,
+) -> Result<Option<usize>, DraftError> {
     let Some(at) = sample.first(Kind::Is(Role::Weight)).filter(|at| !sample.columns[*at].is_told) else {
         return Ok(None);
     };
@@ -191,7 +216,7 @@ fn spread(sample: &Sample, questions: &[Question], asked: &Asked) -> Result<Opti
         let most = (1..=question.columns.len() as u64).map(fitting).max().unwrap_or(0);
         if question.holds == Holds::Scores && questions.len() == 1 && most == rows.len() && most > 1 {
             return Ok(Some(at));
-        } else if 2 * most > rows.len() && Grid::of(sample, &question.positions().collect::<Vec<_>>()).highest() > 1 {
+        } else if 2 * most > rows.len() && Grid::new(sample, &question.positions().collect::<Vec<_>>()).highest() > 1 {
             let (name, at) = (visible(&sample.columns[at].heading.text), at + 1);
             return Err(asked.ask(
                 say!("Most rows have spread their “{name}” over the candidates. Are the numbers weighted already?"),
@@ -205,19 +230,24 @@ fn spread(sample: &Sample, questions: &[Question], asked: &Asked) -> Result<Opti
     Ok(None)
 }
 
-/// The columns of numbers that have no role.
+/// The indices of the numeric columns that have no role.
 fn figures(sample: &Sample) -> impl Iterator<Item = usize> {
     sample.all(Kind::Open).filter(|at| sample.columns[*at].has_figures())
 }
 
-/// The questions; nothing where there are none, or their numbers are votes.
-fn found(sample: &mut Sample, around: &Around, asked: &Asked) -> Result<Option<Vec<Question>>, DraftError> {
-    let questions = match questions::of(sample, asked.choices, asked.hints) {
+/// Finds the form's questions; `None` if there are none, or if their numbers look like vote totals.
+fn find_questions(
+    sample: &mut Sample,
+    around: &FormEvidence,
+    asked: &FormContext,
+) -> Result<Option<Vec<Question>>, DraftError> {
+    let questions = match questions::find(sample, asked.choices, asked.hints) {
         Ok(questions) => questions,
-        Err(Unclear(columns)) => {
-            let is_small = Grid::of(sample, &columns).highest() <= columns.len().max(10) as u64;
-            let is_bare =
-                around.places.is_empty() && sample.rows.len() > 7 && sample.all(Kind::Open).count() == columns.len();
+        Err(RanksOrScores(columns)) => {
+            let is_small = Grid::new(sample, &columns).highest() <= columns.len().max(USUAL_SCALE) as u64;
+            let is_bare = around.places.is_empty()
+                && sample.rows.len() > FEW_NUMERIC_ROWS
+                && sample.all(Kind::Open).count() == columns.len();
             let may_be = if around.is_form { is_small || around.places.is_empty() } else { is_small && is_bare };
             let question = (asked.choices.counts_rounds() || (may_be && !around.may_be_protocols))
                 .then(|| ranks_or_scores(sample, &columns, around.named.is_some(), asked));
@@ -225,13 +255,13 @@ fn found(sample: &mut Sample, around: &Around, asked: &Asked) -> Result<Option<V
         }
     };
     let is_tallied = |question: &Question| {
-        let grid = || Grid::of(sample, &question.positions().collect::<Vec<_>>());
+        let grid = || Grid::new(sample, &question.positions().collect::<Vec<_>>());
         let has_points = || grid().highest() > 1;
         let is_odd = question.holds == Holds::Marks && !asked.insists;
         (is_odd
             && question
                 .positions()
-                .any(|at| sample.columns[at].has_figures() && !sample.columns[at].may_be_a_candidates()))
+                .any(|at| sample.columns[at].has_figures() && !sample.columns[at].may_be_candidate_column()))
             || (is_odd && questions.len() == 1 && grid().is_sparse())
             || (question.holds.is_by_candidate()
                 && (around.may_be_protocols || (is_odd && !around.is_form))
@@ -253,8 +283,14 @@ fn found(sample: &mut Sample, around: &Around, asked: &Asked) -> Result<Option<V
     }
 }
 
-/// Looks at the columns that are headed as numbers of votes, and says whether the rows can be ballots for all that.
-fn weighed(sample: &mut Sample, questions: &[Question], around: &Around, asked: &Asked) -> Result<bool, DraftError> {
+/// Whether the rows can be ballots despite numeric columns headed as vote counts. Such a column may become the weight,
+/// or raise a question.
+fn check_count_columns(
+    sample: &mut Sample,
+    questions: &[Question],
+    around: &FormEvidence,
+    asked: &FormContext,
+) -> Result<bool, DraftError> {
     let heading = |at: usize| &sample.columns[at].heading.text;
     let votes: Vec<usize> =
         figures(sample).filter(|at| counts(heading(*at)) || is_all(heading(*at), "alike")).collect();
@@ -283,13 +319,13 @@ fn weighed(sample: &mut Sample, questions: &[Question], around: &Around, asked: 
     }
 }
 
-/// The form with these questions.
-fn described(
+/// Assembles the form from its `questions` and `voter` columns, and lists the assumptions made.
+fn build_form(
     sample: &Sample,
     questions: Vec<Question>,
     mut voter: Vec<Position>,
-    asked: &Asked,
-) -> Result<Guess, DraftError> {
+    asked: &FormContext,
+) -> Result<FormGuess, DraftError> {
     let is_ranked_by_rows = questions.iter().any(|question| question.rank.is_some());
     let has_later_ranks = |question: &Question| question.rank.is_some_and(|at| sample.columns[at.0].values.len() > 1);
     if is_ranked_by_rows && !sample.together.is_empty() {
@@ -301,7 +337,7 @@ fn described(
         voter.extend(sample.first(Kind::Is(Role::Ballot)).map(Position));
     }
     let Voters { columns: voter, mut keep, weight, mut assumed } =
-        Voters::of(sample, voter, sample.first(Kind::Is(Role::Weight)), asked)?;
+        Voters::new(sample, voter, sample.first(Kind::Is(Role::Weight)), asked)?;
     let previews = |(at, column): (usize, &super::columns::Column)| {
         let is_code = |cell: &str| column.heading.own == "Status" && NO_ANSWERS.contains(&cell);
         let cell = column
@@ -348,10 +384,10 @@ fn described(
     let (skip_rows, header_rows) = (sample.header.skip, sample.header.rows);
     let votes_each = questions.iter().map(|question| votes_each(sample, question)).collect();
     let form = Form { delimiter: asked.delimiter, skip_rows, header_rows, voter, keep, weight, not_ballots, questions };
-    Ok(Guess { form, assumed, may_join, votes_each })
+    Ok(FormGuess { form, assumed, may_join, votes_each })
 }
 
-/// Whether the rows of each voter were written at one time, and each name one other choice.
+/// Whether a voter's rows could be one ballot: they share a timestamp, and each names a different choice.
 fn may_join(sample: &Sample, question: &Question, voter: &[Position]) -> bool {
     let (contest, time) = (question.contest.map(|at| at.0), sample.first(Kind::Is(Role::Time)));
     let different = |more: Option<usize>| {
@@ -374,20 +410,20 @@ fn may_join(sample: &Sample, question: &Question, voter: &[Position]) -> bool {
         && different(Some(question.columns[0].0)) == sample.rows.len()
 }
 
-/// How many votes a voter has in a question, where its columns show it. A form takes no more ticks than that, and whoever types crosses or ones copies
-/// spoilt ballots too.
+/// The votes per voter in `question`, if its columns reveal that. A form enforces its own limit on ticks, whereas
+/// hand-typed crosses or ones include overvotes, so those mean one vote.
 fn votes_each(sample: &Sample, question: &Question) -> Option<u64> {
     let columns: Vec<usize> = question.columns.iter().map(|at| at.0).collect();
     let is_typed = |mark: &String| mark.chars().count() == 1 && role(mark).is_none();
     match question.holds {
-        Holds::Scores => Some(Grid::of(sample, &columns).highest() * columns.len() as u64),
+        Holds::Scores => Some(Grid::new(sample, &columns).highest() * columns.len() as u64),
         Holds::Names if columns.len() > 1 && question.separator.is_none() => Some(columns.len() as u64),
         Holds::Marks if !sample.header.is_survey && question.same.keys().all(is_typed) => Some(1),
         _ => None,
     }
 }
 
-/// Columns as `--column` takes them.
+/// Formats 0-based column indices for `--column`, such as `2-4,7`.
 fn range(columns: &[usize]) -> String {
     let run = |run: &[usize]| match run {
         [first, .., last] => format!("{}-{}", first + 1, last + 1),
@@ -396,7 +432,8 @@ fn range(columns: &[usize]) -> String {
     columns.chunk_by(|one, next| one + 1 == *next).map(run).collect::<Vec<_>>().join(",")
 }
 
-fn ranks_or_scores(sample: &Sample, columns: &[usize], has_voters: bool, asked: &Asked) -> DraftError {
+/// Builds the question whether the numbers in `columns` are candidates, ranks, points or vote totals.
+fn ranks_or_scores(sample: &Sample, columns: &[usize], has_voters: bool, asked: &FormContext) -> DraftError {
     let are_numbered = questions::are_numbered(sample, columns);
     let (names, columns) =
         (crate::ballots::some(columns.iter().map(|at| sample.columns[*at].candidate())), range(columns));
@@ -411,8 +448,8 @@ fn ranks_or_scores(sample: &Sample, columns: &[usize], has_voters: bool, asked: 
     asked.ask(say!("What are the numbers under {names}?"), ways.into_iter().flatten())
 }
 
-/// Without a header nothing says whether the order of the names on a ballot means anything.
-fn ranks_or_choices(sample: &Sample, question: &Question, asked: &Asked) -> DraftError {
+/// Builds the question whether several columns of names are ranks or equal votes. Without a header, nothing shows that.
+fn ranks_or_choices(sample: &Sample, question: &Question, asked: &FormContext) -> DraftError {
     let columns = range(&question.positions().collect::<Vec<_>>());
     let ways = [
         say!("{}    ranks: the first name is the first preference", option("rank", &columns)),
@@ -424,8 +461,8 @@ fn ranks_or_choices(sample: &Sample, question: &Question, asked: &Asked) -> Draf
     asked.ask(say!("The same names stand in columns {columns}. What are they?"), ways.into_iter().chain(weights))
 }
 
-/// Offers the columns that are not known to be something else.
-fn no_question(sample: &Sample, asked: &Asked) -> DraftError {
+/// Builds the question which column holds the votes, offering those that have no other known role.
+fn no_question(sample: &Sample, asked: &FormContext) -> DraftError {
     let open = (0..sample.columns.len()).filter(|at| {
         matches!(sample.columns[*at].kind, Kind::Open | Kind::Word | Kind::Is(Role::Beside))
             && sample.columns[*at].filled > 0

@@ -1,4 +1,5 @@
-//! Columns of candidates, with marks, ranks or scores in their cells; and weights. Ranks are never added up, so where they may be either, a person is asked.
+//! Interprets grids (a column per candidate with marks, ranks or scores) and weights. Ranks must never be added up, so
+//! the user is asked if numbers could be either ranks or scores.
 
 use std::collections::BTreeSet;
 
@@ -9,25 +10,47 @@ use super::header::Numbered;
 use crate::ballots::Hints;
 use crate::describe::words::{Spoilt, has, is_all, is_marked, is_unanswered};
 
-/// Nobody gives a candidate more points.
+/// The highest number that is accepted as a rank or a score.
 const HIGHEST: u64 = 100;
 
-/// Weights have no more decimals than can be added up exactly.
+/// The most decimals that a weight may have, so that sums stay exact.
 const DECIMALS: usize = 6;
 
-/// What a cell in the column of a candidate says.
+/// A grid needs more rows than this before a lack of marks means anything.
+const SPARSE_ROWS: usize = 50;
+
+/// If fewer than one in this many rows has a mark, the columns are flags rather than votes.
+const SPARSE_ONE_IN: usize = 4;
+
+/// The share of ballots that must look like rankings for a grid to be read as ranks.
+const RANKED_PERCENT: usize = 80;
+
+/// If a smaller share of ballots looks like rankings, a grid with zeros is read as scores.
+const SCORED_BELOW_PERCENT: usize = 50;
+
+/// If fewer than one in this many filled cells is above 1, those are slips in a grid of marks.
+const STRAY_NUMBERS_ONE_IN: usize = 10;
+
+/// The top of the usual rating scale, which may equal the number of candidates by chance.
+const USUAL_SCALE: u64 = 10;
+
+/// If this share of ballots has exactly one 0, ranks start at 0.
+pub(super) const FROM_ZERO_PERCENT: usize = 90;
+
+/// The parsed content of a cell in a candidate's column.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Cell {
     Nothing,
     Mark,
     Number(u64),
-    /// `2nd choice`.
+    /// A rank in words, such as `2nd choice`.
     Rank(u64),
 }
 
 impl Cell {
-    /// Nothing where it is something else. Some forms mark a candidate by writing the `name` once more.
-    pub(super) fn of(cell: &str, name: &str) -> Option<Self> {
+    /// Parses a cell in the column of the candidate `name`; `None` if it is no mark, number or rank. Some forms mark a
+    /// candidate by repeating the name.
+    pub(super) fn parse(cell: &str, name: &str) -> Option<Self> {
         if let Ok(number) = cell.strip_suffix(".0").unwrap_or(cell).parse::<u64>() {
             return (number <= HIGHEST).then_some(if number == 0 { Self::Nothing } else { Self::Number(number) });
         }
@@ -38,7 +61,7 @@ impl Cell {
             is if is.is_some() || cell == name || is_all(cell, "ticked") || ["✅", "☑️"].contains(&cell) => {
                 Some(Self::Mark)
             }
-            _ if is_sign(cell) => None,
+            _ if is_placeholder(cell) => None,
             _ => {
                 // `1 (most liked)`, `5 - best`.
                 let bare = cell
@@ -46,7 +69,7 @@ impl Cell {
                     .next()
                     .and_then(|number| number.parse().ok())
                     .filter(|_| cell.contains(['(', '-']) && cell.contains(char::is_alphabetic));
-                let rank = Numbered::of(cell)
+                let rank = Numbered::parse(cell)
                     .filter(|rank| rank.title.is_empty() && rank.number <= HIGHEST)
                     .map(|rank| Self::Rank(rank.number));
                 rank.or(bare.filter(|number| *number <= HIGHEST).map(Self::Number))
@@ -64,24 +87,26 @@ impl Cell {
 }
 
 impl Column<'_> {
-    /// The candidate whose column it would be.
+    /// The candidate's name in the header, assuming that this is a candidate's column.
     pub(super) fn candidate(&self) -> &str {
         self.heading.of.as_ref().map_or(&self.heading.text, |(_, name)| name)
     }
 
-    pub(super) fn may_be_a_candidates(&self) -> bool {
-        let has_numbers = self.values.keys().any(|cell| matches!(Cell::of(cell, ""), Some(Cell::Number(_))));
+    /// Whether this could be a candidate's column: it is empty, or holds marks, ranks or scores.
+    pub(super) fn may_be_candidate_column(&self) -> bool {
+        let has_numbers = self.values.keys().any(|cell| matches!(Cell::parse(cell, ""), Some(Cell::Number(_))));
         self.filled == 0
-            || self.mostly(|cell| Cell::of(cell, self.candidate()).is_some() || (has_numbers && is_sign(cell)))
+            || self
+                .mostly(|cell| Cell::parse(cell, self.candidate()).is_some() || (has_numbers && is_placeholder(cell)))
     }
 }
 
-/// Whether a cell can be neither a name nor a rank: `*`, `-1`.
-pub(super) fn is_sign(cell: &str) -> bool {
+/// Whether a cell is a placeholder such as `*` or `-1`, which is neither a name nor a rank.
+pub(super) fn is_placeholder(cell: &str) -> bool {
     cell == "-1" || (cell.is_ascii() && !cell.contains(char::is_alphanumeric))
 }
 
-/// The cells of some columns of candidates, as numbers.
+/// The sampled cells of several candidates' columns, as a matrix of numbers.
 pub(super) struct Grid {
     rows: Vec<Vec<u64>>,
     cells: Vec<Cell>,
@@ -91,10 +116,10 @@ pub(super) struct Grid {
 }
 
 impl Grid {
-    pub(super) fn of(sample: &Sample, columns: &[usize]) -> Self {
+    pub(super) fn new(sample: &Sample, columns: &[usize]) -> Self {
         let said = |at: &usize| {
             let column = &sample.columns[*at];
-            column.values.keys().filter_map(|cell| Some((*cell, Cell::of(cell, column.candidate())?))).collect()
+            column.values.keys().filter_map(|cell| Some((*cell, Cell::parse(cell, column.candidate())?))).collect()
         };
         let said: Vec<std::collections::BTreeMap<&str, Cell>> = columns.iter().map(said).collect();
         let numbers = |row: &Vec<String>| {
@@ -114,10 +139,10 @@ impl Grid {
         self.rows.iter().flatten().copied().max().unwrap_or(0)
     }
 
-    /// Whether many rows have marks so seldom that these say something else than votes.
+    /// Whether a large sample has so few marked rows that the marks are probably not votes.
     pub(super) fn is_sparse(&self) -> bool {
-        self.rows.len() > 50
-            && 4 * self.rows.iter().filter(|row| row.iter().any(|mark| *mark > 0)).count() < self.rows.len()
+        self.rows.len() > SPARSE_ROWS
+            && SPARSE_ONE_IN * self.rows.iter().filter(|row| row.iter().any(|mark| *mark > 0)).count() < self.rows.len()
     }
 
     /// Whether most ballots have more than one mark.
@@ -125,9 +150,9 @@ impl Grid {
         2 * self.rows.iter().filter(|row| row.iter().sum::<u64>() > 1).count() > self.rows.len()
     }
 
-    /// Of a hundred ballots that are not blank, how many rank the candidates: they begin with 1, and skip no rank but for equal ones. Some sites give the last
-    /// rank to all whom a voter leaves out.
-    pub(super) fn ranked(&self) -> usize {
+    /// The percentage of non-blank ballots that are valid rankings: they start at 1 and skip ranks only after ties. The
+    /// last rank is always allowed, since some sites give it to all unranked candidates.
+    pub(super) fn ranked_percent(&self) -> usize {
         let is_ranked = |row: &&Vec<u64>| {
             let better = |rank: u64| row.iter().filter(|other| (1..rank).contains(*other)).count() as u64;
             row.contains(&1) && row.iter().all(|rank| *rank <= better(*rank) + 1 || *rank == self.width)
@@ -136,13 +161,13 @@ impl Grid {
         100 * marked().filter(is_ranked).count() / marked().count().max(1)
     }
 
-    /// Of a hundred ballots, how many have the first rank once.
-    pub(super) fn with_one_first(&self) -> usize {
+    /// The percentage of ballots with exactly one first preference.
+    pub(super) fn one_first_percent(&self) -> usize {
         let has_one = |row: &&Vec<u64>| row.iter().filter(|rank| **rank == 1).count() == 1;
         100 * self.rows.iter().filter(has_one).count() / self.rows.len().max(1)
     }
 
-    /// What the cells under a `title` are; nothing where they may be ranks as well as scores.
+    /// Decides from the cells and the `title` whether the grid holds marks, ranks or scores; `None` if it is ambiguous.
     pub(super) fn holds(&self, title: &str, has_zeros: bool) -> Option<Holds> {
         let filled = || self.rows.iter().flatten().filter(|number| **number > 0);
         let is_worded = self.cells.iter().any(|cell| matches!(cell, Cell::Rank(_)));
@@ -151,28 +176,30 @@ impl Grid {
             _ if is_worded => Some(Holds::Ranks),
             _ if has(title, "points") => Some(Holds::Scores),
             _ if has(title, "ranking") => Some(Holds::Ranks),
-            // Beside a first rank on every ballot, a cross stands for no rank.
-            _ if (self.cells.contains(&Cell::Mark) && 100 * self.ones < 80 * self.rows.len())
-                || 10 * filled().filter(|number| **number > 1).count() < filled().count() =>
+            // If nearly every ballot has a first rank, a cross means unranked rather than a mark.
+            _ if (self.cells.contains(&Cell::Mark) && 100 * self.ones < RANKED_PERCENT * self.rows.len())
+                || STRAY_NUMBERS_ONE_IN * filled().filter(|number| **number > 1).count() < filled().count() =>
             {
                 Some(Holds::Marks)
             }
-            highest if highest <= self.width && self.ranked() >= 80 && self.rows.len() > 2 => Some(Holds::Ranks),
-            // Points don't end at the number of candidates, unless that is a usual scale.
-            highest if highest == self.width && highest > 10 && !has_zeros => Some(Holds::Ranks),
+            highest if highest <= self.width && self.ranked_percent() >= RANKED_PERCENT && self.rows.len() > 2 => {
+                Some(Holds::Ranks)
+            }
+            // Scores rarely end exactly at the number of candidates, unless that is a usual scale.
+            highest if highest == self.width && highest > USUAL_SCALE && !has_zeros => Some(Holds::Ranks),
 
-            _ => (has_zeros && self.ranked() < 50).then_some(Holds::Scores),
+            _ => (has_zeros && self.ranked_percent() < SCORED_BELOW_PERCENT).then_some(Holds::Scores),
         }
     }
 }
 
-/// Says what each cell of a question's candidates means, unless it is a plain number.
+/// Fills in a grid question's candidates, and the meaning of every cell value that is not a plain number.
 pub(super) fn explain(question: &mut Question, sample: &Sample, hints: &Hints) {
     let columns: Vec<&Column> = question.columns.iter().map(|at| &sample.columns[at.0]).collect();
     question.candidates = columns.iter().map(|column| column.candidate().to_owned()).collect();
     let (mut blank, mut invalid) = (BTreeSet::new(), BTreeSet::new());
     let times = |row: &[String], cell: &str| question.columns.iter().filter(|at| row[at.0] == cell).count();
-    // A cross alone on a ballot is its first preference. What many write beside a first rank stands for none.
+    // A lone cross is a first preference. A symbol that many write alongside a first rank means unranked.
     let is_no_rank = |cell: &str| {
         let rows = || sample.rows.iter().filter(|row| times(row, cell) > 0);
         question.holds == Holds::Ranks
@@ -183,16 +210,16 @@ pub(super) fn explain(question: &mut Question, sample: &Sample, hints: &Hints) {
     let marked = || sample.rows.iter().filter(|row| question.columns.iter().any(|at| !row[at.0].is_empty()));
     question.from_zero = question.holds == Holds::Ranks
         && hints.same.iter().all(|(spelling, _)| spelling != "0")
-        && 10 * marked().filter(|row| times(row, "0") == 1).count() >= 9 * marked().count().max(1);
+        && 100 * marked().filter(|row| times(row, "0") == 1).count() >= FROM_ZERO_PERCENT * marked().count().max(1);
     for (column, &cell) in columns.iter().flat_map(|column| column.values.keys().map(move |cell| (column, cell))) {
         let said = hints.same.iter().find(|(spelling, _)| spelling == cell).map_or(cell, |(_, meant)| meant);
-        match Cell::of(said, column.candidate()) {
+        match Cell::parse(said, column.candidate()) {
             _ if cell == "0" && said == cell => {}
             _ if hints.invalid.iter().any(|word| word == cell) || Spoilt::of(cell) == Some(Spoilt::Invalid) => {
                 invalid.extend([cell]);
             }
             Some(Cell::Nothing) => blank.extend([cell]),
-            None if question.holds != Holds::Marks && is_sign(said) => blank.extend([cell]),
+            None if question.holds != Holds::Marks && is_placeholder(said) => blank.extend([cell]),
             None | Some(Cell::Mark) if said == cell && is_no_rank(cell) => blank.extend([cell]),
             Some(said) if said.number().to_string() != cell => {
                 question.same.extend([(cell.to_owned(), said.number().to_string())]);
@@ -204,12 +231,12 @@ pub(super) fn explain(question: &mut Question, sample: &Sample, hints: &Hints) {
     (question.blank, question.invalid) = (owned(blank), owned(invalid));
 }
 
-/// Whether the point or comma in a number may stand before its thousands.
-pub(crate) fn is_grouped(cell: &str) -> bool {
+/// Whether the point or comma in a number could be a thousands separator, as in `1.200`.
+pub(crate) fn may_have_thousands_separator(cell: &str) -> bool {
     cell.split_once(['.', ',']).is_some_and(|(one, other)| one.len() <= 3 && one != "0" && other.len() == 3)
 }
 
-/// How the weights of a column are written; else a cell that is none.
+/// Detects the number format of the weights in column `at`. The error is a cell that is not a valid weight.
 pub(super) fn weight<'s>(sample: &Sample<'s>, at: usize, delimiter: u8) -> Result<Weight, &'s str> {
     let cells = || sample.columns[at].values.keys().map(|cell| (*cell, cell.trim_end_matches(['%', ' '])));
     let before_decimals = |cell: &str| {
@@ -218,11 +245,14 @@ pub(super) fn weight<'s>(sample: &Sample<'s>, at: usize, delimiter: u8) -> Resul
             behind.len() != 3 || before == "0" || before.contains('.') || delimiter == b';'
         })
     };
-    // A spreadsheet that writes semicolons between cells has the comma for decimals, and the point for thousands.
+    // A spreadsheet that delimits with semicolons uses a decimal comma, and a point for thousands.
     let pointed = || cells().map(|(_, cell)| cell).filter(|cell| cell.contains('.'));
     let has_hundreds = cells().any(|(_, cell)| cell.len() > 2 && cell.bytes().all(|byte| byte.is_ascii_digit()));
     let has_thousands = pointed().any(|cell| cell.matches('.').count() > 1)
-        || (delimiter == b';' && has_hundreds && pointed().next().is_some() && pointed().all(is_grouped));
+        || (delimiter == b';'
+            && has_hundreds
+            && pointed().next().is_some()
+            && pointed().all(may_have_thousands_separator));
     let decimal_comma = has_thousands || cells().any(|(_, cell)| before_decimals(cell));
     let decimals = |cell: &str| {
         cell.split_once(if decimal_comma { ',' } else { '.' })

@@ -1,47 +1,48 @@
-//! The rows above the answers. Google and Microsoft Forms write one, SurveyMonkey has the choices in a second, and Qualtrics writes up to three.
+//! Parses the header rows of a form export. Google and Microsoft Forms write one row, SurveyMonkey puts the choices in
+//! a second, and Qualtrics writes up to three.
 
 use saylau_columns::words::norm;
 
-use crate::describe::words::{has, is_all, place_of};
+use crate::describe::words::{has, is_all, phrase_index};
 
-/// The header stands among so many rows.
-const ROWS: usize = 40;
+/// The number of rows searched for the header.
+const HEADER_SEARCH_ROWS: usize = 40;
 
-/// Where the header stands, and what it says.
+/// A form's header: the rows to skip above it, the rows it spans, and a heading per column.
 pub(super) struct Header {
     pub skip: usize,
     pub rows: usize,
     pub headings: Vec<Heading>,
-    /// Whether a program for surveys wrote it, so that every column of which nothing else is known is a question.
+    /// Whether survey software wrote the file, in which case every unrecognised column is a question.
     pub is_survey: bool,
 }
 
-/// What stands above a column.
+/// The header of one column, combined from all header rows.
 #[derive(Default)]
 pub(super) struct Heading {
-    /// Its cell in the first row, and what the column is called with all rows.
+    /// The column's cell in the first header row; `text` is its full name from all header rows.
     pub own: String,
     pub text: String,
-    /// The question and the candidate, where it may name both.
+    /// The question and the candidate, if the heading seems to name both.
     pub of: Option<(String, String)>,
 }
 
-/// A heading that is one of several with a number each: `Mayor 2nd choice`, `rank2`, `Vote 2`.
+/// A heading from a numbered series, such as `Mayor 2nd choice`, `rank2` or `Vote 2`.
 pub(super) struct Numbered {
-    /// The heading without that.
+    /// The heading without its number.
     pub title: String,
     pub number: u64,
-    /// Whether the number is a rank; nothing where it may be.
+    /// Whether the number is a rank; `None` if that is ambiguous.
     pub is_rank: Option<bool>,
 }
 
 impl Header {
-    /// That of a table with these first rows. One that is not `headed` may still be so by an export's ways.
-    pub(super) fn of(all: &[Vec<String>], headed: bool) -> Option<Self> {
+    /// Finds the header among a table's first rows. A survey export's header is recognised even if `headed` is false.
+    pub(super) fn find(all: &[Vec<String>], headed: bool) -> Option<Self> {
         let filled = |row: &[String]| row.iter().filter(|cell| !cell.is_empty()).count();
-        let most = all.iter().take(ROWS).map(|row| filled(row)).max()?;
-        let is_first = |row: &Vec<String>| 2 * filled(row) > most || (filled(row) > 2 && is_of_export(&row[0]));
-        let skip = all.iter().take(ROWS).position(is_first)?;
+        let most = all.iter().take(HEADER_SEARCH_ROWS).map(|row| filled(row)).max()?;
+        let is_first = |row: &Vec<String>| 2 * filled(row) > most || (filled(row) > 2 && is_survey_metadata(&row[0]));
+        let skip = all.iter().take(HEADER_SEARCH_ROWS).position(is_first)?;
         let (first, below) = all[skip..].split_first()?;
         let second = below.first().map(Vec::as_slice).unwrap_or_default();
         let cell = |row: &[String], at: usize| row.get(at).cloned().unwrap_or_default();
@@ -50,10 +51,11 @@ impl Header {
             .take(2)
             .position(|row| row.iter().any(|cell| cell.contains("\"ImportId\"") || cell.contains("'ImportId'")));
         let columns = 0..first.len();
-        let is_known = |cell: &&String| is_of_export(cell) && !cell.contains(char::is_numeric) && *cell != "IP Address";
+        let is_known =
+            |cell: &&String| is_survey_metadata(cell) && !cell.contains(char::is_numeric) && *cell != "IP Address";
         if has_ids.is_some() || second.iter().filter(is_known).count() > 2 {
             let asked = if has_ids == Some(0) { first } else { second };
-            let headings = columns.map(|at| Heading::of_qualtrics(cell(first, at), &cell(asked, at))).collect();
+            let headings = columns.map(|at| Heading::from_qualtrics(cell(first, at), &cell(asked, at))).collect();
             return Some(Self { skip, rows: has_ids.map_or(2, |at| at + 2), headings, is_survey: true });
         }
         let is_shared =
@@ -61,25 +63,27 @@ impl Header {
         let is_survey = first.iter().any(|cell| norm(cell) == "collector id");
         let names = second.iter().all(|cell| cell.is_empty() || cell.contains(char::is_alphabetic) || is_survey);
         if second.first().is_some_and(String::is_empty) && names && (is_survey || columns.clone().any(is_shared)) {
-            // Merged cells leave the question to the first of their columns.
+            // With merged cells, only the first column has the question's text.
             let question = |at: usize| first[..=at].iter().rfind(|cell| !cell.is_empty()).cloned().unwrap_or_default();
             let headings = (0..first.len().max(second.len()))
-                .map(|at| Heading::above(question(at.min(first.len() - 1)), cell(second, at)));
+                .map(|at| Heading::from_two_rows(question(at.min(first.len() - 1)), cell(second, at)));
             return Some(Self { skip, rows: 2, headings: headings.collect(), is_survey });
         }
         let headings =
-            first.iter().map(|cell| if headed { Heading::alone(cell) } else { Heading::default() }).collect();
+            first.iter().map(|cell| if headed { Heading::from_one_row(cell) } else { Heading::default() }).collect();
         Some(Self { skip, rows: usize::from(headed), headings, is_survey: false })
     }
 }
 
-fn is_of_export(cell: &str) -> bool {
+/// Whether a header is one of the metadata columns that survey software adds.
+fn is_survey_metadata(cell: &str) -> bool {
     ["response", "submitted", "beside"].iter().any(|meaning| is_all(cell, meaning)) || has(cell, "voter")
 }
 
 impl Heading {
-    /// `Whom do you choose? [Jane Doe]`, `MAYOR||JANE DOE||DEM`, `Mayor - Jane Doe`.
-    fn alone(cell: &str) -> Self {
+    /// Parses a one-row heading, such as `Whom do you choose? [Jane Doe]`, `MAYOR||JANE DOE||DEM` or
+    /// `Mayor - Jane Doe`.
+    fn from_one_row(cell: &str) -> Self {
         let of = cell.split_once("||").map(|(title, name)| (title, name.split("||").next().unwrap_or(name)));
         let of = of
             .or_else(|| cell.strip_suffix(']')?.rsplit_once('['))
@@ -92,7 +96,8 @@ impl Heading {
         }
     }
 
-    fn above(question: String, name: String) -> Self {
+    /// Combines a two-row heading, with the `question` above the candidate's `name`.
+    fn from_two_rows(question: String, name: String) -> Self {
         if name.is_empty() || name == "Response" {
             return Self { own: question.clone(), text: question, of: None };
         }
@@ -100,8 +105,8 @@ impl Heading {
         Self { own: text.clone(), text, of: Some((question, name)) }
     }
 
-    /// `Q2_1` above `Rank them - Jane Doe`.
-    fn of_qualtrics(own: String, asked: &str) -> Self {
+    /// Parses a Qualtrics heading: an id like `Q2_1` (`own`) above a text like `Rank them - Jane Doe` (`asked`).
+    fn from_qualtrics(own: String, asked: &str) -> Self {
         let text = if own.ends_with("_TEXT") {
             format!("{asked} (other text)")
         } else {
@@ -113,8 +118,8 @@ impl Heading {
 }
 
 impl Numbered {
-    /// The number that stands beside a word for ranks, else the last one.
-    pub(super) fn of(text: &str) -> Option<Self> {
+    /// Extracts the number from a heading: the one next to a word like "rank" or "choice", or else the last one.
+    pub(super) fn parse(text: &str) -> Option<Self> {
         let mut words: Vec<std::ops::Range<usize>> = Vec::new();
         for (at, letter) in text.char_indices().filter(|(_, letter)| letter.is_alphanumeric()) {
             match words.last_mut() {
@@ -128,7 +133,7 @@ impl Numbered {
         }
         let word = |at: usize| words.get(at).map_or("", |word| &text[word.clone()]);
         let of = |at: usize| {
-            let written = || place_of(word(at), "ordinal").map(|place| place as u64 + 1);
+            let written = || phrase_index(word(at), "ordinal").map(|place| place as u64 + 1);
             let (number, is_written) =
                 word(at).parse().ok().map(|number| (number, false)).or_else(|| Some((written()?, true)))?;
             let endings = ["st", "nd", "rd", "th", "й", "е", "я", "ші", "шы"];
@@ -149,7 +154,7 @@ impl Numbered {
             let title = format!("{} {}", &text[..words[from].start], &text[words[to].end..])
                 .replace("[ ]", "")
                 .replace("( )", "");
-            // `(5 points)` differs from rank to rank.
+            // Drop a suffix like `(5 points)`, which differs from rank to rank.
             let aside = title
                 .rfind('(')
                 .filter(|at| title[*at..].contains(char::is_numeric) && title.trim_end().ends_with(')'));
@@ -185,7 +190,7 @@ mod tests {
             ("Choice 2", "", 2, None),
             ("Vote 2", "Vote", 2, Some(false)),
         ] {
-            let found = Numbered::of(heading).unwrap();
+            let found = Numbered::parse(heading).unwrap();
             assert_eq!((found.title.as_str(), found.number, found.is_rank), (title, number, is_rank), "{heading}");
         }
     }

@@ -1,8 +1,9 @@
-//! What the files that a person names are. Those with the same header come together, and each of their columns gets its role once.
+//! Classifies the input files. Files with the same header form a set, whose columns get their roles once.
 //!
-//! Begin reading with `files`. A voting system's export is known by its signature, and left to its own reader. Of any other file, `header` finds what stands
-//! above the rows and `columns` what each column is. Then `form` looks for the questions of a form, and `serial` for rows that repeat as ballots do. Files that
-//! are neither hold totals. `voters` applies to ballots of every shape.
+//! Start reading at `files`. A voting system's export is recognised by its signature and left to its own reader. For
+//! any other file, `header` parses the header rows and `columns` classifies the columns. Then `form` looks for the
+//! questions of a form, and `serial` for rows that repeat as ballots do. Files that are neither hold totals. `voters`
+//! applies to ballots of every kind.
 
 pub(crate) mod cells;
 mod columns;
@@ -26,9 +27,9 @@ use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::{Wanted, is_workbook};
 use saylau_tally::message::say;
 
-pub(crate) use self::files::Files;
+pub(crate) use self::files::FileSet;
 use self::heads::Head;
-use crate::ballots::{Asking, Stop};
+use crate::ballots::{BallotContext, Stop};
 use crate::draft::Assumed;
 use crate::draft::options::visible;
 use crate::ledger::Ledger;
@@ -37,40 +38,41 @@ use crate::source::Source;
 use crate::tables::{self, Beside, voting_sheets};
 use crate::{Role, open};
 
-/// All files that were named.
+/// The input files, sorted into ballots and other sources.
 #[derive(Default)]
-pub(crate) struct Described {
-    /// Those of ballots, each set with the beginnings of its files.
-    pub ballots: Vec<(Files, Vec<Head>)>,
-    /// Registers and protocols beside them.
+pub(crate) struct DescribedFiles {
+    /// The sets of ballot files, each with the start of its files.
+    pub ballots: Vec<(FileSet, Vec<Head>)>,
+    /// The registers and protocols given alongside the ballots.
     pub others: Vec<Source>,
     pub assumed: Vec<Assumed>,
 }
 
-/// Looks at the beginning of every file.
-pub(crate) fn all(request: &Request, asking: &Asking, ledger: &mut Ledger) -> Result<Described, Stop> {
+/// Samples every input file, and sorts them into sets of ballot files and other sources.
+pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger) -> Result<DescribedFiles, Stop> {
     let Request { paths, look, choices, options, .. } = request;
     if choices.reading.is_some()
         || choices.told().any(|told| told.role == Role::Version || told.role.account().is_some())
     {
         return Err(Stop::NoBallots);
     }
-    let (mut described, mut others) = (Described::default(), Vec::new());
+    let (mut described, mut others) = (DescribedFiles::default(), Vec::new());
     let (mut met, mut empty) = (vec![None; choices.columns.len()], Vec::new());
-    for (paths, is_second) in rounds(request)? {
-        let mut sets = VecDeque::from(alike(&paths, is_second, request, &mut others)?);
+    for (paths, is_second) in files_by_round(request)? {
+        let mut sets = VecDeque::from(group_by_header(&paths, is_second, request, &mut others)?);
         while let Some(heads) = sets.pop_front() {
             let (heads, without_rows): (Vec<Head>, Vec<Head>) = heads.into_iter().partition(|head| head.has_rows);
             empty.extend(without_rows.into_iter().filter(|head| head.lie.sheet.is_none()).map(|head| head.path));
-            match if heads.is_empty() { None } else { Files::of(&heads, asking, &mut met)? } {
-                // The description of a form says how many rows stand above its header.
+            match if heads.is_empty() { None } else { FileSet::describe(&heads, asking, &mut met)? } {
+                // A form's description fixes the number of rows above its header, so split files that differ in it.
                 Some(files)
-                    if files.form.is_some() && files.lies.iter().any(|lie| lie.titles != files.lies[0].titles) =>
+                    if files.form.is_some()
+                        && files.dialects.iter().any(|lie| lie.titles != files.dialects[0].titles) =>
                 {
-                    let (one, others) = heads.into_iter().partition(|head| head.lie.titles == files.lies[0].titles);
+                    let (one, others) = heads.into_iter().partition(|head| head.lie.titles == files.dialects[0].titles);
                     sets.extend([one, others]);
                 }
-                Some(files) => described.ballots.push((Files { is_second, ..files }, heads)),
+                Some(files) => described.ballots.push((FileSet { is_second, ..files }, heads)),
                 None if is_second && !heads.is_empty() => return Err(Stop::NoBallots),
                 None => described.leave_out(heads, &mut others),
             }
@@ -87,7 +89,7 @@ pub(crate) fn all(request: &Request, asking: &Asking, ledger: &mut Ledger) -> Re
         )
         .into());
     }
-    // No reader of tables knows voters or weights.
+    // The table readers support neither voters nor weights.
     let insists = asking.insists
         || described.ballots.iter().any(|(files, _)| !files.voters.columns.is_empty() || files.voters.weight.is_some());
     let has_books = heads().any(|head| is_workbook(head.text.read_as.as_ref()));
@@ -106,12 +108,13 @@ pub(crate) fn all(request: &Request, asking: &Asking, ledger: &mut Ledger) -> Re
         ));
     }
     others.retain(|path| heads().all(|head| head.path != *path));
-    described.beside(&others, request, &Asking { insists, ..asking.clone() })?;
+    described.add_other_files(&others, request, &BallotContext { insists, ..asking.clone() })?;
     Ok(described)
 }
 
-/// The files of the first round and those of the second. A table that an option names may lie among them.
-fn rounds(Request { paths, hints, .. }: &Request) -> Result<[(Vec<InputPath>, bool); 2], Error> {
+/// The input files of the first and the second round, each list flagged with whether it is the second. Tables named by
+/// an option are removed from the first round.
+fn files_by_round(Request { paths, hints, .. }: &Request) -> Result<[(Vec<InputPath>, bool); 2], Error> {
     let second = if hints.second_round.is_empty() { Vec::new() } else { crate::files::of(&hints.second_round)? };
     let apart = second.iter().cloned().chain(hints.tables());
     let apart: BTreeSet<InputPath> = apart.filter_map(|path| path.canonicalize().ok()).collect();
@@ -120,8 +123,9 @@ fn rounds(Request { paths, hints, .. }: &Request) -> Result<[(Vec<InputPath>, bo
     Ok([(first, false), (second, true)])
 }
 
-/// The beginnings of files, those with the same header together. Files that have none join the `others`, unless they `must_open`.
-fn alike(
+/// Opens the files and groups them by header. Those without rows go to `others`, and so do unreadable ones unless they
+/// `must_open`.
+fn group_by_header(
     paths: &[InputPath],
     must_open: bool,
     request: &Request,
@@ -142,7 +146,7 @@ fn alike(
     Ok(alike)
 }
 
-/// The beginning of a file, or of each sheet of a workbook where none is named.
+/// Reads the start of a file, or of every sheet of a workbook if no sheet is named.
 fn heads_of(path: &InputPath, wanted: &Wanted, is_sampled: bool) -> Result<Vec<Head>, Error> {
     let head = Head::of(path, wanted);
     let is_book = match &head {
@@ -157,13 +161,14 @@ fn heads_of(path: &InputPath, wanted: &Wanted, is_sampled: bool) -> Result<Vec<H
     Ok(heads)
 }
 
-impl Described {
-    /// Takes what else was named: a register, or protocols that the ballots are checked against.
-    fn beside(&mut self, paths: &[InputPath], request: &Request, asking: &Asking) -> Result<(), Stop> {
+impl DescribedFiles {
+    /// Reads the files that are not ballots as a register, or as protocols to check the ballots against. Asks about any
+    /// that fit neither.
+    fn add_other_files(&mut self, paths: &[InputPath], request: &Request, asking: &BallotContext) -> Result<(), Stop> {
         let Beside { sources, left_out, other_ballots, unknown } =
             tables::beside(paths, &request.look, asking.choices)?;
         if let Some(file) = other_ballots.or(unknown.filter(|_| asking.insists)) {
-            return Err(Asking { file, ..asking.clone() }.unclear(
+            return Err(BallotContext { file, ..asking.clone() }.unclear(
                 say!("this file is not like the ballots beside it, and would not be counted. What is it?"),
                 say!("\n  --voters FILE        how many may vote\n  --candidates FILE    who stands\n  --column choice=N    ballots too, with the choice in column N\n  Otherwise leave it out."),
             ));
@@ -173,6 +178,7 @@ impl Described {
         Ok(())
     }
 
+    /// Moves files that hold no ballots to `others`, and notes each sheet that is therefore not counted.
     fn leave_out(&mut self, heads: Vec<Head>, others: &mut Vec<InputPath>) {
         for head in heads {
             if let Some(sheet) = &head.lie.sheet {

@@ -1,4 +1,5 @@
-//! What the first rows can say: whether a row is a ballot, and which columns differ in nearly every row. They never say who is a candidate.
+//! Decides from a sample whether rows are ballots, and which columns are unique per row and so must stay out of the
+//! groups. The sample never decides who is a candidate.
 
 use rustc_hash::FxHashSet;
 use saylau_cvr::System;
@@ -7,68 +8,108 @@ use saylau_sheets::form::Position;
 
 use super::words::{self, has_digit};
 use crate::Role;
-use crate::ballots::Asking;
+use crate::ballots::BallotContext;
 
-/// Among fewer rows, names may all differ by chance.
+/// With fewer rows than this, names may all differ by chance.
 const FEW: usize = 20;
 
-/// How the rows of some files are grouped.
+/// A mark has fewer bytes than this, so longer cells need no lookup.
+const MARK_LENGTH_LIMIT: usize = 16;
+
+/// The share of cells that counts as nearly all, leaving room for a few odd rows.
+const NEARLY_ALL_PERCENT: usize = 90;
+
+/// In a serial number, at least this share of the changes from row to row are increments by one.
+const STEPS_PERCENT: usize = 75;
+
+/// A serial number increments at least once in this many rows, on average; a station number does so more rarely.
+const MOST_ROWS_PER_STEP: usize = 5;
+
+/// Up to this many distinct numbers may be candidates or stations rather than serial numbers.
+const FEW_NUMBERS: usize = 9;
+
+/// So few distinct numbers are still serial numbers if each has fewer rows than this, on average.
+const ROWS_PER_NUMBER_LIMIT: usize = 3;
+
+/// Numbers that change more often than once in this many rows are not the places of a sorted file.
+const SHORT_RUN: usize = 3;
+
+/// The most unexplained numeric columns in shuffled, numbered ballots: the station, constituency and round.
+const MOST_CODE_COLUMNS: usize = 3;
+
+/// In a partial or tiny sample, rows repeat as ballots do if a smaller share than this is distinct.
+const DISTINCT_ROWS_PERCENT: usize = 95;
+
+/// A choice column clearly repeats its names if each has more rows than this, on average.
+const ROWS_PER_NAME: usize = 10;
+
+/// The least share of distinct ballot numbers: just under half, since a ballot may have two rows.
+const DISTINCT_NUMBERS_PERCENT: usize = 45;
+
+/// Under an unknown header, counting up to no more than this may be chance.
+const SHORT_COUNT: usize = 3;
+
+/// With this many rows, vote totals would repeat, so distinct numbers of any length are ballot numbers.
+const MANY: usize = 200;
+
+/// How the scanner groups the rows of a file set: the ballot number column, and the columns to ignore.
 #[derive(Default)]
-pub(crate) struct Serial {
-    /// The column of the ballot's number.
+pub(crate) struct GroupingColumns {
+    /// The index of the ballot number column.
     pub number: Option<usize>,
-    /// Whether its numbers have digits, so that a word among them is something else.
+    /// Whether the ballot numbers contain digits, so that a word in that column marks a row as something else.
     pub keeps_words: bool,
-    /// Times, voters and whatever else differs in nearly every row.
+    /// The columns kept out of the groups: times, voters and anything else that differs in nearly every row.
     pub left_out: Vec<usize>,
-    /// Whether only the groups of all rows can show that these are ballots.
+    /// Whether the sample is inconclusive, so that only grouping all rows can show that they are ballots.
     pub is_doubtful: bool,
-    /// Whether the numbers are kept in the groups like any other cell, for `--only` or `--skip` asks for them.
+    /// Whether ballot numbers are grouped like any other cell, because `--only` or `--skip` filters on them.
     pub keeps_numbers: bool,
 }
 
-impl Serial {
-    /// The column whose numbers the scanner compares.
+impl GroupingColumns {
+    /// The column that the scanner checks for duplicate ballot numbers, if any.
     pub(crate) fn scanned(&self) -> Option<usize> {
         self.number.filter(|_| !self.keeps_numbers)
     }
 }
 
-/// The first rows of files with the same header.
-pub(super) struct Beginning<'s> {
+/// The sampled rows of files with the same header, and what is known about their columns.
+pub(super) struct SampledRows<'s> {
     pub headers: &'s [String],
-    /// What the headers say.
+    /// The role that each column's header suggests.
     pub hints: &'s [Option<Role>],
-    /// What a person says.
+    /// The role that the user gave each column.
     pub told: &'s [Option<Role>],
     pub rows: &'s [Vec<String>],
-    /// Whether there are no other rows.
+    /// Whether the sample has all the rows.
     pub whole: bool,
-    /// The columns by which voters are compared.
+    /// The columns that identify the voter.
     pub voter: &'s [Position],
-    /// Whether voters, times or weights have shown that they are ballots.
+    /// Whether voters, times or weights have already shown that the rows are ballots.
     pub are_ballots: bool,
 }
 
-/// What the cells of one column are like.
-struct Cells {
+/// Statistics about the non-empty sampled cells of one column.
+struct ColumnStats {
     filled: usize,
     distinct: usize,
-    /// How many hold a digit, nothing but digits, a time of day, a fraction or per cent, a mark or none.
+    /// The number of cells with a digit. The next four fields count whole numbers, times of day, decimals or
+    /// percentages, and marks.
     with_digit: usize,
     numbers: usize,
     times: usize,
     shares: usize,
     marks: usize,
-    /// How often a cell is another than the one above, and how often the next number.
+    /// How often a cell differs from the one above; `steps` counts how often it is the next number.
     changes: usize,
     steps: usize,
     /// Whether all filled cells are equally long.
     is_even: bool,
 }
 
-impl Cells {
-    fn of<'c>(cells: impl Iterator<Item = &'c str>) -> Self {
+impl ColumnStats {
+    fn new<'c>(cells: impl Iterator<Item = &'c str>) -> Self {
         let cells: Vec<&str> = cells.filter(|cell| !cell.is_empty()).map(words::whole).collect();
         let count = |fits: &dyn Fn(&str) -> bool| cells.iter().filter(|cell| fits(cell)).count();
         let made_of =
@@ -94,7 +135,7 @@ impl Cells {
             marks: if distinct.len() > FEW {
                 0
             } else {
-                count(&|cell| cell.len() < 16 && words::is_marked(cell).is_some())
+                count(&|cell| cell.len() < MARK_LENGTH_LIMIT && words::is_marked(cell).is_some())
             },
             distinct: distinct.len(),
             changes: cells.windows(2).filter(|pair| pair[0] != pair[1]).count(),
@@ -103,29 +144,30 @@ impl Cells {
         }
     }
 
-    /// Whether so many are nearly all of the filled cells: one odd row changes nothing.
+    /// Whether a count of `cells` is nearly all of the filled ones. A single odd row is tolerated.
     fn nearly_all(&self, cells: usize) -> bool {
-        cells > 0 && (10 * cells >= 9 * self.filled || (cells + 1 == self.filled && cells > 2))
+        cells > 0 && (100 * cells >= NEARLY_ALL_PERCENT * self.filled || (cells + 1 == self.filled && cells > 2))
     }
 
-    /// Whether they count up from row to row, or from ballot to ballot where one has several rows.
+    /// Whether the values count up by one from row to row, or from ballot to ballot if a ballot has several rows.
     fn count_up(&self) -> bool {
-        4 * self.steps >= 3 * self.changes
-            && 5 * self.steps >= self.filled
-            && (self.distinct > 9 || 3 * self.distinct > self.filled)
+        100 * self.steps >= STEPS_PERCENT * self.changes
+            && MOST_ROWS_PER_STEP * self.steps >= self.filled
+            && (self.distinct > FEW_NUMBERS || ROWS_PER_NUMBER_LIMIT * self.distinct > self.filled)
     }
 
     fn all_differ(&self) -> bool {
-        10 * self.distinct >= 9 * self.filled
+        100 * self.distinct >= NEARLY_ALL_PERCENT * self.filled
     }
 }
 
-impl Beginning<'_> {
-    /// How the rows are grouped; nothing where they are no ballots. Unless a person insists, the answers of forms and lists of people are none either.
-    pub(super) fn serial(&self, &Asking { insists, are_marks, .. }: &Asking) -> Option<Serial> {
+impl SampledRows<'_> {
+    /// Decides how to group the rows; `None` if they are not ballots. Form responses and lists of people count as
+    /// ballots only if the user's options imply it.
+    pub(super) fn serial(&self, &BallotContext { insists, are_marks, .. }: &BallotContext) -> Option<GroupingColumns> {
         let columns = 0..self.headers.len();
-        let cells: Vec<Cells> =
-            columns.clone().map(|at| Cells::of(self.rows.iter().map(|row| row[at].as_str()))).collect();
+        let cells: Vec<ColumnStats> =
+            columns.clone().map(|at| ColumnStats::new(self.rows.iter().map(|row| row[at].as_str()))).collect();
         let number = self.number(&cells);
         let is_numbered = number.is_some_and(|at| self.hints[at] == Some(Role::Ballot));
         let number =
@@ -154,21 +196,22 @@ impl Beginning<'_> {
             let counts = words::counts(&self.headers[at]) || (self.is_headed_as_counts(at) && !one.count_up());
             let is_figures = (is_number || one.shares > 0) && counts && !hint.is_some_and(Role::is_place);
             let is_placed = hint.is_some_and(|hint| hint.is_place() || matches!(hint, Role::Contest | Role::Round));
-            // A scanner may say how sure it was of each ballot that it numbers.
+            // A ballot scanner may record a confidence score for each numbered ballot.
             let is_measured = one.nearly_all(one.shares) && !is_placed;
             let is_beside = is_told
                 || (insists
                     && one.filled >= FEW
                     && number.is_some_and(|at| cells[at].count_up())
-                    && self.names_few(&cells));
+                    && self.has_repeating_choice(&cells));
             if is_figures || hint == Some(Role::Rank) || (is_measured && !is_beside) {
                 return None;
             } else if is_measured && one.distinct >= FEW {
                 left_out.push(at);
                 continue;
             }
-            let like_number =
-                number.is_some_and(|number| 10 * one.distinct >= 9 * cells[number].distinct && one.distinct >= FEW);
+            let like_number = number.is_some_and(|number| {
+                100 * one.distinct >= NEARLY_ALL_PERCENT * cells[number].distinct && one.distinct >= FEW
+            });
             let is_serial = !is_placed && one.filled >= FEW && (one.all_differ() || like_number);
             let is_named = matches!(hint, Some(Role::Ballot | Role::RowNumber | Role::Beside));
             if is_serial {
@@ -178,8 +221,8 @@ impl Beginning<'_> {
                     return None;
                 }
                 left_out.push(at);
-            } else if is_number && hint.is_none() && one.distinct > 1 && 3 * one.changes > one.filled {
-                // Numbers of places stand in runs, unless the rows stand in no order.
+            } else if is_number && hint.is_none() && one.distinct > 1 && SHORT_RUN * one.changes > one.filled {
+                // Place numbers come in runs, unless the rows are shuffled.
                 codes += if one.is_even || is_shuffled { 1 } else { 2 };
             }
         }
@@ -188,7 +231,7 @@ impl Beginning<'_> {
         let is_weight = |at: &usize| self.told[*at].or(self.hints[*at]) == Some(Role::Weight);
         let kept: Vec<usize> =
             columns.filter(|at| !left_out.contains(at) && Some(*at) != number && !is_weight(at)).collect();
-        if number.is_none() && self.voter.is_empty() && self.are_counted(&kept, &cells) {
+        if number.is_none() && self.voter.is_empty() && self.look_like_totals(&kept, &cells) {
             return None;
         }
         let has_choice = kept.iter().any(names) || kept.iter().filter(|at| is_marks(at)).count() > 1;
@@ -201,16 +244,17 @@ impl Beginning<'_> {
         let keys: FxHashSet<Vec<&str>> =
             self.rows.iter().map(|row| kept.iter().map(|at| row[*at].as_str()).collect()).collect();
         let repeat = if self.whole && self.rows.len() >= FEW {
-            repeat(keys.len(), self.rows.len())
+            repeat_like_ballots(keys.len(), self.rows.len())
         } else {
-            20 * keys.len() < 19 * self.rows.len()
+            100 * keys.len() < DISTINCT_ROWS_PERCENT * self.rows.len()
         };
         let keeps_words = number
             .map(|at| &cells[at])
             .is_some_and(|one| one.nearly_all(one.with_digit) || (self.whole && 2 * one.with_digit > one.filled));
         // The station, the constituency and the round may all be numbers under unknown headers.
-        let most_codes = if insists && is_shuffled && number.is_some() { 3 } else { usize::from(insists) };
-        (is_told || (has_choice && (is_said || repeat) && codes <= most_codes)).then_some(Serial {
+        let most_codes =
+            if insists && is_shuffled && number.is_some() { MOST_CODE_COLUMNS } else { usize::from(insists) };
+        (is_told || (has_choice && (is_said || repeat) && codes <= most_codes)).then_some(GroupingColumns {
             number,
             keeps_words,
             left_out,
@@ -219,8 +263,8 @@ impl Beginning<'_> {
         })
     }
 
-    /// Whether each row may be the sum of a choice in a place: numbers stand beside rows that are all different without them.
-    fn are_counted(&self, kept: &[usize], cells: &[Cells]) -> bool {
+    /// Whether the rows look like vote totals: there is a numeric column, and the other `kept` columns never repeat.
+    fn look_like_totals(&self, kept: &[usize], cells: &[ColumnStats]) -> bool {
         let is_count = |at: &usize| {
             let one = &cells[*at];
             self.told[*at].or(self.hints[*at]).is_none_or(|role| role == Role::RowNumber)
@@ -236,17 +280,18 @@ impl Beginning<'_> {
         self.rows.iter().all(|row| seen.insert(key(row)))
     }
 
-    /// The column of the voters, where they have codes. The scanner can compare those as it does numbers, and is far quicker than any other reader.
-    fn numbered_voter(&self, cells: &[Cells]) -> Option<usize> {
+    /// The voter column, if it holds codes. The scanner can check those like ballot numbers, far faster than other
+    /// readers.
+    fn numbered_voter(&self, cells: &[ColumnStats]) -> Option<usize> {
         let [Position(at)] = *self.voter else { return None };
         let is_code = |row: &Vec<String>| !row[at].contains(['@', ' ']);
         (cells[at].nearly_all(cells[at].with_digit) && self.rows.iter().all(is_code)).then_some(at)
     }
 
-    /// Whether a column is headed as the choice, and its names come again and again.
-    fn names_few(&self, cells: &[Cells]) -> bool {
+    /// Whether some column is headed as the choice or party and has few distinct names.
+    fn has_repeating_choice(&self, cells: &[ColumnStats]) -> bool {
         let is_choice = |hint: &Option<Role>| matches!(hint, Some(Role::Choice | Role::Party));
-        cells.iter().zip(self.hints).any(|(one, hint)| is_choice(hint) && 10 * one.distinct < one.filled)
+        cells.iter().zip(self.hints).any(|(one, hint)| is_choice(hint) && ROWS_PER_NAME * one.distinct < one.filled)
     }
 
     fn is_headed_as_counts(&self, at: usize) -> bool {
@@ -254,8 +299,8 @@ impl Beginning<'_> {
         words::counts(header) || words::is_all(header, "alike") || words::has(header, "how-many")
     }
 
-    /// The column that numbers the ballots.
-    fn number(&self, cells: &[Cells]) -> Option<usize> {
+    /// Finds the ballot number column.
+    fn number(&self, cells: &[ColumnStats]) -> Option<usize> {
         let columns = || (0..cells.len()).rev();
         let told = columns().filter(|at| self.told[*at] == Some(Role::Ballot)).max_by_key(|at| cells[*at].distinct);
         let fits = |at: &usize| {
@@ -271,23 +316,25 @@ impl Beginning<'_> {
             {
                 return false;
             }
-            // Where a ballot has two rows, half of the numbers come again.
-            let differ = 20 * one.distinct >= 9 * one.filled;
+            // If each ballot has two rows, only half of the numbers are distinct.
+            let differ = 100 * one.distinct >= DISTINCT_NUMBERS_PERCENT * one.filled;
             match hint {
                 _ if words::has(&self.headers[*at], "how-many") && !one.count_up() => false,
-                Some(Role::Ballot) => one.count_up() || differ || (one.nearly_all(one.with_digit) && one.distinct > 9),
+                Some(Role::Ballot) => {
+                    one.count_up() || differ || (one.nearly_all(one.with_digit) && one.distinct > FEW_NUMBERS)
+                }
                 _ if !one.nearly_all(one.with_digit) || (self.is_headed_as_counts(*at) && !one.count_up()) => false,
                 Some(Role::RowNumber) => one.count_up() || differ,
                 Some(_) => one.filled >= FEW && one.all_differ(),
-                None if one.count_up() => one.distinct > 3,
-                // Votes differ too, but among hundreds of rows some are the same, or they are of other lengths.
+                None if one.count_up() => one.distinct > SHORT_COUNT,
+                // Vote totals differ too, but they vary in length, and some repeat among hundreds of rows.
                 None if one.nearly_all(one.numbers) => {
-                    differ && one.filled >= FEW && (one.is_even || one.filled >= 10 * FEW)
+                    differ && one.filled >= FEW && (one.is_even || one.filled >= MANY)
                 }
                 None => differ && one.filled >= FEW,
             }
         };
-        // A row that is pasted again gets a new row number, and keeps that of its ballot.
+        // Prefer a ballot number to a row number: a row pasted twice gets a new row number but keeps the former.
         let merit = |at: &usize| {
             let is_row_number = cells[*at].numbers == cells[*at].filled && cells[*at].steps + 1 == cells[*at].filled;
             (
@@ -300,8 +347,8 @@ impl Beginning<'_> {
         told.or_else(|| columns().filter(fits).max_by_key(merit))
     }
 
-    /// Whether the reader of cast vote records has to read these rows: a voting system wrote them in a way of its own, or they are ranked. Unless a
-    /// person `insists`, it reads the answers of forms too, which have neither ballot numbers nor stations.
+    /// Whether these rows need the cast vote record reader, because they are ranked or in a voting system's own format.
+    /// Unless the user `insists`, it also takes form responses, which have no ballot numbers or stations.
     pub(super) fn is_export(&self, records: &Described, insists: bool) -> bool {
         let cells = |name: &str| {
             let at = self.headers.iter().position(|header| header == name)?;
@@ -310,7 +357,7 @@ impl Beginning<'_> {
         let is_plain = |contest: &saylau_cvr::describe::FileContest| {
             let is_written =
                 |choice: &String| cells(&contest.name).is_some_and(|mut cells| cells.any(|cell| cell == choice));
-            // An empty cell says there that the contest is not on the ballot.
+            // In an export, an empty cell means that the contest is not on the ballot.
             contest.votes_each == 1
                 && cells(&contest.name)
                     .is_some_and(|mut cells| cells.all(|cell| !cell.is_empty() && !saylau_cvr::words::is_hidden(cell)))
@@ -328,7 +375,8 @@ impl Beginning<'_> {
     }
 }
 
-/// Whether rows that make so many groups say the same as often as ballots do. In a table of results no two do.
-pub(crate) fn repeat(groups: usize, rows: usize) -> bool {
+/// Whether `rows` rows in `groups` distinct groups repeat as ballots do: at most two groups per three rows. Rows in a
+/// result table never repeat.
+pub(crate) fn repeat_like_ballots(groups: usize, rows: usize) -> bool {
     groups.saturating_mul(3) <= rows.saturating_mul(2)
 }

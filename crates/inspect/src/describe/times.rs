@@ -1,11 +1,14 @@
-//! The order of times, as the locales of people write them.
+//! Parses timestamps in many locales, well enough to put them in order.
 
-use super::words::place_of;
+use super::words::phrase_index;
 
-/// The year, the month, the day, and the second of that day.
+/// The highest day of a month; a greater number in a date is the year.
+const LAST_DAY: u32 = 31;
+
+/// A sortable timestamp: year, month, day and second of the day.
 type Moment = [u32; 4];
 
-/// The moment in each cell that has one. Where nothing shows whether the day or the month comes first, answers are taken to lie close together.
+/// Parses each cell as a timestamp. If day-first and month-first both fit, picks the one with the shorter time span.
 pub(super) fn moments(cells: &[&str]) -> Vec<Option<Moment>> {
     let reading = |is_month_first: bool| cells.iter().map(|cell| moment(cell, is_month_first)).collect::<Vec<_>>();
     let badness = |moments: &Vec<Option<Moment>>| {
@@ -19,6 +22,7 @@ fn numbers(text: &str) -> Vec<u32> {
     text.split(|sign: char| !sign.is_ascii_digit()).filter_map(|part| part.parse::<u16>().ok()).map(u32::from).collect()
 }
 
+/// Parses one timestamp. `is_month_first` decides an ambiguous date such as `5/6/24`.
 fn moment(cell: &str, is_month_first: bool) -> Option<Moment> {
     let before_hour = |colon: usize| cell[..colon].trim_end_matches(|sign: char| sign.is_ascii_digit()).len();
     let (day, time) = cell.split_at(cell.find(':').map_or(cell.len(), before_hour));
@@ -32,17 +36,23 @@ fn moment(cell: &str, is_month_first: bool) -> Option<Moment> {
     } else if says(&["am", "오전", "午前", "上午"]) && hour == 12 {
         hour = 0;
     }
-    let named = day.split(|sign: char| !sign.is_alphabetic()).filter_map(|word| place_of(word, "month")).next_back();
+    let named =
+        day.split(|sign: char| !sign.is_alphabetic()).filter_map(|word| phrase_index(word, "month")).next_back();
     let [year, month, day] = match (&numbers(day)[..], named.and_then(|place| u32::try_from(place + 1).ok())) {
         ([], None) if !time.is_empty() => [0, 1, 1],
-        (&[year, day], Some(month)) if year > 31 => [year, month, day],
-        (&[year, month, day], _) if year > 31 => [year, month, day],
-        // Between points the day comes first.
+        (&[year, day], Some(month)) if year > LAST_DAY => [year, month, day],
+        (&[year, month, day], _) if year > LAST_DAY => [year, month, day],
+        // In dates with points, the day always comes first.
         (&[month, one, year], _) if is_month_first && !day.contains('.') => [year, month, one],
         (&[day, year], Some(month)) | (&[day, month, year], _) => [year, month, day],
         _ => return None,
     };
-    ((1..=12).contains(&month) && day <= 31).then_some([year % 100, month, day, (60 * hour + minute) * 60 + second])
+    ((1..=12).contains(&month) && day <= LAST_DAY).then_some([
+        year % 100,
+        month,
+        day,
+        (60 * hour + minute) * 60 + second,
+    ])
 }
 
 #[cfg(test)]

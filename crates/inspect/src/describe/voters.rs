@@ -1,4 +1,4 @@
-//! Who cast each ballot, which of a voter's several ballots counts, and how much each weighs. These hold for ballots of every shape.
+//! Finds who cast each ballot, which of a voter's several ballots counts, and the weights, for ballots of every kind.
 
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
@@ -7,17 +7,23 @@ use saylau_sheets::form::{self, Keep, Position, Weight};
 use saylau_tally::message::{Message, say};
 
 use super::columns::{Column, Kind, Sample, Voter};
-use super::form::Asked;
+use super::form::FormContext;
 use super::words::has;
 use super::{grids, times};
 use crate::draft::options::visible;
 use crate::ledger::documented;
 use crate::{DraftError, Role};
 
-/// Among fewer rows, the names of candidates may all differ by chance.
+/// With fewer rows than this, candidates' names may all differ by chance.
 const FEW: usize = 20;
 
-/// The voters and weights of some files.
+/// Distinct values per ten cells that confirm a header like `User` as the voter, who has one or two rows.
+const HEADED_VOTER_TENTHS: usize = 4;
+
+/// Distinct values per ten cells from which a column of names holds voters rather than candidates.
+const NAMED_VOTER_TENTHS: usize = 6;
+
+/// How a file set identifies voters, handles their repeat ballots and weights them.
 #[derive(Clone, Default)]
 pub(crate) struct Voters {
     /// The columns that together tell one voter from another.
@@ -28,27 +34,27 @@ pub(crate) struct Voters {
 }
 
 impl Voters {
-    /// Those of ballots whose voters stand in these `columns`, and whose weights in that one.
-    pub(super) fn of(
+    /// Builds the settings from the voter `columns`, the `weight` column and the user's `--keep`.
+    pub(super) fn new(
         sample: &Sample,
         mut columns: Vec<Position>,
         weight: Option<usize>,
-        asked: &Asked,
+        asked: &FormContext,
     ) -> Result<Self, DraftError> {
         let mut assumed = Vec::new();
-        let weight = weight.map(|at| weighed(sample, at, asked, &mut assumed)).transpose()?;
-        // A voter may be known by a number on the list of the station.
+        let weight = weight.map(|at| weight_format(sample, at, asked, &mut assumed)).transpose()?;
+        // A voter's number may be unique only within the station's list.
         if let [only] = columns[..]
             && !sample.columns[only.0].is_told
         {
-            columns.splice(0..0, sample.begins_anew(only.0).map(Position));
+            columns.splice(0..0, sample.restart_column(only.0).map(Position));
         }
         if columns.is_empty() && asked.hints.keep.is_some() {
             columns.extend(
                 sample
                     .first(Kind::Is(Role::Ballot))
                     .into_iter()
-                    .flat_map(|at| sample.begins_anew(at).into_iter().chain([at]))
+                    .flat_map(|at| sample.restart_column(at).into_iter().chain([at]))
                     .map(Position),
             );
         }
@@ -69,7 +75,13 @@ impl Voters {
     }
 }
 
-fn weighed(sample: &Sample, at: usize, asked: &Asked, assumed: &mut Vec<Message>) -> Result<Weight, DraftError> {
+/// Detects the format of the weights in column `at` and notes the assumption. Asks if a cell is not a valid weight.
+fn weight_format(
+    sample: &Sample,
+    at: usize,
+    asked: &FormContext,
+    assumed: &mut Vec<Message>,
+) -> Result<Weight, DraftError> {
     let column = &sample.columns[at];
     let name = visible(&column.heading.text);
     let weight = grids::weight(sample, at, asked.delimiter).map_err(|cell| {
@@ -86,17 +98,19 @@ fn weighed(sample: &Sample, at: usize, asked: &Asked, assumed: &mut Vec<Message>
 }
 
 impl Sample<'_> {
-    /// The columns that name people who vote. No such column is a place, and none of their cells is shown.
-    pub(super) fn personal(&self) -> Vec<usize> {
+    /// The columns that identify voters. They are never used as places, and their cells are never shown.
+    pub(super) fn personal_columns(&self) -> Vec<usize> {
         let has_choice = self.columns.iter().any(|column| Role::of_header(&column.heading.text) == Some(Role::Choice));
         let is_personal = |column: &Column| {
             let differ = |tenths: usize| 10 * column.values.len() >= tenths * column.filled;
             match column.kind {
                 Kind::Voter(Voter::Told | Voter::Address) => true,
                 // `User` may be whoever typed the ballots in. A voter has one or two rows.
-                Kind::Voter(Voter::Headed) => differ(4) || documented(&column.heading.text) == Some(Role::Voter),
+                Kind::Voter(Voter::Headed) => {
+                    differ(HEADED_VOTER_TENTHS) || documented(&column.heading.text) == Some(Role::Voter)
+                }
                 Kind::Voter(Voter::Name | Voter::Member | Voter::Unknown) => {
-                    differ(6)
+                    differ(NAMED_VOTER_TENTHS)
                         && (has_choice || self.rows.len() >= FEW)
                         && !matches!(
                             Role::of_header(&column.heading.text),
@@ -109,9 +123,9 @@ impl Sample<'_> {
         (0..self.columns.len()).filter(|at| is_personal(&self.columns[*at])).collect()
     }
 
-    /// Those of them by which voters are compared. An address counts even where few voters give one.
-    pub(super) fn compared(&self) -> Vec<Position> {
-        let personal = self.personal();
+    /// The columns used to detect repeat voters. An e-mail address counts even if few voters give one.
+    pub(super) fn voter_key(&self) -> Vec<Position> {
+        let personal = self.personal_columns();
         let usual = self
             .voter()
             .filter(|(voter, columns)| *voter >= Voter::Name && columns.iter().all(|at| personal.contains(&at.0)));
@@ -122,17 +136,18 @@ impl Sample<'_> {
         )
     }
 
-    /// The column of weights. An area or a share is one only beside a voter.
+    /// Finds the weight column. A header like "area" or "share" counts only if there is a voter column too.
     pub(super) fn weight(&self) -> Option<usize> {
         let is_weight = |at: &usize| {
             let column = &self.columns[*at];
-            column.is_told || !has(&column.heading.text, "portion") || !self.compared().is_empty()
+            column.is_told || !has(&column.heading.text, "portion") || !self.voter_key().is_empty()
         };
         self.all(Kind::Is(Role::Weight)).find(is_weight)
     }
 
-    /// The column of the places in each of which the numbers of a column begin anew: most of them have the same lowest one.
-    pub(super) fn begins_anew(&self, at: usize) -> Option<usize> {
+    /// Finds the place column within whose values the numbers in column `at` restart: most places share their lowest
+    /// number.
+    pub(super) fn restart_column(&self, at: usize) -> Option<usize> {
         let begin_alike = |place: &usize| {
             let mut lowest: BTreeMap<&str, u64> = BTreeMap::new();
             for (row, number) in self.rows.iter().filter_map(|row| Some((row, row[at].parse::<u64>().ok()?))) {
@@ -148,8 +163,9 @@ impl Sample<'_> {
             .find(begin_alike)
     }
 
-    /// Whether the later answer of a voter stands above the earlier one. The count goes by the order of the rows, so that has to be the same for all voters.
-    fn is_newest_first(&self, voter: &[Position], asked: &Asked) -> Result<bool, DraftError> {
+    /// Whether the rows are sorted newest first. `--keep` goes by row order, so this asks the user if the order differs
+    /// between voters or the times cannot be read.
+    fn is_newest_first(&self, voter: &[Position], asked: &FormContext) -> Result<bool, DraftError> {
         let Some(at) = self.first(Kind::Is(Role::Time)) else { return Ok(false) };
         let moments = times::moments(&self.rows.iter().map(|row| row[at].as_str()).collect::<Vec<_>>());
         let order = |one: usize, next: usize| Some(moments[one]?.cmp(&moments[next]?));

@@ -1,4 +1,4 @@
-//! What headers and cells of ballot files say. A known header fixes the role of its column.
+//! Recognises the words in headers and cells of ballot files, using the phrases in `words.txt`.
 
 use std::sync::LazyLock;
 
@@ -8,11 +8,11 @@ use saylau_columns::words::{self, Word, norm};
 use saylau_sheets::alike::fold;
 use saylau_tally::count::Account;
 
-/// A line of `words.txt`.
+/// A line of `words.txt`: a meaning and its phrases.
 struct Line {
     meaning: &'static str,
     phrases: Vec<&'static str>,
-    /// Each phrase as it is looked for in a text that has a space at both ends.
+    /// Each phrase, normalised and padded with spaces for whole-word search.
     sought: Vec<String>,
 }
 
@@ -25,14 +25,14 @@ static LINES: LazyLock<Vec<Line>> = LazyLock::new(|| {
     lines.filter_map(|line| line.split_once(" = ")).map(line).collect()
 });
 
-/// The meanings of the first lines, those of roles, that have a phrase of this header, in their order.
+/// The column roles, as named in `words.txt`, that have a phrase in the header `text`, in the order of that file.
 fn meanings(text: &str) -> impl Iterator<Item = &'static str> {
     let said = format!(" {} ", norm(text));
     let of_headers = LINES.iter().take_while(|line| line.meaning != "chosen");
     of_headers.filter(move |line| line.sought.iter().any(|phrase| said.contains(phrase))).map(|line| line.meaning)
 }
 
-/// Whether a phrase of this meaning stands in a text.
+/// Whether `text` contains one of the phrases listed under `meaning` in `words.txt`.
 pub(crate) fn has(text: &str, meaning: &str) -> bool {
     let said = format!(" {} ", norm(text));
     LINES
@@ -42,26 +42,26 @@ pub(crate) fn has(text: &str, meaning: &str) -> bool {
         .any(|phrase| said.contains(phrase))
 }
 
-/// Whether the whole text is one.
+/// Whether `text` equals one of the phrases listed under `meaning` in `words.txt`, ignoring only case.
 pub(crate) fn is(text: &str, meaning: &str) -> bool {
     let lower = text.to_lowercase();
     LINES.iter().any(|line| line.meaning == meaning && line.phrases.contains(&lower.as_str()))
 }
 
-/// Whether a phrase of this meaning is all of a text, whatever its punctuation.
+/// Whether `text` equals one of the phrases listed under `meaning` in `words.txt`, ignoring case and punctuation.
 pub(crate) fn is_all(text: &str, meaning: &str) -> bool {
-    place_of(text, meaning).is_some()
+    phrase_index(text, meaning).is_some()
 }
 
-/// The place of that phrase in its line, 0 for the first.
-pub(crate) fn place_of(text: &str, meaning: &str) -> Option<usize> {
+/// The 0-based index of the phrase that `text` equals among those listed under `meaning`, such as a month's number.
+pub(crate) fn phrase_index(text: &str, meaning: &str) -> Option<usize> {
     let said = format!(" {} ", norm(text));
     let is_it = |phrase: &String| said == *phrase || (!phrase.ends_with(' ') && said.starts_with(phrase));
     LINES.iter().filter(|line| line.meaning == meaning).find_map(|line| line.sought.iter().position(is_it))
 }
 
 impl Role {
-    /// What the header of a column of ballots says it is for.
+    /// The role that a header suggests for a column of ballots.
     pub(crate) fn of_header(header: &str) -> Option<Self> {
         let named = |meaning: &str| {
             Some(match meaning {
@@ -99,25 +99,26 @@ impl Role {
     }
 }
 
-/// Whether yes or no under a header says if the row counts: `is_test`, `present`. Such a column holds no votes.
+/// Whether a header such as `is_test` or `present` names a flag that says if the row counts. Such a column holds no
+/// votes.
 pub(crate) fn is_flag(header: &str) -> bool {
     let words = norm(header);
     let words = words.split(' ').filter(|word| !is(word, "of-a-flag")).collect::<Vec<_>>().join(" ");
     is_all(&words, "void") || is_all(&words, "flag")
 }
 
-/// What is left of a name or a place where case, spaces, Unicode form, look-alike letters and leading zeros do not matter.
+/// A key for comparing names or places that ignores case, spaces, Unicode form, look-alike letters and leading zeros.
 pub(crate) fn likeness(name: &str) -> String {
     if name.is_ascii() { fold(whole(name)) } else { fold(&words::key(name)) }
 }
 
-/// A cell without the `.0` that some programs write behind a whole number.
+/// Strips the `.0` that some programs append to a whole number.
 pub(crate) fn whole(cell: &str) -> &str {
     cell.strip_suffix(".0").filter(|number| number.bytes().all(|byte| byte.is_ascii_digit())).unwrap_or(cell)
 }
 
-/// What a cell says that a database wrote for true or false.
-pub(crate) fn truth(cell: &str) -> Option<bool> {
+/// Parses a boolean as databases write it: `t`, `true`, `y` or `1`, and their opposites.
+pub(crate) fn parse_boolean(cell: &str) -> Option<bool> {
     match whole(cell).to_ascii_lowercase().as_str() {
         "t" | "true" | "y" | "1" => Some(true),
         "f" | "false" | "n" | "0" => Some(false),
@@ -125,7 +126,7 @@ pub(crate) fn truth(cell: &str) -> Option<bool> {
     }
 }
 
-/// Whether numbers under this header count something, so that a row is more than one ballot.
+/// Whether `header` names a count of votes or ballots, so that a row stands for more than one ballot.
 pub(crate) fn counts(header: &str) -> bool {
     let says = headers::read(header);
     matches!(says, Some(Says::Votes | Says::VotesInOneWay | Says::Account(_) | Says::Part(_) | Says::Ballots))
@@ -133,7 +134,7 @@ pub(crate) fn counts(header: &str) -> bool {
         || words::ends_in_votes(header)
 }
 
-/// A ballot that chooses nobody.
+/// The ways in which a ballot can count for nobody.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Spoilt {
     Blank,
@@ -142,15 +143,15 @@ pub(crate) enum Spoilt {
 }
 
 impl Spoilt {
-    /// What a cell says, where it is one of the usual words for that.
+    /// Recognises an empty cell, or one of the usual words for a blank, invalid or overvoted ballot.
     pub(crate) fn of(cell: &str) -> Option<Self> {
         if cell.is_empty() || is(cell, "blank") || is_all(cell, "abstains") {
             return Some(Self::Blank);
         }
-        // A surname may begin like a word for ballots without a choice.
+        // A surname may begin like a word for a spoilt ballot.
         let capitals = || cell.split_whitespace().filter(|word| word.starts_with(char::is_uppercase)).count();
         let is_name = || words::account(cell).is_none() && capitals() == cell.split_whitespace().count();
-        // So may any word of a title: `Into the Void`.
+        // A title may contain such a word too: `Into the Void`.
         if cell.is_ascii()
             && cell.contains(char::is_lowercase)
             && capitals() > 1
@@ -171,13 +172,13 @@ impl Spoilt {
             (Some(Account::Invalid), _) | (_, Some("invalid")) => Some(Self::Invalid),
             _ if has(cell, "spoilt") => Some(Self::Invalid),
             (Some(Account::Blank), _) => Some(Self::Blank),
-            // A number or a sign may be a candidate's.
+            // A number or a symbol may stand for a candidate.
             (_, Some(_)) if cell.contains(char::is_alphabetic) => Some(Self::Blank),
             _ => None,
         }
     }
 
-    /// Its key in `[source.marks]`.
+    /// The key for this kind of ballot in `[source.marks]`.
     pub(crate) fn key(self) -> &'static str {
         match self {
             Self::Blank => "blank",
@@ -187,17 +188,17 @@ impl Spoilt {
     }
 }
 
-/// Whether a cell in the column of a candidate is a mark; nothing where it is something else.
+/// Parses a cell in a candidate's column as marked or unmarked; `None` if it is neither.
 pub(crate) fn is_marked(cell: &str) -> Option<bool> {
     if cell.is_empty() || is(cell, "unmarked") { Some(false) } else { is(cell, "marked").then_some(true) }
 }
 
-/// Whether a cell is a code that programs for surveys write for a question without an answer.
+/// Whether a cell is a missing-value code of survey software, such as `-99`.
 pub(crate) fn is_unanswered(cell: &str) -> bool {
     matches!(cell.strip_suffix(".0").unwrap_or(cell), "-9" | "-66" | "-77" | "-88" | "-98" | "-99" | "-999" | "-9999")
 }
 
-/// Whether a cell answers yes; nothing where it is no answer.
+/// Parses a cell as yes (`true`) or no (`false`); `None` if it is neither.
 pub(crate) fn answer(cell: &str) -> Option<bool> {
     match crate::draft::options::role(cell) {
         Some("yes") => Some(true),
@@ -206,7 +207,7 @@ pub(crate) fn answer(cell: &str) -> Option<bool> {
     }
 }
 
-/// Whether a cell names the second round; nothing where it names neither.
+/// Whether a cell names the second round (`true`) or the first (`false`); `None` if it is unclear.
 pub(crate) fn is_second(cell: &str) -> Option<bool> {
     match (has(cell, "first"), has(cell, "second")) {
         (true, false) => Some(false),

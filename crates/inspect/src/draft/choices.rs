@@ -1,10 +1,10 @@
-//! What a person says about files beyond what they say themselves.
+//! The options with which the user supplies what the files do not say.
 
 use jiff::civil::{Date, date};
 use saylau_tally::law::Edition;
 use saylau_tally::message::{Message, say};
 
-/// What is decided.
+/// The kind of election, which selects the law that decides it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum DraftKind {
@@ -12,7 +12,7 @@ pub enum DraftKind {
     President,
     /// Majilis seats of party lists.
     MajilisList,
-    /// Seats of the Kurultai, which are all of party lists.
+    /// Seats of the Kurultai, which all go to party lists.
     KurultaiList,
     /// Majilis seats of constituencies.
     MajilisConstituency,
@@ -22,10 +22,10 @@ pub enum DraftKind {
     Maslikhat,
     /// A question of a referendum.
     Referendum,
-    /// By a rule written out.
+    /// An election decided by a rule that the user gives, rather than by a built-in law.
     #[default]
     Custom,
-    /// All seats of the Majilis that the voters elect by the law of the day.
+    /// All elected seats of the Majilis, under the law in force on the day of voting.
     Majilis,
 }
 
@@ -43,7 +43,7 @@ impl DraftKind {
         Self::Custom,
     ];
 
-    /// The name on the command line and, but for the whole Majilis, in `election.toml`.
+    /// The kind's name on the command line and, except for the whole Majilis, in `election.toml`.
     pub fn name(self) -> &'static str {
         match self {
             Self::President => "president",
@@ -58,7 +58,7 @@ impl DraftKind {
         }
     }
 
-    /// What the election is called, where the law has it.
+    /// The default title of an election of this kind; `None` for a custom one.
     pub(crate) fn title(self) -> Option<Message> {
         Some(match self {
             Self::President => say!("Election of the President"),
@@ -73,7 +73,7 @@ impl DraftKind {
         })
     }
 
-    /// Whether it is decided in several constituencies.
+    /// Whether this kind of election is decided separately in each constituency.
     pub(crate) fn in_constituencies(self) -> bool {
         matches!(self, Self::MajilisConstituency | Self::Senate | Self::Maslikhat)
     }
@@ -85,7 +85,7 @@ impl DraftKind {
 pub enum DraftRule {
     /// Seats distributed among lists.
     PartyList,
-    /// More than a bar elects.
+    /// A candidate needs more than a threshold share of the votes.
     Majority,
     /// Those with the most votes are elected.
     Plurality,
@@ -114,74 +114,75 @@ impl DraftRule {
         }
     }
 
-    /// Whether it counts ranked ballots in rounds.
+    /// Whether the rule counts ranked ballots in rounds.
     pub fn is_ranked(self) -> bool {
         matches!(self, Self::InstantRunoff | Self::Stv)
     }
 }
 
-/// What a person says about files.
+/// The user's options for drafting an election from files.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DraftChoices {
-    /// What is decided.
+    /// The kind of election.
     pub kind: DraftKind,
-    /// The rule, where no law known here decides.
+    /// The rule of a custom election.
     pub rule: Option<DraftRule>,
     /// Seats to fill, where the rule has seats.
     pub seats: Option<u64>,
     /// How many votes a voter has, where the files do not say it.
     pub votes_each: Option<u64>,
-    /// The bar in per cent or as a fraction; with `>` before it more than that is needed, otherwise not less.
+    /// The threshold, in per cent or as a fraction. With a leading `>` it must be exceeded; otherwise reaching it is
+    /// enough.
     pub bar: Option<String>,
-    /// What shares are taken of: `ballots` or `valid`.
+    /// The denominator of vote shares: `ballots` or `valid`.
     pub base: Option<String>,
-    /// How seats are distributed among lists, or how surpluses move.
+    /// The method of apportioning seats among lists, or of transferring surpluses.
     pub method: Option<String>,
-    /// The further keys of a ranked rule, each with its value as `election.toml` has it: `("batch", "true")`.
+    /// Further settings of a ranked rule, as keys and values of `election.toml`: `("batch", "true")`.
     pub ranked: Vec<(&'static str, String)>,
     /// The day of voting.
     pub date: Option<Date>,
-    /// The election's identifier; the name of the first file where absent.
+    /// The election's id; defaults to the name of the first file.
     pub id: Option<String>,
-    /// Its title; that of its kind where absent.
+    /// The election's title; defaults to that of its kind.
     pub title: Option<String>,
-    /// The only contest that is meant, of several in the files, as they name it.
+    /// The one contest to count, by its name in the files.
     pub contest: Option<String>,
-    /// Columns and what they mean: `ROLE=COLUMNS`, columns by position, range of positions or header, with commas between.
+    /// The `--column` options, each `ROLE=COLUMNS` with comma-separated positions, ranges or headers.
     pub columns: Vec<String>,
-    /// The encoding that was asked for.
+    /// The text encoding that the user specified.
     pub encoding: Option<String>,
-    /// The member of an archive that was asked for.
+    /// The archive member that the user specified.
     pub member: Option<String>,
-    /// The sheet of a workbook that was asked for.
+    /// The workbook sheet that the user specified.
     pub sheet: Option<String>,
-    /// Which of the readings that were asked about is meant, 1 for the first.
+    /// The user's answer to a question about how to read a table: the number of the reading, from 1.
     pub reading: Option<usize>,
 }
 
 impl DraftChoices {
-    /// The votes of a voter who may approve of any number of candidates.
+    /// The value of `votes_each` for approval voting, where a voter may mark any number of candidates.
     #[doc(hidden)]
     pub const ANY_NUMBER: u64 = 1_000_000;
 
-    /// Whether they say which columns have the votes.
+    /// Whether a `--column` option says which columns hold the votes.
     pub fn describe_votes(&self) -> bool {
         self.tells(&[crate::Role::Choice, crate::Role::Option, crate::Role::Votes])
     }
 
-    /// What the election is called where nobody gives it a title.
+    /// The default title of the election.
     #[doc(hidden)]
     pub fn called(&self) -> Message {
         self.kind.title().unwrap_or_else(|| if self.answers() { say!("Vote") } else { say!("Election") })
     }
 
-    /// Whether the law of the day has the Majilis elected by lists and in constituencies.
+    /// Whether this is a Majilis election with both a list vote and a constituency vote, under the law on its date.
     pub(crate) fn has_both_votes(&self) -> bool {
         let edition = self.date.and_then(Edition::on);
         self.kind == DraftKind::Majilis && edition.is_none_or(|edition| edition.constituency_seats().value > 0)
     }
 
-    /// Whether a maslikhat is elected on a day on which lists fill its seats, or some of them.
+    /// Whether this is a maslikhat election in which party lists fill some or all seats, under the law on its date.
     pub(crate) fn has_local_lists(&self) -> bool {
         let edition = self.date.and_then(Edition::on);
         self.kind == DraftKind::Maslikhat && edition.is_some_and(|edition| edition.maslikhat_lists().is_some())
@@ -193,27 +194,27 @@ impl DraftChoices {
         self.kind.in_constituencies() || (self.kind == DraftKind::Custom && !lists)
     }
 
-    /// Whether they say anything of the rows or columns of a table, and so mean one table.
+    /// Whether any option refers to the rows or columns of a table, and so applies to a single table.
     pub(crate) fn tells_of_a_table(&self) -> bool {
         !self.columns.is_empty() || self.votes_each.is_some() || self.contest.is_some() || self.reading.is_some()
     }
 
-    /// How many votes a voter most likely has among so many candidates: one for each of several seats, else one for each candidate.
+    /// The likely number of votes per voter: one per seat if there are several seats, else one per candidate.
     pub(crate) fn likely_votes(&self, candidates: usize) -> u64 {
         self.seats.filter(|seats| *seats > 1).unwrap_or(u64::MAX).min(candidates as u64)
     }
 
-    /// The same for a count by which nobody is elected, and which needs no day.
+    /// A copy of these options that only adds up the votes: it has no rule, and a placeholder date.
     pub(crate) fn only_counting(&self) -> Self {
         Self { date: Some(date(2000, 1, 1)), kind: DraftKind::Custom, rule: None, ..self.clone() }
     }
 
-    /// How many votes a voter is said to have where so many stand.
+    /// The votes per voter that the user gave, with "any number" resolved to the number of `candidates`.
     pub(crate) fn votes_among(&self, candidates: u64) -> Option<u64> {
         self.votes_each.map(|votes| if votes == Self::ANY_NUMBER && candidates > 0 { candidates } else { votes })
     }
 
-    /// Whether a law or a rule is named.
+    /// Whether a law or a rule was given, so that the count decides an outcome.
     pub(crate) fn decides(&self) -> bool {
         self.kind != DraftKind::Custom || self.rule.is_some()
     }
@@ -223,7 +224,7 @@ impl DraftChoices {
         self.kind == DraftKind::Custom && self.rule.is_some_and(DraftRule::is_ranked)
     }
 
-    /// Whether yes and no are voted for.
+    /// Whether the vote is a yes/no question.
     pub(crate) fn answers(&self) -> bool {
         self.kind == DraftKind::Referendum || self.rule == Some(DraftRule::Question)
     }

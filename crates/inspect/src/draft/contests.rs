@@ -1,4 +1,4 @@
-//! The contests of tables of totals: which there are, and who stands in each.
+//! Collects the contests and their options from tables of totals.
 
 use std::collections::BTreeSet;
 
@@ -8,43 +8,44 @@ use super::options::visible;
 use super::{BallotOption, DraftChoices, DraftError};
 use crate::source::{Holds, Source};
 
-/// The identifier of the only contest.
+/// The contest id used when there is only one contest.
 pub(super) const CONTEST: &str = "contest";
 
-/// A contest as it is drafted.
+/// A contest from tables of totals, as it will be written to `election.toml`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Contest {
-    /// Its identifier: where rows name it, the text by which they do.
+    /// The contest's id. If a column names the contest, this is its cell value.
     pub id: String,
-    /// Its title, where the files have one.
+    /// The contest's title, if the files have one.
     pub title: Option<String>,
-    /// How many votes a voter has in it.
+    /// The number of votes per voter.
     pub votes_each: u64,
-    /// Whether a column names its constituencies.
+    /// Whether a column names the contest's constituencies.
     pub apart: bool,
-    /// Whether the files name who stands in it.
+    /// Whether the options are taken from the files at count time (`options = "as-found"`) instead of being listed.
     pub as_found: bool,
-    /// Whether it has no figure yet, so that nobody would be found.
+    /// Whether the contest has no votes yet, so that no options could be taken from the files.
     pub awaited: bool,
-    /// Who stands in it; if the files name them, only those that have a role.
+    /// The options; with `as_found`, only those that have a role or need a name.
     pub options: Vec<BallotOption>,
-    /// The constituencies with ballot papers of their own, in a copy.
+    /// Each constituency with its own ballot paper, when a copy of the figures is counted.
     pub papers: Vec<(String, Vec<BallotOption>)>,
 }
 
-/// All contests.
+/// The contests of all sources.
 pub(super) struct Contests {
     pub contests: Vec<Contest>,
 }
 
-/// The contests of all sources, those of one name together; only the one that was asked for, where one was.
-pub(super) fn of(sources: &[Source], choices: &DraftChoices) -> Result<Contests, DraftError> {
+/// Collects the contests of all `sources`, merging those with the same id. Fails if `--contest` was given and there are
+/// none.
+pub(super) fn collect(sources: &[Source], choices: &DraftChoices) -> Result<Contests, DraftError> {
     let mut all = Contests { contests: Vec::new() };
     let (mut as_found, mut apart) = (true, false);
     for source in sources {
         match &source.holds {
             Holds::Results(described) => {
-                let by_law = described.held_in(choices) != described.constituency;
+                let by_law = described.constituency_column(choices) != described.constituency;
                 as_found &= !described.listed;
                 for contest in &described.contests {
                     let added = all.add(&contest.id, contest.title.clone(), &contest.options);
@@ -66,7 +67,7 @@ pub(super) fn of(sources: &[Source], choices: &DraftChoices) -> Result<Contests,
             option.role = option.role.filter(|role| *role == "withdrawn" || roles.insert(*role));
         }
         if contest.as_found {
-            // The engine joins the cells of a name as they are shown.
+            // The engine joins a name's cells in the same way, so such options need no entry.
             contest.options.retain(|option| {
                 option.is_nobody() || ![option.id.clone(), option.id.replace('/', " ")].contains(&option.name)
             });
@@ -79,13 +80,14 @@ pub(super) fn of(sources: &[Source], choices: &DraftChoices) -> Result<Contests,
 }
 
 impl Contests {
+    /// Adds a contest, or merges its title and options into the existing one with this `id`.
     fn add(&mut self, id: &str, title: Option<String>, options: &[BallotOption]) -> &mut Contest {
         let at = self.contests.iter().position(|contest| contest.id == id).unwrap_or_else(|| {
             self.contests.push(Contest { id: id.to_owned(), votes_each: 1, ..Contest::default() });
             self.contests.len() - 1
         });
         let contest = &mut self.contests[at];
-        // `Council (vote for 2)`; nobody has more votes than there are people, so a year is none.
+        // Parse `Council (vote for 2)`. A number above the number of options, such as a year, is not a vote limit.
         let said = votes_in(title.as_deref().unwrap_or(id));
         let said = said.filter(|votes| usize::try_from(*votes).is_ok_and(|votes| votes <= options.len()));
         contest.votes_each = contest.votes_each.max(said.unwrap_or(1));

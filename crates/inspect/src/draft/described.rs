@@ -1,4 +1,4 @@
-//! A reading of a table in the terms of `election.toml`: a source without a layout.
+//! Translates the reading of a table of totals into a `[[source]]` of `election.toml` that needs no `layout`.
 
 mod numbers;
 mod rows;
@@ -18,7 +18,7 @@ pub(crate) use self::rows::Cells;
 use self::rows::totals;
 use super::BallotOption;
 use super::contests::{CONTEST, Contest};
-use super::options::{can_be_id, of_headers, of_names, role, visible};
+use super::options::{can_be_id, from_headers, from_names, role, visible};
 use crate::open::OpenTable;
 use crate::source::Written;
 use crate::taken::Taken;
@@ -26,74 +26,75 @@ use crate::{DraftChoices, DraftKind, accounts};
 
 pub(super) const EMPTY: Message = say!("empty cells count as no votes");
 
-/// Where the figures of a table stand. Columns are positions, 1 for the first.
+/// Where the places, choices and figures are in a table of totals. Columns are given as 1-based positions.
 #[derive(Clone, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a line of its own")]
 pub(crate) struct Described {
-    /// What a person should look at, beyond what the reading assumes.
+    /// Remarks for the user to check, in addition to the reading's own assumptions.
     pub(super) says: Vec<Message>,
     pub(super) contests: Vec<Contest>,
-    /// Whether the options are listed; else they are whoever the files name.
+    /// Whether the draft lists the options, instead of taking them from the files at count time.
     pub(super) listed: bool,
-    /// Whether every place has a figure for everybody who stands.
+    /// Whether every place has a figure for every candidate.
     is_full: bool,
-    /// Whether a register lists its stations, and none is of two contests: then these are constituencies, and no station is missing in the others.
+    /// Whether a register lists the stations and none is in two contests. The contests are then constituencies, and
+    /// one's stations are not missing from the others.
     pub(crate) shares_no_station: bool,
-    /// Whether the table has other contests, too.
+    /// Whether the table also has contests that are not counted.
     pub(super) left_out: bool,
     pub(super) written: Written,
     pub(super) turned: bool,
-    /// The lines of the header, and those of the data where others stand below them.
+    /// The first and last line of the header; `lines` has those of the data, if other rows surround it.
     pub(super) header: (u64, u64),
     pub(super) lines: Option<(u64, u64)>,
-    /// How the header of each table begins, where several with a title each stand below each other.
+    /// The first header cell that starts each table, if the file stacks several titled tables.
     pub(super) tables: Option<String>,
-    /// The column that no file has: it names the file of each row.
+    /// The position of the virtual column that holds each row's file name.
     pub(super) file: Option<usize>,
-    /// All columns that name places, and those that tell stations apart.
+    /// All place columns; `station` has those that identify the polling station.
     places: Vec<usize>,
     pub(super) station: Vec<usize>,
     pub(super) region: Option<usize>,
-    /// What names constituencies: those that decide for themselves, or those that do so only where the law says it.
+    /// The column of constituencies that are decided separately; `district` is one that counts only if the law says so.
     pub(super) constituency: Option<usize>,
     district: Option<usize>,
     pub(super) contest: Vec<usize>,
     pub(super) choice: Vec<usize>,
     pub(super) votes: Vec<usize>,
-    /// The columns in which the rows of one figure differ.
+    /// The columns that split one figure over several rows, such as the voting method.
     pub(super) parts: Vec<usize>,
     /// The columns in which an empty cell repeats the one above it.
     pub(super) merged: Vec<usize>,
-    /// Where a row is a place: the columns of each choice, and those beside them that are known to be none.
+    /// In a table with a row per place, each option's id and columns; `no_votes` has the columns known not to be votes.
     pub(super) options: Vec<(String, Vec<usize>)>,
     pub(super) no_votes: Vec<usize>,
-    /// Columns that count ballots, and cells that do.
+    /// The columns of ballot accounts such as valid or invalid; `account_cells` has the choice cells that name one.
     pub(super) accounts: BTreeMap<Account, Vec<usize>>,
     pub(super) account_cells: BTreeMap<String, Account>,
-    /// What else stands in cells without a figure.
+    /// The placeholder texts that mean that a cell has no figure.
     pub(super) empty: BTreeSet<String>,
-    /// How many cells of votes are empty, and whether each is a zero.
+    /// The number of empty vote cells; `empty_is_zero` says whether they count as 0.
     pub(super) blank: usize,
     pub(crate) empty_is_zero: bool,
-    /// How many votes there are for each ballot, where there are more than ballots.
+    /// The number of votes per ballot, if there are more votes than ballots.
     pub(super) votes_a_ballot: Option<u128>,
-    /// Other spellings of choices, each with the usual one.
+    /// Maps each variant spelling of a choice to the usual one.
     pub(super) spellings: BTreeMap<String, String>,
-    /// Rows that are sums of others, and others that hold no votes.
+    /// The cells that mark subtotal rows; `drop` has those that mark other rows without votes.
     pub(super) total: Cells,
     pub(super) drop: Cells,
-    /// Rows that a person leaves out.
+    /// The cells that mark the rows that the user leaves out.
     pub(super) skipped: Cells,
 }
 
 impl Described {
-    /// What a table is by its reading; nothing where the language of `election.toml` cannot say it.
+    /// Describes a table from its reading; `None` if `election.toml` cannot express its layout.
     pub(crate) fn of(taken: &Taken) -> Option<Self> {
         let Taken { table, reading, .. } = taken;
         let roles = &reading.roles;
         let several_counts = table.others.iter().any(|(_, class)| *class == Class::OtherCount);
         let side_by_side = taken.open.is_rearranged || (roles.contests.is_empty() && reading.facts.contests.len() > 1);
-        // No file has the column that names the files.
+        // The file name column is virtual, so no skip rule can refer to it.
         let skips_files =
             table.file_column().is_some_and(|file| taken.open.applied.skipped.contains_key(&(file.at + 1)));
         if reading.facts.ballots || several_counts || side_by_side || skips_files {
@@ -120,11 +121,13 @@ impl Described {
             merged: named.filter(is_merged).map(|at| at + 1).collect::<BTreeSet<_>>().into_iter().collect(),
             accounts: taken.accounts.iter().map(|(account, columns)| (*account, positions(columns))).collect(),
             total: totals(table, reading)?,
-            empty: empty(table, votes).chain(taken.account_gaps().into_keys().map(str::to_owned)).collect(),
+            empty: empty_placeholders(table, votes)
+                .chain(taken.account_gaps().into_keys().map(str::to_owned))
+                .collect(),
             blank: reading.missing.0,
             skipped: taken.open.applied.skipped.clone(),
             votes_a_ballot: taken.votes_a_ballot(),
-            ..Self::of_lines(taken.open)
+            ..Self::from_lines(taken.open)
         };
         described.written.numbers = Numbers::of(table, votes.iter().chain(taken.accounts.values().flatten()).copied());
         let mut ids = BTreeMap::new();
@@ -140,14 +143,14 @@ impl Described {
         described.contests = contests(table, reading, &ids, !left_out);
         described.is_full = is_full(reading);
         let (cells, one_table) = (&described.account_cells, described.tables.is_none());
-        // A contest without a vote is dropped by its cells, or else left out by its name.
+        // Drop a contest without votes by its cells if possible, or else leave it out by name.
         let (counted, drop, left_out) = [false, true].into_iter().find_map(|left_out| {
             let counted = rows::counted(table, reading, cells, left_out);
             rows::dropped(table, reading, &counted, one_table).map(|drop| (counted, drop, left_out))
         })?;
         (described.drop, described.left_out) = (drop, described.left_out || left_out);
         if one_table {
-            described.without_titles(taken)?;
+            described.drop_note_rows(taken)?;
         }
         described.parts = positions(&rows::parts(table, reading, &counted));
         if described.parts.iter().any(|part| described.votes.contains(part)) {
@@ -156,8 +159,9 @@ impl Described {
         Some(described)
     }
 
-    /// Passes over the notes among the rows. Where they name the place of those below them, no column says that, so it cannot name contests.
-    fn without_titles(&mut self, Taken { open, table, .. }: &Taken) -> Option<()> {
+    /// Adds drop rules for the notes among the data rows. Returns `None` if the contests are named by such title rows,
+    /// since no column holds them.
+    fn drop_note_rows(&mut self, Taken { open, table, .. }: &Taken) -> Option<()> {
         let data = self.lines.map_or(self.header.1 + 1..=u64::MAX, |(first, last)| first..=last);
         let notes = table
             .others
@@ -168,7 +172,7 @@ impl Described {
             let Some((at, cell)) = row.cells.into_iter().enumerate().find(|(_, cell)| !cell.is_empty()) else {
                 continue;
             };
-            // A cell that stands in the data too would take those rows with it.
+            // A value that also occurs in the data would drop those rows too.
             if table.columns.get(at).is_some_and(|column| column.texts.iter().all(|text| **text != cell)) {
                 self.drop.entry(at + 1).or_default().insert(cell);
             }
@@ -180,16 +184,16 @@ impl Described {
         (!self.contest.iter().any(is_title)).then_some(())
     }
 
-    /// The position of the column of constituencies, where the reading adds them up.
+    /// The 1-based position of the constituency column, if the reading adds the constituencies up.
     pub(crate) fn district(Taken { table, reading, .. }: &Taken) -> Option<usize> {
         reading.roles.places.iter().find(|at| table.columns[**at].header == Some(Header::Contest)).map(|at| at + 1)
     }
 
-    /// Where the header and the data stand.
-    fn of_lines(open: &OpenTable) -> Self {
+    /// A description with only the header names and the line ranges of the header and the data.
+    fn from_lines(open: &OpenTable) -> Self {
         let (table, mut headers) = (&open.table, headers(open));
         let written = |headers| Written { headers, ..Written::default() };
-        // The titles of tables below each other are a column that no line of the file has.
+        // The titles of stacked tables form a virtual column.
         if let (Some(head), Some(titles)) =
             (table.head.last(), table.columns.iter().rfind(|column| column.name == "title"))
             && titles.at >= head.len()
@@ -211,10 +215,10 @@ impl Described {
         Self { header, lines, written: written(headers), ..Self::default() }
     }
 
-    /// The same for this kind of election, whose contests may be the constituencies of one. Unless the table is `alone`, titles tell its contests from
-    /// those of others.
+    /// Adapts the description to the kind of election, turning contests into constituencies where needed; `None` if it
+    /// cannot fit. Unless the table is `alone`, its contests keep their titles to tell them from other tables'.
     pub(crate) fn fitted(mut self, choices: &DraftChoices, alone: bool) -> Option<Self> {
-        // Where a row is a place, what tells contests apart is where they are held. Seats of its own make a place a contest.
+        // With a row per place, contests differ by where they are held. A place with its own seats stays a contest.
         let of_places = ((self.choice.is_empty() && choices.rule.is_some()) || self.shares_no_station)
             && choices.splits()
             && self.contests.iter().all(|contest| seats_in(&contest.id).is_none());
@@ -225,7 +229,7 @@ impl Described {
             (&[column], all) if self.constituency.is_none() && (by_law || (of_places && (all.len() > 1 || !alone))) => {
                 let options = all.iter().flat_map(|contest| contest.options.clone()).collect();
                 self.contests = vec![Contest { id: CONTEST.to_owned(), options, apart: true, ..Contest::default() }];
-                // Stations may be numbered anew in each.
+                // Station numbers may restart in each constituency.
                 if !self.places.contains(&column) && !self.shares_no_station {
                     self.station.insert(0, column);
                 }
@@ -235,19 +239,21 @@ impl Described {
             _ if by_law => return None,
             _ => {}
         }
-        Some(self.with_papers(choices, alone))
+        Some(self.decide_listing(choices, alone))
     }
 
-    /// The same as a contest of this name among those of other tables; nothing where it has several.
+    /// Names the table's only contest `name`, to tell it from those of other tables. `None` if it has several contests,
+    /// or the election is held in constituencies.
     pub(crate) fn called(mut self, name: &str, choices: &DraftChoices) -> Option<Self> {
         let [only] = &mut self.contests[..] else { return None };
         only.id = visible(&format!("{name} {}", only.title.take().unwrap_or_default()));
         self.contest = Vec::new();
-        (!self.left_out && !choices.kind.in_constituencies()).then(|| self.with_papers(choices, true))
+        (!self.left_out && !choices.kind.in_constituencies()).then(|| self.decide_listing(choices, true))
     }
 
-    /// Lists the options where the ballot paper is known. The law fixes it before anybody votes, so a name that is new or missing later is a mistake.
-    fn with_papers(mut self, choices: &DraftChoices, alone: bool) -> Self {
+    /// Decides whether the draft lists the options. It does if the ballot paper is known: the law fixes it before the
+    /// vote, so a name that appears or vanishes later is a mistake.
+    fn decide_listing(mut self, choices: &DraftChoices, alone: bool) -> Self {
         let by_law = choices.kind != DraftKind::Custom;
         let is_one = alone || !(choices.kind.in_constituencies() || self.constituency.is_some());
         // Valid ballots show whether an empty cell is a zero.
@@ -260,17 +266,17 @@ impl Described {
         self
     }
 
-    /// The column of the constituencies that decide for themselves.
-    pub(super) fn held_in(&self, choices: &DraftChoices) -> Option<usize> {
+    /// The column of the constituencies that are decided separately in this kind of election.
+    pub(super) fn constituency_column(&self, choices: &DraftChoices) -> Option<usize> {
         self.constituency.or(self.district.filter(|_| choices.kind.in_constituencies()))
     }
 
-    /// The same with its ballot papers written out.
+    /// Makes the draft list the options explicitly, and clears the remarks.
     pub(crate) fn listed(self) -> Self {
         Self { listed: true, says: Vec::new(), ..self }
     }
 
-    /// Passes over the rows of totals. Says whether it has any.
+    /// Turns the subtotal rows into dropped rows. Returns whether there were any.
     pub(crate) fn pass_over_totals(&mut self) -> bool {
         let total = std::mem::take(&mut self.total);
         let has_any = !total.is_empty();
@@ -280,7 +286,7 @@ impl Described {
         has_any
     }
 
-    /// Leaves out accounts that count something else. Says whether it has any of them.
+    /// Stops using the `mistaken` ballot accounts, which count something else. Returns whether the table had any.
     pub(crate) fn leave_out(&mut self, mistaken: &[Account]) -> bool {
         let (columns, cells): (BTreeMap<_, _>, BTreeMap<_, _>);
         (columns, self.accounts) =
@@ -299,16 +305,16 @@ impl Described {
     }
 }
 
-/// The identifier of each choice by its name, and its columns.
+/// A map from each choice's name to its id, and each id with its column positions.
 type ChoiceColumns = (BTreeMap<String, String>, Vec<(String, Vec<usize>)>);
 
-/// The columns of choices side by side. Nothing where a choice has not the name of its columns.
+/// Finds the id and columns of each choice in a table with a row per place; `None` if a choice matches no header.
 fn columns_of_choices(table: &Table, reading: &Reading) -> Option<ChoiceColumns> {
     let standing: BTreeSet<u32> = standing(reading).into_iter().map(|(_, choice)| choice).collect();
     let names: Vec<&str> =
         standing.iter().map(|choice| reading.facts.choices[*choice as usize].text.as_str()).collect();
     let (mut ids, mut options) = (BTreeMap::new(), Vec::new());
-    for (name, option) in names.iter().zip(of_headers(&names)) {
+    for (name, option) in names.iter().zip(from_headers(&names)) {
         let columns = table.at(&reading.roles.choices).into_iter();
         // Namesakes are told apart by their positions.
         let has_name = |column: &&saylau_reading::column::Column| {
@@ -322,7 +328,7 @@ fn columns_of_choices(table: &Table, reading: &Reading) -> Option<ChoiceColumns>
     Some((ids, options))
 }
 
-/// Whether all contests have the same choices, and each of these has a figure wherever one has.
+/// Whether every place with any votes has a figure for every choice in the table.
 fn is_full(reading: &Reading) -> bool {
     let standing = standing(reading);
     let choices = standing.iter().map(|(_, choice)| choice).collect::<FxHashSet<_>>().len();
@@ -335,8 +341,8 @@ fn is_full(reading: &Reading) -> bool {
     figures.into_values().all(|figures| figures == 0 || figures == choices)
 }
 
-/// The contests, which may be `all` of the table, and who stands in each, by their cells as the election joins them. Choices that are
-/// columns have `ids`.
+/// Lists the contests of a reading with their options, with ids made by joining cells as the count does. Choices that
+/// are columns take theirs from `ids`. If `all` is set, contests without figures are included.
 fn contests(table: &Table, reading: &Reading, ids: &BTreeMap<String, String>, all: bool) -> Vec<Contest> {
     let joined = |columns: &[usize], row: usize, between: &str| {
         let cells = columns.iter().map(|at| table.columns[*at].name_of(row));
@@ -360,7 +366,7 @@ fn contests(table: &Table, reading: &Reading, ids: &BTreeMap<String, String>, al
     if !all || roles.votes.is_empty() {
         return found;
     }
-    // A contest without a figure is still to be counted.
+    // A contest without figures has yet to be reported.
     let mut awaited: BTreeMap<String, BTreeSet<String>> =
         reading.unreported(table).into_iter().map(|row| (joined(&roles.contests, row, "/"), BTreeSet::new())).collect();
     awaited.retain(|id, _| !id.is_empty() && !first.contains_key(id));
@@ -374,24 +380,24 @@ fn contests(table: &Table, reading: &Reading, ids: &BTreeMap<String, String>, al
     }
     for (id, names) in awaited {
         let people = names.iter().map(String::as_str).filter(|name| !name.is_empty() && words::account(name).is_none());
-        found.push(Contest { id, options: of_names(people), awaited: true, ..Contest::default() });
+        found.push(Contest { id, options: from_names(people), awaited: true, ..Contest::default() });
     }
     found
 }
 
-/// The texts by which these columns say that a cell has no figure.
-fn empty(table: &Table, columns: &[usize]) -> impl Iterator<Item = String> {
+/// The placeholder texts in `columns` that mean that a cell has no figure.
+fn empty_placeholders(table: &Table, columns: &[usize]) -> impl Iterator<Item = String> {
     let texts = columns.iter().flat_map(|at| &table.columns[*at].texts[1..]);
     texts.filter(|text| words::is_nothing(text)).map(ToString::to_string)
 }
 
-/// Who stands in which contest, both by their numbers.
+/// The set of (contest, choice) index pairs: who stands in which contest.
 fn standing(reading: &Reading) -> FxHashSet<(u32, u32)> {
     let contests = reading.contests.iter();
     contests.flat_map(|contest| contest.options.iter().map(|(choice, ..)| (contest.number, *choice))).collect()
 }
 
-/// The names in the only column of choices that are written otherwise in most rows.
+/// Maps variant spellings in the choice column to the usual ones. Empty unless there is exactly one choice column.
 fn spellings(table: &Table, choices: &[usize]) -> BTreeMap<String, String> {
     let &[at] = choices else { return BTreeMap::new() };
     let names = (0..table.rows()).map(|row| (table.columns[at].text(row), table.columns[at].name_of(row)));
@@ -401,7 +407,8 @@ fn spellings(table: &Table, choices: &[usize]) -> BTreeMap<String, String> {
         .collect()
 }
 
-/// The headers that name their column better than its position: short, on no other, and written without stray blanks or marks.
+/// The headers that can refer to their column in `election.toml`, by 1-based position: short, unique, and free of stray
+/// spaces or special characters.
 pub(crate) fn headers(open: &OpenTable) -> BTreeMap<usize, String> {
     let table = &open.table;
     let [head] = &table.head[..] else { return BTreeMap::new() };

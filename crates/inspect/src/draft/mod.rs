@@ -1,7 +1,7 @@
-//! The beginning of an `election.toml` for files that have been read.
+//! Drafts an `election.toml` for files that have been read.
 //!
-//! What the files say is written out; what they cannot say, such as the day of voting, is left open in a line that begins with
-//! `#` and is listed, so that nobody gets a result from a made-up day. What was only recognised has a comment that says so.
+//! What the files say is written out. What they cannot say, such as the day of voting, is left open in a commented line
+//! and listed, so that nobody gets a result from a made-up value. What was only guessed has a comment that says so.
 
 mod choices;
 mod contests;
@@ -22,21 +22,21 @@ use saylau_tally::text::{Language, visible};
 pub use self::choices::{DraftChoices, DraftKind, DraftRule};
 pub(crate) use self::described::{Cells, Described, Numbers, headers};
 pub(crate) use self::write::{
-    Ballots, Use, by_profile, in_three_languages, of_ballots, of_blank_form, of_copy, of_sources, text,
+    Ballots, Use, by_profile, from_ballots, in_three_languages, of_blank_form, of_copy, of_sources, text,
 };
 
-/// The beginning of an `election.toml`, and where its files belong.
+/// A drafted `election.toml`, and the names that its input files get in the election folder.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Draft {
-    /// The text of the file.
+    /// The text of `election.toml`.
     pub toml: String,
-    /// Each file as it was given, and its name in the election's folder.
+    /// The path of each input file, and its name in the election folder.
     pub files: Vec<(PathBuf, String)>,
-    /// The name and the text of one more file for the folder, where a copy of the figures is counted and not the files themselves.
+    /// The name and text of a generated file, if a copy of the figures is counted instead of the original files.
     pub copy: Option<(String, String)>,
-    /// What a person has to fill in before anything can be decided.
+    /// The settings that the user must fill in before anything can be decided.
     pub open: Vec<Open>,
-    /// What was only recognised; the text says it too, in comments.
+    /// The assumptions made; `toml` also has them as comments.
     pub assumed: Vec<Assumed>,
 }
 
@@ -47,17 +47,17 @@ impl Draft {
     }
 }
 
-/// A text that is to be counted as a file of this name.
+/// Wraps a named text as an in-memory input file, and returns it with its name.
 pub(crate) fn held(store: &Store, (name, text): &(String, String)) -> (InputPath, String) {
     (store.with(name.as_ref(), text.clone().into_bytes()).at(name), name.clone())
 }
 
-/// Something that was only recognised.
+/// An assumption made while reading the files, which the user should check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Assumed {
-    /// What a person should look at.
+    /// The message that states the assumption.
     pub why: Message,
-    /// The cells that it is about; may be empty.
+    /// The cells that the assumption concerns; may be empty.
     pub about: String,
 }
 
@@ -68,7 +68,7 @@ impl From<Message> for Assumed {
 }
 
 impl Assumed {
-    /// The same as a sentence without its full stop.
+    /// Formats the assumption as a capitalised sentence without a full stop.
     #[doc(hidden)]
     pub fn line(&self, language: Language) -> String {
         let mut letters = self.why.get(language).chars();
@@ -76,18 +76,19 @@ impl Assumed {
         visible(&if self.about.is_empty() { why } else { format!("{why}: {}", self.about) }).into_owned()
     }
 
-    /// Its sentence in all languages, as a value of `election.toml`.
+    /// Formats the assumption in all languages, as a TOML value.
     pub(crate) fn text(&self) -> String {
         in_three_languages(|language| format!("{}.", self.line(language).trim_end_matches('.')))
     }
 
+    /// Formats the assumption as an `[[assumption]]` table.
     pub(crate) fn toml(&self) -> String {
         format!("[[assumption]]\ntext = {}\n", self.text())
     }
 }
 
 impl Draft {
-    /// The same with what it assumes in its text, so that a result repeats it.
+    /// Appends the assumptions to the draft's text, so that the result repeats them.
     fn stating_assumptions(mut self) -> Self {
         for (at, assumed) in self.assumed.iter().enumerate() {
             if at == 0 {
@@ -99,7 +100,7 @@ impl Draft {
         self
     }
 
-    /// Names a file of the folder otherwise, where it lies there already.
+    /// Renames a file of the election folder from `name` to `to`, in both the text and the list of files.
     pub fn rename(&mut self, name: &str, to: &str) {
         let quoted = |text: &str| toml::Value::String(text.to_owned()).to_string();
         let lines = self.toml.lines().map(|line| match line.strip_prefix("file") {
@@ -113,7 +114,7 @@ impl Draft {
     }
 }
 
-/// Something the files cannot say.
+/// A setting that the files cannot supply, and that the draft leaves for the user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Open {
@@ -121,7 +122,7 @@ pub enum Open {
     Date,
     /// The options on the ballot paper.
     Options,
-    /// Which column is the station's.
+    /// The column that names the polling station.
     Station,
     /// Whether all stations are of one constituency. No draft leaves this open: it assumes one.
     Constituency,
@@ -136,7 +137,7 @@ pub enum Open {
 }
 
 impl Open {
-    /// The name used in files and words.
+    /// The setting's name in files and messages.
     pub fn name(self) -> &'static str {
         match self {
             Self::Date => "date",
@@ -151,7 +152,7 @@ impl Open {
     }
 }
 
-/// Why no beginning of an `election.toml` can be made.
+/// Why an `election.toml` cannot be drafted.
 #[derive(Clone, Debug, PartialEq, Eq, ToMessage, thiserror::Error)]
 #[non_exhaustive]
 pub enum DraftError {
@@ -160,15 +161,15 @@ pub enum DraftError {
         "nothing here looks like results or ballots; `saylau inspect` shows what the files hold, and --column says where the votes are, as in --column station=1 --column option=5-9; of a workbook with several sheets name one with --sheet"
     )]
     NothingToCount,
-    /// Ballots are listed, and nothing says what is on them.
+    /// The file lists ballots, but not the votes on them.
     #[error("`{0}` lists ballots and holds no votes; name the file of their cast vote records")]
     NoVotes(String),
-    /// Rows say who stands, and several columns or none could hold the votes.
+    /// The rows name candidates, but it is unclear which column holds their votes.
     #[error("`{file}` names those who stand, and nothing says which column holds their votes; name it: {columns}")]
     WhichVotes {
         /// The file.
         file: String,
-        /// What may be written for each of the columns.
+        /// The suggested option for each possible column.
         columns: String,
     },
     /// The file can be read in several ways, or nothing says that its figures are votes.
@@ -176,9 +177,9 @@ pub enum DraftError {
     Unclear {
         /// The file.
         file: String,
-        /// What only a person can say.
+        /// The question for the user.
         question: Message,
-        /// What may be meant, a line each, with the option that says so.
+        /// The possible answers, one per line, each with the option that selects it.
         readings: Message,
     },
     /// Several profiles describe the file.
@@ -189,10 +190,10 @@ pub enum DraftError {
         /// The profiles, as they are named on the command line.
         profiles: String,
     },
-    /// Another reading was chosen than there is.
+    /// `--reading` gives a number that was not offered.
     #[error("`--reading {0}`: the question about this file has no such answer; leave the option out to see them")]
     NoReading(usize),
-    /// Rows say who stands and give no numbers of votes.
+    /// The rows name candidates, but have no vote counts.
     #[error(
         "`{0}` has names and no numbers of votes; percentages cannot be added up, so use a file that has the votes"
     )]
@@ -206,7 +207,7 @@ pub enum DraftError {
         given: String,
         /// The column that does not exist.
         column: String,
-        /// A question for the one that may be meant, with a space behind it; empty where none comes close.
+        /// A "did you mean" suggestion with a trailing space; empty if no column comes close.
         meant: Message,
     },
     /// A number is the position of one column and the header of another.
@@ -226,9 +227,9 @@ pub enum DraftError {
     NoRole {
         /// What was given.
         given: String,
-        /// A question for the one that may be meant, with a space behind it; empty where none comes close.
+        /// A "did you mean" suggestion with a trailing space; empty if no role comes close.
         meant: Message,
-        /// Those there are.
+        /// The valid roles.
         roles: String,
     },
     /// A contest that is not in the files was named.
@@ -236,7 +237,7 @@ pub enum DraftError {
     NoContest {
         /// What was given.
         given: String,
-        /// Those there are.
+        /// The contests that the files have.
         contests: String,
     },
     /// A contest was named, and the one in the files has no name.
@@ -245,7 +246,7 @@ pub enum DraftError {
     /// A file could not be read again.
     #[error("{0}")]
     File(Message),
-    /// Something was said that holds of ballots only.
+    /// An option that applies only to ballots was given for files that are not read as ballots.
     #[error(
         "these files are not read as ballots with one choice a row, which the roles voter, weight, round and rank are for; if they are, name the column of the choice, as in --column choice=4; for a table of results, leave these options out"
     )]
@@ -264,23 +265,23 @@ pub(super) struct BallotOption {
 }
 
 impl BallotOption {
-    /// Whether it stands for votes against all, or for names written in.
+    /// Whether the option is "against all" or the write-in line, rather than a candidate.
     fn is_nobody(&self) -> bool {
         matches!(self.role, Some("against-all" | "write-in"))
     }
 
-    /// Whether it can be on the ballot paper: only a rule of one's own knows names written in.
+    /// Whether the option is allowed on the ballot paper. Only custom elections of candidates allow write-ins.
     fn may_stand(&self, choices: &DraftChoices) -> bool {
         self.role != Some("write-in") || (choices.kind == DraftKind::Custom && !choices.answers())
     }
 }
 
-/// A day as the file writes it.
+/// Formats a date for `election.toml`.
 pub(super) fn day(date: Date) -> String {
     date.to_string()
 }
 
-/// Columns as a person knows them: by their headers, or else by their positions.
+/// Lists columns for a message, each by its quoted header or else its position.
 pub(crate) fn called<'h>(columns: impl Iterator<Item = (usize, &'h str)>) -> Message {
     let names = columns.map(|(position, header)| match options::visible(header) {
         header if header.is_empty() => say!("column {}", position),

@@ -1,4 +1,4 @@
-//! The ballot paper as the files have it: headers of columns, or the choices that come in them.
+//! Builds the options of a ballot paper from column headers or choice values.
 
 use std::collections::BTreeSet;
 
@@ -9,15 +9,15 @@ use super::BallotOption;
 use saylau_columns::headers::{self, Says};
 use saylau_cvr::ballot::is_write_in;
 
-/// What a ballot paper calls the votes that are against its only candidate.
+/// The name of the option for votes against a sole candidate.
 pub(crate) const AGAINST_ALL: &str = "Against all";
 
 /// Headers longer than this make poor identifiers.
 const LONGEST_ID: usize = 40;
 
-/// The ballot paper of choices side by side. Where all of their headers begin with their numbers on it, these identify them.
-pub(super) fn of_headers(names: &[&str]) -> Vec<BallotOption> {
-    let mut options = of_names(names.iter().copied());
+/// Builds an option for each column header. If all headers start with distinct ballot positions, those become the ids.
+pub(super) fn from_headers(names: &[&str]) -> Vec<BallotOption> {
+    let mut options = from_names(names.iter().copied());
     let numbers: Option<Vec<&str>> = names.iter().map(|name| headers::ballot_number(name)).collect();
     let numbers = numbers.filter(|numbers| numbers.iter().collect::<BTreeSet<_>>().len() == numbers.len());
     options
@@ -27,8 +27,8 @@ pub(super) fn of_headers(names: &[&str]) -> Vec<BallotOption> {
     options
 }
 
-/// The ballot paper of these names.
-pub(super) fn of_names<'n>(names: impl Iterator<Item = &'n str>) -> Vec<BallotOption> {
+/// Builds an option with a unique id for each name.
+pub(super) fn from_names<'n>(names: impl Iterator<Item = &'n str>) -> Vec<BallotOption> {
     let mut taken = BTreeSet::new();
     // A ballot paper has each role once.
     let mut roles = BTreeSet::new();
@@ -40,6 +40,7 @@ pub(super) fn of_names<'n>(names: impl Iterator<Item = &'n str>) -> Vec<BallotOp
     names.enumerate().map(option).collect()
 }
 
+/// The special role that an option's name implies: `write-in`, `against-all`, `yes` or `no`.
 pub(crate) fn role(name: &str) -> Option<&'static str> {
     // `Yes, I agree`, `Against the levy`.
     let begins = || {
@@ -64,7 +65,7 @@ pub(crate) fn can_be_id(name: &str) -> bool {
         && Account::from_name(name).is_none()
 }
 
-/// An identifier that no other option has: the wanted one if it can be one, else a number.
+/// Reserves an id that is not yet `taken`: `wanted` if it is a valid id, or else one made from `number`.
 fn free_id(taken: &mut BTreeSet<String>, wanted: &str, number: usize) -> String {
     let mut id = if can_be_id(wanted) { wanted.to_owned() } else { format!("option-{number}") };
     while !taken.insert(id.clone()) {
@@ -73,7 +74,8 @@ fn free_id(taken: &mut BTreeSet<String>, wanted: &str, number: usize) -> String 
     id
 }
 
-/// A text in one line without characters that cannot be seen; one that would steer a terminal leaves a mark.
+/// Makes `text` safe to display: one line, without invisible characters, and with control characters replaced by
+/// U+FFFD.
 pub(crate) fn visible(text: &str) -> String {
     let unseen = |c: char| matches!(c, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}'..='\u{2065}' | '\u{feff}');
     let steers = |c: char| c.is_control() || matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');

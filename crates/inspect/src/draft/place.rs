@@ -1,26 +1,26 @@
-//! Where the files that were looked at belong in an election's folder.
+//! Assigns each input file its name in the election folder.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Component, Path, PathBuf};
 
 use crate::source::{Opening, Source};
 
-/// More files than this get a folder of their own and one pattern.
+/// More files than this get their own subfolder and are matched by one pattern.
 const LISTED: usize = 12;
 
-/// The files of each source.
-pub(crate) struct Placed {
-    /// For each source, how `election.toml` names its files, by the way in which they are opened.
+/// The names that the files of all sources get in the election folder.
+pub(crate) struct FolderNames {
+    /// For each source, its file names or patterns in `election.toml`, grouped by how the files are opened.
     pub named: Vec<BTreeMap<Opening, Vec<String>>>,
-    /// Each file as it was given, and its name in the folder.
+    /// The path of each input file, and its name in the election folder.
     pub files: Vec<(PathBuf, String)>,
 }
 
-/// Gives every file a name in the folder; no two have the same. The sheets of a workbook share one.
-pub(super) fn of(sources: &[Source]) -> Placed {
+/// Gives every file of `sources` a unique name in the election folder. The sheets of a workbook share one.
+pub(super) fn name_sources(sources: &[Source]) -> FolderNames {
     let mut taken: BTreeSet<String> = BTreeSet::from(["election.toml".to_owned()]);
     let mut known: BTreeMap<&Path, String> = BTreeMap::new();
-    let mut placed = Placed { named: Vec::new(), files: Vec::new() };
+    let mut placed = FolderNames { named: Vec::new(), files: Vec::new() };
     for source in sources {
         let mut alike: BTreeMap<&Opening, Vec<&Path>> = BTreeMap::new();
         source.files.iter().for_each(|file| alike.entry(&file.opening).or_default().push(&file.path));
@@ -43,21 +43,24 @@ pub(super) fn of(sources: &[Source]) -> Placed {
     placed
 }
 
-/// The same for files that one source names.
-pub(crate) fn of_paths<'p>(paths: impl IntoIterator<Item = &'p Path>) -> Vec<(PathBuf, String)> {
+/// Gives each of `paths` a unique name at the top level of the election folder.
+pub(crate) fn name_paths<'p>(paths: impl IntoIterator<Item = &'p Path>) -> Vec<(PathBuf, String)> {
     let mut taken = BTreeSet::from(["election.toml".to_owned()]);
     paths.into_iter().map(|path| (path.to_owned(), free(&mut taken, None, path))).collect()
 }
 
-/// The names that other files must not get beside these sources, in lower case.
+/// The top-level names that `sources` and `election.toml` occupy in the election folder, in lower case.
 pub(crate) fn taken(sources: &[Source]) -> BTreeSet<String> {
-    let names =
-        of(sources).files.into_iter().map(|(_, name)| name.split('/').next().unwrap_or_default().to_lowercase());
+    let names = name_sources(sources)
+        .files
+        .into_iter()
+        .map(|(_, name)| name.split('/').next().unwrap_or_default().to_lowercase());
     names.chain(["election.toml".to_owned()]).collect()
 }
 
-/// The names of files of ballots. Many, or some of one name, go into a `folder` and keep those they lie in, for a name may say the station.
-pub(crate) fn of_ballots(
+/// Names ballot files in the election folder. If there are many or their names clash, they go into `folder` and keep
+/// their subfolders, since a path may identify the station.
+pub(crate) fn name_ballot_files(
     taken: &mut BTreeSet<String>,
     paths: BTreeSet<PathBuf>,
     folder: &str,
@@ -88,7 +91,7 @@ pub(crate) fn of_ballots(
     paths.into_iter().map(name).collect()
 }
 
-/// The folder of many files: called as the one they come from, where they come from one.
+/// Reserves a subfolder for many files, named after their common parent folder if they have one.
 fn own_folder(taken: &mut BTreeSet<String>, paths: &[&Path]) -> String {
     let first = paths.first().and_then(|path| path.parent());
     let common = first.filter(|first| paths.iter().all(|path| path.parent() == Some(first)));
@@ -96,6 +99,7 @@ fn own_folder(taken: &mut BTreeSet<String>, paths: &[&Path]) -> String {
     free(taken, None, name.map_or(Path::new("files"), Path::new))
 }
 
+/// Reserves a name for `path` within `folder`, prefixing a number if the file's own name is `taken`.
 pub(crate) fn free(taken: &mut BTreeSet<String>, folder: Option<&str>, path: &Path) -> String {
     let base = path.file_name().map_or_else(|| "data".to_owned(), |name| plain(&name.to_string_lossy()));
     let named = |base: &str| folder.map_or_else(|| base.to_owned(), |folder| format!("{folder}/{base}"));
@@ -108,7 +112,7 @@ pub(crate) fn free(taken: &mut BTreeSet<String>, folder: Option<&str>, path: &Pa
     name
 }
 
-/// A file's name without what has a meaning of its own in `election.toml`.
+/// Replaces the characters of a file name that are special in the patterns of `election.toml`.
 fn plain(name: &str) -> String {
     name.chars().map(|c| if matches!(c, '*' | '\\' | '?' | '[' | ']') || c.is_control() { '_' } else { c }).collect()
 }

@@ -1,4 +1,4 @@
-//! What a table says beside its figures: its title, and how far its count is. A result of some of the stations elects nobody.
+//! Reads a table's title and how many stations have reported. A partial count elects nobody.
 
 use saylau_columns::words::Word;
 use saylau_reading::column::{Column, Kind};
@@ -7,39 +7,40 @@ use saylau_reading::grid::Class;
 use super::options::visible;
 use crate::taken::Taken;
 
-/// So many notes are looked at.
+/// The most note rows that are examined.
 const NOTES: usize = 200;
 
-/// What the notes of a table say, and its columns about the count.
+/// What a table says besides its figures: its title and the progress of the count.
 #[derive(Clone, Default)]
 pub(crate) struct Remarks {
     /// The first filled cell of each note above the header.
     pub above: Vec<String>,
     pub title: Option<String>,
-    pub stations: Option<Stated>,
-    /// A note that gives the share of the stations that are counted, where that is not all: `75% of precincts reporting`.
+    pub stations: Option<StationCount>,
+    /// A note that gives a share of stations counted below 100%, such as `75% of precincts reporting`.
     pub in_part: Option<String>,
 }
 
-/// What a file says of its stations.
+/// The number of polling stations, in total and reported, as a file states it.
 #[derive(Clone)]
-pub(crate) struct Stated {
-    /// How many there are.
+pub(crate) struct StationCount {
+    /// The total number of stations.
     pub stations: u64,
-    /// How many are in the figures, where the rows do not tell.
+    /// The number of stations included in the figures, if the rows do not show it.
     pub reported: Option<u64>,
-    /// Whether some are missing.
+    /// Whether some stations have not reported.
     pub in_part: bool,
-    /// What it says.
+    /// The file's own wording.
     pub said: String,
 }
 
 impl Remarks {
+    /// Collects the remarks from a table's notes and columns.
     pub(crate) fn of(taken: &Taken) -> Self {
         let table = taken.table;
         let is_note = |(_, class): &&(u64, Class)| matches!(class, Class::Note | Class::Signature | Class::SetAside(_));
         let lines = table.others.iter().filter(is_note).map(|(line, _)| *line).take(NOTES);
-        // A remark in a table of few columns looks like a row without its figure.
+        // In a table with few columns, a remark looks like a row without its figure.
         let remarks =
             taken.set_aside().into_iter().map(|(line, _)| line).chain(taken.reading.missing.1.map(|(line, _)| line));
         let rows = taken.open.rows(lines.chain(remarks.take(NOTES)).chain(table.lines.last().copied()));
@@ -52,43 +53,45 @@ impl Remarks {
         Self {
             above: above().filter_map(|cells| cells.first().cloned()).collect(),
             title: above().next().filter(is_title).map(|cells| cells.concat()),
-            stations: noted(&texts, !taken.station.is_empty()).or_else(|| in_columns(taken)),
-            in_part: texts.iter().find(|note| says_part(note)).map(|note| visible(note)),
+            stations: count_from_notes(&texts, !taken.station.is_empty()).or_else(|| count_from_columns(taken)),
+            in_part: texts.iter().find(|note| states_partial_percentage(note)).map(|note| visible(note)),
         }
     }
 }
 
-/// What notes say of the stations; nothing where they say different numbers of several contests, which are all complete.
-fn noted(notes: &[String], has_stations: bool) -> Option<Stated> {
+/// Reads the station count from `notes`, preferring an incomplete one. `None` if there is none, or if complete counts
+/// differ, as for several contests.
+fn count_from_notes(notes: &[String], has_stations: bool) -> Option<StationCount> {
     let stated = |note: &String| {
-        let (reported, stations) = of_all(note).filter(|(reported, all)| reported <= all)?;
+        let (reported, stations) = parse_progress(note).filter(|(reported, all)| reported <= all)?;
         let in_part = reported < stations;
-        // Rows of stations tell how far the count is, also when more of them come.
-        Some(Stated {
+        // With a row per station, the rows show the progress, even if more are added later.
+        Some(StationCount {
             stations,
             reported: (!(in_part && has_stations)).then_some(reported),
             in_part,
             said: note.clone(),
         })
     };
-    let all: Vec<Stated> = notes.iter().filter_map(stated).collect();
+    let all: Vec<StationCount> = notes.iter().filter_map(stated).collect();
     let same = all.iter().all(|stated| stated.stations == all[0].stations);
     let at = all.iter().position(|stated| stated.in_part).or(same.then_some(0))?;
     all.into_iter().nth(at)
 }
 
-fn says_part(note: &str) -> bool {
+/// Whether a note gives the progress of the count as a percentage below 100.
+fn states_partial_percentage(note: &str) -> bool {
     let is_part = |note: &str| {
         let Some((before, _)) = note.split_once('%') else { return false };
         let share = before.trim_end().rsplit(|letter: char| !letter.is_ascii_digit() && !".,".contains(letter)).next();
         let whole = share.and_then(|share| share.split(['.', ',']).next()?.parse::<u8>().ok());
-        whole.is_some_and(|whole| whole < 100) && of_all(note).is_none() && Word::Progress.is_in(note)
+        whole.is_some_and(|whole| whole < 100) && parse_progress(note).is_none() && Word::Progress.is_in(note)
     };
     // Another part of the same note may give the turnout.
     note.replace(". ", ";").replace(", ", ";").split([';', '|', '(']).any(is_part)
 }
 
-/// The column that says of some rows that their stations have not reported, and its cells there.
+/// Finds a column that marks some stations as not yet reported, and the values that say so.
 pub(super) fn not_reported<'t>(taken: &Taken<'t>) -> Option<(&'t Column, Vec<&'t str>)> {
     let mut texts = taken.table.columns.iter().filter(|column| column.kind == Kind::Text && taken.is_wide());
     texts.find_map(|column| {
@@ -97,13 +100,14 @@ pub(super) fn not_reported<'t>(taken: &Taken<'t>) -> Option<(&'t Column, Vec<&'t
     })
 }
 
-fn in_columns(taken: &Taken) -> Option<Stated> {
+/// Reads the station count from a status column, or from columns of reported and total stations.
+fn count_from_columns(taken: &Taken) -> Option<StationCount> {
     let table = taken.table;
     let totals = taken.kept().totals;
     let rows = || (0..table.rows()).filter(|row| totals.binary_search(&table.lines[*row]).is_err());
     if let Some((column, cells)) = not_reported(taken) {
         let said = format!("{}: {}", column.name, cells.join(", "));
-        return Some(Stated { stations: rows().count() as u64, reported: None, in_part: true, said });
+        return Some(StationCount { stations: rows().count() as u64, reported: None, in_part: true, said });
     }
     let numbers = || table.columns.iter().filter(|column| column.kind == Kind::Figure && taken.is_wide());
     let reported = numbers().find(|column| Word::Reported.is(&column.name))?;
@@ -111,11 +115,16 @@ fn in_columns(taken: &Taken) -> Option<Stated> {
     let sum = |column: &Column| rows().try_fold(0_u64, |sum, row| sum.checked_add(column.number(row)));
     let (stations, counted) = (sum(all)?, sum(reported)?);
     let said = format!("{} {counted}, {} {stations}", reported.name, all.name);
-    (counted <= stations).then_some(Stated { stations, reported: Some(counted), in_part: counted < stations, said })
+    (counted <= stations).then_some(StationCount {
+        stations,
+        reported: Some(counted),
+        in_part: counted < stations,
+        said,
+    })
 }
 
-/// The stations that reported, and all of them, where a note says both: `45 of 60 precincts reporting`.
-fn of_all(note: &str) -> Option<(u64, u64)> {
+/// Parses a note like `45 of 60 precincts reporting` into the reported and total numbers of stations.
+fn parse_progress(note: &str) -> Option<(u64, u64)> {
     if !Word::Reporting.is_in(note) {
         return None;
     }
@@ -124,7 +133,7 @@ fn of_all(note: &str) -> Option<(u64, u64)> {
     let number = |word: &str| word.trim_matches([',', '.']).replace(',', "").parse::<u64>().ok();
     let between = words.windows(3).find_map(|words| match words {
         [one, "of" | "из", all] => Some((number(one)?, number(all)?)),
-        // In Kazakh the whole comes first.
+        // In Kazakh the total comes first.
         [all, "учаскенің" | "учаскеден", one] => {
             Some((number(one.split('-').next().unwrap_or_default())?, number(all)?))
         }
@@ -150,7 +159,7 @@ mod tests {
             ("Page 1 of 3", None),
             ("Precincts reporting", None),
         ] {
-            assert_eq!(of_all(note), found, "{note}");
+            assert_eq!(parse_progress(note), found, "{note}");
         }
     }
 }

@@ -1,16 +1,17 @@
-//! How many seats a contest has: its title may say it, as `Ward 3 (1 seat)` and `Council (vote for 2)` do, and else a person.
+//! Finds a contest's number of seats: from a title like `Ward 3 (1 seat)` or `Council (vote for 2)`, or from the user.
 
 use saylau_tally::message::{Message, say};
 use saylau_tally::titles::seats_in;
 
-/// The seats of a contest, and what a person should look at.
+/// A contest's number of seats, and a remark if the user should check it.
 pub(super) struct Seats {
     pub number: Option<u64>,
     pub check: Option<Message>,
 }
 
-/// The seats of a contest with one of these titles. A person who gave a number gave it for all contests, of which there may be `several`.
-pub(super) fn of<'t>(titles: impl IntoIterator<Item = &'t str>, told: Option<u64>, several: bool) -> Seats {
+/// Takes the number of seats from the first of `titles` that states one, or else from the user (`told`). The user's
+/// number overrides a title unless there are `several` contests, since it applies to all of them.
+pub(super) fn determine<'t>(titles: impl IntoIterator<Item = &'t str>, told: Option<u64>, several: bool) -> Seats {
     let said = titles.into_iter().find_map(|title| Some((title, seats_in(title)?)));
     let (title, said) = said.unzip();
     let title = title.unwrap_or_default();
@@ -45,14 +46,14 @@ mod tests {
             ("Ward 3 Seat", None),
             ("Council 2024", None),
         ] {
-            assert_eq!(of([title], None, true).number, seats, "{title}");
+            assert_eq!(determine([title], None, true).number, seats, "{title}");
         }
     }
 
     #[test]
     fn one_number_for_several_contests_is_an_assumption_that_can_be_seen() {
         let of = |title, told, several| {
-            let seats = of([title], Some(told), several);
+            let seats = determine([title], Some(told), several);
             (seats.number, seats.check.map(|check| check.to_string()).unwrap_or_default())
         };
         assert_eq!(

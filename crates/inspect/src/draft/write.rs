@@ -16,7 +16,7 @@ use saylau_columns::words::Word;
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::Language;
 
-pub(crate) use self::ballots::{Ballots, of_ballots};
+pub(crate) use self::ballots::{Ballots, from_ballots};
 pub(crate) use self::copy::of_copy;
 pub(crate) use self::profile::by_profile;
 use super::contests::{self, CONTEST, Contest};
@@ -29,27 +29,27 @@ use crate::source::{Holds, Source};
 
 use saylau_cvr::votes_in;
 
-/// A column's header longer than this is named by its position, and its header stands in a comment.
+/// A column whose header is longer than this is referred to by its position.
 const LONGEST_NAME: usize = 40;
 
 /// What a draft is for.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) enum Use {
-    /// It is the election, with everything open that the files do not say.
+    /// The draft is the election's definition, and leaves open whatever the files do not say.
     #[default]
     Kept,
-    /// It only adds up, and leaves nothing open that would stop that.
+    /// The draft only serves to add up the votes, so it leaves nothing open that would prevent that.
     Counted,
 }
 
-/// The election of some sources, with what was `assumed` when they were read.
+/// Drafts the election for tables of totals, including what was `assumed` when reading them.
 pub(crate) fn of_sources(
     sources: &[Source],
     assumed: &[Assumed],
     choices: &DraftChoices,
     used: Use,
 ) -> Result<Draft, DraftError> {
-    let (contests, placed) = (contests::of(sources, choices)?, place::of(sources));
+    let (contests, placed) = (contests::collect(sources, choices)?, place::name_sources(sources));
     if contests.contests.is_empty() {
         return Err(DraftError::NothingToCount);
     }
@@ -60,42 +60,47 @@ pub(crate) fn of_sources(
     let votes_a_ballot = sources.iter().find_map(|source| source.described()?.votes_a_ballot);
     let above = if contests.contests.len() > 1 { &[] } else { &counted.remarks.above[..] };
     for contest in &contests.contests {
-        writer.contest(contest, &Around { several: contests.contests.len() > 1, above, votes_a_ballot }, choices);
+        writer.contest(
+            contest,
+            &ContestContext { several: contests.contests.len() > 1, above, votes_a_ballot },
+            choices,
+        );
     }
     writer.sources(sources, choices, &placed);
     Ok(writer.finish(placed.files))
 }
 
-/// The election of protocols whose votes are yet to come. Nobody could be elected by it.
+/// Drafts the election for protocols that have no votes yet. Nobody could be elected by it.
 pub(crate) fn of_blank_form(open: &OpenTable, choices: &DraftChoices) -> Draft {
-    let files = place::of_paths(open.files.iter().map(|file| &*file.path));
+    let files = place::name_paths(open.files.iter().map(|file| &*file.path));
     let mut writer = Writer::default();
     writer.head(&files[0].1, &[], &[], choices);
     writer.contest(
         &Contest { id: CONTEST.to_owned(), votes_each: 1, ..Contest::default() },
-        &Around::default(),
+        &ContestContext::default(),
         choices,
     );
     writer.line("\n[[source]]");
     writer.key("files", &list(files.iter().map(|(_, name)| name)));
     writer.key("contest", &text(CONTEST));
-    writer.opened(open.files[0].encoding(), open.files[0].delimiter, choices);
+    writer.file_format(open.files[0].encoding(), open.files[0].delimiter, choices);
     writer.open(Open::Station, "# columns = { station = 1 }  # OPEN: the column that names the station");
     writer.line("# figures = { \"*\" = [2, 3] }  # OPEN: the columns of the votes");
     writer.finish(files)
 }
 
-/// What the table of a contest says of it.
+/// What the surrounding table says about a contest.
 #[derive(Default)]
-struct Around<'a> {
+struct ContestContext<'a> {
     /// Whether there are other contests.
     several: bool,
-    /// What stands above the table of an only contest, such as `City Council (Vote for 3)`.
+    /// The notes above the table if it has a single contest, such as `City Council (Vote for 3)`.
     above: &'a [String],
-    /// How many votes there are for each ballot, where there are more than ballots.
+    /// The number of votes per ballot, if there are more votes than ballots.
     votes_a_ballot: Option<u128>,
 }
 
+/// Builds the text of `election.toml`, and collects its open settings and assumptions.
 #[derive(Default)]
 struct Writer {
     out: String,
@@ -113,8 +118,9 @@ impl Writer {
         Draft { toml: self.out, files, copy: None, open: self.open, assumed: self.assumed }.stating_assumptions()
     }
 
-    /// The identifier, the day and the title. Where a person gives no title, it is what stands `above` the table, or else what is elected.
-    fn opening(&mut self, id: &str, above: Option<&str>, choices: &DraftChoices) {
+    /// Writes the election's id, date and title. The title is the user's, else the line `above` the table, else the
+    /// default.
+    fn id_date_and_title(&mut self, id: &str, above: Option<&str>, choices: &DraftChoices) {
         self.line("# Drafted by `saylau init` from the files beside it. Lines marked CHECK are assumptions: look at each of them.");
         let id = choices.id.as_deref().unwrap_or(id);
         self.key("id", &text(&visible(id)));
@@ -124,7 +130,7 @@ impl Writer {
         }
         match (&choices.title, above) {
             (Some(title), _) => self.key("title", &text(&visible(title))),
-            // Whoever reads the result sees the title, so it needs no word of warning there.
+            // The title is visible in the result, so it need not be listed as an assumption.
             (None, Some(title)) => {
                 self.line(&format!(
                     "title = {}  # CHECK: the title is the first line of the file",
@@ -137,7 +143,8 @@ impl Writer {
         }
     }
 
-    /// What a contest takes from the files alone. That they have all stations is always among it.
+    /// Writes a contest's `assumed` key: `names`, plus `stations`, since the files are always assumed to have all
+    /// stations.
     fn assumed_of_contest<'n>(&mut self, names: impl Iterator<Item = &'n str>) {
         let names: Vec<String> = names.chain(["stations"]).map(str::to_owned).collect();
         self.line(&format!(
@@ -146,14 +153,15 @@ impl Writer {
         ));
     }
 
-    /// All that stands above the contests. The first `file` may give the identifier.
+    /// Writes everything above the contests: id, date, title, assumptions and station counts. `file` gives the default
+    /// id.
     fn head(&mut self, file: &str, remarks: &[Remarks], assumed: &[Assumed], choices: &DraftChoices) {
-        self.opening(&stem(file), remarks.iter().find_map(|remarks| remarks.title.as_deref()), choices);
+        self.id_date_and_title(&stem(file), remarks.iter().find_map(|remarks| remarks.title.as_deref()), choices);
         for assumed in assumed {
             self.check_about("", assumed.why.clone(), assumed.about.clone());
         }
         let stated = || remarks.iter().filter_map(|remarks| remarks.stations.as_ref());
-        // Of several tables each has stations of its own, and any may say that its count is not complete.
+        // Several tables each have their own stations, so use a count only if it is the only one or is incomplete.
         let is_one = remarks.iter().filter(|remarks| remarks.stations.is_some()).count() == 1;
         if let Some(stated) = stated().find(|stated| stated.in_part || is_one) {
             let (stations, said) = (format!("stations = {}", stated.stations), visible(&stated.said));
@@ -188,7 +196,8 @@ impl Writer {
         }
     }
 
-    fn contest(&mut self, contest: &Contest, around: &Around, choices: &DraftChoices) {
+    /// Writes a `[[contest]]` from tables of totals, with its rule and options.
+    fn contest(&mut self, contest: &Contest, around: &ContestContext, choices: &DraftChoices) {
         self.begin_contest(&contest.id, choices);
         if let Some(title) = &contest.title {
             self.key("title", &text(title));
@@ -215,7 +224,7 @@ impl Writer {
             if contest.apart {
                 self.line("constituencies = \"as-found\"  # in the files");
             } else {
-                // The name of a file is no constituency, and neither is a column taken at random.
+                // Neither a file name nor an arbitrary column may stand in for the constituency.
                 self.check(
                     "constituency = [{ id = \"1\" }]",
                     say!("all ballots are of one constituency, as no column names any"),
@@ -243,6 +252,7 @@ impl Writer {
         self.options("contest.option", &contest.options, choices);
     }
 
+    /// Writes each option as an entry of the TOML array `table`, and adds a missing yes or no to a question.
     fn options(&mut self, table: &str, options: &[BallotOption], choices: &DraftChoices) {
         let answers = choices.answers();
         let mut unsaid = false;
@@ -258,7 +268,7 @@ impl Writer {
             }
             match option.role {
                 Some(role @ ("yes" | "no")) if answers => self.key("role", &text(role)),
-                // Elsewhere it numbers rows.
+                // A header like `No` means a row number elsewhere, but here it is the answer.
                 _ if answers && Word::Refusal.is(&option.name) => self.key("role", &text("no")),
                 Some("against-all") if choices.counts_rounds() => {
                     self.check("", say!("{} is counted like a candidate, and can win", visible(&option.name)));
@@ -273,7 +283,7 @@ impl Writer {
         }
         let is_russian = options.iter().any(|option| !option.name.is_ascii());
         for (role, words) in [("yes", ["Yes", "Да"]), ("no", ["No", "Нет"])] {
-            // A program that adds up writes no row for an answer that nobody gave.
+            // A tallying program writes no row for an answer that nobody gave.
             if matches!(options, [only] if answers && !unsaid && answer(&only.name) != Some(role == "yes")) {
                 self.line(&format!(
                     "\n[[{table}]]\nid = {}\nrole = {}",
@@ -288,8 +298,8 @@ impl Writer {
         }
     }
 
-    /// The encoding, the place of the table and the separator.
-    fn opened(&mut self, encoding: Option<&str>, delimiter: u8, choices: &DraftChoices) {
+    /// Writes the keys that say how to open a file: encoding, archive member, sheet and delimiter.
+    fn file_format(&mut self, encoding: Option<&str>, delimiter: u8, choices: &DraftChoices) {
         if let Some(encoding) = choices.encoding.as_deref().or(encoding) {
             let encoded = format!("encoding = {}", text(encoding));
             if choices.encoding.is_some() || encoding.starts_with("utf-") {
@@ -314,12 +324,12 @@ impl Writer {
         self.line(&format!("{key} = {value}"));
     }
 
-    /// A line that rests on what was only recognised, or none, and what a person should look at.
+    /// Writes `line`, which may be empty, with a `# CHECK` comment, and records `why` as an assumption.
     fn check(&mut self, line: &str, why: Message) {
         self.check_about(line, why, String::new());
     }
 
-    /// The same, with the cells that it is about.
+    /// Writes `line` with a `# CHECK` comment, and records `why` as an assumption `about` certain cells.
     fn check_about(&mut self, line: &str, why: Message, about: String) {
         let between = if line.is_empty() { "" } else { "  " };
         self.line(&format!("{line}{between}# CHECK: {why}"));
@@ -329,6 +339,7 @@ impl Writer {
         }
     }
 
+    /// Writes `line`, and records `what` as a setting that the user must fill in.
     fn open(&mut self, what: Open, line: &str) {
         if !self.open.contains(&what) {
             self.open.push(what);
@@ -337,19 +348,19 @@ impl Writer {
     }
 
     fn line(&mut self, line: &str) {
-        // Writing to a text cannot fail.
+        // Writing to a `String` cannot fail.
         let _ = writeln!(self.out, "{line}");
     }
 }
 
-/// The name of a file without its folder and its endings.
+/// A file's name without its folder and extensions.
 fn stem(path: &str) -> String {
     let name = path.rsplit(['/', '\\']).next().unwrap_or(path);
     let stem = name.split('.').find(|part| !part.is_empty()).unwrap_or("election");
     stem.to_owned()
 }
 
-/// A text with the quotes and escapes of the format.
+/// Quotes and escapes `text` as a single-line TOML string.
 pub(crate) fn text(text: &str) -> String {
     // A key cannot stand on several lines.
     if text.contains('\n') {
@@ -361,7 +372,7 @@ pub(crate) fn text(text: &str) -> String {
     toml::Value::String(text.to_owned()).to_string()
 }
 
-/// A name as the format has it: once, where all languages have the same.
+/// Formats a name as a TOML table with Kazakh, Russian and English, or as one string if all three are equal.
 pub(crate) fn in_three_languages(name: impl Fn(Language) -> String) -> String {
     let [kazakh, russian, english] = Language::ALL.map(|language| text(&name(language)));
     if kazakh == english && russian == english {
@@ -371,7 +382,7 @@ pub(crate) fn in_three_languages(name: impl Fn(Language) -> String) -> String {
     }
 }
 
-/// A list of such texts.
+/// Formats `texts` as a TOML array of strings.
 fn list<'t>(texts: impl IntoIterator<Item = &'t String>) -> String {
     format!("[{}]", texts.into_iter().map(|one| text(one)).collect::<Vec<_>>().join(", "))
 }

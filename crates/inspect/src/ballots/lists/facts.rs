@@ -1,4 +1,4 @@
-//! What a table of candidates says of each beside the name: a withdrawal, the place in the order of registration, the length of a list.
+//! Optional columns in a table of candidates: withdrawal, order of registration and length of a party list.
 
 use jiff::civil::Date;
 use saylau_sheets::error::Error;
@@ -10,24 +10,26 @@ use crate::describe::words::{has, is_marked, is_second, whole};
 use crate::draft::options::visible;
 use crate::ledger::days_in;
 
+/// What the table of candidates says about one candidate or list besides the name.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Facts {
     pub withdrawal: Option<Withdrawal>,
-    /// 1 for the earliest.
+    /// The position in the order of registration, 1 for the earliest.
     pub registered: Option<u64>,
-    /// How many candidates a list has.
+    /// The number of candidates on a party list.
     pub length: Option<u64>,
 }
 
+/// When a candidate withdrew.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Withdrawal {
-    /// The name stayed on the ballot paper, and cannot be elected.
+    /// Withdrew before the vote: the name stayed on the ballot paper, but cannot be elected.
     BeforeTheVote,
-    /// The next by votes takes the place.
+    /// Withdrew before the runoff: the candidate with the next most votes takes the place.
     BeforeTheRunoff,
 }
 
-/// The columns that say these.
+/// The indices of the columns that hold a candidate's [`Facts`].
 #[derive(Clone, Copy)]
 pub(super) struct FactColumns {
     withdrawal: Option<usize>,
@@ -40,7 +42,8 @@ fn number(cell: &str) -> Option<u64> {
 }
 
 impl FactColumns {
-    pub(super) fn of(list: &List) -> Self {
+    /// Finds these columns in `list` by their headers and cells.
+    pub(super) fn find(list: &List) -> Self {
         let (header, rows) = (&list.rows[0], &list.rows[1..]);
         let filled = |at: usize| rows.iter().map(move |row| row[at].as_str()).filter(|cell| !cell.is_empty());
         let all = |at: usize, fits: &dyn Fn(&str) -> bool| filled(at).next().is_some() && filled(at).all(fits);
@@ -49,7 +52,7 @@ impl FactColumns {
         let is_length = |at: &usize| {
             has(&header[*at], "length") && all(*at, &|cell| number(cell).is_some()) && Some(*at) != registered
         };
-        // A party may have such a word in its name.
+        // A party's name may contain a word like "withdrawn".
         let is_name = |at: &usize| list.hint(*at) == Some(Role::Party) || has(&header[*at], "name");
         let says_it = |at: &usize| filled(*at).any(|cell| has(cell, "withdrawn")) && !is_name(at) && *at > 0;
         let withdrawal = list.columns().find(|at| has(&header[*at], "withdrawn") || says_it(at));
@@ -60,9 +63,9 @@ impl FactColumns {
         [self.withdrawal, self.registered, self.length].into_iter().flatten().collect()
     }
 
-    /// The facts of each of some rows of a table.
+    /// Reads the [`Facts`] of each of `rows`.
     pub(super) fn read(self, list: &List, rows: &[Vec<String>]) -> Result<Vec<Facts>, Error> {
-        let places = self.registered.map(|at| places(list, rows, at)).transpose()?.unwrap_or_default();
+        let places = self.registered.map(|at| registration_order(list, rows, at)).transpose()?.unwrap_or_default();
         let of = |(at, row): (usize, &Vec<String>)| Facts {
             withdrawal: self.withdrawal.and_then(|at| withdrawal(&list.rows[0][at], &row[at])),
             registered: places.get(at).copied().flatten(),
@@ -72,7 +75,8 @@ impl FactColumns {
     }
 }
 
-/// Under a header such as `withdrawn`, yes or a day says so too. A word for a round says that it was after the first.
+/// Parses a cell as a withdrawal. Under a header such as `withdrawn`, a yes or a date is enough. Words like "second
+/// round" or "after the round" place it before the runoff.
 fn withdrawal(header: &str, cell: &str) -> Option<Withdrawal> {
     let is_denied = ["не ", "not "].iter().any(|word| cell.to_lowercase().starts_with(word));
     let is_ticked = is_marked(cell) == Some(true) || days_in(cell).next().is_some() || has(cell, "round");
@@ -86,11 +90,12 @@ fn withdrawal(header: &str, cell: &str) -> Option<Withdrawal> {
     })
 }
 
-/// The place of each row in the order of registration, by its number or its day. Those of one day share a place, so that nothing is decided between them.
-fn places(list: &List, rows: &[Vec<String>], at: usize) -> Result<Vec<Option<u64>>, Error> {
+/// Each row's position in the order of registration, from the number or date in column `at`. Equal dates share a
+/// position, so that they break no tie.
+fn registration_order(list: &List, rows: &[Vec<String>], at: usize) -> Result<Vec<Option<u64>>, Error> {
     let day = |cell: &str| {
         let days: Vec<Date> = days_in(cell).collect();
-        // Only between slashes may the month come first.
+        // Only dates with slashes may have the month first.
         if cell.contains('/') && days.first() != days.last() {
             let why = say!("the day “{}” can be read in two ways", visible(cell));
             return Err(list

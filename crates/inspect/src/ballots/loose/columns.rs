@@ -1,24 +1,32 @@
-//! The columns beside the choices: whether one may weigh the ballots, or say which of them count.
+//! Checks the columns besides the choices: they may hold weights, or say which ballots count.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashMap;
 use saylau_tally::message::say;
 
-use super::Loose;
+use super::LooseEnds;
 use crate::Role;
-use crate::ballots::Read;
+use crate::ballots::BallotSet;
 use crate::ballots::contests::{Contest, Vote};
 use crate::ballots::names::Meaning;
 use crate::ballots::table::Column;
-use crate::describe::grids::is_grouped;
+use crate::describe::grids::may_have_thousands_separator;
 use crate::describe::words::{self, Spoilt};
 use crate::ledger::{Ledger, LooseColumn, documented, standing};
 use crate::plan::Request;
 
-impl Loose<'_> {
-    pub(super) fn column(&self, table: usize, at: usize, ledger: &mut Ledger) {
-        let read @ Read { files, .. } = &self.all[table];
+/// A column with fewer distinct values than this cannot identify voters, so its values may be shown.
+const FEW_VALUES: usize = 4;
+
+/// A column with more distinct values per hundred rows than this may identify voters, so its values are not shown.
+const SHOWN_DISTINCT_PERCENT: u64 = 75;
+
+impl LooseEnds<'_> {
+    /// Records column `at` of ballot set `table` in the ledger, with a note, warning or question if it could affect the
+    /// count.
+    pub(super) fn check_column(&self, table: usize, at: usize, ledger: &mut Ledger) {
+        let read @ BallotSet { files, .. } = &self.all[table];
         let (column, filters) = (&read.table.columns[at], files.filters(self.request.filters));
         let is_export = read.is_export();
         if column.is_told
@@ -31,7 +39,7 @@ impl Loose<'_> {
         let used: Vec<Role> =
             read.roles_of(at, table, self.election, &self.within[table]).into_iter().map(|(role, _)| role).collect();
         let headed = documented(&column.header);
-        // A region may be a constituency or a station too, and a party the choice.
+        // A region column may also serve as constituency or station, and a party column as the choice.
         let is_documented = headed.is_some_and(|role| used.contains(&role) || role.is_place() || role == Role::Party);
         let is_listed = self.request.hints.candidates.is_some()
             && matches!(used[..], [Role::Option | Role::Rank])
@@ -53,9 +61,9 @@ impl Loose<'_> {
             }),
         };
         if used.iter().all(|role| role.is_place()) && read.may_weigh(at) {
-            let (question, at) = (say!("Are the ballots weighted by “{}”?", column.called()), at + 1);
+            let (question, at) = (say!("Are the ballots weighted by “{}”?", column.display_name()), at + 1);
             return ledger.ask(
-                &files.called,
+                &files.display_name,
                 question,
                 [say!("--column weight={at}    yes"), say!("--column none={at}    no, each is one vote")],
             );
@@ -64,7 +72,8 @@ impl Loose<'_> {
         column.codes.iter().zip(&read.table.rows).for_each(|(code, more)| rows[*code as usize] += more);
         let is_name = used.is_empty() && words::has(&column.header, "person");
         let is_shown = !(is_name || column.hint == Some(Role::Voter))
-            && (rows.len() < 4 || 4 * rows.len() as u64 <= 3 * rows.iter().sum::<u64>());
+            && (rows.len() < FEW_VALUES
+                || 100 * rows.len() as u64 <= SHOWN_DISTINCT_PERCENT * rows.iter().sum::<u64>());
         let is_spoilt =
             |code: usize| read.roles.status.as_ref().is_some_and(|(status, spoilt)| *status == at && spoilt[code]);
         let values = column
@@ -81,18 +90,19 @@ impl Loose<'_> {
             ledger.warn(say!(
                 "the numbers under “{name}” are not counted; if they weigh the ballots, say --column weight={}",
                 at + 1,
-                name = column.called()
+                name = column.display_name()
             ));
         }
-        let loose = LooseColumn { file: &files.called, headers: &files.headers, at, role, values, without_choice };
-        ledger.column(&loose, &|value| self.decides(table, column, value), self.request);
+        let loose =
+            LooseColumn { file: &files.display_name, headers: &files.headers, at, role, values, without_choice };
+        ledger.column(&loose, &|value| self.changes_outcome(table, column, value), self.request);
         if used.is_empty() && column.hint == Some(Role::Choice) {
-            self.namesakes(table, column, ledger);
+            self.check_namesakes(table, column, ledger);
         }
     }
 
-    /// Whether any outcome is another without the rows that have a value in a column.
-    fn decides(&self, table: usize, column: &Column, value: &str) -> bool {
+    /// Whether leaving out the rows with `value` in `column` would change the outcome of any contest.
+    fn changes_outcome(&self, table: usize, column: &Column, value: &str) -> bool {
         let left_out = column.values.iter().position(|other| other == value);
         self.election.contests.iter().any(|contest| {
             let are_lists = contest.vote == Vote::List || self.asking.elects_lists();
@@ -114,7 +124,8 @@ impl Loose<'_> {
         })
     }
 
-    /// For each constituency and name of a contest: all votes, and those that are not left out. Spoilt ballots have no name.
+    /// Sums a contest's votes by constituency and name, as `[all, without the groups that are is_out]`. Spoilt ballots
+    /// have no name.
     fn votes<'c>(
         &'c self,
         contest: &'c Contest,
@@ -122,7 +133,7 @@ impl Loose<'_> {
     ) -> BTreeMap<&'c str, BTreeMap<Option<&'c String>, [u64; 2]>> {
         let mut papers: BTreeMap<&str, BTreeMap<Option<&String>, [u64; 2]>> = BTreeMap::new();
         for part in &contest.parts {
-            let read @ Read { table, .. } = &self.all[part.table];
+            let read @ BallotSet { table, .. } = &self.all[part.table];
             let (choice, area) = (&table.columns[part.choice], part.area.map(|at| &table.columns[at]));
             let mut sums: FxHashMap<_, [u64; 2]> = FxHashMap::default();
             for group in part.groups() {
@@ -145,8 +156,8 @@ impl Loose<'_> {
     }
 }
 
-impl Read {
-    /// Whether a column is headed as votes, and has other numbers than one.
+impl BallotSet {
+    /// Whether column `at` may hold weights: its header mentions votes, and it has whole numbers other than 0 and 1.
     fn may_weigh(&self, at: usize) -> bool {
         let header = &self.files.headers[at];
         let cells = || self.files.rows.iter().map(|row| words::whole(&row[at])).filter(|cell| !cell.is_empty());
@@ -158,7 +169,8 @@ impl Read {
             && cells().any(|cell| !["0", "1"].contains(&cell))
     }
 
-    /// Whether the numbers in a column with these `values` are like weights: most are 1, where stations are about equally large, or they have decimals.
+    /// Whether column `at` looks like weights: 1 is clearly the commonest of its `values` (station numbers would be
+    /// about equally common), or it has decimals.
     fn looks_weighted(&self, at: usize, values: &[(&str, u64)]) -> bool {
         let ones = values.iter().find(|(value, _)| *value == "1").map(|(_, rows)| *rows).filter(|_| values.len() > 2);
         let is_rarer = |ones: u64| {
@@ -173,7 +185,7 @@ impl Read {
         ones.is_some_and(is_rarer) || (is_left_out && self.files.rows.first().is_some_and(has_decimals))
     }
 
-    /// The values of a column whose rows all lack a choice.
+    /// The values of `column` that occur only in rows with an empty choice.
     fn without_choice<'c>(&self, column: &'c Column) -> Vec<&'c str> {
         let mut has_choice = vec![false; column.values.len()];
         for choice in self.roles.choices.iter().map(|at| &self.table.columns[*at]) {
@@ -198,14 +210,14 @@ impl Read {
             .collect()
     }
 
-    /// Warns of a weight such as `1.200` among whole ones: some write thousands so.
-    pub(super) fn weights_in_thousands(&self, ledger: &mut Ledger) {
+    /// Warns of a weight such as `1.200` among whole numbers, since the point may be a thousands separator.
+    pub(super) fn check_thousands_in_weights(&self, ledger: &mut Ledger) {
         let Some(weight) = self.files.voters.weight else { return };
         let point = if weight.decimal_comma { ',' } else { '.' };
         let cells = self.files.rows.iter().map(|row| row[weight.column.0].as_str()).filter(|cell| !cell.is_empty());
         let (others, whole): (Vec<&str>, Vec<&str>) = cells.partition(|cell| cell.contains(point));
         if let Some(cell) = others.first()
-            && others.iter().all(|cell| is_grouped(cell))
+            && others.iter().all(|cell| may_have_thousands_separator(cell))
             && whole.iter().any(|cell| cell.len() > 1)
         {
             let plain = cell.replace(['.', ','], "");
@@ -213,19 +225,19 @@ impl Read {
         }
     }
 
-    /// Warns where the first rows have both `101` and `101.0`. The scanner compares numbers as they are written.
-    pub(super) fn numbers_written_twice(&self, ledger: &mut Ledger) {
+    /// Warns if the sampled ballot numbers include both `101` and `101.0`, which the scanner treats as different.
+    pub(super) fn check_number_formats(&self, ledger: &mut Ledger) {
         let Some(at) = self.files.serial.number else { return };
         let cells = || self.files.rows.iter().map(|row| row[at].as_str());
         let with_point: BTreeSet<&str> = cells().filter(|cell| words::whole(cell) != *cell).map(words::whole).collect();
         if let Some(number) = cells().find(|cell| with_point.contains(cell)) {
-            let header = self.table.columns[at].called();
+            let header = self.table.columns[at].display_name();
             ledger.warn(say!("“{header}” has both {number} and {number}.0; each of these rows is counted"));
         }
     }
 
-    /// Warns of times that are not of the day of voting. They differ in every row and are in no group, so only the first rows are looked at.
-    pub(super) fn times(&self, request: &Request, ledger: &mut Ledger) {
+    /// Warns of timestamps outside the day of voting. Timestamps are not grouped, so only the sampled rows are checked.
+    pub(super) fn check_times(&self, request: &Request, ledger: &mut Ledger) {
         let is_open = |at: &usize| {
             (self.table.columns[*at].values.is_empty() || self.survey.is_some()) && self.files.told[*at].is_none()
         };

@@ -1,21 +1,21 @@
-//! Files that may hold the same ballots.
+//! Detects ballot files that may be copies of each other.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_sheets::input::InputPath;
 use saylau_tally::message::say;
 
-use crate::ballots::{Read, some};
+use crate::ballots::{BallotSet, some};
 use crate::draft::options::visible;
 use crate::ledger::Ledger;
 
-/// Without a station, two files need so many rows for the same ones not to be chance.
-const ALIKE: u64 = 8;
+/// Without a station column, two files need this many ballots before identical content is more than chance.
+const FEWEST_BALLOTS: u64 = 8;
 
-impl Read {
-    /// Asks about two files that say the same, as one does that was saved again in another way, and warns of a station that is in two. Ballot numbers that
-    /// run through all files show that by themselves.
-    pub(super) fn copies(&self, within: &[usize], ledger: &mut Ledger) {
+impl BallotSet {
+    /// Asks about two files with the same ballots, such as one saved again in another format, and warns of a station
+    /// that appears in several files. Skipped if ballot numbers run through all files, since they reveal copies anyway.
+    pub(super) fn check_copies(&self, within: &[usize], ledger: &mut Ledger) {
         let Self { files, table, roles, .. } = self;
         let is_compared = self.finds_repeats() && within.iter().all(|at| *at < table.file());
         if files.paths.len() < 2 || is_compared || files.told[table.file()].is_some() || self.is_export() {
@@ -35,7 +35,7 @@ impl Read {
         }
         let own = |input: u32| input as usize - files.inputs.start;
         let name = |input: u32| {
-            let (path, lie) = (&files.paths[own(input)], &files.lies[own(input)]);
+            let (path, lie) = (&files.paths[own(input)], &files.dialects[own(input)]);
             visible(
                 &lie.sheet
                     .clone()
@@ -48,14 +48,14 @@ impl Read {
             let first = *seen.entry((groups, order)).or_insert(*input);
             if first != *input
                 && !are_the_same_bytes(&files.paths[own(first)], &files.paths[own(*input)])
-                && (roles.stations.is_some() || (groups.len() > 1 && groups.values().sum::<u64>() >= ALIKE))
+                && (roles.stations.is_some() || (groups.len() > 1 && groups.values().sum::<u64>() >= FEWEST_BALLOTS))
             {
                 let question = say!("“{}” has the same ballots as “{}”. Is it a copy?", name(*input), name(first));
                 let ways = [
                     say!("If so, leave it out."),
                     say!("--column station=file    no, each file is a station of its own"),
                 ];
-                return ledger.ask(&files.called, question, ways);
+                return ledger.ask(&files.display_name, question, ways);
             }
         }
         let Some(stations) = roles.stations.map(|at| &table.columns[at]) else { return };
@@ -69,7 +69,7 @@ impl Read {
             homes.entry((stations.code(group), apart.collect::<Vec<_>>())).or_default().insert(table.inputs[group]);
         }
         let shared = || homes.iter().filter(|(_, inputs)| inputs.len() > 1);
-        // Where all stations are in several files, these are batches or ballot papers.
+        // If every station appears in several files, the files are batches or different ballot papers.
         if let Some(((station, _), inputs)) = shared().next().filter(|_| shared().count() < homes.len()) {
             let names = inputs.iter().map(|input| name(*input)).collect::<Vec<_>>();
             ledger.warn(say!(
@@ -81,7 +81,7 @@ impl Read {
     }
 }
 
-/// Whether two files are the same to the byte. The count refuses those, whatever a person answers.
+/// Whether two different paths have identical bytes. The count rejects such files whatever the user answers.
 fn are_the_same_bytes(one: &InputPath, other: &InputPath) -> bool {
     one != other && one.length() == other.length() && one.read().ok() == other.read().ok()
 }

@@ -1,4 +1,4 @@
-//! The loose ends of ballots: columns that the election does not use, files that may be copies, and options that changed nothing.
+//! Checks the loose ends of a ballot count: unused columns, possible copies of files, and options without effect.
 
 mod columns;
 mod copies;
@@ -7,7 +7,7 @@ mod namesakes;
 use saylau_tally::message::say;
 
 use super::contests::Election;
-use super::{Asking, Read, Stop};
+use super::{BallotContext, BallotSet, Stop};
 use crate::draft::Assumed;
 use crate::draft::options::visible;
 use crate::ledger::{self, Ledger};
@@ -15,20 +15,21 @@ use crate::plan::Request;
 use crate::told::shell_word;
 use crate::{DraftRule, Role};
 
-/// An election with all that it was drafted from.
-pub(super) struct Loose<'l> {
+/// A drafted election with all its inputs, to be checked for loose ends.
+pub(super) struct LooseEnds<'l> {
     pub election: &'l Election,
-    pub all: &'l [Read],
-    /// For each table where its numbers begin anew.
+    pub all: &'l [BallotSet],
+    /// For each ballot set, the columns within whose values the ballot numbers restart.
     pub within: &'l [Vec<usize>],
     pub request: &'l Request<'l>,
-    pub asking: &'l Asking<'l>,
+    pub asking: &'l BallotContext<'l>,
 }
 
-impl Loose<'_> {
-    pub(super) fn enter(&self, ledger: &mut Ledger) {
+impl LooseEnds<'_> {
+    /// Runs every check, and records the resulting notes, warnings and questions in the ledger.
+    pub(super) fn check(&self, ledger: &mut Ledger) {
         for (table, read) in self.all.iter().enumerate() {
-            (0..read.files.headers.len()).for_each(|at| self.column(table, at, ledger));
+            (0..read.files.headers.len()).for_each(|at| self.check_column(table, at, ledger));
             let file = read.table.file();
             for (at, name) in
                 [(file, "file"), (file + 1, "folder")].into_iter().filter(|(at, _)| read.files.told[*at].is_none())
@@ -40,11 +41,11 @@ impl Loose<'_> {
                     ));
                 }
             }
-            self.two_parties(table, ledger);
-            read.copies(&self.within[table], ledger);
-            read.times(self.request, ledger);
-            read.numbers_written_twice(ledger);
-            read.weights_in_thousands(ledger);
+            self.check_parties(table, ledger);
+            read.check_copies(&self.within[table], ledger);
+            read.check_times(self.request, ledger);
+            read.check_number_formats(ledger);
+            read.check_thousands_in_weights(ledger);
             for part in read.survey.iter().flat_map(|survey| &survey.export.parts) {
                 let name = visible(&part.paths[0].file_name().unwrap_or_default().to_string_lossy());
                 part.doubts.iter().for_each(|doubt| ledger.warn(say!("in {name}, {doubt}")));
@@ -88,8 +89,8 @@ impl Loose<'_> {
     }
 }
 
-/// What `--only` and `--skip` have left out. One that meets no row is an error, for it may be misspelt.
-pub(super) fn left_out(all: &[Read], request: &Request) -> Result<Vec<Assumed>, Stop> {
+/// Reports the rows that `--only` and `--skip` left out. Fails if a filter matches no row, since it may be misspelt.
+pub(super) fn left_out(all: &[BallotSet], request: &Request) -> Result<Vec<Assumed>, Stop> {
     let mut assumed = Vec::new();
     for filter in request.filters {
         let columns = all.iter().filter_map(|read| {
@@ -114,7 +115,7 @@ pub(super) fn left_out(all: &[Read], request: &Request) -> Result<Vec<Assumed>, 
                 .into());
         }
     }
-    for Read { table, files, .. } in all {
+    for BallotSet { table, files, .. } in all {
         let filters = files.filters(request.filters);
         let is_said = |((at, _), _): &(&(usize, String), &u64)| {
             filters.get(at).is_none_or(|filters| filters.iter().any(|filter| filter.is_said()))
@@ -129,7 +130,7 @@ pub(super) fn left_out(all: &[Read], request: &Request) -> Result<Vec<Assumed>, 
             } else {
                 say!(
                     "as was asked, the rows with {values} under “{}” are left out",
-                    column.called(),
+                    column.display_name(),
                     values = ledger::counted(&values)
                 )
             }));

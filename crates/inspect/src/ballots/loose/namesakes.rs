@@ -1,20 +1,20 @@
-//! Signs that one name on a ballot paper stands for two people.
+//! Detects namesakes: one name on a ballot paper that stands for two people.
 
 use std::collections::BTreeMap;
 
 use rustc_hash::FxHashMap;
 use saylau_tally::message::say;
 
-use super::Loose;
+use super::LooseEnds;
 use crate::Role;
 use crate::ballots::some;
 use crate::ballots::table::Column;
 use crate::draft::options::visible;
 use crate::ledger::Ledger;
 
-impl Loose<'_> {
-    /// Asks where one name on a ballot paper goes with two codes: these are two people.
-    pub(super) fn namesakes(&self, table: usize, codes: &Column, ledger: &mut Ledger) {
+impl LooseEnds<'_> {
+    /// Asks the user if one name on a ballot paper appears with two values in `codes`, which suggests two candidates.
+    pub(super) fn check_namesakes(&self, table: usize, codes: &Column, ledger: &mut Ledger) {
         let read = &self.all[table];
         let parts = self.election.contests.iter().flat_map(|contest| &contest.parts);
         for part in parts.filter(|part| part.table == table && codes.is_coded() && !codes.values.is_empty()) {
@@ -28,18 +28,19 @@ impl Loose<'_> {
             };
             if let Some(group) = part.groups().find(differs) {
                 let (name, at) = (visible(&choice.values[choice.code(group)]), codes.option());
-                let question = say!("“{name}” has two codes under “{}”. Are these two candidates?", codes.called());
+                let question =
+                    say!("“{name}” has two codes under “{}”. Are these two candidates?", codes.display_name());
                 let ways = [
                     say!("--column choice={at}    yes: count by the codes"),
                     say!("--column none={at}    no, it is one"),
                 ];
-                ledger.ask(&read.files.called, question, ways);
+                ledger.ask(&read.files.display_name, question, ways);
             }
         }
     }
 
-    /// Warns where a name goes with two parties on one ballot paper. A single ballot may be a slip of the pen.
-    pub(super) fn two_parties(&self, table: usize, ledger: &mut Ledger) {
+    /// Warns if one candidate appears with several parties. A party on a single ballot is ignored as a likely typo.
+    pub(super) fn check_parties(&self, table: usize, ledger: &mut Ledger) {
         let read = &self.all[table];
         let columns = &read.table.columns;
         let headed = |at: &usize| columns[*at].hint == Some(Role::Party) && !read.roles.choices.contains(at);
@@ -55,7 +56,7 @@ impl Loose<'_> {
             for found in ballots.values_mut() {
                 found.retain(|party, ballots| *ballots > 1 && !parties.values[*party].is_empty());
             }
-            // Where most names have several, the party is the voter's.
+            // If most names have several parties, the column holds the voter's party.
             let several = || ballots.iter().filter(|(_, found)| found.len() > 1);
             for ((name, _), found) in several().filter(|_| 2 * several().count() <= ballots.len()) {
                 ledger.warn(say!(

@@ -1,4 +1,5 @@
-//! Values that may be no candidate: unlike the other names, or very like one of them. Counted as a name, each would take votes from somebody.
+//! Finds choice values that may not be candidates: unlike the other names, or nearly equal to one. Counting such a
+//! value as a name would take votes from a real candidate.
 
 use std::collections::BTreeSet;
 
@@ -7,24 +8,45 @@ use saylau_sheets::alike::fold;
 use saylau_sheets::nearest::{distance, nearest};
 use saylau_tally::message::{Message, say};
 
-use super::{Known, Meaning, Names};
+use super::{Meaning, NameResolver, PriorKnowledge};
 use crate::DraftKind;
 use crate::ballots::lists::Candidate;
-use crate::ballots::{Asking, Stop, joined, lines};
+use crate::ballots::{BallotContext, Stop, joined, lines};
 use crate::describe::words::{self, has_digit};
 use crate::draft::options::{AGAINST_ALL, role};
 use crate::ledger::Ledger;
 
-/// So many values are asked about at once.
-const ASKED: usize = 8;
+/// The most doubtful values that are reported at once.
+const MOST_REPORTED: usize = 8;
 
-/// The search for them ends after so many.
+/// The search for doubtful values stops after this many.
 const MOST_DOUBTS: usize = 200;
 
-/// Among more names than this, none is compared with each of the others.
+/// With more names than this, the pairwise comparison for typos is skipped.
 const MOST_COMPARED: usize = 2000;
 
-/// A text as one word of a command.
+/// Names of up to this many characters are too short for one edit, or a missing word, to suggest a typo.
+const SHORT_NAME: usize = 3;
+
+/// Names of up to this many characters are too short for weaker signs of a typo, such as two edits.
+const MEDIUM_NAME: usize = 6;
+
+/// A name one edit away from a rival's is suspect if it is at least this many times rarer.
+const LIKELY_TYPO_RARITY: u64 = 20;
+
+/// A name two edits or some words away from a rival's is suspect if it is at least this many times rarer.
+const POSSIBLE_TYPO_RARITY: u64 = 100;
+
+/// A name on at most this many ballots needs only [`STRAY_RARITY`] to be suspect.
+const STRAY_BALLOTS: u64 = 2;
+
+/// How many times rarer than a similar name such a stray name must be, since small votes cannot show more.
+const STRAY_RARITY: u64 = 3;
+
+/// A value found in more than one in this many constituencies is too widespread for a local candidate.
+const WIDESPREAD_ONE_IN: usize = 4;
+
+/// Quotes `text` as a single shell argument for the current platform.
 pub(crate) fn quoted(text: &str) -> String {
     if cfg!(windows) {
         format!("\"{}\"", text.replace('"', "\\\""))
@@ -33,24 +55,25 @@ pub(crate) fn quoted(text: &str) -> String {
     }
 }
 
-/// Why a value is asked about, and which name it may mean.
+/// A doubtful choice value: why it is suspect, and which name may be meant.
 struct Doubt<'d> {
     name: &'d str,
     why: Message,
     meant: Option<&'d str>,
-    /// Whether it can be a candidate after all.
+    /// Whether the value could still be a real candidate.
     may_stand: bool,
-    /// Whether nothing but its looks speak against it. People write all sorts of things into a form, so there it is only a warning.
+    /// Whether only its appearance is suspect. People type anything into forms, so there this is just a warning.
     is_slight: bool,
 }
 
-impl Names<'_> {
-    /// Asks about every name that is not `listed`, or where nobody is, about every strange one. Headers of columns of marks are never strange.
-    pub(super) fn ask(
+impl NameResolver<'_> {
+    /// Asks the user about every name that is not `listed` or, without a list, about every suspect one. Names taken
+    /// from headers (`is_marked`) are never suspect.
+    pub(super) fn check_names(
         &self,
         listed: Option<&[Candidate]>,
         is_marked: bool,
-        known: &Known,
+        known: &PriorKnowledge,
         ledger: &mut Ledger,
     ) -> Result<(), Stop> {
         let is_said =
@@ -86,33 +109,34 @@ impl Names<'_> {
             }),
             None if is_said(name) => None,
             None if !is_marked => self
-                .split(name, firsts.as_ref())
-                .or_else(|| self.misspelt(name))
-                .or_else(|| self.unlike(name, constituencies)),
+                .suspect_variant(name, firsts.as_ref())
+                .or_else(|| self.suspect_typo(name))
+                .or_else(|| self.suspect_outlier(name, constituencies)),
             _ => None,
         });
         let is_slight = |doubt: &Doubt| {
             self.contest.in_file.is_some()
                 && !is_by_law
                 && doubt.may_stand
-                && (doubt.is_slight || (is_ranked && self.split(doubt.name, firsts.as_ref()).is_none()))
+                && (doubt.is_slight || (is_ranked && self.suspect_variant(doubt.name, firsts.as_ref()).is_none()))
         };
         let (mut slight, mut doubts): (Vec<Doubt>, Vec<Doubt>) = doubts.take(MOST_DOUBTS).partition(is_slight);
         slight.sort_by_key(|doubt| doubt.meant.is_none());
-        for Doubt { name, why, .. } in slight.into_iter().take(ASKED) {
+        for Doubt { name, why, .. } in slight.into_iter().take(MOST_REPORTED) {
             ledger.warn(say!(
                 "“{name}” is counted as a choice of its own, although {why}; --same or --invalid says what it is"
             ));
         }
-        doubts.truncate(ASKED);
+        doubts.truncate(MOST_REPORTED);
         let Some(first) = doubts.first() else { return Ok(()) };
-        let file = self.place(first.name, known).unwrap_or_else(|| self.asking.file.clone());
-        // No option may make a name or a spoilt ballot of the rows that a quote has swallowed.
-        if let Some(count) = self.swallowed(first.name) {
+        let file = self.first_location(first.name, known).unwrap_or_else(|| self.asking.file.clone());
+        // Rows swallowed by a stray quote must be fixed in the file; no option may turn them into a name or a spoilt
+        // ballot.
+        if let Some(count) = self.swallowed_lines(first.name) {
             let question = say!("A quote in this row makes one cell of {count} lines. Is it a stray one?");
             let way =
                 say!("If so, remove it from the file: no option can settle this. Otherwise put the name on one line.");
-            return Err(Asking { file, ..self.asking.clone() }.ask(question, lines(vec![way])));
+            return Err(BallotContext { file, ..self.asking.clone() }.ask(question, lines(vec![way])));
         }
         let mut asked = doubts.iter().map(|Doubt { name, why, .. }| {
             say!("What is “{name}”? It is on {} {0|ballot|ballots}, and {why}.", self.ballots(name))
@@ -121,18 +145,19 @@ impl Names<'_> {
         let ways = doubts.iter().map(|doubt| self.ways(doubt));
         let more = asked.map(Some).chain([None]);
         let readings = ways.zip(more).map(|(ways, next)| joined([ways].into_iter().chain(next), "\n"));
-        Err(Asking { file, ..self.asking.clone() }.ask(question, joined(readings, "")))
+        Err(BallotContext { file, ..self.asking.clone() }.ask(question, joined(readings, "")))
     }
 
-    /// How many lines a name has in the file, where they are several and seem to have cells.
-    fn swallowed(&self, name: &str) -> Option<usize> {
+    /// If the cell for `name` spans several lines that look like CSV rows, as after a stray quote, returns their
+    /// number.
+    fn swallowed_lines(&self, name: &str) -> Option<usize> {
         let is_it = |meaning: &Meaning| matches!(meaning, Meaning::Name(own) if own == name);
         let mut cells = self.meanings.iter().filter(|(_, meaning)| is_it(meaning)).map(|(cell, _)| cell);
         let has_rows = |cell: &&String| cell.lines().skip(1).any(|line| line.contains([',', ';', '\t', '|']));
         cells.find(has_rows).map(|cell| cell.lines().count())
     }
 
-    /// The options that settle a doubt.
+    /// The command-line options that would resolve a doubt, one per line.
     fn ways(&self, Doubt { name, meant, may_stand, .. }: &Doubt) -> Message {
         let same = |meant: &str| quoted(&format!("{name}={meant}"));
         let answers = ["Yes", "No"].map(|answer| say!("--same {}    another word for this answer", same(answer)));
@@ -153,8 +178,8 @@ impl Names<'_> {
         lines(ways)
     }
 
-    /// The file and line of the first ballot with a name.
-    fn place(&self, name: &str, known: &Known) -> Option<String> {
+    /// The location, as `file:line`, of the first ballot for `name`.
+    fn first_location(&self, name: &str, known: &PriorKnowledge) -> Option<String> {
         let (grouped, groups) = known.grouped.map(|grouped| (grouped, &grouped.groups))?;
         let index = self.contest.parts.iter().find_map(|part| {
             let table = &self.all[part.table].table;
@@ -167,7 +192,7 @@ impl Names<'_> {
         Some(format!("{}:{}", grouped.files[row.input].path.display(), row.line))
     }
 
-    /// The names that stand at the first rank of some ballot.
+    /// The names that are the first preference on at least one ballot.
     fn with_first_preferences(&self) -> BTreeSet<&str> {
         let cells = self.contest.parts.iter().flat_map(|part| {
             let table = &self.all[part.table].table;
@@ -180,16 +205,17 @@ impl Names<'_> {
         cells.filter_map(name).collect()
     }
 
-    /// A name on ranked ballots that is another one with some words more or less: it stands at later ranks only, or the other has something in brackets.
-    /// As two candidates, the one would lack the transfers of the other. `firsts` stand at a first rank.
-    fn split<'d>(&'d self, name: &'d str, firsts: Option<&BTreeSet<&str>>) -> Option<Doubt<'d>> {
+    /// On ranked ballots, suspects `name` of being a variant of another: it resembles one of `firsts` (the first
+    /// preferences) but occurs only at later ranks, or the other adds something in brackets. Counted separately, one
+    /// would miss the other's transfers.
+    fn suspect_variant<'d>(&'d self, name: &'d str, firsts: Option<&BTreeSet<&str>>) -> Option<Doubt<'d>> {
         let firsts = firsts.filter(|_| self.votes.len() <= MOST_COMPARED)?;
         let set = |name: &str| words_of(name).into_iter().collect::<BTreeSet<_>>();
         let own = set(name);
         let is_like = |other: &&String| {
             let theirs = set(other);
             let is_slip = !has_digit(name)
-                && name.chars().count() > 6
+                && name.chars().count() > MEDIUM_NAME
                 && own.iter().all(|word| word.chars().count() > 1)
                 && distance(&fold(name), &fold(other)) == 1;
             let is_part = !own.is_empty() && !theirs.is_empty() && (own.is_subset(&theirs) || theirs.is_subset(&own));
@@ -203,8 +229,8 @@ impl Names<'_> {
         })
     }
 
-    /// A name that is nearly that of a rival, and much rarer or never found in the same station.
-    fn misspelt<'d>(&'d self, name: &'d str) -> Option<Doubt<'d>> {
+    /// Suspects `name` of being a typo: it is close to a rival's name, and much rarer or never in the same station.
+    fn suspect_typo<'d>(&'d self, name: &'d str) -> Option<Doubt<'d>> {
         if self.votes.len() > MOST_COMPARED {
             return None;
         }
@@ -219,7 +245,7 @@ impl Names<'_> {
                 ones.iter().filter(|word| !others.contains(word)).cloned().collect::<Vec<_>>()
             };
             let (only_mine, only_theirs) = (only(&mine, &theirs), only(&theirs, &mine));
-            // Numbers and initials are there to tell two apart.
+            // Differing numbers or initials are deliberate, and tell two candidates apart.
             let tells = |words: &[String]| {
                 !words.is_empty() && words.iter().all(|word| word.chars().count() < 2 || has_digit(word))
             };
@@ -238,17 +264,21 @@ impl Names<'_> {
             let times = match distance(&folded, &fold(other)) {
                 // The last line of a file may be cut off in a name.
                 _ if own == 1 && most > 1 && is_cut(name, other) => return true,
-                1 if length > 3 => 20,
-                2 if length > 6 => 100,
+                1 if length > SHORT_NAME => LIKELY_TYPO_RARITY,
+                2 if length > MEDIUM_NAME => POSSIBLE_TYPO_RARITY,
                 _ if is_part && only_mine.is_empty() && only_theirs.is_empty() => 1,
-                _ if is_part && length > 3 && !self.asking.elects_lists() && self.contest.vote != super::Vote::List => {
-                    100
+                _ if is_part
+                    && length > SHORT_NAME
+                    && !self.asking.elects_lists()
+                    && self.contest.vote != super::Vote::List =>
+                {
+                    POSSIBLE_TYPO_RARITY
                 }
                 _ => return false,
             };
             own.saturating_mul(times) <= most
-                || (own <= 2 && 3 * own <= most)
-                || (own > 2 && times < 100 && self.never_meet(name, other))
+                || (own <= STRAY_BALLOTS && STRAY_RARITY * own <= most)
+                || (own > STRAY_BALLOTS && times < POSSIBLE_TYPO_RARITY && self.never_meet(name, other))
         };
         let meant = self.votes.keys().filter(is_like).max_by_key(|other| self.ballots(other))?;
         let is_slight = distance(&folded, &fold(meant)) > 2
@@ -257,8 +287,9 @@ impl Names<'_> {
         Some(Doubt { name, why: say!("it is nearly “{meant}”"), meant: Some(meant), may_stand: true, is_slight })
     }
 
-    /// A value that is written as the other names are not, or found where they are not.
-    fn unlike<'d>(&'d self, name: &'d str, constituencies: usize) -> Option<Doubt<'d>> {
+    /// Suspects `name` of not being a candidate, because its wording, form or spread over constituencies is unlike the
+    /// other names.
+    fn suspect_outlier<'d>(&'d self, name: &'d str, constituencies: usize) -> Option<Doubt<'d>> {
         let is_by_law = self.asking.choices.kind != DraftKind::Custom;
         let people = || self.votes.keys().filter(|other| *other != name && role(other).is_none());
         let most_are = |fits: &dyn Fn(&str) -> bool| {
@@ -270,7 +301,7 @@ impl Names<'_> {
         let has_letters = |name: &str| name.contains(char::is_alphabetic);
         let is_one_word = |name: &str| name.split_whitespace().count() == 1;
         let is_of_people = is_by_law && !self.asking.elects_lists() && self.contest.vote != super::Vote::List;
-        let is_everywhere = self.votes[name].len() > 2.max(constituencies / 4)
+        let is_everywhere = self.votes[name].len() > 2.max(constituencies / WIDESPREAD_ONE_IN)
             || (self.votes[name].len() == constituencies && constituencies > 1);
         let why = match role(name) {
             Some("write-in") if is_by_law => say!("the law has no names written in"),
@@ -307,12 +338,12 @@ impl Names<'_> {
     }
 }
 
-/// The words of a name, as they are compared.
+/// Splits a name into words, folded for comparison.
 fn words_of(name: &str) -> Vec<String> {
     name.split(|letter: char| !letter.is_alphanumeric()).map(fold).filter(|word| !word.is_empty()).collect()
 }
 
-/// Whether a name is the beginning of another one, and ends within a word of it.
+/// Whether `name` is `other` cut off in the middle of a word.
 fn is_cut(name: &str, other: &str) -> bool {
     other.strip_prefix(name).is_some_and(|rest| rest.starts_with(char::is_alphabetic))
 }

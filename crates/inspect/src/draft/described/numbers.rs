@@ -1,21 +1,21 @@
-//! How the figures of a table are written, where not with digits alone.
+//! Detects the number format of a table.
 
 use std::collections::BTreeSet;
 
 use saylau_columns::cell::{self, Written};
 use saylau_reading::Table;
 
-/// The marks in and around its numbers.
+/// The thousands and decimal separators of a table's numbers.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Numbers {
     pub thousands: Option<char>,
     pub decimal: Option<char>,
-    /// Whether cells hold texts as formulas, such as `="017"`.
+    /// Whether cells wrap text in formulas, such as `="017"`.
     pub formula_text: bool,
 }
 
 impl Numbers {
-    /// Those of these columns, 0 for the first.
+    /// Detects the number format of the `columns` with these 0-based indices.
     pub(crate) fn of(table: &Table, columns: impl IntoIterator<Item = usize>) -> Self {
         let texts = columns.into_iter().flat_map(|at| &table.columns[at].texts);
         let written: BTreeSet<Written> = texts.map(|text| cell::read(text).0).collect();

@@ -1,4 +1,4 @@
-//! The rows of a table that a description passes over or adds up, and the cells by which it knows them.
+//! Finds the rows of a table to skip or to add up, and the cell values that identify them.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -8,28 +8,29 @@ use saylau_reading::grid::Class;
 use saylau_reading::{Reading, Table};
 use saylau_tally::count::Account;
 
-/// Cells by the positions of their columns. A row is meant if it has any of them.
+/// Cell values by 1-based column position. A row matches if it has any of them.
 pub(crate) type Cells = BTreeMap<usize, BTreeSet<String>>;
 
-/// Rows are named by no more cells of a column than this.
-const CELLS: usize = 200;
+/// The most values of one column that may be used to identify rows.
+const MOST_MARKERS: usize = 200;
 
-/// For each row, whether it is of such a class.
-fn of_class(table: &Table, reading: &Reading, is: fn(Class) -> bool) -> Vec<bool> {
+/// For each row, whether the class that the reading gave it satisfies `is`.
+fn rows_in_class(table: &Table, reading: &Reading, is: fn(Class) -> bool) -> Vec<bool> {
     let mut rows = vec![false; table.rows()];
     let lines = reading.classes.iter().filter(|(_, class)| is(*class));
     lines.filter_map(|(line, _)| table.lines.binary_search(line).ok()).for_each(|row| rows[row] = true);
     rows
 }
 
-/// The rows that are sums of others; nothing where no cells tell them.
+/// The cell values that identify the subtotal rows; `None` if no values set them apart.
 pub(super) fn totals(table: &Table, reading: &Reading) -> Option<Cells> {
-    let totals = of_class(table, reading, |class| class == Class::Total);
-    let copies = of_class(table, reading, |class| class == Class::Copy);
-    cells(table, reading, |row| totals[row], |row| !totals[row] && !copies[row])
+    let totals = rows_in_class(table, reading, |class| class == Class::Total);
+    let copies = rows_in_class(table, reading, |class| class == Class::Copy);
+    skip_markers(table, reading, |row| totals[row], |row| !totals[row] && !copies[row])
 }
 
-/// For each row, whether it holds votes or one of these `accounts`, or is of a contest that was not asked for. Those without a vote may be `left_out`, too.
+/// For each row, whether it must be kept: it holds votes or one of `accounts`, or belongs to a contest that was not
+/// requested. With `left_out`, contests without votes are treated as not requested.
 pub(super) fn counted(
     table: &Table,
     reading: &Reading,
@@ -51,12 +52,12 @@ pub(super) fn counted(
     rows
 }
 
-/// The rows that stand there twice, repeat the header or hold nobody's votes; nothing where no cells tell them. A row whose figures are wrong or
-/// missing is none of them, so that it stops a certification.
+/// The cell values that identify rows to drop: duplicates, repeated headers and rows with nobody's votes. `None` if no
+/// values set them apart. Rows with wrong or missing figures are kept, so that they block certification.
 pub(super) fn dropped(table: &Table, reading: &Reading, counted: &[bool], one_table: bool) -> Option<Cells> {
     let roles = &reading.roles;
-    let totals = of_class(table, reading, |class| class == Class::Total);
-    let aside = of_class(table, reading, |class| matches!(class, Class::SetAside(_)));
+    let totals = rows_in_class(table, reading, |class| class == Class::Total);
+    let aside = rows_in_class(table, reading, |class| matches!(class, Class::SetAside(_)));
     let lacks = |row| {
         if roles.votes.is_empty() {
             table.is_blank(&roles.choices, row)
@@ -65,7 +66,7 @@ pub(super) fn dropped(table: &Table, reading: &Reading, counted: &[bool], one_ta
         }
     };
     let stays = |row: usize| counted[row] || aside[row] || lacks(row);
-    let mut cells = cells(table, reading, |row| !stays(row) && !totals[row], stays)?;
+    let mut cells = skip_markers(table, reading, |row| !stays(row) && !totals[row], stays)?;
     let headers = table.others.iter().filter(|(_, class)| *class == Class::Header).count();
     if let [head] = &table.head[..]
         && one_table
@@ -77,8 +78,8 @@ pub(super) fn dropped(table: &Table, reading: &Reading, counted: &[bool], one_ta
     Some(cells)
 }
 
-/// Few cells of which each row that is `meant` has one, and no row that `stays`.
-fn cells(
+/// Finds a small set of cell values that matches every row that is `meant` and no row that `stays`.
+fn skip_markers(
     table: &Table,
     reading: &Reading,
     meant: impl Fn(usize) -> bool,
@@ -92,13 +93,13 @@ fn cells(
     };
     while !left.is_empty() {
         let own = table.columns.iter().filter(names).map(|column| {
-            // A star stands for any text.
+            // `*` would be read as a wildcard.
             let mut is_own: Vec<bool> = column.texts.iter().map(|text| !text.contains('*')).collect();
             (0..table.rows()).filter(|row| stays(*row)).for_each(|row| is_own[column.cells[row] as usize] = false);
             let rows = || left.iter().filter(|row| is_own[column.cells[**row] as usize]);
             (rows().count(), rows().map(|row| column.text(*row)).collect::<BTreeSet<_>>(), column)
         });
-        let own = own.filter(|(_, cells, _)| (1..=CELLS).contains(&cells.len()));
+        let own = own.filter(|(_, cells, _)| (1..=MOST_MARKERS).contains(&cells.len()));
         let (_, cells, column) =
             own.min_by_key(|(rows, cells, _)| (Reverse(*rows), cells.contains(""), cells.len()))?;
         left.retain(|row| !cells.contains(column.text(*row)));
@@ -107,7 +108,8 @@ fn cells(
     Some(found)
 }
 
-/// The columns in which the rows of one figure differ, such as the parties of a candidate or ways of voting. If nothing else does, the votes do.
+/// The columns that split one figure over several rows, such as a candidate's parties or the voting method. Falls back
+/// to the vote columns if nothing else tells the rows apart.
 pub(super) fn parts(table: &Table, reading: &Reading, counted: &[bool]) -> Vec<usize> {
     let roles = &reading.roles;
     if roles.votes.is_empty() {

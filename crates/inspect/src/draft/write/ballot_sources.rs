@@ -1,4 +1,4 @@
-//! Writes a source of ballots: which columns are read, and what their cells mean.
+//! Writes a `[[source]]` for ballots: which columns are read, and what their cells mean.
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -10,10 +10,11 @@ use super::super::DraftChoices;
 use super::super::options::visible;
 use super::{LONGEST_NAME, Writer, list, text};
 use crate::ballots::sources::Source;
-use crate::ballots::table::At;
+use crate::ballots::table::ColumnSource;
 
 impl Source {
-    /// A column as `election.toml` names it: by its header where that is plain, else by its position. The header of a form may have several rows.
+    /// Refers to column `at` in `election.toml`: by its header if that is plain and unique, else by its position. Forms
+    /// always use positions, since their header may span several rows.
     fn cell(&self, at: usize) -> String {
         let name = &self.headers[at];
         // A number would look like a position.
@@ -44,7 +45,7 @@ impl Source {
 }
 
 impl Writer {
-    /// The source of some files among `all` that the scanner has grouped.
+    /// Writes the `[[source]]` for plain ballots. Uses a pattern if its files are `all` the files of one folder.
     pub(super) fn source_of_ballots(&mut self, source: &Source, all: &[(PathBuf, String)], choices: &DraftChoices) {
         let files = &source.files;
         self.line("\n[[source]]");
@@ -53,11 +54,11 @@ impl Writer {
             Some(folder) => self.key("files", &list([&format!("{folder}**")])),
             None => self.key("files", &list(files)),
         }
-        self.lie(&source.lie, choices);
+        self.dialect_keys(&source.lie, choices);
         self.ballot_keys(source);
     }
 
-    /// All that a source says but for its files and how they are opened.
+    /// Writes all keys of a ballot source except its files and how to open them.
     pub(super) fn ballot_keys(&mut self, source: &Source) {
         let form = source.reader.as_ref().and_then(|reader| reader.form.as_ref());
         let is_numbered = source.columns.iter().any(|(key, _)| *key == "ballot");
@@ -84,12 +85,12 @@ impl Writer {
         } else if source.reader.as_ref().is_some_and(|reader| reader.lacks_numbers) {
             self.check("number_optional = true", say!("ballots without a number are counted"));
         }
-        self.rows_passed_over(source);
+        self.skipped_rows(source);
         self.line("[source.columns]");
-        let column = |at: &At| match at {
-            At::Cell(at) => source.cell(*at),
-            At::Folder => "{ file = \"folder\" }".to_owned(),
-            At::File | At::Marks(_) | At::Reader => "{ file = \"name\" }".to_owned(),
+        let column = |at: &ColumnSource| match at {
+            ColumnSource::Cell(at) => source.cell(*at),
+            ColumnSource::Folder => "{ file = \"folder\" }".to_owned(),
+            ColumnSource::File | ColumnSource::Marks(_) | ColumnSource::Reader => "{ file = \"name\" }".to_owned(),
         };
         for (key, columns) in &source.columns {
             self.columns(key, columns.iter().map(column).collect());
@@ -105,12 +106,12 @@ impl Writer {
         form.iter().flat_map(|form| &form.questions).for_each(|question| self.question(question));
     }
 
-    /// Totals and notes among the ballots, and the rows that a person leaves out.
-    fn rows_passed_over(&mut self, source: &Source) {
+    /// Writes the `skip` rules for totals and notes among the ballots, and for the rows that the user leaves out.
+    fn skipped_rows(&mut self, source: &Source) {
         match (source.skip.is_empty(), source.left_out.is_empty()) {
             (true, true) => return,
             (true, false) => self.line("skip = ["),
-            (false, _) => self.passed_over("skip = [", &source.skip),
+            (false, _) => self.check_skipped("skip = [", &source.skip),
         }
         for cells in [&source.skip, &source.left_out] {
             self.skip_rules(cells, &|at| source.cell(at));
@@ -120,7 +121,7 @@ impl Writer {
 
     fn marks(&mut self, source: &Source) {
         let mut marks = source.marks.clone();
-        // An empty cell stays a blank ballot, unless somebody says that it is an invalid one.
+        // An empty cell stays a blank ballot, unless the user declared it invalid.
         let is_invalid = marks.get("invalid").is_some_and(|cells| cells.contains(""));
         match marks.get_mut("blank") {
             _ if source.reader.is_some() => {
@@ -136,7 +137,7 @@ impl Writer {
         self.table("source.marks", marks.iter().map(|(key, cells)| ((*key).to_owned(), list(cells))).chain(separator));
     }
 
-    /// A table of the file, unless it has no keys.
+    /// Writes the TOML table `name` with its `keys`, or nothing if there are none.
     fn table(&mut self, name: &str, keys: impl Iterator<Item = (String, String)>) {
         for (at, (key, value)) in keys.enumerate() {
             if at == 0 {

@@ -1,4 +1,4 @@
-//! Writes the election of ballots whose groups have shown the contests and the sources.
+//! Writes the `election.toml` for ballots, once their contests and sources are known.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -12,30 +12,30 @@ use super::super::{Assumed, Draft, DraftChoices, DraftError, DraftKind, DraftRul
 use super::{Writer, in_three_languages, stem, text};
 use crate::ballots::contests::{Contest, Vote};
 use crate::ballots::sources::Source;
-use crate::ballots::{Hints, Standing};
-use crate::describe::heads::Lie;
+use crate::ballots::{Hints, PaperOption};
+use crate::describe::heads::CsvDialect;
 use crate::source::Holds;
 
-/// All that was found in files of ballots and beside them.
+/// Everything found in the ballot files and the files alongside them: the input for drafting their election.
 pub(crate) struct Ballots<'b> {
     pub contests: &'b [Contest],
     pub sources: Vec<Source>,
-    /// Each file of ballots as it was given, and its name in the folder.
+    /// The path of each ballot file, and its name in the election folder.
     pub files: &'b [(PathBuf, String)],
     /// Registers and protocols, forms and exports.
     pub others: Vec<crate::source::Source>,
-    /// What stands above the header of the first file.
+    /// The title lines above the header of the first file.
     pub titles: &'b [String],
     pub assumed: &'b [Assumed],
     /// Whether the files say who cast each ballot.
     pub names_voters: bool,
 }
 
-/// The draft of their election.
-pub(crate) fn of_ballots(found: &Ballots, choices: &DraftChoices, hints: &Hints) -> Result<Draft, DraftError> {
-    // What is said of columns is said of the ballots.
+/// Drafts the election for the ballots that were `found`.
+pub(crate) fn from_ballots(found: &Ballots, choices: &DraftChoices, hints: &Hints) -> Result<Draft, DraftError> {
+    // `--column` and `--contest` apply to the ballots only.
     let of_others = DraftChoices { columns: Vec::new(), contest: None, ..choices.clone() };
-    let (checks, placed) = (contests::of(&found.others, &of_others)?, place::of(&found.others));
+    let (checks, placed) = (contests::collect(&found.others, &of_others)?, place::name_sources(&found.others));
     let protocols = found.others.iter().find(|source| source.described().is_some());
     if let Some(file) = protocols
         .filter(|_| found.contests.len() > 1 && !found.files.is_empty())
@@ -74,7 +74,7 @@ pub(crate) fn of_ballots(found: &Ballots, choices: &DraftChoices, hints: &Hints)
     if found.names_voters {
         writer.line("# NOT FOR PUBLISHING: the files beside this one say who voted how.");
     }
-    writer.opening(&id, above.filter(|_| !by_kind), choices);
+    writer.id_date_and_title(&id, above.filter(|_| !by_kind), choices);
     for assumed in found.assumed {
         writer.check_about("", assumed.why.clone(), assumed.about.clone());
     }
@@ -86,7 +86,7 @@ pub(crate) fn of_ballots(found: &Ballots, choices: &DraftChoices, hints: &Hints)
             .iter()
             .filter(|check| found.contests.len() == 1 || check.id == contest.id)
             .flat_map(|check| &check.options)
-            .map(|one| Standing { id: one.id.clone(), name: one.name.clone(), role: None, party: None });
+            .map(|one| PaperOption { id: one.id.clone(), name: one.name.clone(), role: None, party: None });
         writer.papers(contest, &unseen.collect::<Vec<_>>(), &parties, choices, hints);
     }
     found.sources.iter().for_each(|source| writer.source_of_ballots(source, found.files, choices));
@@ -95,7 +95,8 @@ pub(crate) fn of_ballots(found: &Ballots, choices: &DraftChoices, hints: &Hints)
 }
 
 impl Writer {
-    /// Lists the parties of the candidates and of the lists beside them, and gives the identifier of each.
+    /// Writes a `[[party]]` for each candidate's party and, with several contests, each list. Returns their ids by
+    /// name.
     fn parties(&mut self, contests: &[Contest]) -> BTreeMap<String, String> {
         let options = || {
             contests.iter().flat_map(|contest| {
@@ -108,7 +109,7 @@ impl Writer {
             options().filter_map(|(_, one)| one.party.as_ref()).chain(lists.map(|(_, one)| &one.name)).collect();
         let mut parties = BTreeMap::new();
         for (name, number) in names.into_iter().zip(1..) {
-            // A list is that of the party with its identifier.
+            // A list is linked to its party by having the same id.
             let list = options()
                 .find(|(contest, one)| contest.vote == Vote::List && one.name == *name)
                 .map(|(_, one)| one.id.clone());
@@ -185,6 +186,7 @@ impl Writer {
         }
     }
 
+    /// Notes that only first preferences count, if the ballots are ranked and the rule is not.
     fn ranks(&mut self, contest: &Contest, choices: &DraftChoices) {
         if contest.in_file.as_ref().is_some_and(|in_file| in_file.ranked) && !choices.counts_rounds() {
             self.check(
@@ -194,7 +196,7 @@ impl Writer {
         }
     }
 
-    /// A file may say how many `seats` its contest fills. A person who says otherwise is told.
+    /// Returns `choices` with the file's number of `seats` as the default, and notes if the user's number differs.
     fn with_seats_of_the_file(&mut self, seats: Option<u64>, choices: &DraftChoices) -> DraftChoices {
         let told = if choices.rule == Some(DraftRule::InstantRunoff) { Some(1) } else { choices.seats };
         if let Some((said, told)) = seats.zip(told).filter(|(said, told)| said != told) {
@@ -203,11 +205,11 @@ impl Writer {
         DraftChoices { seats: choices.seats.or(seats), ..choices.clone() }
     }
 
-    /// The ballot papers. Protocols may name some for whom no ballot is marked, who are `unseen`.
+    /// Writes the ballot papers of a contest. `unseen` are options that protocols name but no ballot chose.
     fn papers(
         &mut self,
         contest: &Contest,
-        unseen: &[Standing],
+        unseen: &[PaperOption],
         parties: &BTreeMap<String, String>,
         choices: &DraftChoices,
         hints: &Hints,
@@ -230,7 +232,7 @@ impl Writer {
                 .iter()
                 .filter(|one| !contest.in_constituencies && paper.options.iter().all(|other| other.id != one.id));
             let mut roles = BTreeSet::new();
-            for Standing { id, name, role, party } in paper.options.iter().chain(unseen) {
+            for PaperOption { id, name, role, party } in paper.options.iter().chain(unseen) {
                 self.line(&format!("\n[[{table}]]"));
                 self.named(id, name);
                 // A ballot paper has each role once.
@@ -249,9 +251,9 @@ impl Writer {
         }
     }
 
-    /// How a file is opened, and where its data begin.
-    pub(super) fn lie(&mut self, lie: &Lie, choices: &DraftChoices) {
-        self.opened(
+    /// Writes the keys that say how to open a file and where its data begins.
+    pub(super) fn dialect_keys(&mut self, lie: &CsvDialect, choices: &DraftChoices) {
+        self.file_format(
             lie.encoding.as_deref(),
             lie.delimiter,
             &DraftChoices { sheet: lie.sheet.clone(), ..choices.clone() },

@@ -1,4 +1,5 @@
-//! An election of tables that no description fits: their figures are copied into a plain table, and that is counted.
+//! Drafts the election for tables whose layout `election.toml` cannot express: their figures are copied into a plain
+//! CSV file, which is counted instead.
 
 use saylau_reading::invariants::Misfit;
 use saylau_tally::count::Account;
@@ -7,30 +8,30 @@ use saylau_tally::message::say;
 
 use super::super::contests::Contest;
 use super::super::described::EMPTY;
-use super::super::options::{of_names, visible};
+use super::super::options::{from_names, visible};
 use super::super::{BallotOption, place};
-use super::{Around, Use, Writer, text};
+use super::{ContestContext, Use, Writer, text};
 use crate::accounts::unchecked;
 use crate::beginning::table;
 use crate::copy::{Copied, Figures, abstains};
 use crate::originals::Originals;
 use crate::{Assumed, Draft, DraftChoices};
 
-/// What stands for the station in the row of a total.
+/// The station name used for total rows in the copy.
 const TOTAL: &str = "(stated total)";
 
-/// The election of copied figures, with what was `assumed` when they were read.
+/// Drafts the election and the CSV file for copied figures, including what was `assumed` when reading them.
 pub(crate) fn of_copy(copy: &Figures, assumed: &[Assumed], choices: &DraftChoices, used: Use) -> Draft {
     let Figures { misfits, originals, .. } = copy;
     let mut paths: Vec<_> = copy.files.iter().map(|file| &*file.path).collect();
     paths.dedup();
-    let mut files = place::of_paths(paths.into_iter().chain(["figures.csv".as_ref()]));
+    let mut files = place::name_paths(paths.into_iter().chain(["figures.csv".as_ref()]));
     let name = files.pop().unwrap_or_default().1;
     let mut writer = Writer { used, ..Writer::default() };
     writer.head(&files[0].1, &copy.remarks, assumed, choices);
     let (mut contests, mut rows) = (Vec::new(), Vec::new());
     for copied in &copy.contests {
-        let mut options = of_names(copied.names.iter().map(String::as_str));
+        let mut options = from_names(copied.names.iter().map(String::as_str));
         let blank = options.iter().position(|option| choices.answers() && abstains(&option.name));
         rows.extend(figures(copied, &options, blank));
         rows.extend(misfits.iter().filter_map(|misfit| total(copied, &options, blank, misfit)));
@@ -39,7 +40,7 @@ pub(crate) fn of_copy(copy: &Figures, assumed: &[Assumed], choices: &DraftChoice
         }
         contests.push(Contest { id: copied.id.clone(), votes_each: copied.votes_each, options, ..Contest::default() });
     }
-    // Nobody knows which contest such a row is of, so each gets one.
+    // The contest of an uncounted row is unknown, so every contest gets at least one such row.
     for (at, contest) in contests.iter().enumerate() {
         rows.extend(uncounted(originals, contest, choices.answers()).take(if at == 0 { usize::MAX } else { 1 }));
     }
@@ -51,7 +52,7 @@ pub(crate) fn of_copy(copy: &Figures, assumed: &[Assumed], choices: &DraftChoice
     let several = contests.len() > 1;
     let above = if several { &[] } else { &copy.remarks[0].above[..] };
     for contest in &contests {
-        writer.contest(contest, &Around { several, above, votes_a_ballot: None }, choices);
+        writer.contest(contest, &ContestContext { several, above, votes_a_ballot: None }, choices);
     }
     writer.line("\n[[source]]");
     let encodings =
@@ -99,7 +100,8 @@ pub(crate) fn of_copy(copy: &Figures, assumed: &[Assumed], choices: &DraftChoice
     Draft { copy: Some((name, figures)), ..writer.finish(files) }
 }
 
-/// A row for each figure of a contest. The votes of one option may be `blank` ballots.
+/// The CSV rows for a contest, one per station and figure. The votes of the option at index `blank` become blank
+/// ballots.
 fn figures(copied: &Copied, options: &[BallotOption], blank: Option<usize>) -> Vec<[String; 4]> {
     let mut rows = Vec::new();
     for (station, figures) in &copied.stations {
@@ -124,7 +126,7 @@ fn figures(copied: &Copied, options: &[BallotOption], blank: Option<usize>) -> V
     rows
 }
 
-/// The row of a total that does not fit, if it is of this contest.
+/// The CSV row for a stated total that does not match its rows' sum, if it belongs to this contest.
 fn total(copied: &Copied, options: &[BallotOption], blank: Option<usize>, misfit: &Misfit) -> Option<[String; 4]> {
     let at = options.iter().position(|option| option.name == visible(&misfit.choice))?;
     let made: u128 = copied.stations.iter().map(|(_, count)| u128::from(count.votes[at])).sum();
@@ -133,10 +135,11 @@ fn total(copied: &Copied, options: &[BallotOption], blank: Option<usize>, misfit
         .then(|| [copied.id.clone(), TOTAL.to_owned(), choice.to_owned(), misfit.said.to_string()])
 }
 
-/// Rows that were not counted stand in the copy with their text in the place of a figure, so that they stop a certification there as well.
+/// The CSV rows for original rows that were not counted. They have text in place of a figure, so that they block
+/// certification of the copy too.
 fn uncounted(originals: &Originals, contest: &Contest, is_question: bool) -> impl Iterator<Item = [String; 4]> {
     let aside = originals.set_aside.iter().map(|row| (&row.place, row.row.as_str()));
-    // A candidate may not stand everywhere, as an answer does.
+    // An empty cell matters only in a question: a candidate need not stand everywhere, but an answer does.
     let empty = originals.findings.iter().filter(move |finding| {
         finding.code == Code::ProtocolWithoutFigures || (is_question && finding.code == Code::CellEmpty)
     });

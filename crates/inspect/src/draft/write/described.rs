@@ -1,4 +1,4 @@
-//! Writes a source without a layout.
+//! Writes the `[[source]]` for a table of totals.
 
 use saylau_reading::facts::NAMELESS;
 use saylau_tally::message::say;
@@ -8,7 +8,7 @@ use super::{Writer, list, text};
 use crate::{DraftChoices, DraftKind};
 
 impl Writer {
-    /// All that the source says behind its files.
+    /// Writes all keys of a totals source except its files and how to open them.
     pub(super) fn described(&mut self, described: &Described, choices: &DraftChoices) {
         for says in &described.says {
             self.check("", says.clone());
@@ -29,7 +29,7 @@ impl Writer {
         } else if (described.empty_is_zero || self.lacks_an_answer) && described.blank == 0 {
             self.line("empty_votes = \"zero\"  # where a row is lacking");
         } else if described.empty_is_zero {
-            // A protocol has every figure.
+            // An official protocol should have every figure.
             let why = say!(
                 "{blank} {blank|cell|cells} of votes {blank|is|are} empty; if that means 0, write empty_votes = \"zero\", else such rows are not counted",
                 blank = described.blank
@@ -47,7 +47,7 @@ impl Writer {
         let columns = [
             ("station", &described.station),
             ("region", &described.region.into_iter().filter(|_| described.tables.is_none()).collect()),
-            ("constituency", &described.held_in(choices).into_iter().collect()),
+            ("constituency", &described.constituency_column(choices).into_iter().collect()),
             ("contest", &described.contest),
             ("choice", &described.choice),
             ("votes", &described.votes),
@@ -63,7 +63,7 @@ impl Writer {
         for (account, columns) in &described.accounts {
             self.columns(account.name(), described.named(columns));
         }
-        // Those that the files name keep the order of their columns.
+        // Options taken from the headers keep the order of their columns.
         let by_header = |(id, columns): &(String, Vec<usize>)| {
             Some(columns[0]).filter(|first| columns.len() == 1 && described.written.headers.get(first) == Some(id))
         };
@@ -88,7 +88,7 @@ impl Writer {
         }
     }
 
-    /// Which rows are the header, data and totals.
+    /// Writes the keys that say which rows are the header, data, totals or dropped.
     fn described_rows(&mut self, described: &Described) {
         if described.turned {
             self.key("turned", "true");
@@ -113,7 +113,7 @@ impl Writer {
             drop.entry(*column).or_default().extend(cells.iter().cloned());
         }
         if !described.drop.is_empty() {
-            self.passed_over(&format!("drop = {}", described.rules(&drop)), &described.drop);
+            self.check_skipped(&format!("drop = {}", described.rules(&drop)), &described.drop);
         } else if !drop.is_empty() {
             self.key("drop", &described.rules(&drop));
         }
@@ -121,6 +121,7 @@ impl Writer {
 }
 
 impl Described {
+    /// Formats row markers as an inline TOML table from column to values.
     fn rules(&self, cells: &Cells) -> String {
         let rules = cells.iter().map(|(column, cells)| {
             let header =
@@ -130,11 +131,13 @@ impl Described {
         format!("{{ {} }}", rules.collect::<Vec<_>>().join(", "))
     }
 
-    /// Before the columns of tables below each other stands that of their titles.
+    /// A column's position in `election.toml`. With stacked tables, their title column comes first and shifts the
+    /// others.
     fn position(&self, column: usize) -> usize {
         column + usize::from(self.tables.is_some())
     }
 
+    /// Refers to each of `columns` in `election.toml`, by header or else by position.
     fn named(&self, columns: &[usize]) -> Vec<String> {
         let name = |column: &usize| match self.written.headers.get(column) {
             _ if self.file == Some(*column) => "{ file = \"name\" }".to_owned(),
@@ -145,7 +148,7 @@ impl Described {
     }
 }
 
-/// Lines of a file as the key has them.
+/// Formats a range of lines as a TOML value: a number, or `"first-last"`.
 fn lines((first, last): (u64, u64)) -> String {
     if first == last { first.to_string() } else { text(&format!("{first}-{last}")) }
 }

@@ -1,4 +1,4 @@
-//! Writes where the answers of a form stand, and what their cells mean.
+//! Writes the layout of a form: where its answers are, and what their cells mean.
 
 use saylau_sheets::form::{Form, Holds, Marker, Position, Question, Weight};
 
@@ -13,7 +13,7 @@ fn marker(Marker { column, equals }: &Marker) -> String {
 }
 
 impl Writer {
-    /// The keys of the source itself.
+    /// Writes the keys that apply to the whole form: header rows, voter, weight and rows that are not ballots.
     pub(super) fn form(&mut self, form: &Form) {
         if form.skip_rows > 0 {
             self.key("skip_rows", &form.skip_rows.to_string());

@@ -1,4 +1,4 @@
-//! Writes the election of files that a profile describes, whose lines are copied.
+//! Writes the `election.toml` for files that match a profile, by copying the profile's sources.
 
 use std::path::PathBuf;
 
@@ -11,7 +11,7 @@ use super::{Writer, text};
 use crate::draft::{BallotOption, options, place};
 use crate::{Draft, DraftChoices, DraftKind};
 
-/// What of a profile is looked at.
+/// The part of a profile that drafting needs to parse.
 #[derive(Deserialize)]
 struct Sources {
     source: Vec<Source>,
@@ -24,7 +24,8 @@ struct Source {
     columns: toml::Table,
 }
 
-/// An `election.toml` with these contests; nothing where the answers of a question would have to be told apart.
+/// Drafts an election from the text of a `profile` and its `contests`. `None` for a yes/no question, whose answers
+/// would have to be identified.
 pub(crate) fn by_profile(
     profile: &str,
     paths: &[PathBuf],
@@ -34,7 +35,7 @@ pub(crate) fn by_profile(
     if choices.answers() {
         return None;
     }
-    let files = place::of_paths(paths.iter().map(PathBuf::as_path));
+    let files = place::name_paths(paths.iter().map(PathBuf::as_path));
     let mut writer = Writer::default();
     writer.head(&files.first()?.1, &[], &[], choices);
     for contest in contests {
@@ -57,19 +58,19 @@ pub(crate) fn by_profile(
     Some(writer.finish(files))
 }
 
-/// The options of a contest that are nobody.
+/// The options of a contest that are not candidates: "against all" and write-ins.
 fn with_roles(contest: &Contest) -> Vec<BallotOption> {
     let options = contest.constituencies.iter().flat_map(|constituency| &constituency.options);
-    let mut options = options::of_names(options.map(|option| option.id.as_str()));
+    let mut options = options::from_names(options.map(|option| option.id.as_str()));
     options.retain(|option| option.id == option.name && option.is_nobody());
     options
 }
 
-/// The comment and the sources of a profile, each with its files.
+/// A profile's leading comment and sources, with their `files` and `contest` keys filled in.
 fn with_files(profile: &str, files: &str) -> Option<String> {
     let mut sources = toml::from_str::<Sources>(profile).ok()?.source;
     let mut profile = profile.to_owned();
-    // An only source reads every file, whatever it says. Those of several lie in no folders any more.
+    // A single source reads every file. With several, each keeps its own file names, without the folders.
     for written in sources.iter().rev().filter_map(|source| source.files.as_ref()) {
         let listed = written.get_ref().as_array().map_or(std::slice::from_ref(written.get_ref()), Vec::as_slice);
         let names: Vec<String> = listed.iter().filter_map(|file| file.as_str()?.rsplit('/').next()).map(text).collect();

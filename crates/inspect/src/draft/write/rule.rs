@@ -1,4 +1,4 @@
-//! Writes the rule of a contest that no law known here decides.
+//! Writes the rule of a custom contest.
 
 use super::super::seats;
 use super::{Writer, text};
@@ -9,7 +9,8 @@ use saylau_tally::message::say;
 const SEATS: &str = "# seats = 1  # OPEN: how many";
 
 impl Writer {
-    /// The rule of a contest with one of these titles. What is said of the seats is said of all contests, of which there may be `several`.
+    /// Writes `[contest.rule]` for a custom contest. `titles` may state its seats; the user's `--seats` applies to all
+    /// contests, of which there may be `several`.
     pub(super) fn rule<'t>(
         &mut self,
         choices: &DraftChoices,
@@ -27,7 +28,7 @@ impl Writer {
         };
         self.key("rule", &text(rule.name()));
         if matches!(rule, DraftRule::PartyList | DraftRule::Plurality | DraftRule::Stv) {
-            let seats = seats::of(titles, choices.seats, several);
+            let seats = seats::determine(titles, choices.seats, several);
             match (seats.number, seats.check) {
                 (Some(seats), Some(check)) => self.check(&format!("seats = {seats}"), check),
                 (Some(seats), None) => self.key("seats", &seats.to_string()),
@@ -37,7 +38,7 @@ impl Writer {
         if rule.is_ranked() {
             choices.method.iter().for_each(|method| self.key("method", &text(method)));
             choices.ranked.iter().for_each(|(key, value)| self.key(key, value));
-            // The Scottish Local Government Elections Order 2007 knows preferences in consecutive order only.
+            // The Scottish Local Government Elections Order 2007 accepts preferences in consecutive order only.
             if choices.method.as_deref() == Some("scotland")
                 && choices.ranked.iter().all(|(key, _)| *key != "skipped_ranks")
             {
@@ -50,9 +51,9 @@ impl Writer {
                 Some(bar) if rule == DraftRule::Majority && !bar.trim().starts_with('>') => {
                     let bar = bar.trim();
                     let why = say!("exactly {bar} is enough; if more is needed, say --threshold '>{bar}'");
-                    self.check(&format!("bar = {}", bar_of(bar)), why);
+                    self.check(&format!("bar = {}", threshold_toml(bar)), why);
                 }
-                Some(bar) => self.key("bar", &bar_of(bar)),
+                Some(bar) => self.key("bar", &threshold_toml(bar)),
                 None if rule == DraftRule::PartyList => {
                     self.line("# bar = { not_less_than = \"7\" }  # none, unless you write one");
                 }
@@ -87,7 +88,8 @@ impl Writer {
     }
 }
 
-fn bar_of(bar: &str) -> String {
+/// Formats a threshold as TOML: `more_than` if it starts with `>`, else `not_less_than`.
+fn threshold_toml(bar: &str) -> String {
     match bar.trim().strip_prefix('>') {
         Some(bar) => format!("{{ more_than = {} }}", text(bar.trim())),
         None => format!("{{ not_less_than = {} }}", text(bar.trim())),

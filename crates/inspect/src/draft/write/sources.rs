@@ -1,8 +1,8 @@
-//! Writes the register and the sources, and what all sources say of their rows.
+//! Writes the register and the sources, with the row and number settings that they share.
 
 use saylau_tally::message::say;
 
-use super::super::place::Placed;
+use super::super::place::FolderNames;
 use super::{Writer, list, text};
 use crate::DraftChoices;
 use crate::draft::{Cells, Numbers};
@@ -10,8 +10,8 @@ use crate::register::Register;
 use crate::source::{Holds, Opening, Source, Written};
 
 impl Writer {
-    /// A table for each source, or for each way in which its files are opened.
-    pub(super) fn sources(&mut self, sources: &[Source], choices: &DraftChoices, placed: &Placed) {
+    /// Writes a `[[source]]` or `[register]` for each source, split by how its files are opened.
+    pub(super) fn sources(&mut self, sources: &[Source], choices: &DraftChoices, placed: &FolderNames) {
         for (source, named) in sources.iter().zip(&placed.named) {
             for (Opening { encoding, delimiter, sheet }, names) in named {
                 if let Holds::Register(..) = source.holds {
@@ -21,7 +21,11 @@ impl Writer {
                     self.line("\n[[source]]");
                     self.key("files", &list(names));
                 }
-                self.opened(encoding.as_deref(), *delimiter, &DraftChoices { sheet: sheet.clone(), ..choices.clone() });
+                self.file_format(
+                    encoding.as_deref(),
+                    *delimiter,
+                    &DraftChoices { sheet: sheet.clone(), ..choices.clone() },
+                );
                 match &source.holds {
                     Holds::Results(described) => self.described(described, choices),
                     Holds::Ballots(keys) => self.ballot_keys(keys),
@@ -49,7 +53,7 @@ impl Writer {
         }
     }
 
-    /// A key with one column, or with several; nothing where it has none.
+    /// Writes `key` with one column or a list of columns, or nothing if `names` is empty.
     #[expect(clippy::needless_pass_by_value, reason = "every caller makes the list for this alone")]
     pub(super) fn columns(&mut self, key: &str, names: Vec<String>) {
         match &names[..] {
@@ -59,17 +63,17 @@ impl Writer {
         }
     }
 
-    /// The rules that pass over the rows with these cells, if there are any.
+    /// Writes a `skip` list for the rows with these `cells`, if there are any. `name` formats a column.
     pub(super) fn skip(&mut self, cells: &Cells, name: &dyn Fn(usize) -> String) {
         if cells.is_empty() {
             return;
         }
-        self.passed_over("skip = [", cells);
+        self.check_skipped("skip = [", cells);
         self.skip_rules(cells, name);
         self.line("]");
     }
 
-    /// The lines of such a list.
+    /// Writes the entries of a `skip` list for the rows with these `cells`.
     pub(super) fn skip_rules(&mut self, cells: &Cells, name: &dyn Fn(usize) -> String) {
         for (column, cells) in cells {
             let column = name(*column);
@@ -85,8 +89,8 @@ impl Writer {
         }
     }
 
-    /// A line by which the rows with these cells are not counted.
-    pub(super) fn passed_over(&mut self, line: &str, cells: &Cells) {
+    /// Writes `line` with a `# CHECK` comment saying that the rows with these `cells` are not counted.
+    pub(super) fn check_skipped(&mut self, line: &str, cells: &Cells) {
         let cells: Vec<String> =
             cells.values().flatten().filter(|cell| !cell.is_empty()).map(|cell| text(cell)).collect();
         self.check_about(line, say!("not counted, as they are totals, notes or headers"), cells.join(", "));
