@@ -226,6 +226,15 @@ pub fn voter<'c>(cells: impl Iterator<Item = &'c str>) -> String {
     words.map(whole).collect::<Vec<_>>().join(" ").to_lowercase()
 }
 
+/// Whether [`voter`] changes nothing in a cell but the case of its letters, as in nearly every address and code.
+#[doc(hidden)]
+#[inline]
+pub fn is_one_word(cell: &str) -> bool {
+    cell.bytes().fold(true, |all, byte| all & byte.is_ascii_graphic())
+        && !cell.eq_ignore_ascii_case("anonymous")
+        && !cell.as_bytes().ends_with(b".0")
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -153,9 +153,8 @@ impl<'s> Sample<'s> {
 
     /// The most certain way in which most rows identify their voter, and the columns that do so together.
     pub(super) fn voter(&self) -> Option<(Voter, Vec<Position>)> {
-        let names = |column: &Column| {
-            2 * column.count_cells(|cell| !form::voter([cell].into_iter()).is_empty()) > self.rows.len()
-        };
+        let is_name = |cell: &str| form::is_one_word(cell) || !form::voter([cell].into_iter()).is_empty();
+        let names = |column: &Column| 2 * column.count_cells(is_name) > self.rows.len();
         let ways = self.columns.iter().enumerate().filter_map(|(at, column)| match column.kind {
             Kind::Voter(voter) if column.is_told || names(column) => Some((voter, column.values.len(), at)),
             _ => None,
@@ -187,13 +186,19 @@ impl Column<'_> {
 
     /// Whether `fits` holds for all non-empty cells, apart from the odd slip.
     pub(super) fn mostly(&self, fits: impl Fn(&str) -> bool) -> bool {
-        self.filled > 0 && saylau_cvr::boxes::is_slip(self.filled - self.count_cells(fits), self.filled)
+        // Of a column of numbers or addresses, the first few cells show that they do not.
+        let mut odd = 0;
+        self.filled > 0
+            && self.values.iter().filter(|(cell, _)| !fits(cell)).all(|(_, times)| {
+                odd += times;
+                saylau_cvr::boxes::is_slip(odd, self.filled)
+            })
     }
 
     /// Whether most answered cells are numbers.
     pub(super) fn has_figures(&self) -> bool {
-        2 * self.count_cells(|cell| is_figure(cell) && !is_unanswered(cell))
-            > self.filled - self.count_cells(is_unanswered)
+        let figures = self.count_cells(|cell| is_figure(cell) && !is_unanswered(cell));
+        figures > 0 && (2 * figures > self.filled || 2 * figures > self.filled - self.count_cells(is_unanswered))
     }
 
     /// Whether the column flags which rows count, by its header (`is_test`) or its cells (`LIVE`, `TEST`).

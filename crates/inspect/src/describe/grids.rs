@@ -1,6 +1,7 @@
 //! Interprets grids (a column per candidate with marks, ranks or scores) and weights. Ranks must never be added up, so
 //! the user is asked if numbers could be either ranks or scores.
 
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use saylau_sheets::form::{Holds, Position, Question, Weight};
@@ -94,10 +95,11 @@ impl Column<'_> {
 
     /// Whether this could be a candidate's column: it is empty, or holds marks, ranks or scores.
     pub(super) fn may_be_candidate_column(&self) -> bool {
-        let has_numbers = self.values.keys().any(|cell| matches!(Cell::parse(cell, ""), Some(Cell::Number(_))));
+        let has_numbers =
+            LazyCell::new(|| self.values.keys().any(|cell| matches!(Cell::parse(cell, ""), Some(Cell::Number(_)))));
         self.filled == 0
             || self
-                .mostly(|cell| Cell::parse(cell, self.candidate()).is_some() || (has_numbers && is_placeholder(cell)))
+                .mostly(|cell| Cell::parse(cell, self.candidate()).is_some() || (is_placeholder(cell) && *has_numbers))
     }
 }
 

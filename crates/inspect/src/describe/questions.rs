@@ -218,9 +218,11 @@ impl QuestionFinder<'_, '_> {
             }
             // Under `1st choice` a number is a candidate's. Under `Rank these: 1` it may be a rank.
             let is_rank = |rank: Numbered| rank.is_rank == Some(true) && !has(&rank.title, "ranking");
-            let holds_names = ((column.filled == 0 || !column.may_be_candidate_column()) && !column.has_figures())
-                || (self.choices.counts_rounds() && Numbered::parse(title).is_some_and(is_rank));
-            if matches!(column.kind, Kind::Open | Kind::Word) && !column.is_told && holds_names {
+            let holds_names = || {
+                ((column.filled == 0 || !column.may_be_candidate_column()) && !column.has_figures())
+                    || (self.choices.counts_rounds() && Numbered::parse(title).is_some_and(is_rank))
+            };
+            if matches!(column.kind, Kind::Open | Kind::Word) && !column.is_told && holds_names() {
                 let Numbered { title, number, is_rank } = Numbered::parse(title).unwrap_or(Numbered {
                     title: title.to_owned(),
                     number: 0,
