@@ -99,6 +99,8 @@ mod sums;
 mod tallied;
 mod texts;
 mod view;
+#[doc(hidden)]
+pub mod weight;
 
 use std::fs::File;
 use std::sync::{Mutex, PoisonError};

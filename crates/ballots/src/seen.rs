@@ -46,7 +46,9 @@ impl Noting<'_> {
     /// Notes a number, which is compared with the others of its series.
     pub fn note(&mut self, series: usize, number: &[u8]) -> Result<(), Error> {
         self.room.resize(ORIGIN + PAD, 0);
-        let is_quick = number.first() != Some(&b'"')
+        // Only what ends in a digit can be of a series; an address is hashed at once.
+        let is_quick = number.last().is_some_and(u8::is_ascii_digit)
+            && number.first() != Some(&b'"')
             && u8::try_from(number.len()).is_ok_and(|length| {
                 self.room[ORIGIN + 1..][..number.len()].copy_from_slice(number);
                 let bounds = Bounds { before: 0, after: u16::from(length) + 1 };

@@ -59,6 +59,8 @@ pub struct Grouped {
     /// The grouped rows of all files.
     pub groups: Groups,
     unpacked: Vec<Option<Arc<Unpacked>>>,
+    /// Whether their digests were taken. A reader that goes through them again takes none otherwise.
+    pub(crate) digests: Digests,
 }
 
 impl Grouped {
@@ -91,7 +93,7 @@ impl Grouped {
                 progress(so_far.saturating_sub(before));
             }
         };
-        Ok(Self { groups: group(inputs, &settings, &progress).map_err(cannot_count)?, files, unpacked })
+        Ok(Self { groups: group(inputs, &settings, &progress).map_err(cannot_count)?, files, unpacked, digests })
     }
 
     /// The digest, length and encoding of the file with this index.

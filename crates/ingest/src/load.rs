@@ -136,7 +136,7 @@ impl Grouped {
     /// Like [`load`] for a folder with this `election.toml` and these files, but reuses the grouped ballots instead of
     /// reading them again.
     pub fn load(&self, toml: &str, files: &[(InputPath, String)], options: &Options) -> Result<Loaded, Error> {
-        load_unsaved(toml, files, DraftHints { grouped: Some(self), ..DraftHints::NONE }, options)
+        load_unsaved(toml, files, DraftHints { grouped: Some(self), digests: self.digests }, options)
     }
 }
 

@@ -12,7 +12,7 @@ mod walk;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
 
-use self::table::Table;
+use self::table::{Sums, Table};
 use self::walk::{Cutter, Number, Row, Visit, Walker};
 use crate::blocks::{Block, count_lines};
 use crate::numbering::{Numbers, Place};
@@ -20,6 +20,7 @@ use crate::numbers::{Ledger, Marker};
 use crate::pass::{Pass, starts};
 use crate::repeated::Repeated;
 use crate::schedule::Done;
+use crate::weight::PlainWeight;
 use crate::{Error, Input, Settings};
 
 /// Rows of several series may alternate, and a marker is quick only as long as it stays with one.
@@ -40,6 +41,8 @@ pub struct Grouping {
     pub keeps_words: bool,
     /// The columns that are empty in the row of a group.
     pub left_out: Vec<usize>,
+    /// The column of weights that are added up. In the row of a group it holds `0`, unless it was not plain.
+    pub weight: Option<PlainWeight>,
 }
 
 /// Rows that say the same.
@@ -50,6 +53,8 @@ pub struct Group {
     pub start: usize,
     /// How many rows it has.
     pub rows: u64,
+    /// The sum of their plain weights.
+    pub weight: u64,
     /// Stands for the lowest ballot number among them: only the order of these values has a meaning.
     pub lowest: u64,
 }
@@ -122,7 +127,8 @@ impl Visit for Grouper<'_, '_> {
     #[expect(clippy::inline_always, reason = "the body of a hot loop")]
     fn visit(&mut self, row: &Row) {
         let rank = row.number.as_ref().map_or(u64::MAX, Number::rank);
-        self.table.add(row.key, (self.block as u64) << 32 | row.bytes.start as u64, rank);
+        let first = (self.block as u64) << 32 | row.bytes.start as u64;
+        self.table.add(row.key, Sums { rows: 1, weight: row.weight, first, lowest: rank });
         mark(self.marker, 0, row);
     }
 }

@@ -43,6 +43,10 @@ impl<'k> Key<'k> {
         (self.tag, self.bytes.len()) == (other.tag, other.bytes.len())
             && match self.bytes.len() {
                 SHORTEST..=LONGEST => pieces(self.bytes).into_iter().zip(pieces(other.bytes)).fold(0, differ) == 0,
+                8..SHORTEST => {
+                    (self.bytes.first_chunk::<8>() == other.bytes.first_chunk())
+                        & (self.bytes.last_chunk::<8>() == other.bytes.last_chunk())
+                }
                 _ => self.bytes == other.bytes,
             }
     }
@@ -99,10 +103,18 @@ struct Entry {
     /// Where the bytes of the key stand.
     start: u32,
     end: u32,
-    rows: u64,
-    /// Where its first row stands: the block, and the byte in it.
-    first: u64,
-    lowest: u64,
+    sums: Sums,
+}
+
+/// What is kept of some rows.
+#[derive(Clone, Copy)]
+pub(super) struct Sums {
+    pub rows: u64,
+    pub weight: u64,
+    /// Where the first of them stands: the block, and the byte in it.
+    pub first: u64,
+    /// The lowest rank of their numbers.
+    pub lowest: u64,
 }
 
 impl Entry {
@@ -114,8 +126,10 @@ impl Entry {
 
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the body of a hot loop")]
-    fn add(&mut self, rows: u64, first: u64, lowest: u64) {
-        (self.rows, self.first, self.lowest) = (self.rows + rows, self.first.min(first), self.lowest.min(lowest));
+    fn add(&mut self, more: Sums) {
+        let Sums { rows, weight, first, lowest } = &mut self.sums;
+        (*rows, *weight) = (*rows + more.rows, weight.saturating_add(more.weight));
+        (*first, *lowest) = (more.first.min(*first), more.lowest.min(*lowest));
     }
 }
 
@@ -155,7 +169,8 @@ impl Table {
     }
 
     pub(super) fn group(&self, index: usize, start: usize) -> Group {
-        Group { index, start, rows: self.entries[index].rows, lowest: self.entries[index].lowest }
+        let Sums { rows, weight, lowest, .. } = self.entries[index].sums;
+        Group { index, start, rows, weight, lowest }
     }
 
     pub(super) fn find(&self, key: Key) -> Option<usize> {
@@ -182,26 +197,26 @@ impl Table {
         }
     }
 
-    /// Counts a row that stands at a `place` and whose number has this `rank`. It may wait until the table is [settled](Self::settle).
+    /// Counts a row. It may wait until the table is [settled](Self::settle).
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the body of a hot loop")]
-    pub(super) fn add(&mut self, key: Key, place: u64, rank: u64) {
+    pub(super) fn add(&mut self, key: Key, row: Sums) {
         let hash = key.hash(self.seed);
         let recent = self.recent[hash as usize % RECENT];
         match self.entries.get_mut(recent.at as usize) {
-            Some(entry) if recent.hash == hash && entry.key(&self.text).is(key) => entry.add(1, place, rank),
-            _ => self.wait(key, hash, place, rank),
+            Some(entry) if recent.hash == hash && entry.key(&self.text).is(key) => entry.add(row),
+            _ => self.wait(key, hash, row),
         }
     }
 
     #[inline(never)]
     #[expect(clippy::cast_possible_truncation, reason = "a few rows are far shorter than 32 bits can count")]
-    fn wait(&mut self, Key { tag, bytes }: Key, hash: u32, first: u64, lowest: u64) {
+    fn wait(&mut self, Key { tag, bytes }: Key, hash: u32, sums: Sums) {
         prefetch(&self.slots, hash as usize & (self.slots.len() - 1));
         let (rows, text) = &mut self.waiting;
         let start = text.len() as u32;
         text.extend_from_slice(bytes);
-        rows.push(Entry { hash, tag, start, end: text.len() as u32, rows: 1, first, lowest });
+        rows.push(Entry { hash, tag, start, end: text.len() as u32, sums });
         if rows.len() == WAITING {
             self.settle();
         }
@@ -233,7 +248,7 @@ impl Table {
             let (key, hash) = (other.key(text), other.hash);
             let at = self.look_up(key, hash).unwrap_or_else(|slot| self.insert(key, hash, slot));
             self.recent[hash as usize % RECENT] = Slot { hash, at: at as u32 };
-            self.entries[at].add(other.rows, other.first, other.lowest);
+            self.entries[at].add(other.sums);
         }
     }
 
@@ -242,7 +257,8 @@ impl Table {
         let (start, at) = (self.text.len() as u32, self.entries.len());
         self.text.extend_from_slice(bytes);
         let end = self.text.len() as u32;
-        self.entries.push(Entry { hash, tag, start, end, rows: 0, first: u64::MAX, lowest: u64::MAX });
+        let sums = Sums { rows: 0, weight: 0, first: u64::MAX, lowest: u64::MAX };
+        self.entries.push(Entry { hash, tag, start, end, sums });
         self.slots[slot] = Slot { hash, at: at as u32 };
         if 2 * self.entries.len() > self.slots.len() {
             let more = vec![FREE; 2 * self.slots.len()];
@@ -278,7 +294,7 @@ impl Table {
     /// The places of the entries, by input and first row: the same whichever thread met which.
     pub(super) fn order(&self) -> Vec<u32> {
         let mut order: Vec<u32> = (0..).take(self.entries.len()).collect();
-        order.sort_by_cached_key(|at| (self.entries[*at as usize].tag >> 1, self.entries[*at as usize].first));
+        order.sort_by_cached_key(|at| (self.entries[*at as usize].tag >> 1, self.entries[*at as usize].sums.first));
         order
     }
 }

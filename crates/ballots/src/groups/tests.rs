@@ -20,7 +20,15 @@ fn rows(text: &[u8]) -> Vec<Vec<String>> {
 }
 
 fn by_number(number: usize, left_out: Vec<usize>) -> Grouping {
-    Grouping { delimiter: b',', header_rows: 1, width: 4, number: Some(number), keeps_words: true, left_out }
+    Grouping {
+        delimiter: b',',
+        header_rows: 1,
+        width: 4,
+        number: Some(number),
+        keeps_words: true,
+        left_out,
+        weight: None,
+    }
 }
 
 fn file() -> impl Strategy<Value = String> {
@@ -86,6 +94,20 @@ fn a_number_of_another_series_is_no_repeat_and_a_wanted_group_is_picked_whole() 
     (wanted[counted[2].index], series[counted[0].index]) = (true, Some(0));
     let lines: Vec<u64> = groups.pick(&wanted, &series).unwrap().iter().map(|row| row.line).collect();
     assert_eq!(lines, [3, 5, 6]);
+}
+
+#[test]
+fn plain_weights_are_added_up_and_any_other_stays_in_its_row() {
+    let text =
+        "no,station,choice,weight\n1,A,x,2\n2,A,x,\"3.5\"\r\n3,A,x,1%\n4,A,y,7\nTotal,A,x,9\n5,A,x,0.25\n6,A,x,1\n";
+    let weight = Some(PlainWeight { column: 3, decimals: 1, decimal_comma: false });
+    for block_size in [7, 40, 1 << 16] {
+        let settings = Settings { block_size, ..Settings::default() };
+        let (counted, rows) = grouped(text, &Grouping { weight, ..by_number(0, Vec::new()) }, &settings).of(0);
+        assert_eq!(String::from_utf8(rows).unwrap(), "0,A,x,0\n0,A,x,1%\n0,A,y,0\nTotal,A,x,9\n0,A,x,0.25\n");
+        let sums: Vec<_> = counted.iter().map(|group| (group.rows, group.weight)).collect();
+        assert_eq!(sums, [(3, 65), (1, 0), (1, 70), (1, 0), (1, 0)]);
+    }
 }
 
 #[test]

@@ -16,11 +16,16 @@ use crate::view::{Bounds, Cell, View};
 /// Bytes indexed at a time: they and their positions stay in the first cache.
 const WINDOW: usize = 16 * 1024;
 
+/// What the row of a group has for the numbers and weights of its rows.
+const STAND_IN: &[u8] = b"0";
+
 /// A row of a block.
 pub(super) struct Row<'r> {
     pub key: Key<'r>,
     /// Its ballot number, unless it has none that could be counted.
     pub number: Option<Number<'r>>,
+    /// Its weight, if that is added up and no part of the key; else 0.
+    pub weight: u64,
     /// Where it stands, without the line end.
     pub bytes: Range<usize>,
 }
@@ -77,6 +82,9 @@ impl Cutter {
         for column in grouping.left_out.iter().chain(&grouping.number) {
             kept[*column] = false;
         }
+        if let Some(weight) = grouping.weight {
+            kept[weight.column] = false;
+        }
         let (first, last) = (kept.iter().position(|kept| *kept), kept.iter().rposition(|kept| *kept));
         let run =
             first.zip(last).map(|(first, last)| first..last + 1).filter(|run| !kept[run.clone()].contains(&false));
@@ -86,7 +94,8 @@ impl Cutter {
     /// Writes the row of a group.
     pub(super) fn write(&self, key: Key, text: &mut Vec<u8>) {
         let Some(run) = self.run.clone().filter(|_| !key.is_whole()) else { return text.extend_from_slice(key.bytes) };
-        let stand_in = |column| if Some(column) == self.grouping.number { &b"0"[..] } else { &[] };
+        let stand_in =
+            |column| if Some(column) == self.grouping.number || self.is_weight(column) { STAND_IN } else { &[] };
         for column in 0..run.start {
             text.extend_from_slice(stand_in(column));
             text.push(self.grouping.delimiter);
@@ -98,28 +107,34 @@ impl Cutter {
         }
     }
 
+    fn is_weight(&self, column: usize) -> bool {
+        self.grouping.weight.is_some_and(|weight| weight.column == column)
+    }
+
     /// Makes the row of a group out of the cells of one of its rows.
-    fn join(&self, data: &[u8], cell: impl Fn(usize) -> Extent, number: &[u8], row: &mut Vec<u8>) {
+    fn join(&self, data: &[u8], cell: impl Fn(usize) -> Extent, [number, weight]: [&[u8]; 2], row: &mut Vec<u8>) {
         row.clear();
         for (column, kept) in self.kept.iter().enumerate() {
             if *kept {
                 row.extend_from_slice(&data[cell(column)]);
             } else if Some(column) == self.grouping.number {
                 row.extend_from_slice(number);
+            } else if self.is_weight(column) {
+                row.extend_from_slice(weight);
             }
             row.push(self.grouping.delimiter);
         }
         row.pop();
     }
 
-    /// The key of a row whose number is a usual one.
+    /// The key of a row whose number and weight are usual ones.
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "the body of a hot loop")]
     fn key<'k>(&self, block: &'k Block, cell: impl Fn(usize) -> Extent, room: &'k mut Vec<u8>) -> Key<'k> {
         if let Some(run) = &self.run {
             return Key::new(block.input, false, &block.data[cell(run.start).start..cell(run.end - 1).end]);
         }
-        self.join(&block.data, cell, b"0", room);
+        self.join(&block.data, cell, [STAND_IN; 2], room);
         Key::new(block.input, true, room)
     }
 
@@ -186,7 +201,7 @@ impl Walker {
     /// Takes rows that all have the right number of cells. The first of the separators stands before them.
     #[inline(never)]
     fn by_separators(&mut self, block: &Block, cutter: &Cutter, view: View, all: &[u16], each: &mut impl Visit) {
-        let (data, Grouping { width, number, left_out, .. }) = (block.data.as_slice(), &cutter.grouping);
+        let (data, Grouping { width, number, left_out, weight, .. }) = (block.data.as_slice(), &cutter.grouping);
         for separators in all.windows(width + 1).step_by(*width) {
             let last = separators[*width];
             let last = last - u16::from(last - 1 > separators[0] && data[view.at(last) - 1] == b'\r');
@@ -200,11 +215,13 @@ impl Walker {
                 let code = Some(view.cell(bounds(column)).bare()).filter(|cell| cell.is_code());
                 code.or_else(|| cutter.usual(view, bounds(column)))
             });
-            if number.is_none_or(|number| number.is_some())
+            let weight = weight.map_or(Some(0), |weight| weight.of(&data[cell(weight.column)]));
+            if let Some(weight) = weight
+                && number.is_none_or(|number| number.is_some())
                 && left_out.iter().all(|column| is_text(&data[cell(*column)]))
             {
                 let number = number.flatten().map(Number::Cell);
-                each.visit(&Row { key: cutter.key(block, cell, &mut self.room), number, bytes });
+                each.visit(&Row { key: cutter.key(block, cell, &mut self.room), number, weight, bytes });
             } else {
                 self.by_the_book(block, cutter, bytes.start, each);
             }
@@ -214,29 +231,33 @@ impl Walker {
     /// Takes one row, whatever it is like, and gives its end.
     #[inline(never)]
     fn by_the_book(&mut self, block: &Block, cutter: &Cutter, from: usize, each: &mut dyn Visit) -> usize {
-        let (data, Grouping { delimiter, width, number, .. }) = (block.data.as_slice(), &cutter.grouping);
+        let (data, Grouping { delimiter, width, number, weight, .. }) = (block.data.as_slice(), &cutter.grouping);
         let Some(record) = next_record(data, from, block.rows.end, *delimiter, &mut self.cells) else {
             return block.rows.end;
         };
         let (bytes, cell) = (record.start..record.end, |column: usize| self.cells[column].clone());
-        let is_readable = |column: usize| cutter.kept[column] || is_text(&data[cell(column)]);
+        let is_readable =
+            |column: usize| cutter.kept[column] || cutter.is_weight(column) || is_text(&data[cell(column)]);
         if record.unclosed || self.cells.len() != *width || !(0..*width).all(is_readable) {
-            each.visit(&Row { key: Key::new(block.input, true, &data[bytes.clone()]), number: None, bytes });
+            each.visit(&Row { key: Key::new(block.input, true, &data[bytes.clone()]), number: None, weight: 0, bytes });
             return record.next;
         }
         let written = number.map(|column| &data[cell(column)]);
         let text = written.map(unquote);
         let text = text.as_deref().map(<[u8]>::trim_ascii);
-        let key = match written.zip(text).filter(|(_, text)| !cutter.is_usual(text)) {
-            Some((written, _)) => {
-                cutter.join(data, cell, written, &mut self.room);
-                Key::new(block.input, true, &self.room)
-            }
-            None => cutter.key(block, cell, &mut self.room),
+        let odd_number = written.filter(|_| text.is_some_and(|text| !cutter.is_usual(text)));
+        // Beside an odd number, the weight may be the figure of a total.
+        let plain = weight.and_then(|weight| weight.of(&data[cell(weight.column)])).filter(|_| odd_number.is_none());
+        let odd_weight = weight.filter(|_| plain.is_none()).map(|weight| &data[cell(weight.column)]);
+        let key = if odd_number.or(odd_weight).is_some() {
+            cutter.join(data, cell, [odd_number, odd_weight].map(|odd| odd.unwrap_or(STAND_IN)), &mut self.room);
+            Key::new(block.input, true, &self.room)
+        } else {
+            cutter.key(block, cell, &mut self.room)
         };
         // Spaces alone are a number to a reader that keeps spaces, so they are compared like one.
         let number = text.zip(written).filter(|(_, written)| !unquote(written).is_empty());
-        each.visit(&Row { key, number: number.map(|(text, _)| Number::Text(text)), bytes });
+        each.visit(&Row { key, number: number.map(|(text, _)| Number::Text(text)), weight: plain.unwrap_or(0), bytes });
         record.next
     }
 }

@@ -128,7 +128,7 @@ fn grouping<'s>(
         return Ok(None);
     };
     let left_out = (0..width).filter(|column| !needed.contains(column) && Some(*column) != number).collect();
-    let grouping = Grouping { delimiter, header_rows, width, number, keeps_words, left_out };
+    let grouping = Grouping { delimiter, header_rows, width, number, keeps_words, left_out, weight: None };
     Ok(number.is_none_or(|number| !needed.contains(&number)).then_some((grouping, length)))
 }
 
@@ -137,6 +137,7 @@ fn is_reusable(made: &Grouping, needed: &Grouping) -> bool {
     let mut lost = made.left_out.iter().chain(made.number.iter().filter(|_| needed.number.is_none()));
     (made.delimiter, made.header_rows, made.width) == (needed.delimiter, needed.header_rows, needed.width)
         && (needed.number.is_none() || made.number == needed.number)
+        && made.weight.is_none()
         && (made.keeps_words || !needed.keeps_words)
         && lost.all(|column| needed.left_out.contains(column))
 }

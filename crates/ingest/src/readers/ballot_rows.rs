@@ -146,7 +146,8 @@ impl<'a> BallotCounter<'a> {
                 groups.fates[at] = GroupOutcome::OtherSource;
             } else if let Ok((tally, _)) = self.enter(&row, times, reading, &mark) {
                 let within = self.within(&row);
-                if groups.within.last() != Some(&within) {
+                // Comparing two empty boxes is slow on some processors, and they are always equal.
+                if groups.within.last().is_none_or(|last| !within.is_empty() && *last != within) {
                     groups.within.push(within);
                 }
                 let contest = small(reading.tallies[tally].located.contest)?;

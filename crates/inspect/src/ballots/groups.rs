@@ -3,8 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_ballots::groups::Grouping;
+use saylau_ballots::weight::PlainWeight;
 use saylau_ingest::grouped::{BallotFile, Grouped};
 use saylau_sheets::error::Error;
+use saylau_sheets::form::Weight;
 
 use crate::Role;
 use crate::describe::FileSet;
@@ -17,9 +19,12 @@ use crate::plan::Request;
 const DUPLICATE_BYTES: u64 = 200;
 
 /// Scans the files and groups identical rows. Each file gets a name in the election folder that is not yet `taken`.
+///
+/// Unless it `adds_weights`, rows with different weights form different groups.
 pub(super) fn scan(
     all: Vec<(FileSet, Vec<Head>)>,
     mut taken: BTreeSet<String>,
+    adds_weights: bool,
     request: &Request,
 ) -> Result<(Vec<FileSet>, Grouped), Error> {
     let mut names = Vec::new();
@@ -39,6 +44,7 @@ pub(super) fn scan(
             files.serial.keeps_numbers |= files.serial.number == Some(at);
         }
         files.inputs = inputs.len()..inputs.len() + heads.len();
+        let weight = plain_weight(&files, request).filter(|_| adds_weights);
         for mut head in heads {
             head.shorten();
             head.text.path.clone_from(&names[usize::from(files.is_second)][&*head.path]);
@@ -49,6 +55,7 @@ pub(super) fn scan(
                 number: files.serial.scanned(),
                 keeps_words: files.serial.keeps_words,
                 left_out: files.serial.left_out.clone(),
+                weight,
             };
             inputs.push(BallotFile { path: head.path, opening: head.opening, head: head.text, grouping });
         }
@@ -57,6 +64,17 @@ pub(super) fn scan(
     let grouped = Grouped::of(inputs, &request.options, request.digests)?;
     reject_duplicate_files(&grouped)?;
     Ok((sets, grouped))
+}
+
+/// The weight column, if the scanner can add it up. Otherwise a long file would have nearly as many groups as rows.
+fn plain_weight(files: &FileSet, request: &Request) -> Option<PlainWeight> {
+    let Weight { column, decimals, decimal_comma } = files.voters.weight.filter(|_| !files.is_whole)?;
+    let weight = PlainWeight { column: column.0, decimals, decimal_comma };
+    let is_taken = files.serial.number == Some(column.0)
+        || files.serial.left_out.contains(&column.0)
+        || files.filters(request.filters).contains_key(&column.0);
+    let is_plain = |row: &Vec<String>| row.get(column.0).is_some_and(|cell| weight.of(cell.as_bytes()).is_some());
+    (!is_taken && files.rows.iter().any(is_plain)).then_some(weight)
 }
 
 /// Fails if two files have identical content, because their ballots would count twice.

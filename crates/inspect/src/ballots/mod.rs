@@ -198,7 +198,7 @@ struct GroupedBallots {
 /// `are_marks` says that the table reader found ballots with marks; any ambiguity then raises a question.
 pub(crate) fn plan(request: &Request, are_marks: bool) -> Result<Option<Plan>, TallyError> {
     let Request { choices, hints, .. } = request;
-    match plan_grouped(request, are_marks, &|asking| group_ballots(request, asking)) {
+    match plan_grouped(request, are_marks, &|asking| group_ballots(request, asking, true)) {
         Ok(plan) => Ok(Some(plan)),
         Err(Stop::Error(error)) => Err(error),
         Err(Stop::NoBallots)
@@ -244,8 +244,8 @@ fn tells_of_ballots(choices: &DraftChoices) -> bool {
         || (choices.tells(&[Role::Party]) && !choices.tells(&[Role::Votes]))
 }
 
-/// Describes the input files and groups their ballots.
-fn group_ballots(request: &Request, asking: &BallotContext) -> Result<GroupedBallots, Stop> {
+/// Describes the input files and groups their ballots. Unless it `adds_weights`, weights tell groups apart.
+fn group_ballots(request: &Request, asking: &BallotContext, adds_weights: bool) -> Result<GroupedBallots, Stop> {
     let mut ledger = Ledger::default();
     let DescribedFiles { ballots, others, assumed } = describe::all(request, asking, &mut ledger)?;
     let (forms, plain): (Vec<_>, Vec<_>) = ballots.into_iter().partition(|(files, _)| files.form.is_some());
@@ -255,10 +255,15 @@ fn group_ballots(request: &Request, asking: &BallotContext) -> Result<GroupedBal
         .cloned()
         .chain(forms.iter().map(|(files, _)| files.as_source(sources::Source::default())))
         .collect();
-    let (sets, grouped) =
-        (!plain.is_empty()).then(|| groups::scan(plain, place::taken(&stored), request)).transpose()?.unzip();
+    let (sets, grouped) = (!plain.is_empty())
+        .then(|| groups::scan(plain, place::taken(&stored), adds_weights, request))
+        .transpose()?
+        .unzip();
     for (files, grouped) in sets.into_iter().flatten().zip(grouped.iter().cycle()) {
         let mut table = Table::from_groups(&files, grouped, request)?;
+        if table.may_hide_notes {
+            return group_ballots(request, asking, false);
+        }
         let ballots = usize::try_from(table.ballots.iter().sum::<u64>()).unwrap_or(usize::MAX);
         let is_filtered = !table.left_out.is_empty();
         if (ballots == 0 && !is_filtered)

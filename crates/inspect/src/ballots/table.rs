@@ -165,6 +165,8 @@ pub(super) struct Table {
     pub votes: Vec<u64>,
     /// The number of rows that `--only` or `--skip` left out, by column index and cell value.
     pub left_out: BTreeMap<(usize, String), u64>,
+    /// Whether a group whose weights were added up may hold totals or notes, which only its separate rows can show.
+    pub may_hide_notes: bool,
     /// The number of ballots whose number cell is empty.
     pub unnumbered: u64,
     /// The cell values, by column, that identify rows to skip: totals, repeated headers and empty rows.
@@ -207,6 +209,8 @@ impl Table {
                     let is_name =
                         |cell: &str| !cell.is_empty() && kept.iter().any(|at| known[*at].contains_key(cell.as_bytes()));
                     let is_sum = !has_number && number.is_some_and(|at| is_name(&cells[at]));
+                    table.may_hide_notes |= file.grouping.weight.is_some_and(|weight| cells[weight.column] == "0")
+                        && files.is_stray(&cells, &kept, 1, is_sum);
                     if files.is_stray(&cells, &kept, group.rows, is_sum) {
                         strays.insert(cells);
                         continue;
@@ -236,7 +240,7 @@ impl Table {
                 table.unnumbered +=
                     if files.serial.number.is_some_and(|at| row.cell(at).is_empty()) { group.rows } else { 0 };
                 let weight = files.voters.weight.and_then(|weight| weight.of(text(row.cell(weight.column.0))));
-                table.votes.push(group.rows.saturating_mul(weight.unwrap_or(1)));
+                table.votes.push(group.rows.saturating_mul(weight.unwrap_or(1)).saturating_add(group.weight));
                 table.ballots.push(group.rows);
                 table.lowest.push(group.lowest);
                 table.indexes.push(group.index as u32);

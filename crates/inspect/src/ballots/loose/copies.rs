@@ -12,6 +12,9 @@ use crate::ledger::Ledger;
 /// Without a station column, two files need this many ballots before identical content is more than chance.
 const FEWEST_BALLOTS: u64 = 8;
 
+/// The ballots of a file and their weight, by the codes of their cells.
+type Groups = BTreeMap<Vec<u32>, (u64, u64)>;
+
 impl BallotSet {
     /// Asks about two files with the same ballots, such as one saved again in another format, and warns of a station
     /// that appears in several files. Skipped if ballot numbers run through all files, since they reveal copies anyway.
@@ -29,9 +32,13 @@ impl BallotSet {
                 .filter(|(at, column)| *at != table.file() && *at != table.file() + 1 && !column.codes.is_empty());
             columns.map(|(_, column)| column.codes[group]).collect::<Vec<u32>>()
         };
-        let mut each: BTreeMap<u32, BTreeMap<Vec<u32>, u64>> = BTreeMap::new();
+        let mut each: BTreeMap<u32, Groups> = BTreeMap::new();
+        // Where the scanner has added up the weights, only their sums tell files apart.
+        let is_weighted = self.survey.is_none() && files.voters.weight.is_some();
         for group in table.groups() {
-            *each.entry(table.inputs[group]).or_default().entry(cells(group)).or_default() += table.ballots[group];
+            let (ballots, weight) = each.entry(table.inputs[group]).or_default().entry(cells(group)).or_default();
+            *ballots += table.ballots[group];
+            *weight = weight.saturating_add(if is_weighted { table.votes[group] } else { 0 });
         }
         let own = |input: u32| input as usize - files.inputs.start;
         let name = |input: u32| {
@@ -42,13 +49,14 @@ impl BallotSet {
                     .unwrap_or_else(|| path.file_name().unwrap_or_default().to_string_lossy().into_owned()),
             )
         };
-        let mut seen: BTreeMap<(&BTreeMap<Vec<u32>, u64>, u64), u32> = BTreeMap::new();
+        let mut seen: BTreeMap<(&Groups, u64), u32> = BTreeMap::new();
         for (input, groups) in &each {
             let order = if roles.stations.is_some() { 0 } else { files.orders[own(*input)] };
             let first = *seen.entry((groups, order)).or_insert(*input);
             if first != *input
                 && !are_the_same_bytes(&files.paths[own(first)], &files.paths[own(*input)])
-                && (roles.stations.is_some() || (groups.len() > 1 && groups.values().sum::<u64>() >= FEWEST_BALLOTS))
+                && (roles.stations.is_some()
+                    || (groups.len() > 1 && groups.values().map(|(ballots, _)| ballots).sum::<u64>() >= FEWEST_BALLOTS))
             {
                 let question = say!("“{}” has the same ballots as “{}”. Is it a copy?", name(*input), name(first));
                 let ways = [
