@@ -4,7 +4,7 @@
 //! two cache keys, and a row whose keys are both known is counted from the cache:
 //!
 //! The *paper* key is the bytes from the first mark column to the last. The *place* key is all other cells, with serial
-//! numbers and timestamps reduced to the prefix before their digits.
+//! numbers and timestamps reduced to the prefix before their digits. The voter and the weight of a form are in neither.
 
 use std::ops::Range;
 
@@ -13,7 +13,8 @@ use saylau_ballots::lines::{Line, PADDING, scan};
 use saylau_sheets::error::Error;
 use saylau_sheets::sheet::{Row, Sheet, text};
 
-use super::ballot::{Needs, Take};
+use super::ballot::{CachedRow, Needs, Take};
+use super::own_cells::{Own, OwnCells};
 use super::words::may_label_total;
 
 /// The memory budget, in bytes, for cached place and paper keys.
@@ -30,9 +31,18 @@ pub(crate) struct RowSplitter {
     width: usize,
     /// The indices of the first and last mark columns.
     marks: (usize, usize),
-    /// The remaining columns, each with whether its whole cell (not just its prefix) goes into the place key.
-    other_columns: Vec<(usize, bool)>,
+    /// The columns of the place key.
+    runs: Vec<Run>,
     number: Option<usize>,
+    own: OwnCells,
+}
+
+/// Adjacent columns of the place key.
+struct Run {
+    first: usize,
+    last: usize,
+    /// For each, whether its whole cell (not just its prefix) goes into the key.
+    is_needed: Vec<bool>,
 }
 
 /// A chunk of a table that ends at a row boundary, with the cache keys of the rows that could be split.
@@ -42,6 +52,8 @@ pub(crate) struct Block {
     rows: Vec<ScannedRow>,
     /// The rows' place keys, concatenated. Consecutive rows with equal keys share one copy.
     places: Vec<u8>,
+    /// The keys of the rows' voters, concatenated.
+    voters: Vec<u8>,
 }
 
 /// The byte ranges of a row and of its cache keys within a [`Block`].
@@ -49,6 +61,9 @@ struct ScannedRow {
     row: Span,
     marks: Span,
     number: Span,
+    /// The range of the voter's key in [`Block::voters`].
+    voter: Span,
+    weight: u64,
     /// The range of the place key in [`Block::places`].
     place: Span,
     /// The id of the paper key, if it was already cached when the block was scanned.
@@ -70,7 +85,7 @@ impl Span {
     }
 }
 
-/// The bytes of a row either before or after its mark columns.
+/// The bytes of a row in one [`Run`] of columns.
 struct RowSide {
     bytes: Range<usize>,
     /// A bit mask over the first 64 bytes: set where a digit belongs to a serial number, and so not to the place key.
@@ -109,60 +124,81 @@ impl RowSide {
 
 impl RowSplitter {
     /// Creates a splitter for rows of `width` cells. Returns `None` if a needed column lies among the mark columns, or
-    /// if the marks or the ballot number are out of range.
-    pub(crate) fn new(delimiter: u8, width: usize, marks: (usize, usize), needs: &Needs) -> Option<Self> {
+    /// if any column is out of range.
+    pub(crate) fn new(
+        delimiter: u8,
+        width: usize,
+        marks: (usize, usize),
+        needs: &Needs,
+        own: OwnCells,
+    ) -> Option<Self> {
         let is_beside = |column: &usize| !(marks.0..=marks.1).contains(column);
-        let other_columns =
-            (0..width).filter(is_beside).map(|column| (column, needs.columns.contains(&column))).collect();
-        let number = needs.number;
-        (marks.0 <= marks.1 && marks.1 < width && number.is_none_or(|number| number < width))
-            .then_some(Self { delimiter, width, marks, other_columns, number })
-            .filter(|_| needs.columns.iter().chain(&number).all(is_beside))
+        let is_in_place = |column: &usize| needs.reads(*column) || own.columns().all(|own| own != *column);
+        let columns: Vec<usize> = (0..width).filter(is_beside).filter(is_in_place).collect();
+        let run = |run: &[usize]| Run {
+            first: run[0],
+            last: run[run.len() - 1],
+            is_needed: run.iter().map(|column| needs.columns.contains(column)).collect(),
+        };
+        let runs = columns.chunk_by(|one, next| one + 1 == *next).map(run).collect();
+        let fits = marks.0 <= marks.1
+            && marks.1 < width
+            && own.columns().chain(needs.number).all(|column| column < width)
+            && needs.columns.iter().chain(&needs.number).all(is_beside);
+        fits.then_some(Self { delimiter, width, marks, runs, number: needs.number, own })
     }
 
     /// Splits each row of a block into its cache keys and looks up the paper key in `papers`. Runs on any thread.
-    pub(crate) fn scan_block(&self, Block { text, rows, places }: &mut Block, papers: &KeyIds) {
-        let (length, mut place, mut last) = (text.len(), Span::default(), None::<[RowSide; 2]>);
+    pub(crate) fn scan_block(&self, Block { text, rows, places, voters }: &mut Block, papers: &KeyIds) {
+        let (length, mut place, mut was_named, mut last) = (text.len(), Span::default(), None, Vec::<RowSide>::new());
         text.resize(length + PADDING, 0);
-        scan(text, self.delimiter, self.width, |line| {
+        let padded = text.as_slice();
+        scan(padded, self.delimiter, self.width, |line| {
+            let before = voters.len();
+            let Some(Own { is_named, weight }) = self.own.read(padded, line, voters) else { return };
             let (row, marks) = (line.span(0, self.width - 1), line.span(self.marks.0, self.marks.1));
-            let sides = [row.start..marks.start, marks.end..row.end];
-            if !last.as_ref().is_some_and(|[before, behind]| {
-                before.equals_ignoring_serials(text, &sides[0]) && behind.equals_ignoring_serials(text, &sides[1])
-            }) {
+            let is_like =
+                |(side, run): (&RowSide, &Run)| side.equals_ignoring_serials(padded, &line.span(run.first, run.last));
+            if was_named.replace(is_named) != Some(is_named) || !last.iter().zip(&self.runs).all(is_like) {
                 let start = places.len();
-                last = Some(self.write_place_key(text, line, sides, places));
+                places.push(u8::from(is_named));
+                self.write_place_key(padded, line, &mut last, places);
                 if place.slice(places) == &places[start..] {
                     places.truncate(start);
                 } else {
                     place = Span::new(start..places.len());
                 }
             }
-            let number = Span::new(self.number.map_or(0..0, |column| unquoted_range(text, line.span(column, column))));
-            let paper = papers.get(&text[marks.clone()]).and_then(|paper| u32::try_from(*paper).ok());
-            rows.push(ScannedRow { row: Span::new(row), marks: Span::new(marks), number, place, paper });
+            let number =
+                Span::new(self.number.map_or(0..0, |column| unquoted_range(padded, line.span(column, column))));
+            let paper = papers.get(&padded[marks.clone()]).and_then(|paper| u32::try_from(*paper).ok());
+            let voter = Span::new(before..voters.len());
+            rows.push(ScannedRow { row: Span::new(row), marks: Span::new(marks), number, voter, place, paper, weight });
         });
         text.truncate(length);
     }
 
-    /// Appends a row's place key to `place`. Returns the `sides` around the marks with their serial numbers flagged,
-    /// for comparison with the next row.
+    /// Appends a row's place key to `place`. Leaves its runs in `sides` with their serial numbers flagged, for
+    /// comparison with the next row.
     #[inline(never)]
-    fn write_place_key(&self, text: &[u8], line: &Line, sides: [Range<usize>; 2], place: &mut Vec<u8>) -> [RowSide; 2] {
-        let mut sides = sides.map(|bytes| RowSide { bytes, serial: 0 });
-        for &(column, is_needed) in &self.other_columns {
-            let bytes = line.span(column, column);
-            let cell = &text[bytes.clone()];
-            if let Some((stem, is_quoted)) = if is_needed { None } else { serial_prefix(cell) } {
-                place.extend_from_slice(stem);
-                place.extend([b'0', if is_quoted { b'"' } else { b'0' }, b'\n']);
-                sides[usize::from(column > self.marks.1)].mark_serial(bytes);
-            } else {
-                place.extend_from_slice(cell);
-                place.push(b'\n');
+    fn write_place_key(&self, text: &[u8], line: &Line, sides: &mut Vec<RowSide>, place: &mut Vec<u8>) {
+        sides.clear();
+        for run in &self.runs {
+            let mut side = RowSide { bytes: line.span(run.first, run.last), serial: 0 };
+            for (column, is_needed) in (run.first..).zip(&run.is_needed) {
+                let bytes = line.span(column, column);
+                let cell = &text[bytes.clone()];
+                if let Some((stem, is_quoted)) = if *is_needed { None } else { serial_prefix(cell) } {
+                    place.extend_from_slice(stem);
+                    place.extend([b'0', if is_quoted { b'"' } else { b'0' }, b'\n']);
+                    side.mark_serial(bytes);
+                } else {
+                    place.extend_from_slice(cell);
+                    place.push(b'\n');
+                }
             }
+            sides.push(side);
         }
-        sides
     }
 
     /// Whether a row's place and paper can be cached independently of each other. They cannot for totals, empty rows
@@ -172,9 +208,9 @@ impl RowSplitter {
             let cell = text(row.cell(column));
             may_label_total(cell) || (!cell.is_empty() && cell == header)
         };
+        let mut beside = (0..self.marks.0).chain(self.marks.1 + 1..self.width);
         row.malformed.is_none()
-            && (self.other_columns.is_empty()
-                || self.other_columns.iter().any(|(column, _)| !text(row.cell(*column)).trim().is_empty()))
+            && (self.marks == (0, self.width - 1) || beside.any(|column| !text(row.cell(column)).trim().is_empty()))
             && !headers.iter().enumerate().any(is_odd)
     }
 }
@@ -212,6 +248,7 @@ impl Block {
         self.text.clear();
         self.rows.clear();
         self.places.clear();
+        self.voters.clear();
     }
 }
 
@@ -239,12 +276,13 @@ impl RowCache {
     pub(crate) fn count_block(
         &mut self,
         (splitter, papers): (&RowSplitter, &KeyIds),
-        Block { text, rows, places }: &Block,
+        Block { text, rows, places, voters }: &Block,
         sheet: &mut Sheet,
         take: &mut dyn Take,
         read: &mut impl RowReader,
     ) -> Result<(), Error> {
         let (mut done, mut last, headers) = (0, None, sheet.headers().to_vec());
+        let is_weighted = splitter.own.weight_column().is_some();
         for row in rows {
             let start = row.row.0 as usize;
             while text.get(done..start).is_some_and(|between| between.iter().any(|byte| !matches!(byte, b'\r' | b'\n')))
@@ -267,8 +305,9 @@ impl RowCache {
                 .paper
                 .map(|paper| paper as usize)
                 .or_else(|| papers.get(marks).or_else(|| self.fresh.get(marks)).copied());
+            let (voter, weight) = (row.voter.slice(voters), is_weighted.then_some(row.weight));
             if let Some((place, paper)) = place.zip(paper)
-                && take.again(place, paper, number)?
+                && take.again(&CachedRow { place, paper, number, voter, weight })?
             {
                 done = row.row.1 as usize;
                 continue;
@@ -321,19 +360,20 @@ mod tests {
 
         fn ballot(&mut self, _: &[Contest], ballot: &Ballot) -> Result<(), Error> {
             self.read += 1;
-            self.again(0, 0, ballot.row.cell(0)).map(drop)
+            self.numbers.extend_from_slice(ballot.row.cell(0));
+            Ok(())
         }
 
         fn needs(&self) -> Option<Needs> {
-            Some(Needs { columns: vec![1], number: Some(0) })
+            Some(Needs { columns: vec![1], number: Some(0), voter_prefix: None })
         }
 
         fn remember(&mut self, _: usize, _: usize) -> Option<usize> {
             Some(0)
         }
 
-        fn again(&mut self, _: usize, _: usize, number: &[u8]) -> Result<bool, Error> {
-            self.numbers.extend_from_slice(number);
+        fn again(&mut self, row: &CachedRow) -> Result<bool, Error> {
+            self.numbers.extend_from_slice(row.number);
             Ok(true)
         }
 

@@ -112,6 +112,29 @@ pub struct Needs {
     pub columns: Vec<usize>,
     /// The column with the ballot number.
     pub number: Option<usize>,
+    /// If it compares the voters of a form: the bytes that it wants before the key of each.
+    pub voter_prefix: Option<&'static [u8]>,
+}
+
+impl Needs {
+    pub(crate) fn reads(&self, column: usize) -> bool {
+        self.number == Some(column) || self.columns.contains(&column)
+    }
+}
+
+/// A row whose place and paper were cached by [`Take::remember`].
+#[doc(hidden)]
+pub struct CachedRow<'r> {
+    /// The id of its place.
+    pub place: usize,
+    /// The id of its paper.
+    pub paper: usize,
+    /// Its ballot number; empty if it has none.
+    pub number: &'r [u8],
+    /// The key of its voter; empty if it has none, or none was asked for.
+    pub voter: &'r [u8],
+    /// Its weight, unless that is the same in all rows of its place.
+    pub weight: Option<u64>,
 }
 
 /// A consumer that receives the ballots of an export one at a time.
@@ -138,10 +161,9 @@ pub trait Take {
         None
     }
 
-    /// Counts a ballot from its number and the ids of a place and paper cached by [`Take::remember`]. Returns `false`
-    /// if the row must be parsed in full instead.
+    /// Counts a ballot from the cache. Returns `false` if the row must be parsed in full instead.
     #[doc(hidden)]
-    fn again(&mut self, _place: usize, _paper: usize, _number: &[u8]) -> Result<bool, Error> {
+    fn again(&mut self, _row: &CachedRow) -> Result<bool, Error> {
         Ok(false)
     }
 

@@ -2,7 +2,7 @@
 
 use csv::{Writer, WriterBuilder};
 
-use super::ballot::{Ballot, Contest, Needs, Take};
+use super::ballot::{Ballot, CachedRow, Contest, Needs, Take};
 use super::sums::{Beside, Sums, SumsBuilder};
 use super::{ExportFile, ExportInput, System, read_by};
 use saylau_sheets::error::Error;
@@ -223,7 +223,7 @@ impl Take for Surveyor<'_> {
     }
 
     fn needs(&self) -> Option<Needs> {
-        Some(Needs { columns: self.summing.columns(), number: None })
+        Some(Needs { columns: self.summing.columns(), ..Needs::default() })
     }
 
     fn remember(&mut self, place: usize, paper: usize) -> Option<usize> {
@@ -231,9 +231,9 @@ impl Take for Surveyor<'_> {
         (self.was_read && is_held).then(|| self.summing.remember(place, paper))
     }
 
-    fn again(&mut self, place: usize, paper: usize, _: &[u8]) -> Result<bool, Error> {
+    fn again(&mut self, row: &CachedRow) -> Result<bool, Error> {
         self.ballots += 1;
-        self.summing.again(place, paper);
+        self.summing.again(row);
         Ok(true)
     }
 

@@ -13,6 +13,7 @@ use saylau_tally::message::say;
 use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Verdict, Vote, folded};
 use super::describe::WRITE_IN;
 use super::lists::is_ballot_row;
+use super::own_cells::OwnCells;
 use super::rows::{AnswerCache, Rows};
 use super::words::is_total;
 use super::{ExportInput, table};
@@ -41,8 +42,10 @@ pub(crate) fn read(file: &ExportInput, wanted: &Wanted, form: &Form, take: &mut 
         let (mut sheet, mut reader) = FormReader::open(&first, form)?;
         let mut cache = AnswerCache::new(form.questions.iter().flat_map(Question::positions));
         take.begin(&sheet, &[])?;
+        let own = OwnCells::of(form, &reader.header);
         let markers = form.not_ballots.iter().map(|marker| marker.column.0);
-        let needed: Vec<usize> = markers.chain(form.weight.map(|weight| weight.column.0)).collect();
+        let weight = form.weight.map(|weight| weight.column.0).filter(|_| own.weight_column().is_none());
+        let (needed, rest) = (markers.chain(weight).collect::<Vec<_>>(), rest.with_own_cells(own));
         rest.read(&mut sheet, (cache.columns(), &needed), take, |row: &Row, take: &mut dyn Take| {
             if !reader.is_ballot(row) {
                 return Ok(false);

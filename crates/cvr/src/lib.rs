@@ -33,6 +33,7 @@ mod json;
 mod lists;
 mod mark_rows;
 mod nist;
+mod own_cells;
 mod position;
 mod ranks;
 mod redaction;

@@ -14,6 +14,7 @@ use saylau_tally::finding::ReadAs;
 
 use super::alike::{Block, KeyIds, RowCache, RowReader, RowSplitter};
 use super::ballot::{Answer, Take};
+use super::own_cells::OwnCells;
 
 /// The block size in bytes, small enough to stay in the CPU cache between reading and counting.
 const BLOCK_BYTES: usize = 512 << 10;
@@ -34,6 +35,7 @@ pub(crate) struct Rows<'t> {
     path: String,
     separator: u8,
     blocks: Blocks<Box<dyn Read + Send + 't>>,
+    own: OwnCells,
 }
 
 impl<'t> Rows<'t> {
@@ -44,7 +46,12 @@ impl<'t> Rows<'t> {
         separator: u8,
         read_as: Option<ReadAs>,
     ) -> Result<(Bytes, Self), Error> {
-        let mut rest = Self { path: path.to_owned(), separator, blocks: Blocks::new(Box::new(text), separator) };
+        let mut rest = Self {
+            path: path.to_owned(),
+            separator,
+            blocks: Blocks::new(Box::new(text), separator),
+            own: OwnCells::default(),
+        };
         let (mut content, mut block, mut lines) = (Vec::new(), Vec::new(), 0);
         loop {
             rest.fill(&mut block)?;
@@ -61,6 +68,11 @@ impl<'t> Rows<'t> {
 
     fn fill(&mut self, block: &mut Vec<u8>) -> Result<(), Error> {
         self.blocks.read(block, BLOCK_BYTES).map_err(|error| explain(&self.path, error))
+    }
+
+    /// The same rows, each with a voter or a weight of its own.
+    pub(crate) fn with_own_cells(self, own: OwnCells) -> Self {
+        Self { own, ..self }
     }
 
     /// Joins the `first` chunk and all remaining rows in memory, for readers that need two passes.
@@ -83,7 +95,7 @@ impl<'t> Rows<'t> {
         read_remaining(sheet, take, &mut read)?;
         let splitter = take.needs().zip(sheet.width()).and_then(|(mut needs, width)| {
             needs.columns.extend_from_slice(needed);
-            RowSplitter::new(self.separator, width, marks, &needs)
+            RowSplitter::new(self.separator, width, marks, &needs, self.own.fitted(&needs))
         });
         let blocks = || std::iter::repeat_with(Block::default).take(2 * rayon::current_num_threads()).collect();
         let (mut now, mut next): (Vec<Block>, Vec<Block>) = (blocks(), blocks());

@@ -4,7 +4,7 @@
 use rustc_hash::FxHashMap;
 use saylau_sheets::sheet::text;
 
-use super::ballot::Ballot;
+use super::ballot::{Ballot, CachedRow};
 
 /// The most distinct values tracked in a column, unless all are requested. A column with more holds ballot numbers,
 /// timestamps or remarks.
@@ -114,10 +114,10 @@ impl SumsBuilder {
         size_of_val(&self.last.1[..])
     }
 
-    /// Adds a ballot from the `place` and `paper` ids cached by [`Self::remember`].
-    pub(crate) fn again(&mut self, place: usize, paper: usize) {
-        let (place, times) = self.known_places[place];
-        self.sums.places[place].add_ballot(&self.known_papers[paper], times);
+    /// Adds a ballot from the place and paper cached by [`Self::remember`].
+    pub(crate) fn again(&mut self, row: &CachedRow) {
+        let (place, times) = self.known_places[row.place];
+        self.sums.places[place].add_ballot(&self.known_papers[row.paper], row.weight.unwrap_or(times));
     }
 }
 

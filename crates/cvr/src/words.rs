@@ -162,6 +162,15 @@ pub(crate) fn may_label_total(cell: &str) -> bool {
     starts_with_sum_word(cell) || begins_with_any(cell, &["grand"])
 }
 
+/// Whether the first two bytes of `cell` already show that [`may_label_total`] is false.
+#[inline]
+pub(crate) fn rules_out_total(cell: &[u8]) -> bool {
+    cell.first_chunk::<2>().is_some_and(|first| {
+        first.iter().all(u8::is_ascii_alphanumeric)
+            && ![*b"to", *b"su", *b"gr"].contains(&first.map(|letter| letter.to_ascii_lowercase()))
+    })
+}
+
 /// Whether `header` contains a word such as "vote", "count" or "total", which suggests that its numbers are votes.
 pub(crate) fn mentions_votes(header: &str) -> bool {
     let letters = normalised(header);
@@ -220,8 +229,15 @@ fn normalised_chars(text: &str) -> impl Iterator<Item = char> {
 /// Whether the normalised `text` starts with one of `words`. This runs for every ballot, so the first character is
 /// checked first, which nearly always settles it.
 fn begins_with_any(text: &str, words: &[&str]) -> bool {
-    let first = text.chars().next().filter(char::is_ascii_alphanumeric).map(|first| first.to_ascii_lowercase());
-    words.iter().any(|word| first.is_none_or(|first| word.starts_with(first)) && normalised(text).starts_with(word))
+    // This runs for the voter of every row, and the first two letters rule out nearly all of them.
+    let letter = |at: usize| text.as_bytes().get(at).copied().filter(u8::is_ascii_alphanumeric);
+    let may_begin_with =
+        |word: &[u8]| (0..2).map_while(letter).zip(word).all(|(letter, wanted)| letter.to_ascii_lowercase() == *wanted);
+    let begins_with = |word: &str| {
+        let mut letters = normalised_chars(text);
+        word.chars().all(|letter| letters.next() == Some(letter))
+    };
+    words.iter().any(|word| may_begin_with(word.as_bytes()) && begins_with(word))
 }
 
 #[cfg(test)]

@@ -1,11 +1,13 @@
 //! Behind the beginning of a long table, ballots that are like earlier ones are counted without being read. That must change nothing.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
 use jiff::civil::date;
 use saylau_ballots::Scanner;
 use saylau_ingest::{Loaded, Options, load_files};
 use saylau_inspect::{DraftChoices, DraftRule, InspectOptions, settled};
+use saylau_tally::text::Language;
 
 use crate::folder::folder;
 
@@ -133,4 +135,82 @@ fn weights_and_the_rows_of_other_sources_are_told_apart() {
     let only =
         |toml: String| toml.replace("layout = \"cvr\"", "layout = \"cvr\"\nwhere = { \"Ballot Style\" = [\"Box 1\"] }");
     assert_eq!(rows(&counted(&text, &by(DraftRule::Plurality), only)).0, ROWS as u64 / 2);
+}
+
+/// The votes of each name in the first contest, over all stations.
+fn votes(loaded: &Loaded) -> BTreeMap<String, u64> {
+    let options = &loaded.election.contests[0].constituencies[0].options;
+    let sum = |at: usize| loaded.counts[0].stations.iter().map(|station| station.count.votes[at]).sum();
+    options.iter().enumerate().map(|(at, option)| (option.name.get(Language::English).to_owned(), sum(at))).collect()
+}
+
+#[test]
+fn voters_who_answer_again_are_found_however_their_address_is_written() {
+    let row = |ballot: usize, station, [choice, weight, spelling]: [usize; 3]| {
+        let voter = if ballot.is_multiple_of(97) { ballot / 2 } else { ballot };
+        let address = format!(
+            "{}.{voter}@members-of-the-harbour-society.example.org",
+            ["sam", "sumner", "tom", "әли", "bo"][voter % 5]
+        );
+        let address = match spelling {
+            0 => address.to_uppercase(),
+            1 => format!("\" {address}\""),
+            _ => address,
+        };
+        format!("{address},Polling station {station},{},{}", ["1", "2.5", "\"40\"", "7 %"][weight], NAMES[choice])
+    };
+    let odd = [
+        "^",
+        ",,,",
+        ",Polling station 1,1,Cy Moor",
+        "anonymous,Polling station 1,1,Cy Moor",
+        "Total,Polling station 1,1,Cy Moor",
+        "#@example.org,Polling station 1,many,Cy Moor",
+        "#@example.org,Polling station 1,1",
+        "\"#\"\"\n@example.org\",Polling station 1,1,Cy Moor",
+    ];
+    let text = table("Email,Station,Weight,Chair", row, &odd);
+    // The draft is made of the first rows alone, where no weight is odd.
+    let first: String = text.split_inclusive('\n').take(90).collect();
+    let dir = folder(&[("ballots.csv", &first)]);
+    let (paths, choices) = ([dir.path().join("ballots.csv")], by(DraftRule::Plurality));
+    let (draft, _) = settled(&paths, &InspectOptions::default(), &choices, &Options::default()).unwrap();
+    std::fs::write(&paths[0], &text).unwrap();
+
+    let mut reader = csv::ReaderBuilder::new().flexible(true).from_reader(text.as_bytes());
+    let ballot = |row: csv::StringRecord| {
+        let tenths = [("1", 10), ("2.5", 25), ("40", 400), ("7 %", 70)].iter().find(|(cell, _)| *cell == &row[2])?.1;
+        Some((row[0].trim().to_lowercase(), row.get(3)?.to_owned(), tenths)).filter(|_| &row[0] != "Total")
+    };
+    let ballots: Vec<(String, String, u64)> = reader.records().flatten().filter_map(ballot).collect();
+    for keep in ["first", "last", "every"] {
+        let toml = draft.toml.replace("\nvoter = ", &format!("\nkeep = \"{keep}\"\nvoter = "));
+        let [by_likeness, row_by_row] = [Scanner::Fastest, Scanner::Csv]
+            .map(|scanner| load_files(&toml, &draft.files, &Options { scanner, ..Options::default() }).unwrap());
+        assert!(by_likeness == row_by_row, "{toml}");
+
+        let mut in_turn: Vec<_> = ballots.iter().collect();
+        if keep == "last" {
+            in_turn.reverse();
+        }
+        let (mut seen, mut expected) = (BTreeSet::new(), BTreeMap::new());
+        for (voter, name, tenths) in in_turn {
+            if keep == "every" || voter.is_empty() || voter == "anonymous" || seen.insert(voter) {
+                *expected.entry(name.clone()).or_default() += tenths;
+            }
+        }
+        assert_eq!(votes(&by_likeness), expected, "{toml}");
+    }
+}
+
+#[test]
+fn numbered_ballots_with_many_different_weights_are_added_up_exactly() {
+    let weight = |ballot: usize| 1 + ballot * 7919 % 5000;
+    let row = |ballot, station, _| {
+        format!("KZ-{ballot:030},Polling station number {station},{},{}", NAMES[ballot % 3], weight(ballot))
+    };
+    let text = table("ballot_id,station_id,choice,weight", row, &[&row(5, 0, [0; 3]), ""]);
+    let loaded = counted(&text, &by(DraftRule::Plurality), |toml| toml);
+    let sum = |at: usize| (1..=ROWS).filter(|ballot| ballot % 3 == at).map(weight).sum::<usize>() as u64;
+    assert_eq!(votes(&loaded), (0..3).map(|at| (NAMES[at].to_owned(), sum(at))).collect());
 }

@@ -23,7 +23,7 @@ use crate::readers::selection::Selection;
 use crate::readers::source_rows::{CellPlace, IdentifiedBy, Mark, NumberedBallot, SourceRows, Tally, malformed};
 use crate::scope::{Locator, Scope};
 use saylau_ballots::Scanner;
-use saylau_cvr::ballot::{Answer, Ballot, Choice, Contest, Needs, Take, folded};
+use saylau_cvr::ballot::{Answer, Ballot, CachedRow, Choice, Contest, Needs, Take, folded};
 use saylau_cvr::describe::WRITE_IN;
 use saylau_cvr::words::is_hidden;
 use saylau_definition::{ContestsInFile, Layout, SourceSettings};
@@ -289,17 +289,24 @@ impl<'a> CvrCounter<'a> {
         self.source.ballots.form.as_ref().filter(|form| !form.voter.is_empty() && form.keep != Some(Keep::Every))
     }
 
+    /// Whether ballot numbers are compared. Beside voters they are only if the source asks for it.
+    fn compares_numbers(&self) -> bool {
+        self.source.ballots.distinct_numbers || self.voter_form().is_none()
+    }
+
+    /// What stands before a voter's key. UTF-8 never uses this byte, so a voter cannot collide with a ballot number.
+    fn voter_prefix(&self) -> &'static [u8] {
+        if self.source.ballots.distinct_numbers { &[0xfe] } else { &[] }
+    }
+
     /// Records the ballot just entered for the duplicate check, if another may have the same voter or `number`.
     fn keep(&mut self, ballot: &Ballot, number: Option<&[u8]>, whole: bool) -> Result<(), Error> {
         let Some((first, _)) = self.entered.first() else { return Ok(()) };
         let own = self.tallies[*first].located.contest;
         let form = self.voter_form();
-        let number =
-            number.filter(|number| !number.is_empty() && (form.is_none() || self.source.ballots.distinct_numbers));
+        let number = number.filter(|number| !number.is_empty() && self.compares_numbers());
         let voter = form.map(|form| form.voter_of(ballot.row)).filter(|voter| !voter.is_empty());
-        // UTF-8 never uses this byte, so a voter cannot collide with a ballot number.
-        let before: &[u8] = if self.source.ballots.distinct_numbers { &[0xfe] } else { &[] };
-        let voter = voter.map(|voter| [before, voter.as_bytes()].concat());
+        let voter = voter.map(|voter| [self.voter_prefix(), voter.as_bytes()].concat());
         // An answer replaces a whole earlier answer, even if it skips the first question.
         let is_whole = form.is_some_and(|form| form.questions.iter().all(|question| question.contest.is_none()));
         let first = self.contests.iter().flatten().next().filter(|_| is_whole).map_or(own, |known| known.contest);
@@ -472,7 +479,7 @@ impl Take for CvrCounter<'_> {
     }
 
     fn needs(&self) -> Option<Needs> {
-        let columns = self.columns.as_ref().filter(|_| self.scanner != Scanner::Csv && self.voter_form().is_none())?;
+        let columns = self.columns.as_ref().filter(|_| self.scanner != Scanner::Csv)?;
         let needed = columns
             .places
             .columns
@@ -481,17 +488,22 @@ impl Take for CvrCounter<'_> {
             .chain(columns.selection.columns())
             .chain(columns.skip.columns())
             .collect();
-        (columns.ballot.is_none() || !self.numbers.keeps_all())
-            .then_some(Needs { columns: needed, number: columns.ballot })
+        let voter_prefix = self.voter_form().map(|_| self.voter_prefix());
+        ((columns.ballot.is_none() && voter_prefix.is_none()) || !self.numbers.keeps_all()).then_some(Needs {
+            columns: needed,
+            number: columns.ballot,
+            voter_prefix,
+        })
     }
 
     fn remember(&mut self, place: usize, paper: usize) -> Option<usize> {
         self.alike.remember(place, paper)
     }
 
-    fn again(&mut self, place: usize, paper: usize, number: &[u8]) -> Result<bool, Error> {
+    fn again(&mut self, row: &CachedRow) -> Result<bool, Error> {
         let Some(CvrColumns { places, .. }) = &self.columns else { return Ok(false) };
-        let (BallotOrigin { place, times }, all) = self.alike.get(place, paper);
+        let (BallotOrigin { place, times }, all) = self.alike.get(row.place, row.paper);
+        let times = row.weight.unwrap_or(times);
         // Identical marks mean a different vote on another constituency's ballot paper.
         let fits = |said: &ContestVote| {
             places.known_tally(place, said.contest).is_some_and(|tally| {
@@ -499,7 +511,11 @@ impl Take for CvrCounter<'_> {
                     && said.piled.is_none_or(|piled| self.rankings.belongs_to(piled, tally))
             })
         };
-        if !all.iter().all(fits) || (!number.is_empty() && self.numbers.keeps(number)?) {
+        // The pass that records keys retains no ballot, so no key is recorded here and again when its row is parsed.
+        if !all.iter().all(fits)
+            || (!row.voter.is_empty() && self.numbers.keeps(row.voter)?)
+            || (!row.number.is_empty() && self.compares_numbers() && self.numbers.keeps(row.number)?)
+        {
             return Ok(false);
         }
         for said in all {
