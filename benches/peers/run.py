@@ -17,16 +17,27 @@ HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
 PEERS = ["polars", "duckdb"]
 LISTS = ["--kind", "majilis-list", "--date", "2004-09-19"]
-# What `saylau bench --write` is told, and what is elected. The table of results is written here.
+# What `saylau bench --write` is told, and what is elected. Shapes without options are written here.
 SHAPES = {
     "grouped": ([], LISTS),
     "constituencies": (["--constituencies", "67"], ["--kind", "majilis-constituency", "--date", "2004-09-19"]),
     "shuffled": (["--shuffled"], LISTS),
     "quoted": (["--quoted", "100"], LISTS),
+    "addresses": (None, LISTS),
+    "weights": (None, LISTS),
+    "counts": (None, ["--rule", "plurality", "--seats", "1", "--date", "2024-06-09"]),
     "table": (None, ["--rule", "plurality", "--seats", "1", "--date", "2024-06-09"]),
 }
 OFFICES = "Mayor Sheriff Treasurer Clerk Auditor Coroner Assessor Surveyor Judge Recorder".split()
 PARTIES = "DEM REP IND GRN LIB WFP CON PRG REF".split()
+NAMES = "aidar bolat dauren erlan galym kairat marat nurlan olzhas serik".split()
+STATIONS = 10_000
+# For the ballots written here: the header, a row, and the columns of the figure and of the voter.
+BALLOTS = {
+    "addresses": ("email,station_id,choice", "{name}.{code}@example.org,{station},{choice}", "", "email"),
+    "weights": ("ballot_id,station_id,choice,weight", "KZ-{number:010},{station},{choice},{figure}", "weight", ""),
+    "counts": ("station_id,choice,count", "{station},{choice},{figure}", "count", ""),
+}
 
 
 def run(command, environment, output, errors=None):
@@ -54,20 +65,40 @@ def write_table(file, rows):
                     out.write(f"{county},Precinct {precinct:06},{office},,{party},{office} {number},{votes}\n")
 
 
+def write_ballots(file, ballots, header, row):
+    """Ballots grouped by station. No voter comes twice, and the figures run from 1 to 99."""
+    numbers, shares = random.Random(7), [1 / place for place in range(1, len(PARTIES) + 1)]
+    with open(file, "w") as out:
+        out.write(header + "\n")
+        for place in range(STATIONS):
+            first, last = ballots * place // STATIONS, ballots * (place + 1) // STATIONS
+            station = f"{place * 17 // STATIONS + 1:02}-{place + 1:04}"
+            for number, choice in enumerate(numbers.choices(PARTIES, shares, k=last - first), first + 1):
+                code = number * 2_654_435_761 % 2**32
+                name, figure = NAMES[code % len(NAMES)], 1 + code % 99
+                cells = row.format(number=number, name=name, code=code, station=station, choice=choice, figure=figure)
+                out.write(cells + "\n")
+
+
 def measure(shape, arguments, work):
     """For each program the medians of its processor seconds and its memory."""
     options, election = SHAPES[shape]
     saylau, file = arguments.saylau, str(work / "votes.csv")
-    if options is None:
+    told = ["--column", "weight=count"] if shape == "counts" else []
+    if shape in BALLOTS:
+        header, row, *columns = BALLOTS[shape]
+        write_ballots(file, arguments.ballots, header, row)
+        columns = ["station_id", "choice", *columns]
+    elif options is None:
         write_table(file, arguments.rows)
-        columns = ["precinct", "candidate", "votes"]
+        columns = ["precinct", "candidate", "votes", ""]
     else:
         (work / "votes.csv").unlink(missing_ok=True)
         subprocess.check_call([saylau, "bench", "--write", file, "--ballots", str(arguments.ballots), *options])
-        columns = ["station_id", "choice", ""]
+        columns = ["station_id", "choice", "", ""]
     commands = {
-        "tally": [saylau, "tally", file, "--lang", "en"],
-        "certify": [saylau, "certify", file, *election, "--out", str(work / "out" / "result")],
+        "tally": [saylau, "tally", file, *told, "--lang", "en"],
+        "certify": [saylau, "certify", file, *told, *election, "--out", str(work / "out" / "result")],
         **{name: [arguments.python, str(HERE / "job.py"), name, file, *columns] for name in PEERS},
     }
     taken, answers = {name: [] for name in commands}, []
@@ -94,8 +125,8 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--saylau", default="saylau", help="the program; else the installed one")
     parser.add_argument("--python", default=sys.executable, help="one that has DuckDB and Polars")
-    parser.add_argument("--ballots", type=int, default=12_000_000)
-    parser.add_argument("--rows", type=int, default=1_800_000, help="of the table of results")
+    parser.add_argument("--ballots", type=int, default=7_000_000)
+    parser.add_argument("--rows", type=int, default=7_000_000, help="of the table of results")
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--only", nargs="+", choices=SHAPES, default=list(SHAPES))
     arguments = parser.parse_args()
