@@ -1,6 +1,6 @@
-//! Counts an election, decides it by the Constitution of Kazakhstan or by a rule that you name, and gives a result that anyone can verify.
-//!
-//! It does what `saylau certify` does, and writes the same bytes. Inputs may be files, bytes, or anything that is read by ranges; without files, no file system is used.
+//! Saylau counts an election, decides it by the Constitution of Kazakhstan or by a rule that you name, and gives a
+//! result that anyone can verify. It does what `saylau certify` does and writes the same bytes. Begin with
+//! [`Election`].
 //!
 //! ```
 //! use saylau::{Date, Election, Input, Kind, Language};
@@ -14,7 +14,8 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! Saylau never guesses where the files or the law leave something open. The [`Error`] then has a [`Question`] with the answers that settle it:
+//! Saylau never guesses where the files or the law leave something open. The [`Error`] then has a [`Question`] with the
+//! answers that settle it:
 //!
 //! ```
 //! use saylau::{Date, Election, Input, Kind, Language};
@@ -28,6 +29,8 @@
 //! assert_eq!(result.outcome()[0].runoff(Language::English), ["Ash", "Fir"]);
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
+//!
+//! An [`Input`] is a file, bytes, or anything that can be read by ranges. Without files, no file system is used.
 //!
 //! The default feature `cli` builds the program. Add the library with `--no-default-features` to leave that out.
 

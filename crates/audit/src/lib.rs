@@ -1,10 +1,6 @@
-//! Risk-limiting audits: a few stations are counted again by hand, and either the outcome is confirmed or all of them have to be.
-//!
-//! In goes a result whose every station is published, a seed thrown in public, and what was found on paper; out comes which stations to fetch, and what
-//! follows from them. If the outcome is wrong, the chance that it is ever confirmed is no larger than the risk limit, however often one looks. Nothing here
-//! reads a file or rolls a die, and no float decides: the risk is a fraction of whole numbers.
-//!
-//! [`record::Audit`] is the whole of it; [`plan::Plan`] says beforehand what it will take. `docs/guides/audit.md` explains it without statistics.
+//! Risk-limiting audits: a hand count of randomly drawn stations confirms the outcome or calls for a full recount. The
+//! crate draws the sample from a public seed and computes the risk as an exact fraction; it reads no files. Begin with
+//! [`record::Audit`], or with [`plan::Plan`] to estimate the sample size.
 //!
 //! ```
 //! use saylau_audit::sampler::draw;
@@ -12,6 +8,9 @@
 //! // Anybody draws the same: the first three of 1000 by this seed.
 //! assert_eq!([1, 2, 3].map(|number| draw("999999999999999999999999", number, 1000)), [544, 800, 654]);
 //! ```
+//!
+//! A wrong outcome is confirmed with a probability of at most the risk limit, however often the risk is looked at.
+//! `docs/guides/audit.md` explains this without statistics.
 
 #![forbid(unsafe_code)]
 

@@ -1,12 +1,6 @@
-//! Counts ballot files, one choice a row, at the speed of reading them and with every check included.
-//!
-//! # From a plan to a tally
-//!
-//! The caller resolves what `election.toml` and the header lines say into a [`Plan`]: which column is what, which stations
-//! and contests there are, and what each spelling of a choice means on each ballot paper. [`count`] takes the inputs and the
-//! plan and gives a [`Tallied`]: for each contest and station the votes of each option and the blank, invalid and overvoted
-//! ballots; for each input its digest and how many rows were read, counted and set aside; and each row set aside with its
-//! place and reason.
+//! The fast, multi-threaded counter of CSV files with one ballot in each row. It adds up votes by contest and station,
+//! finds repeated ballot numbers, and lists each rejected row with its line and reason. Begin with [`count`] and its
+//! [`Plan`], which names the columns, stations, contests and spellings of each choice.
 //!
 //! ```
 //! use saylau_ballots::{
@@ -35,33 +29,35 @@
 //! # Ok::<(), saylau_ballots::Error>(())
 //! ```
 //!
-//! # What a row is
+//! The result, [`Tallied`], also has the blank, invalid and overvoted ballots, and each input's digest and row counts.
 //!
-//! Rows are read as RFC 4180 and the `csv` crate read them: quoted cells may hold delimiters, line ends and doubled quotes;
-//! a row ends in a line feed, both, a lone carriage return or the end of the file; empty lines are no rows; a byte order mark
-//! is skipped. Names are compared byte by byte, so a spelling that is not UTF-8 matches none. A row is read in this order and
-//! set aside at the first thing that is wrong: quote, number of cells, station, contest, choice, ballot number.
+//! # CSV syntax
+//!
+//! Rows are read as RFC 4180 and the `csv` crate read them. Quoted cells may hold delimiters, line ends and doubled
+//! quotes. A row ends in LF, CRLF, CR or the end of the file. Empty lines and a byte order mark are skipped. Names are
+//! compared byte by byte, so a spelling that is not UTF-8 matches none. A row is set aside at its first fault, checked
+//! in this order: quotes, number of cells, station, contest, choice, ballot number.
 //!
 //! # Ballot numbers
 //!
-//! A number may be counted once in each contest, over all inputs together; the first row by input and line counts. Only rows
-//! that are otherwise in order take a number. Every number is compared exactly: in a bitmap, or in full where its hash is that of another.
+//! A number counts once in each contest, over all inputs together: the first row by input and line counts. Only rows
+//! that are otherwise valid use up a number. Numbers are compared exactly: in a bitmap, or in full where two hashes
+//! collide.
 //!
 //! # Memory
 //!
-//! A few blocks a thread, the counts (four bytes for each station, contest and option a thread), the names, the rows set
-//! aside up to [`Settings::set_aside_limit`], and the ballot numbers: see [`Settings::memory_limit`]. Where these stand in no order,
-//! each thread has 272 bytes more for every 65,536 of them that it gathers, 17 MiB at most.
+//! Each thread holds a few blocks, and four bytes for each station, contest and option. Beside these come the names,
+//! the rows set aside up to [`Settings::set_aside_limit`], and the ballot numbers: see [`Settings::memory_limit`]. For
+//! unordered numbers, each thread takes 272 bytes more for every 65,536 of them that it gathers, 17 MiB at most.
 //!
-//! # How it is made fast
+//! # Modules
 //!
-//! `bytes` reads the inputs, `blocks` cuts them into whole rows, `schedule` says what is done next and `pipeline` shares it among
-//! threads. `scanner` finds line ends and separators with the machine's vector instructions, `pattern` knows rows that look like one
-//! before, `known_rows` counts them, `rows` goes from line to line and takes the other usual ones by their separators, and `plain` the odd
-//! ones. `reference` is the same count by the `csv` crate and plain maps, against which all of this is tested.
-//!
-//! `groups` reads the same blocks without a plan: it counts rows by what they say, for files whose names nobody knows yet or that have several choices a row.
-//! `lines` and `seen` lend the scanner and the comparison of numbers to the readers of cast vote records.
+//! - `bytes` reads the inputs and `blocks` cuts them into whole rows. `schedule` and `pipeline` share out the work.
+//! - `scanner` finds line ends and separators with SIMD instructions.
+//! - `pattern` and `known_rows` count rows shaped like an earlier one, `rows` the other regular ones, `plain` the rest.
+//! - `reference` is the same count by the `csv` crate, against which all of this is tested.
+//! - `groups` counts equal rows without a plan, for files with unknown names or several choices in a row.
+//! - `lines` and `seen` lend the scanner and the duplicate check to the readers of cast vote records.
 
 mod aside;
 mod bitmap;

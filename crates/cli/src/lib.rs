@@ -1,7 +1,6 @@
-//! The command line of saylau: one module a subcommand, and no logic of its own.
-//!
-//! This crate alone reads arguments, the clock and the environment. Every subcommand turns its arguments into a call of the crates
-//! below and prints what comes back.
+//! The `saylau` command line, with one module for each subcommand. It reads the arguments, the clock and the
+//! environment, calls the crates that do the work, and prints their answers. Begin with [`run`], then read `certify.rs`
+//! for the main command.
 
 #![forbid(unsafe_code)]
 

@@ -1,9 +1,6 @@
-//! What an election's file says: `election.toml` becomes the election and the meaning of every other file.
-//!
-//! In go the bytes of the file, out come [`Settings`], checked as far as the file alone can be. No other file is opened.
-//!
-//! Reading has two steps that never mix: `format` takes the keys as they are written, and the other modules make sense of
-//! them, so that every complaint can point at the line and column of the value it is about.
+//! Parses and validates `election.toml`, which defines an election and says how its files are read. It opens no other
+//! file, and each error points at the line and column of the value at fault. Begin with [`ElectionFile`], which turns
+//! the raw keys of `format` into checked [`Settings`].
 //!
 //! ```
 //! use saylau_definition::ElectionFile;

@@ -1,10 +1,9 @@
-//! The desk of a commission on the evening of an election: from the first paper protocol to a certified result.
+//! `saylau-desk`, the server at which a commission types in paper protocols on election night. A figure counts once two
+//! people have typed it alike, neither seeing the other's entry. Begin with [`evening`], which has the rules and uses
+//! no file, clock or network.
 //!
-//! Three rules carry it. A figure counts when two people typed it alike from the paper, neither seeing the other's. Everything that happened
-//! is one log that is only added to, and what a screen shows is computed from it. And what the desk collects is an ordinary election's folder:
-//! `saylau certify` makes the same result of it without the desk.
-//!
-//! Begin reading with [`evening`], which has the rules and knows no file, no clock and no network.
+//! Every screen is computed from one append-only log. What the desk collects is an ordinary election folder, from which
+//! `saylau certify` makes the same result.
 
 #![forbid(unsafe_code)]
 

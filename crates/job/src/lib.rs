@@ -1,8 +1,8 @@
-//! The main job: from the files of an election to its certified result, with every guard on the way.
+//! Runs an election from its input files to a certified result: reads, counts, applies the law and writes the
+//! documents. The library `saylau` re-exports it, and the command line, the desk and the browser page all call it.
+//! Begin with [`Election::certify`], and follow it through `counted.rs` and `result.rs`.
 //!
-//! Programs use it as the library `saylau`. The command line and the desk call it too, and only they use what is hidden here.
-//!
-//! Begin reading with `election`, where a caller says what is elected, and `counted`, which reads and decides it. `result` makes the documents and writes them.
+//! Items hidden from this documentation are for Saylau's own programs only.
 
 #![forbid(unsafe_code)]
 

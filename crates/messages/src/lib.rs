@@ -1,9 +1,11 @@
-//! Messages whose translations the compiler asks for.
+//! Macros that make a missing translation a compile error. Each crate lists its messages in three languages in its
+//! module `texts`, with [`texts!`](macro@texts); an unused one is dead code. Begin with [`say!`](macro@say), which
+//! builds a listed message as `format!` builds a string.
 //!
-//! Each crate lists its texts with their translations in its module `texts`, by [`texts!`](macro@texts). [`say!`](macro@say) makes a message of one, as `format!` makes
-//! a text. One that is not listed does not compile, and one that nobody says is dead code. `saylau_tally::message` has both, and what they make.
+//! `saylau_tally::message` re-exports both macros and defines the message type.
 //!
-//! `{rows|row|rows}` is the plural form that the number `rows` takes. Russian has three, as after 1, 2 and 5: `{rows|строка|строки|строк}`.
+//! `{rows|row|rows}` picks the plural form for the number `rows`. Russian has three forms, as after 1, 2 and 5:
+//! `{rows|строка|строки|строк}`.
 
 #![forbid(unsafe_code)]
 

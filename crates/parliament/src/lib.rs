@@ -1,10 +1,7 @@
-//! What the Constitution computes beside elections: votes of the Chambers, who may stand, who sits, who follows the President, and when all this is due.
-//!
-//! In go facts that people state, each of them perhaps unknown; out comes an answer with the articles it follows, or the question that has to be answered first. Nothing is read
-//! from files and nothing depends on a clock.
-//!
-//! [`votes`] decides one vote by its figures and [`procedures`] a chain of them, as from a vote of no confidence to the end of a Parliament. [`eligibility`] examines persons,
-//! [`composition`] the seats of a body, [`succession`] the office of the President, and [`calendar`] gives the days of an election. Begin with [`votes::chamber::decide`]:
+//! The Constitution's rules other than elections: [`votes`] of the Chambers and their [`procedures`], [`eligibility`],
+//! the [`composition`] of a body, presidential [`succession`] and the election [`calendar`]. From stated facts it gives
+//! an answer with its articles, or asks for a missing fact; it uses no file or clock. Begin with
+//! [`votes::chamber::decide`].
 //!
 //! ```
 //! use jiff::civil::date;
@@ -25,7 +22,8 @@
 //!     chairperson: None,
 //!     doubt: Doubt::default(),
 //! };
-//! let vote = |votes_for| decide(Motion::MajilisApproval, date(1999, 12, 8).into(), &Facts::default(), &[majilis(votes_for)]);
+//! let day = date(1999, 12, 8);
+//! let vote = |votes_for| decide(Motion::MajilisApproval, day.into(), &Facts::default(), &[majilis(votes_for)]);
 //! assert_eq!(vote(39)?.outcome, VoteOutcome::Adopted);
 //! assert_eq!(vote(38)?.outcome, VoteOutcome::NotAdopted);
 //! # Ok::<(), saylau_parliament::votes::chamber::VoteError>(())

@@ -1,7 +1,6 @@
-//! The files of Parliament: votes by name, cases under way, registers of persons.
-//!
-//! In goes a folder with a `vote.toml`, the TOML file of a case, or a CSV file of persons. Out come the values that `saylau_parliament` decides on, with the
-//! doubts about them and the place of each; nothing is decided here. Begin reading with [`load_vote`] or [`load_case`].
+//! Reads Parliament's input files: roll-call votes (`vote.toml`), pending cases and registers of persons. It gives the
+//! values that `saylau_parliament` decides on, with each finding and its place in the file. Begin with [`load_vote`] or
+//! [`load_case`].
 //!
 //! ```
 //! let vote = saylau_proceedings::load_vote("../../fixtures/votes/akim-with-spellings-of-its-own".as_ref())?;

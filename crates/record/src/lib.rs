@@ -1,10 +1,6 @@
-//! The record of a result, and all that proves it.
-//!
-//! In goes what was counted and decided; out come files that say it: `record.json`, which alone holds the result and its reasons, tables for those who want rows, and digests that tie
-//! them to each other and to the inputs. Whoever has such a folder finds here whether it holds together, who signed it, and whether one protocol is in it.
-//!
-//! Begin with [`record`], the form of the result, and [`canonical`], which gives equal results equal bytes. [`tree`] ties every protocol to one root and [`proof`] takes one of them out
-//! again; [`signatures`] holds signatures against a commission, [`known`] against one that was published elsewhere; [`secrecy`] merges stations that would give a vote away.
+//! Defines the machine-readable result, `record.json` and its CSV tables, and the digests and signatures that protect
+//! it. With it, anyone can check that a result is intact, who signed it, and whether a station's protocol is included.
+//! Begin with [`record`] for the format and [`canonical`] for its reproducible bytes.
 //!
 //! ```
 //! use saylau_record::digest::{list, sha256};
@@ -13,6 +9,10 @@
 //! let protocol = sha256(b"station,votes\n1,40\n");
 //! assert_eq!(list([("protocols.csv", protocol.as_str())]), format!("{protocol}  protocols.csv\n").into_bytes());
 //! ```
+//!
+//! [`tree`] is the Merkle tree of the protocols, and [`proof`] the inclusion proof of one. [`signatures`] checks
+//! signatures against the result's commission, and [`known`] against one published elsewhere. [`secrecy`] merges
+//! stations whose figures would reveal a vote.
 
 #![forbid(unsafe_code)]
 

@@ -1,13 +1,9 @@
-//! An election to rehearse with: a nation of stations, protocols and ballots that add up exactly to a given result.
+//! Generates a made-up national election whose stations, protocols and ballots add up exactly to a given result. A
+//! commission uses it to test its people, its machines and this program on files of real size. Begin with [`generate`],
+//! then read `stations.rs`, `figures.rs` and `ballots.rs`.
 //!
-//! A commission that wants to know whether its people, its machines and this program are ready needs files of the size and kind
-//! of election night, with a known answer. [`generate`] makes them from the result of any election: a register of stations, a
-//! protocol for each that satisfies every relation between its lines, and the ballots themselves. Faults can be planted; they
-//! are listed in `faults.csv` with their places, and the right sums in `result.csv`.
-//!
-//! Begin reading with `stations`, which makes the nation, `figures`, which fills its protocols, and `ballots`.
-//!
-//! The same result and [`Settings`] give the same bytes everywhere. No float is used.
+//! The right sums are written to `result.csv`, and any planted faults with their places to `faults.csv`. The same
+//! result and [`Settings`] give the same bytes everywhere; no float is used.
 
 mod apportion;
 mod ballots;

@@ -1,10 +1,7 @@
-//! A result in words, and the check of it.
-//!
-//! In goes what was decided; out come the pages and lines that people read, in Kazakh, Russian and English: [`Documents`] holds every file of a result in memory and [`write`](fn@write)
-//! puts them into a folder, the `render_` functions give what a terminal shows, and [`verify`](fn@verify) makes the documents of a result again and compares, so that it needs no trust.
-//! Nothing depends on a clock, a machine or a locale: the same result gives the same bytes.
-//!
-//! Begin with `view`, which is what every output shows of a result; `html`, `terminal`, `protocol` and `export` each give them a form.
+//! Renders a result in Kazakh, Russian and English: the HTML report, the printed protocol, exports and terminal text.
+//! The same result always gives the same bytes, so [`verify`](fn@verify) checks one by rendering it again and
+//! comparing. Begin with [`Documents`], which holds the files of a result, and `view`, which selects what every format
+//! shows.
 //!
 //! ```
 //! use saylau_record::record::record_at;
@@ -16,6 +13,8 @@
 //! assert!(text.contains(record.election.title.get(Language::English)));
 //! # Ok::<(), saylau_record::error::Error>(())
 //! ```
+//!
+//! [`write`](fn@write) puts the documents into a folder. The `render_` functions give the text for a terminal.
 
 #![forbid(unsafe_code)]
 

@@ -1,10 +1,6 @@
-//! Any file becomes rows whose every cell has a place.
-//!
-//! In goes a file as people have it: text in any encoding, packed or not, a workbook, a member of an archive. Out come its rows, one after
-//! another, each cell with its line and column for whoever has to complain about it. What a row means is not known here.
-//!
-//! Begin with [`folder::Folder`], which opens files and lets no name lead out of an election's folder, and [`sheet::Sheet`], which reads their rows;
-//! `opening` unpacks and decodes. Every mistake is an [`error::Error`] that can show the line it is about.
+//! Reads tables from text in any encoding, compressed files, archives and workbooks. Each cell keeps its line and
+//! column, so that an [`error::Error`] can show where it is. Begin with [`folder::Folder`], which opens files only
+//! inside an election's folder, and [`sheet::Sheet`], which reads their rows.
 //!
 //! ```
 //! use saylau_sheets::folder::Bytes;

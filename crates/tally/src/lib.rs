@@ -1,11 +1,8 @@
-//! An election, its count, and what the law makes of it.
+//! Decides an [`election`] from its [`count`], and gives each [`outcome`] with its steps, figures and articles. It is
+//! pure and exact: no files, no clock and no floats. Begin with [`law::decide_election`] for Kazakhstan's [`law`] on
+//! the day of voting, or with [`rules`] for majority, runoff, plurality, party lists and quorum in any country.
 //!
-//! In go an [`election`], the [`count`] of its stations and the decisions recorded for it; out comes for every constituency the [`outcome`] with the steps that led there,
-//! each with its figures and the article it obeys. Everything is pure and exact: no files, no clock, no float, and the same input gives the same bits
-//! everywhere.
-//!
-//! [`rules`] holds the voting rules the whole world uses and knows no country: majority and its runoff, plurality, party lists, quorum. [`law`] holds the elections of
-//! Kazakhstan, by the edition in force on the day: begin there with [`law::decide_election`]. Whoever wants the seats alone takes a rule:
+//! A rule can be used by itself:
 //!
 //! ```
 //! use saylau_tally::rules::party_list::largest_remainders;

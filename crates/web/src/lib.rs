@@ -1,7 +1,7 @@
-//! Saylau in a browser: what the worker of `saylau.html` runs.
+//! The WebAssembly module behind `saylau.html`, which certifies an election in a browser. It answers the page's JSON
+//! requests by calling the library, and reads and writes the page's files through a [`Host`]. Begin with [`Session`].
 //!
-//! The page sends a request as JSON, and a [`Session`] answers it by the library call. Files stay with the page and are read by ranges through a [`Host`],
-//! which also takes the files that are made. Begin reading with `session`; the page is in `page/`, and the script `build` puts both into one file.
+//! The page is in `page/`. The script `build` joins the page and the module into one file.
 
 mod archive;
 #[cfg(target_family = "wasm")]

@@ -1,10 +1,6 @@
-//! What the program says, in Kazakh, Russian and English.
-//!
-//! In goes a key with its values, or a value of the law; out comes a sentence, a number, a citation as a reader of the language writes it.
-//! The sentences stand in `<language>/*.ftl` beside `src` and are compiled in. Tests hold the three languages
-//! to the same messages with the same values, and to every key that the law and the reading of files can give, so that no document lacks a sentence.
-//!
-//! Begin with [`Words`]; [`wording`] says outcomes and their steps, [`answers`] what the law says beside elections.
+//! Formats sentences, numbers and legal citations in Kazakh, Russian and English. The sentences are compiled in from
+//! `<language>/*.ftl`, and tests require every key, with the same values, in all three languages. Begin with [`Words`],
+//! then [`wording`] for election outcomes and [`answers`] for the rest of the law.
 //!
 //! ```
 //! use jiff::civil::date;
