@@ -35,8 +35,8 @@ fn imports(name: &str) -> BTreeSet<String> {
 }
 
 #[test]
-fn the_crates_import_what_the_page_on_architecture_says() {
-    let page = read("docs/development/architecture.md");
+fn the_crates_import_what_their_page_says() {
+    let page = read("docs/development/crates.md");
     let rows = page.lines().filter_map(|line| line.strip_prefix("| `")?.strip_suffix(" |"));
     let told: Vec<(String, BTreeSet<String>)> = rows
         .filter_map(|row| {
