@@ -116,17 +116,48 @@ impl Answer {
 
 /// The words of a line up to two spaces outside quotes, and the rest of it.
 fn shell_words(line: &str) -> (Vec<String>, &str) {
-    let mark = if cfg!(windows) { '"' } else { '\'' };
+    if cfg!(windows) { words_of_windows(line) } else { words_of_sh(line) }
+}
+
+fn words_of_sh(line: &str) -> (Vec<String>, &str) {
     let (mut words, mut is_quoted, mut letters) = (vec![String::new()], false, line.char_indices());
     while let Some((at, letter)) = letters.next() {
         let last = words.len() - 1;
         match letter {
-            _ if letter == mark => is_quoted = !is_quoted,
+            '\'' => is_quoted = !is_quoted,
             _ if is_quoted => words[last].push(letter),
             ' ' if line[at..].starts_with("  ") => return (words, line[at..].trim_start()),
             ' ' => words.push(String::new()),
-            '\\' if !cfg!(windows) => words[last].extend(letters.next().map(|(_, escaped)| escaped)),
+            '\\' => words[last].extend(letters.next().map(|(_, escaped)| escaped)),
             _ => words[last].push(letter),
+        }
+    }
+    (words, "")
+}
+
+fn words_of_windows(line: &str) -> (Vec<String>, &str) {
+    let (mut words, mut open, mut letters) = (vec![String::new()], None, line.char_indices().peekable());
+    while let Some((at, letter)) = letters.next() {
+        let last = words.len() - 1;
+        let word = &mut words[last];
+        match (open, letter) {
+            (None, '"') => open = Some(letter),
+            (None, '\'') if word.is_empty() => open = Some(letter),
+            (None, ' ') if line[at..].starts_with("  ") => return (words, line[at..].trim_start()),
+            (None, ' ') => words.push(String::new()),
+            // Backslashes before a double quote were doubled.
+            (Some('"'), '\\') if line[at..].trim_start_matches('\\').starts_with('"') => {
+                word.push(letter);
+                letters.next();
+            }
+            // Within quotes, a doubled quote stands for itself.
+            (Some('"'), '"') | (Some('\''), '\'' | '‘' | '’' | '‚' | '‛') => {
+                match letters.next_if(|(_, next)| *next == letter) {
+                    Some(_) => word.push(letter),
+                    None => open = None,
+                }
+            }
+            _ => word.push(letter),
         }
     }
     (words, "")
@@ -145,6 +176,20 @@ mod tests {
                 Answer::of_line(&Message::same(format!("  --same {}    it's one name", shell_word(value)))).unwrap();
             assert_eq!(answer.options().collect::<Vec<_>>(), [("same", value)]);
             assert_eq!(answer.meaning(Language::Kazakh), "it's one name");
+        }
+    }
+
+    #[test]
+    fn a_value_that_was_quoted_for_windows_is_read_back() {
+        for (written, value) in [
+            (r#""O'Neil=Ann  O'Neil""#, "O'Neil=Ann  O'Neil"),
+            (r#""the ""Ak Zhol""""#, r#"the "Ak Zhol""#),
+            (r#""a\b c\\""#, r"a\b c\"),
+            (r#"a" $"b"#, "a $b"),
+            ("'“O’’Neil”'", "“O’Neil”"),
+        ] {
+            let line = format!("--same {written}    it's one name");
+            assert_eq!(words_of_windows(&line), (vec!["--same".to_owned(), value.to_owned()], "it's one name"));
         }
     }
 

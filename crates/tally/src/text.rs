@@ -1,10 +1,14 @@
 //! Identifiers, and names in the three languages of the documents.
 
+mod shell;
+
 use std::borrow::{Borrow, Cow};
 use std::fmt;
 use std::str::FromStr;
 use std::sync::{Arc, LazyLock};
 
+#[doc(hidden)]
+pub use self::shell::shell_word;
 use crate::message::ToMessage;
 use serde::{Deserialize, Serialize, Serializer};
 
@@ -93,21 +97,6 @@ pub fn visible(text: &str) -> Cow<'_, str> {
 #[doc(hidden)]
 pub fn is_of_file_manager(name: &str) -> bool {
     name.starts_with("._") || [".DS_Store", "Thumbs.db", "desktop.ini"].iter().any(|one| name.eq_ignore_ascii_case(one))
-}
-
-/// A text as one word of a command, in quotes where a shell would take it apart or change it.
-#[doc(hidden)]
-pub fn shell_word(text: &str) -> String {
-    let plain =
-        |letter: char| letter.is_alphanumeric() || "-_./+,:@%".contains(letter) || cfg!(windows) && letter == '\\';
-    if !text.is_empty() && text.chars().all(plain) {
-        text.to_owned()
-    } else if cfg!(windows) {
-        // No file's name holds a quote there.
-        format!("\"{text}\"")
-    } else {
-        format!("'{}'", text.replace('\'', r"'\''"))
-    }
 }
 
 /// The identifier of an election, contest, option, constituency, region or station, as its file gives it.

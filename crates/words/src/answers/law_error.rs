@@ -103,6 +103,7 @@ fn last_with(kind: &str) -> &'static str {
 fn withdrawn(names: &[&Id]) -> String {
     let option = |name: &&Id| match name.as_str() {
         name if name.chars().all(char::is_alphanumeric) => format!("--withdrawn {name}"),
+        name if cfg!(windows) => format!("--withdrawn {}", saylau_tally::text::shell_word(name)),
         name if name.contains(['"', '$', '`', '\\', '!']) => format!("--withdrawn '{}'", name.replace('\'', r"'\''")),
         name => format!("--withdrawn \"{name}\""),
     };

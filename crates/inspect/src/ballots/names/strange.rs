@@ -48,11 +48,7 @@ const WIDESPREAD_ONE_IN: usize = 4;
 
 /// Quotes `text` as a single shell argument for the current platform.
 pub(crate) fn quoted(text: &str) -> String {
-    if cfg!(windows) {
-        format!("\"{}\"", text.replace('"', "\\\""))
-    } else {
-        format!("'{}'", text.replace('\'', r"'\''"))
-    }
+    if cfg!(windows) { saylau_tally::text::shell_word(text) } else { format!("'{}'", text.replace('\'', r"'\''")) }
 }
 
 /// A doubtful choice value: why it is suspect, and which name may be meant.
