@@ -52,7 +52,7 @@ pub(crate) struct Ballots {
 fn spelling(given: &str) -> Result<String, &'static str> {
     let both = given.split_once('=').filter(|(_, name)| !name.trim().is_empty());
     both.map(|_| given.to_owned())
-        .ok_or("write the spelling and the name with = between them, such as 'Akhmetv=Akhmetov'")
+        .ok_or("write the spelling and the name with = between them, such as \"Akhmetv=Akhmetov\"")
 }
 
 impl Ballots {

@@ -50,7 +50,7 @@ impl Writer {
             match &choices.bar {
                 Some(bar) if rule == DraftRule::Majority && !bar.trim().starts_with('>') => {
                     let bar = bar.trim();
-                    let why = say!("exactly {bar} is enough; if more is needed, say --threshold '>{bar}'");
+                    let why = say!("exactly {bar} is enough; if more is needed, say --threshold \">{bar}\"");
                     self.check(&format!("bar = {}", threshold_toml(bar)), why);
                 }
                 Some(bar) => self.key("bar", &threshold_toml(bar)),
