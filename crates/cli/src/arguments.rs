@@ -173,13 +173,17 @@ pub(crate) enum Lang {
 }
 
 impl Lang {
-    /// The language that the environment asks for: the first of `LC_ALL`, `LC_MESSAGES` and `LANG` that is set; English where it is another.
+    /// The language of the first of `LC_ALL`, `LC_MESSAGES` and `LANG` that is set, else that of Windows; English where
+    /// it is another.
     pub(crate) fn of_locale() -> Self {
         let set = |name| std::env::var(name).ok().filter(|value| !value.is_empty());
-        Self::of(&["LC_ALL", "LC_MESSAGES", "LANG"].into_iter().find_map(set).unwrap_or_default())
+        let locale = ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter().find_map(set);
+        #[cfg(windows)]
+        let locale = locale.or_else(sys_locale::get_locale);
+        Self::of(&locale.unwrap_or_default())
     }
 
-    /// The language of a locale such as `kk_KZ.UTF-8`.
+    /// The language of a locale such as `kk_KZ.UTF-8` or `kk-KZ`.
     fn of(locale: &str) -> Self {
         match locale.split(['_', '.', '@', '-']).next() {
             Some("kk") => Self::Kk,

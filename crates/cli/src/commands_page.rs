@@ -17,7 +17,7 @@ explains it.
 ";
 
 const FOOT: &str = "
-The language is that of the locale (`LC_ALL`, `LC_MESSAGES`, `LANG`) where it is Kazakh or Russian, else English. Help is in English. `NO_COLOR` turns colours off.
+The language is that of the locale (`LC_ALL`, `LC_MESSAGES`, `LANG`, then the display language of Windows) where it is Kazakh or Russian, else English. Help is in English. `NO_COLOR` turns colours off.
 
 ## Exit codes
 
