@@ -135,8 +135,8 @@ impl Job {
             End::Provisional => "provisional result",
             End::Certified => "certified result",
         };
-        let memory = memory.map(|bytes| format!(", {} MiB", bytes >> 20)).unwrap_or_default();
-        writeln!(out, "{}, from file to {goal}: {} seconds{memory}.", size.in_words(), seconds(all))?;
+        let used = memory.map(|bytes| format!(", {} MiB", bytes >> 20)).unwrap_or_default();
+        writeln!(out, "{}, from file to {goal}: {} seconds{used}.", size.in_words(), seconds(all))?;
         for (_, words, rounds) in self.parts(*end) {
             writeln!(out, "{:>10} s  {words}", seconds(rounds.median()))?;
         }
@@ -148,6 +148,9 @@ impl Job {
         };
         let threads = if self.threads == 1 { "1 thread".to_owned() } else { format!("{} threads", self.threads) };
         writeln!(out, "That is {rate} {} a second, on {threads}.", size.unit())?;
+        if memory.is_none() {
+            writeln!(out, "Memory is not measured: Saylau reads it from /proc of Linux, and cannot do so here.")?;
+        }
         let megabytes = quotient(u128::from(size.bytes), 1_000_000);
         writeln!(out, "Only reading the {megabytes} MB takes {} seconds: no count can be faster.", seconds(read))
     }
