@@ -41,7 +41,7 @@ const UNOPTIMISED: &str = "This is an unoptimised build, several times slower th
 pub(crate) struct Arguments {
     /// Your own files of ballots or results, or an election's folder
     #[arg(conflicts_with = "MadeUp")]
-    files: Vec<PathBuf>,
+    pub(crate) files: Vec<PathBuf>,
     /// How many times everything is run
     #[arg(long, value_name = "N", default_value_t = 5, value_parser = clap::value_parser!(u64).range(1..))]
     rounds: u64,

@@ -63,7 +63,7 @@ corrections and the commission are added by their options. Until it is changed, 
 pub(crate) struct Arguments {
     /// Files of ballots or results, or folders of them; or an election's folder
     #[arg(required = true)]
-    files: Vec<PathBuf>,
+    pub(crate) files: Vec<PathBuf>,
     /// The folder to write; by default beside the first file or the election, named NAME-result. A former result there is replaced, by default only one of the same election; anything else is left alone
     #[arg(short, long, value_name = "FOLDER")]
     out: Option<PathBuf>,

@@ -24,7 +24,7 @@ Example:
   saylau init protocols.csv --date 2004-09-19 --kind majilis-list \\
       --commission members.csv
   saylau init results.csv --out election --date 2016-10-08 --rule majority \\
-      --threshold '>50'
+      --threshold \">50\"
   saylau init wide.csv --out election --date 2011-12-04 --rule party-list \\
       --seats 450 --threshold 7 --base ballots \\
       --column station=region,uik --column option=22-28
@@ -44,7 +44,7 @@ Without files, for an election to come: write a row for each station into statio
 pub(crate) struct Arguments {
     /// Files, or folders of files; none where there are no figures yet
     #[arg(required_unless_present = "ballot")]
-    files: Vec<PathBuf>,
+    pub(crate) files: Vec<PathBuf>,
     /// Without files: a name on the ballot paper, with its constituency where there are several
     #[arg(long, value_name = "[CONSTITUENCY=]NAME", conflicts_with = "files", requires = "date")]
     ballot: Vec<String>,

@@ -32,7 +32,7 @@ Last comes a draft of an election.toml; `saylau init` writes one into a folder."
 pub(crate) struct Arguments {
     /// Files, or folders of files; `-` is standard input
     #[arg(required = true)]
-    files: Vec<PathBuf>,
+    pub(crate) files: Vec<PathBuf>,
     /// Print JSON instead of text: every column, what it seems to mean, and what adds up
     #[arg(long)]
     json: bool,

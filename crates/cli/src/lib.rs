@@ -34,6 +34,7 @@ mod outcome;
 mod output;
 mod own_output;
 mod page;
+mod patterns;
 mod procedure;
 mod progress;
 mod protocol;
@@ -160,7 +161,7 @@ fn given(arguments: &[OsString], option: &str) -> Option<String> {
     behind.and_then(|value| value.to_str()).or_else(joined).map(str::to_owned)
 }
 
-fn dispatch(arguments: Arguments, typed: &[OsString]) -> Result<Exit, Failure> {
+fn dispatch(mut arguments: Arguments, typed: &[OsString]) -> Result<Exit, Failure> {
     if let Some(threads) = arguments.threads {
         rayon::ThreadPoolBuilder::new()
             .num_threads(usize::from(threads))
@@ -169,6 +170,15 @@ fn dispatch(arguments: Arguments, typed: &[OsString]) -> Result<Exit, Failure> {
     }
     limits::set(arguments.max_bytes);
     output::set(arguments.quiet, arguments.color);
+    if cfg!(windows)
+        && let Command::Certify(certify::Arguments { files, .. })
+        | Command::Tally(tally::Arguments { files, .. })
+        | Command::Inspect(inspect::Arguments { files, .. })
+        | Command::Init(init::Arguments { files, .. })
+        | Command::Bench(bench::Arguments { files, .. }) = &mut arguments.command
+    {
+        patterns::expand(files)?;
+    }
     match arguments.command {
         Command::Certify(certify) => certify::run(&certify, typed, arguments.message_format),
         Command::Tally(tally) => tally::run(&tally, typed, arguments.message_format),

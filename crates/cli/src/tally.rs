@@ -49,7 +49,7 @@ Without --kind or --rule this only adds up. A result with its record, proofs and
 pub(crate) struct Arguments {
     /// Files, or folders of files; `-` is standard input
     #[arg(required = true)]
-    files: Vec<PathBuf>,
+    pub(crate) files: Vec<PathBuf>,
     /// The language to print in; by default that of the locale
     #[arg(long, value_enum, default_value_t = Lang::of_locale(), hide_default_value = true)]
     lang: Lang,
