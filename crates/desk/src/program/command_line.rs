@@ -50,25 +50,34 @@ pub fn run() -> ExitCode {
     if given.next_if(|first| first == "--as-saylau").is_some() || is_saylau {
         return saylau_cli::run([OsString::from("saylau")].into_iter().chain(given));
     }
-    let arguments = Arguments::parse_from([program].into_iter().chain(given));
+    // A double-click gives no arguments. The folder is the one that the menu entry on Linux opens.
+    let own_folder = std::env::home_dir().filter(|_| cfg!(windows) && given.peek().is_none());
+    let own_folder = own_folder.map(|home| home.join("saylau").into_os_string());
+    let is_clicked = own_folder.is_some();
+    let arguments = Arguments::parse_from([program].into_iter().chain(given).chain(own_folder));
     let words = Words::of(saylau_cli::language_of_locale());
     let done = match (&arguments.manual, arguments.folder) {
         (Some(folder), _) => {
             manual::write(folder).map_err(|error| Message::same(format!("{}: {error}", folder.display())))
         }
-        (None, folder) => serve(folder.unwrap_or_default(), arguments.copy, arguments.port, &words),
+        (None, folder) => serve(folder.unwrap_or_default(), arguments.copy, arguments.port, is_clicked, &words),
     };
     match done {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             eprintln!("{}", say!("error: {}", error).get(words.language()));
+            if is_clicked {
+                // The window closes with the program, before anybody could read the error.
+                eprintln!("{}", say!("Press Enter to close this window.").get(words.language()));
+                let _ = std::io::stdin().read_line(&mut String::new());
+            }
             ExitCode::from(2)
         }
     }
 }
 
 /// Serves the evening of a folder until the program is ended.
-fn serve(folder: PathBuf, copy: Option<PathBuf>, port: u16, words: &Words) -> Result<(), Message> {
+fn serve(folder: PathBuf, copy: Option<PathBuf>, port: u16, is_clicked: bool, words: &Words) -> Result<(), Message> {
     let place = folder.display().to_string();
     std::fs::create_dir_all(&folder).map_err(|error| say!("cannot make {}: {error}", folder.display()))?;
     let desk = open(folder, copy, port).map_err(|error| Message::same(format!("{place}: {}", error.said(words))))?;
@@ -78,6 +87,14 @@ fn serve(folder: PathBuf, copy: Option<PathBuf>, port: u16, words: &Words) -> Re
     let code = say!("Code of the chair: {}", desk.code);
     // Where nobody reads what is printed, nobody can come in; and whoever has a slip needs none of it.
     let _ = writeln!(std::io::stdout(), "{}\n{}", desk.address, code.get(words.language()));
+    if is_clicked {
+        let folder = say!("The election is in the folder {place}");
+        let next = say!("Type the code in the browser. Keep this window open: closing it ends the desk.");
+        let _ = writeln!(std::io::stdout(), "\n{}\n{}", folder.get(words.language()), next.get(words.language()));
+        // Where no browser opens, the address is there to be typed.
+        #[cfg(windows)]
+        drop(::open::that_in_background(&desk.address));
+    }
     desk.serve();
     Ok(())
 }
