@@ -334,7 +334,7 @@ pub(crate) fn without_accounts(count: &Count, accounts: &[Account]) -> Count {
 }
 
 /// The warning that the votes are not checked against these accounts.
-pub(crate) fn unchecked(accounts: &[Account]) -> Message {
+pub(crate) fn unchecked_warning(accounts: &[Account]) -> Message {
     let names = crate::shown::joined(accounts.iter().map(|account| crate::shown::account(*account)), ", ");
     say!("these figures contradict the votes nearly everywhere, so the votes are not checked against them: {names}")
 }

@@ -11,12 +11,12 @@ use saylau_tally::finding::{Code, Finding, SetAside, Severity};
 use saylau_tally::text::Id;
 
 use crate::draft::reported::Remarks;
-use crate::draft::{self, Assumed, Described, Draft, Open, Use};
+use crate::draft::{self, Assumed, Draft, Open, TotalsLayout, Use};
 use crate::originals::Originals;
 use crate::plan::{Plan, Request};
-use crate::source::{Holds, Source};
+use crate::source::{Contents, Source};
 use crate::tables::label;
-use crate::taken::Taken;
+use crate::taken::TableReading;
 use crate::{DraftError, DraftKind, accounts};
 
 /// A draft together with the engine's count of it.
@@ -32,13 +32,13 @@ pub(crate) struct Attempt {
 
 impl Attempt {
     pub(crate) fn run(sources: &[Source], assumed: &[Assumed], request: &Request) -> Result<Self, DraftError> {
-        let mut draft = draft::of_sources(sources, assumed, &request.choices, Use::Kept)?;
+        let mut draft = draft::from_sources(sources, assumed, &request.choices, Use::Kept)?;
         draft.toml.push_str(request.commission);
         let count = if is_countable(&draft) {
             request.digests.load(&draft.toml, &draft.inputs(&request.store), &request.options)
         } else {
             request.digests.load(
-                &draft::of_sources(sources, assumed, &request.choices.only_counting(), Use::Counted)?.toml,
+                &draft::from_sources(sources, assumed, &request.choices.only_counting(), Use::Counted)?.toml,
                 &draft.inputs(&request.store),
                 &request.options,
             )
@@ -47,7 +47,7 @@ impl Attempt {
     }
 
     pub(crate) fn into_plan(self) -> Plan {
-        Plan { originals: self.originals, ..Plan::of(self.draft, self.count) }
+        Plan { originals: self.originals, ..Plan::new(self.draft, self.count) }
     }
 }
 
@@ -59,22 +59,22 @@ pub(crate) fn is_countable(draft: &Draft) -> bool {
 /// Drafts and counts an election that reads the tables in place; `None` if no description reproduces their votes.
 /// Unless `together`, each table has its own contests. `beside` holds further sources, such as a register.
 pub(crate) fn count_in_place(
-    results: &[Taken],
+    results: &[TableReading],
     together: bool,
     beside: &[Source],
     assumed: &[Assumed],
     request: &Request,
 ) -> Option<Attempt> {
     let choices = &request.choices;
-    let source = |taken: &Taken| {
-        let mut described = Described::of(taken)?;
+    let source = |taken: &TableReading| {
+        let mut described = TotalsLayout::from_reading(taken)?;
         described.shares_no_station = !beside.is_empty() && taken.shares_no_station();
         let described = if together {
             described.fitted(choices, results.len() == 1)?
         } else {
             described.called(&label(taken), choices)?
         };
-        Some(Source::of_table(taken.open, Remarks::of(taken), Holds::Results(described.into())))
+        Some(Source::of_table(taken.open, Remarks::from_table(taken), Contents::Results(described.into())))
     };
     let mut sources: Vec<Source> = results.iter().map(source).collect::<Option<_>>()?;
     let run = |sources: &[Source]| Attempt::run(&[beside, sources].concat(), assumed, request).ok();
@@ -94,7 +94,7 @@ pub(crate) fn count_in_place(
     while let Some(flaw) = check.find_flaw(attempt.count.as_ref().ok()?) {
         let mut mended = false;
         for source in &mut sources {
-            if let Holds::Results(described) = &mut source.holds {
+            if let Contents::Results(described) = &mut source.holds {
                 mended |= flaw.mend(described);
             }
         }
@@ -119,7 +119,7 @@ enum Flaw {
 
 impl Flaw {
     /// Changes `described` to avoid this flaw. Returns whether anything changed.
-    fn mend(&self, described: &mut Described) -> bool {
+    fn mend(&self, described: &mut TotalsLayout) -> bool {
         match self {
             Self::EmptyCells => !std::mem::replace(&mut described.empty_is_zero, true),
             Self::Subtotals => described.pass_over_totals(),
@@ -131,7 +131,7 @@ impl Flaw {
 
 /// The tables and vote totals that a count must reproduce.
 struct ExpectedCount<'r, 't> {
-    results: &'r [Taken<'t>],
+    results: &'r [TableReading<'t>],
     votes: Vec<Vec<u64>>,
 }
 
@@ -139,7 +139,7 @@ impl ExpectedCount<'_, '_> {
     /// Finds what is wrong with a count; `None` if it has the expected votes and its only blocking findings concern
     /// single stations.
     fn find_flaw(&self, loaded: &Loaded) -> Option<Flaw> {
-        let awaits = self.results.iter().any(Taken::awaits);
+        let awaits = self.results.iter().any(TableReading::has_unreported);
         let is_new =
             |row: &&SetAside| !(awaits && (row.code == Code::ProtocolWithoutFigures || row.code == Code::CellEmpty));
         let aside: usize = self.results.iter().map(|taken| taken.set_aside().len()).sum();
@@ -158,10 +158,9 @@ impl ExpectedCount<'_, '_> {
         let (totals, others): (Vec<_>, Vec<_>) =
             loaded.findings.iter().filter(stands_in_the_way).partition(|finding| finding.code == Code::TotalNotOfRows);
         if !totals.is_empty()
-            && self
-                .results
-                .iter()
-                .all(|taken| taken.reading.misfit.is_none() && (taken.is_chosen || taken.kept().totals.len() != 1))
+            && self.results.iter().all(|taken| {
+                taken.reading.misfit.is_none() && (taken.is_chosen || taken.table_roles().totals.len() != 1)
+            })
         {
             return Some(Flaw::Subtotals);
         }
@@ -184,10 +183,10 @@ impl ExpectedCount<'_, '_> {
 
 /// The non-zero vote totals of each contest by the readings, sorted and without names, for comparison. If the tables
 /// are counted `together`, contests with the same title are merged.
-pub(crate) fn expected_votes(results: &[Taken], together: bool) -> Vec<Vec<u64>> {
+pub(crate) fn expected_votes(results: &[TableReading], together: bool) -> Vec<Vec<u64>> {
     let mut contests: BTreeMap<(usize, String), BTreeMap<String, u64>> = BTreeMap::new();
     let is_one = together && results.len() > 1;
-    for (at, contest) in results.iter().flat_map(Taken::contests).enumerate() {
+    for (at, contest) in results.iter().flat_map(TableReading::contests).enumerate() {
         let options =
             contests.entry(if is_one { (0, contest.title.clone()) } else { (at, String::new()) }).or_default();
         for (number, name, votes) in &contest.options {
@@ -228,12 +227,12 @@ fn sorted(contests: impl Iterator<Item = Vec<u64>>) -> Vec<Vec<u64>> {
     all
 }
 
-impl Taken<'_> {
+impl TableReading<'_> {
     /// Whether these accounts may be dropped. Not if the user assigned one, nor if there are more votes than ballots:
     /// then either a column is not a candidate, or each voter has several votes.
     pub(crate) fn may_drop(&self, accounts: &[Account]) -> bool {
         let is_told =
             self.open.given.iter().any(|given| given.role.account().is_some_and(|account| accounts.contains(&account)));
-        !is_told && self.votes_a_ballot().is_none()
+        !is_told && self.votes_per_ballot().is_none()
     }
 }

@@ -113,9 +113,9 @@ impl Beginning {
         let whole = Id::nation().to_string();
         let register = self.stations.iter().map(|one| [&one.id, &one.name, &one.voters, &one.constituency, &whole]);
         let header = &["station", "name", "voters", "constituency", LISTS_COLUMN][..columns];
-        files.push(("stations.csv".to_owned(), table(header, register.map(|row| row.into_iter().take(columns)))));
+        files.push(("stations.csv".to_owned(), to_csv(header, register.map(|row| row.into_iter().take(columns)))));
         let corrections = ["date", "author", "reason", "contest", "station", "figure", "old", "new", "constituency"];
-        files.push(("corrections.csv".to_owned(), table(&corrections, [[""; 0]; 0])));
+        files.push(("corrections.csv".to_owned(), to_csv(&corrections, [[""; 0]; 0])));
         // Comes last, so that every file that it names exists by the time it is written.
         files.push(("election.toml".to_owned(), toml));
         files
@@ -240,7 +240,7 @@ impl NewContest {
         let accounts: [&str; 6] = PROTOCOL_ACCOUNTS.map(Account::name);
         let mut columns = [&["station"], accounts.as_slice()].concat();
         columns.extend(self.options.iter().map(|option| option.name.as_str()).filter(|name| known.insert(*name)));
-        table(&columns, [[""; 0]; 0])
+        to_csv(&columns, [[""; 0]; 0])
     }
 }
 

@@ -20,7 +20,7 @@ use crate::draft::{self, Assumed, Use};
 use crate::originals::Originals;
 use crate::plan::Request;
 use crate::tables::label;
-use crate::taken::Taken;
+use crate::taken::TableReading;
 use crate::{DraftError, TallyError, accounts};
 
 /// The figures extracted from the tables for the copy, with what is known of their origin.
@@ -46,7 +46,11 @@ pub(crate) struct Copied {
 }
 
 /// Copies the figures of the tables into a plain table, drafts an election for it, and counts that.
-pub(crate) fn count_copy(results: &[Taken], assumed: &[Assumed], request: &Request) -> Result<Attempt, TallyError> {
+pub(crate) fn count_copy(
+    results: &[TableReading],
+    assumed: &[Assumed],
+    request: &Request,
+) -> Result<Attempt, TallyError> {
     if let Some(long) = results.iter().find(|taken| !taken.open.is_whole()) {
         let question = say!(
             "the table is too long to be held in memory, and no description fits its beginning; no option can settle this: describe it as docs/guides/describing.md shows"
@@ -57,10 +61,10 @@ pub(crate) fn count_copy(results: &[Taken], assumed: &[Assumed], request: &Reque
     if crate::totals::sheets::are_places(results, &request.choices) {
         figures.merge_sheets(&results.iter().map(label).collect::<Vec<_>>(), request.choices.answers());
     }
-    let mut draft = draft::of_copy(&figures, assumed, &request.choices, Use::Kept);
+    let mut draft = draft::from_copy(&figures, assumed, &request.choices, Use::Kept);
     draft.toml.push_str(request.commission);
     let stand_in = (!is_countable(&draft))
-        .then(|| draft::of_copy(&figures, assumed, &request.choices.only_counting(), Use::Counted));
+        .then(|| draft::from_copy(&figures, assumed, &request.choices.only_counting(), Use::Counted));
     let counted = stand_in.as_ref().unwrap_or(&draft);
     let count = Digests::Wanted.load(&counted.toml, &counted.inputs(&request.store), &request.options);
     Ok(Attempt { draft, count, mistaken: figures.mistaken, originals: Some(figures.originals) })
@@ -71,12 +75,16 @@ pub(crate) fn abstains(name: &str) -> bool {
     headers::read(name) == Some(Says::Account(Account::Blank))
 }
 
-pub(crate) fn has_abstentions(results: &[Taken]) -> bool {
-    results.iter().flat_map(Taken::contests).flat_map(|contest| &contest.options).any(|(_, name, _)| abstains(name))
+pub(crate) fn has_abstentions(results: &[TableReading]) -> bool {
+    results
+        .iter()
+        .flat_map(TableReading::contests)
+        .flat_map(|contest| &contest.options)
+        .any(|(_, name, _)| abstains(name))
 }
 
 impl<'f> Figures<'f> {
-    fn from_tables(results: &'f [Taken]) -> Self {
+    fn from_tables(results: &'f [TableReading]) -> Self {
         let (mut contests, mut mistaken, mut ids) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
         for taken in results {
             let names = place_names(taken.table, &taken.reading);
@@ -118,7 +126,7 @@ impl<'f> Figures<'f> {
             regions: BTreeMap::new(),
             misfits: results.iter().filter_map(|taken| taken.reading.misfit.as_ref()).collect(),
             originals: Originals::from_tables(results),
-            remarks: results.iter().map(Remarks::of).collect(),
+            remarks: results.iter().map(Remarks::from_table).collect(),
             mistaken: mistaken.into_iter().collect(),
             files: results.iter().flat_map(|taken| &taken.open.files).collect(),
         }
@@ -162,7 +170,7 @@ fn place_names(table: &Table, reading: &Reading) -> Vec<String> {
 /// Builds the count of each place of `contest` from `runs`, its facts grouped by place. Places with the same name are
 /// merged. `lines` gives the account of each choice that is really an account.
 fn station_counts(
-    taken: &Taken,
+    taken: &TableReading,
     contest: &Contest,
     runs: &[&[Fact]],
     lines: &[Option<Account>],

@@ -23,7 +23,7 @@ use saylau_sheets::opening::Wanted;
 use saylau_tally::message::{Message, say};
 
 use crate::describe::words::{is_all, is_flag};
-use crate::told::Told;
+use crate::told::ColumnOption;
 use crate::{DraftChoices, DraftError, FileRead, Layout, Role, Roles, Why};
 
 /// The headers of ballot id columns, in order of preference.
@@ -98,7 +98,7 @@ impl Export {
 
     /// Reads the responses to a form, summing the votes grouped by `columns`. Each is a column index and whether all
     /// its values are kept.
-    pub(crate) fn of_form(
+    pub(crate) fn open_form(
         path: &InputPath,
         wanted: &Wanted,
         form: &Form,
@@ -188,7 +188,7 @@ impl Export {
         self.parts.extend(other.parts);
         for contest in other.contests {
             match self.contests.iter_mut().find(|known| known.name == contest.name) {
-                Some(known) => add(known, &contest),
+                Some(known) => merge_contest(known, &contest),
                 None => self.contests.push(contest),
             }
         }
@@ -261,7 +261,7 @@ fn is_status_header(header: &str) -> bool {
 }
 
 /// Assigns the role of a `--column` option to `columns`, and removes it from any other column.
-fn assign_role(roles: &mut Roles, given: Told, columns: &[usize]) -> Result<(), DraftError> {
+fn assign_role(roles: &mut Roles, given: ColumnOption, columns: &[usize]) -> Result<(), DraftError> {
     let positions: Vec<usize> = columns.iter().map(|at| at + 1).collect();
     match (given.role, positions.len()) {
         (Role::Station, _) => roles.station.clone_from(&positions),
@@ -281,7 +281,7 @@ fn assign_role(roles: &mut Roles, given: Told, columns: &[usize]) -> Result<(), 
 }
 
 /// Merges into `contest` what another file says about the same contest.
-pub(crate) fn add(contest: &mut FileContest, other: &FileContest) {
+pub(crate) fn merge_contest(contest: &mut FileContest, other: &FileContest) {
     contest.votes_each = contest.votes_each.max(other.votes_each);
     contest.votes_found |= other.votes_found;
     contest.ranked |= other.ranked;

@@ -19,7 +19,7 @@ const MAX_DEPTH: usize = 16;
 
 /// Expands folders into their files, sorted by name, and removes duplicates. Skips dot files and the lock files that a
 /// spreadsheet program leaves beside an open workbook.
-pub(super) fn of(paths: &[InputPath]) -> Result<Vec<InputPath>, Error> {
+pub(super) fn expand(paths: &[InputPath]) -> Result<Vec<InputPath>, Error> {
     let mut found = Vec::new();
     for path in paths {
         if path.is_dir() {

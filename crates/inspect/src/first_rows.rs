@@ -27,13 +27,13 @@ pub struct FirstRows {
 pub fn first_rows(paths: &[InputPath], look: &InspectOptions) -> Vec<FirstRows> {
     let of = |path: &InputPath| {
         let file = path.display().to_string();
-        let head = Head::of(path, &open::wanted(&file, look).ok()?).ok()??;
+        let head = Head::open(path, &open::wanted(&file, look).ok()?).ok()??;
         let above = usize::try_from(head.above()).ok()?;
         let rows = head.first_rows(above + PREVIEW_ROWS).ok()?.into_iter().skip(above).collect();
         Some(FirstRows { file, headers: head.headers, rows })
     };
     let mut all: Vec<FirstRows> = Vec::new();
-    let files = paths.chunks(1).flat_map(|path| files::of(path).unwrap_or_default().into_iter().take(MAX_FILES));
+    let files = paths.chunks(1).flat_map(|path| files::expand(path).unwrap_or_default().into_iter().take(MAX_FILES));
     for one in files.filter_map(|path| of(&path)) {
         if all.iter().all(|other| other.headers != one.headers) {
             all.push(one);

@@ -10,7 +10,7 @@ use saylau_tally::message::{Message, say};
 
 use crate::describe::words::is_address;
 use crate::draft::options::visible;
-use crate::told::Told;
+use crate::told::ColumnOption;
 use crate::totals::headed;
 use crate::{DraftChoices, DraftError, Role};
 
@@ -49,7 +49,7 @@ pub(crate) fn columns(given: &[AssignedRole], role: Role) -> Vec<usize> {
 
 /// Parses `ROLE=COLUMNS` and resolves the columns against `names`, which has each column's name and full header.
 pub(crate) fn parse(text: &str, names: &[[&str; 2]]) -> Result<AssignedRole, DraftError> {
-    let told = Told::parse(text)?;
+    let told = ColumnOption::parse(text)?;
     Ok(AssignedRole { text: text.to_owned(), role: told.role, columns: told.find(names)? })
 }
 

@@ -11,10 +11,10 @@ use saylau_reading::words::{self, Header, Word};
 use saylau_tally::count::{Account, Count};
 use saylau_tally::message::{Message, say};
 
-use crate::draft::called;
+use crate::draft::column_names;
 use crate::given::role_of;
 use crate::shown::{self, column_word, joined, sanitized};
-use crate::taken::Taken;
+use crate::taken::TableReading;
 use crate::{DraftChoices, DraftKind, Role};
 
 /// The votes count as confirmed if they add up at this percentage of the stations. The others are reported.
@@ -25,7 +25,7 @@ const EVERYWHERE_PERCENT: usize = 80;
 const MIN_SHARED_VOTES_PERCENT: u128 = 75;
 
 /// A sentence that says whether the file's own ballot counts, totals or percentages confirm the votes.
-pub(crate) fn describe_evidence(taken: &Taken, counted: Option<&Loaded>) -> Message {
+pub(crate) fn describe_evidence(taken: &TableReading, counted: Option<&Loaded>) -> Message {
     let stations = || counted.into_iter().flat_map(|loaded| &loaded.counts).flat_map(|count| &count.stations);
     let (all, confirmed) = (stations().count(), stations().filter(|station| adds_up(&station.count)).count());
     let has_total = |contest: &saylau_reading::Contest| {
@@ -36,7 +36,7 @@ pub(crate) fn describe_evidence(taken: &Taken, counted: Option<&Loaded>) -> Mess
         say!("The votes add up to the ballots in {confirmed} of {all} {all|place|places}.")
     } else if misfit {
         say!("A total in the file is not the sum of its rows.")
-    } else if !taken.kept().totals.is_empty() || taken.contests().all(has_total) {
+    } else if !taken.table_roles().totals.is_empty() || taken.contests().all(has_total) {
         say!("The votes add up to the totals in the file.")
     } else if let Some(shares) = taken.reading.percentages(taken.table) {
         sanitized(&say!("The votes agree with the percentages in “{}”.", shares.name))
@@ -64,11 +64,11 @@ struct ContestGrouping<'t> {
 }
 
 impl<'t> ContestGrouping<'t> {
-    fn new(taken: &Taken<'t>, choices: &DraftChoices) -> Self {
+    fn new(taken: &TableReading<'t>, choices: &DraftChoices) -> Self {
         let (table, roles) = (taken.table, &taken.reading.roles);
         let apart = table.at(&[&roles.regions[..], &roles.contests].concat());
         let by_contest = Groups::by(&apart, table.rows());
-        let totals = taken.kept().totals;
+        let totals = taken.table_roles().totals;
         // A row of totals does not count as another place.
         let differs = |column: &&Column| {
             let mut first = vec![None; by_contest.count()];
@@ -95,7 +95,7 @@ impl<'t> ContestGrouping<'t> {
 
     /// The `--column` option that would give a separate result for each of the largest places. `None` if those are
     /// polling stations that share their choices.
-    fn split_option(&self, taken: &Taken) -> Option<String> {
+    fn split_option(&self, taken: &TableReading) -> Option<String> {
         if Word::Poll.heads(&self.over.first()?.name) && uneven_choices_warning(taken, &self.over).is_none() {
             return None;
         }
@@ -105,11 +105,11 @@ impl<'t> ContestGrouping<'t> {
 }
 
 fn column_labels(columns: &[&Column]) -> Message {
-    called(columns.iter().map(|column| (column.at + 1, column.name.as_str())))
+    column_names(columns.iter().map(|column| (column.at + 1, column.name.as_str())))
 }
 
 /// The distinct place names in a column, excluding rows of totals.
-fn place_names<'t>(taken: &Taken, column: &'t Column) -> Vec<&'t str> {
+fn place_names<'t>(taken: &TableReading, column: &'t Column) -> Vec<&'t str> {
     let mut seen = FxHashSet::default();
     let rows = taken.reading.facts.list.iter().map(|fact| fact.row as usize);
     rows.filter(|row| column.name_code(*row) > 0 && seen.insert(column.name_code(*row)))
@@ -118,7 +118,7 @@ fn place_names<'t>(taken: &Taken, column: &'t Column) -> Vec<&'t str> {
 }
 
 /// The lines that explain how the rows are grouped into contests, and which options would change that.
-pub(crate) fn describe_grouping(taken: &Taken, choices: &DraftChoices) -> Vec<Message> {
+pub(crate) fn describe_grouping(taken: &TableReading, choices: &DraftChoices) -> Vec<Message> {
     let contests = ContestGrouping::new(taken, choices);
     let ContestGrouping { count, apart, over, is_said } = &contests;
     if *count == 1 && over.is_empty() {
@@ -162,7 +162,7 @@ pub(crate) fn describe_grouping(taken: &Taken, choices: &DraftChoices) -> Vec<Me
 
 /// A warning if the places summed `over` may be separate contests: the choices with votes in nearly every place hold
 /// too small a share of all votes.
-fn uneven_choices_warning(taken: &Taken, over: &[&Column]) -> Option<Message> {
+fn uneven_choices_warning(taken: &TableReading, over: &[&Column]) -> Option<Message> {
     let column = over.first()?;
     let mut places: FxHashMap<u32, FxHashSet<u32>> = FxHashMap::default();
     let mut stands: FxHashMap<(u32, u32), FxHashSet<u32>> = FxHashMap::default();
@@ -192,7 +192,7 @@ fn uneven_choices_warning(taken: &Taken, over: &[&Column]) -> Option<Message> {
 
 /// The caveat shown with the outcome if the grouping into contests was only assumed. The report recognises such a
 /// caveat by its first words.
-pub(crate) fn assumed_contests(taken: &Taken, choices: &DraftChoices) -> Option<Message> {
+pub(crate) fn assumed_contests(taken: &TableReading, choices: &DraftChoices) -> Option<Message> {
     let contests = ContestGrouping::new(taken, choices);
     let ContestGrouping { count, apart, over, is_said } = &contests;
     let said = match (over.first(), contests.split_option(taken)) {

@@ -3,7 +3,7 @@
 
 use saylau_tally::message::{Message, say};
 
-use crate::shown::{Shown, cut, joined};
+use crate::shown::{Shown, joined, truncated};
 use crate::{Role, told};
 
 /// The most vote columns, or unused columns, that a summary names. A table with more keeps one line per column.
@@ -11,16 +11,16 @@ const MAX_NAMED_COLUMNS: usize = 6;
 
 /// The columns of a table, grouped for the summary: votes, otherwise used, and unused.
 #[derive(Clone, PartialEq)]
-pub(crate) struct Uses {
+pub(crate) struct ColumnSummary {
     votes: Vec<Message>,
     others: Vec<Message>,
     unused: Vec<Message>,
 }
 
-impl Uses {
+impl ColumnSummary {
     /// Groups columns, each given as its header and its roles with their labels. `None` if a sentence could not name
     /// them all.
-    pub(crate) fn of<'h>(
+    pub(crate) fn new<'h>(
         columns: impl Iterator<Item = (&'h str, Vec<(Role, Message)>)>,
         holds_votes: impl Fn(Role) -> bool,
     ) -> Option<Self> {
@@ -29,7 +29,7 @@ impl Uses {
             if header.is_empty() {
                 return None;
             }
-            let quoted = say!("“{}”", cut(header));
+            let quoted = say!("“{}”", truncated(header));
             match &roles[..] {
                 [] => uses.unused.push(quoted),
                 [(role, _)] if holds_votes(*role) => uses.votes.push(quoted),
@@ -65,7 +65,7 @@ fn join_with_and(all: &[Message]) -> Message {
 
 impl Shown {
     /// Lets the summary `uses` of `files` replace the first `lines` lines in the short form.
-    pub(crate) fn shorten(&mut self, lines: usize, files: String, uses: Option<Uses>) {
+    pub(crate) fn shorten(&mut self, lines: usize, files: String, uses: Option<ColumnSummary>) {
         if let Some(uses) = uses {
             self.details.extend(0..lines);
             self.tables.insert(0, (files, uses));
@@ -81,8 +81,8 @@ impl Shown {
     /// The short form of the lines. Tables that are read alike share one summary, unless a remark stands between them.
     pub fn in_short(&self) -> Vec<Message> {
         let mut said = Vec::new();
-        let mut alike: Option<(Vec<Message>, &Uses)> = None;
-        let ended = |alike: Option<(Vec<Message>, &Uses)>| {
+        let mut alike: Option<(Vec<Message>, &ColumnSummary)> = None;
+        let ended = |alike: Option<(Vec<Message>, &ColumnSummary)>| {
             alike.map(|(files, uses)| uses.lines(&files, &self.loose_ends)).unwrap_or_default()
         };
         for (at, line) in self.lines.iter().enumerate() {

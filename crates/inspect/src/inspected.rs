@@ -25,7 +25,7 @@ use crate::describe::heads::Head;
 use crate::export::{self, Export};
 use crate::open::{self, OpenTable};
 use crate::plan::{Plan, Request, plan_files};
-use crate::taken::{TableRoles, Taken};
+use crate::taken::{TableReading, TableRoles};
 use crate::totals::said::RowOptions;
 use crate::{
     DraftChoices, FileRead, Form, InspectOptions, Inspected, Layout, OddRows, Role, Roles, TallyError, Turned, Unnamed,
@@ -150,7 +150,7 @@ fn likeliest_roles(open: &OpenTable) -> TableRoles {
         })
     };
     reading
-        .map(|reading| Taken::new(open, reading, false).kept())
+        .map(|reading| TableReading::new(open, reading, false).table_roles())
         .or_else(register)
         .unwrap_or_else(|| unread_roles(open))
 }
@@ -295,7 +295,7 @@ fn inspect_ballots(
 ) -> Result<Vec<Inspected>, Error> {
     let mut alike: Vec<Vec<Head>> = Vec::new();
     for path in paths {
-        let Some(mut head) = Head::of(path, &open::wanted(&path.display().to_string(), look)?)? else { continue };
+        let Some(mut head) = Head::open(path, &open::wanted(&path.display().to_string(), look)?)? else { continue };
         head.shorten();
         match alike.iter_mut().find(|heads| heads[0].headers == head.headers) {
             Some(heads) => heads.push(head),
@@ -312,7 +312,7 @@ fn inspect_ballots(
             counted(&first.path, width).unwrap_or_else(|| Roles { layout: Layout::Choice, ..unknown_roles(width) });
         let header_rows = usize::try_from(first.above()).unwrap_or(usize::MAX);
         Ok(Inspected {
-            delimiter: first.lie.delimiter,
+            delimiter: first.dialect.delimiter,
             header_rows,
             ragged,
             ..with_statistics(files, columns, &matrix, roles)
@@ -330,7 +330,7 @@ fn scan_ballots(
     ragged: &mut OddRows,
     look: &InspectOptions,
 ) -> Result<FileRead, Error> {
-    let (path, delimiter) = (head.path.display().to_string(), head.lie.delimiter);
+    let (path, delimiter) = (head.path.display().to_string(), head.dialect.delimiter);
     let Opened { text, read_as, stamp } = head.path.stream(&path, &head.opening)?;
     let (mut blocks, mut block, mut record, mut cells) =
         (Blocks::new(text, delimiter), Vec::new(), Record::default(), ByteRecord::new());

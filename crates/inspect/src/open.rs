@@ -107,7 +107,7 @@ pub(crate) fn open_with_options(
     said: RowOptions,
     may_be_long: bool,
 ) -> Result<OpenFiles, TallyError> {
-    let files = with_display_names(&files::of(paths)?);
+    let files = with_display_names(&files::expand(paths)?);
     let left = look.max_bytes.map_or(BYTES, |most| most.min(BYTES));
     let mut opener = Opener { look, may_be_long, left, grids: Vec::new(), opened: OpenFiles::default() };
     let first = sets_of(&files.iter().map(|(path, _)| path.clone()).collect::<Vec<_>>())

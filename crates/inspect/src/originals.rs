@@ -12,7 +12,7 @@ use saylau_tally::mapping::{self, Mapping, Meaning};
 use saylau_tally::outcome::Value;
 
 use crate::open::File;
-use crate::taken::Taken;
+use crate::taken::TableReading;
 
 /// The original files behind a copy, with their uncounted rows and findings.
 #[derive(Default)]
@@ -24,7 +24,7 @@ pub(crate) struct Originals {
 }
 
 impl Originals {
-    pub(crate) fn from_tables(results: &[Taken]) -> Self {
+    pub(crate) fn from_tables(results: &[TableReading]) -> Self {
         let mut all = Self::default();
         for (taken, number) in results.iter().zip(0..) {
             let (set_aside, findings) = set_aside(taken);
@@ -69,7 +69,7 @@ fn mapping(table: &Table, Reading { roles, facts, .. }: &Reading) -> Mapping {
 }
 
 /// A record for each file of a table, with its digest and row counts. `mapping` is the index of the table's mapping.
-fn sources(Taken { open, table, reading, .. }: &Taken, mapping: u64) -> Vec<Source> {
+fn sources(TableReading { open, table, reading, .. }: &TableReading, mapping: u64) -> Vec<Source> {
     let files = &open.files;
     let of = |classes: &[(u64, Class)], wanted: fn(&Class) -> bool| {
         let mut counted = vec![0_u64; files.len()];
@@ -101,8 +101,8 @@ fn sources(Taken { open, table, reading, .. }: &Taken, mapping: u64) -> Vec<Sour
 }
 
 /// The rows of a table that could not be counted, as written in their file, and the findings about its rows.
-fn set_aside(taken: &Taken) -> (Vec<SetAside>, Vec<Finding>) {
-    let (Taken { open, table, reading, .. }, aside) = (taken, &taken.set_aside());
+fn set_aside(taken: &TableReading) -> (Vec<SetAside>, Vec<Finding>) {
+    let (TableReading { open, table, reading, .. }, aside) = (taken, &taken.set_aside());
     let (files, mut rows) = (&open.files, open.rows(aside.iter().map(|(line, _)| *line)));
     let place = |line: u64| {
         let (file, line) = table.place(line);

@@ -67,8 +67,9 @@ pub(crate) fn plan_folder(folder: &InputPath, request: &Request) -> Result<Plan,
     let named = |file: InputPath| {
         Some((file.to_path_buf(), file.strip_prefix(&**folder).ok()?.to_string_lossy().replace('\\', "/")))
     };
-    let files = files::of(&[folder.to_owned()])?.into_iter().filter(|file| *file != path).filter_map(named).collect();
-    let mut plan = Plan::of(Draft { toml, files, ..Draft::default() }, Ok(loaded));
+    let files =
+        files::expand(&[folder.to_owned()])?.into_iter().filter(|file| *file != path).filter_map(named).collect();
+    let mut plan = Plan::new(Draft { toml, files, ..Draft::default() }, Ok(loaded));
     plan.is_stored = true;
     let paths = request.hints.second_round.clone();
     let second = (!paths.is_empty()).then(|| Part { paths, ..Part::default() });

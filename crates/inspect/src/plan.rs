@@ -9,7 +9,7 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::PathBuf;
 
-use crate::draft::held;
+use crate::draft::in_memory_input;
 use crate::shown::Shown;
 use saylau_ingest::grouped::{Digests, Grouped};
 use saylau_ingest::{Loaded, Options};
@@ -28,7 +28,7 @@ use crate::export::Export;
 use crate::ledger::Ledger;
 use crate::originals::Originals;
 use crate::taken::TableRoles;
-use crate::told::{RowFilter, Told};
+use crate::told::{ColumnOption, RowFilter};
 use crate::{
     Draft, DraftChoices, DraftError, DraftKind, InspectOptions, Profile, TallyError, files, parts, shown, tables,
 };
@@ -166,7 +166,7 @@ impl<'a> Request<'a> {
 }
 
 impl Plan {
-    pub(crate) fn of(draft: Draft, count: Result<Loaded, Error>) -> Self {
+    pub(crate) fn new(draft: Draft, count: Result<Loaded, Error>) -> Self {
         Self {
             draft,
             count,
@@ -195,7 +195,11 @@ impl Plan {
 
     /// All files of the election's folder except `election.toml`, each with its name there.
     pub fn inputs(&self, store: &Store) -> Vec<(InputPath, String)> {
-        self.draft.inputs(store).into_iter().chain(self.copies.iter().map(|copy| held(store, copy))).collect()
+        self.draft
+            .inputs(store)
+            .into_iter()
+            .chain(self.copies.iter().map(|copy| in_memory_input(store, copy)))
+            .collect()
     }
 
     /// Moves the count out of the plan, leaving an error in its place.
@@ -217,7 +221,7 @@ impl Plan {
         {
             ledger.guess(say!("--encoding {encoding}    the letters are not UTF-8"));
         }
-        ledger.settled(&paths[0].display().to_string(), true)
+        ledger.ensure_settled(&paths[0].display().to_string(), true)
     }
 
     /// Moves the count out for display. For tables, its sources are rewritten to the paths that the user gave, since no
@@ -241,7 +245,7 @@ impl Plan {
 
 /// Reads files, drafts their election and counts it.
 pub fn plan(request: &Request) -> Result<Plan, TallyError> {
-    request.choices.columns.iter().try_for_each(|text| Told::parse(text).map(drop))?;
+    request.choices.columns.iter().try_for_each(|text| ColumnOption::parse(text).map(drop))?;
     let is_kept = matches!(request.purpose, Purpose::Draft | Purpose::Result);
     if is_kept && request.paths.iter().any(is_pipe) {
         return Err(DraftError::StandardInput.into());
@@ -312,13 +316,13 @@ fn by_profile(request: &Request) -> Result<Option<Plan>, TallyError> {
     let decides = matches!(purpose, Purpose::Outcome | Purpose::Result) && is_countable(&draft);
     let count =
         if decides { Digests::Wanted.load(&draft.toml, &draft.inputs(&request.store), options) } else { Ok(loaded) };
-    Ok(Some(Plan { reading, profile: (!is_named).then(|| profile.name().to_owned()), ..Plan::of(draft, count) }))
+    Ok(Some(Plan { reading, profile: (!is_named).then(|| profile.name().to_owned()), ..Plan::new(draft, count) }))
 }
 
 /// Replaces a lone folder that holds a single file by that file; returns any other paths unchanged.
 fn resolve_lone_file(paths: &[InputPath]) -> Result<Vec<InputPath>, Error> {
     let inside = match paths {
-        [folder] if folder.is_dir() => files::of(paths)?,
+        [folder] if folder.is_dir() => files::expand(paths)?,
         _ => Vec::new(),
     };
     Ok(if inside.len() == 1 { inside } else { paths.to_vec() })

@@ -13,7 +13,7 @@ use crate::given;
 use crate::open::OpenTable;
 use crate::register::Register;
 use crate::shown::{self, joined, sanitized};
-use crate::taken::Taken;
+use crate::taken::TableReading;
 use crate::{DraftChoices, DraftError, DraftKind, TallyError};
 
 /// The most characters of a row that a question quotes.
@@ -27,14 +27,14 @@ pub(crate) fn choose_reading<'t>(
     open: &'t OpenTable,
     checked: Checked<'t>,
     choices: &DraftChoices,
-) -> Result<Taken<'t>, TallyError> {
+) -> Result<TableReading<'t>, TallyError> {
     let Checked { verdict, check } = checked;
     let verdict = match &choices.contest {
         Some(wanted) => restrict_to_contest(verdict, wanted)?,
         None => verdict,
     };
     if let Some(reading) = verdict.first() {
-        Taken::ensure_no_duplicate_file(open, reading)?;
+        TableReading::ensure_no_duplicate_file(open, reading)?;
         given::ensure_obeyed(&open.given, &open.table, reading)?;
     }
     let reading = match (verdict, choices.reading) {
@@ -72,7 +72,7 @@ pub(crate) fn choose_reading<'t>(
         (Verdict::Ask(question), None) => return Err(unclear(open, question, check, choices).into()),
     };
     given::ensure_obeyed(&open.given, &open.table, &reading)?;
-    let taken = Taken::new(open, reading, choices.reading.is_some());
+    let taken = TableReading::new(open, reading, choices.reading.is_some());
     unclosed_quote_question(&taken)
         .or_else(|| second_table_question(&taken))
         .map_or(Ok(taken), |question| Err(question.into()))
@@ -177,7 +177,7 @@ pub(crate) fn unclear(open: &OpenTable, question: Question, check: &str, choices
     // List the columns only if a single reading is to be confirmed, or none is offered.
     let is_choice = offered.len() > 1;
     lines.extend((!is_choice).then(Message::default));
-    match offered.into_iter().next().map(|(number, reading)| (number, Taken::new(open, reading, false))) {
+    match offered.into_iter().next().map(|(number, reading)| (number, TableReading::new(open, reading, false))) {
         Some((_, taken)) if is_choice => lines.push(shown::advice(&taken, choices)),
         Some((number, taken)) => lines.extend(shown::explain_offer(&taken, number, choices)),
         None if table.columns.iter().all(|column| column.kind != Kind::Figure) => {
@@ -237,7 +237,7 @@ pub(crate) fn weights_question(open: &OpenTable, reading: &Reading) -> Option<Dr
 
 /// The error for a row with an unclosed quotation mark. Such a row looks like a note, but may hide the votes of a
 /// station or of all rows below.
-fn unclosed_quote_question(taken: &Taken) -> Option<DraftError> {
+fn unclosed_quote_question(taken: &TableReading) -> Option<DraftError> {
     let notes = taken.table.others.iter().filter(|(_, class)| matches!(class, Class::Note | Class::Signature));
     let (line, _) = taken.open.rows(notes.map(|(line, _)| *line)).into_iter().find(|(_, row)| row.is_open)?;
     let (file, line) = taken.table.place(line);
@@ -252,7 +252,7 @@ fn unclosed_quote_question(taken: &Taken) -> Option<DraftError> {
 
 /// The question to ask if an uncounted row seems to start the table of another contest, whose votes would be added to
 /// the wrong candidates.
-fn second_table_question(taken: &Taken) -> Option<DraftError> {
+fn second_table_question(taken: &TableReading) -> Option<DraftError> {
     let begins = |cells: &[String]| match &cells.iter().filter(|cell| !cell.is_empty()).collect::<Vec<_>>()[..] {
         [title] => seats_in(title).is_some(),
         [first, _, _, ..] => {

@@ -8,9 +8,9 @@ use saylau_reading::column::{Column, Groups, Kind};
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
-use crate::draft::Cells;
+use crate::draft::RowMarkers;
 use crate::places::station;
-use crate::taken::Taken;
+use crate::taken::TableReading;
 use crate::{Layout, Role, Roles, Why};
 
 /// The layout of a register of stations. Column indices are zero-based.
@@ -21,7 +21,7 @@ pub(crate) struct Register {
     pub constituency: Option<usize>,
     pub on_list: Option<usize>,
     /// The cell values that identify rows of totals.
-    pub totals: Cells,
+    pub totals: RowMarkers,
     /// The number of stations in the register.
     stations: usize,
 }
@@ -42,7 +42,7 @@ impl Register {
         let is_place =
             |at: &usize| matches!(says[*at], Some(Says::Station | Says::Region | Says::Constituency | Says::Place));
         let places: Vec<usize> = (0..says.len()).filter(is_place).collect();
-        let (mut totals, mut total_rows) = (Cells::new(), BTreeSet::new());
+        let (mut totals, mut total_rows) = (RowMarkers::new(), BTreeSet::new());
         for column in table.at(&places) {
             for (row, _) in column.totals().enumerate().filter(|(_, is_total)| *is_total) {
                 totals.entry(column.at + 1).or_default().insert(column.text(row).to_owned());
@@ -61,7 +61,7 @@ impl Register {
 
     /// The note for results that cover fewer stations than a register without constituencies. The count cannot tell
     /// where the other stations belong, so it does not report them as missing.
-    pub(crate) fn missing_stations_note(&self, results: &Taken) -> Option<Message> {
+    pub(crate) fn missing_stations_note(&self, results: &TableReading) -> Option<Message> {
         let counted = Groups::by(&results.table.at(&results.station), results.table.rows()).count();
         let stations = self.stations;
         (self.constituency.is_none() && counted < stations && results.contests().count() > 1 && results.shares_no_station())

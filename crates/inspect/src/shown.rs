@@ -9,16 +9,16 @@ use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::{is_control, shell_word};
 
-use crate::draft::Described;
+use crate::draft::TotalsLayout;
 use crate::draft::options::visible;
 use crate::export::{Export, Members};
 use crate::first_rows::PREVIEW_ROWS;
-use crate::in_short::Uses;
+use crate::in_short::ColumnSummary;
 use crate::ledger::Ledger;
 use crate::open::OpenTable;
 use crate::register::Register;
 use crate::roles::in_mapping;
-use crate::taken::Taken;
+use crate::taken::TableReading;
 use crate::{DraftChoices, Role, Roles, grade};
 
 /// The most characters shown of a header or cell.
@@ -40,7 +40,7 @@ pub struct Shown {
     /// Notes on input that the election does not use, other than questions and warnings.
     pub loose_ends: Vec<Message>,
     /// The file names and summary of each table that has a short form, keyed by the index of its first line.
-    pub(crate) tables: BTreeMap<usize, (String, Uses)>,
+    pub(crate) tables: BTreeMap<usize, (String, ColumnSummary)>,
     /// The indices of the lines that the short form omits.
     pub(crate) details: BTreeSet<usize>,
 }
@@ -90,7 +90,7 @@ impl ShownColumn {
 }
 
 /// Explains the reading by which a table is counted. `counted` is its count, if that includes no unrelated tables.
-pub(crate) fn explain_table(taken: &Taken, counted: Option<&Loaded>, choices: &DraftChoices) -> Shown {
+pub(crate) fn explain_table(taken: &TableReading, counted: Option<&Loaded>, choices: &DraftChoices) -> Shown {
     let mut shown = Shown::of_columns(layout_heading(taken), shown_columns(taken.open, Some(&taken.roles())));
     let roles = |column: &ShownColumn| {
         let used = column.role.filter(|role| !matches!(role, Role::Beside | Role::Unknown | Role::Empty));
@@ -100,7 +100,7 @@ pub(crate) fn explain_table(taken: &Taken, counted: Option<&Loaded>, choices: &D
     let holds_votes = |role| {
         if taken.reading.facts.ballots { role == Role::Choice } else { matches!(role, Role::Votes | Role::Option) }
     };
-    let uses = Uses::of(columns.map(|column| (column.header.as_str(), roles(column))), holds_votes);
+    let uses = ColumnSummary::new(columns.map(|column| (column.header.as_str(), roles(column))), holds_votes);
     shown.shorten(
         shown.lines.len(),
         table_name(taken),
@@ -117,7 +117,7 @@ pub(crate) fn explain_table(taken: &Taken, counted: Option<&Loaded>, choices: &D
 }
 
 /// The lines that describe the reading that a question offers as `--reading number`.
-pub(crate) fn explain_offer(taken: &Taken, number: usize, choices: &DraftChoices) -> Vec<Message> {
+pub(crate) fn explain_offer(taken: &TableReading, number: usize, choices: &DraftChoices) -> Vec<Message> {
     let mut lines = vec![say!("With --reading {number} the columns are:")];
     lines.extend(column_lines(&shown_columns(taken.open, Some(&taken.roles()))));
     lines.extend(grade::describe_grouping(taken, choices));
@@ -133,7 +133,7 @@ pub(crate) fn explain_offer(taken: &Taken, number: usize, choices: &DraftChoices
 }
 
 /// The closing advice of a question that offers several readings. `taken` is the likeliest of them.
-pub(crate) fn advice(taken: &Taken, choices: &DraftChoices) -> Message {
+pub(crate) fn advice(taken: &TableReading, choices: &DraftChoices) -> Message {
     match equivalent_options(taken, choices) {
         _ if taken.reading.facts.ballots => say!("Add one of these, or name another column with --column choice=N."),
         Some(options) => {
@@ -160,7 +160,7 @@ pub(crate) fn register(open: &OpenTable, register: &Register) -> Shown {
 pub(crate) fn export(export: &Export, members: &Members, used_as: &dyn Fn(usize) -> Option<Role>) -> Shown {
     let file = visible(&export.parts[0].paths[0].file_name().unwrap_or_default().to_string_lossy());
     let names: Vec<String> =
-        export.contests.iter().take(MAX_LINES).map(|contest| format!("“{}”", cut(&contest.name))).collect();
+        export.contests.iter().take(MAX_LINES).map(|contest| format!("“{}”", truncated(&contest.name))).collect();
     let more = if export.contests.len() > MAX_LINES { ", …" } else { "" };
     if export.system == saylau_cvr::System::Blt {
         return Shown::of_columns(say!("{file}: ranked ballots (BLT) of {}{more}.", names.join(", ")), Vec::new());
@@ -207,7 +207,7 @@ pub(crate) fn by_profile(name: &str, loaded: &Loaded) -> Shown {
 }
 
 /// The display name of a table: its file and sheet, or the first and last of several files.
-fn table_name(taken: &Taken) -> String {
+fn table_name(taken: &TableReading) -> String {
     visible(&match (&taken.open.files[..], taken.open.files[0].wanted.sheet.as_ref()) {
         ([only], Some(sheet)) => format!("{}, {sheet}", only.name),
         ([first, .., last], _) => format!("{} … {}", first.name, last.name),
@@ -215,7 +215,7 @@ fn table_name(taken: &Taken) -> String {
     })
 }
 
-fn layout_heading(taken: &Taken) -> Message {
+fn layout_heading(taken: &TableReading) -> Message {
     let file = table_name(taken);
     match (taken.is_wide(), taken.table.turned) {
         _ if taken.reading.facts.ballots => say!("{}: each row is a ballot. Its columns:", file),
@@ -252,20 +252,20 @@ fn column_lines(all: &[ShownColumn]) -> Vec<Message> {
     let (listed, used): (Vec<ShownColumn>, Vec<ShownColumn>) = used.into_iter().partition(|column| {
         are_many && if is_bare { column.position > 2 * MAX_LINES } else { column.role == Some(Role::Option) }
     });
-    let width = used.iter().map(|column| cut(&column.header).chars().count()).max().unwrap_or(0);
+    let width = used.iter().map(|column| truncated(&column.header).chars().count()).max().unwrap_or(0);
     let words = |column: &ShownColumn| column.role.map(role).unwrap_or_default();
     let line = |column: &ShownColumn| {
         Message::in_each_language(|language| {
             let roles = used.iter().map(|column| words(column).get(language).chars().count()).max().unwrap_or(0);
-            let examples: Vec<String> = column.examples.iter().map(|cell| cut(cell)).collect();
+            let examples: Vec<String> = column.examples.iter().map(|cell| truncated(cell)).collect();
             let role = if is_bare { String::new() } else { format!("{:roles$}  ", words(column).get(language)) };
-            format!("{:>4}  {:width$}  {role}{}", column.position, cut(&column.header), examples.join("; "))
+            format!("{:>4}  {:width$}  {role}{}", column.position, truncated(&column.header), examples.join("; "))
                 .trim_end()
                 .to_owned()
         })
     };
     let named = |columns: &[ShownColumn], most: usize| {
-        let names = columns.iter().take(most).map(|column| numbered(column.position, &cut(&column.header)));
+        let names = columns.iter().take(most).map(|column| numbered(column.position, &truncated(&column.header)));
         names.chain((columns.len() > most).then(|| "…".to_owned())).collect::<Vec<_>>()
     };
     let mut lines: Vec<Message> = used.iter().map(line).collect();
@@ -284,7 +284,7 @@ fn column_lines(all: &[ShownColumn]) -> Vec<Message> {
 }
 
 /// One line for each kind of uncounted row, such as totals or notes, with their line numbers.
-fn uncounted_row_lines(taken: &Taken) -> Vec<Message> {
+fn uncounted_row_lines(taken: &TableReading) -> Vec<Message> {
     let mut kinds: Vec<(Message, Vec<u64>)> = Vec::new();
     for (line, class) in taken.reading.classes.iter().chain(&taken.table.others) {
         let kind = match class {
@@ -338,7 +338,7 @@ pub(crate) fn numbered(position: usize, header: &str) -> String {
 
 /// The `--column` options that state every column's role, so that nothing is guessed. `None` if options cannot express
 /// this reading.
-fn equivalent_options(taken: &Taken, choices: &DraftChoices) -> Option<String> {
+fn equivalent_options(taken: &TableReading, choices: &DraftChoices) -> Option<String> {
     let reading = &taken.reading;
     let side_by_side = reading.roles.contests.is_empty() && taken.contests().count() > 1;
     if taken.open.is_rearranged || side_by_side || !reading.roles.regions.is_empty() || reading.facts.ballots {
@@ -350,7 +350,7 @@ fn equivalent_options(taken: &Taken, choices: &DraftChoices) -> Option<String> {
         None => roles.push((name, vec![at])),
     };
     for (at, (role, _)) in taken.roles().columns.into_iter().enumerate().filter(|(_, (role, _))| *role != Role::Empty) {
-        let is_district = choices.kind.in_constituencies() && Described::district(taken) == Some(at + 1);
+        let is_district = choices.kind.in_constituencies() && TotalsLayout::district(taken) == Some(at + 1);
         add(crate::told::name(if is_district { Role::Constituency } else { role }), at);
     }
     roles.sort_by_key(|(name, _)| *name == "none");
@@ -424,7 +424,7 @@ pub(crate) fn account(account: Account) -> Message {
     }
 }
 
-pub(crate) fn cut(text: &str) -> String {
+pub(crate) fn truncated(text: &str) -> String {
     let text = visible(text);
     text.char_indices().nth(MAX_CHARS).map_or_else(|| text.clone(), |(end, _)| format!("{}…", &text[..end]))
 }

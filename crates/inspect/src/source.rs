@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::draft::reported::Remarks;
-use crate::draft::{Described, Numbers, headers};
+use crate::draft::{NumberFormat, TotalsLayout, headers};
 use crate::open::OpenTable;
 use crate::register::Register;
 use saylau_sheets::input::InputPath;
@@ -13,7 +13,7 @@ use saylau_sheets::input::InputPath;
 pub(crate) struct Source {
     pub files: Vec<SourceFile>,
     pub remarks: Remarks,
-    pub holds: Holds,
+    pub holds: Contents,
 }
 
 /// A file, and how it is opened.
@@ -33,25 +33,25 @@ pub(crate) struct Opening {
 
 /// What the files of a source contain: results, ballots or a register.
 #[derive(Clone)]
-pub(crate) enum Holds {
-    Results(Box<Described>),
+pub(crate) enum Contents {
+    Results(Box<TotalsLayout>),
     /// Ballots from a form or an export.
     Ballots(Box<crate::ballots::sources::Source>),
-    Register(Register, Written),
+    Register(Register, TableFormat),
 }
 
 /// The format of a table: its headers, number format and header rows.
 #[derive(Clone, Default)]
-pub(crate) struct Written {
+pub(crate) struct TableFormat {
     /// The headers that identify their column better than its position does, keyed by 1-based position.
     pub headers: BTreeMap<usize, String>,
-    pub numbers: Numbers,
+    pub numbers: NumberFormat,
     /// The number of rows above the data.
     pub header_rows: usize,
 }
 
 impl Source {
-    pub(crate) fn of_table(open: &OpenTable, remarks: Remarks, holds: Holds) -> Self {
+    pub(crate) fn of_table(open: &OpenTable, remarks: Remarks, holds: Contents) -> Self {
         let file = |file: &crate::open::File| {
             let (encoding, sheet) = (file.encoding().map(str::to_owned), file.wanted.sheet.clone());
             SourceFile { path: file.path.clone(), opening: Opening { encoding, delimiter: file.delimiter, sheet } }
@@ -60,15 +60,15 @@ impl Source {
     }
 
     pub(crate) fn of_register(open: &OpenTable, register: Register) -> Self {
-        let written = Written {
+        let written = TableFormat {
             headers: headers(open),
-            numbers: Numbers::of(&open.table, register.on_list),
+            numbers: NumberFormat::detect(&open.table, register.on_list),
             header_rows: open.header_rows(),
         };
-        Self::of_table(open, Remarks::default(), Holds::Register(register, written))
+        Self::of_table(open, Remarks::default(), Contents::Register(register, written))
     }
 
-    pub(crate) fn described(&self) -> Option<&Described> {
-        if let Holds::Results(described) = &self.holds { Some(described) } else { None }
+    pub(crate) fn described(&self) -> Option<&TotalsLayout> {
+        if let Contents::Results(described) = &self.holds { Some(described) } else { None }
     }
 }

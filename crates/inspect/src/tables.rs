@@ -15,15 +15,15 @@ use saylau_tally::message::{Message, say};
 
 use crate::attempt::{self, Attempt};
 use crate::draft::reported::Remarks;
-use crate::draft::{self, Assumed, Described, Open};
+use crate::draft::{self, Assumed, Open, TotalsLayout};
 use crate::export::Export;
 use crate::ledger::Ledger;
 use crate::open::{self, OpenFiles, OpenTable};
 use crate::plan::{Plan, Purpose, Request};
 use crate::questions::{self, choose_reading};
 use crate::register::Register;
-use crate::source::{Holds, Source};
-use crate::taken::{TableRoles, Taken};
+use crate::source::{Contents, Source};
+use crate::taken::{TableReading, TableRoles};
 use crate::totals::said::RowOptions;
 use crate::totals::{self, TotalsCheck};
 use crate::{DraftChoices, DraftError, InspectOptions, TallyError, accounts, ballots, copy, grade, shown, typed_lists};
@@ -31,7 +31,7 @@ use crate::{DraftChoices, DraftError, InspectOptions, TallyError, accounts, ball
 /// The opened tables, classified as results, registers or unreadable.
 #[derive(Default)]
 struct ClassifiedTables<'t> {
-    results: Vec<Taken<'t>>,
+    results: Vec<TableReading<'t>>,
     registers: Vec<(&'t OpenTable, Register)>,
     /// Notes on the tables that are not counted.
     left_out: Vec<Message>,
@@ -94,7 +94,7 @@ fn plan_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Re
     }
     let (table, Checked { verdict, check }) = (&open.table, checked(&open.table));
     if let Some(reading) = verdict.first() {
-        Taken::ensure_no_duplicate_file(open, reading)?;
+        TableReading::ensure_no_duplicate_file(open, reading)?;
         if let Some(question) = questions::weights_question(open, reading).filter(|_| choices.columns.is_empty()) {
             return Err(question.into());
         }
@@ -108,7 +108,7 @@ fn plan_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Re
     }
     let contests: Vec<_> = lists.iter().flat_map(|list| list.contests.clone()).collect();
     if choices.reading.is_none() && typed_lists::are_ballots(table, &verdict, &contests) {
-        let plan = ballots::of_exports(lists, &[], &[], request);
+        let plan = ballots::plan_exports(lists, &[], &[], request);
         if let Err(TallyError::Draft(DraftError::Unclear { .. })) = plan {
             return plan;
         }
@@ -117,7 +117,7 @@ fn plan_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Re
             counted.is_some_and(|loaded| matches!(verdict, Verdict::Ask(_)) && typed_lists::are_blank(table, loaded));
         if let Some(question) = counted
             .filter(|_| !is_blank && choices.votes_each.is_none())
-            .and_then(|loaded| typed_lists::votes_each(&open.called(), loaded, choices))
+            .and_then(|loaded| typed_lists::votes_each_question(&open.called(), loaded, choices))
         {
             return Err(question.into());
         }
@@ -137,7 +137,7 @@ fn plan_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Re
         && choices.columns.is_empty()
     {
         totals::refuse_unusable(request.hints)?;
-        return Ok(Plan::of(draft::of_blank_form(open, choices), Err(no_votes_yet(open))));
+        return Ok(Plan::new(draft::from_blank_form(open, choices), Err(no_votes_yet(open))));
     }
     let left_out = opened
         .markup
@@ -210,7 +210,7 @@ fn classify_sheets(opened: &OpenFiles) -> Option<ClassifiedTables<'_>> {
     for open in &opened.tables {
         let sheet = open.files[0].sheet().unwrap_or_default();
         match read(&open.table) {
-            Verdict::Read(reading) => sorted.add(Taken::new(open, *reading, false)),
+            Verdict::Read(reading) => sorted.add(TableReading::new(open, *reading, false)),
             Verdict::Ask(question) => {
                 asked += usize::from(!question.readings.is_empty());
                 let why = question.text;
@@ -276,8 +276,8 @@ fn classify<'t>(
 
 impl<'t> ClassifiedTables<'t> {
     /// Adds a table, unless another one has the same votes.
-    fn add(&mut self, taken: Taken<'t>) {
-        let votes = |taken: &Taken| attempt::expected_votes(std::slice::from_ref(taken), false);
+    fn add(&mut self, taken: TableReading<'t>) {
+        let votes = |taken: &TableReading| attempt::expected_votes(std::slice::from_ref(taken), false);
         if self.results.iter().any(|other| votes(other) == votes(&taken)) {
             let label = label(&taken);
             self.left_out
@@ -289,7 +289,7 @@ impl<'t> ClassifiedTables<'t> {
 }
 
 /// The name of a table among several, used to name its contests: its sheet or its files.
-pub(crate) fn label(taken: &Taken) -> String {
+pub(crate) fn label(taken: &TableReading) -> String {
     match (taken.open.files[0].sheet(), &taken.open.files[..]) {
         (Some(sheet), [_]) => sheet.to_owned(),
         (_, [first, .., last]) => format!("{} … {}", first.name, last.name),
@@ -323,7 +323,7 @@ fn plan_classified(mut sorted: ClassifiedTables, exports: &[Export], request: &R
     for left_out in &sorted.left_out {
         ledger.guess(left_out.clone());
     }
-    ledger.settled(&first.open.called(), request.is_strict)?;
+    ledger.ensure_settled(&first.open.called(), request.is_strict)?;
     let skipped: Vec<Message> = opened.iter().flat_map(|open| open.applied.left_out.clone()).collect();
     sorted.left_out.extend(skipped.iter().cloned().chain(summary));
     let commission = ledger.toml() + request.commission;
@@ -359,11 +359,11 @@ fn count_classified(sorted: ClassifiedTables, exports: &[Export], request: &Requ
     };
     if !exports.is_empty() {
         beside.extend(check_sources(&results, choices)?);
-        let mut plan = ballots::of_exports(exports, &beside, &assumed(&left_out, true), request)?;
+        let mut plan = ballots::plan_exports(exports, &beside, &assumed(&left_out, true), request)?;
         for taken in &results {
             plan.reading.append(shown::explain_table(taken, None, choices));
         }
-        plan.tables = results.iter().map(Taken::kept).collect();
+        plan.tables = results.iter().map(TableReading::table_roles).collect();
         return Ok(plan.with_registers(&registers));
     }
     let attempted = |request: &Request| {
@@ -392,8 +392,8 @@ fn count_classified(sorted: ClassifiedTables, exports: &[Export], request: &Requ
     // The header may mean something else, or the votes of a candidate may be missing from every row.
     if !attempt.mistaken.is_empty() && choices.decides() {
         let mut ledger = Ledger::default();
-        ledger.warn(accounts::unchecked(&attempt.mistaken));
-        ledger.settled(&results[0].open.called(), request.is_strict)?;
+        ledger.warn(accounts::unchecked_warning(&attempt.mistaken));
+        ledger.ensure_settled(&results[0].open.called(), request.is_strict)?;
         attempt = attempted(&Request { commission: &(ledger.toml() + request.commission), ..request.clone() })?;
     }
     for taken in &mut results {
@@ -404,7 +404,7 @@ fn count_classified(sorted: ClassifiedTables, exports: &[Export], request: &Requ
     for taken in &results {
         reading.append(shown::explain_table(taken, counted.filter(|_| together), choices));
     }
-    let tables = results.iter().map(Taken::kept).collect();
+    let tables = results.iter().map(TableReading::table_roles).collect();
     Ok(Plan { reading, tables, are_tables: true, ..attempt.into_plan() }.with_registers(&registers))
 }
 
@@ -425,42 +425,42 @@ impl Plan {
 
 /// Whether tables with different columns are parts of the same contests: the contests have titles, or the same choices,
 /// or are constituencies under the law.
-fn belong_together(results: &[Taken], choices: &DraftChoices) -> bool {
+fn belong_together(results: &[TableReading], choices: &DraftChoices) -> bool {
     let are_sheets = results.iter().all(|taken| taken.open.files[0].path == results[0].open.files[0].path);
-    let have_titles = results.iter().flat_map(Taken::contests).all(|contest| !contest.title.is_empty());
+    let have_titles = results.iter().flat_map(TableReading::contests).all(|contest| !contest.title.is_empty());
     let have_districts =
-        choices.kind.in_constituencies() && results.iter().all(|taken| Described::district(taken).is_some());
+        choices.kind.in_constituencies() && results.iter().all(|taken| TotalsLayout::district(taken).is_some());
     let are_alike = results.iter().all(|taken| taken.contests().count() == 1) && papers(results).len() == 1;
     !are_sheets && (have_titles || have_districts || are_alike)
 }
 
 /// The distinct ballot papers of all contests, each as its set of normalised option names.
-fn papers(results: &[Taken]) -> BTreeSet<BTreeSet<String>> {
+fn papers(results: &[TableReading]) -> BTreeSet<BTreeSet<String>> {
     let paper =
         |contest: &saylau_reading::Contest| contest.options.iter().map(|(_, name, _)| words::key(name)).collect();
-    results.iter().flat_map(Taken::contests).map(paper).collect()
+    results.iter().flat_map(TableReading::contests).map(paper).collect()
 }
 
-fn have_same_choices(results: &[Taken]) -> bool {
-    2 * papers(results).len() <= results.iter().flat_map(Taken::contests).count()
+fn have_same_choices(results: &[TableReading]) -> bool {
+    2 * papers(results).len() <= results.iter().flat_map(TableReading::contests).count()
 }
 
 /// Converts result tables into sources that are used only to check the count of ballots.
-fn check_sources(results: &[Taken], choices: &DraftChoices) -> Result<Vec<Source>, DraftError> {
-    let source = |taken: &Taken| {
-        let described = Described::of(taken).and_then(|described| described.fitted(choices, true)).ok_or_else(|| DraftError::Unclear {
+fn check_sources(results: &[TableReading], choices: &DraftChoices) -> Result<Vec<Source>, DraftError> {
+    let source = |taken: &TableReading| {
+        let described = TotalsLayout::from_reading(taken).and_then(|described| described.fitted(choices, true)).ok_or_else(|| DraftError::Unclear {
             file: taken.open.called(),
             question: say!("this table cannot check the ballots beside it; leave it out, or describe it in election.toml with use = \"check\""),
             readings: Message::default(),
         })?;
-        Ok(Source::of_table(taken.open, Remarks::default(), Holds::Results(described.listed().into())))
+        Ok(Source::of_table(taken.open, Remarks::default(), Contents::Results(described.listed().into())))
     };
     results.iter().map(source).collect()
 }
 
 /// The other files that were given along with plain ballot files.
 #[derive(Default)]
-pub(crate) struct Beside {
+pub(crate) struct OtherFiles {
     /// A register, and protocols that the ballots are checked against.
     pub sources: Vec<Source>,
     /// Notes on the files that are not used.
@@ -471,9 +471,13 @@ pub(crate) struct Beside {
 }
 
 /// Opens and classifies the files that were given along with plain ballots.
-pub(crate) fn beside(paths: &[InputPath], look: &InspectOptions, choices: &DraftChoices) -> Result<Beside, TallyError> {
+pub(crate) fn open_other_files(
+    paths: &[InputPath],
+    look: &InspectOptions,
+    choices: &DraftChoices,
+) -> Result<OtherFiles, TallyError> {
     if paths.is_empty() {
-        return Ok(Beside::default());
+        return Ok(OtherFiles::default());
     }
     // `--column` and `--contest` apply to the ballots, not to these files.
     let choices = &DraftChoices { columns: Vec::new(), contest: None, ..choices.clone() };
@@ -500,5 +504,5 @@ pub(crate) fn beside(paths: &[InputPath], look: &InspectOptions, choices: &Draft
     let mut sources: Vec<Source> =
         registers.iter().map(|(open, register)| Source::of_register(open, register.clone())).collect();
     sources.extend(if other_ballots.is_none() { check_sources(&results, choices)? } else { Vec::new() });
-    Ok(Beside { sources, left_out, other_ballots, unknown })
+    Ok(OtherFiles { sources, left_out, other_ballots, unknown })
 }

@@ -15,7 +15,7 @@ use saylau_tally::message::{Message, say};
 use std::path::PathBuf;
 
 use crate::accounts::{self, Accounts};
-use crate::draft::called;
+use crate::draft::column_names;
 use crate::given::{self, role_of};
 use crate::open::OpenTable;
 use crate::shown::sanitized;
@@ -25,7 +25,7 @@ use crate::{Layout, Role, Roles, Why, places};
 const CATCH_ALL_DIVISOR: u64 = 20;
 
 /// A table with its accepted reading, and the account and station columns derived from that.
-pub(crate) struct Taken<'t> {
+pub(crate) struct TableReading<'t> {
     pub open: &'t OpenTable,
     pub table: &'t Table,
     pub reading: Reading<'t>,
@@ -46,7 +46,7 @@ pub(crate) struct TableRoles {
     pub totals: Vec<u64>,
 }
 
-impl<'t> Taken<'t> {
+impl<'t> TableReading<'t> {
     pub(crate) fn new(open: &'t OpenTable, reading: Reading<'t>, is_chosen: bool) -> Self {
         let table = &open.table;
         let accounts = accounts::find_accounts(table, &reading, &open.given);
@@ -125,7 +125,7 @@ impl<'t> Taken<'t> {
         (role, why)
     }
 
-    pub(crate) fn kept(&self) -> TableRoles {
+    pub(crate) fn table_roles(&self) -> TableRoles {
         let totals = self.reading.classes.iter().filter(|(_, class)| *class == Class::Total);
         TableRoles { file: self.open.key(), roles: self.roles(), totals: totals.map(|(line, _)| *line).collect() }
     }
@@ -146,7 +146,7 @@ impl<'t> Taken<'t> {
     }
 
     /// Whether some station or contest has not reported its figures yet.
-    pub(crate) fn awaits(&self) -> bool {
+    pub(crate) fn has_unreported(&self) -> bool {
         !self.reading.unreported(self.table).is_empty()
     }
 
@@ -160,7 +160,7 @@ impl<'t> Taken<'t> {
     pub(crate) fn assumed(&self) -> Vec<Message> {
         let roles = &self.reading.roles;
         let headed =
-            |columns: &[usize]| called(columns.iter().map(|at| (at + 1, self.table.columns[*at].name.as_str())));
+            |columns: &[usize]| column_names(columns.iter().map(|at| (at + 1, self.table.columns[*at].name.as_str())));
         let (votes, names) = (headed(&roles.votes), headed(&roles.choices));
         let is_said = |at: &usize| role_of(&self.open.given, *at).is_some();
         let first = if self.is_chosen || roles.choices.iter().chain(&roles.votes).all(is_said) {
@@ -211,7 +211,7 @@ impl<'t> Taken<'t> {
     }
 
     /// The number of votes per ballot, rounded up, if most rows have more votes than ballots.
-    pub(crate) fn votes_a_ballot(&self) -> Option<u128> {
+    pub(crate) fn votes_per_ballot(&self) -> Option<u128> {
         let of = |account| self.accounts.get(&account).map(|columns| self.table.at(columns));
         let (votes, invalid) =
             (self.table.at(&self.reading.roles.choices), of(Account::Invalid).filter(|_| of(Account::Valid).is_none()));
@@ -238,7 +238,7 @@ impl<'t> Taken<'t> {
 
     /// The 1-based positions of the other columns of a wide table that are known to hold no votes: the user or a header
     /// says so, they number places, or the choices add up to the stated total without them.
-    pub(crate) fn no_votes(&self) -> Vec<usize> {
+    pub(crate) fn non_vote_columns(&self) -> Vec<usize> {
         let roles = &self.reading.roles;
         let used = || [&roles.choices, &self.station, &roles.contests].into_iter().chain(self.accounts.values());
         let is_known = |column: &&Column| {

@@ -52,7 +52,7 @@ pub(crate) fn role(name: &str) -> Option<Role> {
 
 /// One parsed `--column` option, whose columns have not yet been looked up in a file.
 #[derive(Clone, Copy)]
-pub(crate) struct Told<'t> {
+pub(crate) struct ColumnOption<'t> {
     /// The option's value as it was typed.
     pub text: &'t str,
     pub role: Role,
@@ -60,7 +60,7 @@ pub(crate) struct Told<'t> {
     pub columns: &'t str,
 }
 
-impl<'t> Told<'t> {
+impl<'t> ColumnOption<'t> {
     pub(crate) fn parse(text: &'t str) -> Result<Self, DraftError> {
         let (name, columns) = text.split_once('=').unzip();
         let told = name.and_then(|name| role(name.trim())).zip(columns);
@@ -84,8 +84,8 @@ impl<'t> Told<'t> {
 
 impl DraftChoices {
     /// The parsed `--column` options. Invalid ones are skipped, having been rejected before any file was opened.
-    pub(crate) fn told(&self) -> impl Iterator<Item = Told<'_>> {
-        self.columns.iter().filter_map(|text| Told::parse(text).ok())
+    pub(crate) fn told(&self) -> impl Iterator<Item = ColumnOption<'_>> {
+        self.columns.iter().filter_map(|text| ColumnOption::parse(text).ok())
     }
 
     /// Whether a `--column` gives one of these roles.

@@ -185,7 +185,7 @@ pub(crate) fn are_blank(table: &Table, loaded: &Loaded) -> bool {
 
 /// Asks how many votes a voter has, if that was only assumed and over a tenth of the ballots have several marks.
 /// Counting those as spoilt would let the few remaining ballots decide.
-pub(crate) fn votes_each(file: &str, loaded: &Loaded, choices: &DraftChoices) -> Option<DraftError> {
+pub(crate) fn votes_each_question(file: &str, loaded: &Loaded, choices: &DraftChoices) -> Option<DraftError> {
     let is_assumed = |contest: &Contest| {
         loaded
             .findings

@@ -12,7 +12,7 @@ use super::text::tables;
 use super::{Election, is_second};
 use crate::TallyError;
 use crate::ballots::lists::{Candidate, Facts, List, Withdrawal};
-use crate::describe::words::likeness;
+use crate::describe::words::match_key;
 use crate::draft::options::can_be_id;
 
 impl Election<'_> {
@@ -81,7 +81,7 @@ impl Election<'_> {
         let place = paper.clone();
         for option in &mut paper.options {
             // Namesakes may stand in two constituencies.
-            let named = listed.iter().filter(|one| likeness(&one.name) == likeness(name(option)));
+            let named = listed.iter().filter(|one| match_key(&one.name) == match_key(name(option)));
             let Some(one) = named.max_by_key(|one| stands_in(one, &place)) else { continue };
             let Facts { withdrawal, registered, length } = one.facts;
             if withdrawal == Some(Withdrawal::BeforeTheVote) {
@@ -116,5 +116,5 @@ pub(super) fn name(option: &BallotOption) -> &str {
 }
 
 fn stands_in(one: &Candidate, paper: &Constituency) -> bool {
-    one.constituency.as_deref().map(likeness) == Some(likeness(paper.id.as_str()))
+    one.constituency.as_deref().map(match_key) == Some(match_key(paper.id.as_str()))
 }

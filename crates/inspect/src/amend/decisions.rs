@@ -14,8 +14,8 @@ use toml_edit::{Array, Item, Table, value};
 
 use super::text::{day, name, tables};
 use super::{Election, is_same_file, refused};
-use crate::ballots::some;
-use crate::describe::words::likeness;
+use crate::ballots::quoted_names;
+use crate::describe::words::match_key;
 use crate::draft::options::visible;
 use crate::plan::Purpose;
 use crate::told::shell_word;
@@ -57,7 +57,7 @@ impl Answer<'_> {
     /// match is preferred to a similar spelling.
     fn find_in<'i>(self, among: &'i [Id], election: &Model) -> Option<&'i Id> {
         let is_exact = |id: &&Id| id.as_str() == self.chosen || option_name(id, election) == self.chosen;
-        let is_alike = |id: &&Id| likeness(option_name(id, election)) == likeness(self.chosen);
+        let is_alike = |id: &&Id| match_key(option_name(id, election)) == match_key(self.chosen);
         among.iter().find(is_exact).or_else(|| among.iter().find(is_alike))
     }
 }
@@ -122,7 +122,7 @@ impl Election<'_> {
                 id.is_none()
             });
             if (chosen.len() as u64) < question.choose {
-                let tied = some(question.among.iter().map(|id| option_name(id, election)));
+                let tied = quoted_names(question.among.iter().map(|id| option_name(id, election)));
                 let why = say!("{} of {tied} {0|is|are} to be chosen; give the option once for each", question.choose);
                 return Err(answer.refused(why).into());
             }

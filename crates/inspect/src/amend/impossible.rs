@@ -10,7 +10,7 @@ use saylau_tally::mapping::Meaning;
 use saylau_tally::message::{Message, say};
 
 use super::Election;
-use crate::ballots::some;
+use crate::ballots::quoted_names;
 use crate::draft::options::visible;
 use crate::ledger::Ledger;
 use crate::plan::Purpose;
@@ -91,7 +91,7 @@ fn check_single_region(loaded: &Loaded, contest: &Contest, count: &ContestCount,
     let Some(regions) = regions.find(|regions| regions.len() > 1) else { return };
     let question = say!(
         "The votes of several regions would be added up: {}. No maslikhat and no constituency spans two regions. Which is meant?",
-        some(regions.iter().copied())
+        quoted_names(regions.iter().copied())
     );
     let each = regions
         .iter()

@@ -85,7 +85,7 @@ impl<'r> Election<'r> {
     /// Ends the amending and returns the plan with the edited text and its count. Fails if a question is open.
     pub(crate) fn finished(mut self) -> Result<Plan, TallyError> {
         let ledger = std::mem::take(&mut self.ledger);
-        ledger.settled(&self.request.paths[0].display().to_string(), self.request.is_strict)?;
+        ledger.ensure_settled(&self.request.paths[0].display().to_string(), self.request.is_strict)?;
         if !ledger.toml().is_empty() {
             self.text_mut()?.append(&ledger.toml())?;
         }

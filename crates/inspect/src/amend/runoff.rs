@@ -12,8 +12,8 @@ use toml_edit::{Array, InlineTable, Item, Table, value};
 use super::candidates::name;
 use super::text::{self, ElectionText, day, inner, number, tables};
 use super::{Election, has_gaps, is_second, refused};
-use crate::ballots::{lines, some};
-use crate::describe::words::likeness;
+use crate::ballots::{lines, quoted_names};
+use crate::describe::words::match_key;
 use crate::plan::Plan;
 use crate::told::shell_word;
 use crate::totals::{may_be_same_name, same_option};
@@ -58,7 +58,7 @@ impl Election<'_> {
         if contests.iter().any(is_second) {
             let held: Vec<_> =
                 self.plan.draft.files.iter().filter_map(|(path, _)| request.store.at(path).read().ok()).collect();
-            let given = crate::files::of(&request.hints.second_round)?;
+            let given = crate::files::expand(&request.hints.second_round)?;
             if given.iter().all(|path| path.read().is_ok_and(|bytes| held.contains(&bytes))) {
                 return Ok(None);
             }
@@ -125,7 +125,7 @@ impl Election<'_> {
                     stood.extend(paper.options.iter().map(|one| (second, &paper.id, one, is_known(&one.id))));
                 }
             }
-            let named: Vec<_> = stood.iter().filter(|(_, _, one, _)| likeness(name(one)) == likeness(gone)).collect();
+            let named: Vec<_> = stood.iter().filter(|(_, _, one, _)| match_key(name(one)) == match_key(gone)).collect();
             match named[..] {
                 [(.., true)] => {}
                 [(second, constituency, one, false)] => {
@@ -141,7 +141,7 @@ impl Election<'_> {
                     return Err(refused(&option, why).into());
                 }
                 _ => {
-                    let candidates = some(stood.iter().map(|(_, _, one, _)| name(one)));
+                    let candidates = quoted_names(stood.iter().map(|(_, _, one, _)| name(one)));
                     return Err(refused(
                         &option,
                         say!("the name has to be that of one candidate of the first round: {}", candidates),
@@ -170,7 +170,7 @@ impl Election<'_> {
             ones.iter().filter(|id| !others.contains(id)).filter_map(|id| options.get(id).copied()).collect()
         };
         let (lacking, strangers) = (only_in(expected, found), only_in(found, expected));
-        let names = |options: &[&BallotOption]| some(options.iter().map(|option| name(option)));
+        let names = |options: &[&BallotOption]| quoted_names(options.iter().map(|option| name(option)));
         let withdrawn: Vec<String> =
             lacking.iter().map(|one| format!("--withdrawn {}", shell_word(name(one)))).collect();
         let second = contests
@@ -224,7 +224,10 @@ fn assumed_of_runoff(contest: &Table) -> Array {
 }
 
 fn has_name(paper: &Constituency, option: &BallotOption) -> bool {
-    paper.options.iter().any(|other| option.role == Role::Contender && likeness(name(other)) == likeness(name(option)))
+    paper
+        .options
+        .iter()
+        .any(|other| option.role == Role::Contender && match_key(name(other)) == match_key(name(option)))
 }
 
 /// Finds the first-round contest that `second` follows: the only one, the one with its candidates, or the one with its
@@ -236,7 +239,7 @@ fn first_round_of<'f>(second: &Contest, firsts: &[&'f Contest], seconds: usize) 
     match (firsts, &firsts.iter().filter(has_names).collect::<Vec<_>>()[..]) {
         ([only], _) => Some(*only).filter(|_| seconds == 1),
         (_, [only]) => Some(**only),
-        _ => firsts.iter().find(|first| likeness(first.id.as_str()) == likeness(second.id.as_str())).copied(),
+        _ => firsts.iter().find(|first| match_key(first.id.as_str()) == match_key(second.id.as_str())).copied(),
     }
 }
 
@@ -253,13 +256,13 @@ impl ElectionText {
         let (mut renamed, mut ids, mut places) = (second.clone(), BTreeMap::new(), Vec::new());
         for paper in &mut renamed.constituencies {
             let earlier = first_round_constituency(paper, first, second.constituencies.len() == 1).ok_or_else(|| {
-                let known = some(first.constituencies.iter().map(|one| one.id.as_str()));
+                let known = quoted_names(first.constituencies.iter().map(|one| one.id.as_str()));
                 let why = say!("“{}” is no constituency of the first round, which has {known}; give the file a column that names them so", paper.id.as_str());
                 ask(why, Message::default())
             })?;
             for option in &mut paper.options {
                 let is_it = |other: &&BallotOption| {
-                    likeness(name(other)) == likeness(name(option))
+                    match_key(name(other)) == match_key(name(option))
                         || (other.role, option.role) == (Role::AgainstAll, Role::AgainstAll)
                 };
                 match earlier.options.iter().find(is_it) {
@@ -354,7 +357,8 @@ fn unknown_candidate(written: &str, earlier: &Constituency, file: &str) -> Draft
         },
         say!("{}    a spoilt ballot", format!("--invalid {}", shell_word(written))),
     ];
-    let question = say!("What is “{written}”? It did not stand in the first round, which has {}.", some(names()));
+    let question =
+        say!("What is “{written}”? It did not stand in the first round, which has {}.", quoted_names(names()));
     DraftError::Unclear { file: file.to_owned(), question, readings: lines(ways) }
 }
 

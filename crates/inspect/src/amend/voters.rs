@@ -17,8 +17,8 @@ use super::impossible::{ballots_cast, excess_ballots_question};
 use super::text::{ElectionText, number};
 use super::{Election, is_second, refused};
 use crate::ballots::lists::List;
-use crate::ballots::{self, some};
-use crate::describe::words::likeness;
+use crate::ballots::{self, quoted_names};
+use crate::describe::words::match_key;
 use crate::draft::options::visible;
 use crate::{DraftError, Role, TallyError};
 
@@ -229,14 +229,15 @@ fn voters_by_constituency<'c>(
     let mut places: BTreeMap<String, (&str, BTreeSet<&Id>, u64)> = BTreeMap::new();
     for station in &count.stations {
         let (_, constituencies, cast) =
-            places.entry(likeness(place(station))).or_insert((place(station), BTreeSet::new(), 0));
+            places.entry(match_key(place(station))).or_insert((place(station), BTreeSet::new(), 0));
         constituencies.insert(&station.constituency);
         *cast = cast.saturating_add(ballots_cast(&station.count, contest));
     }
     let (mut entitled, mut above) = (BTreeMap::<Id, VoterCounts>::new(), Vec::new());
     for (key, (name, constituencies, cast)) in &places {
-        let lacks =
-            || table.list.wrong(say!("the table has no voters for {}", some([*name])), say!("add a row for it"));
+        let lacks = || {
+            table.list.wrong(say!("the table has no voters for {}", quoted_names([*name])), say!("add a row for it"))
+        };
         let (_, row) = voters.remove(key).ok_or_else(lacks)?;
         let [constituency] = Vec::from_iter(constituencies)[..] else {
             let why = say!(
@@ -254,7 +255,10 @@ fn voters_by_constituency<'c>(
     // A runoff may be held in only some of the constituencies.
     let may_lack = is_second(contest) && contest.constituencies.iter().all(|one| one.id != Id::nation());
     if !voters.is_empty() && !may_lack {
-        let why = say!("there are voters and no ballots for {}", some(voters.values().map(|(name, _)| name.as_str())));
+        let why = say!(
+            "there are voters and no ballots for {}",
+            quoted_names(voters.values().map(|(name, _)| name.as_str()))
+        );
         return Err(table.list.wrong(why, say!("give the ballots of every place that is in the table")).into());
     }
     if !above.is_empty() {

@@ -13,7 +13,7 @@ use super::lists::{Candidate, List};
 use super::names::{self, Meaning, Paper};
 use super::table::Column;
 use super::table::{ALL, NEARLY_ALL};
-use super::{BallotContext, BallotSet, Stop, areas, lines, roles, some};
+use super::{BallotContext, BallotSet, Stop, areas, lines, quoted_names, roles};
 use crate::Role;
 use crate::describe::words;
 use crate::draft::options::{can_be_id, visible};
@@ -289,7 +289,10 @@ fn select_contest(mut cells: Vec<ContestSlice>, asking: &BallotContext) -> Resul
         let both = matches!(kind, DraftKind::MajilisList | DraftKind::MajilisConstituency)
             .then(|| say!("--kind majilis    the lists and the constituencies"));
         return Err(asking.ask(
-            say!("the ballots are of several votes ({}). Which is meant?", some(names.iter().map(String::as_str))),
+            say!(
+                "the ballots are of several votes ({}). Which is meant?",
+                quoted_names(names.iter().map(String::as_str))
+            ),
             lines(both.into_iter().chain(each)),
         ));
     }
@@ -366,7 +369,7 @@ fn merge_slices(cells: Vec<ContestSlice>, all: &[BallotSet], asking: &BallotCont
 fn contest_from_readers(parts: &[Part], all: &[BallotSet]) -> Option<FileContest> {
     let mut said = parts.iter().filter_map(|part| all[part.table].contest_in_file(part.groups().next()?));
     let mut contest = said.next()?.clone();
-    said.for_each(|more| crate::export::add(&mut contest, more));
+    said.for_each(|more| crate::export::merge_contest(&mut contest, more));
     Some(contest)
 }
 

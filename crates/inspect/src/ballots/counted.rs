@@ -84,7 +84,8 @@ pub(super) fn check_count(
     check_repeat_voters(loaded, draft, all, asking)?;
     check_spoilt_rankings(loaded, all, asking)?;
     let is_typed = all.iter().any(|read| read.files.form.is_some()) && asking.choices.votes_each.is_none();
-    if let Some(question) = typed_lists::votes_each(&asking.file, loaded, asking.choices).filter(|_| is_typed) {
+    if let Some(question) = typed_lists::votes_each_question(&asking.file, loaded, asking.choices).filter(|_| is_typed)
+    {
         return Err(question.into());
     }
     Ok(())

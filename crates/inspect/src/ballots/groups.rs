@@ -49,7 +49,7 @@ pub(super) fn scan(
             head.shorten();
             head.text.path.clone_from(&names[usize::from(files.is_second)][&*head.path]);
             let grouping = Grouping {
-                delimiter: head.lie.delimiter,
+                delimiter: head.dialect.delimiter,
                 header_rows: head.above(),
                 width: head.headers.len(),
                 number: files.serial.scanned(),

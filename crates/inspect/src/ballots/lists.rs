@@ -24,7 +24,7 @@ use crate::ledger::{Ledger, documented};
 /// A small table read fully into memory, such as a list of candidates or a voter roll.
 pub(crate) struct List {
     pub path: InputPath,
-    pub lie: CsvDialect,
+    pub dialect: CsvDialect,
     /// The non-empty rows, starting with the header if there is one. All have the same width.
     pub rows: Vec<Vec<String>>,
     /// The line number on which each row ends.
@@ -48,21 +48,21 @@ impl List {
     /// Reads the table at `path`, detecting its dialect. Fails if the file is empty.
     pub(crate) fn read(path: &InputPath, look: &InspectOptions) -> Result<Self, Error> {
         let name = path.display().to_string();
-        crate::files::of(&[path.to_owned()])?;
+        crate::files::expand(&[path.to_owned()])?;
         let wanted =
             crate::open::wanted(&name, &InspectOptions { max_bytes: look.max_bytes, ..InspectOptions::default() })?;
         let empty = || Error::new(ErrorKind::Empty, name.as_str(), say!("the file holds nothing"));
-        let Head { opening, lie, headers, titles, .. } = Head::of(path, &wanted)?.ok_or_else(empty)?;
+        let Head { opening, dialect, headers, titles, .. } = Head::open(path, &wanted)?.ok_or_else(empty)?;
         let text = read_whole(&name, path.stream(&name, &opening)?.text, &opening)?;
         let text = text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&text);
         let ends: Vec<usize> = memchr::memchr_iter(b'\n', text).collect();
-        let rows = heads::rows(text, lie.delimiter).skip(usize::try_from(lie.titles).unwrap_or(usize::MAX));
+        let rows = heads::rows(text, dialect.delimiter).skip(usize::try_from(dialect.titles).unwrap_or(usize::MAX));
         let rows = rows.map(|(end, mut row)| {
             row.resize(headers.len(), String::new());
             (1 + ends.partition_point(|at| at + 1 < end), row)
         });
         let (lines, rows) = rows.filter(|(_, row)| row.iter().any(|cell| !cell.is_empty())).unzip();
-        Ok(Self { path: path.to_owned(), lie, rows, lines, title: titles.into_iter().next() })
+        Ok(Self { path: path.to_owned(), dialect, rows, lines, title: titles.into_iter().next() })
     }
 
     /// The candidate's name, if the table lists exactly one.

@@ -63,7 +63,7 @@ pub(super) fn add_choice_columns(
         // A column such as `Invalid` may stand among the candidates.
         choice.spoilt = paper
             .iter()
-            .map(|at| Spoilt::of(&table.columns[*at].header))
+            .map(|at| Spoilt::from_cell(&table.columns[*at].header))
             .chain([Some(Spoilt::Blank), Some(Spoilt::Overvoted)])
             .collect();
         for group in table.groups() {

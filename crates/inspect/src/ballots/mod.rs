@@ -212,7 +212,7 @@ pub(crate) fn plan(request: &Request, are_marks: bool) -> Result<Option<Plan>, T
 
 /// Drafts and counts an election from voting system exports, with the registers and protocols in `others`. `--column`
 /// applies to the first export only.
-pub(crate) fn of_exports(
+pub(crate) fn plan_exports(
     exports: &[Export],
     others: &[Source],
     assumed: &[Assumed],
@@ -320,7 +320,7 @@ fn plan_grouped(
     }
     let within = numbering::restart_columns(&all, &election, grouped.as_ref());
     loose::LooseEnds { election: &election, all: &all, within: &within, request, asking: &asking }.check(&mut ledger);
-    ledger.settled(&asking.file, request.is_strict)?;
+    ledger.ensure_settled(&asking.file, request.is_strict)?;
     assumed.extend(all.iter().flat_map(|read| read.files.voters.assumed.clone()).map(Assumed::from));
     assumed.extend(left_out.into_iter().chain(places::assumed(&places)).chain(std::mem::take(&mut election.assumed)));
     let mut files: Vec<_> = grouped
@@ -371,7 +371,7 @@ fn plan_grouped(
         groups: grouped,
         weight_decimals: all.iter().find_map(|read| Some(read.files.voters.weight?.decimals)),
         forms: all.iter().filter(is_form).filter_map(|read| Some(read.survey.as_ref()?.export.clone())).collect(),
-        ..Plan::of(draft, count)
+        ..Plan::new(draft, count)
     })
 }
 
@@ -381,7 +381,7 @@ pub(crate) fn lines(ways: impl IntoIterator<Item = Message>) -> Message {
 }
 
 /// Formats the first few names in quotes, with an ellipsis if there are more.
-pub(crate) fn some<'n>(names: impl IntoIterator<Item = &'n str>) -> Message {
+pub(crate) fn quoted_names<'n>(names: impl IntoIterator<Item = &'n str>) -> Message {
     const SHOWN: usize = 4;
     let names: Vec<&str> = names.into_iter().collect();
     let shown = names.iter().take(SHOWN).map(|name| say!("“{}”", draft::options::visible(name)));

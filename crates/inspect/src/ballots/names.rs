@@ -15,8 +15,8 @@ pub(crate) use self::strange::quoted;
 use super::contests::{Contest, ONLY_CONSTITUENCY, Part, Vote};
 use super::lists::{Candidate, Facts};
 use super::table::ColumnSource;
-use super::{BallotContext, BallotSet, Stop, some};
-use crate::describe::words::{self, Spoilt, likeness};
+use super::{BallotContext, BallotSet, Stop, quoted_names};
+use crate::describe::words::{self, Spoilt, match_key};
 use crate::draft::options::{AGAINST_ALL, can_be_id, role, visible};
 use crate::draft::{Assumed, DraftKind};
 use crate::ledger::Ledger;
@@ -221,9 +221,9 @@ fn allowed_candidates(
         return Some(first.papers.iter().flat_map(of_paper).collect());
     }
     let listed = known.listed?;
-    let found: BTreeSet<String> = values.keys().map(|(value, _)| likeness(value)).collect();
+    let found: BTreeSet<String> = values.keys().map(|(value, _)| match_key(value)).collect();
     let is_found =
-        |one: &Candidate| [&one.name].into_iter().chain(&one.code).any(|called| found.contains(&likeness(called)));
+        |one: &Candidate| [&one.name].into_iter().chain(&one.code).any(|called| found.contains(&match_key(called)));
     let is_placed = listed.iter().any(|one| one.constituency.is_some());
     let is_own = |one: &&Candidate| match contest.vote {
         Vote::Only if contest.name.is_empty() => {
@@ -272,9 +272,9 @@ impl NameResolver<'_> {
             .into_iter()
             .flatten()
             .flat_map(|one| {
-                [likeness(&one.name), one.name.clone()]
+                [match_key(&one.name), one.name.clone()]
                     .into_iter()
-                    .chain(one.code.as_deref().map(likeness))
+                    .chain(one.code.as_deref().map(match_key))
                     .map(|called| (called, &one.name))
             })
             .collect();
@@ -294,13 +294,13 @@ impl NameResolver<'_> {
                 .map(|(_, name)| visible(name));
             let beside = found
                 .name
-                .filter(|_| !listed.contains_key(&likeness(value)))
+                .filter(|_| !listed.contains_key(&match_key(value)))
                 .map(|name| self.name_for_code(value, name));
             let name = same.clone().or(beside).unwrap_or_else(|| visible(value));
             let is_invalid = hints.invalid.iter().any(|word| word.trim() == name);
             let spoilt =
-                if same.is_some() { Spoilt::of(&name).filter(|_| name != visible(value)) } else { found.spoilt };
-            let meaning = match (listed.get(&name).or_else(|| listed.get(&likeness(&name))), spoilt) {
+                if same.is_some() { Spoilt::from_cell(&name).filter(|_| name != visible(value)) } else { found.spoilt };
+            let meaning = match (listed.get(&name).or_else(|| listed.get(&match_key(&name))), spoilt) {
                 _ if is_invalid => Meaning::Spoilt(Spoilt::Invalid),
                 (Some(name), _) if !value.is_empty() => Meaning::Name((*name).clone()),
                 (_, Some(spoilt)) => Meaning::Spoilt(spoilt),
@@ -313,8 +313,10 @@ impl NameResolver<'_> {
 
     /// The name to show for a candidate `code`: `name`, with the code appended if a namesake has a different code.
     fn name_for_code(&self, code: &str, name: &str) -> String {
-        let is_shared =
-            self.values.iter().any(|((other, _), found)| found.name == Some(name) && likeness(other) != likeness(code));
+        let is_shared = self
+            .values
+            .iter()
+            .any(|((other, _), found)| found.name == Some(name) && match_key(other) != match_key(code));
         visible(&if is_shared { format!("{name} ({code})") } else { name.to_owned() })
     }
 
@@ -347,7 +349,7 @@ impl NameResolver<'_> {
     /// user.
     fn find_multiple_names(&mut self) -> Result<(), Stop> {
         let choices = self.asking.choices;
-        let alone: BTreeSet<String> = self.meanings.keys().map(|value| likeness(value)).collect();
+        let alone: BTreeSet<String> = self.meanings.keys().map(|value| match_key(value)).collect();
         let votes_each = choices.votes_each.unwrap_or(1);
         let mut several = BTreeSet::new();
         for (value, meaning) in
@@ -356,7 +358,7 @@ impl NameResolver<'_> {
             let are_names = |sign: &char| {
                 let known = value
                     .split(*sign)
-                    .filter(|part| alone.contains(&likeness(part)) && !likeness(part).is_empty())
+                    .filter(|part| alone.contains(&match_key(part)) && !match_key(part).is_empty())
                     .count();
                 // A name may hold a comma or a slash.
                 value.contains(*sign)
@@ -478,8 +480,8 @@ impl NameResolver<'_> {
 
     /// The names that consist of `bare` followed by something in brackets.
     fn bracketed(&self, bare: &str) -> impl Iterator<Item = &String> + use<'_> {
-        let bare = likeness(bare);
-        self.votes.keys().filter(move |name| in_brackets(name).is_some_and(|(own, _)| likeness(own) == bare))
+        let bare = match_key(bare);
+        self.votes.keys().filter(move |name| in_brackets(name).is_some_and(|(own, _)| match_key(own) == bare))
     }
 
     /// Merges spellings of one name, and synonyms for one answer, into the usual form. Returns an assumption per merge.
@@ -488,7 +490,7 @@ impl NameResolver<'_> {
         let kind = |name: &str| match (role(name), words::answer(name).filter(|_| answers)) {
             (Some(role @ "against-all"), _) => role.to_owned(),
             (_, Some(answer)) => answer.to_string(),
-            _ => likeness(name),
+            _ => match_key(name),
         };
         let mut alike: BTreeMap<String, Vec<&String>> = BTreeMap::new();
         self.votes
@@ -509,7 +511,7 @@ impl NameResolver<'_> {
         let mut same = BTreeMap::new();
         for name in self.votes.keys().filter(|name| !self.asking.hints.same.iter().any(|(_, said)| said == *name)) {
             let is_sure = |usual: &str| {
-                likeness(name) != likeness(usual)
+                match_key(name) != match_key(usual)
                     || (letters(name) == letters(usual) && !letters(name).is_empty())
                     || mixes_scripts(name)
             };
@@ -519,13 +521,13 @@ impl NameResolver<'_> {
             };
             // The party may follow the name in brackets.
             let bare = || {
-                usual(&likeness(in_brackets(name)?.0))
+                usual(&match_key(in_brackets(name)?.0))
                     .filter(|usual| self.stand_together(name, usual) && self.never_meet(name, usual))
             };
             // ES&S appends a candidate's number in some columns or files only. Different numbers mean different people.
             let numbered = || {
                 let (bare, number) = in_brackets(name).filter(|_| self.is_exported())?;
-                let usual = usual(&likeness(bare)).filter(|usual| self.stand_together(name, usual))?;
+                let usual = usual(&match_key(bare)).filter(|usual| self.stand_together(name, usual))?;
                 (number.parse::<u64>().is_ok() && self.bracketed(bare).count() == 1).then_some(usual)
             };
             let usual = usual(&kind(name)).filter(|usual| *usual != name && (is_sure(usual) || is_slip(usual)));
@@ -555,7 +557,7 @@ impl NameResolver<'_> {
             let has_votes = |here: &str| self.votes.get(name).is_some_and(|votes| votes.contains_key(here));
             for (here, names) in &mut names {
                 let stands = if is_placed {
-                    constituency.as_deref().map(likeness) == Some(likeness(here))
+                    constituency.as_deref().map(match_key) == Some(match_key(here))
                 } else {
                     is_alone || has_votes(here)
                 };
@@ -697,5 +699,5 @@ pub(super) fn disjoint_name_sets(contest: &Contest, all: &[BallotSet]) -> Option
         .for_each(|(at, (constituency, name))| found.entry((constituency, root(&sets, at))).or_default().push(name));
     let found: Vec<_> = found.iter().filter(|(_, names)| names.len() > 1).collect();
     let pair = found.windows(2).find(|pair| pair[0].0.0 == pair[1].0.0)?;
-    Some([0, 1].map(|at| some(pair[at].1.iter().copied())))
+    Some([0, 1].map(|at| quoted_names(pair[at].1.iter().copied())))
 }

@@ -63,7 +63,7 @@ impl BallotSet {
     /// The columns (file name, and folder if needed) that tell the files apart. Empty for a single file or for sheets.
     pub(super) fn by_file(&self) -> Vec<usize> {
         let (file, files) = (self.table.file(), self.files.inputs.len());
-        if files < 2 || self.files.dialects.iter().any(|lie| lie.sheet.is_some()) {
+        if files < 2 || self.files.dialects.iter().any(|dialect| dialect.sheet.is_some()) {
             return Vec::new();
         }
         if self.table.determined_per_mille(file, file + 1, None) == ALL { vec![file] } else { vec![file + 1, file] }

@@ -10,7 +10,7 @@ use super::roles::Roles;
 use super::table::ColumnSource;
 use super::{BallotContext, BallotSet, Stop};
 use crate::Role;
-use crate::describe::words::likeness;
+use crate::describe::words::match_key;
 use crate::draft::Assumed;
 use crate::draft::options::visible;
 
@@ -71,10 +71,10 @@ fn spellings(all: &[BallotSet], listed: &[&String], has_constituencies: bool) ->
         .iter()
         .flat_map(|read| read.place_columns(has_constituencies).into_iter().map(|at| &read.table.columns[at]));
     for (value, ballots) in columns.flat_map(|column| column.values.iter().zip(&column.ballots)) {
-        *alike.entry(likeness(value)).or_default().entry(value).or_default() += ballots;
+        *alike.entry(match_key(value)).or_default().entry(value).or_default() += ballots;
     }
     alike.remove("");
-    let listed: BTreeMap<String, &String> = listed.iter().map(|name| (likeness(name), *name)).collect();
+    let listed: BTreeMap<String, &String> = listed.iter().map(|name| (match_key(name), *name)).collect();
     let mut spellings = Spellings::new();
     for (kind, values) in &alike {
         let most = values.iter().max_by_key(|(value, ballots)| (**ballots, *value)).map(|(value, _)| *value);

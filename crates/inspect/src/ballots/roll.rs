@@ -8,7 +8,7 @@ use saylau_tally::message::say;
 use super::BallotSet;
 use super::lists::List;
 use crate::amend::roll;
-use crate::describe::words::likeness;
+use crate::describe::words::match_key;
 use crate::ledger::Ledger;
 use crate::told::RowFilter;
 
@@ -19,13 +19,13 @@ const OFFERED: usize = 20;
 pub(super) fn check_voters(list: &List, all: &[BallotSet], ledger: &mut Ledger) {
     let (Some(at), presence) = (roll::column(list), roll::presence(list)) else { return };
     let may_vote = |row: &&Vec<String>| presence.is_none_or(|at| roll::is_present(&row[at]) != Some(false));
-    let roll: BTreeSet<String> = list.rows[1..].iter().filter(may_vote).map(|row| likeness(&row[at])).collect();
+    let roll: BTreeSet<String> = list.rows[1..].iter().filter(may_vote).map(|row| match_key(&row[at])).collect();
     for BallotSet { files, table, .. } in all {
         let [Position(own)] = files.voters.columns[..] else { continue };
         let counted = |row: &&Vec<String>| table.left_out.keys().all(|(at, cell)| row.get(*at) != Some(cell));
         let voters: BTreeSet<&str> = files.rows.iter().filter(counted).map(|row| row[own].as_str()).collect();
         let is_stranger =
-            |voter: &&&str| !form::voter([**voter].into_iter()).is_empty() && !roll.contains(&likeness(voter));
+            |voter: &&&str| !form::voter([**voter].into_iter()).is_empty() && !roll.contains(&match_key(voter));
         let strangers: Vec<&&str> = voters.iter().filter(is_stranger).collect();
         if strangers.len() == voters.len() || !files.is_whole {
             ledger.note(say!("The roll gives the number of voters. Whether all who voted are on it is not checked."));

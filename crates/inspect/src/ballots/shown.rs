@@ -9,12 +9,12 @@ use super::contests::{Election, Vote};
 use super::names::Meaning;
 use super::surveyed::Survey;
 use super::table::ColumnSource;
-use super::{BallotSet, joined, some};
+use super::{BallotSet, joined, quoted_names};
 use crate::Role;
 use crate::describe::questions::UNTITLED;
 use crate::draft::options::visible;
-use crate::in_short::Uses;
-use crate::shown::{EXAMPLES, Shown, ShownColumn, cut, not_counted, numbered};
+use crate::in_short::ColumnSummary;
+use crate::shown::{EXAMPLES, Shown, ShownColumn, not_counted, numbered, truncated};
 
 /// Headers longer than this are not aligned with the others.
 const WIDEST: usize = 24;
@@ -45,7 +45,7 @@ pub(super) fn reading(election: &Election, all: &[BallotSet], within: &[Vec<usiz
     let words =
         Some(spoilt.iter().copied().filter(|value| !value.is_empty())).filter(|words| words.clone().next().is_some());
     let spoilt: Vec<Message> =
-        words.map(some).into_iter().chain(spoilt.contains("").then(|| say!("no choice"))).collect();
+        words.map(quoted_names).into_iter().chain(spoilt.contains("").then(|| say!("no choice"))).collect();
     shown.lines.extend((!spoilt.is_empty()).then(|| say!("Counted as spoilt ballots: {}.", joined(spoilt, ", "))));
     shown
 }
@@ -55,7 +55,7 @@ fn special_cells(form: &Form) -> Vec<Message> {
     let questions = || form.questions.iter().filter(|one| !one.holds.is_by_candidate());
     let cells = |list: fn(&Question) -> Vec<String>| {
         let all: BTreeSet<String> = questions().flat_map(list).collect();
-        (!all.is_empty()).then(|| some(all.iter().map(String::as_str)))
+        (!all.is_empty()).then(|| quoted_names(all.iter().map(String::as_str)))
     };
     let lines = [
         cells(|question| question.blank.clone()).map(|cells| say!("Counted as blank ballots: {cells}.")),
@@ -84,14 +84,17 @@ fn question_role(form: &Form, column: usize) -> Option<(Role, Message)> {
         Holds::Names if question.separator.is_some() => (Role::Choice, say!("several choices")),
         Holds::Names => (Role::Choice, say!("choice")),
         Holds::Preferences => (Role::Rank, say!("preference {}", place + 1)),
-        Holds::Marks => (Role::Option, say!("marks for {}", cut(&question.candidates[place]))),
-        Holds::Ranks => (Role::Rank, say!("rank of {}", cut(&question.candidates[place]))),
-        Holds::Scores => (Role::Score, say!("points for {}", cut(&question.candidates[place]))),
+        Holds::Marks => (Role::Option, say!("marks for {}", truncated(&question.candidates[place]))),
+        Holds::Ranks => (Role::Rank, say!("rank of {}", truncated(&question.candidates[place]))),
+        Holds::Scores => (Role::Score, say!("points for {}", truncated(&question.candidates[place]))),
     };
     let is_titled = form.questions.len() > 1 && question.columns.len() > 1 && question.title != UNTITLED;
     Some((
         role,
-        joined([said].into_iter().chain(is_titled.then(|| Message::same(format!("({})", cut(&question.title))))), " "),
+        joined(
+            [said].into_iter().chain(is_titled.then(|| Message::same(format!("({})", truncated(&question.title))))),
+            " ",
+        ),
     ))
 }
 
@@ -105,7 +108,7 @@ impl BallotSet {
                 .map(|roles| joined(roles.into_iter().map(|(_, said)| said), ", "))
         };
         let mut columns: Vec<(usize, String, Option<Message>)> =
-            files.headers.iter().enumerate().map(|(at, header)| (at + 1, cut(header), said(at))).collect();
+            files.headers.iter().enumerate().map(|(at, header)| (at + 1, truncated(header), said(at))).collect();
         let are_many = columns.iter().filter(|(.., said)| said.is_none()).count() > UNUSED;
         let unused: Vec<String> = columns
             .extract_if(.., |(.., said)| are_many && said.is_none())
@@ -140,7 +143,7 @@ impl BallotSet {
         // Ranks and marks keep their own lines, which name the candidate.
         let is_plain =
             shown.columns.iter().all(|column| !matches!(column.role, Some(Role::Rank | Role::Option | Role::Score)));
-        let uses = Uses::of(roles, |role| role == Role::Choice).filter(|_| is_plain);
+        let uses = ColumnSummary::new(roles, |role| role == Role::Choice).filter(|_| is_plain);
         shown.shorten(of_columns, visible(&files.display_name), uses);
         if !self.finds_repeats() {
             // A result already states this among its assumptions.

@@ -20,7 +20,7 @@ use crate::describe::words::{Spoilt, is_marked};
 #[derive(Clone, Default)]
 pub(crate) struct Source {
     pub files: Vec<String>,
-    pub lie: CsvDialect,
+    pub dialect: CsvDialect,
     pub headers: Vec<String>,
     /// The id of the contest that all rows belong to; `None` if a column names the contest.
     pub contest: Option<String>,
@@ -151,9 +151,9 @@ pub(super) fn from_groups(
             }
             for source in read.split_by_status(source) {
                 let source = if needs_form { read.as_form(source) } else { source };
-                sources.extend(dialects.iter().map(|(lie, files)| Source {
+                sources.extend(dialects.iter().map(|(dialect, files)| Source {
                     files: files.clone(),
-                    lie: (*lie).clone(),
+                    dialect: (*dialect).clone(),
                     ..source.clone()
                 }));
             }
@@ -222,7 +222,7 @@ impl BallotSet {
         table.left_out.keys().for_each(|(at, cell)| _ = left_out.entry(*at).or_default().insert(cell.clone()));
         let told_apart = part.paper.into_iter().chain(roles.round.as_ref().map(|(round, _)| *round));
         let mut source = Source {
-            lie: files.dialects[0].clone(),
+            dialect: files.dialects[0].clone(),
             headers: files.headers.clone(),
             contest: Some(contest.id.clone()),
             columns: columns.into_iter().filter(|(_, columns)| !columns.is_empty()).collect(),

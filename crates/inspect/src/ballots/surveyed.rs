@@ -45,10 +45,10 @@ impl BallotSet {
             (0..files.headers.len()).filter(is_summed).map(|at| (at, is_wanted(at))).collect();
         let surveyed = |form: &Form| {
             let one = |head: &Head| {
-                Export::of_form(
+                Export::open_form(
                     &head.path,
                     &head.opening,
-                    &Form { delimiter: head.lie.delimiter, ..form.clone() },
+                    &Form { delimiter: head.dialect.delimiter, ..form.clone() },
                     &columns,
                 )
             };
@@ -61,11 +61,9 @@ impl BallotSet {
         };
         let mut export = surveyed(&guess.form)?;
         // An abstention or spoilt ballot may first appear after the sampled rows.
-        let late = export
-            .contests
-            .iter()
-            .flat_map(|contest| contest.choices.clone())
-            .filter(|name| cells::takes_no_side(name) || words::is_unanswered(name) || Spoilt::of(name).is_some());
+        let late = export.contests.iter().flat_map(|contest| contest.choices.clone()).filter(|name| {
+            cells::takes_no_side(name) || words::is_unanswered(name) || Spoilt::from_cell(name).is_some()
+        });
         let late: Vec<String> = late.collect();
         if !late.is_empty() && (request.choices.decides() || files.rows.len() as u64 != export.files[0].rows) {
             for question in guess.form.questions.iter_mut().filter(|question| !question.holds.is_by_candidate()) {
@@ -102,11 +100,12 @@ impl BallotSet {
             .position(|(role, _)| *role == Role::Ballot)
             .filter(|at| *at < sums.members.len());
         let encoding = export.files.iter().find_map(|file| file.read_as.as_ref()?.encoding.clone());
-        let lie = CsvDialect { delimiter: b',', has_header: true, encoding, sheet: choices.sheet.clone(), titles: 0 };
+        let dialect =
+            CsvDialect { delimiter: b',', has_header: true, encoding, sheet: choices.sheet.clone(), titles: 0 };
         let files = FileSet {
             display_name: export.files[0].path.clone(),
             paths: export.paths().collect(),
-            dialects: vec![lie; export.files.len()],
+            dialects: vec![dialect; export.files.len()],
             headers: sums.headers.clone(),
             serial: GroupingColumns { number: number.map(|at| sums.members[at]), ..GroupingColumns::default() },
             lacks_numbers: number.is_some_and(|at| members.columns[at].blank > 0),

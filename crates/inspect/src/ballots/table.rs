@@ -80,7 +80,7 @@ impl Column {
             if invalid.iter().any(|word| word.trim() == one_line(value)) {
                 Some(Spoilt::Invalid)
             } else {
-                is_read(value).then(|| Spoilt::of(value)).flatten()
+                is_read(value).then(|| Spoilt::from_cell(value)).flatten()
             }
         };
         self.spoilt = self.values.iter().map(spoilt).collect();

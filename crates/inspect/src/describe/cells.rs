@@ -119,7 +119,7 @@ pub(crate) fn explain(question: &mut Question, names: &BTreeMap<&str, usize>, hi
     for (&name, &times) in names {
         let said = hints.same.iter().find(|(spelling, _)| spelling == name).map(|(_, meant)| meant.as_str());
         let abstains = is_all(name, "abstains");
-        let list = match Spoilt::of(name) {
+        let list = match Spoilt::from_cell(name) {
             _ if hints.invalid.iter().any(|word| word == name) => &mut question.invalid,
             _ if said.is_none() && is_all(name, "absent") => &mut question.absent,
             _ if said.is_none() && (name == "?" || words::is_unanswered(name) || is_no_rank(name)) => {
@@ -130,8 +130,9 @@ pub(crate) fn explain(question: &mut Question, names: &BTreeMap<&str, usize>, hi
             Some(Spoilt::Overvoted) if said.is_none() => &mut question.overvoted,
             _ => {
                 let meant = said.unwrap_or(name);
-                let kin =
-                    alike.entry(answer(meant).filter(|_| is_motion).ok_or_else(|| words::likeness(meant))).or_default();
+                let kin = alike
+                    .entry(answer(meant).filter(|_| is_motion).ok_or_else(|| words::match_key(meant)))
+                    .or_default();
                 kin.push((meant, times));
                 kin.extend((meant != name).then_some((name, 0)));
                 continue;

@@ -20,7 +20,7 @@ use super::voters::Voters;
 use super::words::{is_address, is_marked};
 use crate::ballots::{BallotContext, Stop};
 use crate::draft::reported::Remarks;
-use crate::source::{Holds, Opening, Source, SourceFile};
+use crate::source::{Contents, Opening, Source, SourceFile};
 use crate::{DraftError, DraftKind, Role, RowFilter, told};
 
 /// For plain ballots, further files are sampled until there are this many rows.
@@ -101,7 +101,7 @@ impl FileSet {
         let BallotContext { choices, hints, .. } = *asking;
         let insists = hints.keep.is_some()
             || choices.tells(&[Role::Voter, Role::Weight, Role::Rank, Role::Preference, Role::Score]);
-        let asked = FormContext { file: &display_name, delimiter: first.lie.delimiter, choices, hints, insists };
+        let asked = FormContext { file: &display_name, delimiter: first.dialect.delimiter, choices, hints, insists };
         if glance[0][0] == "META" && glance.iter().any(|row| row[0] == "PROJECTS") {
             let why = say!("This is a participatory budget. Saylau has no rule that spends a budget on projects.");
             return Err(asked.ask(why, []).into());
@@ -156,7 +156,7 @@ impl FileSet {
         }
         Ok(Some(Self {
             paths: heads.iter().map(|head| head.path.clone()).collect(),
-            dialects: heads.iter().map(|head| head.lie.clone()).collect(),
+            dialects: heads.iter().map(|head| head.dialect.clone()).collect(),
             orders: heads.iter().map(|head| head.order).collect(),
             titles: first.titles.clone(),
             display_name,
@@ -226,12 +226,12 @@ impl FileSet {
             opening: Opening { encoding: encoding.clone(), delimiter: *delimiter, sheet: sheet.clone() },
         };
         let files = self.paths.iter().zip(&self.dialects).map(file).collect();
-        Source { files, remarks: Remarks::default(), holds: Holds::Ballots(keys.into()) }
+        Source { files, remarks: Remarks::default(), holds: Contents::Ballots(keys.into()) }
     }
 }
 
 /// Resolves one `--column` option to column indices. An error may only mean that it refers to other files.
-fn resolve_columns(told: told::Told, header: &Header) -> Result<ColumnOption, DraftError> {
+fn resolve_columns(told: told::ColumnOption, header: &Header) -> Result<ColumnOption, DraftError> {
     let names: Vec<[&str; 2]> =
         header.headings.iter().map(|heading| [heading.own.as_str(), heading.text.as_str()]).collect();
     let of_name = |name: &str| {
@@ -243,8 +243,11 @@ fn resolve_columns(told: told::Told, header: &Header) -> Result<ColumnOption, Dr
             told.refused(say!("the name of a file can only say a place, or where the ballot numbers begin anew"))
         );
     }
-    let mut columns =
-        if cells.is_empty() { Vec::new() } else { told::Told { columns: &cells.join(","), ..told }.find(&names)? };
+    let mut columns = if cells.is_empty() {
+        Vec::new()
+    } else {
+        told::ColumnOption { columns: &cells.join(","), ..told }.find(&names)?
+    };
     columns.extend(of_files.into_iter().filter_map(of_name).map(|at| names.len() + at));
     Ok(ColumnOption { role: told.role, columns })
 }
@@ -272,7 +275,7 @@ fn needs_large_sample(sample: &mut Sample, asked: &FormContext) -> bool {
 fn large_sample(heads: &[Head], header: &Header) -> Result<Vec<Vec<String>>, Error> {
     let mut rows = Vec::new();
     for head in heads {
-        if (head.lie.titles, head.lie.has_header) != (heads[0].lie.titles, heads[0].lie.has_header) {
+        if (head.dialect.titles, head.dialect.has_header) != (heads[0].dialect.titles, heads[0].dialect.has_header) {
             continue;
         }
         if rows.len() < LARGE_SAMPLE_ROWS {

@@ -436,7 +436,7 @@ fn range(columns: &[usize]) -> String {
 fn ranks_or_scores(sample: &Sample, columns: &[usize], has_voters: bool, asked: &FormContext) -> DraftError {
     let are_numbered = questions::are_numbered(sample, columns);
     let (names, columns) =
-        (crate::ballots::some(columns.iter().map(|at| sample.columns[*at].candidate())), range(columns));
+        (crate::ballots::quoted_names(columns.iter().map(|at| sample.columns[*at].candidate())), range(columns));
     let ways = [
         are_numbered.then(|| {
             say!("{}    candidates: the first column has the first preference", option("preference", &columns))

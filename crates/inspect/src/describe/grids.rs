@@ -217,7 +217,7 @@ pub(super) fn explain(question: &mut Question, sample: &Sample, hints: &Hints) {
         let said = hints.same.iter().find(|(spelling, _)| spelling == cell).map_or(cell, |(_, meant)| meant);
         match Cell::parse(said, column.candidate()) {
             _ if cell == "0" && said == cell => {}
-            _ if hints.invalid.iter().any(|word| word == cell) || Spoilt::of(cell) == Some(Spoilt::Invalid) => {
+            _ if hints.invalid.iter().any(|word| word == cell) || Spoilt::from_cell(cell) == Some(Spoilt::Invalid) => {
                 invalid.extend([cell]);
             }
             Some(Cell::Nothing) => blank.extend([cell]),

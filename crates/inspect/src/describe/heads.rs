@@ -48,7 +48,7 @@ pub(crate) struct CsvDialect {
 pub(crate) struct Head {
     pub path: InputPath,
     pub opening: Wanted,
-    pub lie: CsvDialect,
+    pub dialect: CsvDialect,
     /// The header of each column; all empty if the file has no header.
     pub headers: Vec<String>,
     /// The first filled cell of each row above the header.
@@ -67,7 +67,7 @@ pub(crate) struct Head {
 
 impl Head {
     /// Reads the start of a file, and detects its dialect and header; `None` if it has no rows or is markup.
-    pub(crate) fn of(path: &InputPath, wanted: &Wanted) -> Result<Option<Self>, Error> {
+    pub(crate) fn open(path: &InputPath, wanted: &Wanted) -> Result<Option<Self>, Error> {
         let (text, whole) = read_start(path, wanted, SAMPLE_BYTES)?;
         let content = text.content.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&text.content);
         let first = in_whole_lines(content, SNIFF_BYTES);
@@ -102,7 +102,7 @@ impl Head {
         Ok(Some(Self {
             path: path.to_owned(),
             opening: Wanted { delimiter, ..wanted.clone() },
-            lie: CsvDialect {
+            dialect: CsvDialect {
                 delimiter,
                 titles: at as u64 + u64::from(is_short),
                 has_header: has_header && !is_short,
@@ -135,7 +135,7 @@ impl Head {
         let (text, whole) = again.as_ref().map_or((&self.text, self.whole), |(text, whole)| (text, *whole));
         let content = text.content.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&text.content);
         let above = usize::try_from(self.above()).unwrap_or(usize::MAX);
-        let rows = rows(content, self.lie.delimiter).skip(above).map(|(_, row)| row);
+        let rows = rows(content, self.dialect.delimiter).skip(above).map(|(_, row)| row);
         let is_data = |row: &Vec<String>| {
             row.len() == self.headers.len() && *row != self.headers && row.iter().any(|cell| !cell.is_empty())
         };
@@ -148,7 +148,7 @@ impl Head {
         let text = &again.as_ref().map_or(&self.text, |(text, _)| text).content;
         let cut =
             |cell: String| cell.char_indices().nth(LONGEST_CELL).map(|(end, _)| cell[..end].to_owned()).unwrap_or(cell);
-        let rows = rows(text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text), self.lie.delimiter).take(most);
+        let rows = rows(text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text), self.dialect.delimiter).take(most);
         Ok(rows.map(|(_, row)| row.into_iter().map(cut).collect()).collect())
     }
 
@@ -159,7 +159,7 @@ impl Head {
 
     /// The number of title and header rows above the data.
     pub(crate) fn above(&self) -> u64 {
-        self.lie.titles + u64::from(self.lie.has_header)
+        self.dialect.titles + u64::from(self.dialect.has_header)
     }
 
     /// Tries the cast vote record readers on the start of the file. `None` if none recognises it; an error if one does

@@ -35,7 +35,7 @@ use crate::draft::options::visible;
 use crate::ledger::Ledger;
 use crate::plan::Request;
 use crate::source::Source;
-use crate::tables::{self, Beside, voting_sheets};
+use crate::tables::{self, OtherFiles, voting_sheets};
 use crate::{Role, open};
 
 /// The input files, sorted into ballots and other sources.
@@ -62,14 +62,15 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
         let mut sets = VecDeque::from(group_by_header(&paths, is_second, request, &mut others)?);
         while let Some(heads) = sets.pop_front() {
             let (heads, without_rows): (Vec<Head>, Vec<Head>) = heads.into_iter().partition(|head| head.has_rows);
-            empty.extend(without_rows.into_iter().filter(|head| head.lie.sheet.is_none()).map(|head| head.path));
+            empty.extend(without_rows.into_iter().filter(|head| head.dialect.sheet.is_none()).map(|head| head.path));
             match if heads.is_empty() { None } else { FileSet::describe(&heads, asking, &mut met)? } {
                 // A form's description fixes the number of rows above its header, so split files that differ in it.
                 Some(files)
                     if files.form.is_some()
-                        && files.dialects.iter().any(|lie| lie.titles != files.dialects[0].titles) =>
+                        && files.dialects.iter().any(|dialect| dialect.titles != files.dialects[0].titles) =>
                 {
-                    let (one, others) = heads.into_iter().partition(|head| head.lie.titles == files.dialects[0].titles);
+                    let (one, others) =
+                        heads.into_iter().partition(|head| head.dialect.titles == files.dialects[0].titles);
                     sets.extend([one, others]);
                 }
                 Some(files) => described.ballots.push((FileSet { is_second, ..files }, heads)),
@@ -115,10 +116,10 @@ pub(crate) fn all(request: &Request, asking: &BallotContext, ledger: &mut Ledger
 /// The input files of the first and the second round, each list flagged with whether it is the second. Tables named by
 /// an option are removed from the first round.
 fn files_by_round(Request { paths, hints, .. }: &Request) -> Result<[(Vec<InputPath>, bool); 2], Error> {
-    let second = if hints.second_round.is_empty() { Vec::new() } else { crate::files::of(&hints.second_round)? };
+    let second = if hints.second_round.is_empty() { Vec::new() } else { crate::files::expand(&hints.second_round)? };
     let apart = second.iter().cloned().chain(hints.tables());
     let apart: BTreeSet<InputPath> = apart.filter_map(|path| path.canonicalize().ok()).collect();
-    let mut first = crate::files::of(paths)?;
+    let mut first = crate::files::expand(paths)?;
     first.retain(|path| apart.is_empty() || !path.canonicalize().is_ok_and(|path| apart.contains(&path)));
     Ok([(first, false), (second, true)])
 }
@@ -148,13 +149,13 @@ fn group_by_header(
 
 /// Reads the start of a file, or of every sheet of a workbook if no sheet is named.
 fn heads_of(path: &InputPath, wanted: &Wanted, is_sampled: bool) -> Result<Vec<Head>, Error> {
-    let head = Head::of(path, wanted);
+    let head = Head::open(path, wanted);
     let is_book = match &head {
         Ok(head) => head.as_ref().is_some_and(|head| is_workbook(head.text.read_as.as_ref())),
         Err(error) => !error.sheets_meant().is_empty(),
     };
     let sheets = if is_book && wanted.sheet.is_none() { open::sheets(path, wanted) } else { Vec::new() };
-    let of_sheet = |sheet: String| Head::of(path, &Wanted { sheet: Some(sheet), ..wanted.clone() }).ok().flatten();
+    let of_sheet = |sheet: String| Head::open(path, &Wanted { sheet: Some(sheet), ..wanted.clone() }).ok().flatten();
     let mut heads =
         if sheets.is_empty() { Vec::from_iter(head?) } else { sheets.into_iter().filter_map(of_sheet).collect() };
     heads.iter_mut().skip(usize::from(is_sampled)).for_each(Head::shorten);
@@ -165,8 +166,8 @@ impl DescribedFiles {
     /// Reads the files that are not ballots as a register, or as protocols to check the ballots against. Asks about any
     /// that fit neither.
     fn add_other_files(&mut self, paths: &[InputPath], request: &Request, asking: &BallotContext) -> Result<(), Stop> {
-        let Beside { sources, left_out, other_ballots, unknown } =
-            tables::beside(paths, &request.look, asking.choices)?;
+        let OtherFiles { sources, left_out, other_ballots, unknown } =
+            tables::open_other_files(paths, &request.look, asking.choices)?;
         if let Some(file) = other_ballots.or(unknown.filter(|_| asking.insists)) {
             return Err(BallotContext { file, ..asking.clone() }.unclear(
                 say!("this file is not like the ballots beside it, and would not be counted. What is it?"),
@@ -181,7 +182,7 @@ impl DescribedFiles {
     /// Moves files that hold no ballots to `others`, and notes each sheet that is therefore not counted.
     fn leave_out(&mut self, heads: Vec<Head>, others: &mut Vec<InputPath>) {
         for head in heads {
-            if let Some(sheet) = &head.lie.sheet {
+            if let Some(sheet) = &head.dialect.sheet {
                 self.assumed.push(say!("the sheet “{sheet}” holds no ballots, and is not counted").into());
             }
             others.push(head.path);

@@ -108,7 +108,7 @@ pub(crate) fn is_flag(header: &str) -> bool {
 }
 
 /// A key for comparing names or places that ignores case, spaces, Unicode form, look-alike letters and leading zeros.
-pub(crate) fn likeness(name: &str) -> String {
+pub(crate) fn match_key(name: &str) -> String {
     if name.is_ascii() { fold(whole(name)) } else { fold(&words::key(name)) }
 }
 
@@ -144,7 +144,7 @@ pub(crate) enum Spoilt {
 
 impl Spoilt {
     /// Recognises an empty cell, or one of the usual words for a blank, invalid or overvoted ballot.
-    pub(crate) fn of(cell: &str) -> Option<Self> {
+    pub(crate) fn from_cell(cell: &str) -> Option<Self> {
         if cell.is_empty() || is(cell, "blank") || is_all(cell, "abstains") {
             return Some(Self::Blank);
         }
@@ -248,11 +248,11 @@ mod tests {
     fn a_phrase_for_a_spoilt_ballot_is_told_from_a_name() {
         for cell in ["Недействительный Бюллетень", "признан недействительным", "SPOILT BALLOT", "Жарамсыз бюллетень"]
         {
-            assert_eq!(Spoilt::of(cell), Some(Spoilt::Invalid), "{cell}");
+            assert_eq!(Spoilt::from_cell(cell), Some(Spoilt::Invalid), "{cell}");
         }
         for cell in ["Пустовалов И.", "Anna Blank", "Против всех", "7", "Свободные избиратели", "Into the Void"]
         {
-            assert_eq!(Spoilt::of(cell), None, "{cell}");
+            assert_eq!(Spoilt::from_cell(cell), None, "{cell}");
         }
     }
 }

@@ -6,7 +6,7 @@ use saylau_cvr::votes_in;
 
 use super::options::visible;
 use super::{BallotOption, DraftChoices, DraftError};
-use crate::source::{Holds, Source};
+use crate::source::{Contents, Source};
 
 /// The contest id used when there is only one contest.
 pub(super) const CONTEST: &str = "contest";
@@ -44,7 +44,7 @@ pub(super) fn collect(sources: &[Source], choices: &DraftChoices) -> Result<Cont
     let (mut as_found, mut apart) = (true, false);
     for source in sources {
         match &source.holds {
-            Holds::Results(described) => {
+            Contents::Results(described) => {
                 let by_law = described.constituency_column(choices) != described.constituency;
                 as_found &= !described.listed;
                 for contest in &described.contests {
@@ -53,8 +53,8 @@ pub(super) fn collect(sources: &[Source], choices: &DraftChoices) -> Result<Cont
                     added.awaited |= contest.awaited;
                 }
             }
-            Holds::Ballots(_) => {}
-            Holds::Register(register, _) => apart |= choices.splits() && register.constituency.is_some(),
+            Contents::Ballots(_) => {}
+            Contents::Register(register, _) => apart |= choices.splits() && register.constituency.is_some(),
         }
     }
     for contest in &mut all.contests {

@@ -13,15 +13,15 @@ use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 use saylau_tally::titles::seats_in;
 
-pub(crate) use self::numbers::Numbers;
-pub(crate) use self::rows::Cells;
+pub(crate) use self::numbers::NumberFormat;
+pub(crate) use self::rows::RowMarkers;
 use self::rows::totals;
 use super::BallotOption;
 use super::contests::{CONTEST, Contest};
 use super::options::{can_be_id, from_headers, from_names, role, visible};
 use crate::open::OpenTable;
-use crate::source::Written;
-use crate::taken::Taken;
+use crate::source::TableFormat;
+use crate::taken::TableReading;
 use crate::{DraftChoices, DraftKind, accounts};
 
 pub(super) const EMPTY: Message = say!("empty cells count as no votes");
@@ -29,7 +29,7 @@ pub(super) const EMPTY: Message = say!("empty cells count as no votes");
 /// Where the places, choices and figures are in a table of totals. Columns are given as 1-based positions.
 #[derive(Clone, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a line of its own")]
-pub(crate) struct Described {
+pub(crate) struct TotalsLayout {
     /// Remarks for the user to check, in addition to the reading's own assumptions.
     pub(super) says: Vec<Message>,
     pub(super) contests: Vec<Contest>,
@@ -42,7 +42,7 @@ pub(crate) struct Described {
     pub(crate) shares_no_station: bool,
     /// Whether the table also has contests that are not counted.
     pub(super) left_out: bool,
-    pub(super) written: Written,
+    pub(super) written: TableFormat,
     pub(super) turned: bool,
     /// The first and last line of the header; `lines` has those of the data, if other rows surround it.
     pub(super) header: (u64, u64),
@@ -81,16 +81,16 @@ pub(crate) struct Described {
     /// Maps each variant spelling of a choice to the usual one.
     pub(super) spellings: BTreeMap<String, String>,
     /// The cells that mark subtotal rows; `drop` has those that mark other rows without votes.
-    pub(super) total: Cells,
-    pub(super) drop: Cells,
+    pub(super) total: RowMarkers,
+    pub(super) drop: RowMarkers,
     /// The cells that mark the rows that the user leaves out.
-    pub(super) skipped: Cells,
+    pub(super) skipped: RowMarkers,
 }
 
-impl Described {
+impl TotalsLayout {
     /// Describes a table from its reading; `None` if `election.toml` cannot express its layout.
-    pub(crate) fn of(taken: &Taken) -> Option<Self> {
-        let Taken { table, reading, .. } = taken;
+    pub(crate) fn from_reading(taken: &TableReading) -> Option<Self> {
+        let TableReading { table, reading, .. } = taken;
         let roles = &reading.roles;
         let several_counts = table.others.iter().any(|(_, class)| *class == Class::OtherCount);
         let side_by_side = taken.open.is_rearranged || (roles.contests.is_empty() && reading.facts.contests.len() > 1);
@@ -126,19 +126,20 @@ impl Described {
                 .collect(),
             blank: reading.missing.0,
             skipped: taken.open.applied.skipped.clone(),
-            votes_a_ballot: taken.votes_a_ballot(),
+            votes_a_ballot: taken.votes_per_ballot(),
             ..Self::from_lines(taken.open)
         };
-        described.written.numbers = Numbers::of(table, votes.iter().chain(taken.accounts.values().flatten()).copied());
+        described.written.numbers =
+            NumberFormat::detect(table, votes.iter().chain(taken.accounts.values().flatten()).copied());
         let mut ids = BTreeMap::new();
         if taken.is_wide() {
             (ids, described.options) = columns_of_choices(table, reading)?;
-            described.no_votes = taken.no_votes();
+            described.no_votes = taken.non_vote_columns();
         } else {
             (described.choice, described.votes) = (positions(&roles.choices), positions(&roles.votes));
             described.account_cells = accounts::among_choices(reading);
             described.spellings = spellings(table, &roles.choices);
-            described.empty_is_zero = described.blank > 0 && !taken.awaits();
+            described.empty_is_zero = described.blank > 0 && !taken.has_unreported();
         }
         described.contests = contests(table, reading, &ids, !left_out);
         described.is_full = is_full(reading);
@@ -161,7 +162,7 @@ impl Described {
 
     /// Adds drop rules for the notes among the data rows. Returns `None` if the contests are named by such title rows,
     /// since no column holds them.
-    fn drop_note_rows(&mut self, Taken { open, table, .. }: &Taken) -> Option<()> {
+    fn drop_note_rows(&mut self, TableReading { open, table, .. }: &TableReading) -> Option<()> {
         let data = self.lines.map_or(self.header.1 + 1..=u64::MAX, |(first, last)| first..=last);
         let notes = table
             .others
@@ -185,14 +186,14 @@ impl Described {
     }
 
     /// The 1-based position of the constituency column, if the reading adds the constituencies up.
-    pub(crate) fn district(Taken { table, reading, .. }: &Taken) -> Option<usize> {
+    pub(crate) fn district(TableReading { table, reading, .. }: &TableReading) -> Option<usize> {
         reading.roles.places.iter().find(|at| table.columns[**at].header == Some(Header::Contest)).map(|at| at + 1)
     }
 
     /// A description with only the header names and the line ranges of the header and the data.
     fn from_lines(open: &OpenTable) -> Self {
         let (table, mut headers) = (&open.table, headers(open));
-        let written = |headers| Written { headers, ..Written::default() };
+        let written = |headers| TableFormat { headers, ..TableFormat::default() };
         // The titles of stacked tables form a virtual column.
         if let (Some(head), Some(titles)) =
             (table.head.last(), table.columns.iter().rfind(|column| column.name == "title"))
@@ -294,7 +295,7 @@ impl Described {
         (cells, self.account_cells) =
             std::mem::take(&mut self.account_cells).into_iter().partition(|(_, account)| mistaken.contains(account));
         let has_any = !columns.is_empty() || !cells.is_empty();
-        self.says.extend(has_any.then(|| accounts::unchecked(mistaken)));
+        self.says.extend(has_any.then(|| accounts::unchecked_warning(mistaken)));
         let is_free = |at: &usize| self.choice.is_empty() && self.accounts.values().all(|others| !others.contains(at));
         let free: Vec<usize> = columns.into_values().flatten().filter(is_free).collect();
         self.no_votes.extend(free);

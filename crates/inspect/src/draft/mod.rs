@@ -20,9 +20,9 @@ use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::text::{Language, visible};
 
 pub use self::choices::{DraftChoices, DraftKind, DraftRule};
-pub(crate) use self::described::{Cells, Described, Numbers, headers};
+pub(crate) use self::described::{NumberFormat, RowMarkers, TotalsLayout, headers};
 pub(crate) use self::write::{
-    Ballots, Use, by_profile, from_ballots, in_three_languages, of_blank_form, of_copy, of_sources, text,
+    Ballots, Use, by_profile, from_ballots, from_blank_form, from_copy, from_sources, in_three_languages, text,
 };
 
 /// A drafted `election.toml`, and the names that its input files get in the election folder.
@@ -43,12 +43,12 @@ pub struct Draft {
 impl Draft {
     /// The files that a count needs, each with its name in the election's folder.
     pub(crate) fn inputs(&self, store: &Store) -> Vec<(InputPath, String)> {
-        store.named(&self.files).into_iter().chain(self.copy.iter().map(|copy| held(store, copy))).collect()
+        store.named(&self.files).into_iter().chain(self.copy.iter().map(|copy| in_memory_input(store, copy))).collect()
     }
 }
 
 /// Wraps a named text as an in-memory input file, and returns it with its name.
-pub(crate) fn held(store: &Store, (name, text): &(String, String)) -> (InputPath, String) {
+pub(crate) fn in_memory_input(store: &Store, (name, text): &(String, String)) -> (InputPath, String) {
     (store.with(name.as_ref(), text.clone().into_bytes()).at(name), name.clone())
 }
 
@@ -282,7 +282,7 @@ pub(super) fn day(date: Date) -> String {
 }
 
 /// Lists columns for a message, each by its quoted header or else its position.
-pub(crate) fn called<'h>(columns: impl Iterator<Item = (usize, &'h str)>) -> Message {
+pub(crate) fn column_names<'h>(columns: impl Iterator<Item = (usize, &'h str)>) -> Message {
     let names = columns.map(|(position, header)| match options::visible(header) {
         header if header.is_empty() => say!("column {}", position),
         header => Message::same(format!("“{header}”")),

@@ -5,7 +5,7 @@ use saylau_reading::column::{Column, Kind};
 use saylau_reading::grid::Class;
 
 use super::options::visible;
-use crate::taken::Taken;
+use crate::taken::TableReading;
 
 /// The most note rows that are examined.
 const NOTES: usize = 200;
@@ -36,7 +36,7 @@ pub(crate) struct StationCount {
 
 impl Remarks {
     /// Collects the remarks from a table's notes and columns.
-    pub(crate) fn of(taken: &Taken) -> Self {
+    pub(crate) fn from_table(taken: &TableReading) -> Self {
         let table = taken.table;
         let is_note = |(_, class): &&(u64, Class)| matches!(class, Class::Note | Class::Signature | Class::SetAside(_));
         let lines = table.others.iter().filter(is_note).map(|(line, _)| *line).take(NOTES);
@@ -92,7 +92,7 @@ fn states_partial_percentage(note: &str) -> bool {
 }
 
 /// Finds a column that marks some stations as not yet reported, and the values that say so.
-pub(super) fn not_reported<'t>(taken: &Taken<'t>) -> Option<(&'t Column, Vec<&'t str>)> {
+pub(super) fn not_reported<'t>(taken: &TableReading<'t>) -> Option<(&'t Column, Vec<&'t str>)> {
     let mut texts = taken.table.columns.iter().filter(|column| column.kind == Kind::Text && taken.is_wide());
     texts.find_map(|column| {
         let cells: Vec<&str> = column.texts.iter().map(AsRef::as_ref).filter(|text| Word::Pending.is(text)).collect();
@@ -101,9 +101,9 @@ pub(super) fn not_reported<'t>(taken: &Taken<'t>) -> Option<(&'t Column, Vec<&'t
 }
 
 /// Reads the station count from a status column, or from columns of reported and total stations.
-fn count_from_columns(taken: &Taken) -> Option<StationCount> {
+fn count_from_columns(taken: &TableReading) -> Option<StationCount> {
     let table = taken.table;
-    let totals = taken.kept().totals;
+    let totals = taken.table_roles().totals;
     let rows = || (0..table.rows()).filter(|row| totals.binary_search(&table.lines[*row]).is_err());
     if let Some((column, cells)) = not_reported(taken) {
         let said = format!("{}: {}", column.name, cells.join(", "));

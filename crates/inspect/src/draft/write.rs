@@ -17,7 +17,7 @@ use saylau_tally::message::{Message, say};
 use saylau_tally::text::Language;
 
 pub(crate) use self::ballots::{Ballots, from_ballots};
-pub(crate) use self::copy::of_copy;
+pub(crate) use self::copy::from_copy;
 pub(crate) use self::profile::by_profile;
 use super::contests::{self, CONTEST, Contest};
 use super::options::visible;
@@ -25,7 +25,7 @@ use super::reported::Remarks;
 use super::{Assumed, BallotOption, Draft, DraftChoices, DraftError, DraftKind, Open, day, place};
 use crate::describe::words::answer;
 use crate::open::OpenTable;
-use crate::source::{Holds, Source};
+use crate::source::{Contents, Source};
 
 use saylau_cvr::votes_in;
 
@@ -43,7 +43,7 @@ pub(crate) enum Use {
 }
 
 /// Drafts the election for tables of totals, including what was `assumed` when reading them.
-pub(crate) fn of_sources(
+pub(crate) fn from_sources(
     sources: &[Source],
     assumed: &[Assumed],
     choices: &DraftChoices,
@@ -54,7 +54,7 @@ pub(crate) fn of_sources(
         return Err(DraftError::NothingToCount);
     }
     let mut writer = Writer { used, ..Writer::default() };
-    let counted = sources.iter().find(|source| !matches!(source.holds, Holds::Register(..))).unwrap_or(&sources[0]);
+    let counted = sources.iter().find(|source| !matches!(source.holds, Contents::Register(..))).unwrap_or(&sources[0]);
     let remarks: Vec<Remarks> = sources.iter().map(|source| source.remarks.clone()).collect();
     writer.head(&counted.files[0].path.to_string_lossy(), &remarks, assumed, choices);
     let votes_a_ballot = sources.iter().find_map(|source| source.described()?.votes_a_ballot);
@@ -71,7 +71,7 @@ pub(crate) fn of_sources(
 }
 
 /// Drafts the election for protocols that have no votes yet. Nobody could be elected by it.
-pub(crate) fn of_blank_form(open: &OpenTable, choices: &DraftChoices) -> Draft {
+pub(crate) fn from_blank_form(open: &OpenTable, choices: &DraftChoices) -> Draft {
     let files = place::name_paths(open.files.iter().map(|file| &*file.path));
     let mut writer = Writer::default();
     writer.head(&files[0].1, &[], &[], choices);

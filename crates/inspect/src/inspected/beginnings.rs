@@ -25,7 +25,7 @@ impl SampledInputs {
     pub(super) fn new(Request { paths, look, store, .. }: &Request) -> Result<Self, Error> {
         let (mut all, mut left) =
             (Self { paths: Vec::new(), copies: Vec::new(), unread: Vec::new(), store: store.clone() }, look.bytes);
-        for path in files::of(paths)? {
+        for path in files::expand(paths)? {
             let length = path.length().unwrap_or(0);
             if left == 0 {
                 all.unread.push(path.display().to_string());

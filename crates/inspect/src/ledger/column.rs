@@ -5,7 +5,7 @@ use jiff::civil::Date;
 use saylau_columns::words::{Word, is_way};
 use saylau_tally::message::{Message, say};
 
-use super::{Ledger, counted};
+use super::{Ledger, value_counts};
 use crate::describe::words::{has, is_all, is_flag, is_marked};
 use crate::draft::options::visible;
 use crate::plan::Request;
@@ -43,7 +43,7 @@ impl Ledger {
     /// Records a question, warning or note about an unused column, depending on how much it may matter. `decides` says
     /// whether leaving out the rows with a given value would change the outcome.
     pub(crate) fn column(&mut self, column: &LooseColumn, decides: &dyn Fn(&str) -> bool, request: &Request) {
-        let (header, values) = (column.label(), counted(&column.values));
+        let (header, values) = (column.label(), value_counts(&column.values));
         let all: u64 = column.values.iter().map(|(_, rows)| rows).sum();
         let void = column.values_where(|value| column.is_void_value(value));
         let other_days = column.values_where(|value| is_other_day(value, request) && column.dates_the_vote());
@@ -56,7 +56,7 @@ impl Ledger {
             let rows: u64 = void.iter().map(|(_, rows)| rows).sum();
             let question = say!(
                 "Under “{header}”, {rows} of {all} {all|row|rows} {rows|has|have} {}. Do such rows count?",
-                counted(&void)
+                value_counts(&void)
             );
             self.ask(column.file, question, column.answers(&void));
         } else if column.tells_maslikhats_apart(request.choices.kind) {
@@ -70,10 +70,10 @@ impl Ledger {
         } else if column.explains_empty_choices() {
             let empty = column.values_where(|value| column.without_choice.contains(&value));
             let question =
-                say!("No row with {} under “{header}” has a choice. Are these rows ballots?", counted(&empty));
+                say!("No row with {} under “{header}” has a choice. Are these rows ballots?", value_counts(&empty));
             self.ask(column.file, question, column.answers(&empty));
         } else if !other_days.is_empty() {
-            let (days, date) = (counted(&other_days), request.choices.date.unwrap_or_default());
+            let (days, date) = (value_counts(&other_days), request.choices.date.unwrap_or_default());
             if other_days.len() < column.values.len() {
                 let question = say!("The day of voting is {date}, and “{header}” has {days}. Do these rows count?");
                 self.ask(column.file, question, column.answers(&other_days));
@@ -126,7 +126,7 @@ impl Ledger {
         // Where no law depends on the date, it is fine if all timestamps are from another day.
         let are_mixed = (1..rows(&|day| !day.is_empty())).contains(&rows(&|day| is_other_day(day, request)));
         if !others.is_empty() && (request.choices.kind != DraftKind::Custom || are_mixed) {
-            let (header, days) = (crate::shown::cut(header), counted(&others));
+            let (header, days) = (crate::shown::truncated(header), value_counts(&others));
             self.warn(say!("the day of voting is given as {date}, and “{header}” has {days}"));
         }
     }
@@ -143,7 +143,7 @@ impl<'c> LooseColumn<'c> {
     }
 
     fn label(&self) -> String {
-        if self.header().is_empty() { (self.at + 1).to_string() } else { crate::shown::cut(self.header()) }
+        if self.header().is_empty() { (self.at + 1).to_string() } else { crate::shown::truncated(self.header()) }
     }
 
     fn values_where(&self, fits: impl Fn(&str) -> bool) -> Vec<(&'c str, u64)> {
@@ -181,7 +181,8 @@ impl<'c> LooseColumn<'c> {
     /// Whether the column separates the rows without a choice from real ballots, like the event type in a log. A remark
     /// on a spoilt ballot does not count.
     fn explains_empty_choices(&self) -> bool {
-        let is_remark = |value: &&str| crate::describe::words::Spoilt::of(value).is_some() || has(value, "doubtful");
+        let is_remark =
+            |value: &&str| crate::describe::words::Spoilt::from_cell(value).is_some() || has(value, "doubtful");
         let empty: u64 =
             self.values_where(|value| self.without_choice.contains(&value)).iter().map(|(_, rows)| rows).sum();
         self.is_free()

@@ -12,7 +12,7 @@ use saylau_tally::message::{Message, ToMessage, say};
 
 pub(crate) use self::column::{LooseColumn, days_in};
 pub(crate) use self::documented::documented;
-pub(crate) use self::standing::standing;
+pub(crate) use self::standing::outcome_fingerprint;
 use crate::draft::Assumed;
 use crate::draft::options::visible;
 use crate::shown::joined;
@@ -67,7 +67,7 @@ impl Ledger {
 
     /// Fails with the first few questions, if any. If `is_strict`, also fails on any guess, warning or note, naming
     /// `file`.
-    pub(crate) fn settled(&self, file: &str, is_strict: bool) -> Result<(), DraftError> {
+    pub(crate) fn ensure_settled(&self, file: &str, is_strict: bool) -> Result<(), DraftError> {
         let open = || self.guesses.iter().chain(&self.warnings).chain(&self.lines).cloned();
         match self.questions.first() {
             Some(DraftError::Unclear { file, question, readings }) => {
@@ -101,11 +101,11 @@ impl Ledger {
 }
 
 /// Formats the most frequent values with their row counts, such as `“a” (12), empty (3)`.
-pub(crate) fn counted(values: &[(&str, u64)]) -> Message {
+pub(crate) fn value_counts(values: &[(&str, u64)]) -> Message {
     const SHOWN: usize = 5;
     let mut values = values.to_vec();
     values.sort_by_key(|(value, rows)| (std::cmp::Reverse(*rows), *value));
-    let shown = values.iter().take(SHOWN).map(|(value, rows)| match crate::shown::cut(value) {
+    let shown = values.iter().take(SHOWN).map(|(value, rows)| match crate::shown::truncated(value) {
         value if value.is_empty() => say!("empty ({rows})"),
         value => say!("{} ({rows})", say!("“{}”", value)),
     });

@@ -84,7 +84,7 @@ impl Sitting {
 
 /// Concatenates small files with the same header. If there are several, adds a `region` column with each file's name.
 fn concatenated_rows(paths: &[InputPath], request: &Request) -> Option<List> {
-    let paths = files::of(paths).ok()?;
+    let paths = files::expand(paths).ok()?;
     let read = |path: &InputPath| {
         let mut list =
             path.length().filter(|length| *length <= MAX_BYTES).and_then(|_| List::read(path, &request.look).ok())?;

@@ -43,7 +43,7 @@ pub(super) fn is_headed_by_rounds(request: &Request) -> bool {
     let (choices, Some(path)) = (&request.choices, request.paths.first()) else { return false };
     let has_runoff =
         choices.kind == DraftKind::President || choices.kind.in_constituencies() || choices.has_both_votes();
-    let head = || Head::of(path, &open::wanted("", &request.look).ok()?).ok().flatten();
+    let head = || Head::open(path, &open::wanted("", &request.look).ok()?).ok().flatten();
     (has_runoff || choices.rule == Some(DraftRule::Majority))
         && !request.hints.is_runoff
         && choices.reading.is_none()
@@ -59,11 +59,11 @@ pub(super) fn rounds(request: &Request, has_rounds: bool) -> Result<(Part, Optio
     let hints = request.hints;
     let mut first = Part { paths: request.paths.to_vec(), ..Part::default() };
     // Files named by other options may also lie among the input files; exclude them.
-    let named = files::of(&hints.second_round).unwrap_or_default().into_iter().chain(hints.tables());
+    let named = files::expand(&hints.second_round).unwrap_or_default().into_iter().chain(hints.tables());
     let named: Vec<InputPath> = named.filter_map(|path| path.canonicalize().ok()).collect();
     let is_named = |path: &InputPath| path.canonicalize().is_ok_and(|path| named.contains(&path));
     let (others, own): (Vec<_>, Vec<_>) =
-        if named.is_empty() { Vec::new() } else { files::of(request.paths)? }.into_iter().partition(is_named);
+        if named.is_empty() { Vec::new() } else { files::expand(request.paths)? }.into_iter().partition(is_named);
     if !others.is_empty() && !own.is_empty() {
         first.paths = own;
     }
@@ -73,7 +73,7 @@ pub(super) fn rounds(request: &Request, has_rounds: bool) -> Result<(Part, Optio
     if !has_rounds {
         return Ok((first, None));
     }
-    let opened = tables(&files::of(&first.paths)?[0], request)?;
+    let opened = tables(&files::expand(&first.paths)?[0], request)?;
     let sheet = |wanted: bool| {
         let sheets = opened.iter().filter_map(|open| open.files[0].sheet());
         let sheet = sheets.into_iter().find(|sheet| is_second(sheet) == Some(wanted))?;
@@ -151,7 +151,7 @@ pub(super) fn votes(part: &Part, request: &Request) -> Result<(Option<Part>, Opt
     if choices.kind == DraftKind::Majilis && !choices.has_both_votes() {
         return Ok((None, Some(part.clone())));
     }
-    let (paths, mut found) = (files::of(&part.paths)?, Vec::new());
+    let (paths, mut found) = (files::expand(&part.paths)?, Vec::new());
     for path in &paths {
         let opened = tables(path, request)?;
         for open in opened.iter().filter(|open| Register::detect(&open.table).is_none()) {

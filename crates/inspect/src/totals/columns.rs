@@ -16,7 +16,7 @@ use crate::given::role_of;
 use crate::ledger::{Ledger, LooseColumn, documented};
 use crate::plan::Request;
 use crate::shown::{column_word, option, sanitized};
-use crate::taken::Taken;
+use crate::taken::TableReading;
 use crate::{DraftKind, Role};
 
 /// The most distinct values that a column may have to count as a category of rows. With more, the reading names the
@@ -25,7 +25,7 @@ const MAX_CATEGORIES: usize = 12;
 
 /// Checks each column that the user has not assigned: records a guessed role, namesakes, and values that may say which
 /// rows count.
-pub(super) fn check(taken: &Taken, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
     let (table, open) = (taken.table, taken.open);
     let file = table.file_column().map(|column| column.at);
     for (column, (role, _)) in table.columns.iter().zip(taken.roles().columns) {
@@ -62,7 +62,7 @@ fn is_documented(column: &Column, role: Role, request: &Request) -> bool {
 
 /// If `ids` holds candidate numbers, finds the rows whose candidate shares a name with an earlier one of a different
 /// number.
-fn namesakes(taken: &Taken, ids: &Column) -> Vec<usize> {
+fn namesakes(taken: &TableReading, ids: &Column) -> Vec<usize> {
     let (table, roles) = (taken.table, &taken.reading.roles);
     let names = table.at(&roles.choices);
     let numbers = |name: &&Column| {
@@ -73,7 +73,7 @@ fn namesakes(taken: &Taken, ids: &Column) -> Vec<usize> {
         return Vec::new();
     }
     let contests = table.at(&[&roles.contests[..], &roles.regions].concat());
-    let district = crate::draft::Described::district(taken).map(|position| &table.columns[position - 1]);
+    let district = crate::draft::TotalsLayout::district(taken).map(|position| &table.columns[position - 1]);
     let contests = Groups::by(&contests.into_iter().chain(district).collect::<Vec<_>>(), table.rows());
     let (by_name, by_id) = (contests.with(&Groups::by(&names, table.rows())), contests.and(ids));
     let mut first = vec![0; by_name.count()];
@@ -90,7 +90,7 @@ fn namesakes(taken: &Taken, ids: &Column) -> Vec<usize> {
     if are_own { rows.collect() } else { Vec::new() }
 }
 
-fn ask_about_namesakes(taken: &Taken, ids: &Column, rows: &[usize], papers: &[Paper], ledger: &mut Ledger) {
+fn ask_about_namesakes(taken: &TableReading, ids: &Column, rows: &[usize], papers: &[Paper], ledger: &mut Ledger) {
     let is_namesake = |place: &PlaceResult, figure: &Figure| {
         std::ptr::eq(place.taken, taken) && rows.binary_search(&figure.row).is_ok()
     };
@@ -115,7 +115,14 @@ fn ask_about_namesakes(taken: &Taken, ids: &Column, rows: &[usize], papers: &[Pa
 }
 
 /// Passes a column to the ledger if it may say which rows count, such as a status, date or remark.
-fn check_column(taken: &Taken, column: &Column, role: Role, papers: &[Paper], request: &Request, ledger: &mut Ledger) {
+fn check_column(
+    taken: &TableReading,
+    column: &Column,
+    role: Role,
+    papers: &[Paper],
+    request: &Request,
+    ledger: &mut Ledger,
+) {
     let (table, header) = (taken.table, column.name.as_str());
     let is_day = headers::read(header) == Some(Says::Day) || documented(header) == Some(Role::Time) || column.time;
     // A column headed "state" is a region, unless its cells are status values.

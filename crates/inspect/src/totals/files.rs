@@ -13,7 +13,7 @@ use crate::draft::options::role;
 use crate::ledger::Ledger;
 use crate::open::{File, OpenTable};
 use crate::shown::sanitized;
-use crate::taken::Taken;
+use crate::taken::TableReading;
 use crate::told::shell_word;
 use crate::{DraftChoices, DraftKind, tables};
 
@@ -26,14 +26,14 @@ const MAX_OFFERED: usize = 8;
 const BYTE_ORDER_MARK_BYTES: u64 = 3;
 
 /// Reports unread tables that have figures, files without rows, truncated files, and formulas saved as zero.
-pub(super) fn check(results: &[Taken], unread: &[&OpenTable], ledger: &mut Ledger) {
+pub(super) fn check(results: &[TableReading], unread: &[&OpenTable], ledger: &mut Ledger) {
     for open in unread {
         let table = &open.table;
         let cells: Vec<&str> = match table.rows() {
             0 => open.headers.iter().map(String::as_str).collect(),
             _ => table.columns.iter().map(|column| column.text(0)).collect(),
         };
-        let is_header = |taken: &Taken| {
+        let is_header = |taken: &TableReading| {
             taken.table.head.last().is_some_and(|head| head.iter().all(|name| cells.contains(&name.as_str())))
         };
         let name = open.files[0].sheet().unwrap_or(&open.files[0].name);
@@ -70,7 +70,7 @@ fn report_no_rows(file: &File, ledger: &mut Ledger) {
 
 /// A warning if `file` seems truncated: it lacks a final newline, and ends in a far too small figure or in the first
 /// cell of a new row. `last` is the index of its last row.
-fn truncation_warning(taken: &Taken, file: &File, last: usize) -> Option<Message> {
+fn truncation_warning(taken: &TableReading, file: &File, last: usize) -> Option<Message> {
     let (table, roles) = (taken.table, &taken.reading.roles);
     if file.beginning.len() as u64 + BYTE_ORDER_MARK_BYTES < file.text_bytes
         || file.beginning.ends_with(b"\n")
@@ -96,7 +96,7 @@ fn truncation_warning(taken: &Taken, file: &File, last: usize) -> Option<Message
 }
 
 /// Reports vote cells in the table's file number `at` that are formulas saved with the value zero.
-fn check_zero_formulas(taken: &Taken, at: usize, ledger: &mut Ledger) {
+fn check_zero_formulas(taken: &TableReading, at: usize, ledger: &mut Ledger) {
     let (table, file, roles) = (taken.table, &taken.open.files[at], &taken.reading.roles);
     let is_total = |line: u64| taken.reading.classes.contains(&(line, Class::Total));
     let votes = if taken.is_wide() { &roles.choices } else { &roles.votes };
@@ -119,9 +119,14 @@ fn check_zero_formulas(taken: &Taken, at: usize, ledger: &mut Ledger) {
 
 /// Asks which contest is meant if the tables hold several but the election has only one, as for a president or national
 /// party lists.
-pub(super) fn check_single_contest(results: &[Taken], together: bool, choices: &DraftChoices, ledger: &mut Ledger) {
+pub(super) fn check_single_contest(
+    results: &[TableReading],
+    together: bool,
+    choices: &DraftChoices,
+    ledger: &mut Ledger,
+) {
     let mut titles: Vec<&str> =
-        results.iter().flat_map(Taken::contests).map(|contest| contest.title.as_str()).collect();
+        results.iter().flat_map(TableReading::contests).map(|contest| contest.title.as_str()).collect();
     if together {
         titles.sort_unstable();
         titles.dedup();

@@ -28,7 +28,7 @@ use crate::ballots::lists::Candidate;
 use crate::ledger::Ledger;
 use crate::open::OpenTable;
 use crate::plan::Request;
-use crate::taken::Taken;
+use crate::taken::TableReading;
 use crate::{DraftChoices, DraftError, DraftKind, TallyError};
 
 /// The number of figures above which a plain sum skips the checks of each place.
@@ -48,7 +48,7 @@ pub(crate) struct TotalsCheck {
 /// Checks the `results`, and the `unread` tables given with them, for loose ends. `together` says whether the results
 /// are parts of the same contests.
 pub(crate) fn check(
-    results: &[Taken],
+    results: &[TableReading],
     together: bool,
     unread: &[&OpenTable],
     request: &Request,
@@ -89,10 +89,10 @@ pub(crate) fn check(
 
 /// Whether the slow checks of each place can be skipped: the tables are long, only sums are wanted, and no name has two
 /// spellings.
-fn is_plain_sum(results: &[Taken], request: &Request) -> bool {
+fn is_plain_sum(results: &[TableReading], request: &Request) -> bool {
     let names: BTreeSet<&str> = results
         .iter()
-        .flat_map(Taken::contests)
+        .flat_map(TableReading::contests)
         .flat_map(|contest| &contest.options)
         .map(|(_, name, _)| name.as_str())
         .collect();

@@ -6,9 +6,9 @@ use rustc_hash::FxHashMap;
 use saylau_reading::words;
 use saylau_tally::count::Account;
 
-use crate::draft::Described;
-use crate::ledger::standing;
-use crate::taken::Taken;
+use crate::draft::TotalsLayout;
+use crate::ledger::outcome_fingerprint;
+use crate::taken::TableReading;
 use crate::{DraftChoices, DraftKind, DraftRule, accounts};
 
 /// The names and votes of one ballot paper: a contest, or a constituency with its own outcome.
@@ -22,7 +22,7 @@ pub(super) struct Paper<'p> {
 
 /// The figures that one place reports for a ballot paper.
 pub(super) struct PlaceResult<'p> {
-    pub taken: &'p Taken<'p>,
+    pub taken: &'p TableReading<'p>,
     /// The index of the place's first row.
     pub row: usize,
     pub figures: Vec<Figure>,
@@ -45,14 +45,14 @@ pub(super) fn sum(numbers: impl IntoIterator<Item = u64>) -> u64 {
 impl<'p> Paper<'p> {
     /// Collects the ballot papers of all tables. If the tables are counted `together`, contests with the same title are
     /// merged.
-    pub(super) fn all(results: &'p [Taken<'p>], together: bool, choices: &'p DraftChoices) -> Vec<Self> {
+    pub(super) fn all(results: &'p [TableReading<'p>], together: bool, choices: &'p DraftChoices) -> Vec<Self> {
         let mut all: Vec<Self> = Vec::new();
         let mut titled: BTreeMap<(usize, u32, String), usize> = BTreeMap::new();
         let mut by_name: FxHashMap<(usize, String), usize> = FxHashMap::default();
         let is_one = together && results.len() > 1;
         for (number, taken) in results.iter().enumerate().filter(|(_, taken)| taken.open.is_whole()) {
             let facts = &taken.reading.facts;
-            let district = Described::district(taken).filter(|_| choices.kind.in_constituencies());
+            let district = TotalsLayout::district(taken).filter(|_| choices.kind.in_constituencies());
             let district = district.map(|position| &taken.table.columns[position - 1]);
             let contests: FxHashMap<u32, _> = taken.contests().map(|contest| (contest.number, contest)).collect();
             let (mut papers, mut places, mut names) =
@@ -119,17 +119,17 @@ impl<'p> Paper<'p> {
     }
 
     /// The fingerprint of the outcome that these votes and invalid ballots would give.
-    pub(super) fn standing(&self, votes: &[u64], invalid: u64) -> Vec<u64> {
+    pub(super) fn fingerprint(&self, votes: &[u64], invalid: u64) -> Vec<u64> {
         let DraftChoices { kind, rule, .. } = self.choices;
         let are_lists =
             matches!(kind, DraftKind::MajilisList | DraftKind::KurultaiList) || *rule == Some(DraftRule::PartyList);
-        standing(votes, sum(votes.iter().copied().chain([invalid])), are_lists, self.choices)
+        outcome_fingerprint(votes, sum(votes.iter().copied().chain([invalid])), are_lists, self.choices)
     }
 
     /// Whether these votes and invalid ballots would give another outcome than the actual ones. Always false if only
     /// sums are wanted.
     pub(super) fn changes_outcome(&self, votes: &[u64], invalid: u64) -> bool {
-        self.choices.decides() && self.standing(votes, invalid) != self.standing(&self.votes, self.invalid())
+        self.choices.decides() && self.fingerprint(votes, invalid) != self.fingerprint(&self.votes, self.invalid())
     }
 
     /// Whether the outcome would change without the figures that `is_meant` selects. False if no votes would remain.
@@ -145,7 +145,7 @@ impl<'p> Paper<'p> {
 }
 
 impl<'p> PlaceResult<'p> {
-    fn new(taken: &'p Taken<'p>, row: usize) -> Self {
+    fn new(taken: &'p TableReading<'p>, row: usize) -> Self {
         let account = |account| accounts::row_sum(taken.table, taken.accounts.get(&account)?, row);
         Self {
             taken,

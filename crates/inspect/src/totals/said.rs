@@ -11,9 +11,9 @@ use saylau_tally::message::{Message, say};
 use super::headed;
 use crate::amend::refused;
 use crate::ballots::Hints;
-use crate::draft::Cells;
+use crate::draft::RowMarkers;
 use crate::given::{self, AssignedRole};
-use crate::ledger::counted;
+use crate::ledger::value_counts;
 use crate::open::OpenTable;
 use crate::told::{RowFilter, leaves_out, shell_word};
 use crate::{DraftError, Role};
@@ -35,7 +35,7 @@ pub(crate) struct RowOptionEffects {
     /// The zero-based indices of the columns that filters refer to.
     pub filtered: Vec<usize>,
     /// The cell values that identify the excluded rows. `left_out` has the messages about those rows.
-    pub skipped: Cells,
+    pub skipped: RowMarkers,
     pub left_out: Vec<Message>,
     /// The options that matched something in the table, as typed.
     met: BTreeSet<String>,
@@ -93,7 +93,7 @@ impl<'s> RowOptions<'s> {
                 if values.iter().any(|(value, _)| filter.fits(value)) {
                     applied.met.insert(filter.option());
                 } else {
-                    applied.unmet.insert(filter.option(), counted(&values));
+                    applied.unmet.insert(filter.option(), value_counts(&values));
                 }
             }
             let is_out: Vec<bool> = column.texts.iter().map(|text| leaves_out(&filters, text)).collect();

@@ -8,12 +8,12 @@ use saylau_tally::message::{Message, say};
 use crate::describe::words::{has, is_second};
 use crate::shown::sanitized;
 use crate::tables::label;
-use crate::taken::Taken;
+use crate::taken::TableReading;
 use crate::told::shell_word;
 use crate::{DraftChoices, DraftError, DraftKind};
 
 /// The vote totals of a table, by normalised option name.
-fn votes(taken: &Taken) -> BTreeMap<String, u64> {
+fn votes(taken: &TableReading) -> BTreeMap<String, u64> {
     let mut votes = BTreeMap::new();
     for (_, name, more) in taken.contests().flat_map(|contest| &contest.options).filter(|(.., votes)| *votes > 0) {
         let sum: &mut u64 = votes.entry(key(name)).or_default();
@@ -22,15 +22,15 @@ fn votes(taken: &Taken) -> BTreeMap<String, u64> {
     votes
 }
 
-fn are_sheets(results: &[Taken]) -> bool {
+fn are_sheets(results: &[TableReading]) -> bool {
     results.len() > 1 && results.iter().all(|taken| taken.open.files[0].path == results[0].open.files[0].path)
 }
 
 /// Whether the tables are sheets that each hold one place of the election's single contest. Sheets named as rounds or
 /// referendum questions are not places.
-pub(crate) fn are_places(results: &[Taken], choices: &DraftChoices) -> bool {
+pub(crate) fn are_places(results: &[TableReading], choices: &DraftChoices) -> bool {
     let is_referendum = choices.kind == DraftKind::Referendum;
-    let is_place = |taken: &Taken| {
+    let is_place = |taken: &TableReading| {
         let label = label(taken);
         let is_round = has(&label, "round") && is_second(&label).is_some();
         taken.contests().count() == 1
@@ -50,7 +50,10 @@ pub(crate) fn are_places(results: &[Taken], choices: &DraftChoices) -> bool {
 
 /// Removes the sheet that sums all others from `results`, and returns a note about it. Fails with a question if a sheet
 /// is named as a total but differs from the sum.
-pub(crate) fn remove_summary(results: &mut Vec<Taken>, choices: &DraftChoices) -> Result<Option<Message>, DraftError> {
+pub(crate) fn remove_summary(
+    results: &mut Vec<TableReading>,
+    choices: &DraftChoices,
+) -> Result<Option<Message>, DraftError> {
     if !are_sheets(results) || choices.kind == DraftKind::Custom {
         return Ok(None);
     }
@@ -73,7 +76,8 @@ pub(crate) fn remove_summary(results: &mut Vec<Taken>, choices: &DraftChoices) -
         return Ok(None);
     };
     let others = of_others(at);
-    let names = results.iter().flat_map(Taken::contests).flat_map(|contest| &contest.options).map(|(_, name, _)| name);
+    let names =
+        results.iter().flat_map(TableReading::contests).flat_map(|contest| &contest.options).map(|(_, name, _)| name);
     let of = |votes: &BTreeMap<String, u64>, name: &str| votes.get(&key(name)).copied().unwrap_or(0);
     let name = names.into_iter().find(|name| of(&all[at], name) != of(&others, name)).map_or("", String::as_str);
     Err(DraftError::Unclear {

@@ -15,8 +15,8 @@ use crate::Role;
 use crate::amend::roll;
 use crate::amend::text::number;
 use crate::ballots::lists::List;
-use crate::ballots::some;
-use crate::describe::words::{self, likeness};
+use crate::ballots::quoted_names;
+use crate::describe::words::{self, match_key};
 use crate::ledger::Ledger;
 
 /// The `--voters` table, with its columns identified.
@@ -91,7 +91,7 @@ impl VoterTable {
         let odd = table.rows().find(lacks).cloned();
         match odd {
             Some(row) => Err(table.list.wrong(
-                say!("this row has no whole number of voters: {}", some(row.iter().map(String::as_str))),
+                say!("this row has no whole number of voters: {}", quoted_names(row.iter().map(String::as_str))),
                 say!("write the number with digits alone"),
             )),
             None => Ok(table),
@@ -120,7 +120,7 @@ impl VoterTable {
 
     /// Finds the column that holds at least half of `places`, all of one `level`, and is not headed as another level.
     pub(super) fn column_of(&self, places: &BTreeSet<&str>, level: Role) -> Option<usize> {
-        let names: BTreeSet<String> = places.iter().map(|name| likeness(name)).collect();
+        let names: BTreeSet<String> = places.iter().map(|name| match_key(name)).collect();
         let is_other = |hint: Role| match level {
             _ if hint == Role::RowNumber => level != Role::Station,
             Role::Station => hint == Role::Constituency,
@@ -172,7 +172,8 @@ impl VoterTable {
         let (listed, names) =
             (self.sums_by(columns), stations.map(|one| (one.station.as_str(), name_suffix(one, columns.len()))));
         let names: BTreeSet<(&str, &str)> = names.collect();
-        let is_spelt = |(name, part): &(&str, &str)| listed.get(&likeness(part)).is_none_or(|(spelt, _)| spelt == name);
+        let is_spelt =
+            |(name, part): &(&str, &str)| listed.get(&match_key(part)).is_none_or(|(spelt, _)| spelt == name);
         let areas: BTreeSet<&str> =
             contests.iter().flat_map(|one| &one.constituencies).map(|one| one.id.as_str()).collect();
         let is_placed = match area {
@@ -203,10 +204,10 @@ impl VoterTable {
         };
         let mut seen = BTreeSet::new();
         match self.rows().find(|row| {
-            !names.is_empty() && !seen.insert(names.iter().map(|at| likeness(&row[*at])).collect::<Vec<_>>())
+            !names.is_empty() && !seen.insert(names.iter().map(|at| match_key(&row[*at])).collect::<Vec<_>>())
         }) {
             Some(row) => Err(self.list.wrong(
-                say!("the table has two rows for {}", some(names.iter().map(|at| row[*at].as_str()))),
+                say!("the table has two rows for {}", quoted_names(names.iter().map(|at| row[*at].as_str()))),
                 say!("take one of them out"),
             )),
             None => Ok(()),
@@ -219,7 +220,7 @@ impl VoterTable {
         for row in self.rows() {
             let name = columns.iter().map(|at| row[*at].as_str()).collect::<Vec<_>>().join("/");
             let figures = self.figures(row);
-            sums.entry(likeness(&name)).and_modify(|(_, sum)| *sum = sum.plus(figures)).or_insert((name, figures));
+            sums.entry(match_key(&name)).and_modify(|(_, sum)| *sum = sum.plus(figures)).or_insert((name, figures));
         }
         sums
     }
@@ -240,7 +241,7 @@ impl VoterTable {
     /// Builds the `[register]` table with this table's CSV dialect and number format. `file` is its name in the
     /// election's folder.
     pub(super) fn as_register(&self, file: &str) -> Table {
-        let lie = &self.list.lie;
+        let dialect = &self.list.dialect;
         let totals = self.list.rows.iter().filter_map(|row| Self::total(row).map(|at| (at, row[at].as_str())));
         let skip = |(at, cell): (usize, &str)| {
             let position = i64::try_from(at + 1).unwrap_or(i64::MAX);
@@ -253,13 +254,14 @@ impl VoterTable {
             ("decimal", ".", has(|cell| cell.ends_with(".0"))),
         ];
         let marks: InlineTable = marks.into_iter().filter_map(|(key, mark, has)| has.then_some((key, mark))).collect();
-        let delimiter = if lie.delimiter == b'\t' { "tab".to_owned() } else { char::from(lie.delimiter).to_string() };
+        let delimiter =
+            if dialect.delimiter == b'\t' { "tab".to_owned() } else { char::from(dialect.delimiter).to_string() };
         let keys = [
             ("file", Some(value(file))),
-            ("encoding", lie.encoding.as_deref().map(value)),
-            ("sheet", lie.sheet.as_deref().map(value)),
-            ("delimiter", (lie.delimiter != b',').then(|| value(delimiter))),
-            ("skip_rows", (lie.titles > 0).then(|| number(lie.titles))),
+            ("encoding", dialect.encoding.as_deref().map(value)),
+            ("sheet", dialect.sheet.as_deref().map(value)),
+            ("delimiter", (dialect.delimiter != b',').then(|| value(delimiter))),
+            ("skip_rows", (dialect.titles > 0).then(|| number(dialect.titles))),
             ("header_rows", (!self.has_header).then(|| number(0))),
             ("skip", (!skip.is_empty()).then(|| value(skip))),
             ("numbers", (!marks.is_empty()).then(|| value(marks))),

@@ -13,7 +13,7 @@ use crate::ballots::names::Meaning;
 use crate::ballots::table::Column;
 use crate::describe::grids::may_have_thousands_separator;
 use crate::describe::words::{self, Spoilt};
-use crate::ledger::{Ledger, LooseColumn, documented, standing};
+use crate::ledger::{Ledger, LooseColumn, documented, outcome_fingerprint};
 use crate::plan::Request;
 
 /// A column with fewer distinct values than this cannot identify voters, so its values may be shown.
@@ -109,7 +109,7 @@ impl LooseEnds<'_> {
             let stands = |votes: &BTreeMap<Option<&String>, [u64; 2]>, at: usize| {
                 let of_names: Vec<u64> =
                     votes.iter().filter(|(name, _)| name.is_some()).map(|(_, votes)| votes[at]).collect();
-                standing(
+                outcome_fingerprint(
                     &of_names,
                     votes.values().fold(0, |sum, votes| sum.saturating_add(votes[at])),
                     are_lists,

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_sheets::input::InputPath;
 use saylau_tally::message::say;
 
-use crate::ballots::{BallotSet, some};
+use crate::ballots::{BallotSet, quoted_names};
 use crate::draft::options::visible;
 use crate::ledger::Ledger;
 
@@ -42,9 +42,10 @@ impl BallotSet {
         }
         let own = |input: u32| input as usize - files.inputs.start;
         let name = |input: u32| {
-            let (path, lie) = (&files.paths[own(input)], &files.dialects[own(input)]);
+            let (path, dialect) = (&files.paths[own(input)], &files.dialects[own(input)]);
             visible(
-                &lie.sheet
+                &dialect
+                    .sheet
                     .clone()
                     .unwrap_or_else(|| path.file_name().unwrap_or_default().to_string_lossy().into_owned()),
             )
@@ -83,7 +84,7 @@ impl BallotSet {
             ledger.warn(say!(
                 "station “{}” has ballots in several files, and no number shows that they are different ones: {}",
                 visible(&stations.values[*station]),
-                some(names.iter().map(String::as_str))
+                quoted_names(names.iter().map(String::as_str))
             ));
         }
     }

@@ -111,7 +111,7 @@ pub(super) fn left_out(all: &[BallotSet], request: &Request) -> Result<Vec<Assum
         if !values.iter().any(|(cell, _)| filter.fits(cell)) {
             let has = columns.count() > 0;
             return Err(filter
-                .unmet(has.then(|| if is_private { say!("voters") } else { ledger::counted(&values) }).as_ref())
+                .unmet(has.then(|| if is_private { say!("voters") } else { ledger::value_counts(&values) }).as_ref())
                 .into());
         }
     }
@@ -131,7 +131,7 @@ pub(super) fn left_out(all: &[BallotSet], request: &Request) -> Result<Vec<Assum
                 say!(
                     "as was asked, the rows with {values} under “{}” are left out",
                     column.display_name(),
-                    values = ledger::counted(&values)
+                    values = ledger::value_counts(&values)
                 )
             }));
         }

@@ -7,7 +7,7 @@ use saylau_tally::message::say;
 
 use super::LooseEnds;
 use crate::Role;
-use crate::ballots::some;
+use crate::ballots::quoted_names;
 use crate::ballots::table::Column;
 use crate::draft::options::visible;
 use crate::ledger::Ledger;
@@ -62,7 +62,7 @@ impl LooseEnds<'_> {
                 ledger.warn(say!(
                     "“{}” is counted as one candidate, and has several parties: {}",
                     visible(&choice.values[*name]),
-                    some(found.keys().map(|party| parties.values[*party].as_str()))
+                    quoted_names(found.keys().map(|party| parties.values[*party].as_str()))
                 ));
             }
         }

@@ -7,16 +7,16 @@ use saylau_reading::Table;
 
 /// The thousands and decimal separators of a table's numbers.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct Numbers {
+pub(crate) struct NumberFormat {
     pub thousands: Option<char>,
     pub decimal: Option<char>,
     /// Whether cells wrap text in formulas, such as `="017"`.
     pub formula_text: bool,
 }
 
-impl Numbers {
+impl NumberFormat {
     /// Detects the number format of the `columns` with these 0-based indices.
-    pub(crate) fn of(table: &Table, columns: impl IntoIterator<Item = usize>) -> Self {
+    pub(crate) fn detect(table: &Table, columns: impl IntoIterator<Item = usize>) -> Self {
         let texts = columns.into_iter().flat_map(|at| &table.columns[at].texts);
         let written: BTreeSet<Written> = texts.map(|text| cell::read(text).0).collect();
         let formula_text = table.columns.iter().flat_map(|column| &column.texts).any(|text| text.starts_with("=\""));

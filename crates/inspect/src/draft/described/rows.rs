@@ -9,7 +9,7 @@ use saylau_reading::{Reading, Table};
 use saylau_tally::count::Account;
 
 /// Cell values by 1-based column position. A row matches if it has any of them.
-pub(crate) type Cells = BTreeMap<usize, BTreeSet<String>>;
+pub(crate) type RowMarkers = BTreeMap<usize, BTreeSet<String>>;
 
 /// The most values of one column that may be used to identify rows.
 const MOST_MARKERS: usize = 200;
@@ -23,7 +23,7 @@ fn rows_in_class(table: &Table, reading: &Reading, is: fn(Class) -> bool) -> Vec
 }
 
 /// The cell values that identify the subtotal rows; `None` if no values set them apart.
-pub(super) fn totals(table: &Table, reading: &Reading) -> Option<Cells> {
+pub(super) fn totals(table: &Table, reading: &Reading) -> Option<RowMarkers> {
     let totals = rows_in_class(table, reading, |class| class == Class::Total);
     let copies = rows_in_class(table, reading, |class| class == Class::Copy);
     skip_markers(table, reading, |row| totals[row], |row| !totals[row] && !copies[row])
@@ -54,7 +54,7 @@ pub(super) fn counted(
 
 /// The cell values that identify rows to drop: duplicates, repeated headers and rows with nobody's votes. `None` if no
 /// values set them apart. Rows with wrong or missing figures are kept, so that they block certification.
-pub(super) fn dropped(table: &Table, reading: &Reading, counted: &[bool], one_table: bool) -> Option<Cells> {
+pub(super) fn dropped(table: &Table, reading: &Reading, counted: &[bool], one_table: bool) -> Option<RowMarkers> {
     let roles = &reading.roles;
     let totals = rows_in_class(table, reading, |class| class == Class::Total);
     let aside = rows_in_class(table, reading, |class| matches!(class, Class::SetAside(_)));
@@ -84,9 +84,9 @@ fn skip_markers(
     reading: &Reading,
     meant: impl Fn(usize) -> bool,
     stays: impl Fn(usize) -> bool,
-) -> Option<Cells> {
+) -> Option<RowMarkers> {
     let mut left: Vec<usize> = (0..table.rows()).filter(|row| meant(*row)).collect();
-    let mut found = Cells::new();
+    let mut found = RowMarkers::new();
     let names = |column: &&Column| {
         (column.kind == Kind::Text || reading.roles.places.contains(&column.at) || (table.turned && column.at == 0))
             && table.file_column().is_none_or(|file| file.at != column.at)

@@ -25,7 +25,7 @@ impl Source {
         let is_form = self.reader.as_ref().is_some_and(|reader| reader.form.is_some());
         if is_plain
             && !is_form
-            && self.lie.has_header
+            && self.dialect.has_header
             && self.headers.iter().filter(|other| *other == name).count() == 1
         {
             text(name)
@@ -54,7 +54,7 @@ impl Writer {
             Some(folder) => self.key("files", &list([&format!("{folder}**")])),
             None => self.key("files", &list(files)),
         }
-        self.dialect_keys(&source.lie, choices);
+        self.dialect_keys(&source.dialect, choices);
         self.ballot_keys(source);
     }
 

@@ -14,7 +14,7 @@ use crate::ballots::contests::{Contest, Vote};
 use crate::ballots::sources::Source;
 use crate::ballots::{Hints, PaperOption};
 use crate::describe::heads::CsvDialect;
-use crate::source::Holds;
+use crate::source::Contents;
 
 /// Everything found in the ballot files and the files alongside them: the input for drafting their election.
 pub(crate) struct Ballots<'b> {
@@ -56,7 +56,7 @@ pub(crate) fn from_ballots(found: &Ballots, choices: &DraftChoices, hints: &Hint
     let surveyed = found
         .others
         .iter()
-        .find(|source| matches!(source.holds, Holds::Ballots(_)))
+        .find(|source| matches!(source.holds, Contents::Ballots(_)))
         .map(|source| &source.files[0].path);
     let by_kind = choices.kind != DraftKind::Custom && choices.title.is_none();
     let id = match choices.date {
@@ -252,16 +252,16 @@ impl Writer {
     }
 
     /// Writes the keys that say how to open a file and where its data begins.
-    pub(super) fn dialect_keys(&mut self, lie: &CsvDialect, choices: &DraftChoices) {
+    pub(super) fn dialect_keys(&mut self, dialect: &CsvDialect, choices: &DraftChoices) {
         self.file_format(
-            lie.encoding.as_deref(),
-            lie.delimiter,
-            &DraftChoices { sheet: lie.sheet.clone(), ..choices.clone() },
+            dialect.encoding.as_deref(),
+            dialect.delimiter,
+            &DraftChoices { sheet: dialect.sheet.clone(), ..choices.clone() },
         );
-        if lie.titles > 0 {
-            self.key("skip_rows", &lie.titles.to_string());
+        if dialect.titles > 0 {
+            self.key("skip_rows", &dialect.titles.to_string());
         }
-        if !lie.has_header {
+        if !dialect.has_header {
             self.check("header_rows = 0", say!("the first row is counted too, as it is like the rows below it"));
         }
     }

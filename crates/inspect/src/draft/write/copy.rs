@@ -11,8 +11,8 @@ use super::super::described::EMPTY;
 use super::super::options::{from_names, visible};
 use super::super::{BallotOption, place};
 use super::{ContestContext, Use, Writer, text};
-use crate::accounts::unchecked;
-use crate::beginning::table;
+use crate::accounts::unchecked_warning;
+use crate::beginning::to_csv;
 use crate::copy::{Copied, Figures, abstains};
 use crate::originals::Originals;
 use crate::{Assumed, Draft, DraftChoices};
@@ -21,7 +21,7 @@ use crate::{Assumed, Draft, DraftChoices};
 const TOTAL: &str = "(stated total)";
 
 /// Drafts the election and the CSV file for copied figures, including what was `assumed` when reading them.
-pub(crate) fn of_copy(copy: &Figures, assumed: &[Assumed], choices: &DraftChoices, used: Use) -> Draft {
+pub(crate) fn from_copy(copy: &Figures, assumed: &[Assumed], choices: &DraftChoices, used: Use) -> Draft {
     let Figures { misfits, originals, .. } = copy;
     let mut paths: Vec<_> = copy.files.iter().map(|file| &*file.path).collect();
     paths.dedup();
@@ -62,7 +62,7 @@ pub(crate) fn of_copy(copy: &Figures, assumed: &[Assumed], choices: &DraftChoice
     }
     copy.files.iter().flat_map(|file| file.unseen().remarks()).for_each(|remark| writer.check("", remark));
     if !copy.mistaken.is_empty() {
-        writer.check("", unchecked(&copy.mistaken));
+        writer.check("", unchecked_warning(&copy.mistaken));
     }
     if originals.findings.iter().any(|finding| finding.code == Code::CellEmpty) && !choices.answers() {
         writer.check("", EMPTY);
@@ -89,13 +89,13 @@ pub(crate) fn of_copy(copy: &Figures, assumed: &[Assumed], choices: &DraftChoice
         "columns = {{ {first} = \"{first}\", station = {station}, choice = \"choice\", votes = \"votes\"{region} }}"
     ));
     let figures = if copy.regions.is_empty() {
-        table(&[first, "station", "choice", "votes"], rows)
+        to_csv(&[first, "station", "choice", "votes"], rows)
     } else {
         let placed = |[first, station, choice, votes]: [String; 4]| {
             let region = copy.regions.get(&station).cloned().unwrap_or_default();
             [first, station, choice, votes, region]
         };
-        table(&[first, "station", "choice", "votes", "region"], rows.into_iter().map(placed))
+        to_csv(&[first, "station", "choice", "votes", "region"], rows.into_iter().map(placed))
     };
     Draft { copy: Some((name, figures)), ..writer.finish(files) }
 }

@@ -3,13 +3,13 @@
 use saylau_reading::facts::NAMELESS;
 use saylau_tally::message::say;
 
-use super::super::described::{Cells, Described, EMPTY};
+use super::super::described::{EMPTY, RowMarkers, TotalsLayout};
 use super::{Writer, list, text};
 use crate::{DraftChoices, DraftKind};
 
 impl Writer {
     /// Writes all keys of a totals source except its files and how to open them.
-    pub(super) fn described(&mut self, described: &Described, choices: &DraftChoices) {
+    pub(super) fn described(&mut self, described: &TotalsLayout, choices: &DraftChoices) {
         for says in &described.says {
             self.check("", says.clone());
         }
@@ -89,7 +89,7 @@ impl Writer {
     }
 
     /// Writes the keys that say which rows are the header, data, totals or dropped.
-    fn described_rows(&mut self, described: &Described) {
+    fn described_rows(&mut self, described: &TotalsLayout) {
         if described.turned {
             self.key("turned", "true");
         }
@@ -120,9 +120,9 @@ impl Writer {
     }
 }
 
-impl Described {
+impl TotalsLayout {
     /// Formats row markers as an inline TOML table from column to values.
-    fn rules(&self, cells: &Cells) -> String {
+    fn rules(&self, cells: &RowMarkers) -> String {
         let rules = cells.iter().map(|(column, cells)| {
             let header =
                 self.written.headers.get(column).cloned().unwrap_or_else(|| self.position(*column).to_string());

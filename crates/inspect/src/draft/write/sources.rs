@@ -5,16 +5,16 @@ use saylau_tally::message::say;
 use super::super::place::FolderNames;
 use super::{Writer, list, text};
 use crate::DraftChoices;
-use crate::draft::{Cells, Numbers};
+use crate::draft::{NumberFormat, RowMarkers};
 use crate::register::Register;
-use crate::source::{Holds, Opening, Source, Written};
+use crate::source::{Contents, Opening, Source, TableFormat};
 
 impl Writer {
     /// Writes a `[[source]]` or `[register]` for each source, split by how its files are opened.
     pub(super) fn sources(&mut self, sources: &[Source], choices: &DraftChoices, placed: &FolderNames) {
         for (source, named) in sources.iter().zip(&placed.named) {
             for (Opening { encoding, delimiter, sheet }, names) in named {
-                if let Holds::Register(..) = source.holds {
+                if let Contents::Register(..) = source.holds {
                     self.line("\n[register]");
                     self.key("file", &text(&names[0]));
                 } else {
@@ -27,15 +27,15 @@ impl Writer {
                     &DraftChoices { sheet: sheet.clone(), ..choices.clone() },
                 );
                 match &source.holds {
-                    Holds::Results(described) => self.described(described, choices),
-                    Holds::Ballots(keys) => self.ballot_keys(keys),
-                    Holds::Register(register, written) => self.register(register, written, choices),
+                    Contents::Results(described) => self.described(described, choices),
+                    Contents::Ballots(keys) => self.ballot_keys(keys),
+                    Contents::Register(register, written) => self.register(register, written, choices),
                 }
             }
         }
     }
 
-    fn register(&mut self, register: &Register, written: &Written, choices: &DraftChoices) {
+    fn register(&mut self, register: &Register, written: &TableFormat, choices: &DraftChoices) {
         let name = |position: usize| {
             written.headers.get(&position).map_or_else(|| position.to_string(), |header| text(header))
         };
@@ -64,7 +64,7 @@ impl Writer {
     }
 
     /// Writes a `skip` list for the rows with these `cells`, if there are any. `name` formats a column.
-    pub(super) fn skip(&mut self, cells: &Cells, name: &dyn Fn(usize) -> String) {
+    pub(super) fn skip(&mut self, cells: &RowMarkers, name: &dyn Fn(usize) -> String) {
         if cells.is_empty() {
             return;
         }
@@ -74,7 +74,7 @@ impl Writer {
     }
 
     /// Writes the entries of a `skip` list for the rows with these `cells`.
-    pub(super) fn skip_rules(&mut self, cells: &Cells, name: &dyn Fn(usize) -> String) {
+    pub(super) fn skip_rules(&mut self, cells: &RowMarkers, name: &dyn Fn(usize) -> String) {
         for (column, cells) in cells {
             let column = name(*column);
             if cells.contains("") {
@@ -90,13 +90,13 @@ impl Writer {
     }
 
     /// Writes `line` with a `# CHECK` comment saying that the rows with these `cells` are not counted.
-    pub(super) fn check_skipped(&mut self, line: &str, cells: &Cells) {
+    pub(super) fn check_skipped(&mut self, line: &str, cells: &RowMarkers) {
         let cells: Vec<String> =
             cells.values().flatten().filter(|cell| !cell.is_empty()).map(|cell| text(cell)).collect();
         self.check_about(line, say!("not counted, as they are totals, notes or headers"), cells.join(", "));
     }
 
-    pub(super) fn numbers(&mut self, Numbers { thousands, decimal, formula_text }: Numbers) {
+    pub(super) fn numbers(&mut self, NumberFormat { thousands, decimal, formula_text }: NumberFormat) {
         let marks = [("thousands", thousands), ("decimal", decimal)];
         let marks =
             marks.iter().filter_map(|(key, mark)| Some(format!("{key} = {}", text(&mark.as_ref()?.to_string()))));
