@@ -245,7 +245,7 @@ impl NewContest {
 }
 
 /// Formats a header and rows as CSV text.
-pub(crate) fn table<R: IntoIterator<Item = C>, C: AsRef<[u8]>>(
+pub(crate) fn to_csv<R: IntoIterator<Item = C>, C: AsRef<[u8]>>(
     header: &[&str],
     rows: impl IntoIterator<Item = R>,
 ) -> String {
