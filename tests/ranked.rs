@@ -419,6 +419,13 @@ fn the_rows_of_a_ballot_are_put_together_by_whatever_they_share() {
 }
 
 #[test]
+fn ranks_from_zero_are_said_to_be_perhaps_points() {
+    let text = side_by_side("Voter,Ash,Birch,Cedar", |number| format!("Member {number},"), rank_of(0, ""));
+    let run = Place::with(&[("ballots.csv", &text)]).run(&format!("tally @ballots.csv {RUNOFF}"));
+    assert!(run.said().contains("if they are points, say --column score=2-4"), "{}", run.said());
+}
+
+#[test]
 fn ranks_stand_side_by_side_in_every_usual_form() {
     let member = |number| format!("Member {number},");
     for (first, none) in [(1, "*"), (1, "-1"), (1, "x"), (1, "0"), (0, "")] {

@@ -368,7 +368,8 @@ fn build_form(
             assumed.push(say!("“{}” counts for the name that is written in column {}", visible(equals), column.0 + 1));
         }
         match question.holds {
-            Holds::Ranks if !is_told && !question.from_zero => assumed.push(say!("the numbers in columns {columns} are ranks, 1 for the first preference; if they are points, say --column score={columns}")),
+            Holds::Ranks if !is_told && question.from_zero => assumed.push(say!("the numbers in columns {columns} are ranks; if they are points, say --column score={columns}")),
+            Holds::Ranks if !is_told => assumed.push(say!("the numbers in columns {columns} are ranks, 1 for the first preference; if they are points, say --column score={columns}")),
             Holds::Scores => assumed.push(say!("the numbers in columns {columns} are points, and are added up as votes; if they are ranks, say --column rank={columns}")),
             Holds::Names | Holds::Preferences if sample.columns[question.columns[0].0].has_figures() => {
                 assumed.push(say!("the choices of “{title}” are numbers; --same \"1=NAME\" gives one its name"));
