@@ -4,6 +4,7 @@ use std::fmt::Write as _;
 
 use crate::folder::{LISTS, folder};
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
 use saylau_ballots::Scanner;
 use saylau_ingest::{Loaded, Options, load};
 use saylau_tally::finding::Finding;
@@ -58,7 +59,7 @@ fn without_places(loaded: &Loaded) -> Vec<Finding> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 40, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 40, rng_seed: RngSeed::Fixed(7), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn wide_and_long_protocols_give_the_same_counts(protocols in protocols(), seed in any::<u64>()) {
@@ -120,7 +121,7 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 40, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 40, rng_seed: RngSeed::Fixed(7), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn the_scanner_the_csv_crate_and_the_reader_of_single_rows_count_the_same_ballots(

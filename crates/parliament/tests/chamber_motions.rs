@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::{Date, date};
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
 use saylau_parliament::term::When;
 use saylau_parliament::votes::chamber::{self, Decision, Margin, VoteError, VoteOutcome};
 use saylau_parliament::votes::condition::{Commission, Expert, Facts, Proposer};
@@ -716,6 +717,8 @@ fn chamber_count(body: Body, most: u64) -> impl Strategy<Value = BodyCount> {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(7), failure_persistence: None, ..ProptestConfig::default() })]
+
     #[test]
     fn a_joint_motion_carries_exactly_when_each_chamber_has_its_quorum_and_its_bar(
         senate in chamber_count(Body::Senate, 60),

@@ -2,6 +2,7 @@
 
 use jiff::civil::date;
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
 use saylau_tally::comparisons::Change;
 use saylau_tally::count::{Account, ContestCount, ContestSums, Count, StationCount};
 use saylau_tally::election::{ContestKind, Election, Round};
@@ -82,6 +83,8 @@ fn of_the_regions_those_with_the_largest_lead_are_audited_as_many_as_are_needed(
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(7), failure_persistence: None, ..ProptestConfig::default() })]
+
     #[test]
     fn where_all_assertions_hold_the_outcome_is_the_reported_one(
         entitled in 1_u64..40,

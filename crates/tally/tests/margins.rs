@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use jiff::civil::date;
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
 use saylau_tally::count::{Account, ContestSums, Count};
 use saylau_tally::election::{ContestKind, Election, Round};
 use saylau_tally::expected::{Expected, MissingStation, StatedBy};
@@ -107,7 +108,7 @@ fn rule() -> impl Strategy<Value = Rule> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 150, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 150, rng_seed: RngSeed::Fixed(7), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn no_fewer_ballots_change_an_outcome_than_its_margin_says(

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::oracle::{Distribution, Round};
 use crate::polls::{Poll, id, keys, poll};
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
 use saylau_tally::count::Account::InBoxes;
 use saylau_tally::election::ContestKind::{MajilisList, President};
 use saylau_tally::outcome::{Outcome, QuestionKind};
@@ -144,7 +145,7 @@ fn program_majilis(votes: &[u64], against_all: u64, invalid: u64, edition: &str)
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 2_000, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 2_000, rng_seed: RngSeed::Fixed(7), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn random_lists_are_distributed_alike(votes in prop::collection::vec(0_u64..2_000, 1..9), seats in 0_u64..40) {

@@ -2,6 +2,7 @@
 
 use crate::polls::{id, poll};
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
 use saylau_tally::count::{Account, ContestCount, Count, StationCount};
 use saylau_tally::election::ContestKind::{MajilisList, President};
 use saylau_tally::outcome::Outcome;
@@ -39,7 +40,7 @@ fn sum(counts: &[Count]) -> Count {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 2_000, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 2_000, rng_seed: RngSeed::Fixed(7), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn counts_add_up_in_any_order_and_any_groups(counts in prop::collection::vec(count(), 0..8), split in 0_usize..8) {

@@ -1,6 +1,7 @@
 //! A small town, and random people who try everything.
 
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
 use saylau_tally::count::Account;
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Election, Round};
 use saylau_tally::finding::Code;
@@ -280,6 +281,8 @@ fn typed<'a>(log: &'a [Event], sheet: &SheetId) -> Vec<(&'a Id, &'a Figures)> {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(7), failure_persistence: None, ..ProptestConfig::default() })]
+
     #[test]
     fn random_people_with_random_wishes_never_break_the_rules(
         wishes in prop::collection::vec((prop::sample::select(vec!["chair", "second", "third", "stranger"]), any_deed()), 0..120),
