@@ -240,25 +240,40 @@ fn an_endless_quote_ends_in_an_error() {
 }
 
 #[test]
-fn every_byte_of_a_packed_file_may_be_broken_without_a_wrong_count() {
-    let text = "station,a,b\n1,2,3\n2,4,5\n";
+fn a_packed_file_with_a_broken_byte_or_without_its_end_is_refused_or_counted_right() {
     let mut gzip = GzEncoder::new(Vec::new(), Compression::best());
-    gzip.write_all(text.as_bytes()).unwrap();
-    let gzip = gzip.finish().unwrap();
-    let zip = include_bytes!("../../../fixtures/inputs/zip-with-a-file-named/protocols.zip").to_vec();
-    let xlsx = include_bytes!("../../../fixtures/inputs/two-sheets-of-a-workbook/protocols.xlsx").to_vec();
-    let xls = include_bytes!("../../../fixtures/inputs/an-old-workbook/protocols.xls").to_vec();
-    let ods = include_bytes!("../../../fixtures/inputs/an-opendocument-workbook/protocols.ods").to_vec();
-    let dir = folder(PROTOCOLS);
-    for (whole, step) in [(gzip, 1), (zip, 3), (xlsx, 17), (xls, 29), (ods, 17)] {
+    gzip.write_all(b"station,a,b\n1,2,3\n2,4,5\n").unwrap();
+    let packed = folder(PROTOCOLS);
+    fs::write(packed.path().join("input"), gzip.finish().unwrap()).unwrap();
+    let fixture = |name: &str| Path::new(env!("CARGO_MANIFEST_DIR")).join("../../fixtures/inputs").join(name);
+    for (election, name, step) in [
+        (packed.path().to_owned(), "input", 1),
+        (fixture("zip-with-a-file-named"), "protocols.zip", 3),
+        (fixture("two-sheets-of-a-workbook"), "protocols.xlsx", 17),
+        (fixture("an-opendocument-workbook"), "protocols.ods", 17),
+        (fixture("an-old-workbook"), "protocols.xls", 29),
+    ] {
+        let (dir, whole) = (tempfile::tempdir().unwrap(), fs::read(election.join(name)).unwrap());
+        fs::copy(election.join("election.toml"), dir.path().join("election.toml")).unwrap();
+        let count = |bytes: &[u8]| {
+            fs::write(dir.path().join(name), bytes).unwrap();
+            load(dir.path(), &Options { threads: Some(2), max_bytes: Some(1 << 20), ..Options::default() })
+        };
+        let (right, mut refused) = (count(&whole).unwrap().counts, 0);
         for at in (0..whole.len()).step_by(step) {
             let mut broken = whole.clone();
             broken[at] ^= 0x41;
-            fs::write(dir.path().join("input"), &broken).unwrap();
-            // Whatever it says, it says it without a panic.
-            let _ = read(dir.path(), Some(1 << 20)).map_err(|error| error.render(false));
-            fs::write(dir.path().join("input"), &whole[..at]).unwrap();
-            let _ = read(dir.path(), Some(1 << 20)).map_err(|error| error.render(false));
+            // An old workbook has no checksum, so a changed figure is just another figure.
+            for (bytes, is_guarded) in [(&broken[..], name != "protocols.xls"), (&whole[..at], true)] {
+                match count(bytes) {
+                    Ok(loaded) => assert!(!is_guarded || loaded.counts == right, "{name}: {at} of {}", bytes.len()),
+                    Err(error) => {
+                        assert_ne!(error.kind(), ErrorKind::Internal, "{name}: {at}: {}", error.render(false));
+                        refused += 1;
+                    }
+                }
+            }
         }
+        assert!(refused > whole.len() / step / 2, "{name}");
     }
 }
