@@ -135,3 +135,12 @@ fn a_header_far_down_is_no_candidate() {
     let text = format!("Ballot,Candidate\n{}Ballot,Candidate\n{}", rows(1), rows(30_001));
     assert_eq!(told(&count(&[("ballots.csv", &text)]).unwrap()), ["contest: Ash 30000, Beech 30000"]);
 }
+
+#[test]
+fn two_stray_quotes_are_each_reported_with_their_line() {
+    let text = "ballot,choice\n1,Ann\n2,\"Ben\n3,Ann\n4,\"Ann\n5,Ben\n";
+    let tally = crate::tally::count(&[("ballots.csv", text)]).unwrap();
+    let unclosed = tally.loaded.findings.iter().filter(|finding| finding.code == "quote-unclosed");
+    assert_eq!(unclosed.map(|finding| finding.place.as_ref().unwrap().line).collect::<Vec<_>>(), [3, 5]);
+    assert_eq!(crate::tally::told(&tally), ["contest: Ann 2"]);
+}

@@ -135,9 +135,14 @@ impl<'a> BallotCounter<'a> {
         mark: impl Fn(&Row, &Located) -> Result<Mark, Reason>,
     ) -> Result<(), Error> {
         let small = |number: usize| u32::try_from(number).map_err(|_| Error::internal("too many groups"));
-        let mut at = 0;
+        let (mut at, mut previous) = (0, None);
         while let Some(row) = sheet.next_row()? {
             at += groups.rows[at + 1..].iter().take_while(|(start, _)| *start <= row.place.start).count();
+            // The scanner takes the lines between two stray quotes for one row. They have to be read one by one.
+            if previous.replace(at) == Some(at) {
+                groups.fates[at] = GroupOutcome::NotCounted;
+                continue;
+            }
             let (times, is_own) = (groups.rows[at].1, selection.fits(&row));
             if let Some(selected) = &mut reading.selected {
                 selected.extend((0..times).map(|_| is_own));

@@ -195,6 +195,8 @@ impl Table {
             let of_name = name_cells(&file.head.path);
             let is_text = std::str::from_utf8(&rows).is_ok();
             for group in &groups {
+                // After two stray quotes, the row of the group before may have been read as several.
+                while rows.len() - sheet.unread() + 1 < group.start && sheet.next_row()?.is_some() {}
                 let Some(row) = sheet.next_row()? else { break };
                 codes.clear();
                 codes.extend(kept.iter().map(|at| known[*at].get(row.cell(*at)).copied()));
