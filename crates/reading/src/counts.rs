@@ -111,11 +111,17 @@ fn last_report(table: &Table) -> Option<Selection> {
 fn sortable(time: &str) -> Option<String> {
     let (day, hour) = time.split_once([' ', 'T']).unwrap_or((time, ""));
     let year_first = day.split(['-', '/', '.']).next().is_none_or(|part| part.len() != 2 && part.len() != 1);
-    match day.split('.').collect::<Vec<_>>()[..] {
-        _ if year_first => Some(time.to_owned()),
-        [day, month, year] => Some(format!("{year}-{month:0>2}-{day:0>2} {hour}")),
-        _ => None,
-    }
+    let time = match day.split('.').collect::<Vec<_>>()[..] {
+        _ if year_first => time.to_owned(),
+        [day, month, year] => format!("{year}-{month}-{day} {hour}"),
+        _ => return None,
+    };
+    // Without its leading zero, 9:15 would come after 10:00.
+    let padded = |part: &str| {
+        let is_single = part.bytes().filter(u8::is_ascii_digit).count() == 1;
+        if is_single { format!("0{part}") } else { part.to_owned() }
+    };
+    Some(time.split_inclusive(|letter: char| !letter.is_ascii_digit()).map(padded).collect())
 }
 
 /// Finds a version column and selects the latest version of each row; `None` if no row is superseded.
@@ -176,4 +182,21 @@ fn first_preferences(table: &Table) -> Option<Selection> {
     let rows: Vec<bool> = (0..table.rows()).map(|row| counts.number(row) == first).collect();
     let note = say!("“{}” {first} counts, the first preferences. Later counts move these votes on.", counts.name);
     (several && first < 2).then_some(Selection { rows, note, told: None })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn times_without_leading_zeros_sort_by_the_clock() {
+        for (earlier, later) in [
+            ("9:15", "10:00"),
+            ("2024-06-09 9:15", "2024-06-09 10:00"),
+            ("2024-6-9 23:00", "2024-6-10 0:30"),
+            ("9.6.2024 9:15", "09.06.2024 10:00"),
+        ] {
+            assert!(sortable(earlier).unwrap() < sortable(later).unwrap(), "{earlier}");
+        }
+    }
 }
