@@ -201,6 +201,12 @@ const GROUPS = {
     const { station } = resultsOf(out).find(row => row.level === "station" && row.contest === "lists");
     await page.go(address(out, `#station/${encodeURIComponent(station)}`));
     expect(await until(page, `${NOW}.querySelectorAll('.explorer h4').length >= 2`), "a station shows all its contests");
+    // On a tall screen the list of stations is in view at once, and is asked for twice.
+    await page.size(1280, 9000);
+    await page.go(address(out, `#station/${encodeURIComponent(station)}`));
+    await page.value("new Promise(done => setTimeout(done, 500))");
+    same(await page.value(`${NOW}.querySelectorAll('.explorer details[open]').length`), 1, "the station of an address stays open");
+    await page.size(1280, 900);
     for (const wrong of ["#station/no-such-station", "#region/%E0%A4%A", "#constituency/a/b", "#stations/none"]) {
       await page.go(address(out, wrong));
       await until(page, `${NOW}.querySelector('.explorer [role=status]') !== null`);

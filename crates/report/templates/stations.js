@@ -133,6 +133,8 @@
     if (built.has(box)) return built.get(box);
     let contests;
     try { contests = await open(); } catch { box.textContent = say('stations-not-open'); return null; }
+    // Scrolling and the address may both have waited; a second list would replace the station that was asked for.
+    if (built.has(box)) return built.get(box);
     const select = options => make('select', {}, ...options.map(([value, text]) => make('option', { value }, text)));
     const text = make('input', { type: 'search', autocomplete: 'off' });
     const which = select(contests.map((contest, place) => [place, name(contest.title)]));
