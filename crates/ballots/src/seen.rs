@@ -23,6 +23,7 @@ pub struct Noting<'s> {
 }
 
 /// The numbers that came more than once. Rarely another is among them, so whoever sets a ballot aside compares its number in full.
+#[derive(Default)]
 pub struct Twice(Repeated);
 
 impl Seen {

@@ -59,6 +59,8 @@ pub use self::export::{ExportFile, sets};
 #[doc(hidden)]
 pub use self::export::{ExportInput, sets_of};
 use self::export::{Parts, is_archive, is_lookup_table};
+#[doc(hidden)]
+pub use self::form::read_groups;
 use self::position::Position;
 use self::rows::Rows;
 pub use saylau_tally::titles::votes_in;

@@ -127,8 +127,13 @@ fn is_ballot<'c>(cells: impl Iterator<Item = &'c str>) -> bool {
 /// Whether `row` is a ballot, rather than an empty row or a totals row. As a fast path, it accepts a row whose first
 /// byte cannot start "grand", "sum" or "total".
 pub(crate) fn is_ballot_row(row: &Row) -> bool {
-    let is_plain = |first: &u8| first.is_ascii_alphanumeric() && !b"gst".contains(&first.to_ascii_lowercase());
-    row.cells.get(0).and_then(<[u8]>::first).is_some_and(is_plain) || is_ballot(row.cells.iter().map(text))
+    row.cells.get(0).and_then(<[u8]>::first).is_some_and(|first| begins_ballot(*first))
+        || is_ballot(row.cells.iter().map(text))
+}
+
+/// Whether a row that begins with this byte cannot be a totals row.
+pub(crate) fn begins_ballot(first: u8) -> bool {
+    first.is_ascii_alphanumeric() && !b"gst".contains(&first.to_ascii_lowercase())
 }
 
 /// Whether `cell` is mostly letters, unlike a number, date, email address or generated key.

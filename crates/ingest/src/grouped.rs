@@ -1,7 +1,7 @@
 //! Ballot files whose identical rows the scanner has grouped. The code that drafts an election from the groups passes
 //! them on, so the files are not read twice.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
@@ -94,6 +94,12 @@ impl Grouped {
             }
         };
         Ok(Self { groups: group(inputs, &settings, &progress).map_err(cannot_count)?, files, unpacked, digests })
+    }
+
+    /// Each file and its input index, by the file's name in the election and its sheet.
+    pub(crate) fn by_name(&self) -> BTreeMap<(&String, &Option<String>), (usize, &BallotFile)> {
+        let files = self.files.iter().enumerate();
+        files.map(|(input, file)| ((&file.head.path, &file.opening.sheet), (input, file))).collect()
     }
 
     /// The digest, length and encoding of the file with this index.

@@ -139,7 +139,7 @@ impl Inputs {
         for plan in scanned {
             read_apart.extend(plan.count(scope, folder, self, options)?);
         }
-        read_apart.extend(cvr::count(scope, folder, self, &of_records, options, drafted.digests)?);
+        read_apart.extend(cvr::count(scope, folder, self, &of_records, options, drafted)?);
         for (usage, file, reading) in read_apart {
             let place = &mut files[self.usages[usage].file];
             place.iter().try_for_each(|other| ensure_unchanged(self.path(usage), &other.sha256, &file.sha256))?;

@@ -44,13 +44,14 @@ fn table(header: &str, row: impl Fn(usize, usize, [usize; 3]) -> String, odd: &[
 /// The count by the election that is drafted of a file, which is the same if every row is read.
 fn counted(text: &str, choices: &DraftChoices, change: impl Fn(String) -> String) -> Loaded {
     let dir = folder(&[("ballots.csv", text)]);
-    let (draft, _) =
+    let (draft, drafted) =
         settled(&[dir.path().join("ballots.csv")], &InspectOptions::default(), choices, &Options::default()).unwrap();
-    let toml = change(draft.toml);
+    let toml = change(draft.toml.clone());
     assert!(toml.contains("layout = \"cvr\"") || toml.contains("layout = \"form\""), "{toml}");
     let [by_likeness, row_by_row] = [Scanner::Fastest, Scanner::Csv]
         .map(|scanner| load_files(&toml, &draft.files, &Options { scanner, ..Options::default() }).unwrap());
     assert!(by_likeness == row_by_row, "{toml}");
+    assert!(toml != draft.toml || drafted.is_some_and(|drafted| drafted == row_by_row), "{toml}");
     by_likeness
 }
 
@@ -213,4 +214,23 @@ fn numbered_ballots_with_many_different_weights_are_added_up_exactly() {
     let loaded = counted(&text, &by(DraftRule::Plurality), |toml| toml);
     let sum = |at: usize| (1..=ROWS).filter(|ballot| ballot % 3 == at).map(weight).sum::<usize>() as u64;
     assert_eq!(votes(&loaded), (0..3).map(|at| (NAMES[at].to_owned(), sum(at))).collect());
+}
+
+#[test]
+fn weights_that_are_added_up_in_groups_give_the_count_of_single_rows() {
+    let row = |ballot: usize, station, [choice, weight, _]: [usize; 3]| {
+        let (choice, weight) =
+            (if ballot.is_multiple_of(50) { "" } else { NAMES[choice] }, ["0", "1.5", "\"40\"", "7"][weight]);
+        format!("KZ-{ballot:030},Polling station number {station},{choice},{weight}")
+    };
+    for (odd, counted_too) in [
+        ("", false),
+        ("Total #,Polling station number 1,Cy Moor,900", false),
+        ("KZ-#,Polling station number 1,Cy Moor,\"1,000\"", true),
+        ("KZ-#,Polling station number 1,invalid,3", true),
+    ] {
+        let text = table("ballot_id,station_id,choice,weight", row, &[odd]);
+        let more = if counted_too { text.lines().count() - 1 - ROWS } else { 0 };
+        assert_eq!(rows(&counted(&text, &by(DraftRule::Plurality), |toml| toml)).0, (ROWS + more) as u64, "{odd}");
+    }
 }

@@ -1,28 +1,57 @@
 //! What makes a count slow is reading a file again, so the bytes that are read are counted, and never the time.
 
 use std::fmt::Write;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::io;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 
 use saylau_ingest::Options;
-use saylau_inspect::{DraftChoices, InspectOptions, tally};
+use saylau_inspect::{DraftChoices, InspectOptions, Request, plan};
+use saylau_sheets::input::{ReadAt, Store};
+use saylau_tally::text::Language;
 
-use crate::folder::folder;
+/// A file that counts the bytes it gives out.
+struct Metered {
+    content: Vec<u8>,
+    read: AtomicUsize,
+}
+
+impl ReadAt for Metered {
+    fn length(&self) -> u64 {
+        self.content.length()
+    }
+
+    fn read_at(&self, offset: u64, buffer: &mut [u8]) -> io::Result<usize> {
+        self.content.read_at(offset, buffer).inspect(|read| _ = self.read.fetch_add(*read, Ordering::Relaxed))
+    }
+}
+
+/// Counts so many ballots, of which only the last names Di Nook. Returns the file's length and the bytes read.
+fn lengths(header: &str, tail: &str, ballots: usize) -> (usize, usize) {
+    let mut text = format!("{header}\n");
+    for ballot in 1..=ballots {
+        let name = if ballot == ballots { "Di Nook" } else { ["Ann Hill", "Bo Lake"][ballot % 3 / 2] };
+        let tail = tail.replace('#', &(1 + ballot % 9).to_string());
+        writeln!(text, "{ballot},Hall {} of the Northern Harbour and the Meadows,{name}{tail}", ballot / 500).unwrap();
+    }
+    let file = Arc::new(Metered { content: text.into_bytes(), read: AtomicUsize::new(0) });
+    let paths = [Store::new([("ballots.csv".into(), file.clone() as Arc<dyn ReadAt>)], false).at("ballots.csv")];
+    let request = Request::new(&paths, &InspectOptions::default(), &DraftChoices::default(), &Options::default());
+    let loaded = plan(&request).unwrap().count.unwrap();
+    let options = &loaded.election.contests[0].constituencies[0].options;
+    assert!(options.iter().any(|option| option.name.get(Language::English) == "Di Nook"), "{header}");
+    (file.content.len(), file.read.load(Ordering::Relaxed))
+}
 
 #[test]
-fn ballots_are_counted_in_one_pass_however_late_a_name_comes() {
-    for header in ["ballot,station,choice", "Cast Vote Record,Precinct,Mayor 1st Choice,Mayor 2nd Choice"] {
-        let mut text = format!("{header}\n");
-        let second = if header.contains("2nd") { ",Cy Moor" } else { "" };
-        for ballot in 1..=80_000 {
-            let name = if ballot == 79_999 { "Di Nook" } else { ["Ann Hill", "Bo Lake"][ballot % 3 / 2] };
-            writeln!(text, "{ballot},Hall {},{name}{second}", ballot / 500).unwrap();
-        }
-        let (dir, read) = (folder(&[("ballots.csv", &text)]), AtomicU64::new(0));
-        let progress = |bytes: u64| _ = read.fetch_add(bytes, Ordering::Relaxed);
-        let options = Options { progress: Some(&progress), ..Options::default() };
-        let files = [dir.path().join("ballots.csv")];
-        let counted = tally(&files, &InspectOptions::default(), &DraftChoices::default(), &options).unwrap();
-        assert!(crate::tally::told(&counted)[0].contains("Di Nook 1"), "{header}");
-        assert_eq!(read.into_inner(), text.len() as u64, "{header}");
+fn plain_and_weighted_ballots_are_read_once_and_ranked_ones_twice_however_late_a_name_comes() {
+    for (header, tail, passes) in [
+        ("ballot,station,choice", "", 1),
+        ("ballot,station,choice,weight", ",#", 1),
+        ("Cast Vote Record,Precinct,Mayor 1st Choice,Mayor 2nd Choice", ",Cy Moor", 2),
+    ] {
+        // The samples from the beginning of a file are as long in both, so they cancel out.
+        let [(short, read_of_short), (long, read_of_long)] = [40_000, 60_000].map(|rows| lengths(header, tail, rows));
+        assert_eq!(read_of_long - read_of_short, passes * (long - short), "{header}");
     }
 }

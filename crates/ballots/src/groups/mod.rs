@@ -81,7 +81,11 @@ pub struct Groups {
     /// The groups by input and first row.
     order: Vec<u32>,
     has_repeats: bool,
+    initials: Initials,
 }
+
+/// For each byte, whether a ballot number begins with it.
+type Initials = [bool; 256];
 
 /// Groups the rows of each input, and compares the ballot numbers of all. `progress` is told how many bytes have been read so far.
 pub fn group(
@@ -95,9 +99,10 @@ pub fn group(
     let cutters: Vec<Cutter> = groupings.into_iter().map(Cutter::new).collect();
     let (ledger, all) = (Ledger::new(settings), Mutex::new(Table::default()));
     let hand_over = |own: &mut Table| all.lock().unwrap_or_else(PoisonError::into_inner).take(own);
-    let begin = |_| (Walker::new(pass.instructions), Table::default(), Marker::new(&ledger));
-    let (done, threads) = pass.run(false, progress, begin, |(walker, own, marker), block| {
-        let figures = walker.walk(block, &cutters[block.input], Grouper { block: block.index, table: own, marker });
+    let begin = |_| (Walker::new(pass.instructions), Table::default(), Marker::new(&ledger), [false; 256]);
+    let (done, threads) = pass.run(false, progress, begin, |(walker, own, marker, initials), block| {
+        let grouper = Grouper { block: block.index, table: own, marker, initials };
+        let figures = walker.walk(block, &cutters[block.input], grouper);
         own.settle();
         marker.end_block()?;
         // Where stations stand in no order, every thread would come to hold all groups.
@@ -106,13 +111,15 @@ pub fn group(
         }
         Ok(figures)
     })?;
-    for (_, mut own, mut marker) in threads {
+    let mut initials = [false; 256];
+    for (_, mut own, mut marker, seen) in threads {
+        initials.iter_mut().zip(seen).for_each(|(initial, seen)| *initial |= seen);
         marker.finish()?;
         hand_over(&mut own)?;
     }
     let table = all.into_inner().unwrap_or_else(PoisonError::into_inner);
     let (order, has_repeats) = (table.order(), !ledger.repeated()?.is_empty());
-    Ok(Groups { pass, done, cutters, table, order, has_repeats })
+    Ok(Groups { pass, done, cutters, table, order, has_repeats, initials })
 }
 
 /// Adds the rows of a block to their groups.
@@ -120,6 +127,7 @@ struct Grouper<'g, 'l> {
     block: usize,
     table: &'g mut Table,
     marker: &'g mut Marker<'l>,
+    initials: &'g mut Initials,
 }
 
 impl Visit for Grouper<'_, '_> {
@@ -130,6 +138,9 @@ impl Visit for Grouper<'_, '_> {
         let first = (self.block as u64) << 32 | row.bytes.start as u64;
         self.table.add(row.key, Sums { rows: 1, weight: row.weight, first, lowest: rank });
         mark(self.marker, 0, row);
+        if let Some(number) = &row.number {
+            self.initials[usize::from(number.text().first().copied().unwrap_or(b' '))] = true;
+        }
     }
 }
 
@@ -157,6 +168,11 @@ impl Groups {
     /// Whether any ballot number stands twice in all inputs together, or two have the same hash.
     pub fn has_repeats(&self) -> bool {
         self.has_repeats
+    }
+
+    /// The bytes that ballot numbers begin with, in all inputs together.
+    pub fn initials(&self) -> impl Iterator<Item = u8> {
+        (0..=u8::MAX).filter(|byte| self.initials[usize::from(*byte)])
     }
 
     /// The SHA-256 digest of an input, where one was taken, and its length.

@@ -47,9 +47,7 @@ pub(crate) fn count(
     if all.is_empty() || options.scanner == Scanner::Csv || !all.iter().all(|uses| uses.clone().all(is_open)) {
         return Ok(Vec::new());
     }
-    let known = at_hand.iter().flat_map(|grouped| grouped.files.iter().enumerate());
-    let known: BTreeMap<_, _> =
-        known.map(|(input, file)| ((&file.head.path, &file.opening.sheet), (input, file))).collect();
+    let known = at_hand.map(Grouped::by_name).unwrap_or_default();
     let (mut files, mut found) = (Vec::new(), Vec::new());
     for uses in &all {
         let file = inputs.file(uses.start);

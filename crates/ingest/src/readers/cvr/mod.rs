@@ -2,6 +2,7 @@
 
 mod alike;
 mod counting;
+mod groups;
 mod meaning;
 mod numbers;
 mod places;
@@ -13,7 +14,7 @@ use saylau_tally::message::say;
 
 use self::counting::CvrCounter;
 use self::numbers::{NumberFilter, NumberRetention};
-use crate::grouped::{Digests, NUMBERS_IN_MEMORY};
+use crate::grouped::{Digests, DraftHints, NUMBERS_IN_MEMORY};
 use crate::inputs::Inputs;
 use crate::load::Options;
 use crate::readers::ballot_source::cannot_count;
@@ -36,9 +37,9 @@ pub(crate) fn count(
     inputs: &Inputs,
     sources: &[usize],
     options: &Options,
-    digests: Digests,
+    drafted: DraftHints,
 ) -> Result<Counted, Error> {
-    let digests = if inputs.usages.len() > 1 { Digests::Wanted } else { digests };
+    let digests = if inputs.usages.len() > 1 { Digests::Wanted } else { drafted.digests };
     let all = |keeping: NumberRetention, options: &Options| {
         let each = sources.iter().map(|&source| count_source(scope, folder, inputs, source, keeping, options, digests));
         Ok(each.collect::<Result<Vec<_>, Error>>()?.into_iter().flatten().collect())
@@ -47,6 +48,9 @@ pub(crate) fn count(
         |source: &SourceSettings| source.layout.is_of_ballots() && !matches!(source.layout, Layout::Cvr { .. });
     if sources.is_empty() || scope.settings.sources.iter().any(is_other) {
         return all(NumberRetention::All, options);
+    }
+    if let Some(counted) = drafted.grouped.and_then(|all| groups::count(scope, inputs, sources, all, options.scanner)) {
+        return Ok(counted);
     }
     let seen = Seen::new(&Settings { memory_limit: NUMBERS_IN_MEMORY, ..Settings::default() });
     let counted = all(NumberRetention::None(&seen), options)?;

@@ -1,0 +1,62 @@
+//! Counts weighted ballots from the groups that drafting made of them, so that their files are read only once.
+
+use saylau_ballots::Scanner;
+use saylau_ballots::seen::Twice;
+use saylau_cvr::read_groups;
+
+use super::Counted;
+use super::counting::{CvrCounter, require_named_contests};
+use super::numbers::{NumberFilter, NumberRetention};
+use crate::grouped::Grouped;
+use crate::inputs::Inputs;
+use crate::readers::source_rows::SourceRows;
+use crate::scope::Scope;
+
+/// Tallies `sources` from `grouped`. Returns `None` if a file is not among the groups, or if any row has to be reported
+/// with its line: a repeated number, a row that is skipped or set aside, or an error.
+pub(super) fn count(
+    scope: &Scope,
+    inputs: &Inputs,
+    sources: &[usize],
+    grouped: &Grouped,
+    scanner: Scanner,
+) -> Option<Counted> {
+    if grouped.groups.has_repeats() {
+        return None;
+    }
+    let (known, no_repeats, mut all) = (grouped.by_name(), Twice::default(), Vec::new());
+    for &source in sources {
+        let (settings, mut found) = (&scope.settings.sources[source], Vec::new());
+        let form = settings.ballots.form.as_ref()?;
+        for usage in inputs.usages_of(source) {
+            let file = inputs.file(usage);
+            let &(input, file) = known.get(&(&file.path, &file.opening.sheet))?;
+            let numbers = NumberFilter::new(NumberRetention::Repeated(&no_repeats), 0);
+            let mut counting =
+                CvrCounter::new(scope, settings, inputs, &[usage], numbers, (grouped.digests, scanner)).ok()?;
+            let groups =
+                read_groups((&grouped.groups, input), (&file.head, &file.grouping), form, &mut counting).ok()??;
+            let (mut readings, contests) = counting.finish(false);
+            let reading = by_rows(readings.pop()?, groups.iter().map(|group| group.rows))?;
+            all.push((usage, grouped.read(input).ok()?, reading));
+            found.extend(contests);
+        }
+        require_named_contests(scope, settings, &found).ok()?;
+    }
+    Some(all)
+}
+
+/// Turns the counts of groups in `reading` into counts of rows, given the `sizes` of the groups. Returns `None` unless
+/// every group of the source was counted without a finding.
+fn by_rows(reading: SourceRows, sizes: impl ExactSizeIterator<Item = u64>) -> Option<SourceRows> {
+    let of_source = reading.selected.as_ref().filter(|selected| selected.len() == sizes.len())?;
+    if reading.counted_apart != Some(reading.rows) || !reading.findings.is_empty() {
+        return None;
+    }
+    let (mut selected, mut rows) = (Vec::new(), 0);
+    for (&is_own, size) in of_source.iter().zip(sizes) {
+        selected.extend(std::iter::repeat_n(is_own, usize::try_from(size).ok()?));
+        rows += if is_own { size } else { 0 };
+    }
+    Some(SourceRows { rows, counted_apart: Some(rows), selected: Some(selected), ..reading })
+}
