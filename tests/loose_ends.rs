@@ -204,6 +204,14 @@ fn true_and_false_answer_a_question() {
 }
 
 #[test]
+fn the_encoding_of_the_ballot_paper_is_obeyed_and_under_strict_never_guessed() {
+    let given = Given::one("ballot,choice\n1,A1\n2,B2\n3,A1\n");
+    fs::write(given.0.path().join("c.csv"), b"code,name\nA1,\xdeahin\nB2,Do\xf0an\n").unwrap();
+    given.asks(&["b.csv --strict --candidates c.csv", PLURALITY], &["c.csv as UTF-8"]);
+    given.ends(0, &["b.csv --strict --candidates c.csv --encoding=windows-1254", PLURALITY], &["Şahin is elected"]);
+}
+
+#[test]
 fn strict_takes_documented_headers_and_a_given_ballot_paper_and_nothing_else() {
     let paper = ("c.csv", "name\nAsh\nBeech\n");
     let clean = ballots("region,station,choice", &[(4, "North,1,Ash"), (3, "South,2,Beech")]);

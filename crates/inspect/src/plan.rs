@@ -22,7 +22,7 @@ use tempfile::TempDir;
 
 use crate::amend::Decisions;
 use crate::attempt::is_countable;
-use crate::ballots::lists::Candidate;
+use crate::ballots::lists::{Candidate, List};
 use crate::ballots::{self, Hints};
 use crate::export::Export;
 use crate::ledger::Ledger;
@@ -209,7 +209,7 @@ impl Plan {
 
     /// Enforces what `--strict` requires of every kind of file: the user must name the candidates, and any encoding
     /// other than Unicode.
-    fn check_strict(&self, Request { paths, choices, hints, .. }: &Request) -> Result<(), DraftError> {
+    fn check_strict(&self, Request { paths, look, choices, hints, .. }: &Request) -> Result<(), DraftError> {
         let mut ledger = Ledger::default();
         if hints.candidates.is_none() && !choices.answers() && (self.is_closed != Some(true) || self.groups.is_some()) {
             ledger.guess(say!("--candidates FILE    the ballot paper, which is taken from the files otherwise"));
@@ -220,6 +220,11 @@ impl Plan {
             .filter(|name| !name.starts_with("utf-"))
         {
             ledger.guess(say!("--encoding {encoding}    the letters are not UTF-8"));
+        }
+        for table in hints.tables().filter(|_| choices.encoding.is_none()) {
+            if List::read(&table, look).is_ok_and(|list| !list.dialect.is_unicode()) {
+                ledger.guess(say!("Save {} as UTF-8: its encoding was guessed.", table.display()));
+            }
         }
         ledger.ensure_settled(&paths[0].display().to_string(), true)
     }

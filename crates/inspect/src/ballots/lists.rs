@@ -49,10 +49,17 @@ impl List {
     pub(crate) fn read(path: &InputPath, look: &InspectOptions) -> Result<Self, Error> {
         let name = path.display().to_string();
         crate::files::expand(&[path.to_owned()])?;
-        let wanted =
-            crate::open::wanted(&name, &InspectOptions { max_bytes: look.max_bytes, ..InspectOptions::default() })?;
-        let empty = || Error::new(ErrorKind::Empty, name.as_str(), say!("the file holds nothing"));
-        let Head { opening, dialect, headers, titles, .. } = Head::open(path, &wanted)?.ok_or_else(empty)?;
+        let open = |encoding| {
+            let look = InspectOptions { encoding, max_bytes: look.max_bytes, ..InspectOptions::default() };
+            let empty = || Error::new(ErrorKind::Empty, name.as_str(), say!("the file holds nothing"));
+            Head::open(path, &crate::open::wanted(&name, &look)?)?.ok_or_else(empty)
+        };
+        // A list in Unicode may stand beside ballots that need `--encoding`.
+        let mut head = open(None)?;
+        if !head.dialect.is_unicode() && look.encoding.is_some_and(|name| !name.to_lowercase().starts_with("utf")) {
+            head = open(look.encoding)?;
+        }
+        let Head { opening, dialect, headers, titles, .. } = head;
         let text = read_whole(&name, path.stream(&name, &opening)?.text, &opening)?;
         let text = text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&text);
         let ends: Vec<usize> = memchr::memchr_iter(b'\n', text).collect();

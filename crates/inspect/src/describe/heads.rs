@@ -44,6 +44,13 @@ pub(crate) struct CsvDialect {
     pub sheet: Option<String>,
 }
 
+impl CsvDialect {
+    /// Whether the text is UTF-8 or UTF-16, which are recognised without a guess.
+    pub(crate) fn is_unicode(&self) -> bool {
+        self.encoding.as_ref().is_none_or(|name| name.starts_with("utf-"))
+    }
+}
+
 /// The start of a file or sheet, with its detected dialect and header.
 pub(crate) struct Head {
     pub path: InputPath,
