@@ -111,7 +111,7 @@ impl Words {
             _ => None,
         };
         let set = MEANINGS.iter().position(|name| name.eq_ignore_ascii_case(meaning));
-        debug_assert!(header.is_some() || account.is_some() || set.is_some(), "`{meaning}` is no meaning");
+        assert!(header.is_some() || account.is_some() || set.is_some(), "`{meaning}` is no meaning");
         for text in texts.split(", ") {
             // Placeholders may be punctuation, which normalisation would remove.
             let said = if meaning == "nothing" { text.to_owned() } else { norm(text) };
