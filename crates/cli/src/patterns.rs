@@ -3,6 +3,7 @@
 use std::io;
 use std::path::{Component, Path, PathBuf};
 
+use saylau_inspect::is_clutter;
 use saylau_tally::message::say;
 
 use crate::exit::Failure;
@@ -15,7 +16,7 @@ pub(crate) fn expand(files: &mut Vec<PathBuf>) -> Result<(), Failure> {
             continue;
         }
         let mut found = fitting(&given.to_string_lossy())?;
-        found.retain(|path| !is_hidden(path));
+        found.retain(|path| !is_clutter(&path.file_name().unwrap_or_default().to_string_lossy()));
         if found.is_empty() {
             return Err(say!("no file fits the pattern {}", given.display()).into());
         }
@@ -29,25 +30,12 @@ fn is_pattern(path: &Path) -> bool {
     path.components().any(|part| matches!(part, Component::Normal(name) if name.to_string_lossy().contains(['*', '?'])))
 }
 
-/// What is left out of a folder of files too: `~$results.xlsx` lies beside a workbook while it is open.
-fn is_hidden(path: &Path) -> bool {
-    let name = path.file_name().unwrap_or_default().to_string_lossy();
-    name.starts_with('.') || name.starts_with("~$")
-}
-
-#[cfg(any(windows, test))]
 fn fitting(pattern: &str) -> io::Result<Vec<PathBuf>> {
     // Brackets are part of a name, as in `votes[1].csv`.
     let pattern = pattern.replace('[', "[[]");
     let options = glob::MatchOptions { case_sensitive: false, ..glob::MatchOptions::new() };
     let found = glob::glob_with(&pattern, options).map_err(io::Error::other)?;
     found.map(|path| path.map_err(io::Error::other)).collect()
-}
-
-/// Elsewhere the shell expands patterns.
-#[cfg(not(any(windows, test)))]
-fn fitting(_: &str) -> io::Result<Vec<PathBuf>> {
-    Err(io::ErrorKind::Unsupported.into())
 }
 
 #[cfg(test)]

@@ -52,6 +52,11 @@ pub(super) fn expand(paths: &[InputPath]) -> Result<Vec<InputPath>, Error> {
     Ok(found)
 }
 
+/// Whether a file is left out when its folder or a pattern is named: a hidden file, a file manager's, or a lock file.
+pub fn is_clutter(name: &str) -> bool {
+    name.starts_with('.') || is_of_file_manager(name) || locked_workbook(name).is_some()
+}
+
 /// If `name` is a lock file such as `~$results.xlsx`, the name of its workbook, `results.xlsx`.
 fn locked_workbook(name: &str) -> Option<&str> {
     name.strip_prefix("~$")
@@ -73,8 +78,7 @@ fn unreadable(path: &InputPath, error: &io::Error) -> Error {
 fn collect_files(folder: &InputPath, found: &mut Vec<InputPath>, deeper: usize) -> Result<(), Error> {
     let name = folder.display().to_string();
     for (entry, kind) in folder.read_dir().map_err(|error| cannot_read(&name, &error))? {
-        let called = entry.to_string_lossy();
-        if called.starts_with('.') || is_of_file_manager(&called) || locked_workbook(&called).is_some() {
+        if is_clutter(&entry.to_string_lossy()) {
             continue;
         }
         // Symbolic links are skipped: they may lead anywhere, even in a cycle.

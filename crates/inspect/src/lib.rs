@@ -66,6 +66,8 @@ pub use self::ballots::{Hints, Voters};
 pub use self::beginning::{Beginning, NewContest, NewMember, NewOption, NewStation, Signatories};
 pub use self::draft::{Assumed, Draft, DraftChoices, DraftError, DraftKind, DraftRule, Open};
 #[doc(hidden)]
+pub use self::files::is_clutter;
+#[doc(hidden)]
 pub use self::first_rows::{FirstRows, first_rows};
 pub use self::forms::{Form, Turned};
 pub use self::inspected::inspect;

@@ -167,7 +167,7 @@ pub(crate) fn leaves_out(filters: &[&RowFilter], cell: &str) -> bool {
 /// Quotes a text as one shell argument, if it needs quoting.
 pub(crate) fn shell_word(text: &str) -> String {
     let is_plain = text.chars().all(|letter| letter.is_alphanumeric() || "=_-.".contains(letter));
-    if is_plain && !text.is_empty() { text.to_owned() } else { crate::ballots::quoted(text) }
+    if is_plain && !text.is_empty() { text.to_owned() } else { saylau_tally::text::quoted_word(text) }
 }
 
 /// Resolves `columns`, headers or positions such as `3,5-9`, to 1-based positions. `names` has each column's name and

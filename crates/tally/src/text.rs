@@ -8,7 +8,7 @@ use std::str::FromStr;
 use std::sync::{Arc, LazyLock};
 
 #[doc(hidden)]
-pub use self::shell::shell_word;
+pub use self::shell::{portable_word, quoted_word, shell_word};
 use crate::message::ToMessage;
 use serde::{Deserialize, Serialize, Serializer};
 

@@ -285,7 +285,10 @@ fn select_contest(mut cells: Vec<ContestSlice>, asking: &BallotContext) -> Resul
     if names.len() > 1
         && !matches!(kind, DraftKind::Custom | DraftKind::Referendum | DraftKind::Maslikhat | DraftKind::Majilis)
     {
-        let each = names.iter().take(10).map(|name| say!("--contest {}    only this one", names::quoted(name)));
+        let each = names
+            .iter()
+            .take(10)
+            .map(|name| say!("--contest {}    only this one", saylau_tally::text::quoted_word(name)));
         let both = matches!(kind, DraftKind::MajilisList | DraftKind::MajilisConstituency)
             .then(|| say!("--kind majilis    the lists and the constituencies"));
         return Err(asking.ask(

@@ -35,7 +35,7 @@ use saylau_sheets::form::Keep;
 use saylau_tally::message::{Message, say};
 
 use self::lists::List;
-pub(crate) use self::names::{PaperOption, quoted};
+pub(crate) use self::names::PaperOption;
 use self::roles::Roles;
 use self::surveyed::Survey;
 use self::table::Table;

@@ -11,7 +11,6 @@ use saylau_ingest::grouped::Grouped;
 use saylau_sheets::natural::natural;
 use saylau_tally::message::{Message, say};
 
-pub(crate) use self::strange::quoted;
 use super::contests::{Contest, ONLY_CONSTITUENCY, Part, Vote};
 use super::lists::{Candidate, Facts};
 use super::table::ColumnSource;

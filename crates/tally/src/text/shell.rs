@@ -6,11 +6,31 @@ pub fn shell_word(text: &str) -> String {
     if cfg!(windows) { for_windows(text) } else { for_sh(text) }
 }
 
+/// As [`shell_word`], but for `sh` always in quotes, so that a reader sees where a doubtful name begins and ends.
+#[doc(hidden)]
+pub fn quoted_word(text: &str) -> String {
+    if cfg!(windows) { for_windows(text) } else { quoted_for_sh(text) }
+}
+
+/// As [`shell_word`], but in double quotes where every shell leaves the text alone, as people write a name.
+#[doc(hidden)]
+pub fn portable_word(text: &str) -> String {
+    if text.chars().all(char::is_alphanumeric) || cfg!(windows) || text.contains(['"', '$', '`', '\\', '!']) {
+        shell_word(text)
+    } else {
+        format!("\"{text}\"")
+    }
+}
+
+fn quoted_for_sh(text: &str) -> String {
+    format!("'{}'", text.replace('\'', r"'\''"))
+}
+
 fn for_sh(text: &str) -> String {
     if !text.is_empty() && text.chars().all(|letter| letter.is_alphanumeric() || "-_./+,:@%".contains(letter)) {
         text.to_owned()
     } else {
-        format!("'{}'", text.replace('\'', r"'\''"))
+        quoted_for_sh(text)
     }
 }
 

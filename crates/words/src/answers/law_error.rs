@@ -101,12 +101,7 @@ fn last_with(kind: &str) -> &'static str {
 
 /// The options of the command line that name those who withdrew, as they are typed into a shell.
 fn withdrawn(names: &[&Id]) -> String {
-    let option = |name: &&Id| match name.as_str() {
-        name if name.chars().all(char::is_alphanumeric) => format!("--withdrawn {name}"),
-        name if cfg!(windows) => format!("--withdrawn {}", saylau_tally::text::shell_word(name)),
-        name if name.contains(['"', '$', '`', '\\', '!']) => format!("--withdrawn '{}'", name.replace('\'', r"'\''")),
-        name => format!("--withdrawn \"{name}\""),
-    };
+    let option = |name: &&Id| format!("--withdrawn {}", saylau_tally::text::portable_word(name.as_str()));
     names.iter().map(option).collect::<Vec<_>>().join(" ")
 }
 

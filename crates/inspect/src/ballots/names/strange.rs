@@ -7,6 +7,7 @@ use saylau_columns::words::Word;
 use saylau_sheets::alike::fold;
 use saylau_sheets::nearest::{distance, nearest};
 use saylau_tally::message::{Message, say};
+use saylau_tally::text::quoted_word;
 
 use super::{Meaning, NameResolver, PriorKnowledge};
 use crate::DraftKind;
@@ -45,11 +46,6 @@ const STRAY_RARITY: u64 = 3;
 
 /// A value found in more than one in this many constituencies is too widespread for a local candidate.
 const WIDESPREAD_ONE_IN: usize = 4;
-
-/// Quotes `text` as a single shell argument for the current platform.
-pub(crate) fn quoted(text: &str) -> String {
-    if cfg!(windows) { saylau_tally::text::shell_word(text) } else { format!("'{}'", text.replace('\'', r"'\''")) }
-}
 
 /// A doubtful choice value: why it is suspect, and which name may be meant.
 struct Doubt<'d> {
@@ -155,7 +151,7 @@ impl NameResolver<'_> {
 
     /// The command-line options that would resolve a doubt, one per line.
     fn ways(&self, Doubt { name, meant, may_stand, .. }: &Doubt) -> Message {
-        let same = |meant: &str| quoted(&format!("{name}={meant}"));
+        let same = |meant: &str| quoted_word(&format!("{name}={meant}"));
         let answers = ["Yes", "No"].map(|answer| say!("--same {}    another word for this answer", same(answer)));
         let spelling = match meant {
             _ if self.asking.choices.answers() => answers.to_vec(),
@@ -168,7 +164,7 @@ impl NameResolver<'_> {
             Some(meant) => vec![say!("--same {}    another spelling of this name", same(meant))],
             None => vec![say!("--same {}    another spelling of NAME", same("NAME"))],
         };
-        let invalid = say!("--invalid {}    a spoilt ballot", quoted(name));
+        let invalid = say!("--invalid {}    a spoilt ballot", quoted_word(name));
         let mut ways = if meant.is_some() { [spelling, vec![invalid]] } else { [vec![invalid], spelling] }.concat();
         ways.extend(may_stand.then(|| say!("--same {}    a candidate or list of this name", same(name))));
         lines(ways)
