@@ -96,11 +96,13 @@ pub fn group(
     let (inputs, groupings): (Vec<Input>, Vec<Grouping>) = inputs.into_iter().unzip();
     let shapes = groupings.iter().map(|grouping| (grouping.delimiter, grouping.header_rows)).collect();
     let pass = Pass::new(inputs, shapes, settings, true);
+    let are_weighted: Vec<bool> = groupings.iter().map(|grouping| grouping.weight.is_some()).collect();
     let cutters: Vec<Cutter> = groupings.into_iter().map(Cutter::new).collect();
     let (ledger, all) = (Ledger::new(settings), Mutex::new(Table::default()));
     let hand_over = |own: &mut Table| all.lock().unwrap_or_else(PoisonError::into_inner).take(own);
     let begin = |_| (Walker::new(pass.instructions), Table::default(), Marker::new(&ledger), [false; 256]);
     let (done, threads) = pass.run(false, progress, begin, |(walker, own, marker, initials), block| {
+        let initials = are_weighted[block.input].then_some(initials);
         let grouper = Grouper { block: block.index, table: own, marker, initials };
         let figures = walker.walk(block, &cutters[block.input], grouper);
         own.settle();
@@ -127,7 +129,8 @@ struct Grouper<'g, 'l> {
     block: usize,
     table: &'g mut Table,
     marker: &'g mut Marker<'l>,
-    initials: &'g mut Initials,
+    /// Only the count of weights asks for them.
+    initials: Option<&'g mut Initials>,
 }
 
 impl Visit for Grouper<'_, '_> {
@@ -138,8 +141,8 @@ impl Visit for Grouper<'_, '_> {
         let first = (self.block as u64) << 32 | row.bytes.start as u64;
         self.table.add(row.key, Sums { rows: 1, weight: row.weight, first, lowest: rank });
         mark(self.marker, 0, row);
-        if let Some(number) = &row.number {
-            self.initials[usize::from(number.text().first().copied().unwrap_or(b' '))] = true;
+        if let (Some(initials), Some(number)) = (&mut self.initials, &row.number) {
+            initials[usize::from(number.text().first().copied().unwrap_or(b' '))] = true;
         }
     }
 }
@@ -170,7 +173,7 @@ impl Groups {
         self.has_repeats
     }
 
-    /// The bytes that ballot numbers begin with, in all inputs together.
+    /// The bytes that ballot numbers begin with, in all inputs whose weights are added up.
     pub fn initials(&self) -> impl Iterator<Item = u8> {
         (0..=u8::MAX).filter(|byte| self.initials[usize::from(*byte)])
     }
