@@ -22,7 +22,7 @@ fn the_first_line_answers_how_long_a_certified_result_takes() {
     let run = saylau([&SMALL[..], &["--constituencies=4"]].concat());
     let first = "3,000 ballots in 4 constituencies, from file to certified result: ";
     assert!(run.stdout.starts_with(first) && run.stdout.contains("Only reading the"), "{}{}", run.stdout, run.stderr);
-    assert_eq!(run.stdout.contains("unoptimised"), env!("CARGO_BIN_EXE_saylau").contains("debug"));
+    assert_eq!(run.stdout.contains("unoptimised"), cfg!(debug_assertions));
 }
 
 #[test]

@@ -268,7 +268,8 @@ fn a_packed_file_with_a_broken_byte_or_without_its_end_is_refused_or_counted_rig
                 match count(bytes) {
                     Ok(loaded) => assert!(!is_guarded || loaded.counts == right, "{name}: {at} of {}", bytes.len()),
                     Err(error) => {
-                        assert_ne!(error.kind(), ErrorKind::Internal, "{name}: {at}: {}", error.render(false));
+                        let said = error.render(false);
+                        assert_ne!(error.kind(), ErrorKind::Internal, "{name}: {at}: {said}");
                         refused += 1;
                     }
                 }

@@ -39,7 +39,9 @@ fn lengths(header: &str, tail: &str, ballots: usize) -> (usize, usize) {
     let request = Request::new(&paths, &InspectOptions::default(), &DraftChoices::default(), &Options::default());
     let loaded = plan(&request).unwrap().count.unwrap();
     let options = &loaded.election.contests[0].constituencies[0].options;
-    assert!(options.iter().any(|option| option.name.get(Language::English) == "Di Nook"), "{header}");
+    let late = options.iter().position(|option| option.name.get(Language::English) == "Di Nook").unwrap();
+    let votes: u64 = loaded.counts[0].stations.iter().map(|station| station.count.votes[late]).sum();
+    assert_eq!(votes, if tail.contains('#') { 1 + ballots as u64 % 9 } else { 1 }, "{header}");
     (file.content.len(), file.read.load(Ordering::Relaxed))
 }
 
