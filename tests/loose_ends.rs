@@ -212,6 +212,31 @@ fn the_encoding_of_the_ballot_paper_is_obeyed_and_under_strict_never_guessed() {
 }
 
 #[test]
+fn strict_does_not_advise_the_encoding_of_the_voters_for_ballots_in_utf8() {
+    let ballots = "station,choice\n1,Şahin\n1,Doğan\n1,Şahin\n";
+    let given = Given::new(&[("b.csv", ballots), ("c.csv", "name\nŞahin\nDoğan\n")]);
+    // «Участок,Избиратели» in Windows-1251.
+    let voters = b"\xd3\xf7\xe0\xf1\xf2\xee\xea,\xc8\xe7\xe1\xe8\xf0\xe0\xf2\xe5\xeb\xe8\n1,10\n";
+    fs::write(given.0.path().join("v.csv"), voters).unwrap();
+    let words = ["b.csv --strict --candidates c.csv --voters v.csv", PRESIDENT];
+    assert_eq!(given.asks(&words, &["v.csv as UTF-8"]), [""; 0]);
+    fs::write(given.0.path().join("v.csv"), "Участок,Избиратели\n1,10\n").unwrap();
+    given.ends(0, &words, &["Şahin is elected"]);
+}
+
+#[test]
+fn several_names_in_a_cell_for_one_seat_are_a_warning_until_the_votes_of_each_are_given() {
+    let votes = [["Ann"; 10].as_slice(), &["Ben"; 9], &["Ben;Cid"; 2], &["Cid"; 2]].concat();
+    let rows: String = votes.iter().zip(1..).map(|(vote, voter)| format!("v{voter}@example.org,{vote}\n")).collect();
+    let given = || Given::one(&format!("Voter,Vote\n{rows}"));
+    let warning = "although there is only 1 seat; --votes-each 1";
+    given().ends(0, &["b.csv", PLURALITY], &["Ben is elected", warning]);
+    given().ends(0, &["b.csv --rule=majority --threshold=40 --date=2024-06-09"], &[warning]);
+    given().ends_without_warning(&["b.csv --votes-each 1", PLURALITY], &["Ann is elected"]);
+    given().ends_without_warning(&["b.csv --votes-each any", PLURALITY], &["Ben is elected"]);
+}
+
+#[test]
 fn strict_takes_documented_headers_and_a_given_ballot_paper_and_nothing_else() {
     let paper = ("c.csv", "name\nAsh\nBeech\n");
     let clean = ballots("region,station,choice", &[(4, "North,1,Ash"), (3, "South,2,Beech")]);

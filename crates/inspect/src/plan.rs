@@ -7,7 +7,7 @@
 use std::env;
 use std::fs::File;
 use std::io::{self, Read};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use crate::draft::in_memory_input;
 use crate::shown::Shown;
@@ -214,8 +214,11 @@ impl Plan {
         if hints.candidates.is_none() && !choices.answers() && (self.is_closed != Some(true) || self.groups.is_some()) {
             ledger.guess(say!("--candidates FILE    the ballot paper, which is taken from the files otherwise"));
         }
-        let sources = self.count.iter().flat_map(|loaded| &loaded.sources).filter(|_| choices.encoding.is_none());
+        // `--encoding` is for the ballots first, so it cannot settle a side table alone.
+        let is_side_table = |name: &str| hints.tables().any(|table| table.file_name() == Path::new(name).file_name());
+        let sources = self.count.iter().flat_map(|loaded| &loaded.sources);
         for encoding in sources
+            .filter(|source| choices.encoding.is_none() && !is_side_table(&source.path))
             .filter_map(|source| source.read_as.as_ref()?.encoding.as_ref())
             .filter(|name| !name.starts_with("utf-"))
         {

@@ -75,6 +75,10 @@ impl Role {
                 _ => return None,
             })
         };
+        // One stray cell gives a workbook thousands of columns without a header.
+        if header.is_empty() {
+            return None;
+        }
         if is_flag(header) {
             return Some(Self::Beside);
         }

@@ -52,9 +52,12 @@ impl LooseEnds<'_> {
             }
         }
         let choices = self.asking.choices;
-        let seats = choices
-            .seats
-            .filter(|seats| *seats > 1 && choices.votes_each.is_none() && choices.rule == Some(DraftRule::Plurality));
+        let seats = match choices.rule {
+            _ if choices.votes_each.is_some() => None,
+            Some(DraftRule::Plurality) => choices.seats,
+            Some(DraftRule::Majority) => Some(1),
+            _ => None,
+        };
         let found = self
             .election
             .contests
