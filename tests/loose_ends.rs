@@ -8,6 +8,7 @@ use crate::program::{Run, saylau};
 
 const PRESIDENT: &str = "--kind=president --date=1999-01-10";
 const PLURALITY: &str = "--rule=plurality --seats=1 --date=2024-06-09";
+const INSTANT_RUNOFF: &str = "--rule=instant-runoff --date=2024-06-09";
 
 /// Files in a folder of their own.
 struct Given(TempDir);
@@ -234,6 +235,35 @@ fn several_names_in_a_cell_for_one_seat_are_a_warning_until_the_votes_of_each_ar
     given().ends(0, &["b.csv --rule=majority --threshold=40 --date=2024-06-09"], &[warning]);
     given().ends_without_warning(&["b.csv --votes-each 1", PLURALITY], &["Ann is elected"]);
     given().ends_without_warning(&["b.csv --votes-each any", PLURALITY], &["Ben is elected"]);
+}
+
+#[test]
+fn negative_points_are_neither_added_nor_passed_over() {
+    for points in ["-5", "-1", "−5", "-5.0", "-2 (poor)"] {
+        let given = Given::one(&format!("voter,Ash,Birch\nv1,{points},2\nv2,3,3\nv3,4,2\n"));
+        given.ends(3, &["b.csv --column score=2-3", PLURALITY], &["mark-unknown", points]);
+    }
+}
+
+#[test]
+fn ranked_ballots_keep_their_constituencies_and_numbers() {
+    let north = "N,1,Ash,Birch,8\nN,2,Birch,Ash,6\nN,2,Cedar,Birch,3\n";
+    let south = "S,3,Ash,Birch,5\nS,3,Birch,,4\nS,4,Cedar,Ash,2\n";
+    for (header, option) in [("constituency,station", "b.csv"), ("zone,station", "b.csv --column constituency=1")] {
+        let given = Given::one(&format!("{header},Rank 1,Rank 2,Count\n{north}{south}"));
+        given.ends(0, &[option, INSTANT_RUNOFF], &["N 17 0 Birch is elected", "S 11 0 Ash is elected"]);
+    }
+    let rows = ballots("station,Rank 1,Rank 2", &[(3, "1,Ash,Birch"), (2, "2,Birch,Ash")]);
+    Given::one(&format!("{rows}5,2,Birch,Ash\n")).ends(3, &["b.csv", INSTANT_RUNOFF], &["ballot-repeated"]);
+}
+
+#[test]
+fn strict_advises_one_option_for_all_the_columns_of_a_question() {
+    let rows = ballots("Rank 1,Rank 2", &[(2, "Ash,Birch"), (1, "Birch,Ash")]);
+    let given = Given::new(&[("b.csv", &rows), ("c.csv", "name\nAsh\nBirch\n")]);
+    let words = "b.csv --strict --candidates c.csv";
+    assert_eq!(given.asks(&[words, INSTANT_RUNOFF], &[]), ["--column preference=2-3"]);
+    given.ends(0, &[words, INSTANT_RUNOFF, "--column preference=2-3"], &["Ash is elected"]);
 }
 
 #[test]

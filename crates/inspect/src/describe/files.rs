@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use saylau_cvr::System;
 use saylau_cvr::describe::Described;
-use saylau_cvr::words::list_ballots_alone;
+use saylau_cvr::words::{is_ess_origin, list_ballots_alone};
 use saylau_sheets::error::Error;
 use saylau_sheets::form::{Keep, Position};
 use saylau_sheets::input::InputPath;
@@ -20,6 +20,7 @@ use super::voters::Voters;
 use super::words::{is_address, is_marked};
 use crate::ballots::{BallotContext, Stop};
 use crate::draft::reported::Remarks;
+use crate::ledger::documented;
 use crate::source::{Contents, Opening, Source, SourceFile};
 use crate::{DraftError, DraftKind, Role, RowFilter, told};
 
@@ -123,7 +124,10 @@ impl FileSet {
             return Err(asked.ask(question, [way]).into());
         }
         let is_personal = !sample.voter_key().is_empty() || sample.first(Kind::Is(Role::Weight)).is_some();
-        let is_exported = records.is_err() || (system == Some(System::Ess) && !is_personal);
+        let is_exported = match &records {
+            Ok(Some(export)) if export.system == System::Ess => !is_personal && !would_lose_columns(export, &sample),
+            other => other.is_err(),
+        };
         let may_be_form = is_narrow && !rows.is_empty() && (insists || header.is_survey || !is_exported);
         let guess = if may_be_form { form::detect(&mut answers, &asked)? } else { None };
         // Constituencies, rounds and the two votes of a Majilis show only in the groups of all rows.
@@ -228,6 +232,21 @@ impl FileSet {
         let files = self.paths.iter().zip(&self.dialects).map(file).collect();
         Source { files, remarks: Remarks::default(), holds: Contents::Ballots(keys.into()) }
     }
+}
+
+/// Whether reading a table as this ES&S `export` would lose a place, a round or the ballot numbers. Any table with ranks
+/// beside them looks like ES&S, whose reader knows only that vendor's headers.
+fn would_lose_columns(export: &Described, sample: &Sample) -> bool {
+    let is_of_the_vendor = sample.columns.iter().any(|column| is_ess_origin(&column.heading.text));
+    sample.columns.iter().any(|column| {
+        let header = &column.heading.text;
+        let role = match column.kind {
+            Kind::Is(role) if column.is_told => Some(role),
+            _ => documented(header),
+        };
+        role.is_some_and(|role| role.is_place() || matches!(role, Role::Round | Role::Ballot))
+            && (!is_of_the_vendor || export.contests.iter().any(|contest| contest.name == *header))
+    })
 }
 
 /// Resolves one `--column` option to column indices. An error may only mean that it refers to other files.

@@ -425,7 +425,7 @@ fn votes_each(sample: &Sample, question: &Question) -> Option<u64> {
 }
 
 /// Formats 0-based column indices for `--column`, such as `2-4,7`.
-fn range(columns: &[usize]) -> String {
+pub(crate) fn range(columns: &[usize]) -> String {
     let run = |run: &[usize]| match run {
         [first, .., last] => format!("{}-{}", first + 1, last + 1),
         _ => (run[0] + 1).to_string(),

@@ -62,7 +62,7 @@ impl Cell {
             is if is.is_some() || cell == name || is_all(cell, "ticked") || ["✅", "☑️"].contains(&cell) => {
                 Some(Self::Mark)
             }
-            _ if is_placeholder(cell) => None,
+            _ if is_placeholder(cell) || is_negative(cell) => None,
             _ => {
                 // `1 (most liked)`, `5 - best`.
                 let bare = cell
@@ -106,6 +106,12 @@ impl Column<'_> {
 /// Whether a cell is a placeholder such as `*` or `-1`, which is neither a name nor a rank.
 pub(super) fn is_placeholder(cell: &str) -> bool {
     cell == "-1" || (cell.is_ascii() && !cell.contains(char::is_alphanumeric))
+}
+
+/// Whether a cell begins with a negative number, whichever dash stands for the minus.
+fn is_negative(cell: &str) -> bool {
+    cell.strip_prefix(['-', '−', '–', '—'])
+        .is_some_and(|rest| rest.trim_start().starts_with(|c: char| c.is_ascii_digit()))
 }
 
 /// The sampled cells of several candidates' columns, as a matrix of numbers.
@@ -221,6 +227,8 @@ pub(super) fn explain(question: &mut Question, sample: &Sample, hints: &Hints) {
                 invalid.extend([cell]);
             }
             Some(Cell::Nothing) => blank.extend([cell]),
+            // Among points, `-1` may be a point against the candidate.
+            None if question.holds == Holds::Scores && is_negative(said) => {}
             None if question.holds != Holds::Marks && is_placeholder(said) => blank.extend([cell]),
             None | Some(Cell::Mark) if said == cell && is_no_rank(cell) => blank.extend([cell]),
             Some(said) if said.number().to_string() != cell => {

@@ -8,7 +8,7 @@
 pub(crate) mod cells;
 mod columns;
 mod files;
-mod form;
+pub(crate) mod form;
 pub(crate) mod grids;
 mod header;
 pub(crate) mod heads;

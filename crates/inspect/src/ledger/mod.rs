@@ -13,6 +13,7 @@ use saylau_tally::message::{Message, ToMessage, say};
 pub(crate) use self::column::{LooseColumn, days_in};
 pub(crate) use self::documented::documented;
 pub(crate) use self::standing::outcome_fingerprint;
+use crate::describe::form::range;
 use crate::draft::Assumed;
 use crate::draft::options::visible;
 use crate::shown::joined;
@@ -53,11 +54,11 @@ impl Ledger {
         self.guesses.extend(Some(guess).filter(|guess| !self.guesses.contains(guess)));
     }
 
-    /// Records as a guess the role that the zero-based column `at` got without `--column`, unless its header is
+    /// Records as a guess the role that the zero-based `columns` got without `--column`, unless their `header` is
     /// documented for that role.
-    pub(crate) fn role(&mut self, at: usize, header: &str, role: Role) {
+    pub(crate) fn role(&mut self, columns: &[usize], header: &str, role: Role) {
         if documented(header) != Some(role) {
-            let (position, role) = (at + 1, told::name(role));
+            let (position, role) = (range(columns), told::name(role));
             self.guess(say!(
                 "--column {role}={position}    “{}” is no documented header of this role",
                 visible(header)

@@ -36,7 +36,7 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
             continue;
         }
         if role != Role::Empty && !is_documented(column, role, request) {
-            ledger.role(column.at, &open.headers[column.at], role);
+            ledger.role(&[column.at], &open.headers[column.at], role);
         }
         let namesakes = if matches!(role, Role::Beside | Role::Party) { namesakes(taken, column) } else { Vec::new() };
         if !namesakes.is_empty() {

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashMap;
+use saylau_sheets::form::{Holds, Position};
 use saylau_tally::message::say;
 
 use super::LooseEnds;
@@ -47,7 +48,13 @@ impl LooseEnds<'_> {
         if let Some(role) =
             used.first().filter(|_| !(is_export || is_documented || is_listed || filters.contains_key(&at)))
         {
-            ledger.role(at, &column.header, *role);
+            // An option for each column of a question would make each a question of its own.
+            let mut questions = files.form.iter().flat_map(|guess| &guess.form.questions);
+            let question = questions.find(|question| question.columns.contains(&Position(at)));
+            let columns: Vec<usize> =
+                question.map_or_else(|| vec![at], |question| question.columns.iter().map(|at| at.0).collect());
+            let are_preferences = question.is_some_and(|question| question.holds == Holds::Preferences);
+            ledger.role(&columns, &files.headers[columns[0]], if are_preferences { Role::Preference } else { *role });
         }
         let role = match used.first() {
             _ if filters.contains_key(&at) => Some(Role::Beside),
