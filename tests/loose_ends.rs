@@ -253,8 +253,61 @@ fn ranked_ballots_keep_their_constituencies_and_numbers() {
         let given = Given::one(&format!("{header},Rank 1,Rank 2,Count\n{north}{south}"));
         given.ends(0, &[option, INSTANT_RUNOFF], &["N 17 0 Birch is elected", "S 11 0 Ash is elected"]);
     }
-    let rows = ballots("station,Rank 1,Rank 2", &[(3, "1,Ash,Birch"), (2, "2,Birch,Ash")]);
-    Given::one(&format!("{rows}5,2,Birch,Ash\n")).ends(3, &["b.csv", INSTANT_RUNOFF], &["ballot-repeated"]);
+    for header in ["ballot,station", "Ballot No,Precinct"] {
+        let rows = "1,1,Ash,Birch\n2,1,Ash,Birch\n3,2,Birch,Ash\n3,2,Birch,Ash\n";
+        Given::one(&format!("{header},Rank 1,Rank 2\n{rows}")).ends(
+            3,
+            &["b.csv", INSTANT_RUNOFF],
+            &["ballot-repeated"],
+        );
+    }
+}
+
+#[test]
+fn ranked_ballots_of_two_rounds_are_not_added_up() {
+    let rows = ballots("Round,Rank 1,Rank 2", &[(5, "1,Ash,Birch"), (1, "2,Ash,Birch"), (2, "2,Birch,Ash")]);
+    for words in ["b.csv", "b.csv --column round=2"] {
+        let given = Given::one(&rows);
+        let answers = given.asks(&[words, INSTANT_RUNOFF], &["Each round is counted by itself"]);
+        given.ends(0, &[words, INSTANT_RUNOFF, &answers[1]], &["Birch is elected"]);
+    }
+}
+
+#[test]
+fn counts_and_shares_under_russian_and_kazakh_headers_weigh_the_ballots() {
+    for header in ["Выбор 1,Выбор 2,Кол-во бюллетеней", "Бірінші таңдау,Екінші таңдау,Саны"]
+    {
+        let given = Given::one(&format!("{header}\nAsh,Birch,2\nAsh,Cedar,3\nBirch,Ash,40\n"));
+        given.ends(0, &["b.csv", INSTANT_RUNOFF], &["Birch is elected"]);
+    }
+    let given = Given::one("Акционер,Акция саны,Таңдау\nБек,100,Ash\nДана,100,Ash\nЕрлан,500,Birch\n");
+    given.ends(0, &["b.csv", PLURALITY], &["Birch is elected"]);
+}
+
+#[test]
+fn the_total_of_a_place_is_no_candidate() {
+    for total in ["Итого по округу № 5", "Округ бойынша барлығы", "Total for the ward"]
+    {
+        let given = Given::one(&format!("candidate,votes\nAsh,10\nBirch,20\n{total},30\n"));
+        given.ends(0, &["b.csv", PLURALITY], &["Birch is elected"]);
+    }
+}
+
+#[test]
+fn a_cell_that_may_list_several_names_is_a_warning_if_one_of_them_could_lead() {
+    let given = |joiner: &str| {
+        let [one, other] = ["Cid", "Dan"].map(|name| format!("\"Ben{joiner}{name}\""));
+        Given::one(&ballots("choice", &[(3, "Ann"), (2, &one), (2, &other)]))
+    };
+    for joiner in [", ", " and ", ";"] {
+        given(joiner).ends(0, &["b.csv", PLURALITY], &["is counted as one name, and the outcome may depend on it"]);
+    }
+    given("|").ends_without_warning(&["b.csv --votes-each any", PLURALITY], &["Ben is elected"]);
+    let listed = given(", ");
+    fs::write(listed.0.path().join("c.csv"), "name\nAnn\nBen\nCid\nDan\n").unwrap();
+    listed.ends(0, &["b.csv --votes-each any --candidates c.csv", PLURALITY], &["Ben is elected"]);
+    let surnames = ballots("choice", &[(3, "\"Lake, Ann\""), (2, "\"Hill, Cid\""), (2, "\"Hill, Dan\"")]);
+    Given::one(&surnames).ends_without_warning(&["b.csv", PLURALITY], &["Lake, Ann is elected"]);
 }
 
 #[test]

@@ -12,12 +12,15 @@ use super::ranks;
 use super::redaction::{RedactedBallots, RedactionRule};
 use super::rows::{AnswerCache, Rows};
 use super::table::is_header;
-use super::words::{NoChoice, is_ballot_metadata, is_ess_origin, is_total, no_choice};
+use super::words::{NoChoice, is_ballot_metadata, is_total, no_choice};
 use rustc_hash::FxHashMap;
 use saylau_sheets::error::Error;
 use saylau_sheets::reason::Reason;
 use saylau_sheets::sheet::{Row, Sheet, text};
 use saylau_tally::titles::votes_in;
+
+/// The standard origin columns of an ES&S table. The contest columns follow them.
+const ORIGIN: [&str; 3] = ["cast vote record", "precinct", "ballot style"];
 
 /// The header of the column with the number of ballots that a row represents.
 const COUNT: &str = "count";
@@ -52,10 +55,10 @@ pub(crate) fn is_ess_table(beginning: &[Vec<String>], rows: impl Fn() -> Vec<Vec
     named("cast vote record") || (placed && without_choice()) || ((placed || named(COUNT) || of_ballots()) && ranked())
 }
 
-/// The indices of the contest columns: those after the origin columns that are not ballot metadata. An unnamed column belongs
+/// The indices of the contest columns: those after [`ORIGIN`] that are not ballot metadata. An unnamed column belongs
 /// to the preceding contest.
 fn contest_columns(header: &[String]) -> Vec<usize> {
-    let origin = header.iter().rposition(|header| is_ess_origin(header));
+    let origin = header.iter().rposition(|header| ORIGIN.iter().any(|word| equals_word(header, word)));
     let first = origin.map_or(0, |last| last + 1);
     let is_other = |column: &usize| equals_word(&header[*column], COUNT) || is_ballot_metadata(&header[*column]);
     let columns = (first..header.len()).filter(|column| !is_other(column));

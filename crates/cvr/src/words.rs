@@ -90,12 +90,6 @@ pub(crate) fn is_ballot_metadata(header: &str) -> bool {
     !letters.is_empty() && is_concatenation(&letters, &["record"])
 }
 
-/// Whether `header` is one of the standard origin columns of an ES&S table, which the contest columns follow.
-#[doc(hidden)]
-pub fn is_ess_origin(header: &str) -> bool {
-    ["cast vote record", "precinct", "ballot style"].iter().any(|word| header.trim().eq_ignore_ascii_case(word))
-}
-
 /// Whether `letters` is a concatenation of words from the word lists named in `sorts`.
 fn is_concatenation(letters: &str, sorts: &[&str]) -> bool {
     let mut words = sorts.iter().flat_map(|sort| list_words(sort));

@@ -119,8 +119,18 @@ impl Name {
     /// Creates a name and looks up whether it denotes an account line.
     pub fn new(text: impl Into<String>) -> Self {
         let text = text.into();
-        Self { account: words::account(&text), text }
+        let account = words::account(&text).or_else(|| is_total_of_a_place(&text).then_some(Account::Total));
+        Self { account, text }
     }
+}
+
+/// Whether a label reads like `Total for the district`, in English, Russian or Kazakh.
+fn is_total_of_a_place(label: &str) -> bool {
+    let is_at = |at: usize, word: &str| label.split_whitespace().nth(at).is_some_and(|own| own.to_lowercase() == word);
+    let count = label.split_whitespace().count();
+    count > 2
+        && (((is_at(1, "for") || is_at(1, "по")) && words::begins_total(label))
+            || (is_at(count - 2, "бойынша") && words::ends_in_total(label)))
 }
 
 /// All figures of a table, with the places, contests and choices that they refer to by index.

@@ -1,5 +1,6 @@
 //! Builds a contest's ballot papers: resolves each value in the choice column, and asks about doubtful ones.
 
+mod joined;
 mod strange;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -181,6 +182,9 @@ pub(super) fn build_papers(
     assumed.extend(names.merge_spellings(listed.is_some() || is_marked));
     names.check_names(listed.as_deref(), is_marked, known, ledger)?;
     names.warn_of_hidden(ledger);
+    if listed.is_none() && !is_marked {
+        names.warn_of_joined_names(ledger);
+    }
     for name in names.votes.keys().filter(|name| names.is_written_in(name) && names.ballots(name) > 0) {
         assumed.push(say!("the law has no names written in: the votes of {name} are not counted, and you have to say what they are").into());
     }
@@ -357,7 +361,11 @@ impl NameResolver<'_> {
             let are_names = |sign: &char| {
                 let known = value
                     .split(*sign)
-                    .filter(|part| alone.contains(&match_key(part)) && !match_key(part).is_empty())
+                    .filter(|part| !match_key(part).is_empty())
+                    .filter(|part| {
+                        alone.contains(&match_key(part))
+                            || self.asking.listed.contains(&saylau_sheets::alike::fold(part.trim()))
+                    })
                     .count();
                 // A name may hold a comma or a slash.
                 value.contains(*sign)

@@ -272,6 +272,7 @@ impl Column<'_> {
             Kind::Is(Role::Contest)
         } else {
             match hint {
+                Some(Role::Ballot) if is_all(text, "alike") => Kind::Open,
                 Some(Role::Ballot) if differs || self.has_figures() => Kind::Is(Role::Ballot),
                 Some(Role::RowNumber) if differs => Kind::Voter(Voter::Response),
                 Some(Role::Station) => Kind::Is(Role::Station),

@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use saylau_cvr::System;
 use saylau_cvr::describe::Described;
-use saylau_cvr::words::{is_ess_origin, list_ballots_alone};
+use saylau_cvr::words::list_ballots_alone;
 use saylau_sheets::error::Error;
 use saylau_sheets::form::{Keep, Position};
 use saylau_sheets::input::InputPath;
@@ -237,15 +237,17 @@ impl FileSet {
 /// Whether reading a table as this ES&S `export` would lose a place, a round or the ballot numbers. Any table with ranks
 /// beside them looks like ES&S, whose reader knows only that vendor's headers.
 fn would_lose_columns(export: &Described, sample: &Sample) -> bool {
-    let is_of_the_vendor = sample.columns.iter().any(|column| is_ess_origin(&column.heading.text));
-    sample.columns.iter().any(|column| {
+    let is_headed = |column: &Column, header: &str| column.heading.text.eq_ignore_ascii_case(header);
+    let is_ranked_by_hand = export.contests.iter().any(|contest| contest.ranked)
+        && !sample.columns.iter().any(|column| is_headed(column, "cast vote record"));
+    sample.columns.iter().filter(|column| !is_headed(column, "precinct")).any(|column| {
         let header = &column.heading.text;
         let role = match column.kind {
-            Kind::Is(role) if column.is_told => Some(role),
+            Kind::Is(role) if column.is_told || role == Role::Ballot => Some(role),
             _ => documented(header),
         };
         role.is_some_and(|role| role.is_place() || matches!(role, Role::Round | Role::Ballot))
-            && (!is_of_the_vendor || export.contests.iter().any(|contest| contest.name == *header))
+            && (is_ranked_by_hand || export.contests.iter().any(|contest| contest.name == *header))
     })
 }
 

@@ -61,12 +61,7 @@ impl Ledger {
             self.ask(column.file, question, column.answers(&void));
         } else if column.tells_maslikhats_apart(request.choices.kind) {
             let question = say!("“{header}” has {values}. Each maslikhat is elected by itself. Which is meant?");
-            let each = column
-                .values
-                .iter()
-                .take(MAX_NAMED)
-                .map(|(value, _)| say!("{}    count this one", column.filter(value, RowFilter::only)));
-            self.ask(column.file, question, each);
+            self.ask(column.file, question, column.only_answers());
         } else if column.explains_empty_choices() {
             let empty = column.values_where(|value| column.without_choice.contains(&value));
             let question =
@@ -106,6 +101,13 @@ impl Ledger {
         } else {
             self.note(say!("“{header}” is not used ({}); it has {values}.", column.option()));
         }
+    }
+
+    /// Asks which round is meant, for ballots that have a `column` of several rounds and a reader that would add them up.
+    pub(crate) fn rounds(&mut self, column: &LooseColumn) {
+        let (header, values) = (column.label(), value_counts(&column.values));
+        let question = say!("“{header}” has {values}. Each round is counted by itself. Which is meant?");
+        self.ask(column.file, question, column.only_answers().chain([column.keep_answer()]));
     }
 
     /// Warns if a timestamp column has dates other than polling day. `days` are its dates with their row counts. It is
@@ -237,6 +239,12 @@ impl<'c> LooseColumn<'c> {
 
     fn keep_answer(&self) -> Message {
         say!("{}    count all rows", self.option())
+    }
+
+    /// For each of the first values, the option that counts its rows alone.
+    fn only_answers(&self) -> impl Iterator<Item = Message> {
+        let only = |(value, _): &(&str, u64)| say!("{}    count this one", self.filter(value, RowFilter::only));
+        self.values.iter().take(MAX_NAMED).map(only)
     }
 
     fn answers(&self, values: &[(&str, u64)]) -> [Message; 2] {

@@ -30,6 +30,12 @@ impl LooseEnds<'_> {
         let read @ BallotSet { files, .. } = &self.all[table];
         let (column, filters) = (&read.table.columns[at], files.filters(self.request.filters));
         let is_export = read.is_export();
+        let is_round = files.told[at].or_else(|| documented(&column.header)) == Some(Role::Round);
+        if is_round && read.survey.is_some() && column.values.len() > 1 && !filters.contains_key(&at) {
+            let values = column.values.iter().map(String::as_str).zip(column.ballots.iter().copied()).collect();
+            let (file, headers) = (&files.display_name, &files.headers);
+            return ledger.rounds(&LooseColumn { file, headers, at, role: None, values, without_choice: Vec::new() });
+        }
         if column.is_told
             || filters.get(&at).is_some_and(|filters| filters.iter().any(|filter| filter.is_only()))
             || (is_export && column.values.is_empty())
