@@ -285,6 +285,18 @@ fn counts_and_shares_under_russian_and_kazakh_headers_weigh_the_ballots() {
 }
 
 #[test]
+fn a_point_in_a_weight_that_may_separate_thousands_is_named() {
+    let given =
+        |one: &str, other: &str| Given::one(&format!("voter;weight;choice\na;1.200;Yes\nb;{one};No\nc;{other};No\n"));
+    let question = "b.csv --rule=question --date=2024-06-09";
+    for (one, other) in [("2", "3"), ("950", "35.5")] {
+        given(one, other).ends(0, &[question], &["weight 1.200 is read as a decimal number"]);
+    }
+    given("950", "100").ends_without_warning(&[question], &["is adopted"]);
+    given("950", "100").asks(&[question, "--strict"], &["Write the weight 1.200 as 1200"]);
+}
+
+#[test]
 fn the_total_of_a_place_is_no_candidate() {
     for total in ["Итого по округу № 5", "Округ бойынша барлығы", "Total for the ward"]
     {

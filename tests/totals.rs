@@ -288,6 +288,8 @@ fn a_subtotal_without_the_word_is_not_added() {
 fn one_constituency_has_one_name() {
     let table = "constituency,station,candidate,votes\n7,1,Ash,340\n7,1,Elm,270\n07,2,Ash,100\n07,2,Elm,230\n8,3,Fir,90\n8,3,Oak,70\n7,1,invalid,1\n07,2,invalid,2\n8,3,invalid,4\n";
     assert_eq!(Election::of(&DEPUTIES, table).votes(&[]), "Ash 440, Elm 500, Fir 90, Oak 70");
+    let alone = "constituency,station,candidate,votes\n07,1,Ash,340\n07,1,Elm,270\n7,2,Ash,100\n7,2,Elm,230\n";
+    assert_eq!(Election::of(&DEPUTIES, alone).votes(&[]), "Ash 440, Elm 500");
 }
 
 #[test]

@@ -22,6 +22,7 @@ use super::options::{can_be_id, from_headers, from_names, role, visible};
 use crate::open::OpenTable;
 use crate::source::TableFormat;
 use crate::taken::TableReading;
+use crate::totals::headed::is_spelt_twice;
 use crate::{DraftChoices, DraftKind, accounts};
 
 pub(super) const EMPTY: Message = say!("empty cells count as no votes");
@@ -97,7 +98,10 @@ impl TotalsLayout {
         // The file name column is virtual, so no skip rule can refer to it.
         let skips_files =
             table.file_column().is_some_and(|file| taken.open.applied.skipped.contains_key(&(file.at + 1)));
-        if reading.facts.ballots || several_counts || side_by_side || skips_files {
+        // `election.toml` has spellings for names only, not for constituencies.
+        let is_split =
+            table.columns.iter().any(|column| column.header == Some(Header::Contest) && is_spelt_twice(column));
+        if reading.facts.ballots || several_counts || side_by_side || skips_files || is_split {
             return None;
         }
         let positions = |columns: &[usize]| columns.iter().map(|at| at + 1).collect::<Vec<_>>();

@@ -180,7 +180,12 @@ pub(crate) fn join_contests(table: &mut Table) {
 pub(crate) fn spelt_twice(table: &Table, choices: &DraftChoices) -> Option<usize> {
     let is_contest = |column: &&Column| column.header == Some(Header::Contest) && choices.kind.in_constituencies();
     let [column] = table.columns.iter().filter(is_contest).collect::<Vec<_>>()[..] else { return None };
-    (values(column).iter().filter(|(text, _)| !words::is_nothing(text)).count() > column.distinct).then_some(column.at)
+    is_spelt_twice(column).then_some(column.at)
+}
+
+/// Whether two different cells of `column` are read as one name.
+pub(crate) fn is_spelt_twice(column: &Column) -> bool {
+    values(column).iter().filter(|(text, _)| !words::is_nothing(text)).count() > column.distinct
 }
 
 /// Counts the rows without a candidate name as blank ballots, which is how programs that group ballots write them.

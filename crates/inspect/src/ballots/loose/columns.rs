@@ -223,18 +223,24 @@ impl BallotSet {
             .collect()
     }
 
-    /// Warns of a weight such as `1.200` among whole numbers, since the point may be a thousands separator.
+    /// Checks weights such as `1.200`, whose point may be a thousands separator or a decimal one. Read as decimals beside
+    /// weights of another form, they are a warning; read as thousands, a guess.
     pub(super) fn check_thousands_in_weights(&self, ledger: &mut Ledger) {
         let Some(weight) = self.files.voters.weight else { return };
-        let point = if weight.decimal_comma { ',' } else { '.' };
-        let cells = self.files.rows.iter().map(|row| row[weight.column.0].as_str()).filter(|cell| !cell.is_empty());
-        let (others, whole): (Vec<&str>, Vec<&str>) = cells.partition(|cell| cell.contains(point));
-        if let Some(cell) = others.first()
-            && others.iter().all(|cell| may_have_thousands_separator(cell))
-            && whole.iter().any(|cell| cell.len() > 1)
+        let (point, thousands) = if weight.decimal_comma { (',', '.') } else { ('.', ',') };
+        let cells = || self.files.rows.iter().map(|row| row[weight.column.0].as_str()).filter(|cell| !cell.is_empty());
+        let is_ambiguous = |cell: &&str, sign: char| cell.contains(sign) && may_have_thousands_separator(cell);
+        let (pointed, whole): (Vec<&str>, Vec<&str>) = cells().partition(|cell| cell.contains(point));
+        let has_hundreds = whole.iter().any(|cell| cell.len() > 2);
+        let all_ambiguous = pointed.iter().all(|cell| is_ambiguous(cell, point));
+        if let Some(cell) = pointed.iter().find(|cell| is_ambiguous(cell, point))
+            && (has_hundreds || (all_ambiguous && !whole.is_empty()))
         {
             let plain = cell.replace(['.', ','], "");
             ledger.warn(say!("the weight {cell} is read as a decimal number; if it means {plain}, write it so"));
+        } else if let Some(cell) = cells().find(|cell| is_ambiguous(cell, thousands)).filter(|_| pointed.is_empty()) {
+            let plain = cell.replace(['.', ','], "");
+            ledger.guess(say!("Write the weight {cell} as {plain}, unless it is a decimal number."));
         }
     }
 
