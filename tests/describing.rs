@@ -6,6 +6,15 @@ use std::path::Path;
 use crate::program::saylau;
 
 #[test]
+fn a_publishers_files_are_known_in_their_folder() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("crates/inspect/tests/profiles/czechia-deputies-turnout");
+    let counted = saylau([Path::new("tally"), &folder]);
+    assert!(counted.stderr.contains("czechia-deputies-turnout, which has the same columns"), "{}", counted.stderr);
+    let named = saylau([Path::new("tally"), &folder.join("pst4.csv"), &folder.join("pst4p.csv")]);
+    assert_eq!((counted.code, counted.stdout), (Some(0), named.stdout));
+}
+
+#[test]
 fn a_publishers_file_is_known_by_its_columns() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let page = fs::read_to_string(root.join("docs/guides/describing.md")).unwrap();

@@ -297,6 +297,35 @@ fn a_point_in_a_weight_that_may_separate_thousands_is_named() {
 }
 
 #[test]
+fn numbered_columns_of_names_are_the_votes_of_one_ballot() {
+    let rows = ballots("Vote 1,Vote 2", &[(20, "Ash,Birch"), (15, "Cedar,Birch"), (8, "Birch,Cedar")]);
+    let words = "b.csv --rule=plurality --seats=2 --date=2024-06-09";
+    Given::one(&rows).ends(0, &[words], &["Birch and Cedar are elected", "Birch 43", "Cedar 23"]);
+}
+
+#[test]
+fn a_near_spelling_is_a_warning_if_the_outcome_depends_on_it() {
+    let given = |kim| Given::one(&ballots("choice", &[(30, "Akhmetov"), (3, "Akhmetv"), (kim, "Kim")]));
+    given(32).ends(0, &["b.csv", PRESIDENT], &["“Akhmetv” is counted as a choice of its own"]);
+    given(32).ends_without_warning(&["b.csv --same Akhmetv=Akhmetov", PLURALITY], &["Akhmetov is elected"]);
+    given(32).ends_without_warning(&["b.csv --same Akhmetv=Akhmetv", PLURALITY], &["Kim is elected"]);
+    given(40).ends_without_warning(&["b.csv", PLURALITY], &["Kim is elected"]);
+}
+
+#[test]
+fn a_withdrawal_dated_after_the_vote_does_not_change_it() {
+    let rows = ballots("choice", &[(4, "Ash"), (2, "Birch"), (1, "Cedar")]);
+    for (day, outcome) in [("1999-01-05", "Birch and Cedar go to a runoff"), ("15.01.1999", "Ash is elected")] {
+        let listed = format!("name,withdrawn\nAsh,{day}\nBirch,\nCedar,\n");
+        Given::new(&[("b.csv", &rows), ("c.csv", &listed)]).ends(
+            0,
+            &["b.csv --candidates c.csv", PRESIDENT],
+            &[outcome],
+        );
+    }
+}
+
+#[test]
 fn the_total_of_a_place_is_no_candidate() {
     for total in ["Итого по округу № 5", "Округ бойынша барлығы", "Total for the ward"]
     {

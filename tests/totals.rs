@@ -293,6 +293,13 @@ fn one_constituency_has_one_name() {
 }
 
 #[test]
+fn a_remark_that_cancels_a_row_is_a_question() {
+    let table = "station,Ash,Elm,note\n1,100,90,\n2,120,100,\n3,10,200,cancelled\n";
+    let votes = Election::of(&MAJORITY, table).answered("Do such rows count?", &["--skip", "note=cancelled"]);
+    assert_eq!(votes, "Ash 220, Elm 190");
+}
+
+#[test]
 fn two_numbers_are_never_added_up() {
     let table = "station,candidate_id,candidate,votes\n1,41,Ash,143\n1,42,Ash,96\n1,43,Elm,187\n2,41,Ash,131\n2,42,Ash,108\n2,43,Elm,201\n";
     let answer = ["--column", "choice=candidate,candidate_id", "--column", "votes=votes"];

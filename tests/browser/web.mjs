@@ -211,6 +211,16 @@ test("a rule of one's own, a spelling set right, a provisional count, and two na
   assert.match(outcomes[0].elected.toSorted().join(), /^ash,fir$/i);
 });
 
+test("a runoff that is dropped again replaces the runoff, and leaves the first round alone", async () => {
+  await page.add(file("first.csv", "candidate,votes\nAsh,400\nElm,310\nFir,120\n"), file("second.csv", "candidate,votes\nAsh,350\nElm,470\n"));
+  await page.set("#use-1", "second-round");
+  await page.fill({ ...PRESIDENT, "second-date": "1999-01-24" });
+  await page.add(file("second.csv", "candidate,votes\nAsh,470\nElm,350\n"));
+  assert.deepEqual((await votes()).slice(0, 3), ["Ash 400", "Elm 310", "Fir 120"]);
+  const { outcomes } = await sameAsTheCommand();
+  assert.match(outcomes[1].elected[0], /ash/i);
+});
+
 test("of two tables of voters neither is taken", async () => {
   await page.add(file("votes.csv", "candidate,votes\nAsh,210\nElm,130\n"), file("a.csv", "voters\n400\n"), file("b.csv", "voters\n900\n"));
   await page.fill(PRESIDENT);

@@ -38,7 +38,7 @@ pub(crate) struct Drafting {
     /// Leave out the rows with this value in a column, such as mode=test; the result says how many they are
     #[arg(long, value_name = "COLUMN=VALUE", value_parser = filter)]
     skip: Vec<String>,
-    /// Guess nothing: every column has a documented header or a --column, --candidates gives the ballot paper, and any loose end stops the command
+    /// Guess no column and no candidate: every column has a documented header or a --column, --candidates gives the ballot paper, and any loose end stops the command
     #[arg(long)]
     strict: bool,
     #[command(flatten)]

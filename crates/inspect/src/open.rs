@@ -270,7 +270,10 @@ fn build_tables(
         let untold = names(&table);
         let mut table = given::apply_roles(table, &given, &applied.filtered, choices)?;
         let is_rearranged = table.has_people_side_by_side() || table.columns.len() < untold.len();
-        let headers = if given.is_empty() { names(&table) } else { untold };
+        // A column that its role empties, such as one of remarks, keeps its header.
+        let is_emptied = |(name, header): (&String, &String)| name.is_empty() && !header.is_empty();
+        let lost_header = table.columns.len() == untold.len() && names(&table).iter().zip(&untold).any(is_emptied);
+        let headers = if given.is_empty() && !lost_header { names(&table) } else { untold };
         said.rename(&mut table, &mut applied);
         headed::blank_ballots(&mut table, choices);
         headed::join_contests(&mut table);

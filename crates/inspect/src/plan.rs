@@ -298,6 +298,8 @@ pub(crate) fn plan_files(request: &Request) -> Result<Plan, PlanError> {
 /// files are counted again if an outcome is wanted.
 fn by_profile(request: &Request) -> Result<Option<Plan>, TallyError> {
     let Request { paths, choices, options, purpose, .. } = request;
+    let in_folders = paths.iter().any(InputPath::is_dir).then(|| files::expand(paths).ok()).flatten();
+    let paths = in_folders.as_deref().unwrap_or(paths);
     let (profile, loaded, is_named) = match request.profile {
         ByProfile::Named(profile) => (profile.clone(), profile.count_inputs(paths, options)?, true),
         ByProfile::Recognised if choices.kind != DraftKind::Majilis => match Profile::recognise_inputs(paths, options)?

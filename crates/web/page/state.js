@@ -89,6 +89,10 @@ export async function addFiles(members, use) {
   /** @type {Item[]} */
   const added = [];
   for (const item of itemsOf(members, use)) added.push(...await unpacked(item));
+  // A file that is dropped again keeps its use, unless it may be the first round beside a runoff of the same name.
+  for (const item of added.filter(one => one.use === "votes" && used("votes").length > 0)) {
+    item.use = election.items.find(old => old.name === item.name)?.use ?? item.use;
+  }
   const isReplaced = (/** @type {Item} */ old) => added.some(item => item.use === old.use && (item.name === old.name || item.use === "result"));
   for (const { name } of election.items.filter(isReplaced)) state.notices.push(() => words().replaced(name));
   election.items = election.items.filter(old => !isReplaced(old));

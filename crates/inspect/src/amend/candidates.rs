@@ -22,7 +22,7 @@ impl Election<'_> {
         let Some(path) = &self.request.hints.candidates else { return Ok(Vec::new()) };
         let mut contests = self.contests()?;
         contests.retain(|contest| !is_second(contest));
-        let listed = if let Some(listed) = self.plan.listed.take() {
+        let mut listed = if let Some(listed) = self.plan.listed.take() {
             listed
         } else {
             let papers = || contests.iter().flat_map(|contest| &contest.constituencies);
@@ -30,6 +30,7 @@ impl Election<'_> {
             let places: BTreeSet<String> = papers().map(|paper| fold(paper.id.as_str())).collect();
             List::read(path, &self.request.look)?.candidates(&names.collect(), &places)?
         };
+        listed.iter_mut().for_each(|one| one.facts.date_withdrawal(self.loaded.election.date));
         for before in &contests {
             let mut contest = before.clone();
             for paper in &mut contest.constituencies {
@@ -83,7 +84,7 @@ impl Election<'_> {
             // Namesakes may stand in two constituencies.
             let named = listed.iter().filter(|one| match_key(&one.name) == match_key(name(option)));
             let Some(one) = named.max_by_key(|one| stands_in(one, &place)) else { continue };
-            let Facts { withdrawal, registered, length } = one.facts;
+            let Facts { withdrawal, registered, length, .. } = one.facts;
             if withdrawal == Some(Withdrawal::BeforeTheVote) {
                 option.role = Role::Withdrawn;
             }

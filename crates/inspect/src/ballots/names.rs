@@ -184,6 +184,7 @@ pub(super) fn build_papers(
     names.warn_of_hidden(ledger);
     if listed.is_none() && !is_marked {
         names.warn_of_joined_names(ledger);
+        names.warn_of_deciding_typos(ledger);
     }
     for name in names.votes.keys().filter(|name| names.is_written_in(name) && names.ballots(name) > 0) {
         assumed.push(say!("the law has no names written in: the votes of {name} are not counted, and you have to say what they are").into());

@@ -11,6 +11,7 @@ use saylau_tally::message::{Message, say};
 use super::cells::{is_answer, takes_no_side};
 use super::columns::{Kind, Sample, Voter};
 use super::grids::{self, Grid};
+use super::header::Numbered;
 use super::questions::{self, RanksOrScores, is_voted_on};
 use super::voters::Voters;
 use crate::Role;
@@ -137,10 +138,16 @@ impl FormEvidence {
         let approves = sample.first(Kind::Voter(Voter::Response)).is_some()
             && sample.rows.len() > FEW_APPROVAL_ROWS
             && matches!(questions, [only] if only.holds == Holds::Marks && Grid::new(sample, &only.positions().collect::<Vec<_>>()).has_several());
+        // The reader of lists would make a contest of each of `Vote 1` and `Vote 2`.
+        let has_several_votes = sample.first(Kind::Is(Role::Ballot)).is_some()
+            && questions.iter().any(|question| {
+                let is_numbered = |at: &Position| Numbered::parse(&sample.columns[at.0].heading.text).is_some();
+                question.holds == Holds::Names && question.columns.len() > 1 && question.columns.iter().all(is_numbered)
+            });
         figures == 0
             && is_voted
             && self.own_places.is_empty()
-            && (is_ranked || (self.places.is_empty() && (is_weighed || abstains || approves)))
+            && (is_ranked || has_several_votes || (self.places.is_empty() && (is_weighed || abstains || approves)))
     }
 }
 

@@ -60,8 +60,13 @@ pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &Dr
             (None, Some(Says::Region)) if column.header.is_none() && column.kind == Kind::Text && choices.answers() => {
                 Is::Header(Header::Place)
             }
-            // A remark must not distinguish two rows of one station.
-            _ if column.kind == Kind::Text && Word::Notes.is(&column.name) => Is::Nothing,
+            // A remark must not distinguish two rows of one station. One such as `cancelled` is kept, to be asked about.
+            _ if column.kind == Kind::Text
+                && Word::Notes.is(&column.name)
+                && !column.texts.iter().any(|text| has(text, "void")) =>
+            {
+                Is::Nothing
+            }
             _ if is_long
                 && column.kind != Kind::Share
                 && column.header == Some(Header::Place)

@@ -14,10 +14,21 @@ use crate::ledger::days_in;
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Facts {
     pub withdrawal: Option<Withdrawal>,
+    /// The day of the withdrawal, if the table gives one.
+    withdrew_on: Option<Date>,
     /// The position in the order of registration, 1 for the earliest.
     pub registered: Option<u64>,
     /// The number of candidates on a party list.
     pub length: Option<u64>,
+}
+
+impl Facts {
+    /// Moves a withdrawal that is dated after the day of `voting` to the time before the runoff.
+    pub(crate) fn date_withdrawal(&mut self, voting: Date) {
+        if self.withdrawal.is_some() && self.withdrew_on > Some(voting) {
+            self.withdrawal = Some(Withdrawal::BeforeTheRunoff);
+        }
+    }
 }
 
 /// When a candidate withdrew.
@@ -68,11 +79,17 @@ impl FactColumns {
         let places = self.registered.map(|at| registration_order(list, rows, at)).transpose()?.unwrap_or_default();
         let of = |(at, row): (usize, &Vec<String>)| Facts {
             withdrawal: self.withdrawal.and_then(|at| withdrawal(&list.rows[0][at], &row[at])),
+            withdrew_on: self.withdrawal.and_then(|at| earliest_day(&row[at])),
             registered: places.get(at).copied().flatten(),
             length: self.length.and_then(|at| number(&row[at])),
         };
         Ok(rows.iter().enumerate().map(of).collect())
     }
+}
+
+/// The earliest day that a cell can mean. Only dates with slashes may have the month first.
+fn earliest_day(cell: &str) -> Option<Date> {
+    if cell.contains('/') { days_in(cell).min() } else { days_in(cell).next() }
 }
 
 /// Parses a cell as a withdrawal. Under a header such as `withdrawn`, a yes or a date is enough. Words like "second

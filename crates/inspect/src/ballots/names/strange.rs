@@ -1,7 +1,7 @@
 //! Finds choice values that may not be candidates: unlike the other names, or nearly equal to one. Counting such a
 //! value as a name would take votes from a real candidate.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::words::Word;
 use saylau_sheets::alike::fold;
@@ -15,7 +15,7 @@ use crate::ballots::lists::Candidate;
 use crate::ballots::{BallotContext, Stop, joined, lines};
 use crate::describe::words::{self, has_digit};
 use crate::draft::options::{AGAINST_ALL, role};
-use crate::ledger::Ledger;
+use crate::ledger::{Ledger, outcome_fingerprint};
 
 /// The most doubtful values that are reported at once.
 const MOST_REPORTED: usize = 8;
@@ -115,9 +115,7 @@ impl NameResolver<'_> {
         let (mut slight, mut doubts): (Vec<Doubt>, Vec<Doubt>) = doubts.take(MOST_DOUBTS).partition(is_slight);
         slight.sort_by_key(|doubt| doubt.meant.is_none());
         for Doubt { name, why, .. } in slight.into_iter().take(MOST_REPORTED) {
-            ledger.warn(say!(
-                "“{name}” is counted as a choice of its own, although {why}; --same or --invalid says what it is"
-            ));
+            ledger.warn(counted_apart(name, &why));
         }
         doubts.truncate(MOST_REPORTED);
         let Some(first) = doubts.first() else { return Ok(()) };
@@ -138,6 +136,40 @@ impl NameResolver<'_> {
         let more = asked.map(Some).chain([None]);
         let readings = ways.zip(more).map(|(ways, next)| joined([ways].into_iter().chain(next), "\n"));
         Err(BallotContext { file, ..self.asking.clone() }.ask(question, joined(readings, "")))
+    }
+
+    /// Warns of a name that is one edit away from a more frequent one, if the outcome would change were they the same.
+    pub(super) fn warn_of_deciding_typos(&self, ledger: &mut Ledger) {
+        let is_said = |name: &str| self.asking.hints.same.iter().any(|(_, said)| said == name);
+        let mut papers: BTreeMap<&str, (Vec<&String>, Vec<u64>)> = BTreeMap::new();
+        for (name, places) in self.votes.iter().filter(|_| self.votes.len() <= MOST_COMPARED) {
+            for (place, votes) in places {
+                let paper = papers.entry(place).or_default();
+                paper.0.push(name);
+                paper.1.push(*votes);
+            }
+        }
+        let are_lists = self.asking.elects_lists() || self.contest.vote == super::Vote::List;
+        for (names, votes) in papers.values() {
+            let all = votes.iter().fold(0, |sum: u64, votes| sum.saturating_add(*votes));
+            let outcome = |votes: &[u64]| outcome_fingerprint(votes, all, are_lists, self.asking.choices);
+            let pairs = (0..names.len()).flat_map(|rare| (0..names.len()).map(move |usual| (rare, usual)));
+            for (rare, usual) in pairs.filter(|(rare, usual)| votes[*rare].saturating_mul(STRAY_RARITY) < votes[*usual])
+            {
+                let (name, meant) = (names[rare], names[usual]);
+                if name.chars().count() <= MEDIUM_NAME || has_digit(name) || is_said(name) {
+                    continue;
+                }
+                let joined = || {
+                    let mut joined = votes.clone();
+                    (joined[rare], joined[usual]) = (0, votes[usual].saturating_add(votes[rare]));
+                    joined
+                };
+                if distance(&fold(name), &fold(meant)) == 1 && outcome(&joined()) != outcome(votes) {
+                    ledger.warn(counted_apart(name, &say!("it is nearly “{meant}”")));
+                }
+            }
+        }
     }
 
     /// If the cell for `name` spans several lines that look like CSV rows, as after a stray quote, returns their
@@ -328,6 +360,11 @@ impl NameResolver<'_> {
         };
         Some(Doubt { name, why, meant: None, may_stand: true, is_slight: !words::is(name, "doubtful") })
     }
+}
+
+/// The warning that a doubtful `name` is counted as it stands, and `why` it is doubtful.
+fn counted_apart(name: &str, why: &Message) -> Message {
+    say!("“{name}” is counted as a choice of its own, although {why}; --same or --invalid says what it is")
 }
 
 /// Splits a name into words, folded for comparison.
