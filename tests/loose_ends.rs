@@ -326,6 +326,12 @@ fn a_withdrawal_dated_after_the_vote_does_not_change_it() {
 }
 
 #[test]
+fn swapped_letters_at_a_later_rank_are_a_question() {
+    let rows = ballots("Rank 1,Rank 2", &[(4, "Ann Ash,"), (3, "Ben Birch,"), (2, "Cy Cedar,Ben Brich")]);
+    Given::one(&rows).asks(&["b.csv", INSTANT_RUNOFF], &["Ben Brich=Ben Birch"]);
+}
+
+#[test]
 fn the_total_of_a_place_is_no_candidate() {
     for total in ["Итого по округу № 5", "Округ бойынша барлығы", "Total for the ward"]
     {

@@ -165,7 +165,7 @@ impl NameResolver<'_> {
                     (joined[rare], joined[usual]) = (0, votes[usual].saturating_add(votes[rare]));
                     joined
                 };
-                if distance(&fold(name), &fold(meant)) == 1 && outcome(&joined()) != outcome(votes) {
+                if is_one_slip(name, meant) && outcome(&joined()) != outcome(votes) {
                     ledger.warn(counted_apart(name, &say!("it is nearly “{meant}”")));
                 }
             }
@@ -241,7 +241,7 @@ impl NameResolver<'_> {
             let is_slip = !has_digit(name)
                 && name.chars().count() > MEDIUM_NAME
                 && own.iter().all(|word| word.chars().count() > 1)
-                && distance(&fold(name), &fold(other)) == 1;
+                && is_one_slip(name, other);
             let is_part = !own.is_empty() && !theirs.is_empty() && (own.is_subset(&theirs) || theirs.is_subset(&own));
             firsts.contains(other.as_str()) && (is_part || is_slip)
         };
@@ -365,6 +365,17 @@ impl NameResolver<'_> {
 /// The warning that a doubtful `name` is counted as it stands, and `why` it is doubtful.
 fn counted_apart(name: &str, why: &Message) -> Message {
     say!("“{name}” is counted as a choice of its own, although {why}; --same or --invalid says what it is")
+}
+
+/// Whether two names differ by one edit, or by two neighbouring letters that changed places.
+fn is_one_slip(one: &str, other: &str) -> bool {
+    let (one, other) = (fold(one), fold(other));
+    let pairs: Vec<(char, char)> = one.chars().zip(other.chars()).skip_while(|(own, theirs)| own == theirs).collect();
+    match distance(&one, &other) {
+        1 => true,
+        2 => one.len() == other.len() && matches!(pairs[..], [first, (own, theirs), ..] if first == (theirs, own)),
+        _ => false,
+    }
 }
 
 /// Splits a name into words, folded for comparison.
