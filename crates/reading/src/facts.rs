@@ -120,7 +120,7 @@ impl Name {
     pub fn new(text: impl Into<String>) -> Self {
         let text = text.into();
         let account = words::account(&text).or_else(|| is_total_of_a_place(&text).then_some(Account::Total));
-        Self { account, text }
+        Self { text, account }
     }
 }
 
