@@ -30,7 +30,9 @@ impl Election<'_> {
             let places: BTreeSet<String> = papers().map(|paper| fold(paper.id.as_str())).collect();
             List::read(path, &self.request.look)?.candidates(&names.collect(), &places)?
         };
-        listed.iter_mut().for_each(|one| one.facts.date_withdrawal(self.loaded.election.date));
+        for one in &mut listed {
+            one.facts.date_withdrawal(self.loaded.election.date);
+        }
         for before in &contests {
             let mut contest = before.clone();
             for paper in &mut contest.constituencies {

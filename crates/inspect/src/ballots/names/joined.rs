@@ -33,7 +33,9 @@ impl NameResolver<'_> {
             let parts = parts(name);
             firsts.extend(parts.first().copied());
             others.extend(parts.iter().skip(1).copied());
-            parts.into_iter().for_each(|part| sharing.entry(part).or_default().push(name));
+            for part in parts {
+                sharing.entry(part).or_default().push(name);
+            }
         }
         if parts(leader).len() > 1 && firsts.is_disjoint(&others) {
             return;
