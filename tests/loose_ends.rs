@@ -228,8 +228,9 @@ fn strict_does_not_advise_the_encoding_of_the_voters_for_ballots_in_utf8() {
 #[test]
 fn several_names_in_a_cell_for_one_seat_are_a_warning_until_the_votes_of_each_are_given() {
     let votes = [["Ann"; 10].as_slice(), &["Ben"; 9], &["Ben;Cid"; 2], &["Cid"; 2]].concat();
-    let rows: String = votes.iter().zip(1..).map(|(vote, voter)| format!("v{voter}@example.org,{vote}\n")).collect();
-    let given = || Given::one(&format!("Voter,Vote\n{rows}"));
+    let rows: Vec<String> =
+        votes.iter().zip(1..).map(|(vote, voter)| format!("v{voter}@example.org,{vote}\n")).collect();
+    let given = || Given::one(&format!("Voter,Vote\n{}", rows.concat()));
     let warning = "although there is only 1 seat; --votes-each 1";
     given().ends(0, &["b.csv", PLURALITY], &["Ben is elected", warning]);
     given().ends(0, &["b.csv --rule=majority --threshold=40 --date=2024-06-09"], &[warning]);
