@@ -8,12 +8,12 @@
 
 use std::ops::Range;
 
-use rustc_hash::FxHashMap;
 use saylau_ballots::lines::{Line, PADDING, scan};
 use saylau_sheets::error::Error;
 use saylau_sheets::sheet::{Row, Sheet, text};
 
 use super::ballot::{CachedRow, Needs, Take};
+use super::key_ids::KeyIds;
 use super::own_cells::{Own, OwnCells};
 use super::words::may_label_total;
 
@@ -21,9 +21,6 @@ use super::words::may_label_total;
 const CACHE_BYTES: usize = 64 << 20;
 /// The estimated bytes that a cache entry takes in addition to its key.
 const ENTRY_OVERHEAD: usize = 96;
-
-/// Maps place or paper keys to ids, assigned in order of first appearance.
-pub(crate) type KeyIds = FxHashMap<Box<[u8]>, usize>;
 
 /// The column layout needed to split a table row into its place key, paper key and ballot number.
 pub(crate) struct RowSplitter {
@@ -171,7 +168,7 @@ impl RowSplitter {
             }
             let number =
                 Span::new(self.number.map_or(0..0, |column| unquoted_range(padded, line.span(column, column))));
-            let paper = papers.get(&padded[marks.clone()]).and_then(|paper| u32::try_from(*paper).ok());
+            let paper = papers.get(&padded[marks.clone()]).and_then(|paper| u32::try_from(paper).ok());
             let voter = Span::new(before..voters.len());
             rows.push(ScannedRow { row: Span::new(row), marks: Span::new(marks), number, voter, place, paper, weight });
         });
@@ -205,8 +202,9 @@ impl RowSplitter {
     /// and repeated headers, which are recognised from the whole row, nor for malformed rows.
     fn is_cacheable(&self, row: &Row, headers: &[String]) -> bool {
         let is_odd = |(column, header): (usize, &String)| {
-            let cell = text(row.cell(column));
-            may_label_total(cell) || (!cell.is_empty() && cell == header)
+            let cell = row.cell(column);
+            let Some(first) = cell.first() else { return false };
+            cell == header.as_bytes() || (!first.is_ascii_digit() && may_label_total(text(cell)))
         };
         let mut beside = (0..self.marks.0).chain(self.marks.1 + 1..self.width);
         row.malformed.is_none()
@@ -296,15 +294,11 @@ impl RowCache {
                 continue;
             }
             let (cells, marks, number) = (row.place.slice(places), row.marks.slice(text), row.number.slice(text));
-            let place = last
-                .filter(|(span, _)| *span == row.place)
-                .map(|(_, place)| place)
-                .or_else(|| self.places.get(cells).copied());
+            let place =
+                last.filter(|(span, _)| *span == row.place).map(|(_, place)| place).or_else(|| self.places.get(cells));
             last = place.map(|place| (row.place, place));
-            let paper = row
-                .paper
-                .map(|paper| paper as usize)
-                .or_else(|| papers.get(marks).or_else(|| self.fresh.get(marks)).copied());
+            let paper =
+                row.paper.map(|paper| paper as usize).or_else(|| papers.get(marks).or_else(|| self.fresh.get(marks)));
             let (voter, weight) = (row.voter.slice(voters), is_weighted.then_some(row.weight));
             if let Some((place, paper)) = place.zip(paper)
                 && take.again(&CachedRow { place, paper, number, voter, weight })?
@@ -323,11 +317,11 @@ impl RowCache {
             let numbers = (place.unwrap_or(self.places.len()), paper.unwrap_or(papers.len() + self.fresh.len()));
             let Some(held) = is_like.then(|| take.remember(numbers.0, numbers.1)).flatten() else { continue };
             if place.is_none() {
-                self.places.insert(cells.into(), numbers.0);
+                self.places.insert(cells, numbers.0);
                 self.bytes_left = self.bytes_left.saturating_sub(cells.len() + ENTRY_OVERHEAD);
             }
             if paper.is_none() {
-                self.fresh.insert(marks.into(), numbers.1);
+                self.fresh.insert(marks, numbers.1);
                 self.bytes_left = self.bytes_left.saturating_sub(marks.len() + ENTRY_OVERHEAD + held);
             }
         }

@@ -30,6 +30,7 @@ mod export;
 mod form;
 mod hart;
 mod json;
+mod key_ids;
 mod lists;
 mod mark_rows;
 mod nist;

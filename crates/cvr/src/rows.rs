@@ -12,18 +12,19 @@ use saylau_sheets::opening::{Wanted, explain, read_whole};
 use saylau_sheets::sheet::{Row, Sheet};
 use saylau_tally::finding::ReadAs;
 
-use super::alike::{Block, KeyIds, RowCache, RowReader, RowSplitter};
+use super::alike::{Block, RowCache, RowReader, RowSplitter};
 use super::ballot::{Answer, Take};
+use super::key_ids::KeyIds;
 use super::own_cells::OwnCells;
 
 /// The block size in bytes, small enough to stay in the CPU cache between reading and counting.
-const BLOCK_BYTES: usize = 512 << 10;
+const BLOCK_BYTES: usize = 128 << 10;
 
 /// The fewest lines in a table's first chunk, which is more than any reader samples.
 const FIRST_CHUNK_LINES: usize = 4000;
 
 /// The size at which the first chunk ends even with too few lines, so that very long lines cannot exhaust memory.
-const MAX_FIRST_CHUNK_BYTES: usize = 64 * BLOCK_BYTES;
+const MAX_FIRST_CHUNK_BYTES: usize = 32 << 20;
 
 /// The memory budget, in bytes, of an [`AnswerCache`].
 const CACHE_BYTES: usize = 32 << 20;
@@ -120,7 +121,7 @@ impl<'t> Rows<'t> {
             if !goes_on {
                 return filled.map(drop);
             }
-            papers.extend(std::mem::take(&mut row_cache.fresh));
+            papers.append(&mut row_cache.fresh);
             std::mem::swap(&mut now, &mut next);
         }
     }

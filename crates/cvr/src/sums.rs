@@ -1,6 +1,8 @@
 //! Sums the votes of an export or form, grouped by metadata columns, so that the code that drafts an election sees
 //! every place and ballot status.
 
+use std::ops::Range;
+
 use rustc_hash::FxHashMap;
 use saylau_sheets::sheet::text;
 
@@ -64,7 +66,9 @@ pub(crate) struct SumsBuilder {
     /// The last ballot's (group index, weight) and marks. The next two fields keep these by row cache id.
     last: ((usize, u64), BallotVotes),
     known_places: Vec<(usize, u64)>,
-    known_papers: Vec<BallotVotes>,
+    /// Ranges of `known_votes`.
+    known_papers: Vec<Range<usize>>,
+    known_votes: BallotVotes,
 }
 
 impl SumsBuilder {
@@ -110,14 +114,18 @@ impl SumsBuilder {
     /// size of its marks in bytes.
     pub(crate) fn remember(&mut self, place: usize, paper: usize) -> usize {
         self.known_places.extend((place == self.known_places.len()).then_some(self.last.0));
-        self.known_papers.extend((paper == self.known_papers.len()).then(|| self.last.1.clone()));
+        if paper == self.known_papers.len() {
+            self.known_papers.push(self.known_votes.len()..self.known_votes.len() + self.last.1.len());
+            self.known_votes.extend_from_slice(&self.last.1);
+        }
         size_of_val(&self.last.1[..])
     }
 
     /// Adds a ballot from the place and paper cached by [`Self::remember`].
     pub(crate) fn again(&mut self, row: &CachedRow) {
         let (place, times) = self.known_places[row.place];
-        self.sums.places[place].add_ballot(&self.known_papers[row.paper], row.weight.unwrap_or(times));
+        self.sums.places[place]
+            .add_ballot(&self.known_votes[self.known_papers[row.paper].clone()], row.weight.unwrap_or(times));
     }
 }
 
@@ -140,7 +148,7 @@ impl Cells {
 
 impl Place {
     /// Adds one record with these marks and the weight `times` to the group.
-    fn add_ballot(&mut self, paper: &BallotVotes, times: u64) {
+    fn add_ballot(&mut self, paper: &[(usize, u64)], times: u64) {
         self.rows += 1;
         for &(choice, number) in paper {
             if self.marked.len() <= choice {

@@ -408,7 +408,9 @@ impl Assembler<'_> {
             (*contest, constituency, station)
         }
         tallies.retain(|tally| ballots(tally) > 0);
-        // Most often they are in order already. The sort is stable, so the first tally of a station stays the first.
+        // Within a contest they are mostly in order already. Both sorts are stable, so the first tally of a station stays
+        // the first.
+        tallies.sort_by_cached_key(|tally| tally.located.contest);
         tallies.sort_by(|a, b| key(a).cmp(&key(b)));
         let mut entries: BTreeMap<usize, Vec<StationEntry>> = BTreeMap::new();
         let mut tallies = tallies.into_iter().peekable();

@@ -3,8 +3,7 @@
 //! Numbered ballots are also kept until the numbers of all files have been compared, so that duplicates can be
 //! subtracted again. A row may also represent a group of ballots: see `ballot_groups`.
 
-use std::collections::HashMap;
-
+use rustc_hash::FxHashMap;
 use saylau_ballots::groups::Group;
 use saylau_tally::finding::Code;
 
@@ -223,12 +222,12 @@ impl<'a> BallotCounter<'a> {
 /// An index from contest and station name to a reading's tallies.
 struct TallyIndex {
     /// For each contest, the tallies of a station: one, unless it serves several constituencies.
-    index: Vec<HashMap<String, Vec<usize>>>,
+    index: Vec<FxHashMap<String, Vec<usize>>>,
 }
 
 impl TallyIndex {
     fn new(contests: usize) -> Self {
-        Self { index: vec![HashMap::new(); contests] }
+        Self { index: vec![FxHashMap::default(); contests] }
     }
 
     /// The index of the station's tally in `reading`, which is created if need be.

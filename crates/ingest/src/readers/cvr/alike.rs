@@ -1,5 +1,7 @@
 //! Caches counted ballots, once per place and once per pattern of marks, so that identical ballots are quick to add.
 
+use std::ops::Range;
+
 use super::ranking::RankingRef;
 use crate::readers::source_rows::Mark;
 
@@ -50,7 +52,9 @@ pub(super) struct BallotCache {
     pub last: Option<BallotOrigin>,
     pub said: Vec<ContestVote>,
     places: Vec<BallotOrigin>,
-    papers: Vec<Box<[ContestVote]>>,
+    /// Ranges of `votes`, which stand together so that they stay in the processor's cache.
+    papers: Vec<Range<usize>>,
+    votes: Vec<ContestVote>,
 }
 
 impl BallotCache {
@@ -58,12 +62,17 @@ impl BallotCache {
     /// the bytes used, or `None` if the ballot cannot be cached.
     pub(super) fn remember(&mut self, place: usize, paper: usize) -> Option<usize> {
         put(&mut self.places, place, self.last?);
-        put(&mut self.papers, paper, self.said.as_slice().into());
+        if let Some(known) = self.papers.get(paper).filter(|known| known.len() == self.said.len()) {
+            self.votes[known.clone()].clone_from_slice(&self.said);
+        } else {
+            put(&mut self.papers, paper, self.votes.len()..self.votes.len() + self.said.len());
+            self.votes.extend_from_slice(&self.said);
+        }
         Some(size_of_val(&self.said[..]))
     }
 
     pub(super) fn get(&self, place: usize, paper: usize) -> (BallotOrigin, &[ContestVote]) {
-        (self.places[place], &self.papers[paper])
+        (self.places[place], &self.votes[self.papers[paper].clone()])
     }
 }
 

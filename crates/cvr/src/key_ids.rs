@@ -1,0 +1,45 @@
+//! Numbers the keys of the row cache in the order in which they first come.
+//!
+//! The keys stand one behind another in one text. Each in an allocation of its own, they would lie scattered over more
+//! memory than the processor keeps at hand, and one is looked up for every ballot.
+
+use std::hash::BuildHasher;
+use std::ops::Range;
+
+use hashbrown::HashTable;
+use rustc_hash::FxBuildHasher;
+
+/// Maps place or paper keys to ids.
+#[derive(Default)]
+pub(crate) struct KeyIds {
+    /// Where each key stands in `text`, and its id.
+    table: HashTable<(Range<usize>, usize)>,
+    text: Vec<u8>,
+}
+
+impl KeyIds {
+    pub(crate) fn len(&self) -> usize {
+        self.table.len()
+    }
+
+    #[inline]
+    pub(crate) fn get(&self, key: &[u8]) -> Option<usize> {
+        self.table.find(FxBuildHasher.hash_one(key), |(bytes, _)| self.text[bytes.clone()] == *key).map(|(_, id)| *id)
+    }
+
+    /// Adds a key that is not there yet.
+    pub(crate) fn insert(&mut self, key: &[u8], id: usize) {
+        let bytes = self.text.len()..self.text.len() + key.len();
+        self.text.extend_from_slice(key);
+        let hash_of = |(bytes, _): &(Range<usize>, usize)| FxBuildHasher.hash_one(&self.text[bytes.clone()]);
+        self.table.insert_unique(FxBuildHasher.hash_one(key), (bytes, id), hash_of);
+    }
+
+    /// Moves all keys of `other` here. None of them may be there yet.
+    pub(crate) fn append(&mut self, other: &mut Self) {
+        for (bytes, id) in other.table.drain() {
+            self.insert(&other.text[bytes], id);
+        }
+        other.text.clear();
+    }
+}
