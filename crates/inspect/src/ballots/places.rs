@@ -66,20 +66,21 @@ pub(super) fn unify_spellings(
 /// Finds the places that are spelled in several ways. The usual spelling is the one `listed` in the table of voters, or
 /// else the one on most ballots.
 fn spellings(all: &[BallotSet], listed: &[&String], has_constituencies: bool) -> Spellings {
-    let mut alike: BTreeMap<String, BTreeMap<&String, u64>> = BTreeMap::new();
     let columns = all
         .iter()
         .flat_map(|read| read.place_columns(has_constituencies).into_iter().map(|at| &read.table.columns[at]));
-    for (value, ballots) in columns.flat_map(|column| column.values.iter().zip(&column.ballots)) {
-        *alike.entry(match_key(value)).or_default().entry(value).or_default() += ballots;
-    }
-    alike.remove("");
+    let values = columns.flat_map(|column| column.values.iter().zip(&column.ballots));
+    let mut values: Vec<_> = values.map(|(value, ballots)| (match_key(value), value, *ballots)).collect();
+    values.retain(|(key, ..)| !key.is_empty());
+    values.sort_unstable();
     let listed: BTreeMap<String, &String> = listed.iter().map(|name| (match_key(name), *name)).collect();
     let mut spellings = Spellings::new();
-    for (kind, values) in &alike {
-        let most = values.iter().max_by_key(|(value, ballots)| (**ballots, *value)).map(|(value, _)| *value);
-        let Some(usual) = listed.get(kind).copied().or(most) else { continue };
-        spellings.extend(values.keys().filter(|value| **value != usual).map(|value| ((*value).clone(), usual.clone())));
+    for alike in values.chunk_by(|one, next| one.0 == next.0) {
+        let written = || alike.chunk_by(|one, next| one.1 == next.1);
+        let most = written().max_by_key(|same| same.iter().map(|(.., ballots)| ballots).sum::<u64>());
+        let Some(usual) = listed.get(&alike[0].0).copied().or(most.map(|same| same[0].1)) else { continue };
+        let others = written().map(|same| same[0].1).filter(|value| *value != usual);
+        spellings.extend(others.map(|value| (value.clone(), usual.clone())));
     }
     spellings
 }

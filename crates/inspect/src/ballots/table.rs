@@ -186,7 +186,7 @@ impl Table {
         let is_kept = |at: &usize| Some(*at) != number && !files.serial.left_out.contains(at);
         let kept: Vec<usize> = (0..width).filter(is_kept).collect();
         let mut known: Vec<FxHashMap<Vec<u8>, usize>> = vec![FxHashMap::default(); width + 2];
-        let (mut strays, mut codes) = (BTreeSet::new(), Vec::new());
+        let mut strays = BTreeSet::new();
         for input in files.inputs.clone() {
             let file = &grouped.files[input];
             let (groups, rows) = grouped.groups.of(input);
@@ -194,12 +194,16 @@ impl Table {
             let mut sheet = header.with_rows(&rows);
             let of_name = name_cells(&file.head.path);
             let is_text = std::str::from_utf8(&rows).is_ok();
+            let mut codes = vec![None; kept.len()];
             for group in &groups {
                 // After two stray quotes, the row of the group before may have been read as several.
-                while rows.len() - sheet.unread() + 1 < group.start && sheet.next_row()?.is_some() {}
+                while rows.len() - sheet.unread() + 1 < group.start && sheet.next_row()?.is_some() {
+                    codes.fill(None);
+                }
                 let Some(row) = sheet.next_row()? else { break };
-                codes.clear();
-                codes.extend(kept.iter().map(|at| known[*at].get(row.cell(*at)).copied()));
+                for (code, at) in codes.iter_mut().zip(&kept) {
+                    *code = code.filter(|_| row.repeats(*at)).or_else(|| known[*at].get(row.cell(*at)).copied());
+                }
                 let is_whole = row.cells.len() == width
                     && (is_text || std::str::from_utf8(&rows[row.place.start..row.place.end]).is_ok());
                 let has_number = number.is_none_or(|at| row.cell(at) == b"0");

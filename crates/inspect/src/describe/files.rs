@@ -112,7 +112,11 @@ impl FileSet {
         let told: Vec<ColumnOption> = found.iter().flatten().cloned().collect();
         let mut rows = data_rows(glance, &header);
         let is_narrow = insists || header.headings.len() <= MOST_FORM_COLUMNS;
-        if is_narrow && needs_large_sample(&mut Sample::new(&header, &rows, &told), &asked) {
+        let may_be_form = |sample: &Sample| {
+            is_narrow && !sample.rows.is_empty() && (insists || header.is_survey || !is_exported(&records, sample))
+        };
+        let mut glance = Sample::new(&header, &rows, &told);
+        if is_narrow && needs_large_sample(may_be_form(&glance), &mut glance, &asked) {
             rows = large_sample(heads, &header)?;
         }
         // Finding a form's questions changes the columns' kinds, and grouping needs them untouched, so sample twice.
@@ -123,13 +127,7 @@ impl FileSet {
             let way = say!("Copy it in a spreadsheet, paste it transposed into a new file, and count that one.");
             return Err(asked.ask(question, [way]).into());
         }
-        let is_personal = !sample.voter_key().is_empty() || sample.first(Kind::Is(Role::Weight)).is_some();
-        let is_exported = match &records {
-            Ok(Some(export)) if export.system == System::Ess => !is_personal && !would_lose_columns(export, &sample),
-            other => other.is_err(),
-        };
-        let may_be_form = is_narrow && !rows.is_empty() && (insists || header.is_survey || !is_exported);
-        let guess = if may_be_form { form::detect(&mut answers, &asked)? } else { None };
+        let guess = if may_be_form(&sample) { form::detect(&mut answers, &asked)? } else { None };
         // Constituencies, rounds and the two votes of a Majilis show only in the groups of all rows.
         let has_role = |role: Role| {
             sample.columns.iter().any(|column| {
@@ -234,6 +232,15 @@ impl FileSet {
     }
 }
 
+/// Whether a table is left to the reader of a voting system, which made `records` of it.
+fn is_exported(records: &Result<Option<Described>, Error>, sample: &Sample) -> bool {
+    let is_personal = !sample.voter_key().is_empty() || sample.first(Kind::Is(Role::Weight)).is_some();
+    match records {
+        Ok(Some(export)) if export.system == System::Ess => !is_personal && !would_lose_columns(export, sample),
+        other => other.is_err(),
+    }
+}
+
 /// Whether reading a table as this ES&S `export` would lose a place, a round or the ballot numbers. Any table with ranks
 /// beside them looks like ES&S, whose reader knows only that vendor's headers.
 fn would_lose_columns(export: &Described, sample: &Sample) -> bool {
@@ -285,11 +292,11 @@ fn data_rows(mut rows: Vec<Vec<String>>, header: &Header) -> Vec<Vec<String>> {
 
 /// Whether a small sample shows voters, weights or form questions, and so justifies a larger one. This spares plain
 /// national ballot files a slow look at their cells.
-fn needs_large_sample(sample: &mut Sample, asked: &FormContext) -> bool {
+fn needs_large_sample(may_be_form: bool, sample: &mut Sample, asked: &FormContext) -> bool {
     asked.insists
         || !sample.personal_columns().is_empty()
         || sample.weight().is_some()
-        || (!sample.rows.is_empty() && !matches!(form::detect(sample, asked), Ok(None)))
+        || (may_be_form && !matches!(form::detect(sample, asked), Ok(None)))
 }
 
 /// Reads a large sample of data rows from the files whose header is in the same row as the first file's.
@@ -349,9 +356,10 @@ impl PlainBallots<'_> {
         };
         let lacks_votes = !asking.insists && list_ballots_alone(headers.iter().map(String::as_str));
         let is_export = self.records.is_some_and(|records| first.is_export(&records, asking.insists || are_ballots));
-        let Some(serial) = first.serial(asking).filter(|_| !(rows.is_empty() || lacks_votes || is_export)) else {
+        if rows.is_empty() || lacks_votes || is_export {
             return Ok(None);
-        };
+        }
+        let Some(serial) = first.serial(asking) else { return Ok(None) };
         let voters = Voters::new(sample, voter, sample.weight(), asked)?;
         Ok(Some(FileSet {
             headers: headers.clone(),

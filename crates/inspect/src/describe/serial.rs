@@ -1,7 +1,7 @@
 //! Decides from a sample whether rows are ballots, and which columns are unique per row and so must stay out of the
 //! groups. The sample never decides who is a candidate.
 
-use rustc_hash::FxHashSet;
+use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_cvr::System;
 use saylau_cvr::describe::Described;
 use saylau_sheets::form::Position;
@@ -111,7 +111,12 @@ struct ColumnStats {
 impl ColumnStats {
     fn new<'c>(cells: impl Iterator<Item = &'c str>) -> Self {
         let cells: Vec<&str> = cells.filter(|cell| !cell.is_empty()).map(words::whole).collect();
-        let count = |fits: &dyn Fn(&str) -> bool| cells.iter().filter(|cell| fits(cell)).count();
+        let mut distinct: FxHashMap<&str, usize> = FxHashMap::default();
+        for cell in &cells {
+            *distinct.entry(cell).or_default() += 1;
+        }
+        let count =
+            |fits: &dyn Fn(&str) -> bool| distinct.iter().filter(|(cell, _)| fits(cell)).map(|(_, rows)| rows).sum();
         let made_of =
             |cell: &str, signs: &str| has_digit(cell) && cell.chars().all(|c| c.is_ascii_digit() || signs.contains(c));
         let is_time = |cell: &str| {
@@ -120,10 +125,9 @@ impl ColumnStats {
         let last = |cell: &str| {
             cell.rsplit(|c: char| !c.is_ascii_digit()).next().and_then(|digits| digits.parse::<u64>().ok())
         };
-        let is_step = |pair: &&[&str]| {
-            last(pair[0]).zip(last(pair[1])).is_some_and(|(one, next)| one.checked_add(1) == Some(next))
-        };
-        let distinct: FxHashSet<&str> = cells.iter().copied().collect();
+        let runs: Vec<Option<u64>> = cells.chunk_by(|one, next| one == next).map(|run| last(run[0])).collect();
+        let is_step =
+            |pair: &&[Option<u64>]| pair[1].is_some() && pair[0].and_then(|one| one.checked_add(1)) == pair[1];
         Self {
             filled: cells.len(),
             with_digit: count(&has_digit),
@@ -138,8 +142,8 @@ impl ColumnStats {
                 count(&|cell| cell.len() < MARK_LENGTH_LIMIT && words::is_marked(cell).is_some())
             },
             distinct: distinct.len(),
-            changes: cells.windows(2).filter(|pair| pair[0] != pair[1]).count(),
-            steps: cells.windows(2).filter(is_step).count(),
+            changes: runs.len().saturating_sub(1),
+            steps: runs.windows(2).filter(is_step).count(),
             is_even: cells.windows(2).all(|pair| pair[0].len() == pair[1].len()),
         }
     }
@@ -241,26 +245,30 @@ impl SampledRows<'_> {
             || self.are_ballots
             || (is_numbered && self.hints.contains(&Some(Role::Choice)))
             || (codes == 0 && self.headers.iter().any(|header| words::is(header, "chosen")));
-        let keys: FxHashSet<Vec<&str>> =
-            self.rows.iter().map(|row| kept.iter().map(|at| row[*at].as_str()).collect()).collect();
-        let repeat = if self.whole && self.rows.len() >= FEW {
-            repeat_like_ballots(keys.len(), self.rows.len())
-        } else {
-            100 * keys.len() < DISTINCT_ROWS_PERCENT * self.rows.len()
-        };
         let keeps_words = number
             .map(|at| &cells[at])
             .is_some_and(|one| one.nearly_all(one.with_digit) || (self.whole && 2 * one.with_digit > one.filled));
         // The station, the constituency and the round may all be numbers under unknown headers.
         let most_codes =
             if insists && is_shuffled && number.is_some() { MOST_CODE_COLUMNS } else { usize::from(insists) };
-        (is_told || (has_choice && (is_said || repeat) && codes <= most_codes)).then_some(GroupingColumns {
+        (is_told || (has_choice && (is_said || self.repeat(&kept)) && codes <= most_codes)).then_some(GroupingColumns {
             number,
             keeps_words,
             left_out,
             is_doubtful: !is_said && !self.whole && !(0..cells.len()).any(|at| is_weight(&at)),
             keeps_numbers: false,
         })
+    }
+
+    /// Whether the rows repeat in the `kept` columns as ballots do.
+    fn repeat(&self, kept: &[usize]) -> bool {
+        let keys: FxHashSet<Vec<&str>> =
+            self.rows.iter().map(|row| kept.iter().map(|at| row[*at].as_str()).collect()).collect();
+        if self.whole && self.rows.len() >= FEW {
+            repeat_like_ballots(keys.len(), self.rows.len())
+        } else {
+            100 * keys.len() < DISTINCT_ROWS_PERCENT * self.rows.len()
+        }
     }
 
     /// Whether the rows look like vote totals: there is a numeric column, and the other `kept` columns never repeat.

@@ -3,6 +3,7 @@
 use std::sync::LazyLock;
 
 use crate::Role;
+use rustc_hash::FxHashMap;
 use saylau_columns::headers::{self, Says};
 use saylau_columns::words::{self, Word, norm};
 use saylau_sheets::alike::fold;
@@ -25,27 +26,38 @@ static LINES: LazyLock<Vec<Line>> = LazyLock::new(|| {
     lines.filter_map(|line| line.split_once(" = ")).map(line).collect()
 });
 
+/// The lines of `words.txt` that list phrases under `meaning`.
+fn lines_of(meaning: &str) -> impl Iterator<Item = &'static Line> {
+    static BY_MEANING: LazyLock<FxHashMap<&str, Vec<&Line>>> = LazyLock::new(|| {
+        let mut all: FxHashMap<&str, Vec<&Line>> = FxHashMap::default();
+        LINES.iter().for_each(|line| all.entry(line.meaning).or_default().push(line));
+        all
+    });
+    BY_MEANING.get(meaning).into_iter().flatten().copied()
+}
+
+/// Normalises `text` and pads it with spaces, like the phrases that are sought in it.
+fn padded(text: &str) -> String {
+    [" ", &norm(text), " "].concat()
+}
+
 /// The column roles, as named in `words.txt`, that have a phrase in the header `text`, in the order of that file.
 fn meanings(text: &str) -> impl Iterator<Item = &'static str> {
-    let said = format!(" {} ", norm(text));
+    let said = padded(text);
     let of_headers = LINES.iter().take_while(|line| line.meaning != "chosen");
     of_headers.filter(move |line| line.sought.iter().any(|phrase| said.contains(phrase))).map(|line| line.meaning)
 }
 
 /// Whether `text` contains one of the phrases listed under `meaning` in `words.txt`.
 pub(crate) fn has(text: &str, meaning: &str) -> bool {
-    let said = format!(" {} ", norm(text));
-    LINES
-        .iter()
-        .filter(|line| line.meaning == meaning)
-        .flat_map(|line| &line.sought)
-        .any(|phrase| said.contains(phrase))
+    let said = padded(text);
+    lines_of(meaning).flat_map(|line| &line.sought).any(|phrase| said.contains(phrase))
 }
 
 /// Whether `text` equals one of the phrases listed under `meaning` in `words.txt`, ignoring only case.
 pub(crate) fn is(text: &str, meaning: &str) -> bool {
     let lower = text.to_lowercase();
-    LINES.iter().any(|line| line.meaning == meaning && line.phrases.contains(&lower.as_str()))
+    lines_of(meaning).any(|line| line.phrases.contains(&lower.as_str()))
 }
 
 /// Whether `text` equals one of the phrases listed under `meaning` in `words.txt`, ignoring case and punctuation.
@@ -55,9 +67,9 @@ pub(crate) fn is_all(text: &str, meaning: &str) -> bool {
 
 /// The 0-based index of the phrase that `text` equals among those listed under `meaning`, such as a month's number.
 pub(crate) fn phrase_index(text: &str, meaning: &str) -> Option<usize> {
-    let said = format!(" {} ", norm(text));
+    let said = padded(text);
     let is_it = |phrase: &String| said == *phrase || (!phrase.ends_with(' ') && said.starts_with(phrase));
-    LINES.iter().filter(|line| line.meaning == meaning).find_map(|line| line.sought.iter().position(is_it))
+    lines_of(meaning).find_map(|line| line.sought.iter().position(is_it))
 }
 
 impl Role {

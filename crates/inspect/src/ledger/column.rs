@@ -46,11 +46,14 @@ impl Ledger {
         let (header, values) = (column.label(), value_counts(&column.values));
         let all: u64 = column.values.iter().map(|(_, rows)| rows).sum();
         let void = column.values_where(|value| column.is_void_value(value));
-        let other_days = column.values_where(|value| is_other_day(value, request) && column.dates_the_vote());
+        let dates_the_vote = column.dates_the_vote();
+        let other_days = column.values_where(|value| dates_the_vote && is_other_day(value, request));
         let is_few = (2..=MAX_CATEGORIES).contains(&column.values.len());
         let deciding = || column.values.iter().filter(|_| is_few).map(|(value, _)| *value).find(|value| decides(value));
-        let unknown = column.values_where(|value| !(value.is_empty() || is_all(value, "counts") || is_way(value)));
-        let is_status = has(column.header(), "state") && column.is_free() && is_few && !unknown.is_empty();
+        let may_be_status = has(column.header(), "state") && column.is_free() && is_few;
+        let is_known = |value: &str| value.is_empty() || is_all(value, "counts") || is_way(value);
+        let unknown = column.values_where(|value| may_be_status && !is_known(value));
+        let is_status = !unknown.is_empty();
         let is_by_law = request.choices.kind != DraftKind::Custom;
         if !void.is_empty() && void.len() < column.values.len() {
             let rows: u64 = void.iter().map(|(_, rows)| rows).sum();

@@ -1,7 +1,7 @@
 //! Checks the places of one ballot paper for duplicate stations, a candidate's missing row, and more ballots than
 //! voters.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use rustc_hash::FxHashMap;
 use saylau_reading::grid::Class;
@@ -109,7 +109,7 @@ fn check_against_voters(paper: &Paper, request: &Request, ledger: &mut Ledger) {
 /// Asks about places that may be duplicates, having identical figures or trivially different names, if the outcome
 /// depends on them.
 fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
-    let (mut by_figures, mut by_name) = (FxHashMap::default(), BTreeMap::new());
+    let (mut by_figures, mut by_name) = (FxHashMap::default(), FxHashMap::default());
     let mut pairs: Vec<(&PlaceResult, &PlaceResult)> = Vec::new();
     for place in &paper.places {
         let mut figures: Vec<(usize, u64)> = place.figures.iter().map(|figure| (figure.name, figure.votes)).collect();
