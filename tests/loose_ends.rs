@@ -555,3 +555,10 @@ fn a_table_of_members_is_read_by_its_headers() {
     let election = given.read("o-election/election.toml");
     assert!(election.contains("key = \"ssh-") && !election.contains("sep="), "{election}");
 }
+
+#[test]
+fn other_is_not_elected_without_a_warning() {
+    let with = |others| Given::one(&ballots("choice", &[(others, "Other"), (10, "Ash"), (8, "Beech")]));
+    with(12).ends(0, &["b.csv", PLURALITY], &["“Other” is counted as a choice of its own"]);
+    with(9).ends_without_warning(&["b.csv", PLURALITY], &["Ash is elected"]);
+}

@@ -5,7 +5,7 @@ mod strange;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use rustc_hash::FxHashMap;
+use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_columns::words::key;
 use saylau_cvr::words::{is_abstention, is_hidden, says_that_it_hides};
 use saylau_ingest::grouped::Grouped;
@@ -184,7 +184,7 @@ pub(super) fn build_papers(
     names.warn_of_hidden(ledger);
     if listed.is_none() && !is_marked {
         names.warn_of_joined_names(ledger);
-        names.warn_of_deciding_typos(ledger);
+        names.warn_of_deciding_names(ledger);
     }
     for name in names.votes.keys().filter(|name| names.is_written_in(name) && names.ballots(name) > 0) {
         assumed.push(say!("the law has no names written in: the votes of {name} are not counted, and you have to say what they are").into());
@@ -445,7 +445,7 @@ impl NameResolver<'_> {
 
     /// Whether no polling station has both names, as happens when each clerk keeps to one spelling.
     fn never_meet(&self, one: &str, other: &str) -> bool {
-        let (mut ones, mut others) = (BTreeSet::new(), BTreeSet::new());
+        let (mut ones, mut others) = (FxHashSet::default(), FxHashSet::default());
         for part in &self.contest.parts {
             let BallotSet { table, roles, .. } = &self.all[part.table];
             let (choice, station) =

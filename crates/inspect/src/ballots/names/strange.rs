@@ -138,8 +138,9 @@ impl NameResolver<'_> {
         Err(BallotContext { file, ..self.asking.clone() }.ask(question, joined(readings, "")))
     }
 
-    /// Warns of a name that is one edit away from a more frequent one, if the outcome would change were they the same.
-    pub(super) fn warn_of_deciding_typos(&self, ledger: &mut Ledger) {
+    /// Warns of names on which the outcome depends although they may be no candidates: a catch-all such as `Other`,
+    /// and a name one edit away from a more frequent one.
+    pub(super) fn warn_of_deciding_names(&self, ledger: &mut Ledger) {
         let is_said = |name: &str| self.asking.hints.same.iter().any(|(_, said)| said == name);
         let mut papers: BTreeMap<&str, (Vec<&String>, Vec<u64>)> = BTreeMap::new();
         for (name, places) in self.votes.iter().filter(|_| self.votes.len() <= MOST_COMPARED) {
@@ -153,6 +154,13 @@ impl NameResolver<'_> {
         for (names, votes) in papers.values() {
             let all = votes.iter().fold(0, |sum: u64, votes| sum.saturating_add(*votes));
             let outcome = |votes: &[u64]| outcome_fingerprint(votes, all, are_lists, self.asking.choices);
+            for (at, name) in names.iter().enumerate().filter(|(_, name)| Word::Rest.is(name) && !is_said(name)) {
+                let mut others = votes.clone();
+                others[at] = 0;
+                if self.asking.choices.decides() && outcome(&others) != outcome(votes) {
+                    ledger.warn(counted_apart(name, &say!("it stands for several, and none of them is named")));
+                }
+            }
             let pairs = (0..names.len()).flat_map(|rare| (0..names.len()).map(move |usual| (rare, usual)));
             for (rare, usual) in pairs.filter(|(rare, usual)| votes[*rare].saturating_mul(STRAY_RARITY) < votes[*usual])
             {
@@ -369,11 +377,13 @@ fn counted_apart(name: &str, why: &Message) -> Message {
 
 /// Whether two names differ by one edit, or by two neighbouring letters that changed places.
 fn is_one_slip(one: &str, other: &str) -> bool {
-    let (one, other) = (fold(one), fold(other));
-    let pairs: Vec<(char, char)> = one.chars().zip(other.chars()).skip_while(|(own, theirs)| own == theirs).collect();
-    match distance(&one, &other) {
-        1 => true,
-        2 => one.len() == other.len() && matches!(pairs[..], [first, (own, theirs), ..] if first == (theirs, own)),
+    let [one, other] = [one, other].map(|name| fold(name).chars().collect::<Vec<char>>());
+    let before = one.iter().zip(&other).take_while(|(own, theirs)| own == theirs).count();
+    let (one, other) = (&one[before..], &other[before..]);
+    let after = one.iter().rev().zip(other.iter().rev()).take_while(|(own, theirs)| own == theirs).count();
+    match (&one[..one.len() - after], &other[..other.len() - after]) {
+        ([_], [] | [_]) | ([], [_]) => true,
+        ([first, second], swapped) => swapped == [*second, *first],
         _ => false,
     }
 }
