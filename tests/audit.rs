@@ -319,3 +319,13 @@ fn what_a_sample_cannot_confirm_is_said_with_what_to_do() {
     let drawn = folder.done(&["audit", "draw", "result", "--seed", SEED]);
     assert!(drawn.contains("is one row for several stations"), "{drawn}");
 }
+
+#[test]
+fn each_step_repeats_the_options_for_the_next() {
+    let made = Certified::of("history/president-2005", "400");
+    let plan = made.done(&["audit", "plan", "result", "--risk", "1%", "--contest", "president"]);
+    let next = plan.lines().last().unwrap().trim().replace('…', SEED);
+    let drawn = told(&next, made.0.path()).stdout;
+    assert!(drawn.contains("risk limit 1.00%") && drawn.contains("same options: --risk "), "{drawn}");
+    assert!(drawn.contains(" --contest president\n"), "{drawn}");
+}

@@ -16,7 +16,7 @@ use saylau_report::{SLIPS, audit_slips, audited, render_audit, render_audit_plan
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
 use saylau_tally::share::Ratio;
-use saylau_tally::text::Id;
+use saylau_tally::text::{self, Id};
 use saylau_words::Phrases;
 use serde_json::{Value, json};
 
@@ -74,8 +74,8 @@ struct What {
     /// The folder of the result
     result: PathBuf,
     /// The largest chance that a wrong outcome is confirmed
-    #[arg(long, value_name = "PERCENT", default_value = "5%", value_parser = limit)]
-    risk: Ratio,
+    #[arg(long, value_name = "PERCENT", default_value = USUAL_RISK, value_parser = risk)]
+    risk: Risk,
     /// Audit this contest alone, instead of all by one sample
     #[arg(long)]
     contest: Option<Id>,
@@ -104,6 +104,19 @@ struct Drawn {
     out: Option<PathBuf>,
 }
 
+const USUAL_RISK: &str = "5%";
+
+/// The risk limit, and how it was typed.
+#[derive(Clone, Debug)]
+struct Risk {
+    limit: Ratio,
+    typed: String,
+}
+
+fn risk(typed: &str) -> Result<Risk, &'static str> {
+    Ok(Risk { limit: limit(typed)?, typed: typed.to_owned() })
+}
+
 fn line(name: &str) -> Result<Account, &'static str> {
     let account = Account::from_name(name).filter(|account| saylau_audit::frame::BOUNDS.contains(account));
     account.ok_or("expected on_list, received, issued or in_boxes")
@@ -114,8 +127,19 @@ impl What {
         Scope { contest: self.contest.clone(), constituency: self.constituency.clone(), bound: self.bound }
     }
 
+    /// The options that every step of this audit has to repeat, each with a space before it.
+    fn options(&self) -> String {
+        let given = [
+            ("risk", Some(self.risk.typed.as_str()).filter(|typed| *typed != USUAL_RISK)),
+            ("contest", self.contest.as_ref().map(Id::as_str)),
+            ("constituency", self.constituency.as_ref().map(Id::as_str)),
+            ("bound", self.bound.map(Account::name)),
+        ];
+        given.into_iter().filter_map(|(name, value)| Some(format!(" --{name} {}", text::shell_word(value?)))).collect()
+    }
+
     fn terms(&self, drawn: &Drawn) -> Terms {
-        Terms { scope: self.scope(), risk_limit: self.risk, seed: drawn.seed.clone() }
+        Terms { scope: self.scope(), risk_limit: self.risk.limit, seed: drawn.seed.clone() }
     }
 }
 
@@ -130,7 +154,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
 fn plan(what: &What) -> Result<Exit, Failure> {
     let audited = audited(&what.result)?;
     let frame = Frame::new(&audited.record, &audited.counts, &what.scope())?;
-    let plan = Plan::new(&frame, what.risk)?;
+    let plan = Plan::new(&frame, what.risk.limit)?;
     let lang = what.lang.into();
     let mut out = io::stdout().lock();
     if what.json {
@@ -138,15 +162,15 @@ fn plan(what: &What) -> Result<Exit, Failure> {
             "contests": frame.contests,
             "constituency": what.constituency,
             "bound": frame.bound,
-            "risk_limit": what.risk,
+            "risk_limit": what.risk.limit,
             "plan": plan,
         });
         out.write_all(readable_json(&plan)?.as_bytes())?;
         return Ok(Exit::Done);
     }
-    write!(out, "{}", render_audit_plan(&audited.record, &frame, &plan, what.risk, lang)?)?;
+    write!(out, "{}", render_audit_plan(&audited.record, &frame, &plan, what.risk.limit, lang)?)?;
     if plan.draws.is_some() {
-        let command = format!("saylau audit draw {} --seed …", shell_word(&what.result));
+        let command = format!("saylau audit draw {}{} --seed …", shell_word(&what.result), what.options());
         write!(out, "{}\n  {command}\n", Phrases::of(lang).plain("audit-next"))?;
     }
     Ok(Exit::Done)
@@ -156,7 +180,7 @@ fn draw(what: &What, drawn: &Drawn) -> Result<Exit, Failure> {
     let audited = audited(&what.result)?;
     let audit = Audit::new(&audited, &what.terms(drawn), None)?;
     let (record, lang) = (&audited.record, what.lang.into());
-    let mut text = render_audit_plan(record, &audit.frame, &audit.record.plan, what.risk, lang)?;
+    let mut text = render_audit_plan(record, &audit.frame, &audit.record.plan, what.risk.limit, lang)?;
     if audit.needed.is_empty() {
         return Err(say!(
             "the sample would be too large to be worth it: count every station again; nothing was written"
@@ -174,6 +198,10 @@ fn draw(what: &What, drawn: &Drawn) -> Result<Exit, Failure> {
     }
     put_files(&[(&counts, &audit.counts), (&slips, &audit_slips(record, &audit, lang)?)])?;
     text.push_str(&render_audit_stations(record, &audit, lang));
+    let options = what.options();
+    if !options.is_empty() {
+        text = format!("{text}\n{}{options}", Phrases::of(lang).plain("audit-same-options"));
+    }
     let text = format!("{text}\n{}\n{}\n", counts.display(), slips.display());
     told_as(&[counts, slips], what.json.then(|| as_json(&audit)).transpose()?, &text)
 }

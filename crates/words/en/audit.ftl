@@ -8,6 +8,7 @@ audit-dearest = Hardest to rule out: { $change }.
 audit-in-constituency = { $change } (constituency { $constituency })
 audit-bound = A station holds at most as many ballots as this line of its protocol says: { $line }. Check that number against another source.
 audit-next = Publish every protocol first, then throw at least 24 digits in public, and draw with them:
+audit-same-options = When you assess the count, give the same options:
 audit-together = { $row } is one row for several stations: { $stations }. Count them all and write down the sum.
 audit-fetch = Stations to count by hand, in this order: { $stations }
 audit-more = … and { $stations } more
