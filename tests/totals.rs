@@ -423,3 +423,57 @@ fn ballots_that_contradict_the_votes_everywhere_are_a_warning() {
     let Certified { run, findings, .. } = Election::of(&PRESIDENT, table).certify(&[]);
     assert!(run.code != Some(0) || findings.contains("warning"), "{}", run.stdout);
 }
+
+#[test]
+fn tables_with_different_columns_give_one_president() {
+    let beside = |table: &str| Election::of(&PRESIDENT, "station,Ash,Elm\n1,100,90\n2,50,42\n").and("b.csv", table);
+    let long = |one: u8, other: u8| {
+        format!("station,candidate,votes\n{one},Elm,95\n{one},Ash,10\n{other},Elm,47\n{other},Ash,51\n")
+    };
+    let Certified { run, votes, .. } = beside(&long(3, 4)).certify(&[]);
+    assert!(run.stdout.contains("Elm is elected President") && !run.stdout.contains("Ash is"), "{}", run.stdout);
+    assert_eq!(votes, "Ash 211, Elm 274");
+    let run =
+        beside("station,Ash A.,Elm E.\n3,10,95\n4,51,47\n").certify(&["--same=Ash A.=Ash", "--same=Elm E.=Elm"]).run;
+    assert!(run.stdout.contains("Elm is elected President"), "{}", run.stdout);
+    beside(&long(1, 2)).asks(&[], "cannot be added up");
+}
+
+#[test]
+fn two_columns_that_are_said_to_be_one_candidate_are_added_up() {
+    let election = Election::of(&CLUB, "station,Ash,A. Ash,Elm\nNorth,100,50,120\nSouth,80,41,101\n");
+    assert_eq!(election.votes(&["--same=A. Ash=Ash"]), "Ash 271, Elm 221");
+}
+
+#[test]
+fn districts_that_are_added_up_need_no_copy_however_they_are_spelt() {
+    let table = "constituency,station,candidate,votes\nNorth,1,Ash,100\nNorth,1,Elm,90\nNORTH,2,Ash,50\nNORTH,2,Elm,42\n\
+                 South,3,Ash,10\nSouth,3,Elm,95\nSouth,4,Ash,51\nSouth,4,Elm,47\n";
+    let Certified { run, votes, .. } = Election::of(&CLUB, table).certify(&[]);
+    assert!(!run.said().contains("figures.csv"), "{}", run.said());
+    assert_eq!(votes, "Ash 211, Elm 274");
+}
+
+#[test]
+fn tables_of_one_vote_that_cannot_be_added_up_have_a_warning() {
+    let later = "station,candidate,votes\n2,Elm,95\n2,Ash,10\n3,Elm,47\n3,Ash,51\n";
+    let election = Election::of(&CLUB, "station,Ash,Elm\n1,100,90\n2,50,42\n").and("b.csv", later);
+    let findings = election.certify(&[]).findings;
+    assert!(findings.lines().any(|line| line.contains("warning") && line.contains("not added up")), "{findings}");
+}
+
+#[test]
+fn row_numbers_that_the_total_adds_up_are_no_votes() {
+    let table =
+        "№ п/п;Участок;Ash;Elm\n1;301;417;245\n2;302;400;273\n3;303;397;269\n4;304;429;274\n10;Итого;1643;1061\n";
+    assert_eq!(Election::of(&PRESIDENT, table).certify(&[]).votes, "Ash 1643, Elm 1061");
+}
+
+#[test]
+fn a_register_is_known_by_the_usual_words_for_its_voters() {
+    for header in ["Учаске,Тіркелген сайлаушылар", "Polling station,Voters on the register"] {
+        let election = Election::of(&PRESIDENT, "station,Ash,Elm\n1,100,90\n2,50,42\n");
+        let run = election.and("b.csv", &format!("{header}\n1,300\n2,264\n")).certify(&[]).run;
+        assert!(run.stdout.lines().any(|line| line.contains("Turnout") && line.contains("50.00%")), "{}", run.said());
+    }
+}

@@ -67,7 +67,7 @@ pub(crate) fn count_in_place(
 ) -> Option<Attempt> {
     let choices = &request.choices;
     let source = |taken: &TableReading| {
-        let mut described = TotalsLayout::from_reading(taken)?;
+        let mut described = TotalsLayout::from_reading(taken, choices)?;
         described.shares_no_station = !beside.is_empty() && taken.shares_no_station();
         let described = if together {
             described.fitted(choices, results.len() == 1)?

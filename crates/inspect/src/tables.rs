@@ -345,9 +345,7 @@ fn count_classified(sorted: ClassifiedTables, exports: &[Export], request: &Requ
         let apart = match () {
             () if are_places => Some(say!("each sheet counts as a place, and the sheets are added up")),
             () if together || !have_same_choices(&results) => None,
-            () => Some(say!(
-                "the same choices stand in several tables; each is counted by itself, and they are not added up"
-            )),
+            () => Some(counted_apart()),
         };
         let of_results = results.iter().flat_map(|taken| {
             let lumped = taken.catch_all_note().filter(|_| request.purpose != Purpose::Sums);
@@ -369,10 +367,12 @@ fn count_classified(sorted: ClassifiedTables, exports: &[Export], request: &Requ
     let attempted = |request: &Request| {
         let described =
             |together| attempt::count_in_place(&results, together, &beside, &assumed(&left_out, together), request);
-        let direct = together
-            .then(|| described(true))
-            .flatten()
-            .or_else(|| (results.len() > 1 && !are_places).then(|| described(false))?);
+        let direct = together.then(|| described(true)).flatten();
+        let are_several = results.len() > 1 && !are_places;
+        if direct.is_none() && are_several {
+            totals::refuse_separate_counts(&results, choices)?;
+        }
+        let direct = direct.or_else(|| are_several.then(|| described(false))?);
         // Only a copy can turn abstentions into blank ballots.
         let asks = |attempt: &Attempt| attempt.draft.open.contains(&Open::Answers);
         match direct {
@@ -390,9 +390,14 @@ fn count_classified(sorted: ClassifiedTables, exports: &[Export], request: &Requ
     };
     let mut attempt = attempted(request)?;
     // The header may mean something else, or the votes of a candidate may be missing from every row.
-    if !attempt.mistaken.is_empty() && choices.decides() {
+    let unchecked = (!attempt.mistaken.is_empty()).then(|| accounts::unchecked_warning(&attempt.mistaken));
+    let is_torn = together && attempt.draft.assumed.contains(&counted_apart().into());
+    let warnings: Vec<Message> = unchecked.into_iter().chain(is_torn.then(counted_apart)).collect();
+    if !warnings.is_empty() && choices.decides() {
         let mut ledger = Ledger::default();
-        ledger.warn(accounts::unchecked_warning(&attempt.mistaken));
+        for warning in warnings {
+            ledger.warn(warning);
+        }
         ledger.ensure_settled(&results[0].open.called(), request.is_strict)?;
         attempt = attempted(&Request { commission: &(ledger.toml() + request.commission), ..request.clone() })?;
     }
@@ -406,6 +411,10 @@ fn count_classified(sorted: ClassifiedTables, exports: &[Export], request: &Requ
     }
     let tables = results.iter().map(TableReading::table_roles).collect();
     Ok(Plan { reading, tables, are_tables: true, ..attempt.into_plan() }.with_registers(&registers))
+}
+
+fn counted_apart() -> Message {
+    say!("the same choices stand in several tables; each is counted by itself, and they are not added up")
 }
 
 impl Plan {
@@ -448,7 +457,7 @@ fn have_same_choices(results: &[TableReading]) -> bool {
 /// Converts result tables into sources that are used only to check the count of ballots.
 fn check_sources(results: &[TableReading], choices: &DraftChoices) -> Result<Vec<Source>, DraftError> {
     let source = |taken: &TableReading| {
-        let described = TotalsLayout::from_reading(taken).and_then(|described| described.fitted(choices, true)).ok_or_else(|| DraftError::Unclear {
+        let described = TotalsLayout::from_reading(taken, choices).and_then(|described| described.fitted(choices, true)).ok_or_else(|| DraftError::Unclear {
             file: taken.open.called(),
             question: say!("this table cannot check the ballots beside it; leave it out, or describe it in election.toml with use = \"check\""),
             readings: Message::default(),

@@ -75,6 +75,8 @@ pub struct Column {
     /// The number of rows with a value.
     pub filled: usize,
     pub(crate) filled_down: bool,
+    /// Whether `name` is the one that the user gave, so that the column is added to others of that name.
+    pub(crate) is_renamed: bool,
     /// The name codes that the user declared to mean spoilt ballots.
     spoilt: Vec<u32>,
 }
@@ -163,7 +165,6 @@ impl Column {
             NumberFormat::Dotted(number) if dotted => Figure::Whole(*number),
             _ => Figure::Odd,
         });
-        let figures: Vec<Figure> = figures.collect();
         let same = same_names(&texts, &written, &nothing);
         let distinct = (0..texts.len()).filter(|code| same[*code] as usize == *code && there(code)).count();
         let used = || (0..texts.len()).filter(there).map(|code| &*texts[code]);
@@ -195,7 +196,7 @@ impl Column {
             name,
             above,
             same,
-            figures,
+            figures: figures.collect(),
             kind,
             numbering: false,
             time,
@@ -203,6 +204,7 @@ impl Column {
             distinct,
             filled,
             filled_down: false,
+            is_renamed: false,
             spoilt: Vec::new(),
             cells,
             texts,
@@ -284,6 +286,13 @@ impl Column {
             let names = self.cells.iter().map(|cell| self.same[*cell as usize]).filter(|name| *name > 0);
             self.distinct = names.collect::<rustc_hash::FxHashSet<u32>>().len();
         }
+    }
+
+    /// Replaces the header with the name that it stands for.
+    #[doc(hidden)]
+    pub fn rename_header(&mut self, name: String) {
+        self.is_renamed |= self.name != name;
+        self.name = name;
     }
 
     /// Declares the texts for which `meant` is true to be labels of spoilt ballots.

@@ -21,7 +21,7 @@ const FILE_HEADER: &str = "file";
 pub struct File {
     /// The file's name.
     pub name: String,
-    /// The offset of the file's line numbers: the number of lines in all earlier files.
+    /// The offset of the file's line numbers: the number of lines in the earlier files of its table.
     pub before: u64,
 }
 
@@ -37,21 +37,21 @@ impl Table {
     /// refer to them. Each table has yet to be [`finished`](Self::finished).
     #[doc(hidden)]
     pub fn joined(files: Vec<(Grid, String)>) -> Vec<Self> {
-        let mut groups: Vec<Vec<Self>> = Vec::new();
-        let mut before = 0;
+        // Each group of tables, with the number of lines in its files.
+        let mut groups: Vec<(Vec<Self>, u64)> = Vec::new();
         for (grid, name) in files {
             let lines = grid.last_line();
             let mut table = Self::unfinished(grid, &name);
-            if before > 0 {
-                table.offset_lines(before);
-            }
-            before += lines;
-            match groups.iter_mut().find(|group| belong_together(&group[0], &table)) {
-                Some(group) => group.push(table),
-                None => groups.push(vec![table]),
+            match groups.iter_mut().find(|(group, _)| belong_together(&group[0], &table)) {
+                Some((group, before)) => {
+                    table.offset_lines(*before);
+                    *before += lines;
+                    group.push(table);
+                }
+                None => groups.push((vec![table], lines)),
             }
         }
-        groups.into_iter().map(join).collect()
+        groups.into_iter().map(|(group, _)| join(group)).collect()
     }
 
     /// Converts a table-wide line number to the index of its file and the line number within that file.

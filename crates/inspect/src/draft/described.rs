@@ -90,7 +90,7 @@ pub(crate) struct TotalsLayout {
 
 impl TotalsLayout {
     /// Describes a table from its reading; `None` if `election.toml` cannot express its layout.
-    pub(crate) fn from_reading(taken: &TableReading) -> Option<Self> {
+    pub(crate) fn from_reading(taken: &TableReading, choices: &DraftChoices) -> Option<Self> {
         let TableReading { table, reading, .. } = taken;
         let roles = &reading.roles;
         let several_counts = table.others.iter().any(|(_, class)| *class == Class::OtherCount);
@@ -99,8 +99,10 @@ impl TotalsLayout {
         let skips_files =
             table.file_column().is_some_and(|file| taken.open.applied.skipped.contains_key(&(file.at + 1)));
         // `election.toml` has spellings for names only, not for constituencies.
-        let is_split =
-            table.columns.iter().any(|column| column.header == Some(Header::Contest) && is_spelt_twice(column));
+        let is_split = table.columns.iter().any(|column| {
+            let is_added_up = roles.places.contains(&column.at) && !choices.kind.in_constituencies();
+            column.header == Some(Header::Contest) && !is_added_up && is_spelt_twice(column)
+        });
         if reading.facts.ballots || several_counts || side_by_side || skips_files || is_split {
             return None;
         }

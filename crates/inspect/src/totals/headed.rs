@@ -53,6 +53,9 @@ pub(crate) fn roles_from_headers(table: &Table, filtered: &[usize], choices: &Dr
                 Is::Account(words::Account::Other)
             }
             _ if is_unknown && is_flag(column) => Is::Account(words::Account::Other),
+            (_, Some(Says::RowNumber)) if is_open(&column) && is_unknown && numbers_rows_above_total(column) => {
+                Is::Account(words::Account::Other)
+            }
             // The electors of each region choose its senator.
             (_, Some(Says::Region)) if choices.kind == DraftKind::Senate && !has_contests => {
                 Is::Header(Header::Contest)
@@ -89,6 +92,12 @@ pub(super) fn is_flag(column: &Column) -> bool {
         && words::header_account(&column.name).is_none()
         && ["state", "void", "admits"].iter().any(|meaning| has(&column.name, meaning))
         && (0..column.cells.len()).all(|row| column.number(row) < 2)
+}
+
+/// Whether a column counts the rows from 1, all but the last. A sum that is dragged across a sheet adds them up too.
+fn numbers_rows_above_total(column: &Column) -> bool {
+    let above = column.cells.len().saturating_sub(1);
+    above > 2 && (0..above).zip(1..).all(|(row, number)| column.number(row) == number)
 }
 
 fn is_choice_column(column: &Column) -> bool {

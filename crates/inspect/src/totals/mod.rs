@@ -107,6 +107,18 @@ fn is_one_contest(choices: &DraftChoices) -> bool {
     matches!(choices.kind, DraftKind::President | DraftKind::MajilisList | DraftKind::KurultaiList)
 }
 
+/// Fails if the election has a single result, for tables that could only be counted each by itself.
+pub(crate) fn refuse_separate_counts(results: &[TableReading], choices: &DraftChoices) -> Result<(), DraftError> {
+    if !is_one_contest(choices) {
+        return Ok(());
+    }
+    let files: Vec<String> = results.iter().map(|taken| taken.open.called()).collect();
+    let question = say!(
+        "These tables cannot be added up as they are, and this election has one result. If they report the same places, leave one out. If not, give them the same columns."
+    );
+    Err(DraftError::Unclear { file: files.join(", "), question, readings: Message::default() })
+}
+
 /// Fails if `--keep` was given: it applies only to ballots, and must not be ignored silently.
 pub(crate) fn refuse_unusable(hints: &Hints) -> Result<(), DraftError> {
     let why = || {

@@ -144,7 +144,7 @@ impl<'s> RowOptions<'s> {
                 if has_names {
                     column.rename(meant);
                 } else if let Some(name) = meant(&column.name) {
-                    column.name = name;
+                    column.rename_header(name);
                 }
             }
             if chooses || (has_names && !invalid.is_empty()) {
