@@ -457,9 +457,11 @@ fn districts_that_are_added_up_need_no_copy_however_they_are_spelt() {
 #[test]
 fn tables_of_one_vote_that_cannot_be_added_up_have_a_warning() {
     let later = "station,candidate,votes\n2,Elm,95\n2,Ash,10\n3,Elm,47\n3,Ash,51\n";
-    let election = Election::of(&CLUB, "station,Ash,Elm\n1,100,90\n2,50,42\n").and("b.csv", later);
-    let findings = election.certify(&[]).findings;
-    assert!(findings.lines().any(|line| line.contains("warning") && line.contains("not added up")), "{findings}");
+    for other in [later, "station,Ash,Elm,Fir\n3,10,95,1\n4,51,47,2\n"] {
+        let election = Election::of(&CLUB, "station,Ash,Elm\n1,100,90\n2,50,42\n").and("b.csv", other);
+        let findings = election.certify(&[]).findings;
+        assert!(findings.lines().any(|line| line.contains("warning") && line.contains("not added up")), "{findings}");
+    }
 }
 
 #[test]
@@ -476,4 +478,15 @@ fn a_register_is_known_by_the_usual_words_for_its_voters() {
         let run = election.and("b.csv", &format!("{header}\n1,300\n2,264\n")).certify(&[]).run;
         assert!(run.stdout.lines().any(|line| line.contains("Turnout") && line.contains("50.00%")), "{}", run.said());
     }
+}
+
+#[test]
+fn a_station_in_two_tables_with_different_columns_has_a_warning() {
+    let beside = |station: u8| {
+        let rows = format!("North,{station},Ash,10\nNorth,{station},Elm,95\nNorth,3,Ash,51\nNorth,3,Elm,47\n");
+        Election::of(&DEPUTIES, "constituency,station,Ash,Elm\nNorth,1,100,90\nNorth,2,50,42\n")
+            .and("b.csv", &format!("constituency,station,candidate,votes\n{rows}"))
+    };
+    beside(2).finds(&[], "may be “2” (a.csv:3) once more");
+    assert_eq!(beside(4).votes(&[]), "Ash 211, Elm 274");
 }

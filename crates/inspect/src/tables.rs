@@ -369,14 +369,15 @@ fn count_classified(sorted: ClassifiedTables, exports: &[Export], request: &Requ
             |together| attempt::count_in_place(&results, together, &beside, &assumed(&left_out, together), request);
         let direct = together.then(|| described(true)).flatten();
         let are_several = results.len() > 1 && !are_places;
-        if direct.is_none() && are_several {
+        let is_apart = direct.is_none() && are_several;
+        if is_apart {
             totals::refuse_separate_counts(&results, choices)?;
         }
         let direct = direct.or_else(|| are_several.then(|| described(false))?);
         // Only a copy can turn abstentions into blank ballots.
         let asks = |attempt: &Attempt| attempt.draft.open.contains(&Open::Answers);
         match direct {
-            Some(direct) if !asks(&direct) || !copy::has_abstentions(&results) => Ok(direct),
+            Some(direct) if !asks(&direct) || !copy::has_abstentions(&results) => Ok((direct, is_apart)),
             _ => {
                 let why = say!("the figures are counted from a copy, which cannot be checked against a register");
                 let unused = registers.iter().map(|(open, _)| not_counted(&open.called(), &why));
@@ -385,13 +386,14 @@ fn count_classified(sorted: ClassifiedTables, exports: &[Export], request: &Requ
                     &assumed(&left_out.iter().cloned().chain(unused).collect::<Vec<_>>(), results.len() == 1),
                     request,
                 )
+                .map(|copy| (copy, are_several))
             }
         }
     };
-    let mut attempt = attempted(request)?;
+    let (mut attempt, is_apart) = attempted(request)?;
     // The header may mean something else, or the votes of a candidate may be missing from every row.
     let unchecked = (!attempt.mistaken.is_empty()).then(|| accounts::unchecked_warning(&attempt.mistaken));
-    let is_torn = together && attempt.draft.assumed.contains(&counted_apart().into());
+    let is_torn = is_apart && may_be_parts(&results);
     let warnings: Vec<Message> = unchecked.into_iter().chain(is_torn.then(counted_apart)).collect();
     if !warnings.is_empty() && choices.decides() {
         let mut ledger = Ledger::default();
@@ -399,7 +401,7 @@ fn count_classified(sorted: ClassifiedTables, exports: &[Export], request: &Requ
             ledger.warn(warning);
         }
         ledger.ensure_settled(&results[0].open.called(), request.is_strict)?;
-        attempt = attempted(&Request { commission: &(ledger.toml() + request.commission), ..request.clone() })?;
+        (attempt, _) = attempted(&Request { commission: &(ledger.toml() + request.commission), ..request.clone() })?;
     }
     for taken in &mut results {
         taken.accounts.retain(|account, _| !attempt.mistaken.contains(account));
@@ -448,6 +450,21 @@ fn papers(results: &[TableReading]) -> BTreeSet<BTreeSet<String>> {
     let paper =
         |contest: &saylau_reading::Contest| contest.options.iter().map(|(_, name, _)| words::key(name)).collect();
     results.iter().flat_map(TableReading::contests).map(paper).collect()
+}
+
+/// Whether tables in two files may be parts of one contest: they have the same title, or none, and share two choices.
+fn may_be_parts(results: &[TableReading]) -> bool {
+    let share = |one: &TableReading, other: &TableReading| {
+        let choices: BTreeSet<(&str, String)> = one.contests().flat_map(titled_choices).collect();
+        other.contests().any(|contest| titled_choices(contest).filter(|choice| choices.contains(choice)).count() > 1)
+    };
+    results.iter().enumerate().any(|(at, one)| {
+        results[..at].iter().any(|other| one.open.files[0].path != other.open.files[0].path && share(one, other))
+    })
+}
+
+fn titled_choices(contest: &saylau_reading::Contest) -> impl Iterator<Item = (&str, String)> {
+    contest.options.iter().map(|(_, name, _)| (contest.title.as_str(), words::key(name)))
 }
 
 fn have_same_choices(results: &[TableReading]) -> bool {

@@ -61,7 +61,8 @@ impl<'p> Paper<'p> {
                 let (Some(contest), row) = (contests.get(&run[0].contest), run[0].row as usize) else { continue };
                 let at = *papers.entry((contest.number, district.map(|column| column.name_code(row)))).or_insert_with(
                     || {
-                        let title = format!("{} {}", contest.title, district.map_or("", |column| column.name_of(row)));
+                        let district = district.map(|column| column.name_of(row)).filter(|name| *name != contest.title);
+                        let title = format!("{} {}", contest.title, district.unwrap_or_default());
                         let (table, contest) = if is_one { (0, 0) } else { (number, contest.number) };
                         *titled.entry((table, contest, words::key(&title))).or_insert_with(|| {
                             let title = title.trim().to_owned();

@@ -47,6 +47,7 @@ pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     // A plain sum takes the rows as they are, and the engine reports identical protocols itself.
     if request.choices.decides() && !paper.places[0].taken.reading.facts.ballots {
         check_duplicates(paper, request, ledger);
+        check_shared_stations(paper, ledger);
         check_missing_rows(paper, ledger);
     }
 }
@@ -156,6 +157,28 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
         say!("{}    no, each stands alone", own.join(" "))
     };
     ledger.ask(&again.taken.open.called(), question, [yes, no].iter().map(sanitized));
+}
+
+/// Warns of a station that two tables may both report. They may name it by different columns, so that the count takes
+/// it for two.
+fn check_shared_stations(paper: &Paper, ledger: &mut Ledger) {
+    if paper.places.iter().all(|place| std::ptr::eq(place.taken, paper.places[0].taken)) {
+        return;
+    }
+    let mut seen: FxHashMap<String, Vec<(&PlaceResult, Vec<String>)>> = FxHashMap::default();
+    for place in &paper.places {
+        let mut above: Vec<String> = place.station().into_iter().map(fold).collect();
+        let Some(own) = above.pop() else { continue };
+        let namesakes = seen.entry(own).or_default();
+        let may_be_it = |(other, its): &&(&PlaceResult, Vec<String>)| {
+            !std::ptr::eq(other.taken, place.taken) && (above.ends_with(its) || its.ends_with(&above))
+        };
+        if let Some((first, _)) = namesakes.iter().find(may_be_it) {
+            let (again, first) = (place.called(), first.called());
+            return ledger.warn(sanitized(&say!("{again} may be {first} once more; both are counted")));
+        }
+        namesakes.push((place, above));
+    }
 }
 
 /// The `--skip` option that excludes `place` and no other place, if there is one.
