@@ -334,7 +334,7 @@ fn no_result_comes_of_a_day_that_nobody_named() {
 fn columns_are_what_a_person_says_they_are() {
     let scratch = tempfile::tempdir().unwrap();
     let (file, folder) = (scratch.path().join("p.csv"), scratch.path().join("election"));
-    fs::write(&file, "k,x,y,z,w\na,10,4,5,1\nb,20,9,10,1\nc,30,14,15,1\n").unwrap();
+    fs::write(&file, "k,x,y,z,w\na,10,4,5,1\nb,20,9,10,1\nc,17,14,2,1\n").unwrap();
     let run = |columns: &[&str]| {
         let more: Vec<&str> = columns.iter().flat_map(|column| ["--column", *column]).collect();
         init(&file, &folder, &more)

@@ -1,5 +1,8 @@
 //! Tables of totals: known headers bind, one thing has one name, and nothing that a person gives is passed over.
 
+mod damage;
+mod stated;
+
 use std::collections::BTreeMap;
 use std::fs;
 use std::process::Command;
@@ -16,7 +19,7 @@ const MAJORITY: [&str; 2] = ["--rule=majority", "--date=1999-01-10"];
 const SHARES: [&str; 4] = ["--rule=party-list", "--seats=10", "--method=d-hondt", "--date=1999-01-10"];
 const CLUB: [&str; 3] = ["--rule=plurality", "--seats=1", "--date=1999-01-10"];
 
-const ACCOUNTS: [&str; 4] = ["on_list", "in_boxes", "valid", "invalid"];
+const ACCOUNTS: [&str; 6] = ["on_list", "in_boxes", "valid", "invalid", "blank", "overvoted"];
 
 /// Files in a folder of their own, and the command that counts them.
 struct Election {
@@ -92,6 +95,13 @@ impl Election {
         let run = self.certify(more).run;
         assert!(run.code == Some(2) && run.stderr.contains(text), "{}{}", run.stdout, run.stderr);
         run.stderr
+    }
+
+    /// A question or a finding with this text stops it, and no result is written.
+    #[track_caller]
+    fn stops(&self, more: &[&str], text: &str) {
+        let Certified { run, votes, .. } = self.certify(more);
+        assert!(matches!(run.code, Some(2 | 3)) && votes.is_empty() && run.stderr.contains(text), "{}", run.said());
     }
 
     /// The votes once its question is answered by these options, which it offers.
@@ -436,7 +446,7 @@ fn tables_with_different_columns_give_one_president() {
     let run =
         beside("station,Ash A.,Elm E.\n3,10,95\n4,51,47\n").certify(&["--same=Ash A.=Ash", "--same=Elm E.=Elm"]).run;
     assert!(run.stdout.contains("Elm is elected President"), "{}", run.stdout);
-    beside(&long(1, 2)).asks(&[], "cannot be added up");
+    beside(&long(1, 2)).stops(&[], "b.csv:2");
 }
 
 #[test]
@@ -457,11 +467,10 @@ fn districts_that_are_added_up_need_no_copy_however_they_are_spelt() {
 #[test]
 fn tables_of_one_vote_that_cannot_be_added_up_have_a_warning() {
     let later = "station,candidate,votes\n2,Elm,95\n2,Ash,10\n3,Elm,47\n3,Ash,51\n";
-    for other in [later, "station,Ash,Elm,Fir\n3,10,95,1\n4,51,47,2\n"] {
-        let election = Election::of(&CLUB, "station,Ash,Elm\n1,100,90\n2,50,42\n").and("b.csv", other);
-        let findings = election.certify(&[]).findings;
-        assert!(findings.lines().any(|line| line.contains("warning") && line.contains("not added up")), "{findings}");
-    }
+    let beside = |other| Election::of(&CLUB, "station,Ash,Elm\n1,100,90\n2,50,42\n").and("b.csv", other);
+    beside(later).stops(&[], "b.csv:2");
+    let findings = beside("station,Ash,Elm,Fir\n3,10,95,1\n4,51,47,2\n").certify(&[]).findings;
+    assert!(findings.lines().any(|line| line.contains("warning") && line.contains("not added up")), "{findings}");
 }
 
 #[test]

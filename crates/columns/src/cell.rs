@@ -129,6 +129,19 @@ fn is_date(cell: &str) -> bool {
     digits && parts.len() == 3 && (parts[0].len() == 4 || parts[2].len() == 4)
 }
 
+/// Whether a cell is what a spreadsheet shows for a failed formula, such as `#REF!`, `#Н/Д` or `Err:502`.
+#[doc(hidden)]
+pub fn is_spreadsheet_error(cell: &str) -> bool {
+    let is_code = |code: &str| {
+        let is_shouted =
+            code.starts_with(char::is_uppercase) && code.ends_with(['!', '?']) && !code.contains(char::is_lowercase);
+        is_shouted || ["N/A", "Н/Д", "NV", "GETTING_DATA"].contains(&code) || code.starts_with("##")
+    };
+    cell.strip_prefix('#').is_some_and(is_code)
+        || ["Err:", "Ошибка:"]
+            .iter()
+            .any(|word| cell.strip_prefix(word).is_some_and(|code| code.parse::<u16>().is_ok()))
+}
 #[cfg(test)]
 mod tests {
     use super::*;

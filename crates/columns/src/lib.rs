@@ -25,6 +25,8 @@ pub mod column;
 
 pub mod headers;
 pub mod matrix;
+#[doc(hidden)]
+pub mod numbering;
 pub mod relations;
 pub mod rows;
 pub mod words;

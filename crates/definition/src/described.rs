@@ -47,6 +47,7 @@ pub(crate) struct DescribedFormat {
     sheet: Option<String>,
     #[serde(default)]
     delimiter: DelimiterFormat,
+    revision: Option<Spanned<u64>>,
     header: Option<Lines>,
     lines: Option<Lines>,
     #[serde(default)]
@@ -265,7 +266,7 @@ pub(super) fn read(reading: &Reading, format: Spanned<DescribedFormat>) -> Resul
         layout: Layout::Described(Box::new(description)),
         columns_at,
         is_result: false,
-        ballots: crate::BallotRules::default(),
+        ballots: crate::BallotRules { revision: reading.revision(format.revision)?, ..crate::BallotRules::default() },
     })
 }
 

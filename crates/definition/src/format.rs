@@ -43,6 +43,8 @@ pub(crate) struct ElectionFormat {
     #[serde(default)]
     pub below: Vec<BelowFormat>,
     #[serde(default)]
+    pub original: Vec<Original>,
+    #[serde(default)]
     pub decision: Vec<DecisionFormat>,
     #[serde(default)]
     pub acceptance: Vec<AcceptanceFormat>,
@@ -445,4 +447,14 @@ pub(crate) struct AcceptanceFormat {
 pub(crate) enum EmptyVotes {
     Error,
     Zero,
+}
+
+/// One `[[original]]`: a file whose figures were copied into a source.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Original {
+    /// The file, relative to the election's folder.
+    pub file: Spanned<String>,
+    /// Its digest when the copy was made.
+    pub sha256: String,
 }

@@ -49,6 +49,8 @@ pub use self::calendar::CalendarSettings;
 pub use self::commission::announced;
 pub use self::described::{Description, Lines, Rule};
 use self::format::BelowFormat;
+#[doc(hidden)]
+pub use self::format::Original;
 pub use self::format::{Assumption, DelimiterFormat, Purpose, WithoutContest};
 pub use self::sources::{
     BallotRules, ColumnOfOption, ContestOf, ContestsInFile, Layout, MarkSpellings, RegisterSettings, SourceSettings,
@@ -156,6 +158,7 @@ pub enum Constituencies {
 pub struct ElectionFile {
     text: TomlText,
     warnings: OnceLock<Vec<Text>>,
+    originals: OnceLock<Vec<Original>>,
     unstated: OnceLock<Vec<Unstated>>,
 }
 
@@ -175,13 +178,24 @@ impl ElectionFile {
 
     /// The same of a definition that has another name.
     fn named(name: &str, content: &[u8]) -> Result<Self, Error> {
-        TomlText::new(name, content).map(|text| Self { text, warnings: OnceLock::new(), unstated: OnceLock::new() })
+        TomlText::new(name, content).map(|text| Self {
+            text,
+            warnings: OnceLock::new(),
+            originals: OnceLock::new(),
+            unstated: OnceLock::new(),
+        })
     }
 
     /// What its `[[warning]]` tables say, once its settings have been read.
     #[doc(hidden)]
     pub fn warnings(&self) -> &[Text] {
         self.warnings.get().map_or(&[], Vec::as_slice)
+    }
+
+    /// Its `[[original]]` tables, once its settings have been read.
+    #[doc(hidden)]
+    pub fn originals(&self) -> &[Original] {
+        self.originals.get().map_or(&[], Vec::as_slice)
     }
 
     /// What each contest says of figures that the files do not state, once its settings have been read.
@@ -224,6 +238,7 @@ impl ElectionFile {
         let assumptions = format.assumption.iter().map(|one| self.name(&one.text)).collect::<Result<_, _>>()?;
         let warnings = format.warning.iter().map(|one| self.name(&one.text)).collect::<Result<_, _>>()?;
         self.warnings.get_or_init(|| warnings);
+        self.originals.get_or_init(|| format.original);
         let date = format.date.span();
         let calendar = format.calendar.map(|format| calendar::read(self, format, date)).transpose()?;
         let commission = format.commission.map(|format| commission::read(self, &format)).transpose()?;

@@ -107,7 +107,7 @@ pub struct BallotRules {
     pub blank: Vec<String>,
     #[doc(hidden)]
     pub invalid: Vec<String>,
-    /// The revision of the readers by which an export is read; the first where absent.
+    /// The revision of the readers by which an export or a described table is read; the first where absent.
     #[doc(hidden)]
     pub revision: Option<u64>,
     /// What the columns hold, where the ballots are the answers of a form.
@@ -116,6 +116,12 @@ pub struct BallotRules {
 }
 
 impl SourceSettings {
+    /// Whether the source asks for the second revision of its reader. Stored elections without it keep their results.
+    #[doc(hidden)]
+    pub fn is_revised(&self) -> bool {
+        self.ballots.revision > Some(1)
+    }
+
     /// How the cells are told apart, and where the data begin.
     pub fn shape(&self) -> Shape {
         Shape { delimiter: self.opening.delimiter, header_rows: self.header_rows }
@@ -304,6 +310,16 @@ pub(super) struct Reading<'a> {
 }
 
 impl Reading<'_> {
+    /// The `revision` of a source, if this release knows it.
+    pub(crate) fn revision(&self, written: Option<Spanned<u64>>) -> Result<Option<u64>, Error> {
+        match written {
+            Some(revision) if !(1..=2).contains(revision.get_ref()) => {
+                Err(self.file.complain(revision.span(), say!("this release knows the revisions 1 and 2")))
+            }
+            known => Ok(known.map(Spanned::into_inner)),
+        }
+    }
+
     /// The contest of all rows, or the columns that name it.
     pub(super) fn contest_named(
         &self,

@@ -264,6 +264,7 @@ fn run_pipeline(
     findings.extend(checks::compare(&scope, &inputs, &assembled));
     findings.extend(copies::check(&scope, &inputs, &assembled));
     sources.extend(inputs.sources(&files, &rows, &selected, &assembled.taken, &assembled.aside));
+    add_originals(folder, file, &mut sources)?;
     inputs.read_again(&scope, folder, &mut files, &assembled.aside)?;
     let set_aside = inputs.set_aside(&scope, &files, &assembled.aside);
 
@@ -401,6 +402,22 @@ fn read_previous(
     let bytes = folder.read(&name).map_err(|error| error.spot_in(file, named.span()))?;
     sources.push(source(&bytes, 0, 0));
     Ok(Some((name, bytes.content)))
+}
+
+/// Adds the files whose figures were copied to `sources`. Fails if one has changed, since its copy is then out of date.
+fn add_originals(folder: &Folder, file: &ElectionFile, sources: &mut Vec<Source>) -> Result<(), Error> {
+    for original in file.originals() {
+        let (name, span) = (original.file.get_ref(), original.file.span());
+        let bytes = folder.read(name).map_err(|error| error.spot_in(file, span.clone()))?;
+        if bytes.sha256 != original.sha256 {
+            let error = file.complain(span, say!("`{name}` has changed since its figures were copied"));
+            return Err(error.help(say!("put the original back, or start again from the changed file")));
+        }
+        if sources.iter().all(|known| known.path != bytes.path) {
+            sources.push(source(&bytes, 0, 0));
+        }
+    }
+    Ok(())
 }
 
 /// Checks the invariant that every row read was either counted or set aside, exactly once.

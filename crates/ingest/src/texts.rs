@@ -280,4 +280,10 @@ saylau_tally::message::texts! {
     "This outcome holds if no invalid ballots were left out{place}; {fewest} would change it."
         "Бұл қорытынды көрсетілмеген жарамсыз бюллетеньдер{place} болмаса дұрыс; ондай {fewest} бюллетень оны өзгертеді."
         "Этот итог верен, если нет неуказанных недействительных бюллетеней{place}; {fewest} {fewest|такой бюллетень изменил|таких бюллетеня изменили|таких бюллетеней изменили} бы его."
+    "`{name}` has changed since its figures were copied"
+        "`{name}` файлы сандары көшірілгеннен кейін өзгерген"
+        "файл `{name}` изменился после того, как из него скопировали числа"
+    "put the original back, or start again from the changed file"
+        "түпнұсқаны орнына қойыңыз немесе өзгерген файлдан қайта бастаңыз"
+        "верните исходный файл или начните заново с изменённого"
 }

@@ -328,7 +328,7 @@ pub(crate) fn misidentified(stations: &[(&Count, u64)]) -> Vec<Account> {
 }
 
 /// A copy of a station's count with the given accounts removed.
-pub(crate) fn without_accounts(count: &Count, accounts: &[Account]) -> Count {
+fn without_accounts(count: &Count, accounts: &[Account]) -> Count {
     let kept = Account::ALL.into_iter().filter(|account| !accounts.contains(account));
     Count::of_station(count.votes.clone(), kept.filter_map(|account| Some((account, count.account(account)?))))
 }

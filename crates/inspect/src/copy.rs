@@ -32,8 +32,7 @@ pub(crate) struct Figures<'f> {
     pub misfits: Vec<&'f Misfit>,
     pub originals: Originals,
     pub remarks: Vec<Remarks>,
-    /// The accounts that were dropped from at least one contest.
-    pub mistaken: Vec<Account>,
+
     pub files: Vec<&'f crate::open::File>,
 }
 
@@ -43,6 +42,28 @@ pub(crate) struct Copied {
     pub votes_each: u64,
     pub names: Vec<String>,
     pub stations: Vec<(String, Count)>,
+}
+
+impl Copied {
+    /// The contests of a table, each under its title.
+    pub(crate) fn of_table(taken: &TableReading) -> Vec<Self> {
+        let (facts, places) = (&taken.reading.facts, place_names(taken.table, &taken.reading));
+        let mut runs = vec![Vec::new(); facts.contests.len()];
+        for run in facts.list.chunk_by(|one, next| (one.contest, one.place) == (next.contest, next.place)) {
+            runs[run[0].contest as usize].push(run);
+        }
+        let lines: Vec<_> = facts.choices.iter().map(|choice| taken.account_rows.get(&choice.text).copied()).collect();
+        let copied = |contest: &Contest| {
+            let said = votes_in(&contest.title).filter(|votes| *votes <= contest.options.len() as u64);
+            Self {
+                id: contest.title.clone(),
+                votes_each: taken.table.told.votes_each.or(said).unwrap_or(1),
+                names: contest.options.iter().map(|(_, name, _)| name.clone()).collect(),
+                stations: station_counts(taken, contest, &runs[contest.number as usize], &lines, &places),
+            }
+        };
+        taken.contests().map(copied).collect()
+    }
 }
 
 /// Copies the figures of the tables into a plain table, drafts an election for it, and counts that.
@@ -67,7 +88,7 @@ pub(crate) fn count_copy(
         .then(|| draft::from_copy(&figures, assumed, &request.choices.only_counting(), Use::Counted));
     let counted = stand_in.as_ref().unwrap_or(&draft);
     let count = Digests::Wanted.load(&counted.toml, &counted.inputs(&request.store), &request.options);
-    Ok(Attempt { draft, count, mistaken: figures.mistaken, originals: Some(figures.originals) })
+    Ok(Attempt { draft, count, originals: Some(figures.originals) })
 }
 
 /// Whether the name of a choice means an abstention or a blank ballot.
@@ -85,40 +106,15 @@ pub(crate) fn has_abstentions(results: &[TableReading]) -> bool {
 
 impl<'f> Figures<'f> {
     fn from_tables(results: &'f [TableReading]) -> Self {
-        let (mut contests, mut mistaken, mut ids) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
+        let (mut contests, mut ids) = (Vec::new(), BTreeSet::new());
         for taken in results {
-            let names = place_names(taken.table, &taken.reading);
-            let mut runs = vec![Vec::new(); taken.reading.facts.contests.len()];
-            for run in
-                taken.reading.facts.list.chunk_by(|one, next| (one.contest, one.place) == (next.contest, next.place))
-            {
-                runs[run[0].contest as usize].push(run);
-            }
-            let among = accounts::among_choices(&taken.reading);
-            let lines: Vec<_> =
-                taken.reading.facts.choices.iter().map(|choice| among.get(&choice.text).copied()).collect();
-            for (contest, number) in taken.contests().zip(1..) {
-                let title = if results.len() > 1 {
-                    format!("{} {}", label(taken), contest.title)
-                } else {
-                    contest.title.clone()
-                };
+            for (contest, number) in Copied::of_table(taken).into_iter().zip(1..) {
+                let title =
+                    if results.len() > 1 { format!("{} {}", label(taken), contest.id) } else { contest.id.clone() };
                 let title = identifier(&title).unwrap_or_else(|| "contest".to_owned());
                 // Two contests may share a title. No title ends in such a number by chance.
                 let id = if ids.insert(title.clone()) { title } else { format!("{title} ({number})") };
-                let said = votes_in(&contest.title).filter(|votes| *votes <= contest.options.len() as u64);
-                let votes_each = taken.table.told.votes_each.or(said).unwrap_or(1);
-                let mut stations = station_counts(taken, contest, &runs[contest.number as usize], &lines, &names);
-                let wrong =
-                    accounts::misidentified(&stations.iter().map(|(_, count)| (count, votes_each)).collect::<Vec<_>>());
-                if !wrong.is_empty() && taken.may_drop(&wrong) {
-                    for (_, count) in &mut stations {
-                        *count = accounts::without_accounts(count, &wrong);
-                    }
-                    mistaken.extend(wrong);
-                }
-                let names = contest.options.iter().map(|(_, name, _)| name.clone()).collect();
-                contests.push(Copied { id, votes_each, names, stations });
+                contests.push(Copied { id, ..contest });
             }
         }
         Self {
@@ -127,7 +123,7 @@ impl<'f> Figures<'f> {
             misfits: results.iter().filter_map(|taken| taken.reading.misfit.as_ref()).collect(),
             originals: Originals::from_tables(results),
             remarks: results.iter().map(Remarks::from_table).collect(),
-            mistaken: mistaken.into_iter().collect(),
+
             files: results.iter().flat_map(|taken| &taken.open.files).collect(),
         }
     }

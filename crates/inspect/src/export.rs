@@ -321,7 +321,9 @@ pub(crate) fn roles(export: &Export, columns: &[Column]) -> Roles {
     let numbers = |column: &&Column| {
         let is_headed = UNIQUE_ID_HEADERS.contains(&column.header.as_str())
             || (system == System::List && headers::read(&column.header) == Some(Says::Ballot));
-        is_headed && are_mostly_distinct(column) && !export.restarts_numbering(column)
+        // Clear Ballot puts the box into its ids, so they never begin anew.
+        (system == System::ClearBallot && column.header == "BallotID" && column.filled > 0)
+            || (is_headed && are_mostly_distinct(column) && !export.restarts_numbering(column))
     };
     let ballot = ballot.or_else(|| Some(columns.iter().find(numbers)?.position));
     // In a BLT file, the id is the only non-vote column.

@@ -19,9 +19,11 @@ use saylau_sheets::width::{LONGEST_HEADER, refuse_wide};
 use saylau_tally::finding::ReadAs;
 use saylau_tally::message::{Message, say};
 
+use crate::Role;
 use crate::export::Export;
 use crate::given::{self, AssignedRole};
 use crate::profiles::with_display_names;
+use crate::questions::stray_quote;
 use crate::register::Register;
 use crate::totals::headed;
 use crate::totals::said::{RowOptionEffects, RowOptions};
@@ -74,6 +76,10 @@ pub(crate) struct OpenTable {
     pub is_rearranged: bool,
     /// The effects of `--only`, `--skip`, `--same` and `--invalid` on this table.
     pub applied: RowOptionEffects,
+    /// For each text that is read in a tidier form than it is written, the ways in which it is written.
+    pub untidy: BTreeMap<String, BTreeSet<String>>,
+    /// Whether each row of a file is wrapped in quotes as a whole.
+    pub is_unwrapped: bool,
 }
 
 /// All input files, opened and sorted by type.
@@ -117,19 +123,36 @@ pub(crate) fn open_with_options(
         Ok(()) => opener.grids.iter().any(|(_, file)| is_workbook(file.read_as.as_ref())),
         Err(error) => !error.sheets_meant().is_empty(),
     };
-    if let ([(path, name)], true) = (&files[..], is_book && look.sheet.is_none() && !choices.tells_of_a_table()) {
+    if let ([(path, name)], true) = (&files[..], is_book && look.sheet.is_none() && !choices.picks_one_sheet()) {
         opener.add_other_sheets(path, name)?;
     }
     let Opener { grids, mut opened, .. } = opener;
     if !opened.are_sheets {
         first?;
-        opened.tables = build_tables(grids, choices, said, opened.exports.is_empty())?;
+        opened.tables = build_tables(grids, choices, said, |_| opened.exports.is_empty())?;
         return Ok(opened);
     }
+    let (mut first, mut unfit) = (None, None);
     for grid in grids {
-        opened.tables.extend(build_tables(vec![grid], choices, said, false)?);
+        let is_meant = |table: &Table| match given::resolve(table, choices) {
+            // A position means the same in another sheet only under the same header.
+            Ok(given) => {
+                let named =
+                    given.iter().filter(|given| given.role != Role::Option).flat_map(|given| table.at(&given.columns));
+                let headers: Vec<String> = named.map(|column| words::key(&column.name)).collect();
+                *first.get_or_insert_with(|| headers.clone()) == headers
+            }
+            Err(error) => {
+                unfit.get_or_insert(error);
+                false
+            }
+        };
+        opened.tables.extend(build_tables(vec![grid], choices, said, is_meant)?);
     }
-    Ok(opened)
+    match unfit.filter(|_| first.is_none() && opened.exports.is_empty()) {
+        Some(error) => Err(error.into()),
+        None => Ok(opened),
+    }
 }
 
 /// The state of opening files one after another within a memory budget.
@@ -247,14 +270,24 @@ impl Opener<'_> {
     }
 }
 
-/// Joins grids with the same columns into tables and applies the user's options. If `meant`, the `--column` options
-/// apply to the first table that is not a register.
+/// Joins grids with the same columns into tables and applies the user's options. The `--column` options apply to
+/// the first table that is not a register, if it `is_meant`.
 fn build_tables(
     grids: Vec<(Grid, File)>,
     choices: &DraftChoices,
     said: RowOptions,
-    meant: bool,
+    mut is_meant: impl FnMut(&Table) -> bool,
 ) -> Result<Vec<OpenTable>, TallyError> {
+    let mut untidy: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+    for (grid, file) in &grids {
+        if let Some(line) = grid.swallowing_line().filter(|_| file.sheet().is_none() && file.digest.is_some()) {
+            return Err(stray_quote(&file.path, line).into());
+        }
+        for (written, read) in grid.tidied() {
+            untidy.entry(read.clone()).or_default().insert(written.clone());
+        }
+    }
+    let is_unwrapped = grids.iter().any(|(grid, _)| grid.is_unwrapped());
     let (grids, files): (Vec<_>, Vec<File>) =
         grids.into_iter().map(|(grid, file)| ((grid, file.name.clone()), file)).unzip();
     let mut files: BTreeMap<String, File> = files.into_iter().map(|file| (file.name.clone(), file)).collect();
@@ -264,7 +297,7 @@ fn build_tables(
         let files: Vec<File> = table.files.iter().filter_map(|file| files.remove(&file.name)).collect();
         let mut applied = RowOptionEffects::default();
         let table = said.filtered(table, &mut applied);
-        let mut given = if meant && at == first { given::resolve(&table, choices)? } else { Vec::new() };
+        let mut given = if at == first && is_meant(&table) { given::resolve(&table, choices)? } else { Vec::new() };
         said.invalid_columns(&table, &mut given);
         let names = |table: &Table| table.columns.iter().map(|column| column.name.clone()).collect::<Vec<_>>();
         let untold = names(&table);
@@ -279,7 +312,7 @@ fn build_tables(
         headed::join_contests(&mut table);
         let apart = headed::spelt_twice(&table, choices).map(|at| (at, Is::Header(words::Header::Contest)));
         let table = given::with_roles(table, apart.into_iter().collect());
-        Ok(OpenTable { table, files, headers, given, is_rearranged, applied })
+        Ok(OpenTable { table, files, headers, given, is_rearranged, applied, untidy: untidy.clone(), is_unwrapped })
     };
     joined.into_iter().enumerate().map(finished).collect()
 }

@@ -82,7 +82,7 @@ impl PartReader<'_> {
         let request = self.request;
         let hints = &Hints { second_round: Vec::new(), second_date: None, ..request.hints.clone() };
         let choices = &request.choices;
-        let has_two_votes = choices.kind == DraftKind::Majilis || choices.has_local_lists();
+        let has_two_votes = choices.kind == DraftKind::Majilis || choices.has_local_lists(request.law());
         if !has_two_votes {
             return self.read(part, choices, hints);
         }

@@ -129,6 +129,11 @@ pub struct Plan {
 }
 
 impl<'a> Request<'a> {
+    /// The law by which the files are read and decided: the one that is named, else that of polling day.
+    pub(crate) fn law(&self) -> Option<&'static Edition> {
+        self.edition.or_else(|| self.choices.date.and_then(Edition::on))
+    }
+
     /// A request to add up the votes in `paths`, with defaults for all other options.
     pub fn new(
         paths: &'a [InputPath],

@@ -3,9 +3,11 @@
 
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::grid::Class;
-use saylau_reading::verdict::{Checked, SEVERAL_READINGS};
+use saylau_reading::verdict::{Checked, SEVERAL_READINGS, SUMS_OF_PLACES};
 use saylau_reading::words::{self, Account, Header, Word};
 use saylau_reading::{Question, Reading, Verdict};
+use saylau_sheets::error::{Error, ErrorKind};
+use saylau_sheets::input::InputPath;
 use saylau_tally::message::{Message, say};
 use saylau_tally::titles::seats_in;
 
@@ -43,18 +45,15 @@ pub(crate) fn choose_reading<'t>(
             question.readings.swap_remove(number - 1)
         }
         (_, Some(number)) => return Err(DraftError::NoReading(number).into()),
-        // A user who says where the votes are gets a count. Remaining doubts become a note, with the options for the
-        // other readings.
+        // Naming the columns says that they hold votes. It answers no question about rows, and a false
+        // total is left to the engine.
         (Verdict::Ask(Question { text, mut readings, .. }), None)
-            if choices.describe_votes() && check != SEVERAL_READINGS && !readings.is_empty() =>
+            if choices.describe_votes()
+                && readings.len() == 1
+                && (check != SUMS_OF_PLACES || readings[0].misfit.is_some()) =>
         {
-            let others = (2_usize..)
-                .zip(&readings[1..])
-                .map(|(number, other)| say!(" ({}: {})", format!("--reading {number}"), other.says));
-            let taken = (readings.len() > 1).then(|| say!(" Counted so: {}", readings[0].says));
-            let doubt = joined([text].into_iter().chain(taken).chain(others), "");
             let mut reading = readings.swap_remove(0);
-            reading.notes.insert(0, doubt);
+            reading.notes.insert(0, text);
             reading
         }
         (Verdict::Ask(mut question), None) if check == "form" && is_landslide(open, &question.readings, choices) => {
@@ -73,9 +72,7 @@ pub(crate) fn choose_reading<'t>(
     };
     given::ensure_obeyed(&open.given, &open.table, &reading)?;
     let taken = TableReading::new(open, reading, choices.reading.is_some());
-    unclosed_quote_question(&taken)
-        .or_else(|| second_table_question(&taken))
-        .map_or(Ok(taken), |question| Err(question.into()))
+    unclosed_quote_question(&taken).or_else(|| second_table_question(&taken).map(Into::into)).map_or(Ok(taken), Err)
 }
 
 /// Whether the only reading is a landslide, whose columns merely look like accounts because one candidate is far ahead
@@ -237,17 +234,17 @@ pub(crate) fn weights_question(open: &OpenTable, reading: &Reading) -> Option<Dr
 
 /// The error for a row with an unclosed quotation mark. Such a row looks like a note, but may hide the votes of a
 /// station or of all rows below.
-fn unclosed_quote_question(taken: &TableReading) -> Option<DraftError> {
+fn unclosed_quote_question(taken: &TableReading) -> Option<TallyError> {
     let notes = taken.table.others.iter().filter(|(_, class)| matches!(class, Class::Note | Class::Signature));
     let (line, _) = taken.open.rows(notes.map(|(line, _)| *line)).into_iter().find(|(_, row)| row.is_open)?;
     let (file, line) = taken.table.place(line);
-    Some(DraftError::Unclear {
-        file: format!("{}:{line}", taken.open.files[file].path.display()),
-        question: say!(
-            "A quotation mark is opened here and never closed. No option can settle this: close it, or take it out."
-        ),
-        readings: Message::default(),
-    })
+    Some(stray_quote(&taken.open.files[file].path, line).into())
+}
+
+/// The error for a quotation mark that swallows the rest of its row, or the rows below.
+pub(crate) fn stray_quote(path: &InputPath, line: u64) -> Error {
+    let why = say!("a quotation mark is opened here and never closed in this row");
+    Error::new(ErrorKind::Syntax, format!("{}:{line}", path.display()), why).help(say!("close it, or take it out"))
 }
 
 /// The question to ask if an uncounted row seems to start the table of another contest, whose votes would be added to

@@ -8,7 +8,7 @@ use saylau_cvr::words::list_ballots_alone;
 use saylau_ingest::Options;
 use saylau_reading::column::Kind;
 use saylau_reading::verdict::{Checked, checked};
-use saylau_reading::{Verdict, read, words};
+use saylau_reading::{Verdict, words};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::input::{InputPath, Store};
 use saylau_tally::message::{Message, say};
@@ -26,7 +26,7 @@ use crate::source::{Contents, Source};
 use crate::taken::{TableReading, TableRoles};
 use crate::totals::said::RowOptions;
 use crate::totals::{self, TotalsCheck};
-use crate::{DraftChoices, DraftError, InspectOptions, TallyError, accounts, ballots, copy, grade, shown, typed_lists};
+use crate::{DraftChoices, DraftError, InspectOptions, TallyError, ballots, copy, grade, shown, typed_lists};
 
 /// The opened tables, classified as results, registers or unreadable.
 #[derive(Default)]
@@ -67,12 +67,11 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
         return plan_one_table(&opened, &exports, request);
     }
     if opened.are_sheets {
-        match classify_sheets(&opened) {
+        match classify_sheets(&opened, choices)? {
             Some(sorted) if sorted.results.len() > 1 || exports.is_empty() => {
                 return plan_classified(sorted, &[], request);
             }
             _ if exports.iter().all(|export| export.system == System::List) => {
-                opened.tables.truncate(1);
                 return plan_one_table(&opened, &exports, request);
             }
             _ => opened.tables.clear(),
@@ -139,14 +138,11 @@ fn plan_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Re
         totals::refuse_unusable(request.hints)?;
         return Ok(Plan::new(draft::from_blank_form(open, choices), Err(no_votes_yet(open))));
     }
-    let left_out = opened
-        .markup
-        .iter()
-        .map(|file| not_counted(file, &say!("it is no table")))
-        .chain(other_sheets_note(open, request));
+    let left_out = opened.markup.iter().map(|file| not_counted(file, &say!("it is no table")));
     let sorted = ClassifiedTables {
         results: vec![choose_reading(open, Checked { verdict, check }, choices)?],
         left_out: left_out.collect(),
+        unread: opened.tables[1..].iter().collect(),
         ..ClassifiedTables::default()
     };
     plan_classified(sorted, &[], request)
@@ -181,9 +177,9 @@ fn not_counted(label: &str, why: &Message) -> Message {
     shown::sanitized(&say!("“{label}” is not counted: {why}"))
 }
 
-/// The note that other sheets have votes but are not counted, because the column options apply to one sheet only.
-fn other_sheets_note(open: &OpenTable, request: &Request) -> Option<Message> {
-    let is_one = open.files[0].sheet().is_some() && request.choices.tells_of_a_table();
+/// The warning that other sheets have votes but are not counted, because an option applies to one sheet only.
+fn other_sheets_warning(open: &OpenTable, request: &Request) -> Option<Message> {
+    let is_one = open.files[0].sheet().is_some() && request.choices.picks_one_sheet();
     let sheets = is_one.then(|| voting_sheets(request.paths, &request.look, &request.options))?.join("”, “");
     (!sheets.is_empty()).then(|| {
         shown::sanitized(&say!("several sheets have votes, and only one is counted; name it with --sheet: “{sheets}”"))
@@ -198,18 +194,29 @@ pub fn sheets_with_votes(paths: &[std::path::PathBuf], look: &InspectOptions, op
 pub(crate) fn voting_sheets(paths: &[InputPath], look: &InspectOptions, options: &Options) -> Vec<String> {
     let look = InspectOptions { max_bytes: options.max_bytes, described: true, ..*look };
     let opened = open::open(paths, &look, &DraftChoices::default(), false).ok().filter(|opened| opened.are_sheets);
-    let results =
-        opened.as_ref().and_then(classify_sheets).map(|sorted| sorted.results).filter(|results| results.len() > 1);
+    let results = opened
+        .as_ref()
+        .and_then(|opened| classify_sheets(opened, &DraftChoices::default()).ok()?)
+        .map(|sorted| sorted.results)
+        .filter(|results| results.len() > 1);
     results.iter().flatten().map(label).collect()
 }
 
 /// Reads each sheet of a workbook as its own table. `None` if most sheets with figures are ambiguous, since the
 /// remaining few would not be the result.
-fn classify_sheets(opened: &OpenFiles) -> Option<ClassifiedTables<'_>> {
+fn classify_sheets<'t>(
+    opened: &'t OpenFiles,
+    choices: &DraftChoices,
+) -> Result<Option<ClassifiedTables<'t>>, TallyError> {
     let (mut sorted, mut asked) = (ClassifiedTables::default(), 0);
     for open in &opened.tables {
         let sheet = open.files[0].sheet().unwrap_or_default();
-        match read(&open.table) {
+        let checked = checked(&open.table);
+        if !open.given.is_empty() && checked.verdict.first().is_some() {
+            sorted.add(choose_reading(open, checked, choices)?);
+            continue;
+        }
+        match checked.verdict {
             Verdict::Read(reading) => sorted.add(TableReading::new(open, *reading, false)),
             Verdict::Ask(question) => {
                 asked += usize::from(!question.readings.is_empty());
@@ -221,7 +228,7 @@ fn classify_sheets(opened: &OpenFiles) -> Option<ClassifiedTables<'_>> {
             }
         }
     }
-    (sorted.results.len() >= asked.max(1)).then_some(sorted)
+    Ok((sorted.results.len() >= asked.max(1)).then_some(sorted))
 }
 
 /// Classifies tables with different columns. A table without votes is left out if another has votes or `others` says
@@ -320,6 +327,9 @@ fn plan_classified(mut sorted: ClassifiedTables, exports: &[Export], request: &R
             Err(error) => return Err(error),
         }
     }
+    if let Some(warning) = other_sheets_warning(first.open, request) {
+        ledger.warn(warning);
+    }
     for left_out in &sorted.left_out {
         ledger.guess(left_out.clone());
     }
@@ -335,7 +345,7 @@ fn plan_classified(mut sorted: ClassifiedTables, exports: &[Export], request: &R
 
 /// Counts the result tables or, if there are `exports`, counts those and uses the tables to check them.
 fn count_classified(sorted: ClassifiedTables, exports: &[Export], request: &Request) -> Result<Plan, TallyError> {
-    let ClassifiedTables { mut results, registers, left_out, .. } = sorted;
+    let ClassifiedTables { results, registers, left_out, .. } = sorted;
     let choices = &request.choices;
     let mut beside: Vec<Source> =
         registers.iter().map(|(open, register)| Source::of_register(open, register.clone())).collect();
@@ -374,10 +384,17 @@ fn count_classified(sorted: ClassifiedTables, exports: &[Export], request: &Requ
             totals::refuse_separate_counts(&results, choices)?;
         }
         let direct = direct.or_else(|| are_several.then(|| described(false))?);
-        // Only a copy can turn abstentions into blank ballots.
+        // Only a copy can turn abstentions into blank ballots. It keeps a false total, which stops it too.
+        let has_false_total = results.iter().any(|taken| taken.reading.misfit.is_some());
         let asks = |attempt: &Attempt| attempt.draft.open.contains(&Open::Answers);
         match direct {
-            Some(direct) if !asks(&direct) || !copy::has_abstentions(&results) => Ok((direct, is_apart)),
+            Some(direct)
+                if !asks(&direct)
+                    || (direct.has_objection() && !has_false_total)
+                    || !copy::has_abstentions(&results) =>
+            {
+                Ok((direct, is_apart))
+            }
             _ => {
                 let why = say!("the figures are counted from a copy, which cannot be checked against a register");
                 let unused = registers.iter().map(|(open, _)| not_counted(&open.called(), &why));
@@ -392,9 +409,9 @@ fn count_classified(sorted: ClassifiedTables, exports: &[Export], request: &Requ
     };
     let (mut attempt, is_apart) = attempted(request)?;
     // The header may mean something else, or the votes of a candidate may be missing from every row.
-    let unchecked = (!attempt.mistaken.is_empty()).then(|| accounts::unchecked_warning(&attempt.mistaken));
+    let unchecked = results.iter().filter_map(TableReading::unchecked_warning);
     let is_torn = is_apart && may_be_parts(&results);
-    let warnings: Vec<Message> = unchecked.into_iter().chain(is_torn.then(counted_apart)).collect();
+    let warnings: Vec<Message> = unchecked.chain(is_torn.then(counted_apart)).collect();
     if !warnings.is_empty() && choices.decides() {
         let mut ledger = Ledger::default();
         for warning in warnings {
@@ -403,9 +420,7 @@ fn count_classified(sorted: ClassifiedTables, exports: &[Export], request: &Requ
         ledger.ensure_settled(&results[0].open.called(), request.is_strict)?;
         (attempt, _) = attempted(&Request { commission: &(ledger.toml() + request.commission), ..request.clone() })?;
     }
-    for taken in &mut results {
-        taken.accounts.retain(|account, _| !attempt.mistaken.contains(account));
-    }
+
     let counted = attempt.count.as_ref().ok();
     let mut reading = shown::Shown::default();
     for taken in &results {

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use saylau_columns::cell::is_spreadsheet_error;
 use saylau_columns::headers::{self, Says};
 use saylau_reading::column::{Column, Columns, Figure, Groups, Kind};
 use saylau_reading::forms::{Proof, Votes};
-use saylau_reading::grid::Class;
+use saylau_reading::grid::{Aside, Class};
 use saylau_reading::tolerance::Tolerance;
 use saylau_reading::words::{self, Header, Word};
 use saylau_reading::{Reading, Table};
@@ -15,8 +16,10 @@ use saylau_tally::message::{Message, say};
 use std::path::PathBuf;
 
 use crate::accounts::{self, Accounts};
+use crate::copy::Copied;
 use crate::draft::column_names;
 use crate::given::{self, role_of};
+use crate::ledger::documented;
 use crate::open::OpenTable;
 use crate::shown::sanitized;
 use crate::{Layout, Role, Roles, Why, places};
@@ -30,6 +33,10 @@ pub(crate) struct TableReading<'t> {
     pub table: &'t Table,
     pub reading: Reading<'t>,
     pub accounts: Accounts,
+    /// The names in the column of choices that are accounts.
+    pub account_rows: BTreeMap<String, Account>,
+    /// The guessed accounts that are not used, because they contradict the votes nearly everywhere.
+    pub mistaken: Vec<Account>,
     /// The indices of the columns that together identify a station.
     pub station: Vec<usize>,
     /// Whether the user chose this reading with `--reading`.
@@ -57,7 +64,39 @@ impl<'t> TableReading<'t> {
             .filter(|_| named.is_empty() && known.columns.len() > 1)
             .map(|at| vec![known.columns[at].at]);
         let station = alone.unwrap_or_else(|| places::station(table, &reading.roles.places, &named));
-        Self { open, table, reading, accounts, station, is_chosen }
+        let account_rows = accounts::among_choices(&reading);
+        let mut taken = Self { open, table, reading, accounts, account_rows, mistaken: Vec::new(), station, is_chosen };
+        taken.withdraw_mistaken_accounts();
+        taken
+    }
+
+    /// Whether an option or a documented header says where an account stands.
+    fn is_stated(&self, account: Account) -> bool {
+        let is_stated = |at: &usize| {
+            role_of(&self.open.given, *at).or_else(|| documented(&self.table.columns[*at].name))
+                == Some(Role::Account(account))
+        };
+        self.accounts.get(&account).is_some_and(|columns| columns.iter().any(is_stated))
+    }
+
+    /// Withdraws the guess at accounts that count something else. Not if there are more votes than ballots: then either
+    /// a column is not a candidate, or each voter has several votes.
+    fn withdraw_mistaken_accounts(&mut self) {
+        let mut accounts = self.accounts.keys().chain(self.account_rows.values());
+        if accounts.all(|account| *account == Account::Invalid || self.is_stated(*account))
+            || self.votes_per_ballot().is_some()
+        {
+            return;
+        }
+        let contests = Copied::of_table(self);
+        let stations =
+            contests.iter().flat_map(|contest| contest.stations.iter().map(|(_, count)| (count, contest.votes_each)));
+        let mistaken = accounts::misidentified(&stations.collect::<Vec<_>>());
+        if !mistaken.iter().any(|account| self.is_stated(*account)) {
+            self.accounts.retain(|account, _| !mistaken.contains(account));
+            self.account_rows.retain(|_, account| !mistaken.contains(account));
+            self.mistaken = mistaken;
+        }
     }
 
     /// Whether each row is a place, with a column for each choice.
@@ -133,7 +172,14 @@ impl<'t> TableReading<'t> {
     /// The line numbers and classes of the malformed rows, which are not counted.
     pub(crate) fn set_aside(&self) -> Vec<(u64, Class)> {
         let classes = self.reading.classes.iter().chain(&self.table.others);
-        classes.filter(|(_, class)| matches!(class, Class::SetAside(_))).copied().collect()
+        let mut aside: BTreeMap<u64, Class> =
+            classes.filter(|(_, class)| matches!(class, Class::SetAside(_))).copied().collect();
+        for column in self.accounts.values().flat_map(|columns| self.table.at(columns)) {
+            for row in (0..self.table.rows()).filter(|row| is_damaged(column, *row)) {
+                aside.entry(self.table.lines[row]).or_insert(Class::SetAside(Aside::NoNumber(column.at)));
+            }
+        }
+        aside.into_iter().collect()
     }
 
     /// Whether every station belongs to exactly one contest.
@@ -176,7 +222,17 @@ impl<'t> TableReading<'t> {
             Some(say!("each row is a place, and all votes are for {names}"))
         };
         let notes = self.reading.notes.iter().map(sanitized);
-        first.into_iter().chain(notes).chain(self.unchecked_row_note()).chain(self.blank_ballots_note()).collect()
+        first
+            .into_iter()
+            .chain(notes)
+            .chain(self.unchecked_row_note())
+            .chain(self.blank_ballots_note())
+            .chain(self.unchecked_warning())
+            .collect()
+    }
+
+    pub(crate) fn unchecked_warning(&self) -> Option<Message> {
+        (!self.mistaken.is_empty()).then(|| accounts::unchecked_warning(&self.mistaken))
     }
 
     /// The note that blank ballots were added to the invalid ones, if no total of ballots confirms that.
@@ -187,11 +243,13 @@ impl<'t> TableReading<'t> {
             .then(|| say!("the blank ballots are too many to be among the invalid ones, and are added to them"))
     }
 
-    /// The non-numeric texts in account columns, each with the row and column where it first occurs.
+    /// The placeholders in account columns, each with the row and column where it first occurs.
     pub(crate) fn account_gaps(&self) -> BTreeMap<&str, (usize, &Column)> {
         let mut gaps = BTreeMap::new();
         for column in self.accounts.values().flat_map(|columns| self.table.at(columns)) {
-            let is_gap = |row: &usize| column.cells[*row] > 0 && !matches!(column.figure(*row), Figure::Whole(_));
+            let is_gap = |row: &usize| {
+                column.cells[*row] > 0 && column.figure(*row) == Figure::Nothing && !is_damaged(column, *row)
+            };
             for row in (0..self.table.rows()).filter(is_gap) {
                 gaps.entry(column.text(row)).or_insert((row, column));
             }
@@ -199,7 +257,7 @@ impl<'t> TableReading<'t> {
         gaps
     }
 
-    /// The note on the first non-numeric cell in an account column. Such a cell disables only that one check of its
+    /// The note on the first placeholder in an account column. Such a cell disables only that one check of its
     /// row.
     fn unchecked_row_note(&self) -> Option<Message> {
         let (cell, (row, column)) = self.account_gaps().into_iter().min_by_key(|(_, (row, _))| *row)?;
@@ -246,6 +304,7 @@ impl<'t> TableReading<'t> {
                 || (column.kind == Kind::Figure
                     && (self.reading.votes == Votes::Sum
                         || column.account.is_some()
+                        || (!self.mistaken.is_empty() && headers::read(&column.name).is_some())
                         || roles.places.contains(&column.at)))
         };
         let others =
@@ -275,5 +334,14 @@ impl OpenTable {
     /// The key that identifies the table: its first file and sheet.
     pub(crate) fn key(&self) -> (PathBuf, Option<String>) {
         self.files.first().map(|file| (file.path.to_path_buf(), file.sheet().map(str::to_owned))).unwrap_or_default()
+    }
+}
+
+/// Whether a cell that should hold a figure has neither one nor a placeholder such as `n/a`.
+pub(crate) fn is_damaged(column: &Column, row: usize) -> bool {
+    match column.figure(row) {
+        Figure::Whole(_) => false,
+        Figure::Nothing => is_spreadsheet_error(column.text(row)),
+        Figure::Odd => true,
     }
 }

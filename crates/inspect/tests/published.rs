@@ -273,7 +273,8 @@ precinct,office,candidate,votes,polls,post
     assert_eq!(of(broken), ["contest: Ash 335, Beech 338"]);
     let letter =
         "precinct,candidate,votes\n1,Ash,88\n1,Beech,134\n1,Over votes,O\n2,Ash,113\n2,Beech,166\n2,Over votes,0\n";
-    assert_eq!(of(letter), ["contest: Ash 201, Beech 300"]);
+    // A station with a damaged figure is set aside whole.
+    assert_eq!(of(letter), ["contest: Ash 113, Beech 166"]);
     let surname = "precinct,office,candidate,votes\n1,Senate,Don Blankenship,50\n1,Senate,Joe Ash,40\n2,Senate,Don Blankenship,30\n2,Senate,Joe Ash,45\n";
     assert_eq!(of(surname), ["Senate: Don Blankenship 80, Joe Ash 85"]);
 }

@@ -263,8 +263,8 @@ fn what_a_person_says_of_one_column_loses_no_party() {
 fn a_first_row_with_an_odd_cell_is_told_and_no_header() {
     let rows = "station,candidate,votes\n1,Ann,ca. 194\n1,Bo,310\n2,Ann,120\n2,Bo,95\n3,Ann,88\n3,Bo,61\n";
     let counted = count(&[("results.csv", rows)]).unwrap();
-    assert_eq!(told(&counted), ["contest: Bo 466, Ann 208"]);
-    assert_eq!(counted.loaded.set_aside.iter().map(|row| row.place.line).collect::<Vec<_>>(), [2]);
+    assert_eq!(told(&counted), ["contest: Bo 156, Ann 208"]);
+    assert_eq!(counted.loaded.set_aside.iter().map(|row| row.place.line).collect::<Vec<_>>(), [2, 3]);
 }
 
 #[test]
@@ -490,4 +490,20 @@ fn the_sheets_of_one_election_are_its_places_and_a_summary_is_not_added() {
     assert_eq!(counts[0].sums().unwrap().constituencies.pop_first().unwrap().1.votes, [145, 255]);
     let question = counted("265").unwrap_err().to_string();
     assert!(question.contains("265 votes, and the other sheets together 255"), "{question}");
+}
+
+#[test]
+fn naming_a_column_drops_no_sheet() {
+    let dir = tempfile::tempdir().unwrap();
+    let (path, header) = (dir.path().join("districts.xlsx"), &["Station", "Roll", "Rowan Ash", "Lily Beech"][..]);
+    workbook(
+        &path,
+        &[
+            ("North", &[header, &["1", "900", "300", "200"], &["2", "800", "190", "210"]]),
+            ("South", &[header, &["3", "700", "120", "400"], &["4", "850", "330", "310"]]),
+        ],
+    );
+    let choices = DraftChoices { columns: vec!["on_list=2".to_owned()], ..DraftChoices::default() };
+    let counted = tally(&[path], &InspectOptions::default(), &choices, &Options::default()).unwrap();
+    assert_eq!(told(&counted), ["North: Rowan Ash 490, Lily Beech 410", "South: Rowan Ash 450, Lily Beech 710"]);
 }

@@ -84,6 +84,7 @@ pub(crate) fn uses_every_option(choices: &DraftChoices) -> Result<(), Error> {
             (&[share, base, method], format!("--rule {}", rule.name()))
         }
         (DraftKind::Custom, _) => return Ok(()),
+        (kind, Some(_)) => (&[("--rule", true)], format!("--kind {}", kind.name())),
         (kind, _) if has_these_seats(kind) => (&[share, base, method], format!("--kind {}", kind.name())),
         (kind, _) => (&[share, base, method, seats], format!("--kind {}", kind.name())),
     };

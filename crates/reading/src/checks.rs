@@ -36,6 +36,9 @@ pub const SEVERAL_READINGS: &str = "several-readings";
 /// The check name reported for doubts that arise while figures are gathered and tested against the invariants.
 pub(crate) const INVARIANTS: &str = "invariants";
 
+/// The check name reported when some places may be totals of others.
+pub const SUMS_OF_PLACES: &str = "sums-of-places";
+
 /// All checks in order of priority: only the first objection found is reported.
 const CHECKS: &[Check] = &[
     Check { name: "form", run: Any(|_, proposal| proposal.why.clone()) },
@@ -44,7 +47,7 @@ const CHECKS: &[Check] = &[
     Check { name: "mostly-empty", run: Any(any::mostly_empty) },
     Check { name: "fractions", run: Any(any::fractions) },
     Check { name: "many-set-aside", run: Any(any::many_set_aside) },
-    Check { name: "sums-of-places", run: Any(|_, proposal| proposal.judged.open.clone()) },
+    Check { name: SUMS_OF_PLACES, run: Any(|_, proposal| proposal.judged.open.clone()) },
     Check { name: "too-large", run: Any(any::too_large) },
     Check { name: "crowd", run: Any(any::too_many_candidates) },
     Check { name: "same-for-all", run: Long(long::same_for_all) },

@@ -7,6 +7,7 @@ use rayon::prelude::*;
 use rustc_hash::FxHashMap;
 use saylau_sheets::blocks::Blocks;
 use saylau_sheets::records::{Record, Records, mend_line_ends};
+use saylau_sheets::sheet::one_line;
 use unicode_normalization::UnicodeNormalization;
 
 use crate::index;
@@ -111,6 +112,8 @@ pub(crate) struct ColumnBuilder {
     /// A cache for long texts: the last code and, in `next`, the code that last followed each code.
     last: u32,
     next: Vec<u32>,
+    /// The cells that [`clean`] changed, as they are written and as they are read.
+    tidied: Vec<(String, String)>,
 }
 
 impl ColumnBuilder {
@@ -142,6 +145,7 @@ impl ColumnBuilder {
     /// Appends the cells of another store, starting at `row` and translating their codes.
     fn append(&mut self, row: usize, other: &Self) {
         let codes: Vec<u32> = other.texts.iter().map(|text| self.code_of(text.as_bytes())).collect();
+        self.tidied.extend_from_slice(&other.tidied);
         self.cells.resize(row, 0);
         self.cells.extend(other.cells.iter().map(|cell| codes.get(*cell as usize).copied().unwrap_or(0)));
     }
@@ -166,6 +170,9 @@ impl ColumnBuilder {
         }
         let text = String::from_utf8_lossy(cell);
         let clean = clean(&text);
+        if clean != text.trim_ascii() {
+            self.tidied.push((one_line(text.trim_ascii()).into_owned(), clean.to_string()));
+        }
         let known = match &clean {
             _ if clean.is_empty() => Some(0),
             Cow::Owned(clean) if clean.as_bytes() != cell => self.codes.get(clean.as_bytes()),
@@ -230,7 +237,13 @@ fn clean(cell: &str) -> Cow<'_, str> {
     }
     let seen: String = cell.chars().filter(|letter| !matches!(letter, '\u{feff}' | '\u{200b}')).nfc().collect();
     let words = seen.split_whitespace().collect::<Vec<_>>().join(" ");
-    Cow::Owned(words.trim_matches(quote).trim().to_owned())
+    // A quote at the end of `Party "Hope"` closes one inside the name.
+    let bare = words.trim_matches(quote).trim();
+    Cow::Owned(if bare.contains(['"', '“', '”', '„']) || bare.contains(" '") || bare.contains("' ") {
+        words
+    } else {
+        bare.to_owned()
+    })
 }
 
 /// The raw cells of a file, stored column by column, with the line number of each row.
@@ -241,6 +254,8 @@ pub struct Grid {
     jumps: Vec<(usize, u64)>,
     /// The number of cells in each row.
     pub(crate) widths: Vec<u16>,
+    swallowing: Option<u64>,
+    is_unwrapped: bool,
 }
 
 impl Grid {
@@ -287,7 +302,25 @@ impl Grid {
             parts = read.and(taken)?;
             std::mem::swap(&mut round, &mut next);
         }
-        Ok(grid)
+        Ok(Self { is_unwrapped: quoted, ..grid })
+    }
+
+    /// The first line in which a stray quote swallows the rows below.
+    #[doc(hidden)]
+    pub fn swallowing_line(&self) -> Option<u64> {
+        self.swallowing
+    }
+
+    /// The cells that are read without their odd spaces, quotes or hidden characters: as written, and as read.
+    #[doc(hidden)]
+    pub fn tidied(&self) -> impl Iterator<Item = &(String, String)> {
+        self.stores.iter().flat_map(|store| &store.tidied).filter(|(written, read)| written != read)
+    }
+
+    /// Whether each row of the file is wrapped in quotes as a whole.
+    #[doc(hidden)]
+    pub fn is_unwrapped(&self) -> bool {
+        self.is_unwrapped
     }
 
     /// Parses one block into a grid, and also returns the number of line ends in it.
@@ -297,6 +330,12 @@ impl Grid {
         while let Some(place) = records.next(&mut record) {
             if record.len() > MAX_COLUMNS {
                 return Err(io::ErrorKind::FileTooLarge.into());
+            }
+            if records.line() > place.line
+                && (record.len() > 1 || record.is_open())
+                && record.swallows_rows(&block[place.start..place.end], delimiter)
+            {
+                grid.swallowing.get_or_insert(place.line);
             }
             grid.push(place.line, &record);
         }
@@ -311,6 +350,7 @@ impl Grid {
         }
         let rows = self.rows();
         self.widths.extend(other.widths);
+        self.swallowing = self.swallowing.or(other.swallowing.map(|line| line + lines));
         self.stores.resize_with(self.stores.len().max(other.stores.len()), ColumnBuilder::default);
         self.stores.iter_mut().zip(other.stores).for_each(|(store, other)| store.append(rows, &other));
         other.jumps.into_iter().for_each(|(row, line)| self.record_line(rows + row, line + lines));

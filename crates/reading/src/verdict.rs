@@ -5,9 +5,9 @@ mod reading;
 use saylau_tally::message::{Message, say};
 
 pub use self::reading::{Contest, Reading};
-#[doc(hidden)]
-pub use crate::checks::SEVERAL_READINGS;
 use crate::checks::{self, INVARIANTS, NO_READING};
+#[doc(hidden)]
+pub use crate::checks::{SEVERAL_READINGS, SUMS_OF_PLACES};
 use crate::column::{Column, Figure, Kind};
 use crate::forms::Proposal;
 use crate::invariants::{Change, Judged, judge};

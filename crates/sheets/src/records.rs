@@ -71,6 +71,19 @@ impl Record {
         self.is_open
     }
 
+    /// Whether stray quotes have made one row of several: a quote stays open over the lines below, or the first two
+    /// lines of the row as it is `written` each have all its cells. In prose, a space follows a comma.
+    #[doc(hidden)]
+    pub fn swallows_rows(&self, written: &[u8], delimiter: u8) -> bool {
+        let cells =
+            |line: &[u8]| 1 + memchr::memchr_iter(delimiter, line).filter(|at| line.get(at + 1) != Some(&b' ')).count();
+        let mut lines = written.split(|byte| *byte == b'\n').filter(|line| !line.trim_ascii().is_empty());
+        lines
+            .next()
+            .zip(lines.next())
+            .is_some_and(|(first, second)| self.is_open || (cells(first) >= self.len() && cells(second) >= self.len()))
+    }
+
     /// Lets no cell of the next row count as one of this row.
     pub(crate) fn forget(&mut self) {
         self.is_as_written = false;

@@ -114,7 +114,8 @@ const SPACES: [char; 4] = [' ', '\u{a0}', '\u{202f}', '\u{2009}'];
 impl Numbers {
     /// The whole number that a cell writes.
     #[inline]
-    pub(crate) fn whole_number(self, cell: &[u8]) -> Option<u64> {
+    #[doc(hidden)]
+    pub fn whole_number(self, cell: &[u8]) -> Option<u64> {
         if self == Self::default() { digits(cell) } else { self.with_marks(cell) }
     }
 

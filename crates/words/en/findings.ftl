@@ -268,7 +268,7 @@ finding-total-not-of-rows = The file states a total of { $stated } { $stated-plu
     .help = Compare the rows and the total with the signed protocols, and correct the one that is wrong; or record that the commission accepts the total as it stands.
 finding-station-sum-of-others = The figures of { $station } are the sum of { $stations } other stations.
     .heading = Station that is a sum of others
-    .help = If the row is a total, name it in its source: with the key total, or with [[source.skip]] if the source has a layout. Otherwise record that the commission accepts the station.
+    .help = If the row is a total, leave it out with --skip COLUMN=VALUE, or name it in its source: with the key total, or with [[source.skip]] if the source has a layout. If it is a station and stops the certification, record that the commission accepts it.
 finding-protocols-alike = Stations { $station } and { $other } have exactly the same figures.
     .heading = The same protocol under two stations
     .help = Compare both rows with the signed protocols: one of them may have been copied in the place of the other.

@@ -173,6 +173,11 @@ impl Groups {
         self.has_repeats
     }
 
+    /// How many line ends an input has.
+    pub fn line_ends(&self, input: usize) -> u64 {
+        self.done[input].lines.iter().sum()
+    }
+
     /// The bytes that ballot numbers begin with, in all inputs whose weights are added up.
     pub fn initials(&self) -> impl Iterator<Item = u8> {
         (0..=u8::MAX).filter(|byte| self.initials[usize::from(*byte)])

@@ -175,11 +175,9 @@ pub(super) fn cvr((reading, span): Within, mut format: Cvr) -> Result<SourceSett
         let message = say!("`header_rows`, `skip_rows`, `numbers` and `cells` have no meaning in this layout");
         return Err(reading.file.complain(format.layout.span(), message));
     }
-    if let Some(revision) = format.revision.as_ref().filter(|revision| !(1..=2).contains(revision.get_ref())) {
-        return Err(reading.file.complain(revision.span(), say!("this release knows the revisions 1 and 2")));
-    }
+
     let ballots = BallotRules {
-        revision: format.revision.map(Spanned::into_inner),
+        revision: reading.revision(format.revision)?,
         number_optional: format.number_optional,
         within: many(format.columns.into_inner().ballot_within),
         places: format.places,

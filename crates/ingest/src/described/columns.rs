@@ -56,6 +56,8 @@ pub(super) struct DescribedColumns {
     pub sums: Vec<SummedColumns>,
     pub empty: Vec<String>,
     pub empty_is_zero: bool,
+    /// The number of cells up to the last one that is read or known to hold a number.
+    pub width: usize,
     /// Whether the source maps an empty choice cell to an option or account.
     pub takes_nameless: bool,
     pub keep: Vec<(usize, Vec<String>)>,
@@ -136,12 +138,15 @@ pub(super) fn columns(
         place,
         parts,
         groups,
+        width: 0,
         sums: Vec::new(),
         empty: description.empty.clone(),
         empty_is_zero: description.empty_is_zero,
         takes_nameless: description.choices.contains_key(""),
     };
     columns.sums = sums(given, sheet, texts, &columns, &mut mapping)?;
+    let cells = columns.used(&not_votes(given, sheet)?).into_iter().filter(|at| sheet.mapped(*at).position.is_some());
+    columns.width = cells.max().map_or(0, |last| last + 1);
     Ok((columns, mapping))
 }
 

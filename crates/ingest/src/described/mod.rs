@@ -15,6 +15,7 @@ mod rows;
 mod select;
 mod shape;
 mod stations;
+mod totals;
 
 use std::collections::BTreeSet;
 

@@ -8,7 +8,7 @@ use saylau_sheets::opening::{Digest, Opened, explain};
 use saylau_sheets::reason::Reason;
 use saylau_sheets::records::mend_line_ends;
 use saylau_sheets::reshaped::Reshaped;
-use saylau_sheets::sheet::{BYTE_ORDER_MARK, Row, RowPlace, Shape, Sheet, Skipped, one_line, text};
+use saylau_sheets::sheet::{BYTE_ORDER_MARK, Malformed, Row, RowPlace, Shape, Sheet, Skipped, one_line, text};
 use saylau_tally::count::Account;
 use saylau_tally::finding::Code;
 use saylau_tally::mapping::Mapping;
@@ -194,7 +194,11 @@ impl<'a> TableReader<'a> {
         }
         let lines = description.lines.map_or(first..=u64::MAX, |lines| lines.first..=lines.last);
         let (mut name, mut above, mut place_is_known) = (String::new(), PlaceKey::default(), false);
-        while let Some(row) = sheet.next_row()? {
+
+        while let Some(mut row) = sheet.next_row()? {
+            if row.malformed.is_some() && source.is_revised() && has_used_cells(&row, columns.width) {
+                row.malformed = None;
+            }
             // In a sorted table most rows have the same place as the row above.
             let is_of_place_above = std::mem::take(&mut place_is_known) && row.repeats(last_of_place);
             if !lines.contains(&row.place.line) {
@@ -203,14 +207,13 @@ impl<'a> TableReader<'a> {
             let any = |rules: &[(usize, Vec<String>)]| rules.iter().any(|rule| matches_rule(rule, &row));
             let is_dropped = any(&columns.drop);
             let is_total = !is_dropped && any(&columns.total);
-            if is_dropped || is_total {
-                self.skipped.rows += 1;
-                if self.skipped.first.len() < MAX_LISTED_LINES {
-                    self.skipped.first.push(in_file(row.place).line);
-                }
-                if !is_total || row.malformed.is_some() {
-                    continue;
-                }
+            if is_dropped || (is_total && row.malformed.is_some() && !source.is_revised()) {
+                skip(&mut self.skipped, in_file(row.place));
+                continue;
+            }
+            // A total need not sum the last columns. If a cell is lost before them, its figures will not add up.
+            if is_total && matches!(row.malformed, Some(Malformed::Length { cells, expected }) if cells < expected) {
+                row.malformed = None;
             }
             let place = if is_of_place_above { above } else { columns.place(&row, above, texts, &mut name) };
             (above, place_is_known) = (place, true);
@@ -222,6 +225,9 @@ impl<'a> TableReader<'a> {
                 selected.push(own || row.malformed.is_some());
             }
             if !own && row.malformed.is_none() {
+                if is_total {
+                    skip(&mut self.skipped, in_file(row.place));
+                }
                 continue;
             }
             let taken = match malformed(&row) {
@@ -231,8 +237,8 @@ impl<'a> TableReader<'a> {
                     Err((None, Reason::at(Code::CellEmpty, columns.place.station[0])))
                 }
                 None => {
-                    let taken = columns.figures(&row, texts, &mut name, &mut figures);
-                    taken.map_err(|reason| (Some(place), reason))
+                    let taken = columns.figures(&row, is_total && source.is_revised(), texts, &mut name, &mut figures);
+                    taken.map_err(|reason| ((!is_total).then_some(place), reason))
                 }
             };
             if !is_total {
@@ -240,7 +246,10 @@ impl<'a> TableReader<'a> {
             }
             let at = row.place;
             match taken {
-                Ok(()) if is_total => self.totals.push(in_file(at), place, &figures),
+                Ok(()) if is_total => {
+                    skip(&mut self.skipped, in_file(at));
+                    self.totals.push(in_file(at), place, &figures);
+                }
                 Ok(()) => {
                     self.found.push(in_file(at), place, &figures);
                     if columns.groups.is_empty() {
@@ -254,8 +263,11 @@ impl<'a> TableReader<'a> {
                         });
                     }
                 }
-                Err(_) if is_total => {}
+                Err(_) if is_total && !source.is_revised() => skip(&mut self.skipped, in_file(at)),
                 Err((place, reason)) => {
+                    if is_total && let Some(selected) = &mut self.selected {
+                        selected.push(true);
+                    }
                     let mut cell = CellPlace::new(sheet, at, reason.column);
                     if self.reshaped.is_some() {
                         (cell.place.line, cell.place.column) = (in_file(at).line, None);
@@ -272,6 +284,27 @@ impl<'a> TableReader<'a> {
         let (columns, unused) = (columns.place, unused.columns(sheet));
         Extract { usage, file, mapping, columns, found, totals, refused, skipped, selected, unused }
     }
+}
+
+fn skip(skipped: &mut Skipped, row: RowPlace) {
+    skipped.rows += 1;
+    if skipped.first.len() < MAX_LISTED_LINES {
+        skipped.first.push(row.line);
+    }
+}
+
+/// Whether a row of the wrong length has its first `used` cells in place: it only lacks unused cells at its end, or has
+/// further ones that are empty or continue a remark.
+fn has_used_cells(row: &Row, used: usize) -> bool {
+    let Some(Malformed::Length { cells, expected }) = row.malformed else { return false };
+    let is_harmless = |at: usize| row.cell(at).first().is_none_or(|first| used < expected && !first.is_ascii_digit());
+    row.cells.iter().all(|cell| std::str::from_utf8(cell).is_ok())
+        && if cells < expected {
+            // An empty last cell may be the unused one, moved left by a lost figure.
+            cells >= used && !row.cell(cells - 1).is_empty()
+        } else {
+            (used.max(expected - 1)..cells).all(is_harmless)
+        }
 }
 
 /// Opens a file as a sheet with the described header, using its reshaped form if there is one.
@@ -338,9 +371,11 @@ impl DescribedColumns {
     }
 
     /// Replaces the contents of `figures` with this row's figures. Those repeated in every row of a station come last.
+    /// A row that `is_total` may lack its name or its figure.
     fn figures(
         &self,
         row: &Row,
+        is_total: bool,
         texts: &mut Interner,
         name: &mut String,
         figures: &mut Vec<Figure>,
@@ -351,12 +386,12 @@ impl DescribedColumns {
         for ChoiceColumns { choice, votes } in &self.groups {
             let called = intern_cells(row, choice, last.1, texts, name);
             let Some(number) = self.sum(row, votes, false)? else {
-                if self.groups.len() == 1 && !self.empty_is_zero {
+                if self.groups.len() == 1 && !self.empty_is_zero && !is_total {
                     return Err(Reason::at(Code::CellEmpty, votes[0].0));
                 }
                 continue;
             };
-            if called == 0 && !self.takes_nameless {
+            if called == 0 && !self.takes_nameless && !is_total {
                 return Err(Reason::at(Code::CellEmpty, choice[0]));
             }
             figures.push(Figure { choice: called, part, number, repeats: false });

@@ -16,6 +16,7 @@ use saylau_tally::text::Id;
 use super::found::{Figure, PlaceKey};
 use super::protocol::ProtocolBuilder;
 use super::rows::{Extract, RejectedRow};
+use super::totals;
 use super::{Described, Interner};
 use crate::assemble::{StationEntry, location_conflict, place};
 use crate::inputs::Inputs;
@@ -169,40 +170,19 @@ impl UsageReader<'_> {
         format!("{}:{}", self.inputs.path(origin.usage), origin.place.line)
     }
 
-    /// Reports total rows that do not match the sum of the counted rows. Either each total or the sum of all totals
-    /// must match.
+    /// Reports total rows that do not match the counted rows.
     fn compare_totals(&self, reading: &mut SourceRows) {
-        let totals = &self.figures.totals;
-        if totals.runs.is_empty() {
-            return;
-        }
-        let mut counted: FxHashMap<(u32, u32, u32), u128> = FxHashMap::default();
-        self.figures.found.for_each_figure(|place, _, figure| {
-            // The total of a whole contest names no constituency.
-            for constituency in [0].into_iter().chain(Some(place.constituency).filter(|named| *named > 0)) {
-                *counted.entry((place.contest, constituency, figure.choice)).or_default() += u128::from(figure.number);
-            }
-        });
-        let mut stated: BTreeMap<(u32, u32, u32), Vec<(u64, u64)>> = BTreeMap::new();
-        totals.for_each_figure(|place, row, figure| {
-            let key = (place.contest, place.constituency, figure.choice);
-            stated.entry(key).or_default().push((figure.number, row.line));
-        });
-        for (key, numbers) in stated {
-            let rows = counted.get(&key).copied().unwrap_or_default();
-            let sum: u128 = numbers.iter().map(|(number, _)| u128::from(*number)).sum();
-            if sum == rows || numbers.iter().all(|(number, _)| u128::from(*number) == rows) {
-                continue;
-            }
+        let usage = self.figures.usage;
+        let is_revised = self.scope.settings.sources[self.inputs.usages[usage].source].is_revised();
+        for total in totals::mismatches(self.figures, self.description, self.texts, is_revised) {
             let whole = |number: u128| u64::try_from(number).unwrap_or(u64::MAX);
-            let line = numbers.last().map_or(1, |(_, line)| *line);
-            let place = Place { file: self.inputs.path(self.figures.usage).to_owned(), line, column: None };
+            let place = Place { file: self.inputs.path(usage).to_owned(), line: total.line, column: None };
             let mut finding = Finding::new(Code::TotalNotOfRows, Severity::Blocking)
                 .at(place)
-                .with("option", Value::Text(self.texts.text(key.2).to_owned()))
-                .with("stated", whole(sum))
-                .with("counted", whole(rows));
-            let contest = self.only.or_else(|| self.scope.contest(self.texts.text(key.0)));
+                .with("option", Value::Text(total.name.to_owned()))
+                .with("stated", whole(total.stated))
+                .with("counted", whole(total.counted));
+            let contest = self.only.or_else(|| self.scope.contest(self.texts.text(total.contest)));
             finding.contest = contest.map(|contest| self.scope.contest_id(contest).clone());
             reading.findings.push(finding);
         }

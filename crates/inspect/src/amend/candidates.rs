@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use saylau_sheets::alike::fold;
 use saylau_tally::election::{BallotOption, Constituency, Contest, Role};
+use saylau_tally::message::say;
 use saylau_tally::text::{Id, Language, Text};
 use toml_edit::{Table, value};
 
@@ -12,6 +13,7 @@ use super::text::tables;
 use super::{Election, is_second};
 use crate::TallyError;
 use crate::ballots::lists::{Candidate, Facts, List, Withdrawal};
+use crate::ballots::quoted_names;
 use crate::describe::words::match_key;
 use crate::draft::options::can_be_id;
 
@@ -33,6 +35,7 @@ impl Election<'_> {
         for one in &mut listed {
             one.facts.date_withdrawal(self.loaded.election.date);
         }
+        self.check_listed_constituencies(&listed, &contests);
         for before in &contests {
             let mut contest = before.clone();
             for paper in &mut contest.constituencies {
@@ -47,6 +50,24 @@ impl Election<'_> {
         }
         let left = listed.into_iter().filter(|one| one.facts.withdrawal == Some(Withdrawal::BeforeTheRunoff));
         Ok(left.map(|one| one.name).collect())
+    }
+
+    /// Warns of constituencies that have candidates and no ballots. Totals report each missing candidate themselves.
+    fn check_listed_constituencies(&mut self, listed: &[Candidate], contests: &[Contest]) {
+        let counted: BTreeSet<String> = contests
+            .iter()
+            .flat_map(|contest| &contest.constituencies)
+            .map(|paper| match_key(paper.id.as_str()))
+            .collect();
+        let (found, missing): (BTreeSet<&str>, BTreeSet<&str>) = listed
+            .iter()
+            .filter_map(|one| one.constituency.as_deref())
+            .partition(|name| counted.contains(&match_key(name)));
+        let is_whole =
+            self.request.filters.is_empty() && self.request.choices.contest.is_none() && !self.request.hints.is_runoff;
+        if self.plan.are_ballots() && is_whole && !found.is_empty() && !missing.is_empty() {
+            self.warn(say!("there are candidates and no ballots for {}", quoted_names(missing)));
+        }
     }
 
     /// Adds to `paper` the listed candidates who have no row in the results, as happens with zero votes, if their

@@ -50,7 +50,7 @@ impl Election<'_> {
         } else if let Some(seats) = choices.seats.filter(|seats| *seats > 1 && choices.kind == DraftKind::Maslikhat) {
             let why = say!("these are the votes of candidates, and only lists share seats; leave the option out");
             return Err(refused(&format!("--seats {seats}"), why).into());
-        } else if choices.has_both_votes() {
+        } else if choices.has_both_votes(self.request.law()) {
             self.assume(one_vote(are_lists))?;
         }
         self.finished()
@@ -123,6 +123,10 @@ impl Election<'_> {
                 _ => {}
             }
         }
+        tables(text.root(), "original")
+            .iter_mut()
+            .filter_map(|original| original.get_mut("file")?.as_value_mut())
+            .for_each(moved);
         self.text_mut()?.absorb(text)?;
         let plan = &mut self.plan;
         other.draft.assumed.retain(|assumed| !plan.draft.assumed.contains(assumed));

@@ -10,7 +10,7 @@ use crate::draft::options::visible;
 /// The index of the column that identifies each voter, or `None` if the table is not a roll.
 pub(crate) fn column(list: &List) -> Option<usize> {
     let is_figure =
-        |at: usize| list.rows[1..].iter().all(|row| row[at].replace(char::is_whitespace, "").parse::<u64>().is_ok());
+        |at: usize| list.rows[1..].iter().all(|row| super::whole_number(row[at].trim_start_matches('+')).is_some());
     // If every row has a yes or no for attendance, a number identifies one elector.
     let is_ticked = presence(list).is_some_and(|at| list.rows[1..].iter().all(|row| is_present(&row[at]).is_some()));
     let names_one = |at: &usize| {

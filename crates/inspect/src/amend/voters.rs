@@ -5,7 +5,7 @@ mod table;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_tally::count::{ContestCount, StationCount};
+use saylau_tally::count::{Account, ContestCount, StationCount};
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::message::say;
 use saylau_tally::text::Id;
@@ -161,6 +161,16 @@ impl Election<'_> {
                         )
                     };
                     return Err(refused(option, why).into());
+                }
+                let stations = count.stations.iter().filter(|station| station.constituency == id);
+                let listed = stations
+                    .map(|station| station.count.account(Account::OnList).map(u128::from))
+                    .sum::<Option<u128>>();
+                if let Some((voters, listed)) = voters
+                    .zip(listed)
+                    .filter(|(voters, listed)| ![0, u128::from(*voters), u128::from(cast)].contains(listed))
+                {
+                    self.ledger.warn(say!("--voters gives {voters}, and the voters in the files add up to {listed}; check that no station is missing"));
                 }
                 all.push((contest, id, [("entitled", voters), ("present", present)]));
             }

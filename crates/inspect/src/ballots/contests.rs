@@ -131,7 +131,7 @@ pub(super) fn find(
     }
     check_constituency_option(&election, all, asking)?;
     let votes: BTreeSet<Vote> = election.contests.iter().map(|contest| contest.vote).collect();
-    if votes.len() == 1 && asking.choices.has_both_votes() {
+    if votes.len() == 1 && asking.choices.has_both_votes(asking.law) {
         election.assumed.push(crate::amend::one_vote(votes.contains(&Vote::List)).into());
     }
     election.assumed.extend(places_assumed(&election, all, asking));
@@ -283,7 +283,8 @@ fn select_contest(mut cells: Vec<ContestSlice>, asking: &BallotContext) -> Resul
     }
     let kind = asking.choices.kind;
     if names.len() > 1
-        && !matches!(kind, DraftKind::Custom | DraftKind::Referendum | DraftKind::Maslikhat | DraftKind::Majilis)
+        && !asking.choices.has_both_votes(asking.law)
+        && !matches!(kind, DraftKind::Custom | DraftKind::Referendum | DraftKind::Maslikhat)
     {
         let each = names
             .iter()
@@ -413,7 +414,7 @@ fn check_votes_and_rounds(
             .any(|at| read.roles.stations.is_none_or(|stations| !read.table.determines(stations, *at)))
     };
     let is_plain = (has(Vote::List) || has_areas) && !all.iter().any(may_hold_votes);
-    if asking.choices.has_both_votes() && !(has(Vote::Candidate) && has(Vote::List)) && !is_plain {
+    if asking.choices.has_both_votes(asking.law) && !(has(Vote::Candidate) && has(Vote::List)) && !is_plain {
         let (found, kind) = if has(Vote::List) {
             (say!("Party lists"), "majilis-list")
         } else {

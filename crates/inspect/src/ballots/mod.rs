@@ -21,12 +21,14 @@ mod numbering;
 mod places;
 mod roles;
 mod roll;
+mod rows;
 mod shown;
 pub(crate) mod sources;
 mod surveyed;
 pub(crate) mod table;
 
 use saylau_sheets::input::InputPath;
+use saylau_tally::law::Edition;
 use std::collections::BTreeSet;
 
 use jiff::civil::Date;
@@ -125,6 +127,7 @@ impl<E: Into<TallyError>> From<E> for Stop {
 #[derive(Clone)]
 pub(crate) struct BallotContext<'a> {
     pub choices: &'a DraftChoices,
+    pub law: Option<&'static Edition>,
     pub hints: &'a Hints,
     /// Whether the user's options imply ballots. If so, an ambiguity raises a question instead of passing the files on
     /// to the readers of forms and tables.
@@ -155,14 +158,14 @@ impl BallotContext<'_> {
 
     /// Whether a voter may have a ballot for a list and one for a candidate.
     fn has_two_votes(&self) -> bool {
-        self.choices.has_both_votes() || self.choices.has_local_lists()
+        self.choices.has_both_votes(self.law) || self.choices.has_local_lists(self.law)
     }
 
     /// Whether the election is for party lists only.
     fn elects_lists(&self) -> bool {
         match self.choices.kind {
             DraftKind::MajilisList | DraftKind::KurultaiList => true,
-            DraftKind::Majilis => !self.choices.has_both_votes(),
+            DraftKind::Majilis => !self.choices.has_both_votes(self.law),
             DraftKind::Custom => self.choices.rule == Some(DraftRule::PartyList),
             _ => false,
         }
@@ -170,7 +173,7 @@ impl BallotContext<'_> {
 
     /// Whether the law has the vote counted in constituencies.
     fn has_constituencies(&self) -> bool {
-        self.choices.kind.in_constituencies() || self.choices.has_both_votes()
+        self.choices.kind.in_constituencies() || self.choices.has_both_votes(self.law)
     }
 }
 
@@ -299,7 +302,8 @@ fn plan_grouped(
     let listed = candidates.as_ref().map(List::folded).unwrap_or_default();
     let is_told = choices.describe_votes() || tells_of_ballots(choices);
     let insists = are_marks || choices.kind != DraftKind::Custom || *hints != Hints::default() || is_told;
-    let asking = BallotContext { choices, hints, insists, are_marks, listed: &listed, file: String::new() };
+    let asking =
+        BallotContext { choices, law: request.law(), hints, insists, are_marks, listed: &listed, file: String::new() };
     let GroupedBallots { mut all, grouped, others, mut assumed, mut ledger } = summed(&asking)?;
     let insists = insists || all.iter().any(|read| read.survey.is_some() || !read.files.voters.columns.is_empty());
     let asking = BallotContext { file: all[0].files.display_name.clone(), insists, ..asking };
@@ -316,7 +320,12 @@ fn plan_grouped(
     let places = places::unify_spellings(&mut all, voters.as_ref(), &asking)?;
     let mut election = contests::find(&all, grouped.as_ref(), candidates.as_ref(), &mut ledger, &asking)?;
     if let Some(list) = &voters {
-        roll::check_voters(list, &all, &mut ledger);
+        roll::check_voters(list, &all, look, &mut ledger)?;
+    }
+    if let Some(grouped) = &grouped {
+        all.iter()
+            .filter(|read| read.survey.is_none())
+            .try_for_each(|read| read.check_lines(grouped, look, &mut ledger))?;
     }
     let within = numbering::restart_columns(&all, &election, grouped.as_ref());
     loose::LooseEnds { election: &election, all: &all, within: &within, request, asking: &asking }.check(&mut ledger);

@@ -235,7 +235,9 @@ impl Column<'_> {
         let names = |meaning: &str| {
             has(text, meaning) && (is_all(text, meaning) || differs || (is_short && has(text, "response")))
         };
-        if 2 * self.count_cells(is_address) > self.filled {
+        // Where the address is optional, most voters may write something else.
+        let addresses = self.count_cells(is_address);
+        if 2 * addresses > self.filled || (addresses > 0 && has(text, "voter")) {
             Kind::Voter(Voter::Address)
         } else if self.mostly(is_time) && !is_flag(text) {
             Kind::Is(Role::Time)

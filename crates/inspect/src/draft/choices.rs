@@ -176,15 +176,13 @@ impl DraftChoices {
         self.kind.title().unwrap_or_else(|| if self.answers() { say!("Vote") } else { say!("Election") })
     }
 
-    /// Whether this is a Majilis election with both a list vote and a constituency vote, under the law on its date.
-    pub(crate) fn has_both_votes(&self) -> bool {
-        let edition = self.date.and_then(Edition::on);
+    /// Whether this is a Majilis election with both a list vote and a constituency vote, under this law.
+    pub(crate) fn has_both_votes(&self, edition: Option<&Edition>) -> bool {
         self.kind == DraftKind::Majilis && edition.is_none_or(|edition| edition.constituency_seats().value > 0)
     }
 
-    /// Whether this is a maslikhat election in which party lists fill some or all seats, under the law on its date.
-    pub(crate) fn has_local_lists(&self) -> bool {
-        let edition = self.date.and_then(Edition::on);
+    /// Whether this is a maslikhat election in which party lists fill some or all seats, under this law.
+    pub(crate) fn has_local_lists(&self, edition: Option<&Edition>) -> bool {
         self.kind == DraftKind::Maslikhat && edition.is_some_and(|edition| edition.maslikhat_lists().is_some())
     }
 
@@ -194,9 +192,9 @@ impl DraftChoices {
         self.kind.in_constituencies() || (self.kind == DraftKind::Custom && !lists)
     }
 
-    /// Whether any option refers to the rows or columns of a table, and so applies to a single table.
-    pub(crate) fn tells_of_a_table(&self) -> bool {
-        !self.columns.is_empty() || self.votes_each.is_some() || self.contest.is_some() || self.reading.is_some()
+    /// Whether an option picks among the contests or readings of one table, and so applies to one sheet of a workbook.
+    pub(crate) fn picks_one_sheet(&self) -> bool {
+        self.contest.is_some() || self.reading.is_some()
     }
 
     /// The likely number of votes per voter: one per seat if there are several seats, else one per candidate.

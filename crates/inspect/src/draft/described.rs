@@ -1,11 +1,13 @@
 //! Translates the reading of a table of totals into a `[[source]]` of `election.toml` that needs no `layout`.
 
 mod numbers;
+mod quirks;
 mod rows;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashSet;
+use saylau_columns::cell::is_spreadsheet_error;
 use saylau_reading::grid::Class;
 use saylau_reading::words::{self, Header};
 use saylau_reading::{Reading, Table};
@@ -23,7 +25,7 @@ use crate::open::OpenTable;
 use crate::source::TableFormat;
 use crate::taken::TableReading;
 use crate::totals::headed::is_spelt_twice;
-use crate::{DraftChoices, DraftKind, accounts};
+use crate::{DraftChoices, DraftKind};
 
 pub(super) const EMPTY: Message = say!("empty cells count as no votes");
 
@@ -143,7 +145,7 @@ impl TotalsLayout {
             described.no_votes = taken.non_vote_columns();
         } else {
             (described.choice, described.votes) = (positions(&roles.choices), positions(&roles.votes));
-            described.account_cells = accounts::among_choices(reading);
+            described.account_cells = taken.account_rows.clone();
             described.spellings = spellings(table, &roles.choices);
             described.empty_is_zero = described.blank > 0 && !taken.has_unreported();
         }
@@ -163,7 +165,14 @@ impl TotalsLayout {
         if described.parts.iter().any(|part| described.votes.contains(part)) {
             described.says.push(say!("each candidate has several rows in a station; they are added up"));
         }
-        Some(described)
+        // Who picks a reading has answered the question about its totals.
+        if taken.is_chosen && reading.misfit.is_none() {
+            for (column, cells) in std::mem::take(&mut described.total) {
+                described.drop.entry(column).or_default().extend(cells);
+            }
+        }
+        described.add_untidy_spellings(taken);
+        described.covers_quirks(taken).then_some(described)
     }
 
     /// Adds drop rules for the notes among the data rows. Returns `None` if the contests are named by such title rows,
@@ -214,7 +223,11 @@ impl TotalsLayout {
             return Self { header: (1, 1), written: written(headers), tables, ..Self::default() };
         }
         let header = table.head_line.map_or((0, 0), |last| ((last + 1).saturating_sub(table.head.len() as u64), last));
-        let data = table.lines.first().copied().zip(table.lines.last().copied());
+        // A damaged row stays among the data, so that the engine sees it.
+        let damaged =
+            table.others.iter().filter(|(_, class)| matches!(class, Class::SetAside(_))).map(|(line, _)| line);
+        let ends = damaged.chain(table.lines.first()).chain(table.lines.last()).copied();
+        let data = ends.clone().min().zip(ends.max());
         let beside = |(first, last): &(u64, u64)| {
             table.others.iter().any(|(line, _)| line > last || (header.1 + 1..*first).contains(line))
         };
@@ -267,6 +280,7 @@ impl TotalsLayout {
         let lacks = self.blank > 0 && !self.accounts.contains_key(&Account::Valid) && !choices.kind.in_constituencies();
         self.listed =
             choices.answers() || (is_one && self.is_full && (by_law || self.choice.is_empty())) || (by_law && lacks);
+        self.empty_is_zero |= self.listed && !self.is_full;
         if self.choice.is_empty() && self.blank > 0 && !self.listed {
             self.says.push(EMPTY);
         }
@@ -281,34 +295,6 @@ impl TotalsLayout {
     /// Makes the draft list the options explicitly, and clears the remarks.
     pub(crate) fn listed(self) -> Self {
         Self { listed: true, says: Vec::new(), ..self }
-    }
-
-    /// Turns the subtotal rows into dropped rows. Returns whether there were any.
-    pub(crate) fn pass_over_totals(&mut self) -> bool {
-        let total = std::mem::take(&mut self.total);
-        let has_any = !total.is_empty();
-        for (column, cells) in total {
-            self.drop.entry(column).or_default().extend(cells);
-        }
-        has_any
-    }
-
-    /// Stops using the `mistaken` ballot accounts, which count something else. Returns whether the table had any.
-    pub(crate) fn leave_out(&mut self, mistaken: &[Account]) -> bool {
-        let (columns, cells): (BTreeMap<_, _>, BTreeMap<_, _>);
-        (columns, self.accounts) =
-            std::mem::take(&mut self.accounts).into_iter().partition(|(account, _)| mistaken.contains(account));
-        (cells, self.account_cells) =
-            std::mem::take(&mut self.account_cells).into_iter().partition(|(_, account)| mistaken.contains(account));
-        let has_any = !columns.is_empty() || !cells.is_empty();
-        self.says.extend(has_any.then(|| accounts::unchecked_warning(mistaken)));
-        let is_free = |at: &usize| self.choice.is_empty() && self.accounts.values().all(|others| !others.contains(at));
-        let free: Vec<usize> = columns.into_values().flatten().filter(is_free).collect();
-        self.no_votes.extend(free);
-        if let ([choice], false) = (&self.choice[..], cells.is_empty()) {
-            self.drop.entry(*choice).or_default().extend(cells.into_keys());
-        }
-        has_any
     }
 }
 
@@ -395,7 +381,7 @@ fn contests(table: &Table, reading: &Reading, ids: &BTreeMap<String, String>, al
 /// The placeholder texts in `columns` that mean that a cell has no figure.
 fn empty_placeholders(table: &Table, columns: &[usize]) -> impl Iterator<Item = String> {
     let texts = columns.iter().flat_map(|at| &table.columns[*at].texts[1..]);
-    texts.filter(|text| words::is_nothing(text)).map(ToString::to_string)
+    texts.filter(|text| words::is_nothing(text) && !is_spreadsheet_error(text)).map(ToString::to_string)
 }
 
 /// The set of (contest, choice) index pairs: who stands in which contest.

@@ -210,7 +210,7 @@ impl<'c> LooseColumn<'c> {
     }
 
     fn dates_the_vote(&self) -> bool {
-        self.values.len() <= MAX_CATEGORIES && !has(self.header(), "other-day")
+        (self.role == Some(Role::Time) || self.values.len() <= MAX_CATEGORIES) && !has(self.header(), "other-day")
     }
 
     /// The `--column` option that confirms the column's current role.

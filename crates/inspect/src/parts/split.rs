@@ -41,8 +41,9 @@ fn split_by_cells(part: &Part, column: &Column, cells: &[&str]) -> [Part; 2] {
 /// Whether the election may have a runoff and a header of the first file mentions a round.
 pub(super) fn is_headed_by_rounds(request: &Request) -> bool {
     let (choices, Some(path)) = (&request.choices, request.paths.first()) else { return false };
-    let has_runoff =
-        choices.kind == DraftKind::President || choices.kind.in_constituencies() || choices.has_both_votes();
+    let has_runoff = choices.kind == DraftKind::President
+        || choices.kind.in_constituencies()
+        || choices.has_both_votes(request.law());
     let head = || Head::open(path, &open::wanted("", &request.look).ok()?).ok().flatten();
     (has_runoff || choices.rule == Some(DraftRule::Majority))
         && !request.hints.is_runoff
@@ -148,7 +149,7 @@ struct VoteTable<'f> {
 /// Splits `part` into the constituency vote and the list vote; either may be missing. A register goes with both.
 pub(super) fn votes(part: &Part, request: &Request) -> Result<(Option<Part>, Option<Part>), TallyError> {
     let choices = &request.choices;
-    if choices.kind == DraftKind::Majilis && !choices.has_both_votes() {
+    if choices.kind == DraftKind::Majilis && !choices.has_both_votes(request.law()) {
         return Ok((None, Some(part.clone())));
     }
     let (paths, mut found) = (files::expand(&part.paths)?, Vec::new());

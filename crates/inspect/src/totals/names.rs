@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use saylau_columns::cell::is_spreadsheet_error;
 use saylau_columns::headers::{self, Says};
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::words::{self, Header, Word};
@@ -263,7 +264,14 @@ fn check_non_candidates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
         let own = std::mem::take(&mut others[at]);
         let wins = || paper.changes_outcome(&others, paper.invalid().saturating_add(own));
         let stands = || say!("{}    a candidate or list of this name", same_option(name, name));
-        if Word::Rest.is(name) && wins() {
+        if is_spreadsheet_error(name) {
+            let place = paper.places.iter().find(|place| place.figures.iter().any(|figure| figure.name == at));
+            let question = say!(
+                "“{name}” is a spreadsheet's error. Whose votes does it have in {}?",
+                place.map(PlaceResult::called).unwrap_or_default()
+            );
+            ledger.ask(&paper.file(), sanitized(&question), [say!("Correct the file."), sanitized(&stands())]);
+        } else if Word::Rest.is(name) && wins() {
             let question =
                 say!("“{name}” would be elected or take part in a runoff. Is it several who are counted together?");
             let way = say!("{}    yes: the ballots were cast, and elect nobody", invalid_option(name));

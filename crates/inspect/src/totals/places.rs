@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use rustc_hash::FxHashMap;
+use saylau_columns::numbering::Numbering;
 use saylau_reading::grid::Class;
 use saylau_reading::words;
 use saylau_sheets::alike::fold;
@@ -48,6 +49,7 @@ pub(super) fn check(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     if request.choices.decides() && !paper.places[0].taken.reading.facts.ballots {
         check_duplicates(paper, request, ledger);
         check_shared_stations(paper, ledger);
+        check_unnumbered(paper, request, ledger);
         check_missing_rows(paper, ledger);
     }
 }
@@ -157,6 +159,31 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
         say!("{}    no, each stands alone", own.join(" "))
     };
     ledger.ask(&again.taken.open.called(), question, [yes, no].iter().map(sanitized));
+}
+
+/// Asks about the only place without a number if it outvotes all stations together, as their total does when one of
+/// them is missing.
+fn check_unnumbered(paper: &Paper, request: &Request, ledger: &mut Ledger) {
+    let Some(largest) = paper.places.iter().max_by_key(|place| place.votes()) else { return };
+    let others = || paper.places.iter().filter(|place| !std::ptr::eq(*place, largest));
+    if others().count() < 2 || largest.votes() <= sum(others().map(PlaceResult::votes)) {
+        return;
+    }
+    let numbering = Numbering::of(others().filter_map(|place| place.station().pop()));
+    let is_numbered = |place: &PlaceResult| place.station().last().is_some_and(|label| numbering.has(label));
+    // Remote voting may be named by its place alone, and be of any size.
+    let own = largest.taken.station.last().map(|at| largest.taken.table.columns[*at].text(largest.row));
+    let label = own.filter(|label| !label.is_empty() && !numbering.has(label) && !is_said(label, request));
+    if let Some(label) = label.filter(|_| others().all(is_numbered)) {
+        let question =
+            say!("{} has no number, and more votes than all stations together. Is it a total?", largest.called());
+        let skip = skip_option(paper, largest).map(|option| say!("{}    leave these rows out", option));
+        let ways = [
+            say!("If so, add the stations that it sums and the file lacks."),
+            say!("{}    no, each stands alone", same_option(label, label)),
+        ];
+        ledger.ask(&paper.file(), question, ways.into_iter().chain(skip).map(|way| sanitized(&way)));
+    }
 }
 
 /// Warns of a station that two tables may both report. They may name it by different columns, so that the count takes

@@ -472,7 +472,11 @@ impl Judged<'_> {
             let all = contest.iter().fold(0_u128, |sum, standing| sum.wrapping_add(standing.print));
             let needed = REPEAT_EVIDENCE + bits(contest.len() as u64);
             let is_whole = |standing: &&PlaceFingerprint| {
-                standing.weight > needed && (3..=MOST_LEVELS).any(|levels| standing.print.wrapping_mul(levels) == all)
+                // The average of a few stations is such a fraction of their sum too, but a whole exceeds each of its parts.
+                standing.weight > needed
+                    && (3..=MOST_LEVELS)
+                        .any(|levels| contest.len() as u128 > levels && standing.print.wrapping_mul(levels) == all)
+                    && contest.iter().all(|other| other.weight <= standing.weight)
             };
             let Some(whole) = contest.iter().find(is_whole) else { return Vec::new() };
             wholes.insert(whole.contest, whole.place);

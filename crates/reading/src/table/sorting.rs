@@ -78,10 +78,14 @@ impl<'g> RowClassifier<'g> {
             .unwrap_or(0);
         // Rows may end at their last candidate, while the header is as wide as the longest of them.
         let header = grid.widths.iter().map(|cells| usize::from(*cells)).find(|cells| *cells >= width);
+        // A header that names all its columns keeps them, however many rows are short.
+        let is_named = |cells: usize| {
+            let row = grid.widths.iter().position(|own| usize::from(*own) == cells).map(|row| grid.row(row, cells));
+            row.is_some_and(|row| !row.contains(&"") && row.iter().any(|cell| words::is_header(cell)))
+        };
         let width = header
             .filter(|cells| {
-                widths[*cells] > 2
-                    && ratio(widths[*cells], widths[width]) > FEW
+                ((widths[*cells] > 2 && ratio(widths[*cells], widths[width]) > FEW) || is_named(*cells))
                     && MIN_WIDTH_PERCENT * cells <= 100 * width
             })
             .unwrap_or(width);
@@ -169,7 +173,7 @@ impl<'g> RowClassifier<'g> {
             head.push(body[next]);
             next += 1;
         }
-        if !head.is_empty() && next + 1 < body.len() && self.numbers_columns(body[next]) {
+        if !head.is_empty() && next + 1 < body.len() && self.numbers_columns(body[next], body[next + 1]) {
             self.others.push((self.grid.line(body[next]), Class::Header));
             next += 1;
         }
@@ -191,11 +195,13 @@ impl<'g> RowClassifier<'g> {
         filled().count() > 1 && filled().all(above) && 2 * self.filled[next] as usize > self.width
     }
 
-    /// Whether a row below the header only numbers the columns: 1, 2, 3 and so on.
-    fn numbers_columns(&self, row: usize) -> bool {
+    /// Whether a row below the header only numbers the columns: 1, 2, 3 and so on. If the `next` row begins with 2,
+    /// it is station 1.
+    fn numbers_columns(&self, row: usize, next: usize) -> bool {
         let cells = self.grid.row(row, self.width).into_iter().filter(|cell| !cell.is_empty());
         let cells: Vec<&str> = cells.collect();
         cells.len() >= MIN_NUMBERED_COLUMNS
+            && self.grid.stores[0].text(next) != "2"
             && ratio(cells.len(), self.width) > HALF
             && cells.iter().zip(1_usize..).all(|(cell, number)| *cell == number.to_string())
     }
@@ -223,7 +229,11 @@ impl<'g> RowClassifier<'g> {
         };
         // A header may contain numbers, such as of lists, if it also has two words above numeric columns, or if they
         // are years.
-        let years = || above.is_empty() && (self.are_years(rows, numeric) || heads_names() || heads_sizes());
+        let heads_stations =
+            || numeric.iter().any(|at| words::Word::Poll.heads(cells[*at]) && !cells[*at].contains(char::is_numeric));
+        let years = || {
+            above.is_empty() && (heads_stations() || self.are_years(rows, numeric) || heads_names() || heads_sizes())
+        };
         if ratio(digits, numeric.len()) > MAX_NUMBERS_IN_HEADER && (!above.is_empty() || there < digits + 2) && !years()
         {
             return false;

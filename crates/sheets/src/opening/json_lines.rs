@@ -5,6 +5,7 @@ use std::io::{self, BufRead, BufReader, Cursor, Read};
 
 use serde::de::{Deserialize, Deserializer, MapAccess, Visitor};
 use serde_json::Value;
+use serde_json::value::RawValue;
 
 use crate::sheet::BYTE_ORDER_MARK;
 use crate::width::{LONGEST_HEADER, MOST_COLUMNS};
@@ -13,15 +14,15 @@ use crate::width::{LONGEST_HEADER, MOST_COLUMNS};
 const TELLING: usize = 2;
 
 /// The members of an object in the order in which they are written.
-struct Object(Vec<(String, Value)>);
+struct Object<'de>(Vec<(String, &'de RawValue)>);
 
-impl<'de> Deserialize<'de> for Object {
+impl<'de> Deserialize<'de> for Object<'de> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         deserializer.deserialize_map(Self(Vec::new()))
     }
 }
 
-impl<'de> Visitor<'de> for Object {
+impl<'de> Visitor<'de> for Object<'de> {
     type Value = Self;
 
     fn expecting(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
@@ -37,7 +38,16 @@ impl<'de> Visitor<'de> for Object {
 }
 
 fn object(line: &[u8]) -> Option<Vec<(String, Value)>> {
-    serde_json::from_slice::<Object>(line.strip_prefix(BYTE_ORDER_MARK).unwrap_or(line)).ok().map(|object| object.0)
+    let Object(members) = serde_json::from_slice(line.strip_prefix(BYTE_ORDER_MARK).unwrap_or(line)).ok()?;
+    let value = |written: &str| {
+        // As a number, one beyond 64 bits would be rounded, and the numbers of different ballots would become one.
+        if written.bytes().all(|byte| byte.is_ascii_digit()) {
+            Some(Value::from(written))
+        } else {
+            serde_json::from_str(written).ok()
+        }
+    };
+    members.into_iter().map(|(key, written)| Some((key, value(written.get())?))).collect()
 }
 
 /// The keys in the beginning of a text, as they first come; nothing where it is no flat JSON lines.

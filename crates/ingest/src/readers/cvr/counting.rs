@@ -538,7 +538,7 @@ impl Take for CvrCounter<'_> {
     }
 
     fn is_revised(&self) -> bool {
-        self.source.ballots.revision > Some(1)
+        self.source.is_revised()
     }
 
     fn needs_digest(&self) -> bool {

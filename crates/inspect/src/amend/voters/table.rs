@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use saylau_columns::cell::{self, Written};
 use saylau_columns::words::begins_total;
 use saylau_sheets::alike::fold;
 use saylau_sheets::error::Error;
@@ -45,8 +46,11 @@ impl VoterCounts {
     }
 }
 
-/// Parses a whole number, allowing spaces as thousands separators.
+/// Parses a whole number, allowing spaces or commas as thousands separators.
 pub(crate) fn whole_number(text: &str) -> Option<u64> {
+    if let (Written::Grouped(','), number) = cell::read(text) {
+        return number;
+    }
     words::whole(&text.replace(char::is_whitespace, "")).parse().ok().filter(|_| !text.starts_with('+'))
 }
 
@@ -251,6 +255,7 @@ impl VoterTable {
         let has = |fits: fn(&String) -> bool| self.rows().any(|row| fits(&row[self.column]));
         let marks = [
             ("thousands", " ", has(|cell| cell.contains(char::is_whitespace))),
+            ("thousands", ",", has(|cell| cell.contains(','))),
             ("decimal", ".", has(|cell| cell.ends_with(".0"))),
         ];
         let marks: InlineTable = marks.into_iter().filter_map(|(key, mark, has)| has.then_some((key, mark))).collect();

@@ -1,12 +1,13 @@
 //! Optional columns in a table of candidates: withdrawal, order of registration and length of a party list.
 
 use jiff::civil::Date;
+use saylau_columns::words::is_nothing;
 use saylau_sheets::error::Error;
 use saylau_tally::message::say;
 
 use super::List;
 use crate::Role;
-use crate::describe::words::{has, is_marked, is_second, whole};
+use crate::describe::words::{has, is_all, is_marked, is_second, whole};
 use crate::draft::options::visible;
 use crate::ledger::days_in;
 
@@ -76,6 +77,19 @@ impl FactColumns {
 
     /// Reads the [`Facts`] of each of `rows`.
     pub(super) fn read(self, list: &List, rows: &[Vec<String>]) -> Result<Vec<Facts>, Error> {
+        if let Some(at) = self.withdrawal.filter(|at| has(&list.rows[0][*at], "withdrawn")) {
+            let is_known = |cell: &str| {
+                withdrawal(&list.rows[0][at], cell).is_some()
+                    || is_marked(cell).is_some()
+                    || is_denied(cell)
+                    || is_nothing(cell)
+                    || is_all(cell, "counts")
+            };
+            if let Some((row, line)) = list.rows.iter().zip(&list.lines).skip(1).find(|(row, _)| !is_known(&row[at])) {
+                let why = say!("“{}” does not say whether a candidate withdrew", visible(&row[at]));
+                return Err(list.wrong(why, say!("write yes, no or a day such as 2005-11-10 in line {}", *line)));
+            }
+        }
         let places = self.registered.map(|at| registration_order(list, rows, at)).transpose()?.unwrap_or_default();
         let of = |(at, row): (usize, &Vec<String>)| Facts {
             withdrawal: self.withdrawal.and_then(|at| withdrawal(&list.rows[0][at], &row[at])),
@@ -92,15 +106,18 @@ fn earliest_day(cell: &str) -> Option<Date> {
     if cell.contains('/') { days_in(cell).min() } else { days_in(cell).next() }
 }
 
+fn is_denied(cell: &str) -> bool {
+    ["не ", "not "].iter().any(|word| cell.to_lowercase().starts_with(word))
+}
+
 /// Parses a cell as a withdrawal. Under a header such as `withdrawn`, a yes or a date is enough. Words like "second
 /// round" or "after the round" place it before the runoff.
 fn withdrawal(header: &str, cell: &str) -> Option<Withdrawal> {
-    let is_denied = ["не ", "not "].iter().any(|word| cell.to_lowercase().starts_with(word));
     let is_ticked = is_marked(cell) == Some(true) || days_in(cell).next().is_some() || has(cell, "round");
     let is_later = [header, cell]
         .into_iter()
         .any(|text| has(text, "round") && (is_second(text) == Some(true) || has(text, "after")));
-    (!is_denied && (has(cell, "withdrawn") || (has(header, "withdrawn") && is_ticked))).then_some(if is_later {
+    (!is_denied(cell) && (has(cell, "withdrawn") || (has(header, "withdrawn") && is_ticked))).then_some(if is_later {
         Withdrawal::BeforeTheRunoff
     } else {
         Withdrawal::BeforeTheVote

@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use saylau_columns::cell::is_spreadsheet_error;
 use saylau_columns::words::Word;
 use saylau_sheets::alike::fold;
 use saylau_sheets::nearest::{distance, nearest};
@@ -335,7 +336,9 @@ impl NameResolver<'_> {
         let is_of_people = is_by_law && !self.asking.elects_lists() && self.contest.vote != super::Vote::List;
         let is_everywhere = self.votes[name].len() > 2.max(constituencies / WIDESPREAD_ONE_IN)
             || (self.votes[name].len() == constituencies && constituencies > 1);
+        let has_code = || self.values.values().any(|found| found.name == Some(name));
         let why = match role(name) {
+            None if is_spreadsheet_error(name) => say!("it is a spreadsheet's error"),
             Some("write-in") if is_by_law => say!("the law has no names written in"),
             Some("yes" | "no") if is_by_law => say!("it is an answer, and no name"),
             None if is_by_law && Word::Rest.is(name) => say!("it stands for several, and none of them is named"),
@@ -358,6 +361,7 @@ impl NameResolver<'_> {
                 say!("it is found in several constituencies, unlike the other names")
             }
             None if is_of_people
+                && !has_code()
                 && is_one_word(name)
                 && people().count() > 1
                 && people().all(|other| !is_one_word(other)) =>
@@ -366,7 +370,13 @@ impl NameResolver<'_> {
             }
             _ => return None,
         };
-        Some(Doubt { name, why, meant: None, may_stand: true, is_slight: !words::is(name, "doubtful") })
+        Some(Doubt {
+            name,
+            why,
+            meant: None,
+            may_stand: true,
+            is_slight: !words::is(name, "doubtful") && !is_spreadsheet_error(name),
+        })
     }
 }
 

@@ -1,6 +1,8 @@
 //! Drafts the election for tables whose layout `election.toml` cannot express: their figures are copied into a plain
 //! CSV file, which is counted instead.
 
+use std::collections::BTreeMap;
+
 use saylau_reading::invariants::Misfit;
 use saylau_tally::count::Account;
 use saylau_tally::finding::Code;
@@ -11,7 +13,6 @@ use super::super::described::EMPTY;
 use super::super::options::{from_names, visible};
 use super::super::{BallotOption, place};
 use super::{ContestContext, Use, Writer, text};
-use crate::accounts::unchecked_warning;
 use crate::beginning::to_csv;
 use crate::copy::{Copied, Figures, abstains};
 use crate::originals::Originals;
@@ -61,17 +62,13 @@ pub(crate) fn from_copy(copy: &Figures, assumed: &[Assumed], choices: &DraftChoi
         writer.check("", say!("the letters are read as {encoding}; check the names"));
     }
     copy.files.iter().flat_map(|file| file.unseen().remarks()).for_each(|remark| writer.check("", remark));
-    if !copy.mistaken.is_empty() {
-        writer.check("", unchecked_warning(&copy.mistaken));
-    }
+
     if originals.findings.iter().any(|finding| finding.code == Code::CellEmpty) && !choices.answers() {
         writer.check("", EMPTY);
     }
-    for source in &originals.sources {
-        let file = source.path.rsplit(['/', '\\']).next().unwrap_or_default();
-        writer.line(&format!("# Copied from {}, SHA-256 {}", visible(file), source.sha256));
-    }
+
     writer.key("files", &text(&name));
+    writer.line("revision = 2");
     if !misfits.is_empty() {
         writer.key("total", &format!("{{ station = {} }}", text(TOTAL)));
     }
@@ -97,6 +94,13 @@ pub(crate) fn from_copy(copy: &Figures, assumed: &[Assumed], choices: &DraftChoi
         };
         to_csv(&[first, "station", "choice", "votes", "region"], rows.into_iter().map(placed))
     };
+    let digests: BTreeMap<_, _> =
+        copy.files.iter().filter_map(|file| Some((&*file.path, &file.digest.as_ref()?.sha256))).collect();
+    for (path, name) in &files {
+        writer.line("\n[[original]]  # Its figures are counted from the copy.");
+        writer.key("file", &text(name));
+        writer.key("sha256", &text(digests[&**path]));
+    }
     Draft { copy: Some((name, figures)), ..writer.finish(files) }
 }
 

@@ -13,6 +13,7 @@ impl Writer {
         for says in &described.says {
             self.check("", says.clone());
         }
+        self.line("revision = 2");
         if self.has_ballots {
             self.line("use = \"check\"  # the ballots are counted");
         }
