@@ -1,6 +1,7 @@
 //! Tables of totals: known headers bind, one thing has one name, and nothing that a person gives is passed over.
 
 mod damage;
+mod literal;
 mod stated;
 
 use std::collections::BTreeMap;
@@ -33,6 +34,8 @@ struct Certified {
     /// Who has how many votes, by the alphabet.
     votes: String,
     findings: String,
+    /// The text of `election.toml`.
+    draft: String,
 }
 
 impl Election {
@@ -68,6 +71,7 @@ impl Election {
         Certified {
             run,
             votes: votes.join(", "),
+            draft: fs::read_to_string(scratch.path().join("result-election/election.toml")).unwrap_or_default(),
             findings: fs::read_to_string(out.join("findings.csv")).unwrap_or_default(),
         }
     }
@@ -75,7 +79,7 @@ impl Election {
     /// The votes of an election that is certified without a warning.
     #[track_caller]
     fn votes(&self, more: &[&str]) -> String {
-        let Certified { run, votes, findings } = self.certify(more);
+        let Certified { run, votes, findings, .. } = self.certify(more);
         assert_eq!(run.code, Some(0), "{}", run.stderr);
         assert!(!findings.contains("warning"), "{findings}");
         votes

@@ -6,12 +6,12 @@ use super::{CLUB, DEPUTIES, Election, LISTS, PRESIDENT};
 
 const TOTALS: &str = "station,registered,Ash,Elm,invalid\n11,900,340,221,6\n12,850,305,240,8\n";
 
-fn rows(numbers: Range<usize>, row: impl Fn(usize) -> String) -> String {
+pub(super) fn rows(numbers: Range<usize>, row: impl Fn(usize) -> String) -> String {
     numbers.map(|number| row(number) + "\n").collect()
 }
 
 /// Ash has two ballots of three.
-fn choice(number: usize) -> &'static str {
+pub(super) fn choice(number: usize) -> &'static str {
     ["Ash", "Ash", "Elm"][number % 3]
 }
 

@@ -9,11 +9,13 @@ use saylau_reading::column::{Column, Columns, Figure, Groups, Kind};
 use saylau_reading::hints::Is;
 use saylau_reading::tolerance::Tolerance;
 use saylau_reading::{Reading, Table, words};
+use saylau_statement::Vote;
 use saylau_tally::count::{Account, Count};
 use saylau_tally::message::{Message, say};
 use saylau_tally::relations::contradictions;
 
-use crate::given::{AssignedRole, role_of};
+use crate::given::role_of;
+use crate::open::OpenTable;
 
 /// The zero-based column indices of each account. An account with several columns is their sum.
 pub(crate) type Accounts = BTreeMap<Account, Vec<usize>>;
@@ -48,7 +50,7 @@ const MIN_STATIONS: usize = 4;
 const MAX_CONTRADICTED_PERCENT: usize = 90;
 
 /// Finds the account columns of a table: from `--column`, from the headers, and from sums that hold with the votes.
-pub(crate) fn find_accounts(table: &Table, reading: &Reading, given: &[AssignedRole]) -> Accounts {
+pub(crate) fn find_accounts(OpenTable { table, given, statement, .. }: &OpenTable, reading: &Reading) -> Accounts {
     let roles = &reading.roles;
     let mut told = Accounts::new();
     for given in given {
@@ -74,6 +76,24 @@ pub(crate) fn find_accounts(table: &Table, reading: &Reading, given: &[AssignedR
     } else {
         repeated_per_place(table, reading, &free)
     };
+    let stated = |column: &Column| Some((column.at, statement.as_ref()?.role(column.at)?.account()?));
+    // Where no law is applied, votes are still added up beside an account that differs between the rows of a station.
+    let is_by_law = statement.as_ref().is_some_and(|statement| statement.vote() != Vote::Open);
+    let places = LazyCell::new(|| Groups::by(&table.at(&[&roles.places[..], &roles.contests].concat()), table.rows()));
+    let is_used = |(at, _): &(usize, Account)| {
+        is_by_law || roles.votes.is_empty() || places.determines(&table.columns[*at], Tolerance::ButForSlips)
+    };
+    for (at, account) in table.columns.iter().filter(|column| column.texts.len() > 1).filter_map(stated).filter(is_used)
+    {
+        accounts.retain(|other, columns| {
+            columns.retain(|column| *other == account || *column != at);
+            !columns.is_empty()
+        });
+        // Spoilt ballots may stand in further columns.
+        if account != Account::Invalid || !accounts.get(&account).is_some_and(|columns| columns.contains(&at)) {
+            accounts.insert(account, vec![at]);
+        }
+    }
     accounts.extend(told.clone());
     if roles.votes.is_empty() {
         SumFinder { table, votes: &roles.choices }.infer_accounts(&mut accounts, &free);

@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 use jiff::civil::Date;
+use saylau_statement::compile::text;
 use saylau_tally::commission::Role;
 use saylau_tally::count::Account;
 use saylau_tally::text::Id;
 
 use crate::DraftKind;
-use crate::draft::text;
 use crate::members::{Member, Members};
 use saylau_columns::headers::{self, Says};
 

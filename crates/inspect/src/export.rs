@@ -40,7 +40,7 @@ const BALLOT_ID_HEADERS: [&str; 9] = [
 ];
 
 /// The ballot id headers whose values no voting system gives to two records.
-const UNIQUE_ID_HEADERS: [&str; 3] = ["Cast Vote Record", "CvrNumber", "UniqueId"];
+const UNIQUE_ID_HEADERS: [&str; 5] = ["Cast Vote Record", "CvrNumber", "UniqueId", "ImprintedId", "CvrGuid"];
 
 /// The headers of the columns that name a ballot's station or precinct, in order of preference.
 const STATION_HEADERS: [&str; 7] = [

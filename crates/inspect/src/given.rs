@@ -28,7 +28,7 @@ impl AssignedRole {
     /// Builds the equivalent of a `--column` option for zero-based `columns`, on behalf of another option.
     pub(crate) fn new(role: Role, columns: Vec<usize>) -> Self {
         let positions: Vec<String> = columns.iter().map(|at| (at + 1).to_string()).collect();
-        Self { text: format!("{}={}", crate::told::name(role), positions.join(",")), role, columns }
+        Self { text: format!("{}={}", role.option(), positions.join(",")), role, columns }
     }
 
     pub(crate) fn refused(&self, why: Message) -> DraftError {
@@ -112,11 +112,13 @@ fn validate(given: &AssignedRole, all: &[AssignedRole], table: &Table) -> Result
     Ok(())
 }
 
-/// Finishes a table by applying the roles from `--column` and from known headers. `filtered` lists the columns that
+/// Finishes a table by applying the roles from `--column` and from known headers, first the `documented` ones.
+/// `filtered` lists the columns that
 /// `--only` or `--skip` used.
 pub(crate) fn apply_roles(
     mut table: Table,
     given: &[AssignedRole],
+    documented: Vec<(usize, Is)>,
     filtered: &[usize],
     choices: &DraftChoices,
 ) -> Result<Table, DraftError> {
@@ -125,23 +127,8 @@ pub(crate) fn apply_roles(
             versions.refused(say!("its cells do not show which version is the latest; they have to be numbers, days, or words such as “provisional” and “final”"))
         })?;
     }
-    let is = |role: Role| match role {
-        // Presidential, party-list and referendum votes are summed over all constituencies.
-        Role::Constituency if !choices.splits() => Is::Header(Header::Place),
-        Role::Station | Role::Region | Role::Place => Is::Header(Header::Place),
-        Role::Constituency | Role::Contest => Is::Header(Header::Contest),
-        Role::Choice => Is::Header(Header::Choice),
-        Role::Party => Is::Header(Header::Party),
-        Role::Votes => Is::Header(Header::Votes),
-        Role::Ballot => Is::Header(Header::Ballot),
-        Role::Option => Is::Option,
-        Role::Account(Account::OnList) => Is::Account(words::Account::Electors),
-        Role::Account(Account::InBoxes) => Is::Account(words::Account::Ballots),
-        Role::Account(Account::Invalid | Account::Blank | Account::Overvoted) => Is::Account(words::Account::Invalid),
-        Role::Account(Account::Valid) => Is::Account(words::Account::Valid),
-        Role::Account(_) => Is::Account(words::Account::Part),
-        _ => Is::Nothing,
-    };
+    // Presidential, party-list and referendum votes are summed over all constituencies.
+    let is = |role: Role| hint(if role == Role::Constituency && !choices.splits() { Role::Place } else { role });
     // A column with the senders' e-mail addresses is not a place, and must not appear in a result.
     let of_senders = |at: usize| {
         let texts = &table.columns[at].texts;
@@ -149,6 +136,7 @@ pub(crate) fn apply_roles(
     };
     let columns = (0..table.columns.len())
         .filter_map(|at| Some((at, is(role_of(given, at).or_else(|| of_senders(at))?))))
+        .chain(documented)
         .collect();
     let table = table.finished(ColumnHints { columns, votes_each: choices.votes_each });
     let is_constituency = |at: &usize| {
@@ -197,4 +185,23 @@ pub(crate) fn ensure_obeyed(all: &[AssignedRole], table: &Table, reading: &Readi
     Err(given.refused(say!(
         "{rows}, and there a column cannot have this role; if the rows are something else, add --column choice=… --column votes=…, or --column option=…"
     )))
+}
+
+/// A role as the guesser knows it.
+pub(crate) fn hint(role: Role) -> Is {
+    match role {
+        Role::Station | Role::Region | Role::Place => Is::Header(Header::Place),
+        Role::Constituency | Role::Contest => Is::Header(Header::Contest),
+        Role::Choice => Is::Header(Header::Choice),
+        Role::Party => Is::Header(Header::Party),
+        Role::Votes => Is::Header(Header::Votes),
+        Role::Ballot => Is::Header(Header::Ballot),
+        Role::Option => Is::Option,
+        Role::Account(Account::OnList) => Is::Account(words::Account::Electors),
+        Role::Account(Account::InBoxes) => Is::Account(words::Account::Ballots),
+        Role::Account(Account::Invalid | Account::Blank | Account::Overvoted) => Is::Account(words::Account::Invalid),
+        Role::Account(Account::Valid) => Is::Account(words::Account::Valid),
+        Role::Account(_) => Is::Account(words::Account::Part),
+        _ => Is::Nothing,
+    }
 }

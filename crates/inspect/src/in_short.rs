@@ -3,8 +3,8 @@
 
 use saylau_tally::message::{Message, say};
 
+use crate::Role;
 use crate::shown::{Shown, joined, truncated};
-use crate::{Role, told};
 
 /// The most vote columns, or unused columns, that a summary names. A table with more keeps one line per column.
 const MAX_NAMED_COLUMNS: usize = 6;
@@ -34,7 +34,7 @@ impl ColumnSummary {
                 [] => uses.unused.push(quoted),
                 [(role, _)] if holds_votes(*role) => uses.votes.push(quoted),
                 // A documented header needs no label: it is the name of the role.
-                [(role, _)] if *role != Role::Voter && header.eq_ignore_ascii_case(told::name(*role)) => {
+                [(role, _)] if *role != Role::Voter && header.eq_ignore_ascii_case(role.option()) => {
                     uses.others.push(Message::same(header));
                 }
                 _ => uses.others.push(say!("{quoted} ({})", joined(roles.into_iter().map(|(_, said)| said), ", "))),

@@ -5,7 +5,8 @@
 //! each column; all three use one plan, so they always agree. Begin reading at `plan.rs`, which calls the rest:
 //!
 //! - `describe` gives each column its role.
-//! - `ballots` handles ballots of every kind, and `tables` handles totals, which `saylau_reading` interprets.
+//! - `ballots` handles ballots of every kind, and `tables` handles totals, which `stated` reads by their statement
+//!   and `saylau_reading` by guessing.
 //! - `ledger` collects the input that neither of them uses.
 //! - `parts` reads two votes or two rounds separately where necessary.
 //! - `amend` writes into the draft what the user supplies besides the votes.
@@ -38,6 +39,7 @@ mod in_short;
 mod inspected;
 mod ledger;
 mod members;
+mod near;
 mod open;
 mod originals;
 mod parts;
@@ -49,6 +51,7 @@ mod register;
 mod roles;
 mod shown;
 mod source;
+mod stated;
 mod tables;
 mod taken;
 mod tally;
@@ -78,18 +81,21 @@ pub use self::members::Members;
 #[doc(hidden)]
 pub use self::plan::{ByProfile, Plan, Purpose, Request, continued, plan};
 pub use self::profiles::Profile;
-pub use self::roles::{Layout, Role, Roles, Why};
+pub use self::roles::{Layout, Roles, Why};
 #[doc(hidden)]
 pub use self::shown::{Shown, ShownColumn};
 pub use self::tables::sheets_with_votes;
 pub use self::tally::{Proven, Settled, Tally, TallyError, draft, settled, tally};
 #[doc(hidden)]
-pub use self::told::{RowFilter, role_names};
+pub use self::told::RowFilter;
 pub use saylau_columns::cell::Written;
 pub use saylau_columns::column::{Column, ColumnType};
 pub use saylau_columns::relations::{Compared, Relation};
 pub use saylau_cvr::System;
 pub use saylau_cvr::describe::FileContest;
+pub use saylau_statement::Role;
+#[doc(hidden)]
+pub use saylau_statement::role_names;
 
 /// The default limit on how many bytes of text are read.
 pub const BYTES: u64 = 256 << 20;

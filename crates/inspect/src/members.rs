@@ -4,6 +4,7 @@ use std::fmt::Write as _;
 
 use saylau_sheets::error::{Error, Spot};
 use saylau_sheets::input::InputPath;
+use saylau_statement::compile::text;
 use saylau_tally::commission::{Commission, Role};
 use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::public_key::PublicKey;
@@ -11,8 +12,8 @@ use saylau_tally::public_key::PublicKey;
 use crate::InspectOptions;
 use crate::ballots::lists::List;
 use crate::describe::words;
+use crate::draft::in_three_languages;
 use crate::draft::options::visible;
-use crate::draft::{in_three_languages, text};
 
 /// The members of a commission.
 pub struct Members {

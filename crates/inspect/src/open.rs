@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use saylau_columns::words;
 use saylau_cvr::{BEGINNINGS, System, is_table, sets_of};
+use saylau_reading::column::Groups;
 use saylau_reading::hints::Is;
 use saylau_reading::{Grid, Table, grid};
 use saylau_sheets::blocks::Blocks;
@@ -16,6 +17,7 @@ use saylau_sheets::opening::{Digest, Encoding, Members, Opened, Unseen, Wanted, 
 use saylau_sheets::records::{Record, Records, mend_line_ends};
 use saylau_sheets::sheet::BYTE_ORDER_MARK;
 use saylau_sheets::width::{LONGEST_HEADER, refuse_wide};
+use saylau_statement::{Paper, Statement};
 use saylau_tally::finding::ReadAs;
 use saylau_tally::message::{Message, say};
 
@@ -27,7 +29,7 @@ use crate::questions::stray_quote;
 use crate::register::Register;
 use crate::totals::headed;
 use crate::totals::said::{RowOptionEffects, RowOptions};
-use crate::{BYTES, DraftChoices, InspectOptions, LONG_TABLE_SAMPLE_BYTES, TallyError, files};
+use crate::{BYTES, DraftChoices, InspectOptions, LONG_TABLE_SAMPLE_BYTES, TallyError, files, stated};
 
 /// How many bytes at the start of a file are used to detect its type.
 const HEAD_BYTES: u64 = 256 << 10;
@@ -51,6 +53,7 @@ pub(crate) struct File {
     pub digest: Option<Digest>,
     pub delimiter: u8,
     pub text_bytes: u64,
+    pub lacks_line_end: bool,
     /// The first complete lines of the file's text.
     pub beginning: Arc<[u8]>,
 }
@@ -72,6 +75,10 @@ pub(crate) struct OpenTable {
     pub headers: Vec<String>,
     /// The `--column` options that apply to this table.
     pub given: Vec<AssignedRole>,
+    /// What headers, options and the ballot paper state; `None` if the layout is left to the guesser.
+    pub statement: Option<Statement>,
+    /// The rows that the columns of `--column none` tell apart; the table no longer has their cells.
+    pub unused: Option<Groups>,
     /// Whether the file's columns were unpivoted into rows, so that column positions do not match the file's.
     pub is_rearranged: bool,
     /// The effects of `--only`, `--skip`, `--same` and `--invalid` on this table.
@@ -200,8 +207,20 @@ impl Opener<'_> {
                 let grid = Grid::read(&head[..], delimiter).map_err(|error| explain(&called, error))?;
                 let (delimiter, text_bytes) = (delimiter.unwrap_or_else(|| grid::delimiter(&head)), head.len() as u64);
                 let (path, name, beginning) = (path.clone(), name.clone(), head.into());
-                self.grids
-                    .push((grid, File { path, name, wanted, read_as, digest: None, delimiter, text_bytes, beginning }));
+                self.grids.push((
+                    grid,
+                    File {
+                        path,
+                        name,
+                        wanted,
+                        read_as,
+                        digest: None,
+                        delimiter,
+                        text_bytes,
+                        lacks_line_end: false,
+                        beginning,
+                    },
+                ));
                 return Ok(());
             }
         }
@@ -250,9 +269,11 @@ impl Opener<'_> {
         }
         self.left = text.limit().saturating_sub(1);
         let delimiter = self.look.delimiter.unwrap_or_else(|| grid::delimiter(&head));
-        let (path, name) = (path.to_owned(), name.to_owned());
-        self.grids
-            .push((grid, File { path, name, wanted, read_as, digest, delimiter, text_bytes, beginning: head.into() }));
+        let (path, name, lacks_line_end) = (path.to_owned(), name.to_owned(), grid.lacks_line_end());
+        self.grids.push((
+            grid,
+            File { path, name, wanted, read_as, digest, delimiter, text_bytes, lacks_line_end, beginning: head.into() },
+        ));
         Ok(())
     }
 
@@ -301,7 +322,12 @@ fn build_tables(
         said.invalid_columns(&table, &mut given);
         let names = |table: &Table| table.columns.iter().map(|column| column.name.clone()).collect::<Vec<_>>();
         let untold = names(&table);
-        let mut table = given::apply_roles(table, &given, &applied.filtered, choices)?;
+        let statement = state(&table, &given, said.paper, choices);
+        let mut unused = table.at(&given::columns(&given, Role::Beside));
+        unused.retain(|column| stated::may_split_figures(&Statement::default(), column));
+        let unused = (!unused.is_empty()).then(|| Groups::by(&unused, table.rows()));
+        let documented = statement.iter().flat_map(|statement| stated::hints(statement, &table)).collect();
+        let mut table = given::apply_roles(table, &given, documented, &applied.filtered, choices)?;
         let is_rearranged = table.has_people_side_by_side() || table.columns.len() < untold.len();
         // A column that its role empties, such as one of remarks, keeps its header.
         let is_emptied = |(name, header): (&String, &String)| name.is_empty() && !header.is_empty();
@@ -312,7 +338,19 @@ fn build_tables(
         headed::join_contests(&mut table);
         let apart = headed::spelt_twice(&table, choices).map(|at| (at, Is::Header(words::Header::Contest)));
         let table = given::with_roles(table, apart.into_iter().collect());
-        Ok(OpenTable { table, files, headers, given, is_rearranged, applied, untidy: untidy.clone(), is_unwrapped })
+        let statement = statement.filter(|_| !is_rearranged);
+        Ok(OpenTable {
+            table,
+            files,
+            headers,
+            given,
+            statement,
+            unused,
+            is_rearranged,
+            applied,
+            untidy: untidy.clone(),
+            is_unwrapped,
+        })
     };
     joined.into_iter().enumerate().map(finished).collect()
 }
@@ -476,4 +514,12 @@ impl OpenTable {
         };
         of_files.into_iter().flat_map(rows).collect()
     }
+}
+
+/// States what the headers of a table, the options and the ballot paper say of it, if that is enough.
+fn state(table: &Table, given: &[AssignedRole], paper: Option<&Paper>, choices: &DraftChoices) -> Option<Statement> {
+    let headers: Vec<&str> = table.columns.iter().map(|column| column.name.as_str()).collect();
+    let options: Vec<_> = (0..headers.len()).filter_map(|at| Some((at, given::role_of(given, at)?))).collect();
+    let statement = Statement::new(&headers, &options, &paper.cloned().unwrap_or_default(), choices.vote());
+    stated::applies(&statement, table).then_some(statement)
 }

@@ -1,10 +1,15 @@
 //! Finds the columns that together identify a station, since station numbers often restart in every region.
 
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 
 use saylau_columns::headers::{self, Says};
 use saylau_reading::column::Groups;
 use saylau_reading::{Table, words};
+use saylau_sheets::alike::fold;
+use saylau_statement::Role;
+
+use crate::taken::TableReading;
 
 /// Picks a small subset of the columns `places` that distinguishes the rows as well as all of them do. It includes
 /// those that the user `named`, or else the one headed as the station, so that a register and its protocols name
@@ -44,6 +49,38 @@ pub(crate) fn station(table: &Table, places: &[usize], named: &[usize]) -> Vec<u
     station
 }
 
+/// Names stations with their stated region and constituency in all tables, if two tables have one number in
+/// different ones.
+pub(crate) fn tell_stations_apart(results: &mut [TableReading]) {
+    let areas = |taken: &TableReading| {
+        let statement = taken.open.statement.as_ref()?;
+        let is_area = |at: &usize| matches!(statement.role(*at), Some(Role::Region | Role::Constituency));
+        let areas: Vec<usize> = taken.reading.roles.places.iter().copied().filter(is_area).collect();
+        Some(areas).filter(|areas| !areas.is_empty() && statement.has(Role::Station))
+    };
+    let Some(areas) = results
+        .iter()
+        .map(areas)
+        .collect::<Option<Vec<_>>>()
+        .filter(|all| all.len() > 1 && all.iter().all(|own| own.len() == all[0].len()))
+    else {
+        return;
+    };
+    let mut homes = BTreeMap::new();
+    let is_shared = results.iter().zip(&areas).any(|(taken, areas)| {
+        let cells = |columns: &[usize], row: u32| {
+            taken.table.at(columns).iter().map(|column| fold(column.text(row as usize))).collect::<Vec<_>>()
+        };
+        taken.reading.facts.list.chunk_by(|one, next| one.place == next.place).any(|place| {
+            let home = cells(areas, place[0].row);
+            *homes.entry(cells(&taken.station, place[0].row)).or_insert_with(|| home.clone()) != home
+        })
+    });
+    for (taken, areas) in results.iter_mut().zip(areas).filter(|_| is_shared) {
+        taken.station.retain(|at| !areas.contains(at));
+        taken.station.splice(0..0, areas);
+    }
+}
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -8,6 +8,7 @@ use saylau_reading::words::{self, Account, Header, Word};
 use saylau_reading::{Question, Reading, Verdict};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::input::InputPath;
+use saylau_statement::{Role, documented};
 use saylau_tally::message::{Message, say};
 use saylau_tally::titles::seats_in;
 
@@ -16,7 +17,7 @@ use crate::open::OpenTable;
 use crate::register::Register;
 use crate::shown::{self, joined, sanitized};
 use crate::taken::TableReading;
-use crate::{DraftChoices, DraftError, DraftKind, TallyError};
+use crate::{DraftChoices, DraftError, DraftKind, TallyError, stated};
 
 /// The most characters of a row that a question quotes.
 const MAX_QUOTED_CHARS: usize = 60;
@@ -39,6 +40,7 @@ pub(crate) fn choose_reading<'t>(
         TableReading::ensure_no_duplicate_file(open, reading)?;
         given::ensure_obeyed(&open.given, &open.table, reading)?;
     }
+    let mut has_doubtful_leader = false;
     let reading = match (verdict, choices.reading) {
         (Verdict::Read(reading), None | Some(1)) => *reading,
         (Verdict::Ask(mut question), Some(number)) if (1..=question.readings.len()).contains(&number) => {
@@ -68,10 +70,16 @@ pub(crate) fn choose_reading<'t>(
             reading.notes.insert(0, question.text);
             reading
         }
+        (Verdict::Ask(mut question), None)
+            if check == "form" && stated::has_only_names(open, &question.readings, choices) =>
+        {
+            has_doubtful_leader = true;
+            question.readings.swap_remove(0)
+        }
         (Verdict::Ask(question), None) => return Err(unclear(open, question, check, choices).into()),
     };
     given::ensure_obeyed(&open.given, &open.table, &reading)?;
-    let taken = TableReading::new(open, reading, choices.reading.is_some());
+    let taken = TableReading { has_doubtful_leader, ..TableReading::new(open, reading, choices.reading.is_some()) };
     unclosed_quote_question(&taken).or_else(|| second_table_question(&taken).map(Into::into)).map_or(Ok(taken), Err)
 }
 
@@ -271,4 +279,42 @@ fn second_table_question(taken: &TableReading) -> Option<DraftError> {
             "\n  No option can settle this. Save each table as a file of its own, and count them one at a time, or together if they are of one election."
         ),
     })
+}
+
+/// The error for a row that is so much shorter than its documented header that one of the two looks like a note.
+pub(crate) fn lost_cells(open: &OpenTable) -> Option<Error> {
+    let table = &open.table;
+    let is_unread = |class: Class| class == Class::Note || table.head_line.is_none();
+    let notes = table.others.iter().filter(|(_, class)| is_unread(*class)).map(|(line, _)| *line);
+    if table.turned || open.is_unwrapped || open.files[0].sheet().is_some() {
+        return None;
+    }
+    let rows = open.rows(notes.chain(table.lines.first().copied()).chain(table.head_line));
+    let is_header = |cells: &[String]| {
+        !cells.contains(&String::new())
+            && cells.len() > 2
+            && cells.iter().filter_map(|cell| documented(cell)).any(Role::is_place)
+    };
+    let (&first, header) = rows.iter().find(|(_, row)| is_header(&row.cells))?;
+    let is_lost = |line: u64, cell: &String| match table.head_line {
+        Some(head) if head >= first => {
+            // A lone cell right below the data, like those above it. Without a line end it has a warning of its own.
+            table.lines.binary_search(&(line - 1)).is_ok()
+                && !open.files[table.place(line).0].lacks_line_end
+                && documented(&header.cells[0]).is_some()
+                && (cell.parse::<u64>().is_ok() || table.columns[0].texts[1..].iter().any(|text| **text == **cell))
+        }
+        _ => line == first + 1,
+    };
+    let expected = header.cells.len();
+    let (line, row) =
+        rows.range(first + 1..).find(|(line, row)| row.cells.len() < expected && is_lost(**line, &row.cells[0]))?;
+    let (file, line) = table.place(*line);
+    Some(wrong_length(&open.files[file].path, line, row.cells.len(), expected))
+}
+
+/// The error for a row with another number of `cells` than its header.
+pub(crate) fn wrong_length(path: &InputPath, line: u64, cells: usize, expected: usize) -> Error {
+    let why = say!("the row has {cells} {cells|cell|cells}, and the header has {expected}");
+    Error::new(ErrorKind::Syntax, format!("{}:{line}", path.display()), why).help(say!("Correct the file."))
 }

@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use saylau_columns::headers::{self, Says};
 use saylau_reading::Table;
 use saylau_reading::column::{Column, Groups, Kind};
+use saylau_statement::compile::RowMarkers;
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
-use crate::draft::RowMarkers;
 use crate::places::station;
 use crate::taken::TableReading;
 use crate::{Layout, Role, Roles, Why};

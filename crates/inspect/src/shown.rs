@@ -85,7 +85,7 @@ pub struct ShownColumn {
 impl ShownColumn {
     /// The name of the column's role, as `--column` takes it.
     pub fn role_name(&self) -> &'static str {
-        self.role.map_or("none", crate::told::name)
+        self.role.map_or("none", Role::option)
     }
 }
 
@@ -351,7 +351,7 @@ fn equivalent_options(taken: &TableReading, choices: &DraftChoices) -> Option<St
     };
     for (at, (role, _)) in taken.roles().columns.into_iter().enumerate().filter(|(_, (role, _))| *role != Role::Empty) {
         let is_district = choices.kind.in_constituencies() && TotalsLayout::district(taken) == Some(at + 1);
-        add(crate::told::name(if is_district { Role::Constituency } else { role }), at);
+        add(if is_district { Role::Constituency } else { role }.option(), at);
     }
     roles.sort_by_key(|(name, _)| *name == "none");
     let range = |run: &[usize]| match run {

@@ -1,12 +1,11 @@
 //! The input files as the `[[source]]` tables of `election.toml` will describe them.
 
-use std::collections::BTreeMap;
-
 use crate::draft::reported::Remarks;
-use crate::draft::{NumberFormat, TotalsLayout, headers};
+use crate::draft::{TotalsLayout, headers, number_format};
 use crate::open::OpenTable;
 use crate::register::Register;
 use saylau_sheets::input::InputPath;
+use saylau_statement::compile::{BallotSource, TableFormat};
 
 /// A group of files with the same columns, and what they contain.
 #[derive(Clone)]
@@ -36,18 +35,8 @@ pub(crate) struct Opening {
 pub(crate) enum Contents {
     Results(Box<TotalsLayout>),
     /// Ballots from a form or an export.
-    Ballots(Box<crate::ballots::sources::Source>),
+    Ballots(Box<BallotSource>),
     Register(Register, TableFormat),
-}
-
-/// The format of a table: its headers, number format and header rows.
-#[derive(Clone, Default)]
-pub(crate) struct TableFormat {
-    /// The headers that identify their column better than its position does, keyed by 1-based position.
-    pub headers: BTreeMap<usize, String>,
-    pub numbers: NumberFormat,
-    /// The number of rows above the data.
-    pub header_rows: usize,
 }
 
 impl Source {
@@ -62,7 +51,7 @@ impl Source {
     pub(crate) fn of_register(open: &OpenTable, register: Register) -> Self {
         let written = TableFormat {
             headers: headers(open),
-            numbers: NumberFormat::detect(&open.table, register.on_list),
+            numbers: number_format(&open.table, register.on_list),
             header_rows: open.header_rows(),
         };
         Self::of_table(open, Remarks::default(), Contents::Register(register, written))

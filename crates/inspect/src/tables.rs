@@ -7,13 +7,14 @@ use saylau_cvr::System;
 use saylau_cvr::words::list_ballots_alone;
 use saylau_ingest::Options;
 use saylau_reading::column::Kind;
-use saylau_reading::verdict::{Checked, checked};
+use saylau_reading::verdict::Checked;
 use saylau_reading::{Verdict, words};
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::input::{InputPath, Store};
 use saylau_tally::message::{Message, say};
 
 use crate::attempt::{self, Attempt};
+use crate::ballots::lists::List;
 use crate::draft::reported::Remarks;
 use crate::draft::{self, Assumed, Open, TotalsLayout};
 use crate::export::Export;
@@ -26,7 +27,7 @@ use crate::source::{Contents, Source};
 use crate::taken::{TableReading, TableRoles};
 use crate::totals::said::RowOptions;
 use crate::totals::{self, TotalsCheck};
-use crate::{DraftChoices, DraftError, InspectOptions, TallyError, ballots, copy, grade, shown, typed_lists};
+use crate::{DraftChoices, DraftError, InspectOptions, TallyError, ballots, copy, grade, shown, stated, typed_lists};
 
 /// The opened tables, classified as results, registers or unreadable.
 #[derive(Default)]
@@ -43,7 +44,10 @@ struct ClassifiedTables<'t> {
 pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
     let Request { paths, look, choices, .. } = request;
     let may_be_long = look.described || request.purpose == Purpose::Draft;
-    let mut opened = open::open_with_options(paths, look, choices, RowOptions::from_request(request), may_be_long)?;
+    let paper =
+        request.hints.candidates.as_ref().map(|path| List::read(path, look)).transpose()?.map(|list| list.paper());
+    let said = RowOptions { paper: paper.as_ref(), ..RowOptions::from_request(request) };
+    let mut opened = open::open_with_options(paths, look, choices, said, may_be_long)?;
     let is_meant = |sheet: &str| request.sheets.is_empty() || request.sheets.iter().any(|meant| meant == sheet);
     opened.tables.retain(|open| open.files[0].sheet().is_none_or(is_meant));
     if opened.exports.is_empty() && !opened.tables.is_empty() {
@@ -51,6 +55,9 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, TallyError> {
     }
     if let Some(question) = opened.tables.iter().filter(|_| !look.described).find_map(questions::formulas_question) {
         return Err(question.into());
+    }
+    if let Some(error) = opened.tables.iter().filter(|_| choices.decides()).find_map(questions::lost_cells) {
+        return Err(error.into());
     }
     let (lists, exports): (Vec<_>, Vec<_>) =
         std::mem::take(&mut opened.exports).into_iter().partition(Export::lacks_votes);
@@ -91,7 +98,7 @@ fn plan_one_table(opened: &OpenFiles, lists: &[Export], request: &Request) -> Re
     if open.given.is_empty() && list_ballots_alone(open.headers.iter().map(String::as_str)) {
         return Err(DraftError::NoVotes(open.called()).into());
     }
-    let (table, Checked { verdict, check }) = (&open.table, checked(&open.table));
+    let (table, Checked { verdict, check }) = (&open.table, stated::read(open, choices));
     if let Some(reading) = verdict.first() {
         TableReading::ensure_no_duplicate_file(open, reading)?;
         if let Some(question) = questions::weights_question(open, reading).filter(|_| choices.columns.is_empty()) {
@@ -211,7 +218,7 @@ fn classify_sheets<'t>(
     let (mut sorted, mut asked) = (ClassifiedTables::default(), 0);
     for open in &opened.tables {
         let sheet = open.files[0].sheet().unwrap_or_default();
-        let checked = checked(&open.table);
+        let checked = stated::read(open, choices);
         if !open.given.is_empty() && checked.verdict.first().is_some() {
             sorted.add(choose_reading(open, checked, choices)?);
             continue;
@@ -251,10 +258,11 @@ fn classify<'t>(
             sorted.registers.push((open, register));
             continue;
         }
-        let Checked { verdict, check } = checked(&open.table);
+        let Checked { verdict, check } = stated::read(open, choices);
         match verdict {
             Verdict::Ask(question)
                 if open.given.is_empty()
+                    && (others || !stated::has_votes(open, choices))
                     && (question.readings.is_empty() || others)
                     && (question.readings.is_empty() || question.readings[0].facts.ballots) =>
             {
@@ -282,10 +290,10 @@ fn classify<'t>(
 }
 
 impl<'t> ClassifiedTables<'t> {
-    /// Adds a table, unless another one has the same votes.
+    /// Adds a table, unless it may be a copy or a summary of another one with the same votes.
     fn add(&mut self, taken: TableReading<'t>) {
         let votes = |taken: &TableReading| attempt::expected_votes(std::slice::from_ref(taken), false);
-        if self.results.iter().any(|other| votes(other) == votes(&taken)) {
+        if self.results.iter().any(|other| votes(other) == votes(&taken) && !taken.is_apart_from(other)) {
             let label = label(&taken);
             self.left_out
                 .push(shown::sanitized(&say!("“{label}” has the votes of another table and is not counted again")));
@@ -306,6 +314,7 @@ pub(crate) fn label(taken: &TableReading) -> String {
 
 /// Plans classified tables: checks the results for loose ends, then counts them with the remaining warnings.
 fn plan_classified(mut sorted: ClassifiedTables, exports: &[Export], request: &Request) -> Result<Plan, TallyError> {
+    crate::places::tell_stations_apart(&mut sorted.results);
     let summary = totals::sheets::remove_summary(&mut sorted.results, &request.choices)?;
     let Some(first) = sorted.results.first().filter(|_| exports.is_empty()) else {
         return count_classified(sorted, exports, request);

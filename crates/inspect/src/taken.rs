@@ -1,6 +1,6 @@
 //! A table together with its accepted reading. Everything that is shown or counted of the table derives from it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_columns::cell::is_spreadsheet_error;
 use saylau_columns::headers::{self, Says};
@@ -10,16 +10,18 @@ use saylau_reading::grid::{Aside, Class};
 use saylau_reading::tolerance::Tolerance;
 use saylau_reading::words::{self, Header, Word};
 use saylau_reading::{Reading, Table};
+use saylau_sheets::alike::fold;
 use saylau_sheets::error::Error;
+use saylau_statement::documented;
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 use std::path::PathBuf;
 
 use crate::accounts::{self, Accounts};
 use crate::copy::Copied;
+use crate::describe::words::has_digit;
 use crate::draft::column_names;
 use crate::given::{self, role_of};
-use crate::ledger::documented;
 use crate::open::OpenTable;
 use crate::shown::sanitized;
 use crate::{Layout, Role, Roles, Why, places};
@@ -41,6 +43,8 @@ pub(crate) struct TableReading<'t> {
     pub station: Vec<usize>,
     /// Whether the user chose this reading with `--reading`.
     pub is_chosen: bool,
+    /// Whether the figures of the leader look like voters or ballots, though a name heads them.
+    pub has_doubtful_leader: bool,
 }
 
 /// The column roles and total rows of a table, kept in the plan for later inspection.
@@ -56,7 +60,7 @@ pub(crate) struct TableRoles {
 impl<'t> TableReading<'t> {
     pub(crate) fn new(open: &'t OpenTable, reading: Reading<'t>, is_chosen: bool) -> Self {
         let table = &open.table;
-        let accounts = accounts::find_accounts(table, &reading, &open.given);
+        let accounts = accounts::find_accounts(open, &reading);
         let (named, known) = (given::columns(&open.given, Role::Station), &reading.facts.places);
         // If station numbers are nearly unique, they do not restart per region, and the few duplicates are mistakes.
         let alone = known
@@ -65,7 +69,17 @@ impl<'t> TableReading<'t> {
             .map(|at| vec![known.columns[at].at]);
         let station = alone.unwrap_or_else(|| places::station(table, &reading.roles.places, &named));
         let account_rows = accounts::among_choices(&reading);
-        let mut taken = Self { open, table, reading, accounts, account_rows, mistaken: Vec::new(), station, is_chosen };
+        let mut taken = Self {
+            open,
+            table,
+            reading,
+            accounts,
+            account_rows,
+            mistaken: Vec::new(),
+            station,
+            is_chosen,
+            has_doubtful_leader: false,
+        };
         taken.withdraw_mistaken_accounts();
         taken
     }
@@ -122,6 +136,8 @@ impl<'t> TableReading<'t> {
         let region = self.region();
         let role = |column: &Column| {
             let guessed = self.inferred_role(column, region);
+            let stated = self.open.statement.as_ref().and_then(|statement| statement.role(column.at));
+            let guessed = if stated == Some(guessed.0) { (guessed.0, Why::Header) } else { guessed };
             role_of(&self.open.given, column.at)
                 .map_or(guessed, |role| (if role.account().is_some() { guessed.0 } else { role }, Why::Person))
         };
@@ -180,6 +196,21 @@ impl<'t> TableReading<'t> {
             }
         }
         aside.into_iter().collect()
+    }
+
+    /// Whether both tables state their stations, or else their constituencies, and have none in common.
+    pub(crate) fn is_apart_from(&self, other: &TableReading) -> bool {
+        let labels = |taken: &TableReading, role: Role| {
+            let column = &taken.table.columns[taken.open.statement.as_ref()?.columns(role).pop()?];
+            let rows = taken.reading.facts.list.iter().map(|fact| column.name_of(fact.row as usize));
+            let labels: BTreeSet<String> = rows.collect::<BTreeSet<_>>().into_iter().map(fold).collect();
+            Some(labels).filter(|labels| role != Role::Station || labels.iter().any(|label| has_digit(label)))
+        };
+        [Role::Station, Role::Constituency, Role::Region].into_iter().any(|role| {
+            let has_stations = |taken: &TableReading| labels(taken, Role::Station).is_some();
+            has_stations(self) == has_stations(other)
+                && labels(self, role).zip(labels(other, role)).is_some_and(|(own, others)| own.is_disjoint(&others))
+        })
     }
 
     /// Whether every station belongs to exactly one contest.

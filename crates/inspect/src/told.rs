@@ -3,52 +3,10 @@
 
 use saylau_sheets::nearest::did_you_mean;
 use saylau_sheets::sheet::one_line;
-use saylau_tally::count::Account;
+use saylau_statement::role_names;
 use saylau_tally::message::{Message, say};
 
 use crate::{DraftChoices, DraftError, Role};
-
-/// The role names that `--column` takes, besides the accounts. If a role has two names, the first is printed.
-const ROLES: [(&str, Role); 21] = [
-    ("station", Role::Station),
-    ("region", Role::Region),
-    ("place", Role::Place),
-    ("constituency", Role::Constituency),
-    ("contest", Role::Contest),
-    ("round", Role::Round),
-    ("version", Role::Version),
-    ("ballot", Role::Ballot),
-    ("voter", Role::Voter),
-    ("status", Role::Status),
-    ("time", Role::Time),
-    ("choice", Role::Choice),
-    ("party", Role::Party),
-    ("votes", Role::Votes),
-    ("count", Role::Votes),
-    ("weight", Role::Weight),
-    ("option", Role::Option),
-    ("rank", Role::Rank),
-    ("preference", Role::Preference),
-    ("score", Role::Score),
-    ("none", Role::Beside),
-];
-
-/// The name of a role as `--column` takes it.
-pub(crate) fn name(role: Role) -> &'static str {
-    let named = || ROLES.iter().find(|(_, other)| *other == role).map_or("none", |(name, _)| name);
-    role.account().map_or_else(named, Account::name)
-}
-
-/// Every role name that `--column` takes.
-pub fn role_names() -> impl Iterator<Item = &'static str> {
-    ROLES.iter().map(|(name, _)| *name).chain(Account::ALL.map(Account::name))
-}
-
-/// Parses a `--column` role name.
-pub(crate) fn role(name: &str) -> Option<Role> {
-    let known = ROLES.iter().find(|(other, _)| *other == name).map(|(_, role)| *role);
-    known.or_else(|| Account::from_name(name).map(Role::Account))
-}
 
 /// One parsed `--column` option, whose columns have not yet been looked up in a file.
 #[derive(Clone, Copy)]
@@ -63,7 +21,7 @@ pub(crate) struct ColumnOption<'t> {
 impl<'t> ColumnOption<'t> {
     pub(crate) fn parse(text: &'t str) -> Result<Self, DraftError> {
         let (name, columns) = text.split_once('=').unzip();
-        let told = name.and_then(|name| role(name.trim())).zip(columns);
+        let told = name.and_then(|name| Role::from_option(name.trim())).zip(columns);
         told.map(|(role, columns)| Self { text, role, columns }).ok_or_else(|| {
             let all: Vec<&str> = role_names().collect();
             let meant = did_you_mean(name.unwrap_or(text).trim(), all.iter().copied());

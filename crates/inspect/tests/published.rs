@@ -413,7 +413,7 @@ fn an_office_that_is_named_once_is_that_of_all_below() {
 
 #[test]
 fn a_total_that_its_rows_do_not_make_is_told() {
-    let rows = "Station,Rowan Ash,Lily Beech\n1,100,90\n2,80,120\n3,60,20\nTotal,240,230\n";
+    let rows = "Booth,Rowan Ash,Lily Beech\n1,100,90\n2,80,120\n3,60,20\nTotal,240,230\n";
     let columns = "Candidate,Ward 1,Ward 2,Total\nRowan Ash,100,50,150\nLily Beech,90,80,170\n";
     let said = |table: &str| count(&[("results.csv", table)]).map(|counted| counted.draft.toml);
     for (table, slip, says) in [

@@ -90,11 +90,11 @@ const CHECKS: &[Check] = &[
     Check { name: "held-twice", run: Open(rivals::held_twice) },
 ];
 
-/// The first objection to a reading, with the name of the check that raised it.
-pub(crate) fn objection(table: &Table, proposal: &Proposal) -> Option<(&'static str, Message)> {
+/// The objections to a reading, each with the name of the check that raised it.
+pub(crate) fn objections(table: &Table, proposal: &Proposal) -> impl Iterator<Item = (&'static str, Message)> {
     let is_guessed = !table.told.says_votes() && !proposal.judged.facts.ballots;
     let is_wide = proposal.roles.votes.is_empty();
-    CHECKS.iter().find_map(|check| match check.run {
+    CHECKS.iter().filter_map(move |check| match check.run {
         Any(run) => Some((check.name, run(table, proposal)?)),
         Long(run) if is_guessed && !is_wide => Some((check.name, run(table, proposal)?)),
         Wide(run) if is_guessed && is_wide => Some((check.name, run(table, proposal)?)),

@@ -309,7 +309,8 @@ impl Column {
     }
 
     /// Whether the user declared this row's name to mean spoilt ballots.
-    pub(crate) fn is_spoilt(&self, row: usize) -> bool {
+    #[doc(hidden)]
+    pub fn is_spoilt(&self, row: usize) -> bool {
         self.spoilt.contains(&self.name_code(row))
     }
 

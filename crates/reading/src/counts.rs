@@ -166,8 +166,12 @@ fn latest(table: &Table, versions: &Column) -> Option<Selection> {
 
 /// Selects the rows of the first round, if most candidates have a row in several rounds of a transferable-vote count.
 fn first_preferences(table: &Table) -> Option<Selection> {
-    let is_count =
-        |column: &&Column| column.kind == Kind::Figure && Word::Count.heads(&column.name) && column.distinct > 1;
+    let is_count = |column: &&Column| {
+        column.kind == Kind::Figure
+            && Word::Count.heads(&column.name)
+            && !table.told.names(column)
+            && column.distinct > 1
+    };
     let counts = table.columns.iter().find(is_count)?;
     let first = (0..table.rows()).map(|row| counts.number(row)).min()?;
     let names = |column: &&Column| {

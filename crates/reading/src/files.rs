@@ -68,7 +68,7 @@ impl Table {
 
     /// The added column of file names, if the table joins several files.
     pub fn file_column(&self) -> Option<&Column> {
-        self.columns.iter().rfind(|column| self.files.len() > 1 && column.name == FILE_HEADER)
+        (self.files.len() > 1).then(|| self.columns.iter().rfind(|column| column.name == FILE_HEADER))?
     }
 
     fn offset_lines(&mut self, lines: u64) {

@@ -18,6 +18,8 @@ mod wide;
 
 pub use self::ballots::ballot_a_row;
 pub(crate) use self::choice_columns::contested;
+#[doc(hidden)]
+pub use self::doubts::are_namesakes;
 pub(crate) use self::evidence::is_upper_bound;
 pub use self::long::{Choice, figure_a_row};
 pub(crate) use self::several::repeats_over_rows;

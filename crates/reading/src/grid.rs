@@ -255,6 +255,7 @@ pub struct Grid {
     /// The number of cells in each row.
     pub(crate) widths: Vec<u16>,
     swallowing: Option<u64>,
+    lacks_line_end: bool,
     is_unwrapped: bool,
 }
 
@@ -302,7 +303,13 @@ impl Grid {
             parts = read.and(taken)?;
             std::mem::swap(&mut round, &mut next);
         }
-        Ok(Self { is_unwrapped: quoted, ..grid })
+        Ok(Self { is_unwrapped: quoted, lacks_line_end: grid.last_line() > lines, ..grid })
+    }
+
+    /// Whether the last row has no line end, as in a file that is cut short.
+    #[doc(hidden)]
+    pub fn lacks_line_end(&self) -> bool {
+        self.lacks_line_end
     }
 
     /// The first line in which a stray quote swallows the rows below.

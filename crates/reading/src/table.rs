@@ -146,7 +146,7 @@ impl Table {
     pub fn finished(self, told: ColumnHints) -> Self {
         // Unpivoting would shift the column indices that the hints refer to.
         let table = if told.columns.is_empty() { side_by_side(self) } else { self };
-        one_count(table).told(told).with_parties()
+        one_count(Self { told: told.clone(), ..table }).told(told).with_parties()
     }
 
     /// Infers missing roles from the cells: a column of protocol lines names the choices, and a column of known parties

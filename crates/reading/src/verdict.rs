@@ -67,6 +67,12 @@ pub struct Checked<'t> {
 /// Like [`read`], but also reports which check raised the question.
 #[doc(hidden)]
 pub fn checked(table: &Table) -> Checked<'_> {
+    checked_after(table, 0)
+}
+
+/// Like [`checked`], for a caller to whom the first `settled` questions about the best reading do not matter.
+#[doc(hidden)]
+pub fn checked_after(table: &Table, settled: usize) -> Checked<'_> {
     if table.rows() == 0 {
         return ask(table, say!("There are no rows of data."), Vec::new());
     }
@@ -93,12 +99,14 @@ pub fn checked(table: &Table) -> Checked<'_> {
             if are_ballots { say!("Which column holds the votes?") } else { say!("How should this table be read?") };
         return ask(table, question, rivals);
     }
-    rivals.pop().map_or_else(|| ask(table, no_reading_question(table), Vec::new()), |only| examine(table, only))
+    rivals
+        .pop()
+        .map_or_else(|| ask(table, no_reading_question(table), Vec::new()), |only| examine(table, only, settled))
 }
 
 /// Runs the checks on the best proposal. Accepts it, unless there is an objection or a doubt whose answer changes the
 /// result.
-fn examine<'t>(table: &'t Table, mut proposal: Proposal<'t>) -> Checked<'t> {
+fn examine<'t>(table: &'t Table, mut proposal: Proposal<'t>, settled: usize) -> Checked<'t> {
     proposal.judged.notes.extend(cautions(table, &proposal));
     let more = checks::doubts(table, &proposal);
     let mut open = Vec::new();
@@ -112,14 +120,14 @@ fn examine<'t>(table: &'t Table, mut proposal: Proposal<'t>) -> Checked<'t> {
         } else {
             proposal.judged.notes.push(say!("{} The result hardly depends on it.", doubt.question));
         }
-        if open.len() == SHOWN {
+        if open.len() == settled + SHOWN {
             break;
         }
     }
-    let (objected, why) = checks::objection(table, &proposal).unzip();
+    let (objected, why) = checks::objections(table, &proposal).nth(settled.saturating_sub(open.len())).unzip();
     let asks = |why: &Message| why.to_string().ends_with('?');
     let whole = grand_total_reading(table, &proposal);
-    let mut open = open.into_iter();
+    let mut open = open.into_iter().skip(settled);
     let Some((check, doubt, given)) = open.next() else {
         let reading = Reading::new(table, proposal);
         let text = match why {

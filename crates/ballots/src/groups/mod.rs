@@ -4,6 +4,7 @@
 //! groups, each one row with the number of rows like it. Whoever reads the groups needs no list of names beforehand, and may take any number of
 //! columns for choices. The few rows that have to be seen one by one, with their lines, are [picked](Groups::pick) in a further reading.
 
+mod days;
 mod table;
 #[cfg(test)]
 mod tests;
@@ -82,7 +83,13 @@ pub struct Groups {
     order: Vec<u32>,
     has_repeats: bool,
     initials: Initials,
+    days: days::Counts,
+    has_long_rows: bool,
+    endings: Endings,
 }
+
+/// Whether some ballot number ends otherwise than in `.0`, and whether some ends so.
+type Endings = [bool; 2];
 
 /// For each byte, whether a ballot number begins with it.
 type Initials = [bool; 256];
@@ -100,10 +107,10 @@ pub fn group(
     let cutters: Vec<Cutter> = groupings.into_iter().map(Cutter::new).collect();
     let (ledger, all) = (Ledger::new(settings), Mutex::new(Table::default()));
     let hand_over = |own: &mut Table| all.lock().unwrap_or_else(PoisonError::into_inner).take(own);
-    let begin = |_| (Walker::new(pass.instructions), Table::default(), Marker::new(&ledger), [false; 256]);
-    let (done, threads) = pass.run(false, progress, begin, |(walker, own, marker, initials), block| {
+    let begin = |_| (Walker::new(pass.instructions), Table::default(), Marker::new(&ledger), [false; 256], [false; 2]);
+    let (done, threads) = pass.run(false, progress, begin, |(walker, own, marker, initials, endings), block| {
         let initials = are_weighted[block.input].then_some(initials);
-        let grouper = Grouper { block: block.index, table: own, marker, initials };
+        let grouper = Grouper { block: block.index, table: own, marker, initials, endings };
         let figures = walker.walk(block, &cutters[block.input], grouper);
         own.settle();
         marker.end_block()?;
@@ -114,14 +121,20 @@ pub fn group(
         Ok(figures)
     })?;
     let mut initials = [false; 256];
-    for (_, mut own, mut marker, seen) in threads {
+    let (mut days, mut has_long_rows, mut endings) = (days::Counts::new(), false, [false; 2]);
+    for (walker, mut own, mut marker, seen, own_endings) in threads {
+        for (day, rows) in walker.days {
+            *days.entry(day).or_default() += rows;
+        }
+        has_long_rows |= walker.has_long_rows;
+        endings = [0, 1].map(|at| endings[at] || own_endings[at]);
         initials.iter_mut().zip(seen).for_each(|(initial, seen)| *initial |= seen);
         marker.finish()?;
         hand_over(&mut own)?;
     }
     let table = all.into_inner().unwrap_or_else(PoisonError::into_inner);
     let (order, has_repeats) = (table.order(), !ledger.repeated()?.is_empty());
-    Ok(Groups { pass, done, cutters, table, order, has_repeats, initials })
+    Ok(Groups { pass, done, cutters, table, order, has_repeats, initials, days, has_long_rows, endings })
 }
 
 /// Adds the rows of a block to their groups.
@@ -131,6 +144,7 @@ struct Grouper<'g, 'l> {
     marker: &'g mut Marker<'l>,
     /// Only the count of weights asks for them.
     initials: Option<&'g mut Initials>,
+    endings: &'g mut Endings,
 }
 
 impl Visit for Grouper<'_, '_> {
@@ -140,6 +154,7 @@ impl Visit for Grouper<'_, '_> {
         let rank = row.number.as_ref().map_or(u64::MAX, Number::rank);
         let first = (self.block as u64) << 32 | row.bytes.start as u64;
         self.table.add(row.key, Sums { rows: 1, weight: row.weight, first, lowest: rank });
+        self.endings[usize::from(rank & 0xffff == u64::from(u16::from_be_bytes(*b".0")))] = true;
         mark(self.marker, 0, row);
         if let (Some(initials), Some(number)) = (&mut self.initials, &row.number) {
             initials[usize::from(number.text().first().copied().unwrap_or(b' '))] = true;
@@ -171,6 +186,25 @@ impl Groups {
     /// Whether any ballot number stands twice in all inputs together, or two have the same hash.
     pub fn has_repeats(&self) -> bool {
         self.has_repeats
+    }
+
+    /// Whether some row has a line end inside quotes.
+    #[doc(hidden)]
+    pub fn has_long_rows(&self) -> bool {
+        self.has_long_rows
+    }
+
+    /// Whether some ballot numbers end in `.0`, and others do not.
+    #[doc(hidden)]
+    pub fn has_mixed_numbers(&self) -> bool {
+        self.endings == [true; 2]
+    }
+
+    /// The days of the timestamps in a column that is left out, each with its number of rows.
+    #[doc(hidden)]
+    pub fn days(&self, input: usize, column: usize) -> impl Iterator<Item = (&str, u64)> {
+        let days = self.days.range((input, column, String::new())..(input, column + 1, String::new()));
+        days.map(|((.., day), rows)| (day.as_str(), *rows))
     }
 
     /// How many line ends an input has.

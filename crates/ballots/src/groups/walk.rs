@@ -6,6 +6,7 @@
 use std::ops::Range;
 
 use super::Grouping;
+use super::days::{Counts, Days};
 use super::table::Key;
 use crate::blocks::{Block, count_lines};
 use crate::records::{Extent, next_record, unquote};
@@ -163,11 +164,24 @@ pub(super) struct Walker {
     separators: Vec<u16>,
     cells: Vec<Extent>,
     room: Vec<u8>,
+    /// The days of each column that is left out, in the present block.
+    in_block: Vec<Days>,
+    pub days: Counts,
+    /// Whether some row has a line end inside quotes.
+    pub has_long_rows: bool,
 }
 
 impl Walker {
     pub(super) fn new(instructions: Instructions) -> Self {
-        Self { instructions, separators: vec![0; WINDOW + 2 * WORD], cells: Vec::new(), room: Vec::new() }
+        Self {
+            instructions,
+            separators: vec![0; WINDOW + 2 * WORD],
+            cells: Vec::new(),
+            room: Vec::new(),
+            in_block: Vec::new(),
+            days: Counts::new(),
+            has_long_rows: false,
+        }
     }
 
     /// Gives each row of a block to `each`, in their order.
@@ -175,6 +189,7 @@ impl Walker {
         let mut separators = std::mem::take(&mut self.separators);
         let (data, Grouping { delimiter, width, .. }) = (block.data.as_slice(), &cutter.grouping);
         let (mut at, mut lines) = (block.rows.start, count_lines(&data[block.text..block.rows.start]));
+        self.in_block.resize(cutter.grouping.left_out.len(), Days::default());
         while at < block.rows.end {
             let span = Span { from: at, to: block.rows.end.min(at + WINDOW), origin: at - 1 };
             let found = index(self.instructions, data, span, *delimiter, &mut { Carry::RECORD }, &mut separators[1..]);
@@ -186,7 +201,9 @@ impl Walker {
             if let Some((rows, view)) = rows.zip(View::new(data, span.origin)) {
                 self.by_separators(block, cutter, view, rows, &mut each);
                 at = view.at(rows[rows.len() - 1]) + 1;
-                lines += if found.lines == found.rows { found.rows as u64 } else { count_lines(&data[from..at]) };
+                let more = if found.lines == found.rows { found.rows as u64 } else { count_lines(&data[from..at]) };
+                self.has_long_rows |= more > found.rows as u64;
+                lines += more;
             } else {
                 while at < span.to {
                     at = self.by_the_book(block, cutter, at, &mut each);
@@ -195,6 +212,9 @@ impl Walker {
             }
         }
         self.separators = separators;
+        for (days, column) in self.in_block.drain(..).zip(&cutter.grouping.left_out) {
+            days.hand_over(block.input, *column, &mut self.days);
+        }
         Figures { lines, ..Figures::default() }
     }
 
@@ -220,6 +240,7 @@ impl Walker {
                 && number.is_none_or(|number| number.is_some())
                 && left_out.iter().all(|column| is_text(&data[cell(*column)]))
             {
+                self.in_block.iter_mut().zip(left_out).for_each(|(days, column)| days.add(&data[cell(*column)]));
                 let number = number.flatten().map(Number::Cell);
                 each.visit(&Row { key: cutter.key(block, cell, &mut self.room), number, weight, bytes });
             } else {
@@ -236,12 +257,17 @@ impl Walker {
             return block.rows.end;
         };
         let (bytes, cell) = (record.start..record.end, |column: usize| self.cells[column].clone());
+        self.has_long_rows |= data[bytes.clone()].contains(&b'\n');
         let is_readable =
             |column: usize| cutter.kept[column] || cutter.is_weight(column) || is_text(&data[cell(column)]);
         if record.unclosed || self.cells.len() != *width || !(0..*width).all(is_readable) {
             each.visit(&Row { key: Key::new(block.input, true, &data[bytes.clone()]), number: None, weight: 0, bytes });
             return record.next;
         }
+        self.in_block
+            .iter_mut()
+            .zip(&cutter.grouping.left_out)
+            .for_each(|(days, column)| days.add(&data[cell(*column)]));
         let written = number.map(|column| &data[cell(column)]);
         let text = written.map(unquote);
         let text = text.as_deref().map(<[u8]>::trim_ascii);

@@ -38,7 +38,7 @@ pub(super) fn mismatches<'t>(
     }
     let meant = |choice: u32| {
         let written = texts.text(choice);
-        description.choices.get(written).filter(|_| is_revised).map_or(written, String::as_str)
+        description.choices.get(written).map_or(written, String::as_str)
     };
     let mut rows: BTreeMap<(u32, u32), Vec<Entry>> = BTreeMap::new();
     let (mut repeated, mut constituencies) = (FxHashSet::default(), FxHashSet::default());

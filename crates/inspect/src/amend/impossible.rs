@@ -11,6 +11,7 @@ use saylau_tally::message::{Message, say};
 
 use super::Election;
 use crate::ballots::quoted_names;
+use crate::describe::words::suggested_role;
 use crate::draft::options::visible;
 use crate::ledger::Ledger;
 use crate::plan::Purpose;
@@ -80,7 +81,7 @@ fn check_single_region(loaded: &Loaded, contest: &Contest, count: &ContestCount,
     // Trust only a column headed as the region: one that was merely guessed may hold towns.
     let header = columns
         .filter_map(|column| column.header.as_deref())
-        .find(|header| Role::of_header(header) == Some(Role::Region));
+        .find(|header| suggested_role(header) == Some(Role::Region));
     let is_local =
         matches!(contest.kind, ContestKind::Maslikhat { .. } | ContestKind::Senate | ContestKind::MajilisConstituency);
     let Some(header) = header.filter(|_| is_local) else { return };

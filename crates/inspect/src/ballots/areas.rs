@@ -2,7 +2,8 @@
 
 use std::cmp::Reverse;
 
-use super::table::ColumnSource;
+use saylau_statement::compile::ColumnSource;
+
 use super::{BallotContext, BallotSet};
 use crate::DraftKind;
 use crate::Role;

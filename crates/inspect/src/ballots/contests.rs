@@ -7,6 +7,7 @@ use saylau_columns::words::key;
 use saylau_cvr::describe::FileContest;
 use saylau_ingest::grouped::Grouped;
 use saylau_sheets::alike::fold;
+use saylau_statement::documented;
 use saylau_tally::message::{Message, say};
 
 use super::lists::{Candidate, List};
@@ -15,7 +16,7 @@ use super::table::Column;
 use super::table::{ALL, NEARLY_ALL};
 use super::{BallotContext, BallotSet, Stop, areas, lines, quoted_names, roles};
 use crate::Role;
-use crate::describe::words;
+use crate::describe::words::{self, suggested_role};
 use crate::draft::options::{can_be_id, visible};
 use crate::draft::{Assumed, DraftError, DraftKind, DraftRule};
 use crate::ledger::Ledger;
@@ -107,15 +108,16 @@ pub(super) fn find(
     ledger: &mut Ledger,
     asking: &BallotContext,
 ) -> Result<Election, Stop> {
+    let (chosen, places) = chosen_and_places(all);
+    let listed: Option<Vec<Candidate>> = candidates.map(|list| list.candidates(&chosen, &places)).transpose()?;
     let areas = areas::constituency_columns(all, asking);
     let mut cells: Vec<ContestSlice> =
         (0..all.len()).flat_map(|table| slices(all, table, areas[table], asking)).collect();
     if asking.has_two_votes() && all.iter().all(|read| read.survey.is_none()) {
-        tell_votes_apart(&mut cells, all, asking);
+        tell_votes_apart(&mut cells, all, listed.as_deref().unwrap_or_default(), asking);
     }
     let mut contests = merge_slices(select_contest(cells, asking)?, all, asking)?;
-    let (chosen, places) = chosen_and_places(all);
-    let listed: Option<Vec<Candidate>> = candidates.map(|list| list.candidates(&chosen, &places)).transpose()?;
+
     if let Some(list) = candidates {
         let layout = list.layout(&chosen, &places)?;
         list.unused(&layout.columns(), layout.has_header, ledger);
@@ -187,7 +189,7 @@ fn slices(all: &[BallotSet], at: usize, area: Option<usize>, asking: &BallotCont
             let is_title = is_custom
                 && paper.is_none()
                 && header.contains(char::is_alphabetic)
-                && Role::of_header(header).is_none_or(|hint| hint == Role::Contest);
+                && suggested_role(header).is_none_or(|hint| hint == Role::Contest);
             let column = (roles.choices.len() > 1 || is_title).then(|| table.columns[choice].display_name());
             let name = paper.map(|paper| table.columns[paper].values[code].clone()).into_iter().chain(column);
             let name = name.collect::<Vec<_>>().join(" ");
@@ -205,7 +207,11 @@ fn stations<'a>(part: &Part, all: &'a [BallotSet]) -> BTreeSet<&'a str> {
 
 /// Marks each slice as the list vote or the candidate vote. A list vote has names that appear in several
 /// constituencies, or a header, value or file name that says "lists".
-fn tell_votes_apart(cells: &mut [ContestSlice], all: &[BallotSet], asking: &BallotContext) {
+fn tell_votes_apart(cells: &mut [ContestSlice], all: &[BallotSet], listed: &[Candidate], asking: &BallotContext) {
+    let placed = listed.iter().filter(|one| one.constituency.is_some());
+    let placed: BTreeSet<String> =
+        placed.flat_map(|one| one.code.iter().chain([&one.name])).map(|name| fold(name)).collect();
+    let is_only_vote = cells.iter().filter(|cell| !cell.is_second).count() == 1;
     let found: Vec<_> = cells.iter().map(|cell| names::count_values(&cell.part, all)).collect();
     let mut homes: FxHashMap<&str, BTreeSet<&str>> = FxHashMap::default();
     for (name, constituency) in
@@ -216,7 +222,11 @@ fn tell_votes_apart(cells: &mut [ContestSlice], all: &[BallotSet], asking: &Ball
     for (cell, found) in cells.iter_mut().zip(&found) {
         let BallotSet { table, roles, files, .. } = &all[cell.part.table];
         let named = || found.iter().filter(|(_, found)| found.spoilt.is_none());
-        let crosses = |name: &str| homes.get(name).is_some_and(|homes| homes.len() > 1);
+        // Namesakes may stand in several constituencies, if the ballot paper or the header says that they are candidates.
+        let are_people = is_only_vote && words::has(&table.columns[cell.part.choice].header, "candidates");
+        let crosses = |name: &str| {
+            !are_people && !placed.contains(&fold(name)) && homes.get(name).is_some_and(|homes| homes.len() > 1)
+        };
         let crossing: u64 = named().filter(|((name, _), _)| crosses(name)).map(|(_, found)| found.ballots).sum();
         let file =
             cell.part.groups().next().map_or("", |group| {
@@ -488,7 +498,13 @@ fn check_constituencies(contest: &Contest, all: &[BallotSet], asking: &BallotCon
     let is_lists = |part: &&Part| {
         let read = &all[part.table];
         part.area.is_some_and(|area| {
-            !read.table.columns[area].is_told && read.confined_per_mille(part.choice, area) < ALL - NEARLY_ALL
+            let [place, choice] = [area, part.choice].map(|at| documented(&read.table.columns[at].header));
+            let is_stated = choice == Some(Role::Choice)
+                && (place == Some(Role::Constituency)
+                    || (place == Some(Role::Region) && asking.choices.kind == DraftKind::Senate));
+            !is_stated
+                && !read.table.columns[area].is_told
+                && read.confined_per_mille(part.choice, area) < ALL - NEARLY_ALL
         })
     };
     match contest.parts.iter().find(is_lists).filter(|_| contest.papers.len() > 1 && contest.vote != Vote::List) {

@@ -5,21 +5,28 @@ mod facts;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
+use saylau_columns::cell::is_spreadsheet_error;
+use saylau_columns::words::is_signature;
 use saylau_sheets::alike::fold;
 use saylau_sheets::error::{Error, ErrorKind};
 use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::read_whole;
+use saylau_sheets::records::{Record, Records};
 use saylau_sheets::sheet::BYTE_ORDER_MARK;
+use saylau_statement::Paper;
+use saylau_statement::compile::CsvDialect;
+use saylau_statement::documented;
 use saylau_tally::message::{Message, say};
 
 use self::facts::FactColumns;
 pub(crate) use self::facts::{Facts, Withdrawal};
 use crate::InspectOptions;
 use crate::Role;
-use crate::describe::heads::{self, CsvDialect, Head};
-use crate::describe::words::{self, has_digit};
+use crate::describe::heads::{self, Head};
+use crate::describe::words::{self, has_digit, suggested_role};
 use crate::draft::options::visible;
-use crate::ledger::{Ledger, documented};
+use crate::ledger::Ledger;
+use crate::questions::{stray_quote, wrong_length};
 
 /// A small table read fully into memory, such as a list of candidates or a voter roll.
 pub(crate) struct List {
@@ -31,6 +38,8 @@ pub(crate) struct List {
     pub lines: Vec<usize>,
     /// The first title line above the table, if any.
     pub title: Option<String>,
+    /// Whether signatures stand below the rows.
+    pub is_signed: bool,
 }
 
 /// A candidate or party list from the table of candidates.
@@ -62,14 +71,23 @@ impl List {
         let Head { opening, dialect, headers, titles, .. } = head;
         let text = read_whole(&name, path.stream(&name, &opening)?.text, &opening)?;
         let text = text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&text);
+        check_rows(path, text, dialect.delimiter, headers.len())?;
         let ends: Vec<usize> = memchr::memchr_iter(b'\n', text).collect();
         let rows = heads::rows(text, dialect.delimiter).skip(usize::try_from(dialect.titles).unwrap_or(usize::MAX));
         let rows = rows.map(|(end, mut row)| {
             row.resize(headers.len(), String::new());
             (1 + ends.partition_point(|at| at + 1 < end), row)
         });
-        let (lines, rows) = rows.filter(|(_, row)| row.iter().any(|cell| !cell.is_empty())).unzip();
-        Ok(Self { path: path.to_owned(), dialect, rows, lines, title: titles.into_iter().next() })
+        let mut rows: Vec<_> = rows.filter(|(_, row)| row.iter().any(|cell| !cell.is_empty())).collect();
+        // Below a table of figures, signatures have none.
+        let has_figure = |row: &[String]| row[1..].iter().any(|cell| has_digit(cell));
+        let below = rows.iter().rposition(|(_, row)| has_figure(row)).map_or(rows.len(), |last| last + 1);
+        let is_signed = rows.get(below).is_some_and(|(_, row)| is_signature(&row[0]));
+        if is_signed {
+            rows.truncate(below);
+        }
+        let (lines, rows) = rows.into_iter().unzip();
+        Ok(Self { path: path.to_owned(), dialect, rows, lines, title: titles.into_iter().next(), is_signed })
     }
 
     /// The candidate's name, if the table lists exactly one.
@@ -80,6 +98,15 @@ impl List {
             ([only], None) => Some(&only[0]),
             _ => None,
         }
+    }
+
+    /// The names and codes that the table puts on the ballot paper.
+    pub(crate) fn paper(&self) -> Paper {
+        let is_header = |at: usize| words::has(&self.rows[0][at], "name") || self.hint(at).is_some();
+        let rows = &self.rows[usize::from(self.columns().any(is_header))..];
+        let facts = FactColumns::find(self).all();
+        let columns = self.columns().filter(|at| !self.hint(*at).is_some_and(Role::is_place) && !facts.contains(at));
+        Paper::new(columns.flat_map(|at| rows.iter().map(move |row| row[at].as_str())))
     }
 
     /// The set of all cells, folded for comparing names.
@@ -93,7 +120,7 @@ impl List {
 
     /// The role suggested by the first cell of `column`, read as a header.
     pub(crate) fn hint(&self, column: usize) -> Option<Role> {
-        Role::of_header(&self.rows[0][column])
+        suggested_role(&self.rows[0][column])
     }
 
     /// Counts the cells of `column` that, once folded, are among `values`.
@@ -141,6 +168,14 @@ impl List {
         places: &BTreeSet<String>,
     ) -> Result<Vec<Candidate>, Error> {
         let layout = self.layout(chosen, places)?;
+        for (row, line) in self.rows.iter().zip(&self.lines) {
+            if let Some(cell) = layout.columns().into_iter().map(|at| &row[at]).find(|cell| is_spreadsheet_error(cell))
+            {
+                return Err(
+                    self.wrong(say!("line {line} has “{cell}”, a spreadsheet's error"), say!("Correct the file."))
+                );
+            }
+        }
         let cell = |row: &[String], at: Option<usize>| at.map(|at| visible(&row[at])).filter(|cell| !cell.is_empty());
         // A party list may have its name only in the party column.
         let rows = &self.rows[usize::from(layout.has_header)..];
@@ -251,4 +286,18 @@ impl CandidateColumns {
             .chain(self.facts.all())
             .collect()
     }
+}
+
+/// Fails on damage that would lose rows or shift figures: a stray quote, or a number beyond the table's `width`.
+fn check_rows(path: &InputPath, text: &[u8], delimiter: u8, width: usize) -> Result<(), Error> {
+    let (mut records, mut record) = (Records::new(text, delimiter, 1), Record::default());
+    while let Some(place) = records.next(&mut record) {
+        if record.is_open() || record.swallows_rows(&text[place.start..place.end], delimiter) {
+            return Err(stray_quote(path, place.line));
+        }
+        if record.iter().skip(width).any(|cell| cell.first().is_some_and(u8::is_ascii_digit)) {
+            return Err(wrong_length(path, place.line, record.len(), width));
+        }
+    }
+    Ok(())
 }

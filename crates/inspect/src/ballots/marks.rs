@@ -1,9 +1,10 @@
 //! Handles ballots with a column of marks per candidate, by adding a choice column that names the marked candidate.
 
-use super::table::{Column, ColumnSource, Table};
+use super::table::{Column, Table};
 use super::{BallotContext, Stop};
 use crate::Role;
 use crate::describe::words::{self, Spoilt};
+use saylau_statement::compile::ColumnSource;
 use saylau_tally::message::say;
 
 /// If more than one in this many ballots has several marks, voters may have several votes.

@@ -28,6 +28,8 @@ mod surveyed;
 pub(crate) mod table;
 
 use saylau_sheets::input::InputPath;
+use saylau_statement::Paper;
+use saylau_statement::compile::BallotSource;
 use saylau_tally::law::Edition;
 use std::collections::BTreeSet;
 
@@ -136,6 +138,7 @@ pub(crate) struct BallotContext<'a> {
     pub are_marks: bool,
     /// The cells of the list of candidates, folded.
     pub listed: &'a BTreeSet<String>,
+    pub paper: &'a Paper,
     pub file: String,
 }
 
@@ -157,12 +160,12 @@ impl BallotContext<'_> {
     }
 
     /// Whether a voter may have a ballot for a list and one for a candidate.
-    fn has_two_votes(&self) -> bool {
+    pub(crate) fn has_two_votes(&self) -> bool {
         self.choices.has_both_votes(self.law) || self.choices.has_local_lists(self.law)
     }
 
     /// Whether the election is for party lists only.
-    fn elects_lists(&self) -> bool {
+    pub(crate) fn elects_lists(&self) -> bool {
         match self.choices.kind {
             DraftKind::MajilisList | DraftKind::KurultaiList => true,
             DraftKind::Majilis => !self.choices.has_both_votes(self.law),
@@ -253,11 +256,8 @@ fn group_ballots(request: &Request, asking: &BallotContext, adds_weights: bool) 
     let DescribedFiles { ballots, others, assumed } = describe::all(request, asking, &mut ledger)?;
     let (forms, plain): (Vec<_>, Vec<_>) = ballots.into_iter().partition(|(files, _)| files.form.is_some());
     let mut all = Vec::new();
-    let stored: Vec<Source> = others
-        .iter()
-        .cloned()
-        .chain(forms.iter().map(|(files, _)| files.as_source(sources::Source::default())))
-        .collect();
+    let stored: Vec<Source> =
+        others.iter().cloned().chain(forms.iter().map(|(files, _)| files.as_source(BallotSource::default()))).collect();
     let (sets, grouped) = (!plain.is_empty())
         .then(|| groups::scan(plain, place::taken(&stored), adds_weights, request))
         .transpose()?
@@ -300,10 +300,19 @@ fn plan_grouped(
     let &Request { ref look, ref choices, hints, .. } = request;
     let candidates = hints.candidates.as_ref().map(|path| List::read(path, look)).transpose()?;
     let listed = candidates.as_ref().map(List::folded).unwrap_or_default();
+    let paper = candidates.as_ref().map(List::paper).unwrap_or_default();
     let is_told = choices.describe_votes() || tells_of_ballots(choices);
     let insists = are_marks || choices.kind != DraftKind::Custom || *hints != Hints::default() || is_told;
-    let asking =
-        BallotContext { choices, law: request.law(), hints, insists, are_marks, listed: &listed, file: String::new() };
+    let asking = BallotContext {
+        choices,
+        law: request.law(),
+        hints,
+        insists,
+        are_marks,
+        listed: &listed,
+        paper: &paper,
+        file: String::new(),
+    };
     let GroupedBallots { mut all, grouped, others, mut assumed, mut ledger } = summed(&asking)?;
     let insists = insists || all.iter().any(|read| read.survey.is_some() || !read.files.voters.columns.is_empty());
     let asking = BallotContext { file: all[0].files.display_name.clone(), insists, ..asking };
@@ -322,10 +331,8 @@ fn plan_grouped(
     if let Some(list) = &voters {
         roll::check_voters(list, &all, look, &mut ledger)?;
     }
-    if let Some(grouped) = &grouped {
-        all.iter()
-            .filter(|read| read.survey.is_none())
-            .try_for_each(|read| read.check_lines(grouped, look, &mut ledger))?;
+    for read in all.iter().filter(|read| !read.is_export()) {
+        read.check_rows(grouped.as_ref().filter(|_| read.survey.is_none()), request, &mut ledger)?;
     }
     let within = numbering::restart_columns(&all, &election, grouped.as_ref());
     loose::LooseEnds { election: &election, all: &all, within: &within, request, asking: &asking }.check(&mut ledger);

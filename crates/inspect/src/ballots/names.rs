@@ -10,11 +10,11 @@ use saylau_columns::words::key;
 use saylau_cvr::words::{is_abstention, is_hidden, says_that_it_hides};
 use saylau_ingest::grouped::Grouped;
 use saylau_sheets::natural::natural;
+use saylau_statement::compile::ColumnSource;
 use saylau_tally::message::{Message, say};
 
 use super::contests::{Contest, ONLY_CONSTITUENCY, Part, Vote};
 use super::lists::{Candidate, Facts};
-use super::table::ColumnSource;
 use super::{BallotContext, BallotSet, Stop, quoted_names};
 use crate::describe::words::{self, Spoilt, match_key};
 use crate::draft::options::{AGAINST_ALL, can_be_id, role, visible};
@@ -252,8 +252,11 @@ fn allowed_candidates(
         let against = answer(false).map(against);
         own.extend(against);
     }
-    // The table of candidates may cover only one of the two votes.
-    (!own.is_empty() || !asking.has_two_votes()).then_some(own)
+    // The table of candidates may cover only one of the two votes. Contests that no column calls constituencies may
+    // be other offices.
+    let are_offices = contest.parts.iter().any(|part| part.area.is_some() && part.area == part.paper)
+        && !values.keys().all(|(_, constituency)| words::has_digit(constituency));
+    (!own.is_empty() || !asking.has_two_votes() || are_offices).then_some(own)
 }
 
 /// Works out what each choice value of a contest means: a name, a spoilt ballot or several names.

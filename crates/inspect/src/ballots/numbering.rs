@@ -90,6 +90,8 @@ impl BallotSet {
         for (([above, paper, round], _), lowest) in BTreeMap::from_iter(lowest) {
             *alike.entry((above, paper, round, lowest)).or_default() += 1;
         }
-        2 * alike.values().filter(|places| **places > 1).sum::<usize>() > places
+        let sharing: usize = alike.values().filter(|places| **places > 1).sum();
+        // Of three files without stations, two that begin alike are more likely one file and its recount.
+        2 * sharing > places && (level != table.file() || roles.stations.is_some() || (sharing, places) != (2, 3))
     }
 }

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeMap;
 
+use saylau_statement::compile::ColumnSource;
 use saylau_tally::message::say;
 
 use super::lists::List;
 use super::roles::Roles;
-use super::table::ColumnSource;
 use super::{BallotContext, BallotSet, Stop};
 use crate::Role;
 use crate::describe::words::match_key;

@@ -9,13 +9,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use rustc_hash::FxHashMap;
 use saylau_columns::words::norm;
 use saylau_sheets::alike::fold;
+use saylau_statement::compile::ColumnSource;
 use saylau_tally::message::{Message, say};
 
-use super::table::{Column, ColumnSource, NEARLY_ALL, Table};
+use super::table::{Column, NEARLY_ALL, Table};
 use super::{BallotContext, Stop, lines, marks};
 use crate::DraftKind;
 use crate::Role;
-use crate::describe::words::{self, has_digit};
+use crate::describe::words::{self, has_digit, suggested_role};
 
 /// With this many ballots, a pattern such as everyone in a station choosing alike is not chance.
 const MANY: u64 = 20;
@@ -215,7 +216,7 @@ impl Roles {
         };
         let is_doubtful = |at: &usize| {
             let column = &table.columns[*at];
-            let is_headed = matches!(Role::of_header(&column.header), Some(Role::Choice | Role::Party))
+            let is_headed = matches!(suggested_role(&column.header), Some(Role::Choice | Role::Party))
                 || matches!(column.at, ColumnSource::Marks(_));
             let is_rare = column.ballots.iter().sum::<u64>() < BALLOTS_PER_VALUE * column.values.len() as u64;
             // With several contests, an empty cell may mean that the contest is not on that ballot.

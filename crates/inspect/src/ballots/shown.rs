@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use saylau_sheets::form::{Form, Holds, Position, Question};
+use saylau_statement::compile::ColumnSource;
 use saylau_tally::message::{Message, say};
 
 use super::contests::{Election, Vote};
 use super::names::Meaning;
 use super::surveyed::Survey;
-use super::table::ColumnSource;
 use super::{BallotSet, joined, quoted_names};
 use crate::Role;
 use crate::describe::questions::UNTITLED;

@@ -5,56 +5,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_ingest::grouped::Grouped;
 use saylau_sheets::form::{Form, Holds, Keep, Marker, Position, Question};
+use saylau_statement::compile::{BallotSource, ColumnSource, CsvDialect, Reader};
 
 use super::contests::{Contest, Election, Part};
 use super::names::Meaning;
 use super::places::Spellings;
-use super::table::ColumnSource;
 use super::{BallotContext, BallotSet};
 use crate::describe::FileSet;
-use crate::describe::heads::CsvDialect;
 use crate::describe::questions::UNTITLED;
 use crate::describe::words::{Spoilt, is_marked};
-
-/// One `[[source]]` entry for ballots in `election.toml`.
-#[derive(Clone, Default)]
-pub(crate) struct Source {
-    pub files: Vec<String>,
-    pub dialect: CsvDialect,
-    pub headers: Vec<String>,
-    /// The id of the contest that all rows belong to; `None` if a column names the contest.
-    pub contest: Option<String>,
-    /// The keys of `[source.columns]`, each with its columns.
-    pub columns: Vec<(&'static str, Vec<ColumnSource>)>,
-    /// The cell values, by column, that select this source's rows; `skip` has those of rows that are not ballots.
-    pub only: BTreeMap<usize, BTreeSet<String>>,
-    pub skip: BTreeMap<usize, BTreeSet<String>>,
-    /// Maps each spelling in the files to the id of its option.
-    pub spellings: BTreeMap<String, String>,
-    /// Each option's id and its column of marks; empty if one column names the choice.
-    pub options: Vec<(String, usize)>,
-    /// The keys of `[source.marks]`, each with its cells.
-    pub marks: BTreeMap<&'static str, BTreeSet<String>>,
-    pub separator: Option<char>,
-    /// The number of ballots without a ballot number.
-    pub unnumbered: u64,
-    /// The cell values, by column, of the rows that `--only` and `--skip` leave out.
-    pub left_out: BTreeMap<usize, BTreeSet<String>>,
-    pub places: Spellings,
-    /// Settings for the form or export reader, if the scanner cannot read these ballots.
-    pub reader: Option<Reader>,
-}
-
-/// Reader settings for ballots that the scanner cannot count: those with voters, weights or a format of their own.
-#[derive(Clone, Default)]
-pub(crate) struct Reader {
-    /// The layout of the form; `None` for a voting system's export.
-    pub form: Option<Form>,
-    /// Each contest's name in the files, paired with its id.
-    pub contests: Vec<(String, String)>,
-    /// Whether some ballots may lack their number.
-    pub lacks_numbers: bool,
-}
 
 /// Settings shared by all ballot sources of an election.
 pub(super) struct SourceSettings<'s> {
@@ -78,14 +37,14 @@ pub(super) fn from_surveys(
             lacks_numbers: read.files.lacks_numbers,
             contests: Vec::new(),
         };
-        let mut whole: Option<Source> = None;
+        let mut whole: Option<BallotSource> = None;
         for (contest, part) in parts.filter(|(_, part)| part.table == at) {
             let source = read.source(contest, part, election.areas[at], (&shared.within[at], shared.places));
             let name = part.groups().next().and_then(|group| read.contest_in_file(group))?.name.clone();
             reader.contests.push((name, contest.id.clone()));
             let names: BTreeSet<&String> =
                 contest.papers.iter().flat_map(|paper| &paper.options).map(|one| &one.name).collect();
-            let whole = whole.get_or_insert_with(|| Source {
+            let whole = whole.get_or_insert_with(|| BallotSource {
                 contest: None,
                 only: BTreeMap::new(),
                 spellings: BTreeMap::new(),
@@ -102,7 +61,7 @@ pub(super) fn from_surveys(
                 read.table.left_out.keys().map(|(at, cell)| Marker { column: Position(*at), equals: cell.clone() });
             form.not_ballots.extend(cells);
         }
-        Some(read.files.as_source(Source { reader: Some(reader), ..source }))
+        Some(read.files.as_source(BallotSource { reader: Some(reader), ..source }))
     };
     all.iter().enumerate().filter(|(_, read)| read.survey.is_some()).filter_map(of).collect()
 }
@@ -114,13 +73,13 @@ pub(super) fn from_groups(
     shared: &SourceSettings,
     grouped: &Grouped,
     asking: &BallotContext,
-) -> Vec<Source> {
+) -> Vec<BallotSource> {
     let mut sources = Vec::new();
     for (at, read) in all.iter().enumerate().filter(|(_, read)| read.survey.is_none()) {
         let (within, needs_form) = (&shared.within[at], read.needs_form(&shared.within[at], shared.scans_voters));
         let parts = election.contests.iter().flat_map(|contest| contest.parts.iter().map(move |part| (contest, part)));
         let parts: Vec<(&Contest, &Part)> = parts.filter(|(_, part)| part.table == at).collect();
-        let each: Vec<Source> = parts
+        let each: Vec<BallotSource> = parts
             .iter()
             .map(|(contest, part)| read.source(contest, part, election.areas[at], (within, shared.places)))
             .collect();
@@ -134,7 +93,7 @@ pub(super) fn from_groups(
         let counted: BTreeSet<usize> = read.table.inputs.iter().map(|input| *input as usize).collect();
         // List files without a readable ballot too, so that their rows are accounted for.
         let mut idle: BTreeSet<usize> = read.files.inputs.clone().filter(|input| !counted.contains(input)).collect();
-        let found: Vec<(Source, BTreeSet<usize>)> = match BallotSet::merge_contests(&parts, &each)
+        let found: Vec<(BallotSource, BTreeSet<usize>)> = match BallotSet::merge_contests(&parts, &each)
             .filter(|_| asking.choices.contest.is_none() && !needs_form)
         {
             Some(all) => vec![(all, counted)],
@@ -151,7 +110,7 @@ pub(super) fn from_groups(
             }
             for source in read.split_by_status(source) {
                 let source = if needs_form { read.as_form(source) } else { source };
-                sources.extend(dialects.iter().map(|(dialect, files)| Source {
+                sources.extend(dialects.iter().map(|(dialect, files)| BallotSource {
                     files: files.clone(),
                     dialect: (*dialect).clone(),
                     ..source.clone()
@@ -195,7 +154,7 @@ impl BallotSet {
         part: &Part,
         area: Option<usize>,
         (within, spelled): (&[usize], &Spellings),
-    ) -> Source {
+    ) -> BallotSource {
         let Self { files, table, roles, .. } = self;
         let places = |columns: &[usize]| columns.iter().map(|at| table.columns[*at].at.clone()).collect::<Vec<_>>();
         let choice = &table.columns[part.choice];
@@ -221,7 +180,7 @@ impl BallotSet {
         let mut left_out: BTreeMap<usize, BTreeSet<String>> = BTreeMap::new();
         table.left_out.keys().for_each(|(at, cell)| _ = left_out.entry(*at).or_default().insert(cell.clone()));
         let told_apart = part.paper.into_iter().chain(roles.round.as_ref().map(|(round, _)| *round));
-        let mut source = Source {
+        let mut source = BallotSource {
             dialect: files.dialects[0].clone(),
             headers: files.headers.clone(),
             contest: Some(contest.id.clone()),
@@ -231,7 +190,7 @@ impl BallotSet {
             unnumbered: table.unnumbered,
             left_out,
             places: spelled.clone(),
-            ..Source::default()
+            ..BallotSource::default()
         };
         let ids: BTreeMap<&String, &String> =
             contest.papers.iter().flat_map(|paper| &paper.options).map(|one| (&one.name, &one.id)).collect();
@@ -285,7 +244,7 @@ impl BallotSet {
     }
 
     /// Converts `source` into a form with one question, because only the form reader supports voters and weights.
-    fn as_form(&self, mut source: Source) -> Source {
+    fn as_form(&self, mut source: BallotSource) -> BallotSource {
         let voters = &self.files.voters;
         let mut cells = |key: &str| {
             source.marks.remove(key).into_iter().flatten().filter(|cell| !cell.is_empty()).collect::<Vec<_>>()
@@ -328,14 +287,14 @@ impl BallotSet {
             questions: vec![question],
             ..Form::default()
         };
-        Source { reader: Some(Reader { form: Some(form), ..Reader::default() }), ..source }
+        BallotSource { reader: Some(Reader { form: Some(form), ..Reader::default() }), ..source }
     }
 
     /// Merges the sources of all contests into one, if a column holds each row's contest id. With thousands of
     /// contests, a source for each would be slow.
-    fn merge_contests(parts: &[(&Contest, &Part)], each: &[Source]) -> Option<Source> {
+    fn merge_contests(parts: &[(&Contest, &Part)], each: &[BallotSource]) -> Option<BallotSource> {
         let paper = parts.first()?.1.paper.filter(|_| parts.len() > 1)?;
-        let mut all = Source { contest: None, only: BTreeMap::new(), ..each[0].clone() };
+        let mut all = BallotSource { contest: None, only: BTreeMap::new(), ..each[0].clone() };
         for ((contest, _), source) in parts.iter().zip(each) {
             let is_named = source.only == BTreeMap::from([(paper, BTreeSet::from([contest.id.clone()]))]);
             if !is_named || source.columns != all.columns || !source.options.is_empty() {
@@ -352,7 +311,7 @@ impl BallotSet {
 
     /// If there is a status column, splits the spoilt ballots off into a second source, which reads that column as the
     /// choice.
-    fn split_by_status(&self, mut source: Source) -> Vec<Source> {
+    fn split_by_status(&self, mut source: BallotSource) -> Vec<BallotSource> {
         let Some((at, is_spoilt)) = &self.roles.status else { return vec![source] };
         let values = |wanted: bool| -> BTreeSet<String> {
             self.table.columns[*at]
@@ -365,7 +324,7 @@ impl BallotSet {
         };
         let marks = BTreeMap::from([(Spoilt::Invalid.key(), values(true))]);
         let mut spoilt =
-            Source { spellings: BTreeMap::new(), options: Vec::new(), marks, separator: None, ..source.clone() };
+            BallotSource { spellings: BTreeMap::new(), options: Vec::new(), marks, separator: None, ..source.clone() };
         spoilt.columns.retain(|(key, _)| *key != "choice");
         spoilt.columns.push(("choice", vec![ColumnSource::Cell(*at)]));
         spoilt.only.insert(*at, values(true));

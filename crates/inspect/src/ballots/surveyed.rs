@@ -7,12 +7,13 @@ use saylau_cvr::ballot::folded;
 use saylau_cvr::describe::FileContest;
 use saylau_cvr::{System, votes_in};
 use saylau_sheets::form::{Form, Holds, Keep};
+use saylau_statement::compile::{ColumnSource, CsvDialect};
 use saylau_tally::message::{Message, say};
 
 use super::BallotSet;
 use super::roles::Roles;
-use super::table::{Column, ColumnSource, Table};
-use crate::describe::heads::{CsvDialect, Head};
+use super::table::{Column, Table};
+use crate::describe::heads::Head;
 use crate::describe::serial::GroupingColumns;
 use crate::describe::words::{self, Spoilt};
 use crate::describe::{FileSet, cells};

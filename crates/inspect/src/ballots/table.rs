@@ -9,6 +9,7 @@ use saylau_columns::words::{begins_total, is_signature};
 use saylau_ingest::grouped::Grouped;
 use saylau_sheets::error::Error;
 use saylau_sheets::sheet::{Shape, Sheet, one_line, text};
+use saylau_statement::compile::ColumnSource;
 
 use crate::Role;
 use crate::describe::FileSet;
@@ -17,26 +18,11 @@ use crate::draft::options::{role, visible};
 use crate::plan::Request;
 use crate::told::leaves_out;
 
-/// A column with more distinct values than this is not a choice column, so its values are not looked up as words.
+/// Under an unknown header, more distinct values than this are no choices, and are not looked up as words.
 const MOST_WORDS: usize = 5000;
 
 /// A column still counts as uniform if up to one in this many ballots has a value that does not fit.
 const MISFITS_ONE_IN: u64 = 10;
-
-/// Where the values of a column come from.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum ColumnSource {
-    /// The cell at this 0-based index.
-    Cell(usize),
-    /// The name of the file.
-    File,
-    /// The name of the file's folder.
-    Folder,
-    /// The header of whichever of these columns is marked.
-    Marks(Vec<usize>),
-    /// The contest or choice, as supplied by the reader of an export or a form.
-    Reader,
-}
 
 /// A dictionary-encoded column: its distinct values, and the index of a value for each group.
 pub(super) struct Column {
@@ -72,10 +58,14 @@ impl Column {
         self.codes.push(code as u32);
     }
 
+    fn may_hold_choices(&self) -> bool {
+        self.hint == Some(Role::Choice) || self.values.len() <= MOST_WORDS
+    }
+
     /// Flags the values that mean a spoilt ballot: the usual words for one, and those the user calls `invalid`.
     fn flag_spoilt(&mut self, invalid: &[String]) {
         let is_read =
-            |value: &str| self.values.len() <= MOST_WORDS && (value.contains(char::is_alphabetic) || !has_digit(value));
+            |value: &str| self.may_hold_choices() && (value.contains(char::is_alphabetic) || !has_digit(value));
         let spoilt = |value: &String| {
             if invalid.iter().any(|word| word.trim() == one_line(value)) {
                 Some(Spoilt::Invalid)
@@ -125,8 +115,7 @@ impl Column {
     /// they occur on every ballot paper.
     pub(super) fn names(&self) -> Vec<bool> {
         let is_name = |(value, spoilt): (&String, &Option<Spoilt>)| {
-            spoilt.is_none()
-                && (self.values.len() > MOST_WORDS || !matches!(role(value), Some("against-all" | "write-in")))
+            spoilt.is_none() && (!self.may_hold_choices() || !matches!(role(value), Some("against-all" | "write-in")))
         };
         self.values.iter().zip(&self.spoilt).map(is_name).collect()
     }

@@ -11,7 +11,7 @@ use saylau_sheets::form::{self, Position};
 
 use super::header::{Header, Heading};
 use crate::Role;
-use crate::describe::words::{counts, has, is_address, is_all, is_flag, is_unanswered};
+use crate::describe::words::{counts, has, is_address, is_all, is_flag, is_unanswered, suggested_role};
 
 /// The most distinct values that a status column may have.
 const MOST_STATUSES: usize = 6;
@@ -230,7 +230,7 @@ impl Column<'_> {
         }
         let says = |meaning: &str| is_all(own, meaning) || is_all(text, meaning);
         let is_short = !text.contains('?') && of.is_none() && norm(text).split(' ').count() < LABEL_WORDS_LIMIT;
-        let hint = Role::of_header(text).filter(|_| is_short);
+        let hint = suggested_role(text).filter(|_| is_short);
         let differs = self.values.len() > 1 && 100 * self.values.len() >= DISTINCT_PERCENT * self.filled;
         let names = |meaning: &str| {
             has(text, meaning) && (is_all(text, meaning) || differs || (is_short && has(text, "response")))

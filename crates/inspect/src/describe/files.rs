@@ -9,18 +9,20 @@ use saylau_cvr::words::list_ballots_alone;
 use saylau_sheets::error::Error;
 use saylau_sheets::form::{Keep, Position};
 use saylau_sheets::input::InputPath;
+use saylau_statement::compile::{BallotSource, CsvDialect};
+use saylau_statement::documented;
 use saylau_tally::message::say;
 
 use super::columns::{Column, ColumnOption, Kind, Sample, Voter};
 use super::form::{self, FormContext, FormGuess};
 use super::header::Header;
-use super::heads::{CsvDialect, Head};
+use super::heads::Head;
 use super::serial::{GroupingColumns, SampledRows};
+use super::stated;
 use super::voters::Voters;
-use super::words::{is_address, is_marked};
+use super::words::{is_address, is_marked, suggested_role};
 use crate::ballots::{BallotContext, Stop};
 use crate::draft::reported::Remarks;
-use crate::ledger::documented;
 use crate::source::{Contents, Opening, Source, SourceFile};
 use crate::{DraftError, DraftKind, Role, RowFilter, told};
 
@@ -109,8 +111,11 @@ impl FileSet {
         }
         let found: Vec<Result<ColumnOption, DraftError>> =
             choices.told().map(|told| resolve_columns(told, &header)).collect();
-        let told: Vec<ColumnOption> = found.iter().flatten().cloned().collect();
+        let mut told: Vec<ColumnOption> = found.iter().flatten().cloned().collect();
         let mut rows = data_rows(glance, &header);
+        let statement = stated::statement(&header, &rows, &told, asking);
+        let choice = stated::choice(&statement, &header, asking);
+        told.extend(choice.map(|at| ColumnOption { role: Role::Choice, columns: vec![at] }));
         let is_narrow = insists || header.headings.len() <= MOST_FORM_COLUMNS;
         let may_be_form = |sample: &Sample| {
             is_narrow && !sample.rows.is_empty() && (insists || header.is_survey || !is_exported(&records, sample))
@@ -132,7 +137,7 @@ impl FileSet {
         let has_role = |role: Role| {
             sample.columns.iter().any(|column| {
                 column.kind == Kind::Is(role)
-                    || (!column.is_told && role == Role::Round && Role::of_header(&column.heading.text) == Some(role))
+                    || (!column.is_told && role == Role::Round && suggested_role(&column.heading.text) == Some(role))
             })
         };
         let needs_groups = choices.kind != DraftKind::Custom
@@ -140,9 +145,9 @@ impl FileSet {
             || told.iter().flat_map(|told| &told.columns).any(|at| *at >= header.headings.len());
         let grouped = match (&guess, records) {
             (Some(guess), _) if !(needs_groups && guess.is_plain()) => None,
-            (guess, Ok(records)) => {
-                PlainBallots { heads, sample: &sample, guess: guess.as_ref(), records }.describe(asking, &asked)?
-            }
+            (None, _) if told.is_empty() && !insists && stated::are_totals(&statement, &rows) => None,
+            (guess, Ok(records)) => PlainBallots { heads, sample: &sample, guess: guess.as_ref(), records, choice }
+                .describe(asking, &asked)?,
             (_, Err(_)) => None,
         };
         let files = match (grouped, guess) {
@@ -222,7 +227,7 @@ impl FileSet {
     }
 
     /// Wraps these files as a source of the election, to be read with the settings in `keys`.
-    pub(crate) fn as_source(&self, keys: crate::ballots::sources::Source) -> Source {
+    pub(crate) fn as_source(&self, keys: BallotSource) -> Source {
         let file = |(path, CsvDialect { encoding, delimiter, sheet, .. }): (&InputPath, &CsvDialect)| SourceFile {
             path: path.clone(),
             opening: Opening { encoding: encoding.clone(), delimiter: *delimiter, sheet: sheet.clone() },
@@ -334,6 +339,8 @@ struct PlainBallots<'g> {
     sample: &'g Sample<'g>,
     guess: Option<&'g FormGuess>,
     records: Option<Described>,
+    /// The column of choices that a header or the ballot paper states.
+    choice: Option<usize>,
 }
 
 impl PlainBallots<'_> {
@@ -396,7 +403,7 @@ impl PlainBallots<'_> {
             [only] if only.columns.len() == 1 => Some(only.columns[0].0),
             _ => None,
         });
-        let role = |(at, header): (usize, &String)| match Role::of_header(header) {
+        let role = |(at, header): (usize, &String)| match suggested_role(header) {
             _ if personal.contains(&at) => Some(Role::Voter),
             _ if weight == Some(at) => Some(Role::Weight),
             known @ Some(Role::Status) => known,
@@ -413,7 +420,7 @@ impl PlainBallots<'_> {
     /// The role that the user gave each column; `None` if one of them is impossible for plain ballots.
     fn told(&self, rows: &[Vec<String>], asking: &BallotContext) -> Result<Option<Vec<Option<Role>>>, Stop> {
         let (header, width) = (self.sample.header, self.heads[0].headers.len());
-        let mut all: Vec<Option<Role>> = vec![None; width + 2];
+        let mut all: Vec<_> = (0..width + 2).map(|at| (self.choice == Some(at)).then_some(Role::Choice)).collect();
         let holds_marks = |at: &usize| {
             *at < width
                 && NON_MARKS_ONE_IN * rows.iter().filter(|row| is_marked(&row[*at]).is_none()).count() <= rows.len()

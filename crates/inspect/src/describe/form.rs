@@ -16,7 +16,7 @@ use super::questions::{self, RanksOrScores, is_voted_on};
 use super::voters::Voters;
 use crate::Role;
 use crate::ballots::{Hints, lines};
-use crate::describe::words::{counts, has, is_all};
+use crate::describe::words::{counts, has, is_all, suggested_role};
 use crate::draft::options::{role, visible};
 use crate::shown::option;
 use crate::{DraftChoices, DraftError};
@@ -97,7 +97,7 @@ impl FormEvidence {
         let is_place = |at: &usize| {
             let column = &sample.columns[*at];
             matches!(column.kind, Kind::Is(Role::Station | Role::Region | Role::Constituency) | Kind::Word)
-                && Role::of_header(&column.heading.text).is_some_and(Role::is_place)
+                && suggested_role(&column.heading.text).is_some_and(Role::is_place)
                 && !column.is_told
         };
         let places: Vec<usize> = (0..sample.columns.len()).filter(is_place).collect();

@@ -3,7 +3,7 @@
 use std::hash::BuildHasher;
 use std::io::{Cursor, Read};
 
-use crate::Role;
+use crate::describe::words::suggested_role;
 use rustc_hash::FxBuildHasher;
 use saylau_cvr::ExportInput;
 use saylau_cvr::describe::Described;
@@ -15,6 +15,7 @@ use saylau_sheets::input::InputPath;
 use saylau_sheets::opening::{self, Wanted, explain, is_workbook};
 use saylau_sheets::records::{Record, Records};
 use saylau_sheets::sheet::{BYTE_ORDER_MARK, one_line};
+use saylau_statement::compile::CsvDialect;
 
 /// The number of bytes used to detect a file's dialect, and whether a voting system wrote it.
 const SNIFF_BYTES: usize = 64 << 10;
@@ -30,26 +31,6 @@ const LONGEST_CELL: usize = 4000;
 
 /// The first row is data if its cells that recur below reach half of this, or half of its filled cells if fewer.
 const REPEATED_CELLS_LIMIT: usize = 3;
-
-/// A file's delimiter, encoding, sheet and header position. Files with equal dialects can share one source.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct CsvDialect {
-    pub delimiter: u8,
-    /// The number of rows above the header, or above the data if there is no header.
-    pub titles: u64,
-    pub has_header: bool,
-    /// The encoding; `None` for UTF-8.
-    pub encoding: Option<String>,
-    /// The name of the sheet, if the workbook has several.
-    pub sheet: Option<String>,
-}
-
-impl CsvDialect {
-    /// Whether the text is UTF-8 or UTF-16, which are recognised without a guess.
-    pub(crate) fn is_unicode(&self) -> bool {
-        self.encoding.as_ref().is_none_or(|name| name.starts_with("utf-"))
-    }
-}
 
 /// The start of a file or sheet, with its detected dialect and header.
 pub(crate) struct Head {
@@ -92,7 +73,7 @@ impl Head {
             !cell.is_empty() && rows[at + 1..].iter().any(|(_, row)| row.get(column) == Some(cell))
         };
         let is_known = |cell: &String| {
-            Role::of_header(cell).is_some() && cell.split_whitespace().all(|word| !word.contains(char::is_numeric))
+            suggested_role(cell).is_some() && cell.split_whitespace().all(|word| !word.contains(char::is_numeric))
         };
         let has_header = 2 * first.iter().enumerate().filter(|cell| comes_again(*cell)).count()
             < filled(first).min(REPEATED_CELLS_LIMIT)

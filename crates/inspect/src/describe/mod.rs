@@ -15,6 +15,7 @@ pub(crate) mod heads;
 pub(crate) mod questions;
 mod ranks;
 pub(crate) mod serial;
+mod stated;
 mod times;
 mod voters;
 pub(crate) mod words;

@@ -17,7 +17,7 @@ use super::ranks::rank_in;
 use crate::DraftChoices;
 use crate::Role;
 use crate::ballots::Hints;
-use crate::describe::words::{counts, has, is, is_all, is_marked, is_unanswered};
+use crate::describe::words::{counts, has, is, is_all, is_marked, is_unanswered, suggested_role};
 
 /// The title used for a contest that has no heading.
 pub(crate) const UNTITLED: &str = "contest";
@@ -344,7 +344,7 @@ impl QuestionFinder<'_, '_> {
         let is_survey = self.sample.header.is_survey;
         for at in self.sample.all(Kind::Open).collect::<Vec<_>>() {
             let column = &self.sample.columns[at];
-            let role = Role::of_header(&column.heading.text);
+            let role = suggested_role(&column.heading.text);
             let is_headed = (names_the_choice(&column.heading.text) && role != Some(Role::Rank))
                 || (role == Some(Role::Choice) && !self.sample.together.is_empty());
             let is_coded = column.values.len() <= MOST_CODES
@@ -406,7 +406,7 @@ impl QuestionFinder<'_, '_> {
         let is_of_ballots = |at: &Position| {
             let column = &sample.columns[at.0];
             matches!(column.kind, Kind::Voter(voter) if voter >= Voter::Member)
-                || Role::of_header(&column.heading.text) == Some(Role::Ballot)
+                || suggested_role(&column.heading.text) == Some(Role::Ballot)
         };
         let is_sure = self.choices.counts_rounds() || sample.columns[rank].is_told;
         let key = sample.ballot_key(rank).filter(|key| is_sure || (!has_votes && key.iter().any(is_of_ballots)));

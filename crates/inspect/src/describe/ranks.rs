@@ -7,7 +7,7 @@ use saylau_sheets::form::Position;
 use super::columns::{Kind, Sample, Voter};
 use super::grids::{Cell, FROM_ZERO_PERCENT, Grid};
 use super::header::Numbered;
-use super::words::{is_all, whole};
+use super::words::{is_all, suggested_role, whole};
 use crate::Role;
 
 /// The most distinct values in a column of ranks that are written as words.
@@ -88,14 +88,14 @@ impl Sample<'_> {
             let is_alone = ballots.len() == self.rows.len() && self.columns[rank].values.len() > 1;
             !is_alone && 100 * ballots.iter().filter(is_ranking).count() >= RANKED_PERCENT * ballots.len()
         };
-        let is_headed = |at: &usize| Role::of_header(&self.columns[*at].heading.text) == Some(Role::Ballot);
+        let is_headed = |at: &usize| suggested_role(&self.columns[*at].heading.text) == Some(Role::Ballot);
         let may_be = |at: &usize| {
             let column = &self.columns[*at];
             let is_free = matches!(column.kind, Kind::Open | Kind::Word | Kind::Voter(_) | Kind::Is(Role::Time))
                 && !column.is_told;
             *at != rank
                 && (column.kind == Kind::Is(Role::Ballot)
-                    || (is_free && Role::of_header(&column.heading.text) != Some(Role::Choice)))
+                    || (is_free && suggested_role(&column.heading.text) != Some(Role::Choice)))
         };
         let (headed, others): (Vec<usize>, Vec<usize>) = (0..self.columns.len()).filter(may_be).partition(is_headed);
         let voter = self.voter().filter(|(voter, _)| *voter >= Voter::Name);
@@ -144,7 +144,7 @@ impl Sample<'_> {
         let is_rank = |cell: &str| Numbered::parse(cell).is_some_and(|rank| rank.is_rank == Some(true));
         let are_ranks = first.values.keys().all(|cell| is_rank(cell)) || is_all(&first.heading.text, "ranking");
         let has_each_once = |at: usize| self.columns[at].values.len() == self.columns[at].filled;
-        let are_candidates = Role::of_header(&first.heading.text) == Some(Role::Choice);
+        let are_candidates = suggested_role(&first.heading.text) == Some(Role::Choice);
         (are_ranks && most_are(&has_each_once))
             || (most_are(&is_ranking)
                 && (are_candidates

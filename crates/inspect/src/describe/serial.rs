@@ -5,6 +5,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_cvr::System;
 use saylau_cvr::describe::Described;
 use saylau_sheets::form::Position;
+use saylau_statement::documented;
 
 use super::words::{self, has_digit};
 use crate::Role;
@@ -326,10 +327,13 @@ impl SampledRows<'_> {
             }
             // If each ballot has two rows, only half of the numbers are distinct.
             let differ = 100 * one.distinct >= DISTINCT_NUMBERS_PERCENT * one.filled;
+            let is_stated = documented(&self.headers[*at]) == Some(Role::Ballot) && self.voter.is_empty();
             match hint {
                 _ if words::has(&self.headers[*at], "how-many") && !one.count_up() => false,
                 Some(Role::Ballot) => {
-                    one.count_up() || differ || (one.nearly_all(one.with_digit) && one.distinct > FEW_NUMBERS)
+                    one.count_up()
+                        || differ
+                        || (one.nearly_all(one.with_digit) && (one.distinct > FEW_NUMBERS || is_stated))
                 }
                 _ if !one.nearly_all(one.with_digit) || (self.is_headed_as_counts(*at) && !one.count_up()) => false,
                 Some(Role::RowNumber) => one.count_up() || differ,

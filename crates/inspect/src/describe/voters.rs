@@ -4,14 +4,14 @@ use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_sheets::form::{self, Keep, Position, Weight};
+use saylau_statement::documented;
 use saylau_tally::message::{Message, say};
 
 use super::columns::{Column, Kind, Sample, Voter};
 use super::form::FormContext;
-use super::words::has;
+use super::words::{has, suggested_role};
 use super::{grids, times};
 use crate::draft::options::visible;
-use crate::ledger::documented;
 use crate::{DraftError, Role};
 
 /// With fewer rows than this, candidates' names may all differ by chance.
@@ -100,7 +100,7 @@ fn weight_format(
 impl Sample<'_> {
     /// The columns that identify voters. They are never used as places, and their cells are never shown.
     pub(super) fn personal_columns(&self) -> Vec<usize> {
-        let has_choice = self.columns.iter().any(|column| Role::of_header(&column.heading.text) == Some(Role::Choice));
+        let has_choice = self.columns.iter().any(|column| suggested_role(&column.heading.text) == Some(Role::Choice));
         let is_personal = |column: &Column| {
             let differ = |tenths: usize| 10 * column.values.len() >= tenths * column.filled;
             match column.kind {
@@ -113,7 +113,7 @@ impl Sample<'_> {
                     differ(NAMED_VOTER_TENTHS)
                         && (has_choice || self.rows.len() >= FEW)
                         && !matches!(
-                            Role::of_header(&column.heading.text),
+                            suggested_role(&column.heading.text),
                             Some(Role::Choice | Role::Party | Role::Ballot | Role::Station)
                         )
                 }

@@ -72,47 +72,45 @@ pub(crate) fn phrase_index(text: &str, meaning: &str) -> Option<usize> {
     lines_of(meaning).find_map(|line| line.sought.iter().position(is_it))
 }
 
-impl Role {
-    /// The role that a header suggests for a column of ballots.
-    pub(crate) fn of_header(header: &str) -> Option<Self> {
-        let named = |meaning: &str| {
-            Some(match meaning {
-                "rank" => Self::Rank,
-                "number" => Self::Ballot,
-                "row-number" => Self::RowNumber,
-                "paper" => Self::Contest,
-                "status" => Self::Status,
-                "aside" => Self::Beside,
-                "round" | "station" | "party" | "choice" | "constituency" | "region" => crate::told::role(meaning)?,
-                _ => return None,
-            })
-        };
-        // One stray cell gives a workbook thousands of columns without a header.
-        if header.is_empty() {
-            return None;
-        }
-        if is_flag(header) {
-            return Some(Self::Beside);
-        }
-        let ours = meanings(header).find_map(named);
-        let of_tables = || {
-            Some(match headers::read(header)? {
-                Says::Station => Self::Station,
-                Says::Region => Self::Region,
-                Says::Constituency => Self::Constituency,
-                Says::Place => Self::Place,
-                Says::Ballot => Self::Ballot,
-                Says::Contest => Self::Contest,
-                Says::Choice => Self::Choice,
-                Says::Party => Self::Party,
-                Says::RowNumber | Says::Code => Self::RowNumber,
-                Says::Day | Says::Beside | Says::VotesInOneWay => Self::Beside,
-                _ => return None,
-            })
-        };
-        // `District no.` is a place.
-        ours.filter(|hint| *hint != Self::RowNumber).or_else(of_tables).or(ours)
+/// The role that a header suggests for a column of ballots.
+pub(crate) fn suggested_role(header: &str) -> Option<Role> {
+    let named = |meaning: &str| {
+        Some(match meaning {
+            "rank" => Role::Rank,
+            "number" => Role::Ballot,
+            "row-number" => Role::RowNumber,
+            "paper" => Role::Contest,
+            "status" => Role::Status,
+            "aside" => Role::Beside,
+            "round" | "station" | "party" | "choice" | "constituency" | "region" => Role::from_option(meaning)?,
+            _ => return None,
+        })
+    };
+    // One stray cell gives a workbook thousands of columns without a header.
+    if header.is_empty() {
+        return None;
     }
+    if is_flag(header) {
+        return Some(Role::Beside);
+    }
+    let ours = meanings(header).find_map(named);
+    let of_tables = || {
+        Some(match headers::read(header)? {
+            Says::Station => Role::Station,
+            Says::Region => Role::Region,
+            Says::Constituency => Role::Constituency,
+            Says::Place => Role::Place,
+            Says::Ballot => Role::Ballot,
+            Says::Contest => Role::Contest,
+            Says::Choice => Role::Choice,
+            Says::Party => Role::Party,
+            Says::RowNumber | Says::Code => Role::RowNumber,
+            Says::Day | Says::Beside | Says::VotesInOneWay => Role::Beside,
+            _ => return None,
+        })
+    };
+    // `District no.` is a place.
+    ours.filter(|hint| *hint != Role::RowNumber).or_else(of_tables).or(ours)
 }
 
 /// Whether a header such as `is_test` or `present` names a flag that says if the row counts. Such a column holds no
@@ -256,7 +254,7 @@ mod tests {
             ("District no.", Role::Place),
             ("Vote method", Role::Beside),
         ] {
-            assert_eq!(Role::of_header(header), Some(hint), "{header}");
+            assert_eq!(suggested_role(header), Some(hint), "{header}");
         }
     }
 

@@ -1,6 +1,7 @@
 //! The options with which the user supplies what the files do not say.
 
 use jiff::civil::{Date, date};
+use saylau_statement::Vote;
 use saylau_tally::law::Edition;
 use saylau_tally::message::{Message, say};
 
@@ -212,6 +213,11 @@ impl DraftChoices {
         self.votes_each.map(|votes| if votes == Self::ANY_NUMBER && candidates > 0 { candidates } else { votes })
     }
 
+    /// Whether nothing suggests that a voter has several votes.
+    pub(crate) fn has_one_vote(&self) -> bool {
+        self.votes_each.or(self.seats.filter(|_| self.vote() != Vote::Lists)).is_none_or(|votes| votes == 1)
+    }
+
     /// Whether a law or a rule was given, so that the count decides an outcome.
     pub(crate) fn decides(&self) -> bool {
         self.kind != DraftKind::Custom || self.rule.is_some()
@@ -220,6 +226,19 @@ impl DraftChoices {
     /// Whether ranked ballots are counted in rounds.
     pub(crate) fn counts_rounds(&self) -> bool {
         self.kind == DraftKind::Custom && self.rule.is_some_and(DraftRule::is_ranked)
+    }
+
+    /// What the law or the rule says is voted on.
+    pub(crate) fn vote(&self) -> Vote {
+        match self.kind {
+            _ if self.answers() => Vote::Question,
+            DraftKind::President => Vote::Nationwide,
+            DraftKind::MajilisList | DraftKind::KurultaiList => Vote::Lists,
+            DraftKind::MajilisConstituency | DraftKind::Maslikhat => Vote::Constituencies,
+            DraftKind::Senate => Vote::Regions,
+            _ if self.rule == Some(DraftRule::PartyList) => Vote::Lists,
+            _ => Vote::Open,
+        }
     }
 
     /// Whether the vote is a yes/no question.

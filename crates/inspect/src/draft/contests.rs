@@ -45,7 +45,7 @@ pub(super) fn collect(sources: &[Source], choices: &DraftChoices) -> Result<Cont
     for source in sources {
         match &source.holds {
             Contents::Results(described) => {
-                let by_law = described.constituency_column(choices) != described.constituency;
+                let by_law = described.constituency_column(choices) != described.source.constituency;
                 as_found &= !described.listed;
                 for contest in &described.contests {
                     let added = all.add(&contest.id, contest.title.clone(), &contest.options);

@@ -11,28 +11,26 @@ use saylau_columns::cell::is_spreadsheet_error;
 use saylau_reading::grid::Class;
 use saylau_reading::words::{self, Header};
 use saylau_reading::{Reading, Table};
+use saylau_statement::compile::{EmptyVotes, TableFormat, TotalsSource};
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 use saylau_tally::titles::seats_in;
 
-pub(crate) use self::numbers::NumberFormat;
-pub(crate) use self::rows::RowMarkers;
+pub(crate) use self::numbers::number_format;
 use self::rows::totals;
 use super::BallotOption;
 use super::contests::{CONTEST, Contest};
 use super::options::{can_be_id, from_headers, from_names, role, visible};
 use crate::open::OpenTable;
-use crate::source::TableFormat;
 use crate::taken::TableReading;
 use crate::totals::headed::is_spelt_twice;
 use crate::{DraftChoices, DraftKind};
 
-pub(super) const EMPTY: Message = say!("empty cells count as no votes");
-
-/// Where the places, choices and figures are in a table of totals. Columns are given as 1-based positions.
+/// A table of totals as a source, with what the draft needs to know of its contests.
 #[derive(Clone, Default)]
-#[expect(clippy::struct_excessive_bools, reason = "each is a line of its own")]
+#[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own")]
 pub(crate) struct TotalsLayout {
+    pub(super) source: TotalsSource,
     /// Remarks for the user to check, in addition to the reading's own assumptions.
     pub(super) says: Vec<Message>,
     pub(super) contests: Vec<Contest>,
@@ -43,51 +41,15 @@ pub(crate) struct TotalsLayout {
     /// Whether a register lists the stations and none is in two contests. The contests are then constituencies, and
     /// one's stations are not missing from the others.
     pub(crate) shares_no_station: bool,
-    /// Whether the table also has contests that are not counted.
-    pub(super) left_out: bool,
-    pub(super) written: TableFormat,
-    pub(super) turned: bool,
-    /// The first and last line of the header; `lines` has those of the data, if other rows surround it.
-    pub(super) header: (u64, u64),
-    pub(super) lines: Option<(u64, u64)>,
-    /// The first header cell that starts each table, if the file stacks several titled tables.
-    pub(super) tables: Option<String>,
-    /// The position of the virtual column that holds each row's file name.
-    pub(super) file: Option<usize>,
-    /// All place columns; `station` has those that identify the polling station.
+    /// The 1-based positions of all place columns.
     places: Vec<usize>,
-    pub(super) station: Vec<usize>,
-    pub(super) region: Option<usize>,
-    /// The column of constituencies that are decided separately; `district` is one that counts only if the law says so.
-    pub(super) constituency: Option<usize>,
+    /// The position of a column of constituencies that are decided separately only if the law says so.
     district: Option<usize>,
-    pub(super) contest: Vec<usize>,
-    pub(super) choice: Vec<usize>,
-    pub(super) votes: Vec<usize>,
-    /// The columns that split one figure over several rows, such as the voting method.
-    pub(super) parts: Vec<usize>,
-    /// The columns in which an empty cell repeats the one above it.
-    pub(super) merged: Vec<usize>,
-    /// In a table with a row per place, each option's id and columns; `no_votes` has the columns known not to be votes.
-    pub(super) options: Vec<(String, Vec<usize>)>,
-    pub(super) no_votes: Vec<usize>,
-    /// The columns of ballot accounts such as valid or invalid; `account_cells` has the choice cells that name one.
-    pub(super) accounts: BTreeMap<Account, Vec<usize>>,
-    pub(super) account_cells: BTreeMap<String, Account>,
-    /// The placeholder texts that mean that a cell has no figure.
-    pub(super) empty: BTreeSet<String>,
     /// The number of empty vote cells; `empty_is_zero` says whether they count as 0.
     pub(super) blank: usize,
-    pub(crate) empty_is_zero: bool,
+    pub(super) empty_is_zero: bool,
     /// The number of votes per ballot, if there are more votes than ballots.
     pub(super) votes_a_ballot: Option<u128>,
-    /// Maps each variant spelling of a choice to the usual one.
-    pub(super) spellings: BTreeMap<String, String>,
-    /// The cells that mark subtotal rows; `drop` has those that mark other rows without votes.
-    pub(super) total: RowMarkers,
-    pub(super) drop: RowMarkers,
-    /// The cells that mark the rows that the user leaves out.
-    pub(super) skipped: RowMarkers,
 }
 
 impl TotalsLayout {
@@ -116,15 +78,15 @@ impl TotalsLayout {
         let named = roles.places.iter().chain(&roles.contests).chain(&roles.regions).copied();
         let is_merged =
             |at: &usize| table.columns[*at].is_filled_down() || (table.turned && table.columns[*at].header.is_some());
-        let mut described = Self {
+        let source = TotalsSource {
             left_out,
             turned: table.turned,
             file: table.file_column().map(|column| column.at + 1),
-            places: positions(&roles.places),
+
             station: positions(&taken.station),
             region: taken.region().map(|at| at + 1),
             constituency: roles.regions.first().map(|at| at + 1),
-            district: Self::district(taken),
+
             contest: positions(&roles.contests),
             merged: named.filter(is_merged).map(|at| at + 1).collect::<BTreeSet<_>>().into_iter().collect(),
             accounts: taken.accounts.iter().map(|(account, columns)| (*account, positions(columns))).collect(),
@@ -132,43 +94,51 @@ impl TotalsLayout {
             empty: empty_placeholders(table, votes)
                 .chain(taken.account_gaps().into_keys().map(str::to_owned))
                 .collect(),
-            blank: reading.missing.0,
+
             skipped: taken.open.applied.skipped.clone(),
-            votes_a_ballot: taken.votes_per_ballot(),
+
             ..Self::from_lines(taken.open)
         };
-        described.written.numbers =
-            NumberFormat::detect(table, votes.iter().chain(taken.accounts.values().flatten()).copied());
+        let mut described = Self {
+            source,
+            places: positions(&roles.places),
+            district: Self::district(taken),
+            blank: reading.missing.0,
+            votes_a_ballot: taken.votes_per_ballot(),
+            ..Self::default()
+        };
+        described.source.written.numbers =
+            number_format(table, votes.iter().chain(taken.accounts.values().flatten()).copied());
         let mut ids = BTreeMap::new();
         if taken.is_wide() {
-            (ids, described.options) = columns_of_choices(table, reading)?;
-            described.no_votes = taken.non_vote_columns();
+            (ids, described.source.options) = columns_of_choices(table, reading)?;
+            described.source.no_votes = taken.non_vote_columns();
         } else {
-            (described.choice, described.votes) = (positions(&roles.choices), positions(&roles.votes));
-            described.account_cells = taken.account_rows.clone();
-            described.spellings = spellings(table, &roles.choices);
+            (described.source.choice, described.source.votes) = (positions(&roles.choices), positions(&roles.votes));
+            described.source.account_cells = taken.account_rows.clone();
+            described.source.spellings = spellings(table, &roles.choices);
             described.empty_is_zero = described.blank > 0 && !taken.has_unreported();
         }
         described.contests = contests(table, reading, &ids, !left_out);
         described.is_full = is_full(reading);
-        let (cells, one_table) = (&described.account_cells, described.tables.is_none());
+        let (cells, one_table) = (&described.source.account_cells, described.source.tables.is_none());
         // Drop a contest without votes by its cells if possible, or else leave it out by name.
         let (counted, drop, left_out) = [false, true].into_iter().find_map(|left_out| {
             let counted = rows::counted(table, reading, cells, left_out);
             rows::dropped(table, reading, &counted, one_table).map(|drop| (counted, drop, left_out))
         })?;
-        (described.drop, described.left_out) = (drop, described.left_out || left_out);
+        (described.source.drop, described.source.left_out) = (drop, described.source.left_out || left_out);
         if one_table {
             described.drop_note_rows(taken)?;
         }
-        described.parts = positions(&rows::parts(table, reading, &counted));
-        if described.parts.iter().any(|part| described.votes.contains(part)) {
+        described.source.parts = positions(&rows::parts(taken, &counted));
+        if described.source.parts.iter().any(|part| described.source.votes.contains(part)) {
             described.says.push(say!("each candidate has several rows in a station; they are added up"));
         }
         // Who picks a reading has answered the question about its totals.
         if taken.is_chosen && reading.misfit.is_none() {
-            for (column, cells) in std::mem::take(&mut described.total) {
-                described.drop.entry(column).or_default().extend(cells);
+            for (column, cells) in std::mem::take(&mut described.source.total) {
+                described.source.drop.entry(column).or_default().extend(cells);
             }
         }
         described.add_untidy_spellings(taken);
@@ -178,26 +148,26 @@ impl TotalsLayout {
     /// Adds drop rules for the notes among the data rows. Returns `None` if the contests are named by such title rows,
     /// since no column holds them.
     fn drop_note_rows(&mut self, TableReading { open, table, .. }: &TableReading) -> Option<()> {
-        let data = self.lines.map_or(self.header.1 + 1..=u64::MAX, |(first, last)| first..=last);
+        let data = self.source.lines.map_or(self.source.header.1 + 1..=u64::MAX, |(first, last)| first..=last);
         let notes = table
             .others
             .iter()
             .filter(|(line, class)| matches!(class, Class::Note | Class::Signature) && data.contains(line));
-        let notes = notes.map(|(line, _)| *line).filter(|line| table.place(*line).1 > self.header.1);
+        let notes = notes.map(|(line, _)| *line).filter(|line| table.place(*line).1 > self.source.header.1);
         for row in open.rows(notes).into_values() {
             let Some((at, cell)) = row.cells.into_iter().enumerate().find(|(_, cell)| !cell.is_empty()) else {
                 continue;
             };
             // A value that also occurs in the data would drop those rows too.
             if table.columns.get(at).is_some_and(|column| column.texts.iter().all(|text| **text != cell)) {
-                self.drop.entry(at + 1).or_default().insert(cell);
+                self.source.drop.entry(at + 1).or_default().insert(cell);
             }
         }
         let is_title = |position: &usize| {
             table.columns[position - 1].name == "title" && table.head.last().is_some_and(|head| *position > head.len())
         };
-        self.station.retain(|position| !is_title(position));
-        (!self.contest.iter().any(is_title)).then_some(())
+        self.source.station.retain(|position| !is_title(position));
+        (!self.source.contest.iter().any(is_title)).then_some(())
     }
 
     /// The 1-based position of the constituency column, if the reading adds the constituencies up.
@@ -206,7 +176,7 @@ impl TotalsLayout {
     }
 
     /// A description with only the header names and the line ranges of the header and the data.
-    fn from_lines(open: &OpenTable) -> Self {
+    fn from_lines(open: &OpenTable) -> TotalsSource {
         let (table, mut headers) = (&open.table, headers(open));
         let written = |headers| TableFormat { headers, ..TableFormat::default() };
         // The titles of stacked tables form a virtual column.
@@ -220,7 +190,7 @@ impl TotalsLayout {
             headers.extend(unnamed.map(|(at, _)| (at, format!("column {at}"))));
             headers.insert(titles.at + 1, titles.name.clone());
             let tables = head.iter().find(|cell| !cell.is_empty()).cloned();
-            return Self { header: (1, 1), written: written(headers), tables, ..Self::default() };
+            return TotalsSource { header: (1, 1), written: written(headers), tables, ..TotalsSource::default() };
         }
         let header = table.head_line.map_or((0, 0), |last| ((last + 1).saturating_sub(table.head.len() as u64), last));
         // A damaged row stays among the data, so that the engine sees it.
@@ -232,30 +202,34 @@ impl TotalsLayout {
             table.others.iter().any(|(line, _)| line > last || (header.1 + 1..*first).contains(line))
         };
         let lines = data.filter(|data| table.files.len() == 1 && open.is_whole() && (table.turned || beside(data)));
-        Self { header, lines, written: written(headers), ..Self::default() }
+        TotalsSource { header, lines, written: written(headers), ..TotalsSource::default() }
     }
 
     /// Adapts the description to the kind of election, turning contests into constituencies where needed; `None` if it
     /// cannot fit. Unless the table is `alone`, its contests keep their titles to tell them from other tables'.
     pub(crate) fn fitted(mut self, choices: &DraftChoices, alone: bool) -> Option<Self> {
         // With a row per place, contests differ by where they are held. A place with its own seats stays a contest.
-        let of_places = ((self.choice.is_empty() && choices.rule.is_some()) || self.shares_no_station)
+        let of_places = ((self.source.choice.is_empty() && choices.rule.is_some()) || self.shares_no_station)
             && choices.splits()
             && self.contests.iter().all(|contest| seats_in(&contest.id).is_none());
         let by_law = choices.kind.in_constituencies();
-        match (&self.contest[..], &mut self.contests[..]) {
-            (&[column], _) if self.left_out => self.district = self.district.or(Some(column)),
-            _ if self.left_out => {}
-            (&[column], all) if self.constituency.is_none() && (by_law || (of_places && (all.len() > 1 || !alone))) => {
+        match (&self.source.contest[..], &mut self.contests[..]) {
+            (&[column], _) if self.source.left_out => self.district = self.district.or(Some(column)),
+            _ if self.source.left_out => {}
+            (&[column], all)
+                if self.source.constituency.is_none() && (by_law || (of_places && (all.len() > 1 || !alone))) =>
+            {
                 let options = all.iter().flat_map(|contest| contest.options.clone()).collect();
                 self.contests = vec![Contest { id: CONTEST.to_owned(), options, apart: true, ..Contest::default() }];
                 // Station numbers may restart in each constituency.
                 if !self.places.contains(&column) && !self.shares_no_station {
-                    self.station.insert(0, column);
+                    self.source.station.insert(0, column);
                 }
-                (self.constituency, self.contest) = (Some(column), Vec::new());
+                (self.source.constituency, self.source.contest) = (Some(column), Vec::new());
             }
-            (_, [only]) if alone || only.id.is_empty() => (only.id, self.contest) = (CONTEST.to_owned(), Vec::new()),
+            (_, [only]) if alone || only.id.is_empty() => {
+                (only.id, self.source.contest) = (CONTEST.to_owned(), Vec::new());
+            }
             _ if by_law => return None,
             _ => {}
         }
@@ -267,29 +241,31 @@ impl TotalsLayout {
     pub(crate) fn called(mut self, name: &str, choices: &DraftChoices) -> Option<Self> {
         let [only] = &mut self.contests[..] else { return None };
         only.id = visible(&format!("{name} {}", only.title.take().unwrap_or_default()));
-        self.contest = Vec::new();
-        (!self.left_out && !choices.kind.in_constituencies()).then(|| self.decide_listing(choices, true))
+        self.source.contest = Vec::new();
+        (!self.source.left_out && !choices.kind.in_constituencies()).then(|| self.decide_listing(choices, true))
     }
 
     /// Decides whether the draft lists the options. It does if the ballot paper is known: the law fixes it before the
     /// vote, so a name that appears or vanishes later is a mistake.
     fn decide_listing(mut self, choices: &DraftChoices, alone: bool) -> Self {
         let by_law = choices.kind != DraftKind::Custom;
-        let is_one = alone || !(choices.kind.in_constituencies() || self.constituency.is_some());
+        let is_one = alone || !(choices.kind.in_constituencies() || self.source.constituency.is_some());
         // Valid ballots show whether an empty cell is a zero.
-        let lacks = self.blank > 0 && !self.accounts.contains_key(&Account::Valid) && !choices.kind.in_constituencies();
-        self.listed =
-            choices.answers() || (is_one && self.is_full && (by_law || self.choice.is_empty())) || (by_law && lacks);
+        let lacks =
+            self.blank > 0 && !self.source.accounts.contains_key(&Account::Valid) && !choices.kind.in_constituencies();
+        self.listed = choices.answers()
+            || (is_one && self.is_full && (by_law || self.source.choice.is_empty()))
+            || (by_law && lacks);
         self.empty_is_zero |= self.listed && !self.is_full;
-        if self.choice.is_empty() && self.blank > 0 && !self.listed {
-            self.says.push(EMPTY);
+        if self.source.choice.is_empty() && self.blank > 0 && !self.listed {
+            self.says.push(EmptyVotes::ASSUMED);
         }
         self
     }
 
     /// The column of the constituencies that are decided separately in this kind of election.
     pub(super) fn constituency_column(&self, choices: &DraftChoices) -> Option<usize> {
-        self.constituency.or(self.district.filter(|_| choices.kind.in_constituencies()))
+        self.source.constituency.or(self.district.filter(|_| choices.kind.in_constituencies()))
     }
 
     /// Makes the draft list the options explicitly, and clears the remarks.
@@ -385,7 +361,7 @@ fn empty_placeholders(table: &Table, columns: &[usize]) -> impl Iterator<Item = 
 }
 
 /// The set of (contest, choice) index pairs: who stands in which contest.
-fn standing(reading: &Reading) -> FxHashSet<(u32, u32)> {
+pub(crate) fn standing(reading: &Reading) -> FxHashSet<(u32, u32)> {
     let contests = reading.contests.iter();
     contests.flat_map(|contest| contest.options.iter().map(|(choice, ..)| (contest.number, *choice))).collect()
 }

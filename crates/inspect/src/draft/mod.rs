@@ -20,9 +20,9 @@ use saylau_tally::message::{Message, ToMessage, say};
 use saylau_tally::text::{Language, visible};
 
 pub use self::choices::{DraftChoices, DraftKind, DraftRule};
-pub(crate) use self::described::{NumberFormat, RowMarkers, TotalsLayout, headers};
+pub(crate) use self::described::{TotalsLayout, headers, number_format, standing};
 pub(crate) use self::write::{
-    Ballots, Use, by_profile, from_ballots, from_blank_form, from_copy, from_sources, in_three_languages, text,
+    Ballots, Use, by_profile, from_ballots, from_blank_form, from_copy, from_sources, in_three_languages,
 };
 
 /// A drafted `election.toml`, and the names that its input files get in the election folder.

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+pub(crate) use saylau_statement::compile::visible;
 use saylau_tally::count::Account;
 use saylau_tally::text::Id;
 
@@ -72,14 +73,4 @@ fn free_id(taken: &mut BTreeSet<String>, wanted: &str, number: usize) -> String 
         id = format!("option-{number}-{}", taken.len());
     }
     id
-}
-
-/// Makes `text` safe to display: one line, without invisible characters, and with control characters replaced by
-/// U+FFFD.
-pub(crate) fn visible(text: &str) -> String {
-    let unseen = |c: char| matches!(c, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}'..='\u{2065}' | '\u{feff}');
-    let steers = |c: char| c.is_control() || matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
-    let one_line = saylau_sheets::sheet::one_line(text);
-    let seen = one_line.chars().filter(|c| !unseen(*c)).map(|c| if steers(c) { '\u{fffd}' } else { c });
-    seen.collect::<String>().trim().to_owned()
 }

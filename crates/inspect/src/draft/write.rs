@@ -1,19 +1,18 @@
 //! Writes the text of a drafted `election.toml`.
 
-mod ballot_sources;
 mod ballots;
 mod copy;
 mod described;
-mod form;
+
 mod profile;
 mod rule;
 mod sources;
 
-use std::fmt::Write;
 use std::path::PathBuf;
 
 use saylau_columns::words::Word;
-use saylau_tally::message::{Message, say};
+use saylau_statement::compile::{Toml, list, text};
+use saylau_tally::message::say;
 use saylau_tally::text::Language;
 
 pub(crate) use self::ballots::{Ballots, from_ballots};
@@ -28,9 +27,6 @@ use crate::open::OpenTable;
 use crate::source::{Contents, Source};
 
 use saylau_cvr::votes_in;
-
-/// A column whose header is longer than this is referred to by its position.
-const LONGEST_NAME: usize = 40;
 
 /// What a draft is for.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -80,12 +76,12 @@ pub(crate) fn from_blank_form(open: &OpenTable, choices: &DraftChoices) -> Draft
         &ContestContext::default(),
         choices,
     );
-    writer.line("\n[[source]]");
-    writer.key("files", &list(files.iter().map(|(_, name)| name)));
-    writer.key("contest", &text(CONTEST));
+    writer.toml.line("\n[[source]]");
+    writer.toml.key("files", &list(files.iter().map(|(_, name)| name)));
+    writer.toml.key("contest", &text(CONTEST));
     writer.file_format(open.files[0].encoding(), open.files[0].delimiter, choices);
     writer.open(Open::Station, "# columns = { station = 1 }  # OPEN: the column that names the station");
-    writer.line("# figures = { \"*\" = [2, 3] }  # OPEN: the columns of the votes");
+    writer.toml.line("# figures = { \"*\" = [2, 3] }  # OPEN: the columns of the votes");
     writer.finish(files)
 }
 
@@ -103,9 +99,8 @@ struct ContestContext<'a> {
 /// Builds the text of `election.toml`, and collects its open settings and assumptions.
 #[derive(Default)]
 struct Writer {
-    out: String,
+    toml: Toml,
     open: Vec<Open>,
-    assumed: Vec<Assumed>,
     /// Whether ballots are counted, so that protocols only check them.
     has_ballots: bool,
     /// Whether the tables have no figure for one answer of a question.
@@ -115,30 +110,31 @@ struct Writer {
 
 impl Writer {
     fn finish(self, files: Vec<(PathBuf, String)>) -> Draft {
-        Draft { toml: self.out, files, copy: None, open: self.open, assumed: self.assumed }.stating_assumptions()
+        let assumed = self.toml.assumed.into_iter().map(|(why, about)| Assumed { why, about }).collect();
+        Draft { toml: self.toml.text, files, copy: None, open: self.open, assumed }.stating_assumptions()
     }
 
     /// Writes the election's id, date and title. The title is the user's, else the line `above` the table, else the
     /// default.
     fn id_date_and_title(&mut self, id: &str, above: Option<&str>, choices: &DraftChoices) {
-        self.line("# Drafted by `saylau init` from the files beside it. Lines marked CHECK are assumptions: look at each of them.");
+        self.toml.line("# Drafted by `saylau init` from the files beside it. Lines marked CHECK are assumptions: look at each of them.");
         let id = choices.id.as_deref().unwrap_or(id);
-        self.key("id", &text(&visible(id)));
+        self.toml.key("id", &text(&visible(id)));
         match choices.date {
-            Some(date) => self.key("date", &day(date)),
+            Some(date) => self.toml.key("date", &day(date)),
             None => self.open(Open::Date, "# date = YYYY-MM-DD  # OPEN: the day of voting"),
         }
         match (&choices.title, above) {
-            (Some(title), _) => self.key("title", &text(&visible(title))),
+            (Some(title), _) => self.toml.key("title", &text(&visible(title))),
             // The title is visible in the result, so it need not be listed as an assumption.
             (None, Some(title)) => {
-                self.line(&format!(
+                self.toml.line(&format!(
                     "title = {}  # CHECK: the title is the first line of the file",
                     text(&visible(title))
                 ));
             }
             (None, None) => {
-                self.key("title", &in_three_languages(|language| choices.called().get(language).to_owned()));
+                self.toml.key("title", &in_three_languages(|language| choices.called().get(language).to_owned()));
             }
         }
     }
@@ -147,7 +143,7 @@ impl Writer {
     /// stations.
     fn assumed_of_contest<'n>(&mut self, names: impl Iterator<Item = &'n str>) {
         let names: Vec<String> = names.chain(["stations"]).map(str::to_owned).collect();
-        self.line(&format!(
+        self.toml.line(&format!(
             "assumed = {}  # CHECK: the result says so; take out what you have confirmed",
             list(&names)
         ));
@@ -158,7 +154,7 @@ impl Writer {
     fn head(&mut self, file: &str, remarks: &[Remarks], assumed: &[Assumed], choices: &DraftChoices) {
         self.id_date_and_title(&stem(file), remarks.iter().find_map(|remarks| remarks.title.as_deref()), choices);
         for assumed in assumed {
-            self.check_about("", assumed.why.clone(), assumed.about.clone());
+            self.toml.check_about("", assumed.why.clone(), assumed.about.clone());
         }
         let stated = || remarks.iter().filter_map(|remarks| remarks.stations.as_ref());
         // Several tables each have their own stations, so use a count only if it is the only one or is incomplete.
@@ -167,15 +163,15 @@ impl Writer {
             let (stations, said) = (format!("stations = {}", stated.stations), visible(&stated.said));
             if stated.in_part {
                 let why = say!("not all have reported ({said}); nobody is elected until all are counted");
-                self.check(&stations, why);
+                self.toml.check(&stations, why);
             } else {
-                self.line(&format!("{stations}  # {said}"));
+                self.toml.line(&format!("{stations}  # {said}"));
             }
             if let Some(reported) = stated.reported {
-                self.key("reported", &reported.to_string());
+                self.toml.key("reported", &reported.to_string());
             }
         } else if let Some(said) = remarks.iter().find_map(|remarks| remarks.in_part.as_ref()) {
-            self.check("", say!("the count is not complete: “{said}”"));
+            self.toml.check("", say!("the count is not complete: “{said}”"));
             if self.used == Use::Kept {
                 self.open(
                     Open::Stations,
@@ -186,13 +182,14 @@ impl Writer {
     }
 
     fn begin_contest(&mut self, id: &str, choices: &DraftChoices) {
-        self.line("\n[[contest]]");
-        self.key("id", &text(id));
-        self.key("kind", &text(choices.kind.name()));
+        self.toml.line("\n[[contest]]");
+        self.toml.key("id", &text(id));
+        self.toml.key("kind", &text(choices.kind.name()));
         let is_national = matches!(choices.kind, DraftKind::MajilisConstituency | DraftKind::Senate);
         self.assumed_of_contest(is_national.then_some("constituencies").into_iter());
         if choices.kind != DraftKind::Custom || choices.base.as_deref() == Some("ballots") {
-            self.line("unstated_invalid = \"zero\"  # where a station states no invalid ballots; the result says so");
+            self.toml
+                .line("unstated_invalid = \"zero\"  # where a station states no invalid ballots; the result says so");
         }
     }
 
@@ -200,32 +197,32 @@ impl Writer {
     fn contest(&mut self, contest: &Contest, around: &ContestContext, choices: &DraftChoices) {
         self.begin_contest(&contest.id, choices);
         if let Some(title) = &contest.title {
-            self.key("title", &text(title));
+            self.toml.key("title", &text(title));
         }
         if choices.kind == DraftKind::Custom && !choices.answers() && !choices.counts_rounds() {
             let most = u64::try_from(contest.options.len()).unwrap_or(u64::MAX);
             let said = around.above.iter().filter_map(|note| votes_in(note)).find(|votes| *votes <= most).unwrap_or(1);
             match (choices.votes_among(most).unwrap_or(contest.votes_each.max(said)), around.votes_a_ballot) {
-                (1, Some(votes)) if choices.votes_each.is_none() => self.check(
+                (1, Some(votes)) if choices.votes_each.is_none() => self.toml.check(
                     &format!("# votes_each = {votes}"),
                     say!(
                         "there are more votes than ballots; if a voter has several, write how many, or say --votes-each"
                     ),
                 ),
                 (1, _) => {}
-                (each, _) => self.key("votes_each", &each.to_string()),
+                (each, _) => self.toml.key("votes_each", &each.to_string()),
             }
         }
         if contest.as_found {
-            self.line("options = \"as-found\"  # whoever the files name");
+            self.toml.line("options = \"as-found\"  # whoever the files name");
         }
         let apart = contest.apart || choices.kind.in_constituencies();
         if apart && contest.papers.is_empty() {
             if contest.apart {
-                self.line("constituencies = \"as-found\"  # in the files");
+                self.toml.line("constituencies = \"as-found\"  # in the files");
             } else {
                 // Neither a file name nor an arbitrary column may stand in for the constituency.
-                self.check(
+                self.toml.check(
                     "constituency = [{ id = \"1\" }]",
                     say!("all ballots are of one constituency, as no column names any"),
                 );
@@ -237,8 +234,8 @@ impl Writer {
         }
         if choices.splits() && !contest.papers.is_empty() {
             for (constituency, options) in &contest.papers {
-                self.line("\n[[contest.constituency]]");
-                self.key("id", &text(constituency));
+                self.toml.line("\n[[contest.constituency]]");
+                self.toml.key("id", &text(constituency));
                 self.options("contest.constituency.option", options, choices);
             }
             return;
@@ -258,25 +255,27 @@ impl Writer {
         let mut unsaid = false;
         if let Some(strange) = options.iter().find(|option| !answers && !option.may_stand(choices)) {
             let name = visible(&strange.name);
-            self.check("", say!("the law has no names written in: the votes of {name} are not counted, and you have to say what they are"));
+            self.toml.check("", say!("the law has no names written in: the votes of {name} are not counted, and you have to say what they are"));
         }
         for option in options.iter().filter(|option| option.may_stand(choices)) {
-            self.line(&format!("\n[[{table}]]"));
-            self.key("id", &text(&option.id));
+            self.toml.line(&format!("\n[[{table}]]"));
+            self.toml.key("id", &text(&option.id));
             if option.name != option.id {
-                self.key("name", &text(&option.name));
+                self.toml.key("name", &text(&option.name));
             }
             match option.role {
-                Some(role @ ("yes" | "no")) if answers => self.key("role", &text(role)),
+                Some(role @ ("yes" | "no")) if answers => self.toml.key("role", &text(role)),
                 // A header like `No` means a row number elsewhere, but here it is the answer.
-                _ if answers && Word::Refusal.is(&option.name) => self.key("role", &text("no")),
+                _ if answers && Word::Refusal.is(&option.name) => self.toml.key("role", &text("no")),
                 Some("against-all") if choices.counts_rounds() => {
-                    self.check("", say!("{} is counted like a candidate, and can win", visible(&option.name)));
+                    self.toml.check("", say!("{} is counted like a candidate, and can win", visible(&option.name)));
                 }
-                Some(role @ ("against-all" | "write-in" | "withdrawn")) if !answers => self.key("role", &text(role)),
+                Some(role @ ("against-all" | "write-in" | "withdrawn")) if !answers => {
+                    self.toml.key("role", &text(role));
+                }
                 _ if answers => {
                     unsaid = true;
-                    self.line("# role = \"yes\"  # OPEN: yes or no");
+                    self.toml.line("# role = \"yes\"  # OPEN: yes or no");
                 }
                 _ => {}
             }
@@ -285,7 +284,7 @@ impl Writer {
         for (role, words) in [("yes", ["Yes", "Да"]), ("no", ["No", "Нет"])] {
             // A tallying program writes no row for an answer that nobody gave.
             if matches!(options, [only] if answers && !unsaid && answer(&only.name) != Some(role == "yes")) {
-                self.line(&format!(
+                self.toml.line(&format!(
                     "\n[[{table}]]\nid = {}\nrole = {}",
                     text(words[usize::from(is_russian)]),
                     text(role)
@@ -303,39 +302,20 @@ impl Writer {
         if let Some(encoding) = choices.encoding.as_deref().or(encoding) {
             let encoded = format!("encoding = {}", text(encoding));
             if choices.encoding.is_some() || encoding.starts_with("utf-") {
-                self.line(&encoded);
+                self.toml.line(&encoded);
             } else {
-                self.check(&encoded, say!("the letters are read as {encoding}; check the names"));
+                self.toml.check(&encoded, say!("the letters are read as {encoding}; check the names"));
             }
         }
         for (key, value) in [("member", &choices.member), ("sheet", &choices.sheet)] {
             if let Some(value) = value {
-                self.key(key, &text(value));
+                self.toml.key(key, &text(value));
             }
         }
         match delimiter {
             b',' => {}
-            b'\t' => self.key("delimiter", &text("tab")),
-            other => self.key("delimiter", &text(&char::from(other).to_string())),
-        }
-    }
-
-    fn key(&mut self, key: &str, value: &str) {
-        self.line(&format!("{key} = {value}"));
-    }
-
-    /// Writes `line`, which may be empty, with a `# CHECK` comment, and records `why` as an assumption.
-    fn check(&mut self, line: &str, why: Message) {
-        self.check_about(line, why, String::new());
-    }
-
-    /// Writes `line` with a `# CHECK` comment, and records `why` as an assumption `about` certain cells.
-    fn check_about(&mut self, line: &str, why: Message, about: String) {
-        let between = if line.is_empty() { "" } else { "  " };
-        self.line(&format!("{line}{between}# CHECK: {why}"));
-        let assumed = Assumed { why, about };
-        if !self.assumed.contains(&assumed) {
-            self.assumed.push(assumed);
+            b'\t' => self.toml.key("delimiter", &text("tab")),
+            other => self.toml.key("delimiter", &text(&char::from(other).to_string())),
         }
     }
 
@@ -344,12 +324,7 @@ impl Writer {
         if !self.open.contains(&what) {
             self.open.push(what);
         }
-        self.line(line);
-    }
-
-    fn line(&mut self, line: &str) {
-        // Writing to a `String` cannot fail.
-        let _ = writeln!(self.out, "{line}");
+        self.toml.line(line);
     }
 }
 
@@ -360,18 +335,6 @@ fn stem(path: &str) -> String {
     stem.to_owned()
 }
 
-/// Quotes and escapes `text` as a single-line TOML string.
-pub(crate) fn text(text: &str) -> String {
-    // A key cannot stand on several lines.
-    if text.contains('\n') {
-        let escaped = |sign: char| {
-            if sign.is_control() || "\"\\".contains(sign) { format!("\\u{:04X}", u32::from(sign)) } else { sign.into() }
-        };
-        return format!("\"{}\"", text.chars().map(escaped).collect::<String>());
-    }
-    toml::Value::String(text.to_owned()).to_string()
-}
-
 /// Formats a name as a TOML table with Kazakh, Russian and English, or as one string if all three are equal.
 pub(crate) fn in_three_languages(name: impl Fn(Language) -> String) -> String {
     let [kazakh, russian, english] = Language::ALL.map(|language| text(&name(language)));
@@ -380,9 +343,4 @@ pub(crate) fn in_three_languages(name: impl Fn(Language) -> String) -> String {
     } else {
         format!("{{ kk = {kazakh}, ru = {russian}, en = {english} }}")
     }
-}
-
-/// Formats `texts` as a TOML array of strings.
-fn list<'t>(texts: impl IntoIterator<Item = &'t String>) -> String {
-    format!("[{}]", texts.into_iter().map(|one| text(one)).collect::<Vec<_>>().join(", "))
 }

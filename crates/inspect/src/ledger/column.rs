@@ -3,13 +3,14 @@
 
 use jiff::civil::Date;
 use saylau_columns::words::{Word, is_way};
+use saylau_statement::documented;
 use saylau_tally::message::{Message, say};
 
 use super::{Ledger, value_counts};
 use crate::describe::words::{has, is_all, is_flag, is_marked};
 use crate::draft::options::visible;
 use crate::plan::Request;
-use crate::told::{self, RowFilter, shell_word};
+use crate::told::{RowFilter, shell_word};
 use crate::{DraftKind, Role};
 
 /// The most distinct values that a column may have to count as a category of rows.
@@ -48,7 +49,8 @@ impl Ledger {
         let void = column.values_where(|value| column.is_void_value(value));
         let dates_the_vote = column.dates_the_vote();
         let other_days = column.values_where(|value| dates_the_vote && is_other_day(value, request));
-        let is_few = (2..=MAX_CATEGORIES).contains(&column.values.len());
+        let is_stated = documented(column.header()) == Some(Role::Status);
+        let is_few = column.values.len() > 1 && (is_stated || column.values.len() <= MAX_CATEGORIES);
         let deciding = || column.values.iter().filter(|_| is_few).map(|(value, _)| *value).find(|value| decides(value));
         let may_be_status = has(column.header(), "state") && column.is_free() && is_few;
         let is_known = |value: &str| value.is_empty() || is_all(value, "counts") || is_way(value);
@@ -157,7 +159,8 @@ impl<'c> LooseColumn<'c> {
 
     /// Whether a value marks its row as not to be counted: `cancelled`, yes under `is_test`, or no under `present`.
     fn is_void_value(&self, value: &str) -> bool {
-        let is_yes = is_marked(value).filter(|_| !value.is_empty() && self.values.len() <= MAX_CATEGORIES);
+        let is_yes = is_marked(value)
+            .filter(|_| !value.is_empty() && (self.values.len() <= MAX_CATEGORIES || is_flag(self.header())));
         match (is_yes, self.role.filter(|_| !self.is_free())) {
             (Some(true), None) => has(self.header(), "void"),
             (Some(false), None) => has(self.header(), "admits") && !has(self.header(), "void"),
@@ -218,7 +221,7 @@ impl<'c> LooseColumn<'c> {
         let position = (self.at + 1).to_string();
         // Another column may have this number for its header.
         let column = if self.headers.contains(&position) { format!("{position}-{position}") } else { position };
-        format!("--column {}", shell_word(&format!("{}={column}", told::name(self.role.unwrap_or(Role::Beside)))))
+        format!("--column {}", shell_word(&format!("{}={column}", self.role.unwrap_or(Role::Beside).option())))
     }
 
     fn filter(&self, value: &str, make: fn(&str, &str) -> RowFilter) -> String {

@@ -5,19 +5,20 @@
 //! the reading. Under `--strict` all three stop the command, and so does a role that was only guessed.
 
 mod column;
-mod documented;
+
 mod standing;
 
+use saylau_statement::documented;
 use saylau_tally::message::{Message, ToMessage, say};
 
 pub(crate) use self::column::{LooseColumn, days_in};
-pub(crate) use self::documented::documented;
+
 pub(crate) use self::standing::outcome_fingerprint;
 use crate::describe::form::range;
 use crate::draft::Assumed;
 use crate::draft::options::visible;
 use crate::shown::joined;
-use crate::{DraftError, Role, told};
+use crate::{DraftError, Role};
 
 /// The most questions asked at once.
 const MAX_QUESTIONS: usize = 3;
@@ -27,6 +28,7 @@ const MAX_QUESTIONS: usize = 3;
 pub(crate) struct Ledger {
     questions: Vec<DraftError>,
     warnings: Vec<Message>,
+    remarks: Vec<Message>,
     lines: Vec<Message>,
     /// The guesses, which only `--strict` rejects, each with the option that settles it.
     guesses: Vec<Message>,
@@ -44,6 +46,11 @@ impl Ledger {
         self.warnings.extend(Some(warning).filter(|warning| !self.warnings.contains(warning)));
     }
 
+    /// Records a warning about a coincidence in what is stated. It is no loose end, so `--strict` lets it pass.
+    pub(crate) fn remark(&mut self, remark: Message) {
+        self.remarks.extend(Some(remark).filter(|remark| !self.remarks.contains(remark)));
+    }
+
     /// Records a note, which is shown with the reading.
     pub(crate) fn note(&mut self, line: Message) {
         self.lines.extend(Some(line).filter(|line| !self.lines.contains(line)));
@@ -58,7 +65,7 @@ impl Ledger {
     /// documented for that role.
     pub(crate) fn role(&mut self, columns: &[usize], header: &str, role: Role) {
         if documented(header) != Some(role) {
-            let (position, role) = (range(columns), told::name(role));
+            let (position, role) = (range(columns), role.option());
             self.guess(say!(
                 "--column {role}={position}    “{}” is no documented header of this role",
                 visible(header)
@@ -92,7 +99,7 @@ impl Ledger {
             let text = Assumed::from(warning.clone()).text();
             format!("\n[[warning]]  # The result repeats it. Take it out once you have checked it.\ntext = {text}\n")
         };
-        self.warnings.iter().map(entry).collect()
+        self.warnings.iter().chain(&self.remarks).map(entry).collect()
     }
 
     /// The notes to show with the reading. Warnings are not included: they appear among the count's findings.

@@ -8,9 +8,15 @@ use crate::{DraftChoices, DraftKind, DraftRule};
 
 /// A fingerprint of the outcome for the `votes` of one contest with `ballots` cast. Two counts with equal fingerprints
 /// have the same outcome, as far as votes decide it.
-pub(crate) fn outcome_fingerprint(votes: &[u64], ballots: u64, are_lists: bool, choices: &DraftChoices) -> Vec<u64> {
+pub(crate) fn outcome_fingerprint(
+    votes: &[u64],
+    ballots: u64,
+    are_lists: bool,
+    choices: &DraftChoices,
+    law: Option<&Edition>,
+) -> Vec<u64> {
     if are_lists {
-        let edition = choices.date.and_then(Edition::on).filter(|_| choices.kind != DraftKind::Custom);
+        let edition = law.filter(|_| choices.kind != DraftKind::Custom);
         let seats = choices.seats.or(edition.map(|edition| edition.list_seats().value)).unwrap_or(1);
         let mut lists: Vec<usize> = (0..votes.len()).collect();
         if let Some(edition) = edition {

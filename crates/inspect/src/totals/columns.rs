@@ -6,6 +6,7 @@ use saylau_reading::column::{Column, Groups, Kind};
 use saylau_reading::grid::Class;
 use saylau_reading::tolerance::Tolerance;
 use saylau_reading::words::{self, Header, Word};
+use saylau_statement::{Statement, documented};
 use saylau_tally::message::say;
 
 use super::headed::is_flag;
@@ -13,7 +14,7 @@ use super::papers::{Figure, Paper, PlaceResult};
 use super::said::values;
 use crate::describe::words::{has, is_address, is_all};
 use crate::given::role_of;
-use crate::ledger::{Ledger, LooseColumn, documented};
+use crate::ledger::{Ledger, LooseColumn};
 use crate::plan::Request;
 use crate::shown::{column_word, option, sanitized};
 use crate::taken::TableReading;
@@ -35,8 +36,20 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
         {
             continue;
         }
-        if role != Role::Empty && !is_documented(column, role, request) {
+        let stated = open.statement.as_ref().and_then(|statement| statement.role(column.at));
+        if role != Role::Empty && stated != Some(role) && !is_documented(column, role, request) {
             ledger.role(&[column.at], &open.headers[column.at], role);
+        }
+        if request.choices.decides() && role.account().is_none() && lacks_header(taken, column) {
+            let question = say!("Column {} has figures and no header. Whose are they?", column.at + 1);
+            let unused =
+                say!("{option}    no votes of its own", option = option("none", &column_word(open, column.at)));
+            let (_, line) = table.place(table.head_line.unwrap_or(1));
+            ledger.ask(
+                &format!("{}:{line}", open.files[0].path.display()),
+                question,
+                [say!("Correct the file."), unused],
+            );
         }
         let namesakes = if matches!(role, Role::Beside | Role::Party) { namesakes(taken, column) } else { Vec::new() };
         if !namesakes.is_empty() {
@@ -45,6 +58,16 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
             check_column(taken, column, role, papers, request, ledger);
         }
     }
+}
+
+/// Whether a column has counts where the candidates of a stated table have theirs, and no name above them.
+fn lacks_header(taken: &TableReading, column: &Column) -> bool {
+    let follows_place = |statement: &Statement| (0..column.at).any(|at| statement.role(at).is_some());
+    taken.is_wide()
+        && !taken.is_chosen
+        && column.name.is_empty()
+        && column.kind == Kind::Figure
+        && taken.open.statement.as_ref().is_some_and(follows_place)
 }
 
 /// Whether a column's role follows from a documented header or the candidates list, so that it is no guess. A region

@@ -22,8 +22,6 @@ const TRUNCATION_FACTOR: u64 = 5;
 
 /// The most contests that a question offers.
 const MAX_OFFERED: usize = 8;
-/// The length of a UTF-8 byte order mark, which a file's size includes and its cached start does not.
-const BYTE_ORDER_MARK_BYTES: u64 = 3;
 
 /// Reports unread tables that have figures, files without rows, truncated files, and formulas saved as zero.
 pub(super) fn check(results: &[TableReading], unread: &[&OpenTable], ledger: &mut Ledger) {
@@ -72,15 +70,13 @@ fn report_no_rows(file: &File, ledger: &mut Ledger) {
 /// cell of a new row. `last` is the index of its last row.
 fn truncation_warning(taken: &TableReading, file: &File, last: usize) -> Option<Message> {
     let (table, roles) = (taken.table, &taken.reading.roles);
-    if file.beginning.len() as u64 + BYTE_ORDER_MARK_BYTES < file.text_bytes
-        || file.beginning.ends_with(b"\n")
-        || table.turned
-        || file.sheet().is_some()
-    {
+    if !file.lacks_line_end || table.turned || file.sheet().is_some() {
         return None;
     }
-    let end = String::from_utf8_lossy(file.beginning.rsplit(|byte| *byte == b'\n').next()?).into_owned();
     let line = table.lines[last];
+    let below =
+        table.others.iter().map(|(other, _)| *other).filter(|other| table.place(*other).0 == table.place(line).0);
+    let end = taken.open.rows(below.chain([line]).max()).pop_last()?.1.text;
     let is_begun = table.others.contains(&(line + 1, Class::Note))
         && (end.bytes().all(|byte| byte.is_ascii_digit())
             || table.columns[0].texts.iter().any(|text| text.starts_with(&end)));

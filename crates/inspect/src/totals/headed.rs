@@ -5,16 +5,16 @@ use std::collections::BTreeMap;
 
 use saylau_columns::headers::{self, Says};
 use saylau_reading::Table;
-use saylau_reading::column::{Column, Kind};
+use saylau_reading::column::{Column, Groups, Kind};
 use saylau_reading::hints::Is;
 use saylau_reading::words::{self, Header, Word};
 use saylau_sheets::alike::fold;
+use saylau_statement::documented;
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
 use super::said::values;
 use crate::describe::words::{has, is_all};
-use crate::ledger::documented;
 use crate::{DraftChoices, DraftKind, Role};
 
 /// Rows without a name count as blank ballots only if they hold at most one in this many of all votes.
@@ -213,9 +213,34 @@ pub(crate) fn blank_ballots(table: &mut Table, choices: &DraftChoices) {
     let (name, votes) = (&table.columns[*name], &table.columns[*votes]);
     let rows = (0..table.rows()).filter(|row| name.text(*row).is_empty() && name.name_code(*row) == 0);
     let blank: u128 = rows.map(|row| u128::from(votes.number(row))).sum();
-    if choices.kind != DraftKind::Custom && (1..=votes.whole() / VOTES_PER_BLANK).contains(&blank) {
+    if choices.kind != DraftKind::Custom
+        && (1..=votes.whole() / VOTES_PER_BLANK).contains(&blank)
+        && !may_have_lost_name(table, name)
+    {
         let at = name.at;
         table.columns[at].spoil_nameless();
         table.notes.push(say!("Rows without a name count as {blank} blank {blank|ballot|ballots}."));
     }
+}
+
+/// Whether the only row without a name may be a candidate's: its place lacks a name, or no other place shows which
+/// names belong there.
+fn may_have_lost_name(table: &Table, names: &Column) -> bool {
+    let headed = |wanted: &[Header]| {
+        let columns =
+            table.columns.iter().filter(|column| column.header.is_some_and(|header| wanted.contains(&header)));
+        Groups::by(&columns.collect::<Vec<_>>(), table.rows())
+    };
+    let (contests, places) = (headed(&[Header::Contest]), headed(&[Header::Contest, Header::Place]));
+    let names_in = |groups: &Groups| {
+        let mut all = vec![0; groups.count()];
+        groups.and(names).first.iter().for_each(|row| all[groups.of[*row as usize] as usize] += 1);
+        all
+    };
+    let (in_contest, in_place) = (names_in(&contests), names_in(&places));
+    let has_others = contests.several(|row| places.of[row]);
+    let nameless: Vec<usize> = (0..table.rows()).filter(|row| names.text(*row).is_empty()).collect();
+    let [row] = nameless[..] else { return false };
+    let contest = contests.of[row] as usize;
+    in_place[places.of[row] as usize] < in_contest[contest] || (!has_others[contest] && contests.count() > 1)
 }

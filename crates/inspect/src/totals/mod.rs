@@ -14,10 +14,10 @@ mod papers;
 mod places;
 pub(crate) mod said;
 pub(crate) mod sheets;
+mod sums;
 
 use std::collections::BTreeSet;
 
-use saylau_sheets::alike::fold;
 use saylau_tally::message::{Message, say};
 
 pub(crate) use self::names::may_be_same_name;
@@ -58,7 +58,7 @@ pub(crate) fn check(
     let papers = if is_plain_sum(results, request) {
         Vec::new()
     } else {
-        Paper::all(results, together || are_places || is_one_contest(&request.choices), &request.choices)
+        Paper::all(results, together || are_places || is_one_contest(&request.choices), request)
     };
     let mut ledger = Ledger::default();
     let answers = names::for_and_against(&papers, request)?;
@@ -75,20 +75,28 @@ pub(crate) fn check(
     files::check(results, unread, &mut ledger);
     for taken in results {
         columns::check(taken, &papers, request, &mut ledger);
+        if request.choices.decides() && request.choices.has_one_vote() {
+            sums::check_totals(taken, &mut ledger);
+        }
+        if request.choices.decides() {
+            sums::check_places(taken, &mut ledger);
+        }
     }
+    sums::check_voters(&papers, request, &mut ledger);
     names::check(&papers, request, &mut ledger);
     if !are_places {
         files::check_single_contest(results, together, &request.choices, &mut ledger);
     }
     for paper in &papers {
         places::check(paper, request, &mut ledger);
+        sums::check_candidates(paper, request, &mut ledger);
         files::check_for_runoff(paper, &request.choices, &mut ledger);
     }
     Ok(TotalsCheck { again, ledger, listed })
 }
 
-/// Whether the slow checks of each place can be skipped: the tables are long, only sums are wanted, and no name has two
-/// spellings.
+/// Whether the slow checks of each place can be skipped: the tables are long, only sums are wanted, and no name is
+/// suspect.
 fn is_plain_sum(results: &[TableReading], request: &Request) -> bool {
     let names: BTreeSet<&str> = results
         .iter()
@@ -99,7 +107,7 @@ fn is_plain_sum(results: &[TableReading], request: &Request) -> bool {
     !request.choices.decides()
         && request.hints.candidates.is_none()
         && results.iter().map(|taken| taken.reading.facts.list.len()).sum::<usize>() > MANY_FIGURES
-        && names.iter().map(|name| fold(name)).collect::<BTreeSet<_>>().len() == names.len()
+        && names::are_plain(&names)
 }
 
 /// Whether the election is by law a single nationwide contest.

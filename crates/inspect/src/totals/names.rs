@@ -18,13 +18,11 @@ use crate::ballots::lists::List;
 use crate::describe::words::{answer, has};
 use crate::draft::options::{AGAINST_ALL, role, visible};
 use crate::ledger::Ledger;
+use crate::near::Sketch;
 use crate::plan::Request;
 use crate::shown::{column_word, joined, sanitized};
 use crate::told::RowFilter;
 use crate::{DraftKind, TallyError};
-
-/// The most names that are compared pairwise. With more, the comparison is skipped.
-const MAX_COMPARED: usize = 300;
 
 /// One typo is tolerated per this many letters of a name, up to two typos.
 const LETTERS_PER_TYPO: usize = 4;
@@ -43,7 +41,7 @@ impl Paper<'_> {
     /// The index pairs of names that `are_alike` and never have votes in the same place, the rarer or later one first.
     /// Names that share a place are different candidates, however similar.
     fn similar_pairs(&self, are_alike: fn(&str, &str) -> bool) -> Vec<(usize, usize)> {
-        if self.names.len() > MAX_COMPARED || self.places.len() < 2 {
+        if self.places.len() < 2 {
             return Vec::new();
         }
         let mut places = vec![Vec::new(); self.names.len()];
@@ -56,9 +54,11 @@ impl Paper<'_> {
         order.sort_by_key(|name| std::cmp::Reverse(places[*name].len()));
         let meet =
             |one: usize, other: usize| places[one].iter().any(|place| places[other].binary_search(place).is_ok());
+        let sketches: Vec<Sketch> = self.names.iter().map(|name| Sketch::new(name)).collect();
         let like = |(at, one): (usize, &usize)| {
             let other = order[..at]
                 .iter()
+                .filter(|other| sketches[*one].may_be(&sketches[**other]))
                 .find(|other| !meet(*one, **other) && are_alike(self.names[*one], self.names[**other]))?;
             Some((*one, *other))
         };
@@ -310,6 +310,16 @@ fn check_non_candidates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     }
 }
 
+/// Whether no check has anything to say of these names, wherever they have votes.
+pub(super) fn are_plain(names: &BTreeSet<&str>) -> bool {
+    let all: Vec<(&str, Sketch)> = names.iter().map(|name| (*name, Sketch::new(name))).collect();
+    all.iter().enumerate().all(|(at, (name, sketch))| {
+        let mut near = all[..at].iter().filter(|(_, other)| sketch.may_be(other));
+        !is_spreadsheet_error(name)
+            && !is_account_name(name)
+            && !near.any(|(other, _)| fold(name) == fold(other) || may_be_same_name(name, other))
+    })
+}
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -5,9 +5,11 @@ use std::collections::BTreeMap;
 use rustc_hash::FxHashMap;
 use saylau_reading::words;
 use saylau_tally::count::Account;
+use saylau_tally::law::Edition;
 
 use crate::draft::TotalsLayout;
 use crate::ledger::outcome_fingerprint;
+use crate::plan::Request;
 use crate::taken::TableReading;
 use crate::{DraftChoices, DraftKind, DraftRule, accounts};
 
@@ -18,6 +20,7 @@ pub(super) struct Paper<'p> {
     pub votes: Vec<u64>,
     pub places: Vec<PlaceResult<'p>>,
     choices: &'p DraftChoices,
+    law: Option<&'static Edition>,
 }
 
 /// The figures that one place reports for a ballot paper.
@@ -45,7 +48,8 @@ pub(super) fn sum(numbers: impl IntoIterator<Item = u64>) -> u64 {
 impl<'p> Paper<'p> {
     /// Collects the ballot papers of all tables. If the tables are counted `together`, contests with the same title are
     /// merged.
-    pub(super) fn all(results: &'p [TableReading<'p>], together: bool, choices: &'p DraftChoices) -> Vec<Self> {
+    pub(super) fn all(results: &'p [TableReading<'p>], together: bool, request: &'p Request) -> Vec<Self> {
+        let (choices, law) = (&request.choices, request.law());
         let mut all: Vec<Self> = Vec::new();
         let mut titled: BTreeMap<(usize, u32, String), usize> = BTreeMap::new();
         let mut by_name: FxHashMap<(usize, String), usize> = FxHashMap::default();
@@ -66,7 +70,14 @@ impl<'p> Paper<'p> {
                         let (table, contest) = if is_one { (0, 0) } else { (number, contest.number) };
                         *titled.entry((table, contest, words::key(&title))).or_insert_with(|| {
                             let title = title.trim().to_owned();
-                            all.push(Self { title, names: Vec::new(), votes: Vec::new(), places: Vec::new(), choices });
+                            all.push(Self {
+                                title,
+                                names: Vec::new(),
+                                votes: Vec::new(),
+                                places: Vec::new(),
+                                choices,
+                                law,
+                            });
                             all.len() - 1
                         })
                     },
@@ -124,7 +135,7 @@ impl<'p> Paper<'p> {
         let DraftChoices { kind, rule, .. } = self.choices;
         let are_lists =
             matches!(kind, DraftKind::MajilisList | DraftKind::KurultaiList) || *rule == Some(DraftRule::PartyList);
-        outcome_fingerprint(votes, sum(votes.iter().copied().chain([invalid])), are_lists, self.choices)
+        outcome_fingerprint(votes, sum(votes.iter().copied().chain([invalid])), are_lists, self.choices, self.law)
     }
 
     /// Whether these votes and invalid ballots would give another outcome than the actual ones. Always false if only

@@ -140,11 +140,22 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     }
     let Some((first, again)) = pairs.first() else { return };
     let are_again: BTreeSet<*const PlaceResult> = pairs.iter().map(|(_, again)| std::ptr::from_ref(*again)).collect();
-    if !paper.depends_on(|place, _| are_again.contains(&std::ptr::from_ref(place))) {
+    // `103` and `0103` in a stated column are one station, whatever depends on it.
+    let number = |place: &PlaceResult| place.station().into_iter().map(fold).collect::<Vec<_>>();
+    let is_repeated = |(first, again): &(&PlaceResult, &PlaceResult)| {
+        again.taken.open.statement.as_ref().is_some_and(|statement| statement.has(Role::Station))
+            && first.station() != again.station()
+            && number(first) == number(again)
+    };
+    let decides = paper.depends_on(|place, _| are_again.contains(&std::ptr::from_ref(place)));
+    if !decides && !pairs.iter().any(is_repeated) {
         return;
     }
-    let question =
-        say!("{} may be {} once more, and the outcome depends on it. Is it?", again.called(), first.called());
+    let question = if decides {
+        say!("{} may be {} once more, and the outcome depends on it. Is it?", again.called(), first.called())
+    } else {
+        say!("{} may be {} once more. Is it?", again.called(), first.called())
+    };
     let pairs = &pairs[..pairs.len().min(MAX_OFFERED)];
     let cells = || pairs.iter().filter_map(|(_, again)| again.station().pop());
     let skips: Option<Vec<String>> = pairs.iter().map(|(_, again)| skip_option(paper, again)).collect();

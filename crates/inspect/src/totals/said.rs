@@ -5,13 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_reading::Table;
 use saylau_reading::column::{Column, Kind};
 use saylau_reading::words::{self, Header, key};
+use saylau_statement::Paper;
+use saylau_statement::compile::RowMarkers;
 use saylau_tally::count::Account;
 use saylau_tally::message::{Message, say};
 
 use super::headed;
 use crate::amend::refused;
 use crate::ballots::Hints;
-use crate::draft::RowMarkers;
 use crate::given::{self, AssignedRole};
 use crate::ledger::value_counts;
 use crate::open::OpenTable;
@@ -21,12 +22,13 @@ use crate::{DraftError, Role};
 /// The most line numbers listed for the rows that a filter leaves out.
 const MAX_LISTED_LINES: usize = 10;
 
-/// The user's options on rows and names: `--only`, `--skip`, `--same` and `--invalid`.
+/// The user's options on rows and names: `--only`, `--skip`, `--same`, `--invalid` and `--candidates`.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct RowOptions<'s> {
     pub filters: &'s [RowFilter],
     pub same: &'s [(String, String)],
     pub invalid: &'s [String],
+    pub paper: Option<&'s Paper>,
 }
 
 /// The effects of the row and name options on one table.
@@ -41,6 +43,13 @@ pub(crate) struct RowOptionEffects {
     met: BTreeSet<String>,
     /// For each filter that matched no row, the values that its column has.
     unmet: BTreeMap<String, Message>,
+}
+
+impl RowOptionEffects {
+    /// Whether `--same X=X` says that a place stands for itself.
+    pub(crate) fn confirms(&self, label: &str) -> bool {
+        !self.met.is_empty() && self.met.contains(&same_option(label, label))
+    }
 }
 
 pub(crate) fn same_option(written: &str, name: &str) -> String {
@@ -73,7 +82,7 @@ pub(crate) fn values(column: &Column) -> Vec<(&str, u64)> {
 
 impl<'s> RowOptions<'s> {
     pub(crate) fn from_request(request: &crate::plan::Request<'s>) -> Self {
-        Self { filters: request.filters, same: &request.hints.same, invalid: &request.hints.invalid }
+        Self { filters: request.filters, same: &request.hints.same, invalid: &request.hints.invalid, paper: None }
     }
 
     /// Removes the rows that `--only` and `--skip` exclude, and records the effects in `applied`.

@@ -66,7 +66,11 @@ pub(crate) fn remove_summary(
         }
         sums
     };
-    if let Some(at) = (0..all.len()).find(|at| of_others(*at) == all[*at]) {
+    let has_own_stations = |at: usize| {
+        results[at].table.has_stations()
+            && (0..all.len()).all(|other| other == at || results[at].is_apart_from(&results[other]))
+    };
+    if let Some(at) = (0..all.len()).find(|at| of_others(*at) == all[*at] && !has_own_stations(*at)) {
         let label = label(&results.remove(at));
         return Ok(Some(sanitized(&say!("the sheet “{label}” is the sum of the others, and is not counted again"))));
     }

@@ -341,7 +341,7 @@ pub(super) fn only_losers_missing(choices: &[&Column], valid: &Column) -> bool {
 
 /// Whether two columns have the same header and both have votes in some row. If they never overlap, merging them loses
 /// nothing, and if the user gave one the other's name, it is meant.
-pub(super) fn are_namesakes(one: &Column, other: &Column) -> bool {
+pub fn are_namesakes(one: &Column, other: &Column) -> bool {
     one.name == other.name
         && !(one.is_renamed || other.is_renamed)
         && (0..one.cells.len()).any(|row| one.number(row) > 0 && other.number(row) > 0)

@@ -98,8 +98,29 @@ impl VoterTable {
                 say!("this row has no whole number of voters: {}", quoted_names(row.iter().map(String::as_str))),
                 say!("write the number with digits alone"),
             )),
-            None => Ok(table),
+            None => table.check_totals().map(|()| table),
         }
+    }
+
+    /// Fails if a total is the sum neither of all rows nor of those between it and another total.
+    fn check_totals(&self) -> Result<(), Error> {
+        let (mut all, mut totals) = (0_u128, Vec::new());
+        for (row, line) in self.list.rows.iter().zip(&self.list.lines).skip(self.has_header.into()) {
+            match (whole_number(&row[self.column]).filter(|_| self.roll.is_none()), Self::total(row)) {
+                (Some(voters), None) => all += u128::from(voters),
+                (Some(total), Some(_)) => totals.push((u128::from(total), all, line)),
+                (None, _) => {}
+            }
+        }
+        let bounds = || totals.iter().map(|(_, above, _)| *above).chain([0, all]);
+        let subtotals: u128 = totals.iter().map(|(total, ..)| *total).filter(|total| *total != all).sum();
+        let wrong = totals
+            .iter()
+            .find(|(total, above, _)| *total != all && bounds().all(|bound| bound.abs_diff(*above) != *total));
+        wrong.filter(|_| subtotals != all).map_or(Ok(()), |(total, _, line)| {
+            let why = say!("the total in line {line} is {total}, and the voters of all rows add up to {all}");
+            Err(self.list.wrong(why, say!("Correct the file.")))
+        })
     }
 
     /// The index of the cell that labels `row` as a total, if it is one.
@@ -158,10 +179,14 @@ impl VoterTable {
             let level = if at == 0 { Role::Station } else { Role::Place };
             self.column_of(&names.iter().filter_map(|name| name.rsplit('/').nth(at)).collect(), level)
         };
-        let is_enough = || stations.iter().map(|one| name_suffix(one, 1)).collect::<BTreeSet<_>>().len() == names.len();
+        // The stations of one vote may be named with their constituency, and those of the other without it.
+        let depth = |name: &str| name.split('/').count();
+        let own_names = stations.iter().map(|one| (depth(one.station.as_str()), name_suffix(one, 1)));
+        let is_enough = own_names.collect::<BTreeSet<_>>().len() == names.len();
+        let is_mixed = names.iter().any(|name| depth(name) < parts);
         let all: Option<Vec<usize>> = (0..parts).rev().map(part).collect();
-        let all = all.filter(|all| all.iter().collect::<BTreeSet<_>>().len() == parts);
-        all.or_else(|| part(0).filter(|_| is_enough()).map(|at| vec![at]))
+        let all = all.filter(|all| all.iter().collect::<BTreeSet<_>>().len() == parts && !(is_mixed && is_enough));
+        all.or_else(|| part(0).filter(|_| is_enough).map(|at| vec![at]))
     }
 
     /// Whether the engine can use this table as the register: it must spell each station exactly as the count does, and
@@ -184,7 +209,7 @@ impl VoterTable {
             Some(at) => self.rows().all(|row| areas.contains(row[at].as_str())),
             None => areas == BTreeSet::from([Id::nation().as_str()]) || listed.len() == names.len(),
         };
-        self.present.is_none() && is_placed && names.iter().all(is_spelt)
+        self.present.is_none() && !self.list.is_signed && is_placed && names.iter().all(is_spelt)
     }
 
     /// Whether the whole table applies to `contest` although no column matches its places: the table is a voter roll,

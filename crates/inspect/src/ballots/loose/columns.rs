@@ -1,9 +1,10 @@
 //! Checks the columns besides the choices: they may hold weights, or say which ballots count.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use rustc_hash::FxHashMap;
 use saylau_sheets::form::{Holds, Position};
+use saylau_statement::documented;
 use saylau_tally::message::say;
 
 use super::LooseEnds;
@@ -14,8 +15,7 @@ use crate::ballots::names::Meaning;
 use crate::ballots::table::Column;
 use crate::describe::grids::may_have_thousands_separator;
 use crate::describe::words::{self, Spoilt};
-use crate::ledger::{Ledger, LooseColumn, documented, outcome_fingerprint};
-use crate::plan::Request;
+use crate::ledger::{Ledger, LooseColumn, outcome_fingerprint};
 
 /// A column with fewer distinct values than this cannot identify voters, so its values may be shown.
 const FEW_VALUES: usize = 4;
@@ -127,6 +127,7 @@ impl LooseEnds<'_> {
                     votes.values().fold(0, |sum, votes| sum.saturating_add(votes[at])),
                     are_lists,
                     self.asking.choices,
+                    self.asking.law,
                 )
             };
             let is_out = |own: usize, group: usize| own == table && Some(column.code(group)) == left_out;
@@ -241,31 +242,6 @@ impl BallotSet {
         } else if let Some(cell) = cells().find(|cell| is_ambiguous(cell, thousands)).filter(|_| pointed.is_empty()) {
             let plain = cell.replace(['.', ','], "");
             ledger.guess(say!("Write the weight {cell} as {plain}, unless it is a decimal number."));
-        }
-    }
-
-    /// Warns if the sampled ballot numbers include both `101` and `101.0`, which the scanner treats as different.
-    pub(super) fn check_number_formats(&self, ledger: &mut Ledger) {
-        let Some(at) = self.files.serial.number else { return };
-        let cells = || self.files.rows.iter().map(|row| row[at].as_str());
-        let with_point: BTreeSet<&str> = cells().filter(|cell| words::whole(cell) != *cell).map(words::whole).collect();
-        if let Some(number) = cells().find(|cell| with_point.contains(cell)) {
-            let header = self.table.columns[at].display_name();
-            ledger.warn(say!("“{header}” has both {number} and {number}.0; each of these rows is counted"));
-        }
-    }
-
-    /// Warns of timestamps outside the day of voting. Timestamps are not grouped, so only the sampled rows are checked.
-    pub(super) fn check_times(&self, request: &Request, ledger: &mut Ledger) {
-        let is_open = |at: &usize| {
-            (self.table.columns[*at].values.is_empty() || self.survey.is_some()) && self.files.told[*at].is_none()
-        };
-        for at in (0..self.files.headers.len()).filter(is_open) {
-            let mut days: BTreeMap<&str, u64> = BTreeMap::new();
-            let cells =
-                self.files.rows.iter().map(|row| &row[at]).take_while(|cell| cell.is_empty() || cell.contains(':'));
-            cells.for_each(|cell| *days.entry(cell.split([' ', 'T']).next().unwrap_or_default()).or_default() += 1);
-            ledger.times(&self.files.headers[at], &Vec::from_iter(days), request);
         }
     }
 }

@@ -35,16 +35,12 @@ impl LooseEnds<'_> {
                 [(file, "file"), (file + 1, "folder")].into_iter().filter(|(at, _)| read.files.told[*at].is_none())
             {
                 if let Some((role, _)) = read.roles_of(at, table, self.election, &self.within[table]).first() {
-                    ledger.guess(say!(
-                        "--column {}={name}    the name of a file counts as a place",
-                        crate::told::name(*role)
-                    ));
+                    ledger.guess(say!("--column {}={name}    the name of a file counts as a place", role.option()));
                 }
             }
             self.check_parties(table, ledger);
             read.check_copies(&self.within[table], ledger);
-            read.check_times(self.request, ledger);
-            read.check_number_formats(ledger);
+
             read.check_thousands_in_weights(ledger);
             for part in read.survey.iter().flat_map(|survey| &survey.export.parts) {
                 let name = visible(&part.paths[0].file_name().unwrap_or_default().to_string_lossy());

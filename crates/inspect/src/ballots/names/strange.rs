@@ -17,15 +17,10 @@ use crate::ballots::{BallotContext, Stop, joined, lines};
 use crate::describe::words::{self, has_digit};
 use crate::draft::options::{AGAINST_ALL, role};
 use crate::ledger::{Ledger, outcome_fingerprint};
+use crate::near::Sketch;
 
 /// The most doubtful values that are reported at once.
 const MOST_REPORTED: usize = 8;
-
-/// The search for doubtful values stops after this many.
-const MOST_DOUBTS: usize = 200;
-
-/// With more names than this, the pairwise comparison for typos is skipped.
-const MOST_COMPARED: usize = 2000;
 
 /// Names of up to this many characters are too short for one edit, or a missing word, to suggest a typo.
 const SHORT_NAME: usize = 3;
@@ -75,7 +70,11 @@ impl NameResolver<'_> {
         let is_by_law = self.asking.choices.kind != DraftKind::Custom;
         let is_ranked = self.contest.in_file.as_ref().is_some_and(|contest| contest.ranked);
         let firsts = is_ranked.then(|| self.with_first_preferences());
-        let doubts = self.votes.keys().filter_map(|name| match listed {
+        let sketches: Vec<(&String, Sketch)> = self.votes.keys().map(|name| (name, Sketch::new(name))).collect();
+        let near = |own: &Sketch| {
+            sketches.iter().filter(|(_, other)| own.may_be(other)).map(|(name, _)| *name).collect::<Vec<_>>()
+        };
+        let found = sketches.iter().filter_map(|&(name, ref sketch)| match listed {
             _ if role(name) == Some("write-in")
                 && self.contest.in_file.is_some()
                 && (listed.is_none() || self.ballots(name) == 0) =>
@@ -102,8 +101,8 @@ impl NameResolver<'_> {
             }),
             None if is_said(name) => None,
             None if !is_marked => self
-                .suspect_variant(name, firsts.as_ref())
-                .or_else(|| self.suspect_typo(name))
+                .suspect_variant(name, &near(sketch), firsts.as_ref())
+                .or_else(|| self.suspect_typo(name, &near(sketch)))
                 .or_else(|| self.suspect_outlier(name, constituencies)),
             _ => None,
         });
@@ -111,14 +110,26 @@ impl NameResolver<'_> {
             self.contest.in_file.is_some()
                 && !is_by_law
                 && doubt.may_stand
-                && (doubt.is_slight || (is_ranked && self.suspect_variant(doubt.name, firsts.as_ref()).is_none()))
+                && (doubt.is_slight
+                    || (is_ranked
+                        && self
+                            .suspect_variant(doubt.name, &near(&Sketch::new(doubt.name)), firsts.as_ref())
+                            .is_none()))
         };
-        let (mut slight, mut doubts): (Vec<Doubt>, Vec<Doubt>) = doubts.take(MOST_DOUBTS).partition(is_slight);
+        let mut slight = Vec::new();
+        let grave = found.filter_map(|doubt| {
+            if !is_slight(&doubt) {
+                return Some(doubt);
+            }
+            slight.push(doubt);
+            None
+        });
+        let doubts: Vec<Doubt> = grave.take(MOST_REPORTED).collect();
         slight.sort_by_key(|doubt| doubt.meant.is_none());
         for Doubt { name, why, .. } in slight.into_iter().take(MOST_REPORTED) {
             ledger.warn(counted_apart(name, &why));
         }
-        doubts.truncate(MOST_REPORTED);
+
         let Some(first) = doubts.first() else { return Ok(()) };
         let file = self.first_location(first.name, known).unwrap_or_else(|| self.asking.file.clone());
         // Rows swallowed by a stray quote must be fixed in the file; no option may turn them into a name or a spoilt
@@ -144,7 +155,7 @@ impl NameResolver<'_> {
     pub(super) fn warn_of_deciding_names(&self, ledger: &mut Ledger) {
         let is_said = |name: &str| self.asking.hints.same.iter().any(|(_, said)| said == name);
         let mut papers: BTreeMap<&str, (Vec<&String>, Vec<u64>)> = BTreeMap::new();
-        for (name, places) in self.votes.iter().filter(|_| self.votes.len() <= MOST_COMPARED) {
+        for (name, places) in &self.votes {
             for (place, votes) in places {
                 let paper = papers.entry(place).or_default();
                 paper.0.push(name);
@@ -154,7 +165,8 @@ impl NameResolver<'_> {
         let are_lists = self.asking.elects_lists() || self.contest.vote == super::Vote::List;
         for (names, votes) in papers.values() {
             let all = votes.iter().fold(0, |sum: u64, votes| sum.saturating_add(*votes));
-            let outcome = |votes: &[u64]| outcome_fingerprint(votes, all, are_lists, self.asking.choices);
+            let outcome =
+                |votes: &[u64]| outcome_fingerprint(votes, all, are_lists, self.asking.choices, self.asking.law);
             for (at, name) in names.iter().enumerate().filter(|(_, name)| Word::Rest.is(name) && !is_said(name)) {
                 let mut others = votes.clone();
                 others[at] = 0;
@@ -162,11 +174,16 @@ impl NameResolver<'_> {
                     ledger.warn(counted_apart(name, &say!("it stands for several, and none of them is named")));
                 }
             }
+            let sketches: Vec<Sketch> = names.iter().map(|name| Sketch::new(name)).collect();
             let pairs = (0..names.len()).flat_map(|rare| (0..names.len()).map(move |usual| (rare, usual)));
             for (rare, usual) in pairs.filter(|(rare, usual)| votes[*rare].saturating_mul(STRAY_RARITY) < votes[*usual])
             {
                 let (name, meant) = (names[rare], names[usual]);
-                if name.chars().count() <= MEDIUM_NAME || has_digit(name) || is_said(name) {
+                if !sketches[rare].may_be(&sketches[usual])
+                    || name.chars().count() <= MEDIUM_NAME
+                    || has_digit(name)
+                    || is_said(name)
+                {
                     continue;
                 }
                 let joined = || {
@@ -241,8 +258,13 @@ impl NameResolver<'_> {
     /// On ranked ballots, suspects `name` of being a variant of another: it resembles one of `firsts` (the first
     /// preferences) but occurs only at later ranks, or the other adds something in brackets. Counted separately, one
     /// would miss the other's transfers.
-    fn suspect_variant<'d>(&'d self, name: &'d str, firsts: Option<&BTreeSet<&str>>) -> Option<Doubt<'d>> {
-        let firsts = firsts.filter(|_| self.votes.len() <= MOST_COMPARED)?;
+    fn suspect_variant<'d>(
+        &'d self,
+        name: &'d str,
+        near: &[&'d String],
+        firsts: Option<&BTreeSet<&str>>,
+    ) -> Option<Doubt<'d>> {
+        let firsts = firsts?;
         let set = |name: &str| words_of(name).into_iter().collect::<BTreeSet<_>>();
         let own = set(name);
         let is_like = |other: &&String| {
@@ -255,7 +277,7 @@ impl NameResolver<'_> {
             firsts.contains(other.as_str()) && (is_part || is_slip)
         };
         let is_later = !firsts.contains(name) && self.ballots(name) > 1;
-        let later = self.votes.keys().filter(|_| is_later).find(is_like);
+        let later = near.iter().copied().filter(|_| is_later).find(is_like);
         let meant = self.bracketed(name).chain(later).find(|other| self.stand_together(name, other))?;
         Some(Doubt {
             name, why: say!("it is nearly “{meant}”"), meant: Some(meant), may_stand: true, is_slight: false
@@ -263,10 +285,7 @@ impl NameResolver<'_> {
     }
 
     /// Suspects `name` of being a typo: it is close to a rival's name, and much rarer or never in the same station.
-    fn suspect_typo<'d>(&'d self, name: &'d str) -> Option<Doubt<'d>> {
-        if self.votes.len() > MOST_COMPARED {
-            return None;
-        }
+    fn suspect_typo<'d>(&'d self, name: &'d str, near: &[&'d String]) -> Option<Doubt<'d>> {
         let (own, folded) = (self.ballots(name), fold(name));
         let is_like = |other: &&String| {
             let most = self.ballots(other);
@@ -313,7 +332,7 @@ impl NameResolver<'_> {
                 || (own <= STRAY_BALLOTS && STRAY_RARITY * own <= most)
                 || (own > STRAY_BALLOTS && times < POSSIBLE_TYPO_RARITY && self.never_meet(name, other))
         };
-        let meant = self.votes.keys().filter(is_like).max_by_key(|other| self.ballots(other))?;
+        let meant = near.iter().copied().filter(is_like).max_by_key(|other| self.ballots(other))?;
         let is_slight = distance(&folded, &fold(meant)) > 2
             && !is_cut(name, meant)
             && words_of(name).len() != words_of(meant).len();

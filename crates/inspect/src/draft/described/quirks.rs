@@ -1,8 +1,11 @@
 //! Finds the quirks of a file that its reading takes in its stride and `election.toml` may have no key for. They are
 //! known before the engine counts, so that a copy of the figures is never a way around its objection.
 
+use std::cell::LazyCell;
+
 use saylau_reading::column::{Column, Figure, Groups};
 use saylau_reading::grid::Class;
+use saylau_reading::tolerance::Tolerance;
 use saylau_sheets::row_rules::Numbers;
 use saylau_tally::text::is_control;
 
@@ -14,16 +17,17 @@ impl TotalsLayout {
     /// Adds the ways in which the files write each name and marker, with odd spaces or quotes.
     pub(super) fn add_untidy_spellings(&mut self, TableReading { open, table, .. }: &TableReading) {
         let untidy = |text: &str| open.untidy.get(text).into_iter().flatten().cloned();
-        let markers =
-            [&mut self.total, &mut self.drop, &mut self.skipped].into_iter().flat_map(|markers| markers.values_mut());
-        for cells in markers.chain([&mut self.empty]) {
+        let markers = [&mut self.source.total, &mut self.source.drop, &mut self.source.skipped]
+            .into_iter()
+            .flat_map(|markers| markers.values_mut());
+        for cells in markers.chain([&mut self.source.empty]) {
             cells.extend(cells.clone().iter().flat_map(|cell| untidy(cell)));
         }
-        self.empty.extend(untidy(""));
-        if let [choice] = self.choice[..] {
+        self.source.empty.extend(untidy(""));
+        if let [choice] = self.source.choice[..] {
             for text in &table.columns[choice - 1].texts[1..] {
-                let usual = self.spellings.get(&**text).cloned().unwrap_or_else(|| text.to_string());
-                self.spellings.extend(untidy(text).map(|written| (written, usual.clone())));
+                let usual = self.source.spellings.get(&**text).cloned().unwrap_or_else(|| text.to_string());
+                self.source.spellings.extend(untidy(text).map(|written| (written, usual.clone())));
             }
         }
     }
@@ -34,10 +38,11 @@ impl TotalsLayout {
             taken.table.columns[position - 1].texts[1..].iter().any(|text| taken.open.untidy.contains_key(&**text))
         };
         let mut names = self
+            .source
             .contest
             .iter()
             .filter(|_| self.contests.len() > 1)
-            .chain(self.choice.iter().filter(|_| self.choice.len() > 1));
+            .chain(self.source.choice.iter().filter(|_| self.source.choice.len() > 1));
         let is_garbled = taken
             .table
             .columns
@@ -55,7 +60,7 @@ impl TotalsLayout {
 
     /// Whether every figure is written in the description's one format.
     fn covers_numbers(&self, TableReading { open, table, .. }: &TableReading) -> bool {
-        let format = self.written.numbers;
+        let format = self.source.written.numbers;
         let numbers = Numbers { thousands: format.thousands, decimal: format.decimal, share: false };
         let is_read = |text: &str| numbers.whole_number(text.as_bytes()).is_some();
         let is_covered = |column: &Column| {
@@ -70,35 +75,43 @@ impl TotalsLayout {
                 || (0..table.rows())
                     .all(|row| are_read[column.cells[row] as usize] || !matches!(column.figure(row), Figure::Whole(_)))
         };
-        let columns =
-            self.options.iter().map(|(_, columns)| columns).chain(self.accounts.values()).chain([&self.votes]);
+        let columns = self
+            .source
+            .options
+            .iter()
+            .map(|(_, columns)| columns)
+            .chain(self.source.accounts.values())
+            .chain([&self.source.votes]);
         columns.flatten().all(|position| is_covered(&table.columns[position - 1]))
     }
 
     /// Whether all files have their header in the same lines, and no row of percentages stands among the data.
     fn covers_lines(&self, TableReading { table, .. }: &TableReading) -> bool {
-        let is_data = |line: u64| self.lines.is_none_or(|(first, last)| (first..=last).contains(&line));
+        let is_data = |line: u64| self.source.lines.is_none_or(|(first, last)| (first..=last).contains(&line));
         let is_above_data = |line: u64| {
             let before = &table.lines[..table.lines.partition_point(|other| *other < line)];
             before.last().is_none_or(|last| table.place(*last).0 < table.place(line).0)
         };
         table.others.iter().all(|&(line, class)| match class {
             Class::Shares => !is_data(line),
-            Class::Header if table.files.len() > 1 && self.tables.is_none() && is_above_data(line) => {
-                (self.header.0..=self.header.1).contains(&table.place(line).1)
+            Class::Header if table.files.len() > 1 && self.source.tables.is_none() && is_above_data(line) => {
+                (self.source.header.0..=self.source.header.1).contains(&table.place(line).1)
             }
             _ => true,
         })
     }
 }
 
-/// Whether the cells of a station are the same in all its rows, and a table with a row per place counts no two rows
-/// under one name, as it may for villages.
+/// Whether the cells of a station are the same in all its rows, and no two places have one name, as villages may.
 fn has_plain_stations(taken @ TableReading { table, reading, station, .. }: &TableReading) -> bool {
+    let places =
+        LazyCell::new(|| Groups::by(&table.at(&[station, &reading.roles.contests[..]].concat()), table.rows()));
     if !taken.is_wide() {
-        return !table.at(station).into_iter().any(is_spelt_twice);
+        let has_own = |at: &usize| places.determines(&table.columns[*at], Tolerance::Exactly);
+        let has_namesakes =
+            !table.has_stations() && taken.open.statement.is_none() && !taken.accounts.values().flatten().all(has_own);
+        return !has_namesakes && !table.at(station).into_iter().any(is_spelt_twice);
     }
-    let places = Groups::by(&table.at(&[station, &reading.roles.contests[..]].concat()), table.rows());
     let mut rows = vec![None; places.count()];
     reading
         .facts

@@ -4,12 +4,13 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_reading::column::{Column, Groups, Kind};
-use saylau_reading::grid::Class;
+use saylau_reading::grid::{Aside, Class};
 use saylau_reading::{Reading, Table};
+use saylau_statement::compile::RowMarkers;
 use saylau_tally::count::Account;
 
-/// Cell values by 1-based column position. A row matches if it has any of them.
-pub(crate) type RowMarkers = BTreeMap<usize, BTreeSet<String>>;
+use crate::stated::may_split_figures;
+use crate::taken::TableReading;
 
 /// The most values of one column that may be used to identify rows.
 const MOST_MARKERS: usize = 200;
@@ -110,7 +111,7 @@ fn skip_markers(
 
 /// The columns that split one figure over several rows, such as a candidate's parties or the voting method. Falls back
 /// to the vote columns if nothing else tells the rows apart.
-pub(super) fn parts(table: &Table, reading: &Reading, counted: &[bool]) -> Vec<usize> {
+pub(super) fn parts(TableReading { open, table, reading, .. }: &TableReading, counted: &[bool]) -> Vec<usize> {
     let roles = &reading.roles;
     if roles.votes.is_empty() {
         return Vec::new();
@@ -123,8 +124,12 @@ pub(super) fn parts(table: &Table, reading: &Reading, counted: &[bool]) -> Vec<u
     let named = roles.places.iter().chain(&roles.contests).chain(&roles.choices);
     let mut figures = Groups::by(&named.map(|at| &table.columns[*at]).collect::<Vec<_>>(), table.rows());
     let mut parts = Vec::new();
+    let is_repeated = reading.classes.iter().any(|(_, class)| *class == Class::SetAside(Aside::Again));
+    let may_split = |column: &&Column| {
+        open.statement.as_ref().filter(|_| is_repeated).is_none_or(|statement| may_split_figures(statement, column))
+    };
     while let left @ 1.. = repeats(&figures) {
-        let others = table.columns.iter().map(|column| (repeats(&figures.and(column)), column));
+        let others = table.columns.iter().filter(may_split).map(|column| (repeats(&figures.and(column)), column));
         let rank = |(left, column): &(usize, &Column)| {
             (roles.votes.contains(&column.at), column.kind != Kind::Text && !column.coded(), *left)
         };

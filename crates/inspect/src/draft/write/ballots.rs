@@ -4,22 +4,22 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use saylau_cvr::votes_in;
+use saylau_statement::compile::{BallotSource, CsvDialect, list, text};
 use saylau_tally::message::{Message, say};
 use saylau_tally::text::Language;
 
 use super::super::options::can_be_id;
 use super::super::{Assumed, Draft, DraftChoices, DraftError, DraftKind, DraftRule, contests, place};
-use super::{Writer, in_three_languages, stem, text};
+use super::{Writer, in_three_languages, stem};
 use crate::ballots::contests::{Contest, Vote};
-use crate::ballots::sources::Source;
+
 use crate::ballots::{Hints, PaperOption};
-use crate::describe::heads::CsvDialect;
 use crate::source::Contents;
 
 /// Everything found in the ballot files and the files alongside them: the input for drafting their election.
 pub(crate) struct Ballots<'b> {
     pub contests: &'b [Contest],
-    pub sources: Vec<Source>,
+    pub sources: Vec<BallotSource>,
     /// The path of each ballot file, and its name in the election folder.
     pub files: &'b [(PathBuf, String)],
     /// Registers and protocols, forms and exports.
@@ -72,11 +72,11 @@ pub(crate) fn from_ballots(found: &Ballots, choices: &DraftChoices, hints: &Hint
         ),
     };
     if found.names_voters {
-        writer.line("# NOT FOR PUBLISHING: the files beside this one say who voted how.");
+        writer.toml.line("# NOT FOR PUBLISHING: the files beside this one say who voted how.");
     }
     writer.id_date_and_title(&id, above.filter(|_| !by_kind), choices);
     for assumed in found.assumed {
-        writer.check_about("", assumed.why.clone(), assumed.about.clone());
+        writer.toml.check_about("", assumed.why.clone(), assumed.about.clone());
     }
     let parties = writer.parties(found.contests);
     for contest in found.contests {
@@ -95,6 +95,19 @@ pub(crate) fn from_ballots(found: &Ballots, choices: &DraftChoices, hints: &Hint
 }
 
 impl Writer {
+    /// Writes the `[[source]]` for plain ballots. Uses a pattern if its files are `all` the files of one folder.
+    fn source_of_ballots(&mut self, source: &BallotSource, all: &[(PathBuf, String)], choices: &DraftChoices) {
+        let files = &source.files;
+        self.toml.line("\n[[source]]");
+        let folder = files[0].split_once('/').map(|(folder, _)| format!("{folder}/"));
+        match folder.filter(|folder| all.iter().filter(|(_, name)| name.starts_with(folder)).count() == files.len()) {
+            Some(folder) => self.toml.key("files", &list([&format!("{folder}**")])),
+            None => self.toml.key("files", &list(files)),
+        }
+        self.dialect_keys(&source.dialect, choices);
+        self.toml.ballots(source);
+    }
+
     /// Writes a `[[party]]` for each candidate's party and, with several contests, each list. Returns their ids by
     /// name.
     fn parties(&mut self, contests: &[Contest]) -> BTreeMap<String, String> {
@@ -114,7 +127,7 @@ impl Writer {
                 .find(|(contest, one)| contest.vote == Vote::List && one.name == *name)
                 .map(|(_, one)| one.id.clone());
             let id = list.unwrap_or_else(|| if can_be_id(name) { name.clone() } else { format!("party-{number}") });
-            self.line("\n[[party]]");
+            self.toml.line("\n[[party]]");
             self.named(&id, name);
             parties.insert(name.clone(), id);
         }
@@ -122,9 +135,9 @@ impl Writer {
     }
 
     fn named(&mut self, id: &str, name: &str) {
-        self.key("id", &text(id));
+        self.toml.key("id", &text(id));
         if name != id {
-            self.key("name", &text(name));
+            self.toml.key("name", &text(name));
         }
     }
 
@@ -138,17 +151,17 @@ impl Writer {
             (DraftKind::Maslikhat, Vote::List) => "maslikhat-list",
             (kind, _) => kind.name(),
         };
-        self.line("\n[[contest]]");
-        self.key("id", &text(&contest.id));
-        self.key("kind", &text(kind));
+        self.toml.line("\n[[contest]]");
+        self.toml.key("id", &text(&contest.id));
+        self.toml.key("kind", &text(kind));
         if let Some(title) = contest.title.as_ref().filter(|title| title.get(Language::English) != contest.id) {
-            self.key("title", &in_three_languages(|language| title.get(language).to_owned()));
+            self.toml.key("title", &in_three_languages(|language| title.get(language).to_owned()));
         }
         if let Some(first) =
             contest.follows.as_ref().filter(|_| choices.kind != DraftKind::Custom || choices.rule.is_some())
         {
-            self.line(&format!("round = 2\nfollows = {}", text(first)));
-            hints.second_date.iter().for_each(|date| self.key("date", &date.to_string()));
+            self.toml.line(&format!("round = 2\nfollows = {}", text(first)));
+            hints.second_date.iter().for_each(|date| self.toml.key("date", &date.to_string()));
         }
         let is_national = matches!(kind, "majilis-constituency" | "senate") && contest.follows.is_none();
         let assumed = [
@@ -173,12 +186,12 @@ impl Writer {
                 .filter(|_| !choices.answers() && !choices.counts_rounds())
             {
                 Some(each) if choices.votes_each.is_none() && in_file.is_some_and(|in_file| in_file.votes_found) => {
-                    self.check(
+                    self.toml.check(
                         &format!("votes_each = {each}"),
                         say!("no ballot has more than {each} {each|mark|marks}; if more are allowed, say --votes-each"),
                     );
                 }
-                Some(each) => self.key("votes_each", &each.to_string()),
+                Some(each) => self.toml.key("votes_each", &each.to_string()),
                 None => {}
             }
             let choices = &self.with_seats_of_the_file(in_file.and_then(|in_file| in_file.seats), choices);
@@ -189,7 +202,7 @@ impl Writer {
     /// Notes that only first preferences count, if the ballots are ranked and the rule is not.
     fn ranks(&mut self, contest: &Contest, choices: &DraftChoices) {
         if contest.in_file.as_ref().is_some_and(|in_file| in_file.ranked) && !choices.counts_rounds() {
-            self.check(
+            self.toml.check(
                 "# ranks = \"first\"",
                 say!("only first preferences are counted; --rule instant-runoff or stv counts the later ones"),
             );
@@ -200,7 +213,7 @@ impl Writer {
     fn with_seats_of_the_file(&mut self, seats: Option<u64>, choices: &DraftChoices) -> DraftChoices {
         let told = if choices.rule == Some(DraftRule::InstantRunoff) { Some(1) } else { choices.seats };
         if let Some((said, told)) = seats.zip(told).filter(|(said, told)| said != told) {
-            self.check("", say!("the file is for {said} {said|seat|seats}, and this count fills {told}"));
+            self.toml.check("", say!("the file is for {said} {said|seat|seats}, and this count fills {told}"));
         }
         DraftChoices { seats: choices.seats.or(seats), ..choices.clone() }
     }
@@ -217,15 +230,15 @@ impl Writer {
         let table = if contest.in_constituencies { "contest.constituency.option" } else { "contest.option" };
         for paper in &contest.papers {
             if contest.in_constituencies {
-                self.line("\n[[contest.constituency]]");
-                self.key("id", &text(&paper.constituency));
+                self.toml.line("\n[[contest.constituency]]");
+                self.toml.key("id", &text(&paper.constituency));
                 choices
                     .seats
                     .filter(|_| contest.vote == Vote::List)
                     .iter()
-                    .for_each(|seats| self.key("seats", &seats.to_string()));
+                    .for_each(|seats| self.toml.key("seats", &seats.to_string()));
                 if choices.kind == DraftKind::Senate && hints.voters.is_none() && contest.follows.is_none() {
-                    self.line("# entitled = 0  # OPEN: how many electors there are, unless --voters says it");
+                    self.toml.line("# entitled = 0  # OPEN: how many electors there are, unless --voters says it");
                 }
             }
             let unseen = unseen
@@ -233,19 +246,19 @@ impl Writer {
                 .filter(|one| !contest.in_constituencies && paper.options.iter().all(|other| other.id != one.id));
             let mut roles = BTreeSet::new();
             for PaperOption { id, name, role, party } in paper.options.iter().chain(unseen) {
-                self.line(&format!("\n[[{table}]]"));
+                self.toml.line(&format!("\n[[{table}]]"));
                 self.named(id, name);
                 // A ballot paper has each role once.
                 let is_first = |role: &&'static str| *role == "withdrawn" || roles.insert(*role);
                 match role.filter(|role| matches!(*role, "yes" | "no") == choices.answers()).filter(is_first) {
                     Some("against-all") if choices.counts_rounds() => {
-                        self.check("", say!("{} is counted like a candidate, and can win", name));
+                        self.toml.check("", say!("{} is counted like a candidate, and can win", name));
                     }
-                    Some(role) => self.key("role", &text(role)),
+                    Some(role) => self.toml.key("role", &text(role)),
                     None => {}
                 }
                 if let Some(party) = party {
-                    self.key("party", &text(&parties[party]));
+                    self.toml.key("party", &text(&parties[party]));
                 }
             }
         }
@@ -259,10 +272,10 @@ impl Writer {
             &DraftChoices { sheet: dialect.sheet.clone(), ..choices.clone() },
         );
         if dialect.titles > 0 {
-            self.key("skip_rows", &dialect.titles.to_string());
+            self.toml.key("skip_rows", &dialect.titles.to_string());
         }
         if !dialect.has_header {
-            self.check("header_rows = 0", say!("the first row is counted too, as it is like the rows below it"));
+            self.toml.check("header_rows = 0", say!("the first row is counted too, as it is like the rows below it"));
         }
     }
 }

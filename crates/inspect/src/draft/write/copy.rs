@@ -4,15 +4,16 @@
 use std::collections::BTreeMap;
 
 use saylau_reading::invariants::Misfit;
+use saylau_statement::compile::{EmptyVotes, text};
 use saylau_tally::count::Account;
 use saylau_tally::finding::Code;
 use saylau_tally::message::say;
 
 use super::super::contests::Contest;
-use super::super::described::EMPTY;
+
 use super::super::options::{from_names, visible};
 use super::super::{BallotOption, place};
-use super::{ContestContext, Use, Writer, text};
+use super::{ContestContext, Use, Writer};
 use crate::beginning::to_csv;
 use crate::copy::{Copied, Figures, abstains};
 use crate::originals::Originals;
@@ -37,7 +38,7 @@ pub(crate) fn from_copy(copy: &Figures, assumed: &[Assumed], choices: &DraftChoi
         rows.extend(figures(copied, &options, blank));
         rows.extend(misfits.iter().filter_map(|misfit| total(copied, &options, blank, misfit)));
         if let Some(name) = blank.map(|at| options.remove(at).name) {
-            writer.check("", say!("“{name}” counts as a blank ballot; with --base ballots, shares include these"));
+            writer.toml.check("", say!("“{name}” counts as a blank ballot; with --base ballots, shares include these"));
         }
         contests.push(Contest { id: copied.id.clone(), votes_each: copied.votes_each, options, ..Contest::default() });
     }
@@ -55,34 +56,34 @@ pub(crate) fn from_copy(copy: &Figures, assumed: &[Assumed], choices: &DraftChoi
     for contest in &contests {
         writer.contest(contest, &ContestContext { several, above, votes_a_ballot: None }, choices);
     }
-    writer.line("\n[[source]]");
+    writer.toml.line("\n[[source]]");
     let encodings =
         copy.files.iter().filter_map(|file| file.encoding()).filter(|encoding| !encoding.starts_with("utf-"));
     for encoding in encodings.filter(|_| choices.encoding.is_none()).collect::<std::collections::BTreeSet<_>>() {
-        writer.check("", say!("the letters are read as {encoding}; check the names"));
+        writer.toml.check("", say!("the letters are read as {encoding}; check the names"));
     }
-    copy.files.iter().flat_map(|file| file.unseen().remarks()).for_each(|remark| writer.check("", remark));
+    copy.files.iter().flat_map(|file| file.unseen().remarks()).for_each(|remark| writer.toml.check("", remark));
 
     if originals.findings.iter().any(|finding| finding.code == Code::CellEmpty) && !choices.answers() {
-        writer.check("", EMPTY);
+        writer.toml.check("", EmptyVotes::ASSUMED);
     }
 
-    writer.key("files", &text(&name));
-    writer.line("revision = 2");
+    writer.toml.key("files", &text(&name));
+    writer.toml.line("revision = 2");
     if !misfits.is_empty() {
-        writer.key("total", &format!("{{ station = {} }}", text(TOTAL)));
+        writer.toml.key("total", &format!("{{ station = {} }}", text(TOTAL)));
     }
     let first = if apart { "constituency" } else { "contest" };
     // Stations of one name in two constituencies are two.
     let station = if apart { "[\"constituency\", \"station\"]" } else { "\"station\"" };
     if apart {
-        writer.key("contest", &text("contest"));
+        writer.toml.key("contest", &text("contest"));
     }
     if writer.lacks_an_answer {
-        writer.key("empty_votes", &text("zero"));
+        writer.toml.key("empty_votes", &text("zero"));
     }
     let region = if copy.regions.is_empty() { "" } else { ", region = \"region\"" };
-    writer.line(&format!(
+    writer.toml.line(&format!(
         "columns = {{ {first} = \"{first}\", station = {station}, choice = \"choice\", votes = \"votes\"{region} }}"
     ));
     let figures = if copy.regions.is_empty() {
@@ -97,9 +98,9 @@ pub(crate) fn from_copy(copy: &Figures, assumed: &[Assumed], choices: &DraftChoi
     let digests: BTreeMap<_, _> =
         copy.files.iter().filter_map(|file| Some((&*file.path, &file.digest.as_ref()?.sha256))).collect();
     for (path, name) in &files {
-        writer.line("\n[[original]]  # Its figures are counted from the copy.");
-        writer.key("file", &text(name));
-        writer.key("sha256", &text(digests[&**path]));
+        writer.toml.line("\n[[original]]  # Its figures are counted from the copy.");
+        writer.toml.key("file", &text(name));
+        writer.toml.key("sha256", &text(digests[&**path]));
     }
     Draft { copy: Some((name, figures)), ..writer.finish(files) }
 }

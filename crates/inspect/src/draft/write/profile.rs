@@ -2,12 +2,13 @@
 
 use std::path::PathBuf;
 
+use saylau_statement::compile::text;
 use saylau_tally::election::Contest;
 use saylau_tally::text::Language;
 use serde::Deserialize;
 use toml::Spanned;
 
-use super::{Writer, text};
+use super::Writer;
 use crate::draft::{BallotOption, options, place};
 use crate::{Draft, DraftChoices, DraftKind};
 
@@ -40,21 +41,21 @@ pub(crate) fn by_profile(
     writer.head(&files.first()?.1, &[], &[], choices);
     for contest in contests {
         writer.begin_contest(contest.id.as_str(), choices);
-        writer.line("options = \"as-found\"  # whoever the files name");
+        writer.toml.line("options = \"as-found\"  # whoever the files name");
         if contest.constituencies.iter().any(|constituency| constituency.id.as_str() != "nation") {
-            writer.line("constituencies = \"as-found\"  # in the files");
+            writer.toml.line("constituencies = \"as-found\"  # in the files");
         }
         if let Some(votes) = choices.votes_each {
-            writer.key("votes_each", &votes.to_string());
+            writer.toml.key("votes_each", &votes.to_string());
         }
         if choices.kind == DraftKind::Custom {
             writer.rule(choices, [contest.title.get(Language::English)], contests.len() > 1);
         }
         writer.options("contest.option", &with_roles(contest), choices);
     }
-    writer.line("");
+    writer.toml.line("");
     let names: Vec<String> = files.iter().map(|(_, name)| text(name)).collect();
-    writer.out.push_str(&with_files(profile, &format!("[{}]", names.join(", ")))?);
+    writer.toml.text.push_str(&with_files(profile, &format!("[{}]", names.join(", ")))?);
     Some(writer.finish(files))
 }
 

@@ -1,9 +1,10 @@
 //! Writes the rule of a custom contest.
 
 use super::super::seats;
-use super::{Writer, text};
+use super::Writer;
 use crate::DraftChoices;
 use crate::draft::{DraftRule, Open};
+use saylau_statement::compile::text;
 use saylau_tally::message::say;
 
 const SEATS: &str = "# seats = 1  # OPEN: how many";
@@ -17,32 +18,32 @@ impl Writer {
         titles: impl IntoIterator<Item = &'t str>,
         several: bool,
     ) {
-        self.line("[contest.rule]");
+        self.toml.line("[contest.rule]");
         let Some(rule) = choices.rule else {
             let line = "rule = \"count\"  # OPEN: nobody is elected by this; write the rule that decides";
             self.open(Open::Rule, line);
             if let Some(seats) = choices.seats {
-                self.line(&format!("# seats = {seats}"));
+                self.toml.line(&format!("# seats = {seats}"));
             }
             return;
         };
-        self.key("rule", &text(rule.name()));
+        self.toml.key("rule", &text(rule.name()));
         if matches!(rule, DraftRule::PartyList | DraftRule::Plurality | DraftRule::Stv) {
             let seats = seats::determine(titles, choices.seats, several);
             match (seats.number, seats.check) {
-                (Some(seats), Some(check)) => self.check(&format!("seats = {seats}"), check),
-                (Some(seats), None) => self.key("seats", &seats.to_string()),
+                (Some(seats), Some(check)) => self.toml.check(&format!("seats = {seats}"), check),
+                (Some(seats), None) => self.toml.key("seats", &seats.to_string()),
                 (None, _) => self.open(Open::Seats, SEATS),
             }
         }
         if rule.is_ranked() {
-            choices.method.iter().for_each(|method| self.key("method", &text(method)));
-            choices.ranked.iter().for_each(|(key, value)| self.key(key, value));
+            choices.method.iter().for_each(|method| self.toml.key("method", &text(method)));
+            choices.ranked.iter().for_each(|(key, value)| self.toml.key(key, value));
             // The Scottish Local Government Elections Order 2007 accepts preferences in consecutive order only.
             if choices.method.as_deref() == Some("scotland")
                 && choices.ranked.iter().all(|(key, _)| *key != "skipped_ranks")
             {
-                self.key("skipped_ranks", "0");
+                self.toml.key("skipped_ranks", "0");
             }
             return;
         }
@@ -51,20 +52,20 @@ impl Writer {
                 Some(bar) if rule == DraftRule::Majority && !bar.trim().starts_with('>') => {
                     let bar = bar.trim();
                     let why = say!("exactly {bar} is enough; if more is needed, say --threshold \">{bar}\"");
-                    self.check(&format!("bar = {}", threshold_toml(bar)), why);
+                    self.toml.check(&format!("bar = {}", threshold_toml(bar)), why);
                 }
-                Some(bar) => self.key("bar", &threshold_toml(bar)),
+                Some(bar) => self.toml.key("bar", &threshold_toml(bar)),
                 None if rule == DraftRule::PartyList => {
-                    self.line("# bar = { not_less_than = \"7\" }  # none, unless you write one");
+                    self.toml.line("# bar = { not_less_than = \"7\" }  # none, unless you write one");
                 }
-                None => self.check(
+                None => self.toml.check(
                     "bar = { more_than = \"50\" }",
                     say!("it takes more than half of the votes; --threshold sets another share"),
                 ),
             }
             match &choices.base {
-                Some(base) => self.key("base", &text(base)),
-                None => self.check(
+                Some(base) => self.toml.key("base", &text(base)),
+                None => self.toml.check(
                     "base = \"valid\"",
                     say!("percentages are of the valid ballots; with --base ballots, of all ballots"),
                 ),
@@ -72,16 +73,16 @@ impl Writer {
         }
         match rule {
             DraftRule::PartyList => match &choices.method {
-                Some(method) => self.key("method", &text(method)),
+                Some(method) => self.toml.key("method", &text(method)),
                 None => {
-                    self.check(
+                    self.toml.check(
                         "method = \"largest-remainders\"",
                         say!("seats go by largest remainders; --method also knows d-hondt and sainte-lague"),
                     );
                 }
             },
             DraftRule::Majority => {
-                self.check("runoff = true", say!("if nobody has enough votes, the top two go to a runoff"));
+                self.toml.check("runoff = true", say!("if nobody has enough votes, the top two go to a runoff"));
             }
             _ => {}
         }

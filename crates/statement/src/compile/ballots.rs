@@ -1,18 +1,91 @@
-//! Writes a `[[source]]` for ballots: which columns are read, and what their cells mean.
+//! A `[[source]]` of ballots: which columns are read, and what their cells mean.
 
-use std::collections::BTreeSet;
-use std::path::PathBuf;
+use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_sheets::form::Keep;
+use saylau_sheets::form::{Form, Keep};
 use saylau_tally::message::say;
 
-use super::super::DraftChoices;
-use super::super::options::visible;
-use super::{LONGEST_NAME, Writer, list, text};
-use crate::ballots::sources::Source;
-use crate::ballots::table::ColumnSource;
+use super::{Toml, list, text, visible};
 
-impl Source {
+/// A column whose header is longer than this is referred to by its position.
+const LONGEST_NAME: usize = 40;
+
+/// One `[[source]]` entry for ballots in `election.toml`.
+#[derive(Clone, Default)]
+pub struct BallotSource {
+    pub files: Vec<String>,
+    pub dialect: CsvDialect,
+    pub headers: Vec<String>,
+    /// The id of the contest that all rows belong to; `None` if a column names the contest.
+    pub contest: Option<String>,
+    /// The keys of `[source.columns]`, each with its columns.
+    pub columns: Vec<(&'static str, Vec<ColumnSource>)>,
+    /// The cell values, by column, that select this source's rows; `skip` has those of rows that are not ballots.
+    pub only: BTreeMap<usize, BTreeSet<String>>,
+    pub skip: BTreeMap<usize, BTreeSet<String>>,
+    /// Maps each spelling in the files to the id of its option.
+    pub spellings: BTreeMap<String, String>,
+    /// Each option's id and its column of marks; empty if one column names the choice.
+    pub options: Vec<(String, usize)>,
+    /// The keys of `[source.marks]`, each with its cells.
+    pub marks: BTreeMap<&'static str, BTreeSet<String>>,
+    pub separator: Option<char>,
+    /// The number of ballots without a ballot number.
+    pub unnumbered: u64,
+    /// The cell values, by column, of the rows that `--only` and `--skip` leave out.
+    pub left_out: BTreeMap<usize, BTreeSet<String>>,
+    pub places: BTreeMap<String, String>,
+    /// Settings for the form or export reader, if the scanner cannot read these ballots.
+    pub reader: Option<Reader>,
+}
+
+/// Reader settings for ballots that the scanner cannot count: those with voters, weights or a format of their own.
+#[derive(Clone, Default)]
+pub struct Reader {
+    /// The layout of the form; `None` for a voting system's export.
+    pub form: Option<Form>,
+    /// Each contest's name in the files, paired with its id.
+    pub contests: Vec<(String, String)>,
+    /// Whether some ballots may lack their number.
+    pub lacks_numbers: bool,
+}
+
+/// Where the values of a column come from.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ColumnSource {
+    /// The cell at this 0-based index.
+    Cell(usize),
+    /// The name of the file.
+    File,
+    /// The name of the file's folder.
+    Folder,
+    /// The header of whichever of these columns is marked.
+    Marks(Vec<usize>),
+    /// The contest or choice, as supplied by the reader of an export or a form.
+    Reader,
+}
+
+/// A file's delimiter, encoding, sheet and header position. Files with equal dialects can share one source.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct CsvDialect {
+    pub delimiter: u8,
+    /// The number of rows above the header, or above the data if there is no header.
+    pub titles: u64,
+    pub has_header: bool,
+    /// The encoding; `None` for UTF-8.
+    pub encoding: Option<String>,
+    /// The name of the sheet, if the workbook has several.
+    pub sheet: Option<String>,
+}
+
+impl CsvDialect {
+    /// Whether the text is UTF-8 or UTF-16, which are recognised without a guess.
+    pub fn is_unicode(&self) -> bool {
+        self.encoding.as_ref().is_none_or(|name| name.starts_with("utf-"))
+    }
+}
+
+impl BallotSource {
     /// Refers to column `at` in `election.toml`: by its header if that is plain and unique, else by its position. Forms
     /// always use positions, since their header may span several rows.
     fn cell(&self, at: usize) -> String {
@@ -44,22 +117,9 @@ impl Source {
     }
 }
 
-impl Writer {
-    /// Writes the `[[source]]` for plain ballots. Uses a pattern if its files are `all` the files of one folder.
-    pub(super) fn source_of_ballots(&mut self, source: &Source, all: &[(PathBuf, String)], choices: &DraftChoices) {
-        let files = &source.files;
-        self.line("\n[[source]]");
-        let folder = files[0].split_once('/').map(|(folder, _)| format!("{folder}/"));
-        match folder.filter(|folder| all.iter().filter(|(_, name)| name.starts_with(folder)).count() == files.len()) {
-            Some(folder) => self.key("files", &list([&format!("{folder}**")])),
-            None => self.key("files", &list(files)),
-        }
-        self.dialect_keys(&source.dialect, choices);
-        self.ballot_keys(source);
-    }
-
+impl Toml {
     /// Writes all keys of a ballot source except its files and how to open them.
-    pub(super) fn ballot_keys(&mut self, source: &Source) {
+    pub fn ballots(&mut self, source: &BallotSource) {
         let form = source.reader.as_ref().and_then(|reader| reader.form.as_ref());
         let is_numbered = source.columns.iter().any(|(key, _)| *key == "ballot");
         self.key("kind", &text("ballots"));
@@ -107,7 +167,7 @@ impl Writer {
     }
 
     /// Writes the `skip` rules for totals and notes among the ballots, and for the rows that the user leaves out.
-    fn skipped_rows(&mut self, source: &Source) {
+    fn skipped_rows(&mut self, source: &BallotSource) {
         match (source.skip.is_empty(), source.left_out.is_empty()) {
             (true, true) => return,
             (true, false) => self.line("skip = ["),
@@ -119,7 +179,7 @@ impl Writer {
         self.line("]");
     }
 
-    fn marks(&mut self, source: &Source) {
+    fn marks(&mut self, source: &BallotSource) {
         let mut marks = source.marks.clone();
         // An empty cell stays a blank ballot, unless the user declared it invalid.
         let is_invalid = marks.get("invalid").is_some_and(|cells| cells.contains(""));

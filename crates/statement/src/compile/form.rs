@@ -2,7 +2,7 @@
 
 use saylau_sheets::form::{Form, Holds, Marker, Position, Question, Weight};
 
-use super::{Writer, list, text};
+use super::{Toml, list, text};
 
 fn positions(columns: &[Position]) -> String {
     format!("[{}]", columns.iter().map(|column| (column.0 + 1).to_string()).collect::<Vec<_>>().join(", "))
@@ -12,7 +12,7 @@ fn marker(Marker { column, equals }: &Marker) -> String {
     format!("{{ column = {}, equals = {} }}", column.0 + 1, text(equals))
 }
 
-impl Writer {
+impl Toml {
     /// Writes the keys that apply to the whole form: header rows, voter, weight and rows that are not ballots.
     pub(super) fn form(&mut self, form: &Form) {
         if form.skip_rows > 0 {

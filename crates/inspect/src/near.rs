@@ -1,0 +1,46 @@
+//! Rules out quickly that two names are spellings of one, so that all pairs of many names can be compared.
+
+use saylau_sheets::alike::fold;
+
+/// The most pairs of neighbouring letters that two typos destroy.
+const MAX_LOST_PAIRS: u32 = 4;
+
+/// The pairs of neighbouring letters in a name, as sets of bits, and its digits.
+pub(crate) struct Sketch {
+    within_words: u128,
+    all: u128,
+    digits: String,
+}
+
+impl Sketch {
+    pub(crate) fn new(name: &str) -> Self {
+        let pairs = |text: &str| {
+            let letters: Vec<u32> = fold(text).chars().map(u32::from).collect();
+            letters.windows(2).fold(0, |set, pair| set | 1 << ((pair[0] * 37 + pair[1]) % 127))
+        };
+        let within_words = name.split(|letter: char| !letter.is_alphanumeric()).fold(0, |set, word| set | pairs(word));
+        Self { within_words, all: within_words | pairs(name), digits: fold(name).matches(char::is_numeric).collect() }
+    }
+
+    /// Whether one name may be a part of the other, in any order of words, or differ from it by two typos. Other
+    /// numbers tell two names apart.
+    pub(crate) fn may_be(&self, other: &Self) -> bool {
+        let lost = |one: &Self, other: &Self| (one.within_words & !other.all).count_ones();
+        lost(self, other).min(lost(other, self)) <= MAX_LOST_PAIRS
+            && (self.digits.is_empty() || other.digits.is_empty() || self.digits == other.digits)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_spelling_of_a_name_is_ruled_out() {
+        let name = Sketch::new("Irina Belova");
+        for other in ["Belova Irina", "Belova I.", "Irina Belova (2)", "Irina Bel", "Iryna Belowa", "IrinaBelova"] {
+            assert!(name.may_be(&Sketch::new(other)), "{other}");
+        }
+        assert!(!name.may_be(&Sketch::new("Nurlan Dosanuly")));
+    }
+}

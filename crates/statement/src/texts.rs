@@ -1,0 +1,28 @@
+//! What this crate says of its assumptions: in English, Kazakh and Russian.
+
+saylau_tally::message::texts! {
+    "not counted, as they are totals, notes or headers"
+        "қосынды, ескертпе немесе тақырып болғандықтан есептелмейді"
+        "не учитываются как итоги, примечания или заголовки"
+    "{example} is read as 1234"
+        "{example} саны 1234 деп оқылады"
+        "{example} читается как 1234"
+    "cells hold texts as formulas, such as =\"017\""
+        "ұяшықтарда мәтін формула түрінде, мысалы =\"017\""
+        "тексты в ячейках записаны формулами, например =\"017\""
+    "empty cells count as no votes"
+        "бос ұяшықтар нөл дауыс болып саналады"
+        "пустые ячейки считаются нулями"
+    "{blank} {blank|cell|cells} of votes {blank|is|are} empty; if that means 0, write empty_votes = \"zero\", else such rows are not counted"
+        "дауыстардың {blank} ұяшығы бос; олар 0 болса, empty_votes = \"zero\" деп жазыңыз, әйтпесе бұл жолдар есепке алынбайды"
+        "{blank} {blank|ячейка с голосами пуста|ячейки с голосами пусты|ячеек с голосами пусты}; если это означает 0, напишите empty_votes = \"zero\", иначе такие строки не учитываются"
+    "no column names polling stations, so the file counts as one"
+        "учаскелерді атайтын баған жоқ, сондықтан файл бір учаске болып есептеледі"
+        "столбца с участками нет, поэтому файл считается одним участком"
+    "{} {0|ballot|ballots} without a number {0|is|are} counted, and cannot be checked for repeats"
+        "нөмірсіз {} бюллетень есептелді, олардың қайталанғанын тексеру мүмкін емес"
+        "{0|учтён|учтены|учтены} {} {0|бюллетень|бюллетеня|бюллетеней} без номера; проверить повторы нельзя"
+    "ballots without a number are counted"
+        "нөмірі жоқ бюллетеньдер де саналды"
+        "бюллетени без номера тоже учтены"
+}
