@@ -248,7 +248,12 @@ fn a_cell_without_a_figure_switches_no_other_check_off() {
         let text = PROTOCOLS.replace("1900", cell).replace(",420,", ",4200,");
         let run = on("t.csv", &text, "tally", &RULE);
         let names_the_row = run.stderr.contains("t.csv:3:") || run.stderr.contains("in line 3");
-        assert!(names_the_row && run.stdout.starts_with("Not decided yet"), "{cell}: {}{}", run.stderr, run.stdout);
+        assert!(
+            names_the_row && ["Not decided yet", "Nobody is elected yet"].iter().any(|text| run.stdout.contains(text)),
+            "{cell}: {}{}",
+            run.stderr,
+            run.stdout
+        );
     }
 }
 

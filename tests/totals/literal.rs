@@ -90,9 +90,36 @@ fn a_table_of_equal_stations_is_not_left_out() {
 }
 
 #[test]
+fn a_code_is_no_candidate_and_a_doubt_about_it_is_told() {
+    let table =
+        |header: &str, row: fn(usize) -> String| Election::of(&PRESIDENT, &format!("{header}\n{}", rows(1..4, row)));
+    assert_eq!(
+        table("station,Zip,Ash,Elm", |at| format!("{at},47300{at},3{at}0,1{at}5")).votes(&[]),
+        "Ash 960, Elm 375"
+    );
+    assert_eq!(
+        table("region,Okpo,station,Ash,Elm", |at| format!("A,1{at},{at},3{at}0,1{at}5")).votes(&[]),
+        "Ash 960, Elm 375"
+    );
+    table("station,Oak,Ash,Elm", |at| format!("{at},1{at},3{at}0,1{at}5")).finds(&[], "--column none=Oak");
+    let ward = table("station,Ash,Elm,Ward", |at| format!("{at},3{at}0,1{at}5,{at}7"));
+    ward.finds(&[], "--candidates");
+    assert_eq!(ward.and("--candidates=c.csv", "name\nAsh\nElm\nWard\n").votes(&[]), "Ash 960, Elm 375, Ward 81");
+}
+
+#[test]
+fn postal_votes_count_if_the_grand_total_has_them() {
+    let table =
+        "station,Ash,Elm\n1,300,200\n2,280,190\nTotal of stations,580,390\nTotal by post,70,20\nTotal,650,410\n";
+    assert_eq!(Election::of(&PRESIDENT, table).votes(&[]), "Ash 650, Elm 410");
+}
+
+#[test]
 fn the_party_is_the_choice_under_a_rule_for_lists() {
     let table = "party,candidate,votes\nAsh,Ann Roe,1400\nAsh,Ben Orr,310\nElm,Di Voss,500\nElm,Ed Lunn,450\n";
     assert_eq!(Election::of(&SHARES, table).votes(&[]), "Ash 1710, Elm 950");
+    let lines = format!("{table},Against all,20\n,invalid,10\n");
+    assert_eq!(Election::of(&LISTS, &lines).certify(&[]).votes, "Against all 20, Ash 1710, Elm 950");
 }
 
 #[test]
@@ -153,6 +180,7 @@ fn damage_stops_with_its_line() {
     for (table, line) in [
         (format!("{long}2,Fir,30\n2,Elm,795\n"), "a.csv:8"),
         (format!("{long}2,,30\n"), "a.csv:7"),
+        ("station,Ash,Elm,invalid,note\n1,300,200,3,\n2,280,190,4,\n3,1,120,480,6,\n".to_owned(), "a.csv:4"),
         ("station,Ash,Elm\n1,300,200\n2,280,190\n02,281,190\n".to_owned(), "a.csv:4"),
         (format!("{long}2,Total,30\n2,invalid,4\n"), "a.csv:7"),
         ("station,Ash,,Fir\n1,300,200,30\n2,280,190,41\n".to_owned(), "a.csv:1"),

@@ -79,7 +79,7 @@ pub(crate) struct OpenTable {
     pub statement: Option<Statement>,
     /// The rows that the columns of `--column none` tell apart; the table no longer has their cells.
     pub unused: Option<Groups>,
-    /// Whether the file's columns were unpivoted into rows, so that column positions do not match the file's.
+    /// Whether cells were moved to other rows or columns, so that positions do not match the file's.
     pub is_rearranged: bool,
     /// The effects of `--only`, `--skip`, `--same` and `--invalid` on this table.
     pub applied: RowOptionEffects,
@@ -333,12 +333,15 @@ fn build_tables(
         let is_emptied = |(name, header): (&String, &String)| name.is_empty() && !header.is_empty();
         let lost_header = table.columns.len() == untold.len() && names(&table).iter().zip(&untold).any(is_emptied);
         let headers = if given.is_empty() && !lost_header { names(&table) } else { untold };
+        let statement = statement.filter(|_| !is_rearranged);
+        let is_rearranged = is_rearranged
+            || statement.as_ref().is_some_and(|statement| stated::name_lines_of_lists(statement, &mut table));
         said.rename(&mut table, &mut applied);
         headed::blank_ballots(&mut table, choices);
         headed::join_contests(&mut table);
         let apart = headed::spelt_twice(&table, choices).map(|at| (at, Is::Header(words::Header::Contest)));
         let table = given::with_roles(table, apart.into_iter().collect());
-        let statement = statement.filter(|_| !is_rearranged);
+
         Ok(OpenTable {
             table,
             files,

@@ -336,6 +336,7 @@ impl<'t> TableReading<'t> {
                     && (self.reading.votes == Votes::Sum
                         || column.account.is_some()
                         || (!self.mistaken.is_empty() && headers::read(&column.name).is_some())
+                        || (self.open.statement.is_some() && column.coded())
                         || roles.places.contains(&column.at)))
         };
         let others =

@@ -1606,4 +1606,10 @@ saylau_tally::message::texts! {
     "{} may be {} once more. Is it?"
         "{} және {} бір учаске болуы мүмкін. Солай ма?"
         "{} может быть повтором {}. Так ли это?"
+    "“{name}” is counted as votes, though its numbers look like codes; {option} leaves it out"
+        "«{name}» сандары кодқа ұқсаса да, дауыс ретінде саналады; {option} оны есептен шығарады"
+        "«{name}» учитывается как голоса, хотя числа похожи на коды; {option} исключает этот столбец"
+    "“{name}” is read as a place; if it is a candidate, give the ballot paper with --candidates"
+        "«{name}» жер ретінде оқылды; бұл кандидат болса, кандидаттар тізімін --candidates арқылы беріңіз"
+        "«{name}» прочитано как место; если это кандидат, укажите список кандидатов через --candidates"
 }

@@ -29,6 +29,16 @@ fn add(days: &mut Days, day: &[u8], rows: u64) {
     }
 }
 
+/// Whether a line has an odd number of quotes.
+fn has_open_line(block: &[u8]) -> bool {
+    let mut is_open = false;
+    block.contains(&b'"')
+        && memchr::memchr2_iter(b'"', b'\n', block).any(|at| {
+            is_open ^= block[at] == b'"';
+            is_open && block[at] == b'\n'
+        })
+}
+
 fn cell(record: &Record, at: usize) -> &[u8] {
     record.iter().nth(at).unwrap_or_default().trim_ascii()
 }
@@ -39,6 +49,17 @@ impl BallotSet {
         &self,
         file: usize,
         look: &InspectOptions,
+        take: impl FnMut(u64, &Record, &[u8]),
+    ) -> Result<(), Error> {
+        self.rows_of_blocks(file, look, |_| true, take)
+    }
+
+    /// The same, but passes over the blocks of text that are not `wanted`.
+    fn rows_of_blocks(
+        &self,
+        file: usize,
+        look: &InspectOptions,
+        wanted: impl Fn(&[u8]) -> bool,
         mut take: impl FnMut(u64, &Record, &[u8]),
     ) -> Result<(), Error> {
         let (path, dialect) = (&self.files.paths[file], &self.files.dialects[file]);
@@ -55,6 +76,10 @@ impl BallotSet {
                 return Ok(());
             }
             mend_line_ends(&mut block);
+            if above == 0 && !wanted(&block) {
+                line += memchr::memchr_iter(b'\n', &block).count() as u64;
+                continue;
+            }
             let mut records = Records::new(&block, dialect.delimiter, line);
             while let Some(place) = records.next(&mut record) {
                 if above == 0 {
@@ -79,6 +104,7 @@ impl BallotSet {
             let first = files.rows.iter().map(|row| &row[*at]).find(|cell| !cell.is_empty());
             (grouped.is_none() || self.table.columns[*at].values.is_empty())
                 && files.told[*at].is_none()
+                && request.choices.date.is_some()
                 && first.is_some_and(|cell| cell.contains(':'))
         };
         let mut days: Vec<(usize, Days)> =
@@ -127,7 +153,13 @@ impl BallotSet {
         let (path, dialect) = (&self.files.paths[file], &self.files.dialects[file]);
         let is_plain = self.survey.is_none();
         let (mut swallowing, mut next, mut empty) = (None, None, 0);
-        self.each_row(file, look, |line, record, text| {
+        let needs_all = is_plain || !days.is_empty();
+        let wanted = |block: &[u8]| {
+            needs_all
+                || has_open_line(block)
+                || (self.files.serial.number.is_some() && memchr::memmem::find(block, b".0").is_some())
+        };
+        self.rows_of_blocks(file, look, wanted, |line, record, text| {
             let ends = memchr::memchr_iter(b'\n', text).count() as u64;
             // A form may list several answers in one cell, a line each.
             let has_rows = ends > 0 && dialect.sheet.is_none() && (is_plain || record.len() > 1);

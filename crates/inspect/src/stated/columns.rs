@@ -15,7 +15,12 @@ use saylau_tally::count::Account;
 
 use super::Stated;
 use crate::describe::words::suggested_role;
+use crate::draft::options;
 use crate::given::hint;
+
+/// Numbers that count up or repeat may be codes if they have this many digits, and [`CODE_FACTOR`] times all votes.
+const MIN_CODE_DIGITS: usize = 5;
+const CODE_FACTOR: u128 = 10;
 
 /// Tells the guesser the documented headers that its own vocabulary takes for something else.
 pub(crate) fn hints(statement: &Statement, table: &Table) -> Vec<(usize, Is)> {
@@ -30,6 +35,29 @@ pub(crate) fn hints(statement: &Statement, table: &Table) -> Vec<(usize, Is)> {
         is_misread.then(|| (column.at, hint(role)))
     };
     table.columns.iter().filter_map(of).collect()
+}
+
+/// Where lists are chosen, gives a row without a party the line of the ballot paper that it has in place of a name,
+/// such as "against all". Returns whether there was one.
+pub(crate) fn name_lines_of_lists(statement: &Statement, table: &mut Table) -> bool {
+    let is_person = |at: &usize| statement.basis(*at) == Some(Basis::Header);
+    let (&[at], Some(people)) = (&statement.choice()[..], statement.columns(Role::Beside).into_iter().find(is_person))
+    else {
+        return false;
+    };
+    let (parties, people) = (&table.columns[at], &table.columns[people]);
+    let (mut cells, mut texts) = (parties.cells.clone(), parties.texts.clone());
+    let is_line = |name: &str| words::account(name).is_some() || options::role(name).is_some();
+    for (row, cell) in cells.iter_mut().enumerate().filter(|(row, cell)| **cell == 0 && is_line(people.text(*row))) {
+        let line = people.text(row).into();
+        *cell = (1..).zip(&texts).take_while(|(_, text)| **text != line).last().map_or(0, |(code, _)| code);
+        texts.extend((*cell as usize == texts.len()).then_some(line));
+    }
+    let has_lines = cells != parties.cells;
+    if has_lines {
+        table.columns[at] = Column::new(at, parties.name.clone(), parties.above.clone(), cells, texts);
+    }
+    has_lines
 }
 
 /// Whether a column may tell apart rows of one station that are added up, as the way of voting does. Figures, times,
@@ -106,12 +134,23 @@ impl<'t> Stated<'t> {
         if self.has_options_by(Basis::Option) || !self.statement.choice().is_empty() {
             return Vec::new();
         }
-        let place = (0..self.table.columns.len()).find(|at| self.statement.role(*at).is_some_and(Role::is_place));
+        let is_place = |at: &usize| self.statement.role(*at).is_some_and(Role::is_place);
+        let place = self.open_columns().last().and_then(|last| (0..last.at).rfind(is_place));
         let is_once =
             |column: &Column| self.table.columns.iter().filter(|other| other.name == column.name).count() == 1;
         let fits =
             |column: &&Column| Some(column.at) > place && is_name(column) && is_once(column) && holds_counts(column);
-        self.open_columns().filter(fits).map(|column| column.at).collect()
+        let named: Vec<&Column> = self.open_columns().filter(fits).collect();
+        let is_code = |column: &Column| {
+            let others =
+                || named.whole() + self.table.at(&self.statement.columns(Role::Option)).whole() - column.whole();
+            match (column.numbering, column.time) {
+                (false, _) => column.coded(),
+                (true, true) => column.distinct == 1,
+                (true, false) => column.text(0).len() >= MIN_CODE_DIGITS && column.whole() > CODE_FACTOR * others(),
+            }
+        };
+        named.iter().filter(|column| !is_code(column)).map(|column| column.at).collect()
     }
 
     /// Whether the guesser has a say in some column. It has none if the open ones are empty or surely candidates.
@@ -220,7 +259,12 @@ impl<'t> Stated<'t> {
         let Some(guess) = guess.filter(|_| self.has_open_columns()) else { return named };
         let options = || guess.contests.iter().flat_map(|contest| &contest.options);
         let is_counted = |column: &&Column| column.whole() == 0 || options().any(|(_, name, _)| *name == column.name);
-        let counted = self.table.at(&guess.roles.choices).into_iter().filter(is_counted);
+        let counted = self
+            .table
+            .at(&guess.roles.choices)
+            .into_iter()
+            .filter(is_counted)
+            .filter(|column| !Word::Notes.is(&column.name));
         let counted: Vec<&Column> =
             counted.filter(|column| matches!(self.statement.role(column.at), None | Some(Role::Option))).collect();
         named.retain(|at| {

@@ -10,7 +10,7 @@ use saylau_reading::verdict::{Checked, SEVERAL_READINGS, SUMS_OF_PLACES, checked
 use saylau_reading::{Reading, Table, Verdict};
 use saylau_statement::{Role, Shape, Statement, Vote};
 
-pub(crate) use self::columns::{hints, may_split_figures};
+pub(crate) use self::columns::{hints, may_split_figures, name_lines_of_lists};
 use self::rows::Rows;
 use crate::DraftChoices;
 use crate::open::OpenTable;

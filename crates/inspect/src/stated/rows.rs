@@ -43,11 +43,21 @@ impl Stated<'_> {
     /// `None` if the `guess` leaves out rows that something open tells apart, as copies or in answer to a question.
     pub(super) fn rows(&self, roles: &Roles, guess: Option<&Reading>) -> Option<Rows> {
         let (table, all) = (self.table, || 0..self.table.rows());
-        let mut totals = self.labelled_totals(roles);
+        let mut totals = self.labelled_totals(roles, says_total);
+        // `Total by post` may be votes of its own, if a plain `Total` checks that.
+        let plain =
+            self.labelled_totals(roles, |label| !totals.is_empty() && Meaning::of_word(label) == Some(Meaning::Total));
+        let has_open_totals = !plain.is_empty() && plain != totals;
+        for fact in
+            guess.iter().filter(|guess| has_open_totals && guess.misfit.is_none()).flat_map(|guess| &guess.facts.list)
+        {
+            totals.remove(&(fact.row as usize));
+        }
+        totals.extend(plain);
         totals.extend(self.numbered_total(roles).filter(|_| totals.is_empty()).into_iter().flatten());
         let is_station = self.stations(roles);
         let is_open = |row: &usize| !is_station[*row] && !totals.contains(row);
-        let has_open_places = all().any(|row| is_open(&row));
+        let has_open_places = has_open_totals || all().any(|row| is_open(&row));
         let named = if roles.votes.is_empty() { Vec::new() } else { table.at(&roles.choices) };
         let are_placed = self.statement.has(Role::Station)
             || roles
@@ -127,14 +137,14 @@ impl Stated<'_> {
     }
 
     /// The rows that say that they are totals. If a contest has no others, they are its votes.
-    fn labelled_totals(&self, roles: &Roles) -> BTreeSet<usize> {
+    fn labelled_totals(&self, roles: &Roles, says_so: impl Fn(&str) -> bool) -> BTreeSet<usize> {
         let (table, all) = (self.table, || 0..self.table.rows());
         let is_label = |column: &&Column| match self.statement.role(column.at) {
             Some(role) => role.is_place() || role == Role::Time,
             None => column.at == 0 && column.kind == Kind::Figure && !roles.choices.contains(&0),
         };
         let labels: Vec<&Column> = table.columns.iter().filter(is_label).collect();
-        let is_total = rows_where(&labels, table.rows(), |_, label| says_total(label));
+        let is_total = rows_where(&labels, table.rows(), |_, label| says_so(label));
         if !is_total.contains(&true) || !is_total.contains(&false) {
             return BTreeSet::new();
         }

@@ -51,12 +51,30 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
                 [say!("Correct the file."), unused],
             );
         }
+        if request.choices.decides() && open.statement.is_some() && stated.is_none() {
+            check_proposed(taken, column, role, ledger);
+        }
         let namesakes = if matches!(role, Role::Beside | Role::Party) { namesakes(taken, column) } else { Vec::new() };
         if !namesakes.is_empty() {
             ask_about_namesakes(taken, column, &namesakes, papers, ledger);
         } else if (role.is_place() || matches!(role, Role::Beside | Role::Contest)) && request.choices.decides() {
             check_column(taken, column, role, papers, request, ledger);
         }
+    }
+}
+
+/// Warns of a column at the edge of the candidates that may be a code, and of a place among them that may be a name.
+fn check_proposed(taken: &TableReading, column: &Column, role: Role, ledger: &mut Ledger) {
+    let (name, choices) = (&column.name, &taken.reading.roles.choices);
+    if role == Role::Option && column.numbering && [choices.first(), choices.last()].contains(&Some(&column.at)) {
+        let option = option("none", &column_word(taken.open, column.at));
+        ledger.remark(sanitized(&say!(
+            "“{name}” is counted as votes, though its numbers look like codes; {option} leaves it out"
+        )));
+    } else if role.is_place() && taken.is_wide() && column.kind == Kind::Figure && choices[0] < column.at {
+        ledger.remark(sanitized(&say!(
+            "“{name}” is read as a place; if it is a candidate, give the ballot paper with --candidates"
+        )));
     }
 }
 

@@ -144,6 +144,7 @@ fn check_duplicates(paper: &Paper, request: &Request, ledger: &mut Ledger) {
     let number = |place: &PlaceResult| place.station().into_iter().map(fold).collect::<Vec<_>>();
     let is_repeated = |(first, again): &(&PlaceResult, &PlaceResult)| {
         again.taken.open.statement.as_ref().is_some_and(|statement| statement.has(Role::Station))
+            && [first, again].iter().all(|place| place.station().pop().is_some_and(|own| own.parse::<u64>().is_ok()))
             && first.station() != again.station()
             && number(first) == number(again)
     };
