@@ -8,15 +8,23 @@ const DAY_BYTES: usize = 12;
 /// The number of rows by input, column and day.
 pub(super) type Counts = BTreeMap<(usize, usize, String), u64>;
 
-/// The days of one column in one block, each as its cells begin, the latest first.
+/// A day as its cells begin. It is held as a number, so that one comparison finds it in the next row.
+#[derive(Clone, Copy, Default)]
+struct Day {
+    bytes: u128,
+    mask: u128,
+    rows: u64,
+}
+
+/// The days of one column in one block, the latest first.
 #[derive(Clone, Default)]
-pub(super) struct Days(Vec<(Vec<u8>, u64)>);
+pub(super) struct Days(Vec<Day>);
 
 impl Days {
     #[inline]
     pub(super) fn add(&mut self, cell: &[u8]) {
-        match self.0.first_mut() {
-            Some((day, rows)) if cell.starts_with(day) => *rows += 1,
+        match (self.0.first_mut(), cell.first_chunk()) {
+            (Some(day), Some(start)) if u128::from_le_bytes(*start) & day.mask == day.bytes => day.rows += 1,
             _ if cell.len() > DAY_BYTES => self.add_other(cell),
             _ => {}
         }
@@ -25,17 +33,19 @@ impl Days {
     fn add_other(&mut self, cell: &[u8]) {
         let end = cell[..DAY_BYTES].iter().position(|byte| !matches!(byte, b'-'..=b'9' | b'"'));
         let Some(end) = end.filter(|end| matches!(cell[*end], b' ' | b'T') && cell.contains(&b':')) else { return };
-        let at = self.0.iter().position(|(day, _)| cell.starts_with(day)).unwrap_or_else(|| {
-            self.0.push((cell[..=end].to_vec(), 0));
+        let bytes = cell[..=end].iter().rfold(0, |bytes, byte| bytes << 8 | u128::from(*byte));
+        let at = self.0.iter().position(|day| day.bytes == bytes).unwrap_or_else(|| {
+            self.0.push(Day { bytes, mask: (1 << (8 * (end + 1))) - 1, rows: 0 });
             self.0.len() - 1
         });
-        self.0[at].1 += 1;
+        self.0[at].rows += 1;
         self.0.swap(0, at);
     }
 
     pub(super) fn hand_over(self, input: usize, column: usize, all: &mut Counts) {
-        for (day, rows) in self.0 {
-            let day = String::from_utf8_lossy(&day[..day.len() - 1]).replace('"', "");
+        for Day { bytes, rows, .. } in self.0 {
+            let day =
+                bytes.to_le_bytes().into_iter().filter(|byte| matches!(byte, b'-'..=b'9')).map(char::from).collect();
             *all.entry((input, column, day)).or_default() += rows;
         }
     }

@@ -7,6 +7,7 @@ use saylau_reading::grid::Class;
 use saylau_reading::tolerance::Tolerance;
 use saylau_reading::words::{self, Header, Word};
 use saylau_statement::{Statement, documented};
+use saylau_tally::count::Account;
 use saylau_tally::message::say;
 
 use super::headed::is_flag;
@@ -40,7 +41,8 @@ pub(super) fn check(taken: &TableReading, papers: &[Paper], request: &Request, l
         if role != Role::Empty && stated != Some(role) && !is_documented(column, role, request) {
             ledger.role(&[column.at], &open.headers[column.at], role);
         }
-        if request.choices.decides() && role.account().is_none() && lacks_header(taken, column) {
+        let is_sum = matches!(role.account(), Some(Account::Valid | Account::InBoxes));
+        if request.choices.decides() && !is_sum && lacks_header(taken, column) {
             let question = say!("Column {} has figures and no header. Whose are they?", column.at + 1);
             let unused =
                 say!("{option}    no votes of its own", option = option("none", &column_word(open, column.at)));
