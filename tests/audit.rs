@@ -292,7 +292,7 @@ fn constituencies_are_audited_together_or_alone() {
     let drawn = nation.done(&[&["audit", "draw"], &alone[..]].concat());
     assert!(drawn.contains("is confirmed after draw 19:") && drawn.contains("in this order: 2/"), "{drawn}");
     nation.count(|_, _| {});
-    let assessed = nation.done(&[&["audit", "assess"], &alone[..], &["result-audit/counts.csv"]].concat());
+    let assessed = nation.done(&["audit", "assess", "result", "result-audit/counts.csv", "--seed", SEED]);
     assert!(assessed.contains("✓ Confirmed"), "{assessed}");
 }
 
@@ -321,11 +321,25 @@ fn what_a_sample_cannot_confirm_is_said_with_what_to_do() {
 }
 
 #[test]
-fn each_step_repeats_the_options_for_the_next() {
+fn an_audit_keeps_the_terms_of_its_plan() {
     let made = Certified::of("history/president-2005", "400");
     let plan = made.done(&["audit", "plan", "result", "--risk", "1%", "--contest", "president"]);
     let next = plan.lines().last().unwrap().trim().replace('…', SEED);
     let drawn = told(&next, made.0.path()).stdout;
-    assert!(drawn.contains("risk limit 1.00%") && drawn.contains("same options: --risk "), "{drawn}");
-    assert!(drawn.contains(" --contest president\n"), "{drawn}");
+    assert!(drawn.contains("risk limit 1.00%"), "{drawn}");
+    made.count(|_, _| {});
+    fs::write(made.0.path().join("copy.csv"), made.read("counts.csv")).unwrap();
+    let assess = |more: &str| made.run(&["audit assess result", more]);
+    for sheet in ["copy.csv --out other", "result-audit/counts.csv", "result-audit/counts.csv --risk 1.0%", "copy.csv"]
+    {
+        let run = assess(&format!("{sheet} --seed {SEED}"));
+        assert!(run.code == Some(0) && run.stdout.contains("the limit is 1.00%"), "{}{}", run.stdout, run.stderr);
+    }
+    for (other, why) in [(" --risk 5%", "cannot be raised"), ("7", "drawn with the seed")] {
+        let run = assess(&format!("result-audit/counts.csv --seed {SEED}{other}"));
+        assert!(run.code == Some(2) && run.stderr.contains(why), "{}", run.stderr);
+    }
+    // Earlier releases drew without a record.
+    fs::remove_file(made.0.path().join("result-audit/audit.json")).unwrap();
+    assert!(made.assess().stderr.contains("taken to be 5%"));
 }

@@ -6,12 +6,12 @@ use std::path::{Path, PathBuf};
 
 use saylau_audit::frame::{Frame, Refusal, Scope};
 use saylau_audit::plan::Plan;
-use saylau_audit::record::{Audit, Audited, COUNTS, FILE, Terms};
+use saylau_audit::record::{Audit, AuditRecord, Audited, COUNTS, FILE, Terms};
 use saylau_audit::risk::limit;
 use saylau_audit::sampler::Seed;
 use saylau_audit::sheet;
 use saylau_job::paths::nameless;
-use saylau_record::{put_files::put_files, result_file::result_file, signatures};
+use saylau_record::{put_files::put_files, reading, result_file::result_file, signatures};
 use saylau_report::{SLIPS, audit_slips, audited, render_audit, render_audit_plan, render_audit_stations, shell_word};
 use saylau_tally::count::Account;
 use saylau_tally::message::say;
@@ -73,9 +73,9 @@ enum Command {
 struct What {
     /// The folder of the result
     result: PathBuf,
-    /// The largest chance that a wrong outcome is confirmed
-    #[arg(long, value_name = "PERCENT", default_value = USUAL_RISK, value_parser = risk)]
-    risk: Risk,
+    /// The largest chance that a wrong outcome is confirmed; by default 5%, and for `assess` that of the draw
+    #[arg(long, value_name = "PERCENT", value_parser = risk)]
+    risk: Option<Risk>,
     /// Audit this contest alone, instead of all by one sample
     #[arg(long)]
     contest: Option<Id>,
@@ -104,8 +104,6 @@ struct Drawn {
     out: Option<PathBuf>,
 }
 
-const USUAL_RISK: &str = "5%";
-
 /// The risk limit, and how it was typed.
 #[derive(Clone, Debug)]
 struct Risk {
@@ -123,14 +121,18 @@ fn line(name: &str) -> Result<Account, &'static str> {
 }
 
 impl What {
+    fn limit(&self) -> Ratio {
+        self.risk.as_ref().map_or(Ratio::ONE_TWENTIETH, |risk| risk.limit)
+    }
+
     fn scope(&self) -> Scope {
         Scope { contest: self.contest.clone(), constituency: self.constituency.clone(), bound: self.bound }
     }
 
-    /// The options that every step of this audit has to repeat, each with a space before it.
+    /// The options of the plan that the draw has to repeat, each with a space before it.
     fn options(&self) -> String {
         let given = [
-            ("risk", Some(self.risk.typed.as_str()).filter(|typed| *typed != USUAL_RISK)),
+            ("risk", self.risk.as_ref().map(|risk| risk.typed.as_str())),
             ("contest", self.contest.as_ref().map(Id::as_str)),
             ("constituency", self.constituency.as_ref().map(Id::as_str)),
             ("bound", self.bound.map(Account::name)),
@@ -139,7 +141,7 @@ impl What {
     }
 
     fn terms(&self, drawn: &Drawn) -> Terms {
-        Terms { scope: self.scope(), risk_limit: self.risk.limit, seed: drawn.seed.clone() }
+        Terms { scope: self.scope(), risk_limit: self.limit(), seed: drawn.seed.clone() }
     }
 }
 
@@ -154,7 +156,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
 fn plan(what: &What) -> Result<Exit, Failure> {
     let audited = audited(&what.result)?;
     let frame = Frame::new(&audited.record, &audited.counts, &what.scope())?;
-    let plan = Plan::new(&frame, what.risk.limit)?;
+    let plan = Plan::new(&frame, what.limit())?;
     let lang = what.lang.into();
     let mut out = io::stdout().lock();
     if what.json {
@@ -162,13 +164,13 @@ fn plan(what: &What) -> Result<Exit, Failure> {
             "contests": frame.contests,
             "constituency": what.constituency,
             "bound": frame.bound,
-            "risk_limit": what.risk.limit,
+            "risk_limit": what.limit(),
             "plan": plan,
         });
         out.write_all(readable_json(&plan)?.as_bytes())?;
         return Ok(Exit::Done);
     }
-    write!(out, "{}", render_audit_plan(&audited.record, &frame, &plan, what.risk.limit, lang)?)?;
+    write!(out, "{}", render_audit_plan(&audited.record, &frame, &plan, what.limit(), lang)?)?;
     if plan.draws.is_some() {
         let command = format!("saylau audit draw {}{} --seed …", shell_word(&what.result), what.options());
         write!(out, "{}\n  {command}\n", Phrases::of(lang).plain("audit-next"))?;
@@ -180,7 +182,7 @@ fn draw(what: &What, drawn: &Drawn) -> Result<Exit, Failure> {
     let audited = audited(&what.result)?;
     let audit = Audit::new(&audited, &what.terms(drawn), None)?;
     let (record, lang) = (&audited.record, what.lang.into());
-    let mut text = render_audit_plan(record, &audit.frame, &audit.record.plan, what.risk.limit, lang)?;
+    let mut text = render_audit_plan(record, &audit.frame, &audit.record.plan, what.limit(), lang)?;
     if audit.needed.is_empty() {
         return Err(say!(
             "the sample would be too large to be worth it: count every station again; nothing was written"
@@ -188,7 +190,7 @@ fn draw(what: &What, drawn: &Drawn) -> Result<Exit, Failure> {
         .into());
     }
     let out = folder(&what.result, drawn)?;
-    let (counts, slips) = (out.join(COUNTS), out.join(SLIPS));
+    let (counts, slips, terms) = (out.join(COUNTS), out.join(SLIPS), out.join(FILE));
     if counts.exists() {
         let counts = counts.display();
         return Err(say!(
@@ -196,14 +198,14 @@ fn draw(what: &What, drawn: &Drawn) -> Result<Exit, Failure> {
         )
         .into());
     }
-    put_files(&[(&counts, &audit.counts), (&slips, &audit_slips(record, &audit, lang)?)])?;
+    put_files(&[
+        (&counts, &audit.counts),
+        (&slips, &audit_slips(record, &audit, lang)?),
+        (&terms, &audit.record.to_bytes()?),
+    ])?;
     text.push_str(&render_audit_stations(record, &audit, lang));
-    let options = what.options();
-    if !options.is_empty() {
-        text = format!("{text}\n{}{options}", Phrases::of(lang).plain("audit-same-options"));
-    }
-    let text = format!("{text}\n{}\n{}\n", counts.display(), slips.display());
-    told_as(&[counts, slips], what.json.then(|| as_json(&audit)).transpose()?, &text)
+    let text = format!("{text}\n{}\n{}\n{}\n", counts.display(), slips.display(), terms.display());
+    told_as(&[counts, slips, terms], what.json.then(|| as_json(&audit)).transpose()?, &text)
 }
 
 /// The record of an audit, and the rows of stations that it still needs.
@@ -223,15 +225,21 @@ fn assess(what: &What, counts: &Path, drawn: &Drawn) -> Result<Exit, Failure> {
         Refusal::Sheet(wrong) => Failure::from(say!("{}: {wrong}", counts.display())),
         other => other.into(),
     };
-    let audit = Audit::new(&audited, &what.terms(drawn), Some(&result_file(counts)?)).map_err(in_sheet)?;
+    let sheet = result_file(counts)?;
+    let terms = if let Some(record) = record_of_draw(what, counts, drawn, &audited)? {
+        kept_terms(what, drawn, &record)?
+    } else {
+        if what.risk.is_none() {
+            writeln!(io::stderr(), "{}", Phrases::of(what.lang.into()).plain("audit-no-draw"))?;
+        }
+        what.terms(drawn)
+    };
+    let audit = Audit::new(&audited, &terms, Some(&sheet)).map_err(in_sheet)?;
     let (of, lang) = (&audited.record, what.lang.into());
     let out = folder(&what.result, drawn)?;
     let (record, own, slips) = (out.join(FILE), out.join(COUNTS), out.join(SLIPS));
     keeps(&own, &audit, &audited)?;
-    if out.join(signatures::FOLDER).exists() {
-        let out = out.display();
-        return Err(say!("{out} is a signed audit: nothing was written; name another folder with --out").into());
-    }
+
     let mut files = vec![(record.as_path(), audit.record.to_bytes()?), (own.as_path(), audit.counts.clone())];
     if !audit.needed.is_empty() {
         files.push((slips.as_path(), audit_slips(of, &audit, lang)?));
@@ -247,6 +255,47 @@ fn assess(what: &What, counts: &Path, drawn: &Drawn) -> Result<Exit, Failure> {
     let text = format!("{}\n{}\n", render_audit(of, &audit, lang), names.join("\n"));
     told_as(&written, what.json.then(|| as_json(&audit)).transpose()?, &text)?;
     Ok(if audit.record.is_confirmed() { Exit::Done } else { Exit::Differs })
+}
+
+/// What the draw or the last assessment of this result wrote: beside the sheet, else in the folder of the audit.
+fn record_of_draw(
+    what: &What,
+    counts: &Path,
+    drawn: &Drawn,
+    audited: &Audited,
+) -> Result<Option<AuditRecord>, Failure> {
+    let folders = [counts.parent().map(Path::to_owned), drawn.out.clone(), beside(&what.result, "-audit")];
+    for path in folders.into_iter().flatten().map(|folder| folder.join(FILE)).filter(|path| path.exists()) {
+        let is_beside_sheet = path.parent() == counts.parent();
+        let record: AuditRecord = reading::read(&result_file(&path)?).map_err(|unread| unread.at(path))?;
+        if record.record_sha256 == audited.record_sha256 && (is_beside_sheet || record.seed == drawn.seed) {
+            return Ok(Some(record));
+        }
+    }
+    Ok(None)
+}
+
+/// The terms of the draw, where no option says otherwise. Whoever could choose the seed or raise the limit after seeing
+/// the counts could confirm any outcome.
+fn kept_terms(what: &What, drawn: &Drawn, record: &AuditRecord) -> Result<Terms, Failure> {
+    let Terms { scope, risk_limit: kept, seed } = record.terms();
+    if seed != drawn.seed {
+        let seed = seed.as_str();
+        return Err(say!("the stations were drawn with the seed {seed}: nothing was written; give that seed, or draw again into another folder with --out").into());
+    }
+    let risk_limit = what.risk.as_ref().map_or(kept, |risk| risk.limit);
+    let times = |one: Ratio, other: Ratio| u128::from(one.numerator()) * u128::from(other.denominator());
+    if times(risk_limit, kept) > times(kept, risk_limit) {
+        let limit = Phrases::of(what.lang.into()).percent(kept.numerator(), kept.denominator());
+        return Err(say!("the stations were drawn for a risk limit of {limit}, which cannot be raised afterwards: nothing was written; leave out --risk").into());
+    }
+    let given = what.scope();
+    let scope = Scope {
+        contest: given.contest.or(scope.contest),
+        constituency: given.constituency.or(scope.constituency),
+        bound: given.bound.or(scope.bound),
+    };
+    Ok(Terms { scope, risk_limit, seed })
 }
 
 /// Refuses to replace a sheet in which something stands that the new one does not have.
@@ -273,6 +322,10 @@ fn folder(result: &Path, drawn: &Drawn) -> Result<PathBuf, Failure> {
     let within = if out.exists() { &out } else { parent }.canonicalize().map_err(unusable)?;
     if within.starts_with(result.canonicalize()?) {
         return Err(say!("nothing else may be written into a result's folder; name another one with --out").into());
+    }
+    if out.join(signatures::FOLDER).exists() {
+        let out = out.display();
+        return Err(say!("{out} is a signed audit: nothing was written; name another folder with --out").into());
     }
     if !out.exists() {
         fs::create_dir(&out).map_err(unusable)?;

@@ -220,4 +220,10 @@ saylau_tally::message::texts! {
     "{} exists already and was not written by this command; name another file, or move that one away"
         "{} бұрыннан бар және оны бұл пәрмен жазбаған; басқа файлды көрсетіңіз немесе оны басқа жерге ауыстырыңыз"
         "файл {} уже существует, и записала его не эта команда; укажите другой файл или переместите этот"
+    "the stations were drawn with the seed {seed}: nothing was written; give that seed, or draw again into another folder with --out"
+        "учаскелер {seed} жеребе цифрларымен іріктелген: ештеңе жазылмады; сол цифрларды көрсетіңіз немесе --out арқылы басқа қалтаға қайта іріктеңіз"
+        "участки отобраны по цифрам жребия {seed}: ничего не записано; укажите их или проведите отбор заново в другую папку через --out"
+    "the stations were drawn for a risk limit of {limit}, which cannot be raised afterwards: nothing was written; leave out --risk"
+        "учаскелер {limit} тәуекел шегімен іріктелген, оны кейін көтеруге болмайды: ештеңе жазылмады; --risk параметрін алып тастаңыз"
+        "участки отобраны для предела риска {limit}, и повысить его задним числом нельзя: ничего не записано; уберите --risk"
 }

@@ -52,6 +52,8 @@ impl Ratio {
     pub const ONE_FIFTH: Self = Self { numerator: 1, denominator: 5 };
     /// Four fifths.
     pub const FOUR_FIFTHS: Self = Self { numerator: 4, denominator: 5 };
+    /// One twentieth, the usual risk limit of an audit.
+    pub const ONE_TWENTIETH: Self = Self { numerator: 1, denominator: 20 };
 
     /// The fraction `numerator / denominator`, reduced.
     pub fn new(numerator: u64, denominator: u64) -> Result<Self, RatioError> {
