@@ -1,5 +1,6 @@
 //! Reads the table of a commission's members: one row each, with the name, the role and optionally a public key.
 
+use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 use saylau_sheets::error::{Error, Spot};
@@ -100,15 +101,18 @@ impl MemberColumns {
         let role_at = list.columns().filter(|at| roles(at) > 0).max_by_key(merit);
         let role_at = role_at.ok_or_else(|| list.wrong(say!("no column has the roles of the members"), help()))?;
         let has_header = role(&first[role_at]).is_none()
-            && first.iter().any(|cell| words::has(cell, "name") || words::has(cell, "role"));
+            && first
+                .iter()
+                .any(|cell| words::has(cell, "name") || words::has(cell, "name-part") || words::has(cell, "role"));
         let headed = |at: &usize, meaning| has_header && words::has(&first[*at], meaning);
         let others = || list.columns().filter(|at| *at != role_at);
         let key = others().find(|at| with(*at, is_key) > 0).or_else(|| others().find(|at| headed(at, "key")));
         let others = || others().filter(|at| Some(*at) != key);
-        let mut names: Vec<usize> = others().filter(|at| headed(at, "name")).collect();
+        let others = || others().filter(|at| !headed(at, "party") && !headed(at, "of-a-body"));
+        let mut names = if has_header { parts_of_name(list, others()) } else { Vec::new() };
         if names.is_empty() {
-            names
-                .extend(others().find(|at| 2 * with(*at, |cell| cell.contains(char::is_alphabetic)) > list.rows.len()));
+            let has_words = |at: &usize| 2 * with(*at, |cell| cell.contains(char::is_alphabetic)) > list.rows.len();
+            names.extend(others().find(|at| headed(at, "person")).or_else(|| others().find(has_words)));
         }
         if names.is_empty() {
             return Err(list.wrong(say!("no column has the names of the members"), help()));
@@ -117,7 +121,8 @@ impl MemberColumns {
     }
 
     fn name(&self, row: &[String]) -> String {
-        visible(&self.names.iter().map(|at| row[*at].as_str()).collect::<Vec<_>>().join(" "))
+        let parts = self.names.iter().map(|at| row[*at].as_str()).filter(|part| part.contains(char::is_alphanumeric));
+        visible(&parts.collect::<Vec<_>>().join(" "))
     }
 
     /// Parses one row into a member, checking it against the members `before` it. The error is a reason and a hint.
@@ -148,6 +153,21 @@ impl MemberColumns {
             None => Ok(Member { name, role, key: key.line() }),
         }
     }
+}
+
+/// The columns whose headers name a person's name or a part of it, and nothing else: `user name` is none of them.
+fn parts_of_name(list: &List, columns: impl Iterator<Item = usize>) -> Vec<usize> {
+    let header = |at: usize| list.rows[0][at].split('(').next().unwrap_or_default().trim();
+    let is_part = |at: &usize| {
+        let mut all = header(*at).split(|sign: char| !sign.is_alphabetic()).filter(|word| word.chars().count() > 1);
+        words::has(header(*at), "name-part")
+            && all.all(|word| words::has(word, "name-part") || words::has(word, "of-a-name"))
+    };
+    let mut parts: Vec<usize> = columns.filter(is_part).collect();
+    // The same name in another language, as under `Name (kk)` and `Name (ru)`, is no further part of it.
+    let mut seen = BTreeSet::new();
+    parts.retain(|at| seen.insert(header(*at)));
+    parts.iter().find(|at| words::has(header(**at), "full-name")).map_or_else(|| parts.clone(), |full| vec![*full])
 }
 
 /// Parses a role in a commission. Deputy is tried first, since "deputy chairperson" contains "chairperson".
