@@ -104,7 +104,7 @@ fn an_unknown_column_on_which_the_outcome_depends_is_a_warning_in_every_document
     let protocol = given.0.path().join("protocol.html");
     assert_eq!(saylau(["protocol".as_ref(), result.as_os_str(), "--out".as_ref(), protocol.as_os_str()]).code, Some(0));
     for file in ["o/findings.csv", "o/report.html", "protocol.html"] {
-        assert!(given.read(file).contains("zone=zy"), "{file}");
+        assert!(given.read(file).contains("“zy” (5)"), "{file}");
     }
     assert_eq!(saylau(["verify".as_ref(), result.as_os_str(), "--inputs".as_ref(), folder.as_os_str()]).code, Some(0));
 }

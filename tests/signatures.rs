@@ -119,7 +119,7 @@ fn four_of_seven_suffice_and_three_do_not() {
         "✓ Galina Orlova, secretary: signed",
         "– Daniyar Kassymov, member: not signed",
         "✓ Yelena Kim, member: signed",
-        "– Ivan Petrenko, member: not signed, has no key",
+        "· Ivan Petrenko, member: signs by hand",
         "Signed by 4 of 7 members of the commission that you named; 4 must sign. Sufficient.",
     ] {
         assert!(four.stdout.contains(line), "{line}: {}", four.stdout);

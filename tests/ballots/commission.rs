@@ -36,7 +36,7 @@ fn the_table_may_have_a_title_any_order_of_columns_and_roles_in_three_languages(
             "Certified: signed by 2 of 3",
             "Абаева А., chairperson: signed",
             "Баев Б., deputy chairperson: signed",
-            "Даев Д., member: not",
+            "Даев Д., member: signs by hand",
         ] {
             assert!(signed.contains(line), "{line}\n{signed}");
         }

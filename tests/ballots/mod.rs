@@ -5,6 +5,7 @@ mod commission;
 mod folders;
 mod made_up;
 mod plain_words;
+mod protocol;
 mod questions;
 mod reports;
 mod summed;

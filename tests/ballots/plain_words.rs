@@ -207,8 +207,8 @@ fn the_protocol_has_voters_turnout_votes_and_decision_and_nothing_that_cannot_be
         "Signatures of the commission",
     ];
     assert!(parts.map(|part| protocol.find(part).expect(part)).is_sorted());
-    let (_, last) = protocol.rsplit_once("<section>").unwrap();
-    assert!(last.contains(parts[3]) && last.contains(parts[4]), "the signatures stand with the decision");
+    let last = protocol.split("<section").find(|section| section.contains(parts[4])).unwrap();
+    assert!(last.contains(parts[3]), "the signatures stand with the decision");
     for unfit in ["not signed", "the record is valid", "without a mark"] {
         assert!(!protocol.contains(unfit), "{unfit}");
     }

@@ -77,7 +77,7 @@ fn the_majilis_is_told_in_seats_then_lists_then_constituencies_with_those_that_w
     in_this_order(&page, &["Constituency 67</small>", "Waiting for a runoff</h3>", "Constituency 3</small>"]);
     in_this_order(
         &protocol,
-        &["Constituency 67</h2>", "Kim C.P.", "Waiting for a runoff</h2>", "Constituency 66</h2>", "Kim C.O."],
+        &["Abenov C.P. is elected", "Waiting for a runoff", "Constituency 66<", "Signatures", "Kim C.O.", "Kim C.P."],
     );
 }
 

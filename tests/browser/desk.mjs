@@ -377,7 +377,7 @@ try {
   await chair.picture("protocol");
   const printed = await chair.print();
   const pages = printed.toString("latin1").match(/\/Type\s*\/Page\b/g)?.length;
-  expect(pages <= 2, `the protocol to sign has ${pages} pages`);
+  expect(pages <= 4, `the protocol with its annexes has ${pages} pages`);
   if (PICTURES) writeFileSync(join(PICTURES, "protocol.pdf"), printed);
   const trusted = ["--commission", join(stick, "election.toml"), "--require-signatures"];
   const verified = spawnSync(DESK, ["--as-saylau", "verify", join(stick, "result-2"), "--inputs", stick, ...trusted], { encoding: "utf8" });

@@ -17,7 +17,7 @@ use saylau_report::{FindingMessage, Refusal, finding_messages, open_questions, r
 use saylau_sheets::excerpt::render_finding;
 use saylau_tally::finding::{Finding, Place, SetAside, Severity};
 use saylau_tally::outcome::Value as SheetCell;
-use saylau_tally::text::Language;
+use saylau_tally::text::{Language, visible};
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -270,7 +270,7 @@ impl<'a> Pictures<'a> {
             _ => String::new(),
         };
         let said = format!("{cell}{}", message.with_station(language));
-        let file = self.files.path(&place.file).display().to_string();
+        let file = visible(&self.files.path(&place.file).to_string_lossy()).into_owned();
         // The text of a ballot is not kept, and a picture of nothing shows nothing.
         let (said, row) = match (row, place.column) {
             ((_, ""), Some(column)) => (format!("{file}:{}:{column}: {said}", place.line), None),

@@ -18,10 +18,11 @@ Example:
   saylau protocol result --out protocol.html --lang ru
   saylau protocol result --pdf protocol.pdf
 
-The page prints from any browser: who is elected, the votes of every constituency, what was assumed, and a line for each member to sign on. If \
-members sign with keys too (`saylau sign`), print after that. A result that does not verify is not printed.
+The page prints from any browser: the figures, corrections, accepted findings and lots, the decision, a line for each \
+member to sign on, and annexes. If members sign with keys too (`saylau sign`), print after that. A result that does \
+not verify is not printed.
 
-The PDF also has the outcome with its articles, and annexes by region and constituency (docs/guides/protocol.md). It takes a program built with PDF, which \
+The PDF has the same text (docs/guides/protocol.md). It takes a program built with PDF, which \
 needs Rust 1.92 or later:
   cargo install --git URL --locked --features full saylau";
 
@@ -33,7 +34,7 @@ pub(crate) struct Arguments {
     /// The page to write; by default beside the result, named NAME-protocol.html. A file of that name is replaced
     #[arg(short, long, value_name = "FILE.html")]
     out: Option<PathBuf>,
-    /// Write a PDF/A-2b with all annexes instead; a file of that name is replaced
+    /// Write it as PDF/A-2b instead; a file of that name is replaced
     #[arg(long, value_name = "FILE.pdf", conflicts_with = "out")]
     pdf: Option<PathBuf>,
     /// Print JSON instead of text: the file that was written

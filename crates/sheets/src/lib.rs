@@ -29,7 +29,6 @@ pub mod form;
 mod header_elsewhere;
 #[doc(hidden)]
 pub mod input;
-pub mod natural;
 pub mod nearest;
 pub mod opening;
 pub mod reason;
@@ -41,3 +40,5 @@ mod texts;
 pub mod toml_error;
 pub mod toml_text;
 pub mod width;
+
+pub use saylau_tally::natural;

@@ -31,6 +31,7 @@ mod finding_code;
 pub mod law;
 pub mod mapping;
 pub mod message;
+pub mod natural;
 pub mod outcome;
 pub mod public_key;
 pub mod relations;

@@ -15,3 +15,4 @@ correction-votes = votes: { $option }
 correction-not-reported = not reported
 correction-no-outcome = the law gives no outcome for the figures as they were
 corrections-outcomes-same = The corrections changed no outcome.
+corrections-totals = Totals before and after the corrections

@@ -184,3 +184,4 @@ export-election = Election
 export-country = Kazakhstan
 export-defused = A text that starts with =, +, -, @, a tab, a carriage return or an apostrophe has one apostrophe put in front: spreadsheets run such cells as formulas.
 digest-withheld = SHA-256 withheld: small stations are merged, and it would let anybody guess their figures
+text-assumed-places = there are only { $stations } places

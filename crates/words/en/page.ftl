@@ -85,9 +85,7 @@ column-turnout = Turnout
 column-constituency = Constituency
 column-leader = Most votes
 column-outcome = Outcome
-column-severity = Severity
 column-finding = What was found
-column-found = Found
 column-accepted = Accepted
 column-place = Place
 column-station = Station
@@ -285,7 +283,7 @@ headline-seats = { $option } wins { $all-plural ->
     [one] the only seat
    *[other] { $seats } of the { $all } seats
 }.
-headline-no-first = The largest parties have { $seats } { $seats-plural ->
+headline-no-first = { $option } win { $seats } { $seats-plural ->
     [one] seat
    *[other] seats
 } each, of { $all }.

@@ -1,7 +1,6 @@
 # The protocol of the results on paper, which the commission signs.
 
-protocol-heading = Protocol
-protocol-subject = of the voting results
+protocol-heading = Protocol of the voting results
 protocol-day = Day of voting
 protocol-office = Office
 protocol-question = Question
@@ -22,13 +21,11 @@ office-senate = deputies of the Senate
 office-maslikhat = deputies of the maslikhat
 protocol-figures = The commission established
 protocol-decision = Decision
-protocol-words = in words
-protocol-constituency-number = No.
+protocol-words = In words
 protocol-annex = Annex { $number }
 protocol-annex-regions = Votes by region
 protocol-annex-constituencies = Figures and outcomes by constituency
-protocol-in-annex = The figures of every constituency are in annex { $number }.
-protocol-regions-in-annex = The votes in each region are in annex { $number }.
+protocol-in-annex = The figures of each are in an annex.
 protocol-signatures = Signatures of the commission
 protocol-must-sign = The commission has { $members } { $members-plural ->
     [one] member
@@ -41,7 +38,6 @@ protocol-drawn-up = Drawn up on
 protocol-place = at
 protocol-digital = Digital signature
 protocol-digital-yes = valid
-protocol-digital-no = none
 protocol-digital-sufficient = { $signed } { $signed-plural ->
     [one] member has
    *[other] members have
@@ -54,4 +50,23 @@ protocol-dissent = The dissenting opinion of { $name } is attached (signatures/{
 protocol-ink = Sign in ink of one colour. Nothing may be altered by hand.
 protocol-source = The SHA-256 checksum on every sheet identifies the electronic copy of these results.
 protocol-page = Page { $page } of { $pages }
-protocol-record = SHA-256
+protocol-replaces = This protocol replaces the one with this SHA-256 checksum:
+protocol-amends = The question amends the Constitution.
+protocol-stations = Polling stations counted
+protocol-cast = Ballots cast
+protocol-as-far-as-stated = as far as stated
+protocol-majority-of-regions = Majority in the regions
+protocol-took-part = Voted
+protocol-voted-for = For
+protocol-lots = Lots and rulings
+protocol-reason = Reason
+protocol-outcome-changed = The corrections changed the outcome.
+protocol-accepted-in-all = { $finding }: { $accepted } accepted in all. The electronic copy lists each of them.
+protocol-party = Party
+protocol-of-them = Of them
+protocol-annex-reading = { $warnings-any ->
+    [no] How the files were read
+   *[yes] How the files were read (warnings: { $warnings })
+}
+protocol-law-in-part = Some rules of the Law on Elections of that day are inferred from its other versions.
+protocol-corrected = The decision rests on the corrected figures above.

@@ -15,10 +15,6 @@ state-unofficial = Unofficial count
 state-counted = Final count, not signed
 state-counted-with-commission = Final count; the signatures beside it show who signed
 
-expected-not-stated = { $stations-any ->
-    [no] All votes are in
-   *[yes] There are only { $stations } polling stations
-}.
 expected-part = Only the stations of this part are counted: { $part }.
 expected-all-in = { $stations-plural ->
     [one] The one station is
@@ -147,3 +143,4 @@ certain-seats-exactly = { $from } { $from-plural ->
 }
 certain-one-station = One of these stations alone could still turn the outcome: { $stations }.
 certain-stations = No single station can turn the outcome any more; together at least { $stations } would have to.
+state-counted-by-hand = Final count; signatures go on the printed protocol

@@ -9,10 +9,6 @@ state-unofficial = Ресми емес санау
 state-counted = Түпкілікті санау, қол қойылмаған
 state-counted-with-commission = Түпкілікті санау; кім қол қойғанын қасындағы қолтаңбалар көрсетеді
 
-expected-not-stated = { $stations-any ->
-    [no] Барлық дауыс келіп түсті
-   *[yes] Барлығы { $stations } учаске ғана бар
-}.
 expected-part = Тек осы бөліктің учаскелері есепке алынды: { $part }.
 expected-all-in = Барлық { $stations } учаскенің деректері келді.
 
@@ -84,3 +80,4 @@ certain-seats = { $from }–{ $to } мандат
 certain-seats-exactly = { $from } мандат
 certain-one-station = Қорытындыны осы учаскелердің біреуі-ақ әлі өзгерте алады: { $stations }.
 certain-stations = Енді ешбір учаске жалғыз өзі қорытындыны өзгерте алмайды; бірге кемінде { $stations } керек.
+state-counted-by-hand = Түпкілікті санау; қол қағаз хаттамаға қойылады

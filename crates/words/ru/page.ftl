@@ -95,9 +95,7 @@ column-turnout = Явка
 column-constituency = Округ
 column-leader = Больше всех голосов
 column-outcome = Исход
-column-severity = Важность
 column-finding = Замечание
-column-found = Найдено
 column-accepted = Принято
 column-place = Место
 column-station = Участок
@@ -312,7 +310,7 @@ headline-seats = { $option } получает { $seats } { $seats-plural ->
     [few] мандата
    *[many] мандатов
 } из { $all }.
-headline-no-first = Единоличного лидера нет: по { $seats } { $seats-plural ->
+headline-no-first = { $option } получают по { $seats } { $seats-plural ->
     [one] мандату
     [few] мандата
    *[many] мандатов

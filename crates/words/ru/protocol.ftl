@@ -1,7 +1,6 @@
 # Протокол о результатах на бумаге, который подписывает комиссия.
 
-protocol-heading = Протокол
-protocol-subject = о результатах голосования
+protocol-heading = Протокол о результатах голосования
 protocol-day = День голосования
 protocol-office = Выборная должность
 protocol-question = Вопрос
@@ -24,13 +23,11 @@ office-senate = депутаты Сената
 office-maslikhat = депутаты маслихата
 protocol-figures = Комиссия установила
 protocol-decision = Решение
-protocol-words = прописью
-protocol-constituency-number = №
+protocol-words = Прописью
 protocol-annex = Приложение { $number }
 protocol-annex-regions = Голоса по регионам
 protocol-annex-constituencies = Данные и исход по округам
-protocol-in-annex = Данные каждого округа — в приложении { $number }.
-protocol-regions-in-annex = Голоса по каждому региону — в приложении { $number }.
+protocol-in-annex = Данные по каждому из них приведены в приложении.
 protocol-signatures = Подписи членов комиссии
 protocol-must-sign = В комиссии { $members } { $members-plural ->
     [one] член
@@ -47,7 +44,6 @@ protocol-drawn-up = Составлен
 protocol-place = место
 protocol-digital = Электронная подпись
 protocol-digital-yes = действительна
-protocol-digital-no = нет
 protocol-digital-sufficient = Электронную подпись { $signed-plural ->
     [one] поставил
    *[other] поставили
@@ -68,4 +64,23 @@ protocol-dissent = { $name } прилагает особое мнение (signa
 protocol-ink = Подписывать чернилами одного цвета. Исправления от руки не допускаются.
 protocol-source = Контрольная сумма SHA-256 на каждом листе указывает на электронный экземпляр этих итогов.
 protocol-page = Страница { $page } из { $pages }
-protocol-record = SHA-256
+protocol-replaces = Настоящий протокол заменяет протокол с контрольной суммой SHA-256:
+protocol-amends = Вопрос касается изменения Конституции.
+protocol-stations = Учтено участков
+protocol-cast = Подано бюллетеней
+protocol-as-far-as-stated = по имеющимся данным
+protocol-majority-of-regions = Большинство в регионах
+protocol-took-part = Проголосовало
+protocol-voted-for = За
+protocol-lots = Жеребьёвки и решения
+protocol-reason = Основание
+protocol-outcome-changed = Исправления изменили результат.
+protocol-accepted-in-all = { $finding }: всего принято { $accepted }. Полный перечень есть в электронном экземпляре.
+protocol-party = Партия
+protocol-of-them = Из них
+protocol-annex-reading = { $warnings-any ->
+    [no] Как прочитаны файлы
+   *[yes] Как прочитаны файлы (предупреждений: { $warnings })
+}
+protocol-law-in-part = Отдельные нормы Закона о выборах на тот день определены по другим его редакциям.
+protocol-corrected = Решение принято с учётом приведённых выше исправлений.

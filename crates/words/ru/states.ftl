@@ -19,14 +19,6 @@ state-unofficial = Неофициальный подсчёт
 state-counted = Окончательный подсчёт, не подписан
 state-counted-with-commission = Окончательный подсчёт; кто его подписал, показывают подписи рядом с ним
 
-expected-not-stated = { $stations-any ->
-    [no] Поступили все голоса
-   *[yes] Всего { $stations } { $stations-plural ->
-        [one] участок
-        [few] участка
-       *[many] участков
-    }, других нет
-}.
 expected-part = Учтены только участки этой части: { $part }.
 expected-all-in = Поступили данные всех участков ({ $stations }).
 
@@ -173,3 +165,4 @@ certain-seats-exactly = { $from } { $from-plural ->
 }
 certain-one-station = Исход ещё может изменить один из этих участков: { $stations }.
 certain-stations = Ни один участок в одиночку уже не изменит исход; вместе их нужно не менее { $stations }.
+state-counted-by-hand = Окончательный подсчёт; подписи ставятся на бумажном протоколе

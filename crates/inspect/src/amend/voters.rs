@@ -180,7 +180,7 @@ impl Election<'_> {
             table.extend(keys.into_iter().filter_map(|(key, figure)| Some((key, number(figure?)))));
         }
         if self.plan.weight_decimals.is_some() {
-            self.assume(say!("--voters is the sum of the weights of all who may vote"))?;
+            self.assume(say!("the number of voters is the sum of the weights of all who may vote"))?;
         }
         Ok(())
     }

@@ -12,8 +12,10 @@ mod stations;
 mod vote;
 
 use std::borrow::Borrow;
+use std::fmt::Write as _;
 
 use askama::Template;
+use saylau_tally::text::is_control;
 
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::{Contest, ContestKind};
@@ -22,7 +24,7 @@ use saylau_tally::text::{Id, Language};
 use crate::terminal::summary;
 use crate::view::chamber::Chamber;
 use crate::view::closeness::{self, Certain, Near};
-use crate::view::commission::CommissionView;
+use crate::view::commission::{CommissionView, signs_by_hand};
 use crate::view::contest::{self, ContestView, Decided};
 use crate::view::corrections::CorrectionsView;
 use crate::view::facts::{self, Fact};
@@ -257,8 +259,22 @@ fn page(
     let policy = format!(
         "default-src 'none'; style-src {of_styles}; script-src {of_scripts}; base-uri 'none'; form-action 'none'"
     );
+    let parts = parts.into_iter().map(|part| with_visible_controls(&part)).collect();
     let page = Page { title: frame.title, description: frame.description, policy, styles, data, scripts, parts };
     Ok(page.render().map_err(|error| cannot_make(&error))?.into_bytes())
+}
+
+/// The name of a file may hold any character, even one that turns the text round, and many sentences quote such names.
+fn with_visible_controls(html: &str) -> String {
+    let mut shown = String::with_capacity(html.len());
+    for sign in html.chars() {
+        if is_control(sign) && !sign.is_ascii_whitespace() {
+            let _ = write!(shown, "&lt;U+{:04X}&gt;", u32::from(sign));
+        } else {
+            shown.push(sign);
+        }
+    }
+    shown
 }
 
 /// JSON as it may stand in an element of a script: only these two could end it or change what the browser reads.
@@ -302,6 +318,9 @@ fn part(
         // The page is made before anybody signs, and again for those who did.
         State::Counted | State::OwnRule if number(signed.len()) > members / 2 => {
             (status::label(record, &State::Certified { signed: number(signed.len()), members }, words), "ok")
+        }
+        State::Counted | State::OwnRule if record.commission.as_ref().is_some_and(signs_by_hand) => {
+            (words.plain("state-counted-by-hand"), "final")
         }
         State::Counted | State::OwnRule if members > 0 => (words.plain("state-counted-with-commission"), "final"),
         state => (status::label(record, &state, words), if state.is_final() { "final" } else { "now" }),

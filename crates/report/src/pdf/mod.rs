@@ -1,6 +1,8 @@
 //! Documents on paper, as PDF. Compiled in with the feature `pdf` only: what sets the pages takes minutes to build.
 
 mod fonts;
+#[cfg(test)]
+mod tests;
 mod typeset;
 
 use std::path::Path;

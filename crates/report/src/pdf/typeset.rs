@@ -37,21 +37,25 @@ pub(crate) struct Sheet<'a> {
 }
 
 impl Sheet<'_> {
-    /// The document as PDF/A-2b and PDF/UA-1. A letter that the font does not have is an error.
-    pub(crate) fn to_pdf(&self) -> Result<Vec<u8>, Error> {
+    /// The pages of the document. A letter that the font does not have is an error.
+    pub(super) fn pages(&self) -> Result<PagedDocument, Error> {
         let fonts = fonts::fonts();
         if let Some((letter, text)) = fonts::missing_letter(self.texts, &fonts) {
             return Err(Error::NoGlyph { file: self.file, letter, text });
         }
         let world = self.world(fonts).ok_or_else(|| self.failed("its files cannot be named".to_owned()))?;
         let compiled = typst::compile::<PagedDocument>(&world);
-        let said =
-            |all: &[SourceDiagnostic]| all.iter().map(|one| one.message.to_string()).collect::<Vec<_>>().join("; ");
+
         // A warning says that a page may not look as it should, which nobody would see before it is signed.
         if !compiled.warnings.is_empty() {
             return Err(self.failed(said(&compiled.warnings)));
         }
-        let document = compiled.output.map_err(|errors| self.failed(said(&errors)))?;
+        compiled.output.map_err(|errors| self.failed(said(&errors)))
+    }
+
+    /// The document as PDF/A-2b and PDF/UA-1.
+    pub(crate) fn to_pdf(&self) -> Result<Vec<u8>, Error> {
+        let document = self.pages()?;
         let standards = PdfStandards::new(&[PdfStandard::A_2b, PdfStandard::Ua_1])
             .map_err(|error| self.failed(error.message().to_string()))?;
         let options = PdfOptions {
@@ -84,6 +88,10 @@ impl Sheet<'_> {
     fn failed(&self, reason: String) -> Error {
         Error::Document { file: self.file, reason }
     }
+}
+
+fn said(all: &[SourceDiagnostic]) -> String {
+    all.iter().map(|one| one.message.to_string()).collect::<Vec<_>>().join("; ")
 }
 
 /// The longest word that surely has room beside its figures.

@@ -1,4 +1,4 @@
-//! The protocol in short, as a page that any browser prints: who is elected, the figures, and a line for each member to sign on.
+//! The protocol as a page that any browser prints.
 
 use std::path::Path;
 
@@ -8,6 +8,7 @@ use saylau_tally::message::{Message, say};
 use saylau_tally::text::Language;
 
 use super::Protocol;
+use super::blocks::{Block, Column, Section};
 use crate::documents::Documents;
 use crate::signing::first_failure;
 use crate::verify::verify;
@@ -26,14 +27,26 @@ struct ProtocolPage<'a> {
 }
 
 impl ProtocolPage<'_> {
-    fn label(&self, key: &str) -> &str {
-        self.protocol.labels.get(key).map_or("", String::as_str)
+    fn parts(&self) -> [(&str, &[Section]); 2] {
+        [("signed", &self.protocol.signed), ("annexes", &self.protocol.annexes)]
     }
 
     /// The number of the page as a style sheet prints it.
     fn page_number(&self) -> String {
         let number = self.protocol.page.replace("{page}", "\" counter(page) \"");
         format!("\"{}\"", number.replace("{pages}", "\" counter(pages) \""))
+    }
+}
+
+impl Column {
+    fn class(self) -> &'static str {
+        match self {
+            Self::Label => "label",
+            Self::Text => "text",
+            Self::Figure | Self::Number => "number",
+            Self::Note => "note",
+            Self::Signature => "line",
+        }
     }
 }
 
@@ -72,7 +85,7 @@ impl Documents {
     }
 }
 
-fn page_of(protocol: &Protocol) -> Result<Vec<u8>, Error> {
+pub(super) fn page_of(protocol: &Protocol) -> Result<Vec<u8>, Error> {
     let page = ProtocolPage { protocol }.render();
     page.map(String::into_bytes).map_err(|error| Error::Document { file: "protocol.html", reason: error.to_string() })
 }

@@ -21,8 +21,7 @@ pub(super) fn lines(record: &Record, headline: &[String], all: bool, words: &Wor
     let mut assumed = assumed::by_code(record, words);
     let mut take = |code: Code| assumed.extract_if(.., |(other, _)| code.name() == *other).count() > 0;
     let (paper, law_in_part) = (take(Code::BallotPaperAssumed), take(Code::LawNotAvailable));
-    let stations = assumed::stations(record)
-        .map(|stations| words.say("text-assumed-stations", &Values::default().number("stations", stations, words)));
+    let stations = assumed::complete(record, words);
     let usual = paper.then(|| words.plain("text-assumed-paper")).into_iter().chain(stations);
     let usual = usual.reduce(|first, last| {
         words.say("text-assumed-both", &Values::default().text("first", first).text("last", last))

@@ -8,6 +8,7 @@ use saylau_tally::text::{Id, Language};
 use crate::signing::{Signed, ToSign};
 use crate::terminal::audit::render_audit;
 use crate::terminal::summary::who_won;
+use crate::view::commission::signs_by_hand;
 use crate::view::{rounds, titles};
 use saylau_record::known::Backing;
 use saylau_record::signatures::{FOLDER, Signatures, Standing};
@@ -86,6 +87,7 @@ pub(crate) fn worth(signatures: &Signatures, backing: Option<Backing>, words: &W
         must_sign: commission.must_sign,
     });
     let (key, Some(counted)) = (match backing {
+        None if signatures.commission.as_ref().is_some_and(signs_by_hand) => ("commission-by-hand", own),
         None => ("signatures-claimed", own),
         Some(backing) if backing.suffices() => ("signatures-enough", Some(backing)),
         Some(backing) => ("signatures-short", Some(backing)),
@@ -139,7 +141,7 @@ fn standing(signatures: &Signatures, member: &Member) -> (char, &'static str) {
     } else if member.key.is_some() {
         ('–', "signatures-not-signed")
     } else {
-        ('–', "signatures-without-key")
+        ('·', "commission-no-key")
     }
 }
 

@@ -7,6 +7,7 @@ use saylau_words::{Values, Words, numbers};
 
 /// One line of the accounts of the ballots.
 pub(crate) struct AccountRow {
+    pub(crate) account: Account,
     pub(crate) name: String,
     pub(crate) number: u64,
     pub(crate) sum: String,
@@ -49,6 +50,7 @@ pub(crate) fn rows(contest: &Contest, count: &Count, words: &Words) -> Vec<Accou
     let language = words.language();
     let on_list = count.account(Account::OnList).filter(|voters| *voters > 0);
     let row = |(account, figure): (&Account, &Figure)| AccountRow {
+        account: *account,
         of_voters: on_list
             .map(|voters| (numbers::permille(figure.sum, voters), numbers::percent(figure.sum, voters, language))),
         name: match account {
@@ -76,12 +78,14 @@ pub(crate) fn stations(count: &Count) -> Option<u64> {
 
 /// The ballots that were cast, as the stations report them or as they add up.
 pub(crate) fn ballots(contest: &Contest, count: &Count) -> Option<u64> {
-    count.account(Account::InBoxes).or_else(|| {
-        let valid = count.account(Account::Valid).or_else(|| {
-            let votes = count.votes_cast().ok().filter(|_| contest.votes_each == 1)?;
-            votes.checked_add(count.account(Account::NotCounted).unwrap_or(0))
-        })?;
-        valid.checked_add(count.account(Account::Invalid)?)
+    count.account(Account::InBoxes).or_else(|| valid(contest, count)?.checked_add(count.account(Account::Invalid)?))
+}
+
+/// The valid ones among them. Where a voter has several votes, the votes do not tell.
+pub(crate) fn valid(contest: &Contest, count: &Count) -> Option<u64> {
+    count.account(Account::Valid).or_else(|| {
+        let votes = count.votes_cast().ok().filter(|_| contest.votes_each == 1)?;
+        votes.checked_add(count.account(Account::NotCounted).unwrap_or(0))
     })
 }
 

@@ -4,12 +4,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_record::record::{ALWAYS_LISTED, Record};
 use saylau_tally::count::ContestSums;
+use saylau_tally::election::Contest;
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::outcome::Value;
+use saylau_tally::text::visible;
 use saylau_tally::text::{Id, Language};
+use saylau_words::wording::capital;
 use saylau_words::{Values, Words};
 
 use crate::findings_csv;
+use crate::view::places;
 use crate::view::{status, titles};
 
 /// Findings that may be many, of which the first few are told beside the assumptions.
@@ -20,6 +24,9 @@ const FEW: usize = 3;
 
 /// How the English text of a condition begins.
 const CONDITIONS: [&str; 2] = ["This outcome holds if ", "These outcomes hold if "];
+
+/// What the English text says where invalid ballots are not stated.
+const NO_INVALID: &str = "no invalid ballots, so none are counted";
 
 /// Whether a finding of this code is told in full wherever a result is shown, and needs no place in a list of findings.
 pub(crate) fn is_told(code: &str, severity: Severity) -> bool {
@@ -33,20 +40,24 @@ pub(crate) fn are_all_told(code: &str, found: u64) -> bool {
 
 /// A sentence for each assumption. One that holds of a single contest among several names it.
 pub(crate) fn lines(record: &Record, words: &Words) -> Vec<String> {
-    let stations = stations(record)
-        .map(|stations| words.say("expected-not-stated", &Values::default().number("stations", stations, words)));
+    let stations =
+        complete(record, words).map(|said| words.say("sentence", &Values::default().text("text", capital(&said))));
     by_code(record, words).into_iter().map(|(_, line)| line).chain(stations).collect()
 }
 
-/// The number of stations that pass for all of them because nobody states another; 0 where the files name none. Of a form, or any other vote by a
-/// rule of its own that has no stations, there is nothing to say.
-pub(crate) fn stations(record: &Record) -> Option<u64> {
+/// That the rows pass for all there are because nobody states their number, as a clause. Of a form, or any other vote by
+/// a rule of its own that has no stations, there is nothing to say.
+pub(crate) fn complete(record: &Record, words: &Words) -> Option<String> {
     let in_stations = |sums: &ContestSums| {
         let stations = sums.constituencies.values().fold(0_u64, |all, count| all.saturating_add(count.stations));
         (stations > sums.constituencies.len() as u64).then_some(stations)
     };
     let stations = record.sums.iter().filter_map(in_stations).max();
-    stations.or((!record.is_all_custom()).then_some(0)).filter(|_| status::is_taken_for_complete(record))
+    let stations =
+        stations.or((!record.is_all_custom()).then_some(0)).filter(|_| status::is_taken_for_complete(record))?;
+    let are_places = stations > 0 && !record.election.contests.iter().any(|one| places::are_stations(record, one));
+    let key = if are_places { "text-assumed-places" } else { "text-assumed-stations" };
+    Some(words.say(key, &Values::default().number("stations", stations, words)))
 }
 
 /// The assumptions that are findings, each with its code.
@@ -74,7 +85,8 @@ pub(crate) fn by_code<'r>(record: &'r Record, words: &Words) -> Vec<(&'r str, St
         let about = place.or_else(|| Some(titles::contest(election, contest?, words)));
         // That sentence names the constituencies itself.
         let about = about.filter(|_| finding.code != Code::ConstituenciesNotAll);
-        Some((finding.code.as_str(), about.map_or_else(|| said.clone(), |about| format!("{about}: {said}"))))
+        let line = about.map_or_else(|| said.clone(), |about| format!("{about}: {said}"));
+        Some((finding.code.as_str(), visible(&line).into_owned()))
     });
     once.collect()
 }
@@ -100,4 +112,12 @@ pub(crate) fn not_covered(record: &Record) -> impl Iterator<Item = &Finding> {
 /// Whether the law leaves a doubt about any outcome.
 pub(crate) fn has_flags(record: &Record) -> bool {
     record.results.iter().flat_map(|result| &result.determinations).any(|one| !one.flags.is_empty())
+}
+
+/// Whether some stations of a contest state no invalid ballots, and are taken to have none.
+pub(crate) fn lacks_invalid(record: &Record, contest: &Contest) -> bool {
+    let findings = record.findings.listed.iter().map(|listed| &listed.finding);
+    let assumed = findings.filter(|one| one.code == Code::ReadingAssumed && one.contest.as_ref() == Some(&contest.id));
+    let mut texts = assumed.filter_map(|finding| finding.values.get(Language::English.code()));
+    texts.any(|text| matches!(text, Value::Text(text) if text.contains(NO_INVALID)))
 }

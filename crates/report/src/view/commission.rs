@@ -12,7 +12,7 @@ pub(crate) struct CommissionView {
     pub(crate) name: String,
     pub(crate) must_sign: String,
     /// How to find out whose the keys are: everybody can write some into a result.
-    pub(crate) compare: String,
+    pub(crate) compare: Option<String>,
     /// Said where the number is the one of the law.
     pub(crate) majority: Option<String>,
     pub(crate) members: Vec<MemberRow>,
@@ -47,13 +47,19 @@ impl CommissionView {
                 "signatures-not-signed"
             }),
         });
+        let by_hand = signs_by_hand(commission);
         let by_law = commission.must_sign == Commission::majority(all);
         Self {
             name: commission.name.get(words.language()).to_owned(),
-            must_sign: words.say("commission-must-sign", &values),
-            compare: words.plain("commission-compare"),
+            must_sign: words.say(if by_hand { "commission-by-hand" } else { "commission-must-sign" }, &values),
+            compare: (!by_hand).then(|| words.plain("commission-compare")),
             majority: by_law.then(|| words.plain("commission-majority")),
             members: members.collect(),
         }
     }
+}
+
+/// Whether no member has a key, so that no digital signature can be missing.
+pub(crate) fn signs_by_hand(commission: &Commission) -> bool {
+    commission.members.iter().all(|member| member.key.is_none())
 }

@@ -3,6 +3,7 @@
 use saylau_tally::count::{ContestSums, Count};
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Election, Role, Round};
 use saylau_tally::law::ContestResult;
+use saylau_tally::natural::natural;
 use saylau_tally::outcome::{Comparison, Determination, ListSeats, Outcome};
 use saylau_tally::share::Bar;
 use saylau_tally::text::Id;
@@ -114,12 +115,17 @@ impl ContestView {
         let sums = record.sums.iter().find(|sums| sums.contest == contest.id)?;
         let anchor = format!("{}-{number}", words.language().code());
         let determinations = result.determinations.iter().zip(1..);
-        let constituencies: Vec<_> = determinations
+        let mut constituencies: Vec<_> = determinations
             .filter_map(|(determination, index)| {
                 let anchor = format!("{anchor}-{index}");
                 Decided::of(record, contest, sums, determination, anchor, words)
             })
             .collect();
+        // Names without a number stay in the order of the election, which may be an official one.
+        let has_number = |text: &str| text.contains(|sign: char| sign.is_ascii_digit());
+        if constituencies.iter().all(|one| has_number(&one.id)) {
+            constituencies.sort_by(|a, b| natural(&a.id, &b.id));
+        }
         let nation = accounts::in_all(record, contest);
         let only = match result.determinations.as_slice() {
             [only] => Some(only),

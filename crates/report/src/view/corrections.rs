@@ -1,8 +1,9 @@
 //! The corrections of an election, as its page shows them: each with what it changed, and the outcomes before and after all of them.
 
-use serde::Serialize;
+use std::collections::BTreeSet;
 
 use saylau_tally::correction::{Corrected, Correction};
+use saylau_tally::count::ContestSums;
 use saylau_tally::election::Election;
 use saylau_tally::law::{ChangedOutcome, ContestResult};
 use saylau_tally::outcome::{Determination, Outcome};
@@ -16,16 +17,15 @@ use saylau_words::wording::{self, Names};
 use saylau_words::{Values, Words};
 
 /// The corrections of a record.
-#[derive(Serialize)]
 pub(crate) struct CorrectionsView {
     pub(crate) rows: Vec<CorrectionRow>,
+    pub(crate) totals: Vec<TotalRow>,
     pub(crate) outcomes: Vec<OutcomeRow>,
     /// Whether the result replaces another one, from which more may differ than single figures.
     pub(crate) replaces: bool,
 }
 
 /// One correction.
-#[derive(Serialize)]
 pub(crate) struct CorrectionRow {
     pub(crate) line: String,
     pub(crate) date: String,
@@ -39,8 +39,15 @@ pub(crate) struct CorrectionRow {
     pub(crate) changed: Vec<String>,
 }
 
+/// A total of a constituency that all corrections together changed.
+pub(crate) struct TotalRow {
+    pub(crate) place: String,
+    pub(crate) figure: String,
+    pub(crate) old: String,
+    pub(crate) new: String,
+}
+
 /// An outcome that all corrections together changed.
-#[derive(Serialize)]
 pub(crate) struct OutcomeRow {
     pub(crate) place: String,
     pub(crate) before: String,
@@ -63,7 +70,12 @@ impl CorrectionsView {
                 after: outcome(after_outcome),
             })
         });
-        Self { rows, outcomes: outcomes.collect(), replaces: record.replaces.is_some() }
+        Self {
+            rows,
+            totals: totals(corrections, record, words),
+            outcomes: outcomes.collect(),
+            replaces: record.replaces.is_some(),
+        }
     }
 }
 
@@ -75,10 +87,6 @@ fn of<'a>(results: &'a [ContestResult], result: &ContestResult, of: &Determinati
 
 fn row(correction: &Correction, changed: &[ChangedOutcome], record: &Record, words: &Words) -> CorrectionRow {
     let (language, election) = (words.language(), &record.election);
-    let names = Names::of(election, &correction.contest, &correction.constituency, words);
-    let number = |number: Option<u64>| {
-        number.map_or_else(|| words.plain("correction-not-reported"), |number| numbers::whole(number, language))
-    };
     CorrectionRow {
         line: correction.line.to_string(),
         date: numbers::date(correction.date, language),
@@ -86,12 +94,9 @@ fn row(correction: &Correction, changed: &[ChangedOutcome], record: &Record, wor
         reason: correction.reason.clone(),
         place: place_in(election, &correction.contest, &correction.constituency, words),
         station: correction.station.to_string(),
-        figure: match &correction.figure {
-            Corrected::Account(account) => words.plain(&format!("account-{}", account.name())),
-            Corrected::Option(id) => words.say("correction-votes", &Values::default().text("option", names.option(id))),
-        },
-        old: number(correction.old),
-        new: number(correction.new),
+        figure: figure(correction, election, words),
+        old: number(correction.old, words),
+        new: number(correction.new, words),
         changed: changed
             .iter()
             .map(|one| {
@@ -101,6 +106,46 @@ fn row(correction: &Correction, changed: &[ChangedOutcome], record: &Record, wor
             })
             .collect(),
     }
+}
+
+fn totals(corrections: &Corrections, record: &Record, words: &Words) -> Vec<TotalRow> {
+    let (election, mut seen) = (&record.election, BTreeSet::new());
+    let made = corrections.made.iter().map(|made| &made.correction);
+    let row = |one: &Correction| {
+        let [old, new] = [&corrections.before.sums, &record.sums].map(|sums| total(one, election, sums));
+        (old != new).then(|| TotalRow {
+            place: place_in(election, &one.contest, &one.constituency, words),
+            figure: figure(one, election, words),
+            old: number(old, words),
+            new: number(new, words),
+        })
+    };
+    made.filter(|one| seen.insert((&one.contest, &one.constituency, &one.figure))).filter_map(row).collect()
+}
+
+/// The corrected figure, added up over its constituency.
+fn total(correction: &Correction, election: &Election, sums: &[ContestSums]) -> Option<u64> {
+    let Correction { contest, constituency, figure, .. } = correction;
+    let count = sums.iter().find(|sums| sums.contest == *contest)?.constituencies.get(constituency)?;
+    match figure {
+        Corrected::Account(account) => count.accounts.get(account).map(|figure| figure.sum),
+        Corrected::Option(id) => {
+            let paper = election.contest(contest)?.constituency(constituency)?;
+            count.votes.get(paper.options.iter().position(|option| option.id == *id)?).copied()
+        }
+    }
+}
+
+fn figure(correction: &Correction, election: &Election, words: &Words) -> String {
+    let names = Names::of(election, &correction.contest, &correction.constituency, words);
+    match &correction.figure {
+        Corrected::Account(account) => words.plain(&format!("account-{}", account.name())),
+        Corrected::Option(id) => words.say("correction-votes", &Values::default().text("option", names.option(id))),
+    }
+}
+
+fn number(number: Option<u64>, words: &Words) -> String {
+    number.map_or_else(|| words.plain("correction-not-reported"), |number| numbers::whole(number, words.language()))
 }
 
 /// A contest and its constituency, by their names.

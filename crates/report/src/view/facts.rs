@@ -8,6 +8,7 @@ use saylau_words::{Values, Words, numbers};
 
 use crate::view::accounts;
 use crate::view::decided::LeftOut;
+use crate::view::places;
 
 /// A figure with the words around it.
 pub(crate) struct Fact {
@@ -33,15 +34,17 @@ impl Fact {
 pub(crate) fn of_contest(record: &Record, contest: &Contest, turnout: Option<String>, words: &Words) -> Vec<Fact> {
     let count = accounts::in_all(record, contest);
     let stations = accounts::stations(&count).filter(|_| record.progress(&contest.id).is_none());
-    let stations = stations.filter(|_| contest.kind != ContestKind::Senate).map(|stations| {
-        let whole = |number: u64| numbers::whole(number, words.language());
-        match LeftOut::of(record, contest) {
-            Some(LeftOut { stations: all, .. }) => {
-                Fact::new("fact-stations", all, format!("{} / {}", whole(stations), whole(all)), words)
+    let stations = stations
+        .filter(|_| contest.kind != ContestKind::Senate && places::are_stations(record, contest))
+        .map(|stations| {
+            let whole = |number: u64| numbers::whole(number, words.language());
+            match LeftOut::of(record, contest) {
+                Some(LeftOut { stations: all, .. }) => {
+                    Fact::new("fact-stations", all, format!("{} / {}", whole(stations), whole(all)), words)
+                }
+                None => Fact::of_number("fact-stations", stations, words),
             }
-            None => Fact::of_number("fact-stations", stations, words),
-        }
-    });
+        });
     let voters = if contest.kind == ContestKind::Senate { "fact-electors" } else { "fact-voters" };
     let figures = [
         (voters, count.account(Account::OnList)),

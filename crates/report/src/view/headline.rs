@@ -155,7 +155,11 @@ fn of_chamber(record: &Record, chamber: &Chamber, words: &Words) -> Headline {
             words.say("headline-majority", &values(first.seats).text("party", &first.name))
         }
         _ if open > 0 || !chamber.is_by_parties => filled,
-        [first, second, ..] if first.seats == second.seats => words.say("headline-no-first", &values(first.seats)),
+        [first, second, ..] if first.seats == second.seats => {
+            let level =
+                chamber.parties.iter().filter(|party| party.seats == first.seats).map(|party| party.name.clone());
+            words.say("headline-no-first", &values(first.seats).names("option", level, words))
+        }
         [first, ..] => words.say("headline-most-seats", &values(first.seats).text("party", &first.name)),
         [] => filled,
     };
@@ -324,10 +328,8 @@ fn of_one(record: &Record, contest: &Contest, determination: &Determination, wor
             won.sort_by_key(|list| std::cmp::Reverse(list.taken()));
             let Some(first) = won.first() else { return Headline { first: said(), ..Headline::default() } };
             let values = Values::default().number("seats", first.taken(), words).number("all", all, words);
-            let key = match won.get(1) {
-                Some(second) if second.taken() == first.taken() => "headline-no-first",
-                _ => "headline-seats",
-            };
+            let (level, behind) = won.split_at(won.partition_point(|list| list.taken() == first.taken()));
+            let key = if level.len() > 1 { "headline-no-first" } else { "headline-seats" };
             let say = |key: &str, lists: &[&ListSeats], seats: fn(&ListSeats) -> u64| {
                 let of = |list: &&ListSeats| {
                     format!("{}\u{a0}— {}", names.option(&list.option), numbers::whole(seats(list), words.language()))
@@ -335,13 +337,14 @@ fn of_one(record: &Record, contest: &Contest, determination: &Determination, wor
                 let said: Vec<_> = lists.iter().filter(|list| seats(list) > 0).map(of).collect();
                 (!said.is_empty()).then(|| words.say(key, &Values::default().text("list", said.join(", "))))
             };
-            let others = say("stand-others", &won[1..], ListSeats::taken);
+            let others = say("stand-others", behind, ListSeats::taken);
             let vacant = say("stand-vacant", &won, |list| list.vacant);
             let below = determination.steps.iter().filter(|step| step.key == "list-below-bar").count();
             let below = u64::try_from(below).unwrap_or(0);
             let below = (below > 0).then(|| words.say("stand-below", &Values::default().number("lists", below, words)));
             Headline {
-                first: words.say(key, &values.text("option", names.option(&first.option))),
+                first: words
+                    .say(key, &values.names("option", level.iter().map(|list| names.option(&list.option)), words)),
                 then: then("then-in", "then-out"),
                 stand: others.into_iter().chain(vacant).chain(below).collect(),
             }

@@ -1,7 +1,5 @@
 //! The end of the page: what was found in the inputs, what was decided about it, the law, and the inputs themselves.
 
-use serde::Serialize;
-
 use saylau_tally::election::Election;
 use saylau_tally::finding::{Severity, Source};
 use saylau_tally::outcome::{DecisionKind, RecordedDecision};
@@ -36,15 +34,12 @@ pub(crate) struct InputsView {
 }
 
 /// How many findings of one code there are.
-#[derive(Serialize)]
 pub(crate) struct FindingRow {
-    pub(crate) severity: String,
     /// The name of the severity for style sheets.
     pub(crate) class: &'static str,
     pub(crate) heading: String,
     pub(crate) code: String,
-    pub(crate) found: String,
-    pub(crate) accepted: String,
+
     /// The same in a few words: `3 problems · 2 accepted`.
     pub(crate) said: String,
 }
@@ -60,7 +55,6 @@ pub(crate) struct ListedRow {
 }
 
 /// An acceptance as recorded.
-#[derive(Serialize)]
 pub(crate) struct AcceptanceRow {
     pub(crate) heading: String,
     pub(crate) about: String,
@@ -70,7 +64,6 @@ pub(crate) struct AcceptanceRow {
 }
 
 /// A lot or ruling as recorded.
-#[derive(Serialize)]
 pub(crate) struct DecisionRow {
     pub(crate) place: String,
     pub(crate) kind: String,
@@ -168,17 +161,14 @@ fn severity(severity: Severity, words: &Words) -> (String, &'static str) {
 
 fn counts(findings: &FindingsRecord, words: &Words) -> Vec<FindingRow> {
     let row = |count: &saylau_record::record::FindingCount| {
-        let (severity, class) = severity(count.severity, words);
+        let class = findings_csv::severity_name(count.severity);
         let say = |key: &str, found: u64| words.say(key, &Values::default().number("found", found, words));
         let accepted = (count.accepted > 0).then(|| format!(" · {}", say("found-accepted", count.accepted)));
         FindingRow {
             said: say(&format!("found-{class}"), count.found) + &accepted.unwrap_or_default(),
-            severity,
             class,
             heading: words.heading(&format!("finding-{}", count.code)),
             code: count.code.clone(),
-            found: numbers::whole(count.found, words.language()),
-            accepted: numbers::whole(count.accepted, words.language()),
         }
     };
     findings.counts.iter().filter(|count| !assumed::is_told(&count.code, count.severity)).map(row).collect()
@@ -216,7 +206,7 @@ fn acceptances(record: &Record, words: &Words) -> Vec<AcceptanceRow> {
     record.acceptances.iter().map(row).collect()
 }
 
-fn decided(election: &Election, decision: &RecordedDecision, words: &Words) -> DecisionRow {
+pub(crate) fn decided(election: &Election, decision: &RecordedDecision, words: &Words) -> DecisionRow {
     let language = words.language();
     let names = Names::of(election, &decision.contest, &decision.constituency, words);
     let kind = match decision.by {

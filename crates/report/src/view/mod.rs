@@ -19,6 +19,7 @@ pub(crate) mod mappings;
 pub(crate) mod margins;
 pub(crate) mod near_bar;
 pub(crate) mod palette;
+pub(crate) mod places;
 pub(crate) mod quorum;
 pub(crate) mod ranked;
 pub(crate) mod regions;

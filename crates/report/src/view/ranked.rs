@@ -3,8 +3,6 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use serde::Serialize;
-
 use saylau_record::record::Record;
 use saylau_tally::election::{Constituency, Contest};
 use saylau_tally::outcome::{Determination, Outcome, RankedRound, Value};
@@ -19,22 +17,17 @@ use crate::view::palette;
 const SIDE_BY_SIDE: usize = 5;
 
 /// A ranked count.
-#[derive(Serialize)]
 pub(crate) struct Ranked {
     /// Who is elected in which round, and who led at first.
     pub(crate) summary: String,
-    #[serde(skip)]
     pub(crate) bars: Vec<Bar>,
     /// Where the quota stands, in thousandths of the drawn length.
-    #[serde(skip)]
     pub(crate) line: u64,
     /// How the bars are read.
-    #[serde(skip)]
     pub(crate) legend: String,
     /// The rounds, a few to a table.
     pub(crate) tables: Vec<Table>,
     /// What happened, a round each.
-    #[serde(skip)]
     pub(crate) story: Vec<String>,
 }
 
@@ -54,14 +47,12 @@ pub(crate) struct Bar {
 }
 
 /// Rounds side by side.
-#[derive(Serialize)]
 pub(crate) struct Table {
     pub(crate) head: Vec<String>,
     pub(crate) rows: Vec<Row>,
 }
 
 /// A candidate, a reason for which votes are inactive, or the quota.
-#[derive(Serialize)]
 pub(crate) struct Row {
     pub(crate) name: String,
     pub(crate) is_candidate: bool,
@@ -69,7 +60,7 @@ pub(crate) struct Row {
 }
 
 /// The votes in one round; empty for somebody eliminated.
-#[derive(Clone, Default, Serialize)]
+#[derive(Clone, Default)]
 pub(crate) struct Cell {
     pub(crate) votes: String,
     /// The change since the round before.

@@ -1,7 +1,5 @@
 //! The steps of a decision, with those that say the same of every list gathered into tables.
 
-use serde::Serialize;
-
 use saylau_tally::outcome::{Step, Value};
 
 use saylau_words::citation;
@@ -9,8 +7,6 @@ use saylau_words::wording::{self, Names};
 use saylau_words::{Values, Words};
 
 /// A piece of the way from the count to the outcome.
-#[derive(Serialize)]
-#[serde(tag = "block", rename_all = "kebab-case")]
 pub(crate) enum Block {
     /// One step in a sentence.
     Sentence(Sentence),
@@ -23,7 +19,6 @@ pub(crate) enum Block {
 }
 
 /// One step in words.
-#[derive(Serialize)]
 pub(crate) struct Sentence {
     pub(crate) text: String,
     pub(crate) citation: String,
@@ -31,7 +26,6 @@ pub(crate) struct Sentence {
 }
 
 /// A comparison in words and figures.
-#[derive(Serialize)]
 pub(crate) struct ComparisonView {
     pub(crate) verdict: String,
     pub(crate) arithmetic: String,
@@ -39,7 +33,6 @@ pub(crate) struct ComparisonView {
 }
 
 /// Steps of one kind.
-#[derive(Serialize)]
 pub(crate) struct Table<Row> {
     pub(crate) citation: String,
     /// The key of the words for what the rows are about.
@@ -50,7 +43,6 @@ pub(crate) struct Table<Row> {
 }
 
 /// One list or region against a bar.
-#[derive(Serialize)]
 pub(crate) struct ComparisonRow {
     pub(crate) name: String,
     pub(crate) arithmetic: String,
@@ -59,7 +51,6 @@ pub(crate) struct ComparisonRow {
 }
 
 /// One list's seats by quota and remainder.
-#[derive(Serialize)]
 pub(crate) struct QuotaRow {
     pub(crate) name: String,
     pub(crate) votes: String,
@@ -70,7 +61,6 @@ pub(crate) struct QuotaRow {
 }
 
 /// One list's seats by highest averages.
-#[derive(Serialize)]
 pub(crate) struct AverageRow {
     pub(crate) name: String,
     pub(crate) votes: String,

@@ -62,7 +62,9 @@ const WORDS = {
       otherWording: "Дауыс беру күні Конституцияның басқа редакциясы күшінде болған.",
       provisionalOpen: "Нәтиже алдын ала: бекіту шарттары қаралмады.",
       signed: "Қол қойғандар: {list}.", missing: "Қол қоймағандар: {list}.", enough: "{n} қолтаңба бар, керегі {must}: жеткілікті.", notEnough: "{n} қолтаңба бар, керегі {must}: жеткіліксіз.",
-      foreign: "Комиссия мүшесінікі емес, саналмайды: {list}.", repeated: "Қайталанған, саналмайды: {list}.", dissents: "Ерекше пікір: {list}.", known: "Бұл — бақылау сомасын сіз көрсеткен комиссия.", ownWord: "Комиссия мен кілттерін нәтиженің өзі атайды. Комиссияның SHA-256 бақылау сомасы, оны жарияланғанымен салыстырыңыз: {sha256}", noCommission: "Нәтижеде комиссия аталмаған.", stranger: "бөтен",
+      foreign: "Комиссия мүшесінікі емес, саналмайды: {list}.", repeated: "Қайталанған, саналмайды: {list}.", dissents: "Ерекше пікір: {list}.", known: "Бұл — бақылау сомасын сіз көрсеткен комиссия.", ownWord: "Комиссия мен кілттерін нәтиженің өзі атайды. Комиссияның SHA-256 бақылау сомасы, оны жарияланғанымен салыстырыңыз: {sha256}",
+      byHand: "Комиссия қағаз хаттамаға өз қолымен қол қояды. Қолдарды сол жерден тексеріңіз: {all} мүшеден кемінде {must} мүшенің қолы керек.",
+      noCommission: "Нәтижеде комиссия аталмаған.", stranger: "бөтен",
       proves: "{stations} сандары {total} учаскенің жалпы қосындысына кірді: {votes}.", untrusted: "Осы бақылау сомасын жарияланғанымен салыстырыңыз: {root}", trusted: "Сіз сенетін бақылау сомасы: {root}",
     },
     accounts: {
@@ -164,7 +166,9 @@ const WORDS = {
       otherWording: "В день голосования действовала другая редакция Конституции.",
       provisionalOpen: "Результат предварительный: условия утверждения не рассматривались.",
       signed: "Подписали: {list}.", missing: "Не подписали: {list}.", enough: "Есть {n} {n|подпись|подписи|подписей}, а нужно {must}: этого достаточно.", notEnough: "Есть {n} {n|подпись|подписи|подписей}, а нужно {must}: этого недостаточно.",
-      foreign: "Не членов комиссии, не считаются: {list}.", repeated: "Повторные, не считаются: {list}.", dissents: "Особое мнение: {list}.", known: "Это комиссия, контрольную сумму которой вы указали.", ownWord: "Комиссию и её ключи называет сам результат. SHA-256 комиссии, сверьте с опубликованным: {sha256}", noCommission: "В результате комиссия не названа.", stranger: "посторонний",
+      foreign: "Не членов комиссии, не считаются: {list}.", repeated: "Повторные, не считаются: {list}.", dissents: "Особое мнение: {list}.", known: "Это комиссия, контрольную сумму которой вы указали.", ownWord: "Комиссию и её ключи называет сам результат. SHA-256 комиссии, сверьте с опубликованным: {sha256}",
+      byHand: "Комиссия подписывает бумажный протокол от руки. Проверьте подписи на нём: нужно не менее {must} из {all}.",
+      noCommission: "В результате комиссия не названа.", stranger: "посторонний",
       proves: "Числа по {stations} входят в общую сумму по {total} {total|участку|участкам|участкам}: {votes}.", untrusted: "Сверьте эту контрольную сумму с опубликованной: {root}", trusted: "Контрольная сумма, которой вы доверяете: {root}",
     },
     accounts: {
@@ -266,7 +270,9 @@ const WORDS = {
       otherWording: "On the day of the vote another wording of the Constitution was in force.",
       provisionalOpen: "The result is provisional: the conditions of a certification were not looked at.",
       signed: "Signed by: {list}.", missing: "Not signed by: {list}.", enough: "{n} {n|member has|members have} signed, and {must} must: that is enough.", notEnough: "{n} {n|member has|members have} signed, and {must} must: that is not enough.",
-      foreign: "By nobody of the commission, not counted: {list}.", repeated: "Repeated, not counted: {list}.", dissents: "Dissenting opinion: {list}.", known: "It is the commission whose checksum you gave.", ownWord: "The commission and its keys are named by the result itself. SHA-256 of the commission, compare it with the published one: {sha256}", noCommission: "The result names no commission.", stranger: "a stranger",
+      foreign: "By nobody of the commission, not counted: {list}.", repeated: "Repeated, not counted: {list}.", dissents: "Dissenting opinion: {list}.", known: "It is the commission whose checksum you gave.", ownWord: "The commission and its keys are named by the result itself. SHA-256 of the commission, compare it with the published one: {sha256}",
+      byHand: "The commission signs the printed protocol by hand. Look for the signatures there: it needs {must} of {all}.",
+      noCommission: "The result names no commission.", stranger: "a stranger",
       proves: "The figures of {stations} are in a total of {total} {total|station|stations}: {votes}.", untrusted: "Compare this checksum with the published one: {root}", trusted: "The checksum you trust: {root}",
     },
     accounts: {
@@ -359,9 +365,11 @@ function tellSignatures(facts, words, language) {
   const { commission, signed, missing, foreign, repeated, dissents } = facts;
   const nameOf = id => { const member = commission?.members.find(m => m.id === id); return member ? named_(member.name, language) || id : id ?? words.notes.stranger; };
   const list = ids => ids.map(nameOf).join("; ");
-  const lines = commission ? [fill(words.notes[facts.enough ? "enough" : "notEnough"], { n: signed.length, must: commission.must_sign }), fill(words.notes[facts.known ? "known" : "ownWord"], { sha256: facts.sha256 })] : [words.notes.noCommission];
+  const byHand = commission?.members.every(member => member.key === undefined);
+  const standing = byHand ? "byHand" : facts.enough ? "enough" : "notEnough";
+  const lines = commission ? [fill(words.notes[standing], { n: signed.length, all: commission.members.length, must: commission.must_sign }), fill(words.notes[facts.known ? "known" : "ownWord"], { sha256: facts.sha256 })] : [words.notes.noCommission];
   if (signed.length) lines.push(fill(words.notes.signed, { list: list(signed) }));
-  if (missing.length) lines.push(fill(words.notes.missing, { list: list(missing) }));
+  if (missing.length && !byHand) lines.push(fill(words.notes.missing, { list: list(missing) }));
   if (foreign.length) lines.push(fill(words.notes.foreign, { list: foreign.join("; ") }));
   if (repeated.length) lines.push(fill(words.notes.repeated, { list: repeated.join("; ") }));
   if (dissents.length) lines.push(fill(words.notes.dissents, { list: dissents.map(d => `${d.file} (${nameOf(d.member)})`).join("; ") }));

@@ -1,0 +1,111 @@
+//! What a contest is about: who is elected or what is asked, where, and on which day.
+
+use saylau_tally::election::ContestKind;
+use saylau_tally::law::Edition;
+use saylau_tally::text::Id;
+use saylau_words::Values;
+
+use super::blocks::Block;
+use super::contest::ContestPart;
+use crate::view::contest::is_question;
+use crate::view::titles;
+
+/// Headers that say where the votes are, and not what they are for.
+const NO_SUBJECT: [&str; 15] = [
+    "answer",
+    "choice",
+    "vote",
+    "votes",
+    "candidate",
+    "name",
+    "rank",
+    "ranking",
+    "preference",
+    "выбор",
+    "кандидат",
+    "голос",
+    "ответ",
+    "жауап",
+    "таңдау",
+];
+
+impl ContestPart<'_> {
+    /// The lines above its figures.
+    pub(super) fn about(&self) -> Vec<Block> {
+        let Self { record, contest, view, words, .. } = self;
+        let line = |key: &str, text: &str| Block::text(format!("{}: {text}", words.plain(key)));
+        let (is_by_law, is_one_of_many) = (!matches!(contest.kind, ContestKind::Custom(_)), record.results.len() > 1);
+        let names_office = !is_by_law && !is_question(contest) && self.own_title().is_some();
+        let mut blocks = Vec::new();
+        blocks.extend((is_one_of_many || names_office).then(|| Block::title(&view.title)));
+        blocks.extend(self.office().map(|key| line("protocol-office", &words.plain(key))));
+        if is_by_law && is_question(contest) && !names_referendum(&titles::election(&record.election, words)) {
+            blocks.push(Block::text(words.plain("kind-referendum")));
+        }
+        match self.question() {
+            Some(question) if !is_one_of_many => blocks.push(line("protocol-question", &question)),
+            None if is_question(contest) => {
+                blocks.push(Block::Blanks { labels: vec![words.plain("protocol-question")] });
+            }
+            _ => {}
+        }
+        if matches!(contest.kind, ContestKind::Referendum { amends_constitution: Some(true), .. }) {
+            blocks.push(Block::text(words.plain("protocol-amends")));
+        }
+        blocks.extend(self.place().map(Block::text));
+        blocks.extend(view.day.as_ref().map(|day| line("protocol-day", day)));
+        blocks.extend(view.kind.as_ref().filter(|_| !is_by_law && is_one_of_many).map(Block::text));
+        blocks
+    }
+
+    /// Its one constituency, or how many it has.
+    fn place(&self) -> Option<String> {
+        let Self { contest, words, .. } = self;
+        let named = |name: &str| format!("{}: {name}", words.plain("protocol-constituency"));
+        let is_national =
+            matches!(contest.kind, ContestKind::President | ContestKind::MajilisList | ContestKind::Referendum { .. });
+        match &self.view.constituencies[..] {
+            [only] if only.id == Id::nation().as_str() => is_national.then(|| named(&words.plain("protocol-nation"))),
+            [only] => Some(named(&only.name)),
+            many => {
+                let key =
+                    if contest.kind == ContestKind::Senate { "protocol-regions" } else { "protocol-constituencies" };
+                Some(words.say(key, &Values::default().number("constituencies", many.len() as u64, words)))
+            }
+        }
+    }
+
+    /// The question that was put to the voters, where anybody gave it.
+    pub(super) fn question(&self) -> Option<String> {
+        let is_referendum = matches!(self.contest.kind, ContestKind::Referendum { .. });
+        let of_election = Some(titles::election(&self.record.election, self.words));
+        let of_election =
+            of_election.filter(|title| self.record.results.len() == 1 && (is_referendum || title.contains('?')));
+        let mut given = self.own_title().into_iter().chain(of_election).filter(|_| is_question(self.contest));
+        given.find(|title| title.contains('?') || !names_referendum(title))
+    }
+
+    /// Its title, where that says more than the title of the election.
+    fn own_title(&self) -> Option<String> {
+        let title = &self.view.title;
+        let says_more = (titles::has_title(self.contest) || title.contains('?'))
+            && *title != titles::election(&self.record.election, self.words)
+            && !NO_SUBJECT.contains(&title.to_lowercase().as_str());
+        says_more.then(|| title.clone())
+    }
+
+    fn office(&self) -> Option<&'static str> {
+        Some(match self.contest.kind {
+            ContestKind::President => "office-president",
+            ContestKind::MajilisList if Edition::has_kurultai(self.record.election.date) => "office-kurultai",
+            ContestKind::MajilisList | ContestKind::MajilisConstituency => "office-majilis",
+            ContestKind::Senate => "office-senate",
+            ContestKind::Maslikhat { .. } => "office-maslikhat",
+            ContestKind::Referendum { .. } | ContestKind::Custom(_) => return None,
+        })
+    }
+}
+
+fn names_referendum(title: &str) -> bool {
+    ["referendum", "референдум"].iter().any(|word| title.to_lowercase().contains(word))
+}

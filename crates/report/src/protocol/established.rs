@@ -1,0 +1,56 @@
+//! The voters and ballots that a commission establishes: only what was stated or counted, and nothing assumed.
+
+use saylau_tally::count::{Account, Count, Figure};
+use saylau_tally::election::ContestKind;
+
+use super::blocks::{Block, Column, figure};
+use super::contest::ContestPart;
+use crate::view::quorum::Quorum;
+use crate::view::{accounts, assumed, places};
+
+impl ContestPart<'_> {
+    /// The table of a count, in digits and in words.
+    pub(super) fn established(&self, count: &Count, quorum: Option<&Quorum>) -> Option<Block> {
+        let Self { record, contest, words, .. } = self;
+        let rows = self.accounts(count).into_iter().map(|(name, number)| {
+            let (digits, in_words) = figure(number, words);
+            [name, digits, in_words]
+        });
+        let is_known = count.account(Account::Issued).is_some() || !assumed::lacks_invalid(record, contest);
+        // The share of a quorum is never rounded onto its bar.
+        let turnout = quorum.filter(|quorum| quorum.is_turnout).map(|quorum| quorum.share.clone());
+        let turnout = turnout.or_else(|| accounts::turnout(contest, count, words)).filter(|_| is_known);
+        let turnout = turnout.map(|share| [words.plain("accounts-turnout"), share, String::new()]);
+        Block::table([(Column::Text, ""), (Column::Figure, ""), (Column::Note, "")], rows.chain(turnout), words)
+    }
+
+    /// The lines of a count with their numbers, in the order of a protocol.
+    pub(super) fn accounts(&self, count: &Count) -> Vec<(String, u64)> {
+        let Self { record, contest, words, .. } = self;
+        if count.stations == 0 {
+            return Vec::new();
+        }
+        let lacks_invalid = assumed::lacks_invalid(record, contest);
+        let is_summed = count.account(Account::InBoxes).is_none() && !lacks_invalid;
+        let cast = accounts::ballots(contest, count).filter(|_| is_summed);
+        let mut whole = count.clone();
+        if let Some(sum) = accounts::valid(contest, count) {
+            whole.accounts.insert(Account::Valid, Figure { sum, stations: count.stations });
+        }
+        let has_stations = contest.kind != ContestKind::Senate && places::are_stations(record, contest);
+        let stations = accounts::stations(count).filter(|_| has_stations);
+        let mut lines: Vec<_> = stations.map(|number| (words.plain("protocol-stations"), number)).into_iter().collect();
+        for row in accounts::rows(contest, &whole, words) {
+            if row.account == Account::Invalid {
+                lines.extend(cast.map(|number| (words.plain("protocol-cast"), number)));
+            }
+            let is_filled_in = lacks_invalid && matches!(row.account, Account::Invalid | Account::InBoxes);
+            match row.partial.or_else(|| is_filled_in.then(|| words.plain("protocol-as-far-as-stated"))) {
+                _ if is_filled_in && row.number == 0 => {}
+                Some(remark) => lines.push((format!("{} ({remark})", row.name), row.number)),
+                None => lines.push((row.name, row.number)),
+            }
+        }
+        lines
+    }
+}

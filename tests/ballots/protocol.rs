@@ -1,0 +1,140 @@
+//! What a commission signs, from the files that it has.
+
+use super::{Desk, numbered};
+
+const PRESIDENT: &str = "a.csv --kind president --date 2005-12-04";
+
+/// Certifies a table, and gives the signed text and the annexes of its protocol, with `|` between cells and sentences.
+fn protocol(desk: &Desk, table: &str, line: &str) -> (String, String) {
+    desk.save("a.csv", table).said(&format!("certify {line} --out out"));
+    desk.said("protocol out --lang en");
+    let text = |html: &str| {
+        let texts = html.split(['<', '>']).step_by(2).map(str::trim).filter(|text| !text.is_empty());
+        texts.collect::<Vec<_>>().join("|")
+    };
+    let page = desk.read("out-protocol.html");
+    assert!(!page.contains(" --"), "{page}");
+    let (signed, annexes) = page.split_once("<main>").unwrap().1.split_once("<div class=\"annexes\">").unwrap();
+    (text(signed), text(annexes))
+}
+
+#[track_caller]
+fn has(text: &str, parts: &[&str]) {
+    for part in parts {
+        assert!(text.contains(part), "`{part}` is not in\n{text}");
+    }
+}
+
+#[test]
+fn a_correction_is_signed_with_its_reason_and_with_old_beside_new_figures_and_outcomes() {
+    let (desk, act) = (Desk::new(), "2005-12-05,Secretary,Recount act 5,contest,17");
+    desk.save(
+        "c.csv",
+        format!("date,author,reason,contest,station,figure,old,new\n{act},Ash,300,400\n{act},Elm,400,300\n"),
+    );
+    let table = "station,invalid,Ash,Elm\n17,8,300,400\n18,0,260,240\n";
+    let (signed, _) = protocol(&desk, table, &format!("{PRESIDENT} --corrections c.csv"));
+    has(&signed, &["Secretary, 5 December 2005. Reason: Recount act 5", "17|Votes: Ash|300|400", "Votes: Ash|560|660"]);
+    has(&signed, &["Elm is elected.|Ash is elected.", "Ballots cast|1,208", "Valid ballots|1,200", "|Seal|"]);
+    has(&desk.read("out/report.html"), &["votes: Elm: 640 → <b>540</b>"]);
+}
+
+#[test]
+fn what_was_accepted_is_signed_with_its_station_and_reason_however_many_there_are() {
+    let rows = (1..=120).map(|at| format!("{},{},8,{},300\n", 4700 + at, 768 + at, 400 + at));
+    let table = "station,in_boxes,invalid,Ash,Elm\n".to_owned() + &rows.collect::<Vec<_>>().concat();
+    let (signed, annexes) =
+        protocol(&Desk::new(), &table, &format!("{PRESIDENT} --accept boxes-not-accounted --reason Flood"));
+    has(
+        &signed,
+        &["Reason: Flood", "4701|Ballots in the boxes are not accounted for. The box held 769", "120 accepted in all"],
+    );
+    has(&annexes, &["decided on the day of voting."]);
+}
+
+#[test]
+fn a_lot_is_signed_with_its_day() {
+    let line = "a.csv --rule plurality --seats 1 --date 2024-06-09 --lot Elm --decided-on 2024-06-11";
+    let (signed, _) = protocol(&Desk::new(), "candidate,votes\nAsh,40\nElm,40\n", line);
+    has(&signed, &["Ash, Elm|Elm (lot)|Election commission|11 June 2024"]);
+}
+
+#[test]
+fn nothing_is_established_that_was_only_assumed() {
+    for (header, more, are_stations) in
+        [("region", "", false), ("район", "", false), ("station", "000", false), ("УИК", "", true)]
+    {
+        let table =
+            format!("{header},on_list,Ash,Elm\nAkmola,900{more},400{more},200\nAktobe,800{more},310{more},215\n");
+        let (signed, annexes) = protocol(&Desk::new(), &table, PRESIDENT);
+        assert_eq!(signed.contains("stations counted|2|"), are_stations, "{signed}");
+        assert!(["nvalid", "Turnout", "are only"].iter().all(|assumed| !signed.contains(assumed)), "{signed}");
+        has(&annexes, &["state no invalid ballots", if are_stations { "only 2 stations" } else { "only 2 places" }]);
+    }
+}
+
+#[test]
+fn the_decision_names_everybody_elected_in_the_natural_order_of_constituencies() {
+    let table = "constituency,candidate,votes\n10,Ash,30\n10,Elm,19\n2,Oak,28\n2,Yew,23\n1,Fir,12\n1,Lime,41\n";
+    let (signed, _) = protocol(&Desk::new(), table, "a.csv --kind majilis-constituency --date 2023-03-19");
+    let elected = "Constituency 1|Lime is elected.|Constituency 2|Oak is elected.|Constituency 10|Ash is elected.";
+    has(signed.split_once("|Decision|").unwrap().1, &[elected]);
+}
+
+#[test]
+fn a_referendum_has_its_question_or_a_line_to_write_it_on() {
+    let ballots = numbered("ballot,answer", &[("yes", 50), ("no", 20)]);
+    for (title, expected) in [("", "|Question|"), (" --title Build?", "|Question: Build?|")] {
+        let line = format!("a.csv --kind referendum --date 2004-09-19 --voters 100{title}");
+        has(&protocol(&Desk::new(), &ballots, &line).0, &[expected]);
+    }
+}
+
+#[test]
+fn all_lists_with_the_most_seats_are_named() {
+    let table = "party,votes\nAsh,4100\nElm,3900\nFir,2000\n";
+    let (signed, _) = protocol(&Desk::new(), table, "a.csv --kind majilis-list --date 2004-09-19");
+    has(&signed, &["Ash and Elm win 4 seats each, of 10.|Other seats: Fir\u{a0}— 2."]);
+}
+
+#[test]
+fn a_member_has_the_whole_name_and_nothing_else() {
+    for (header, row) in [
+        ("name,party name", "Alder Ann Lee,Harvest"),
+        ("party name,user name,surname,first name,middle name", "Harvest,aalder,Alder,Ann,Lee"),
+        ("Фамилия,Имя,Отчество,Наименование организации", "Alder,Ann,Lee,School"),
+        ("Партия атауы,Тегі,Аты,Әкесінің аты", "Harvest,Alder,Ann,Lee"),
+        ("surname,full name", "Alder,Alder Ann Lee"),
+        ("Name (en),Name (ru)", "Alder Ann Lee,Олдер Анна"),
+        ("party,person", "Harvest,Alder Ann Lee"),
+    ] {
+        let desk = Desk::new();
+        desk.save("m.csv", format!("{header},role\n{row},chairperson\n"));
+        let (signed, _) =
+            protocol(&desk, "candidate,votes\nAsh,70\nElm,30\n", &format!("{PRESIDENT} --commission m.csv"));
+        has(&signed, &["|Alder Ann Lee|chairperson|"]);
+    }
+}
+
+#[test]
+fn a_commission_without_keys_lacks_no_digital_signature() {
+    let desk = Desk::new();
+    desk.save("m.csv", "name,role\nA. Alder,chairperson\nB. Birch,secretary\nC. Cedar,member\n");
+    protocol(&desk, "candidate,votes\nAsh,70\nElm,30\n", &format!("{PRESIDENT} --commission m.csv"));
+    for text in [desk.said("verify out"), desk.read("out/report.html")] {
+        has(&text, &["C. Cedar", "signs the printed protocol by hand", "2 of 3"]);
+        assert!(["not signed", "Signed by 0", "Nobody has signed"].iter().all(|said| !text.contains(said)), "{text}");
+    }
+    assert_ne!(desk.run("verify out --commission m.csv --require-signatures", &[]).code, Some(0));
+}
+
+#[test]
+fn the_name_of_a_file_turns_no_text() {
+    let (desk, name) = (Desk::new(), "north\u{202e}htuos.csv");
+    desk.save(name, "station,Ash,Elm\n1,,950\n2,1240,1130\n3,1402,777\n");
+    let run = desk.run(&format!("certify {name} --rule plurality --seats 1 --date 2024-06-09 --out out"), &[]);
+    desk.said("protocol out");
+    for text in [run.stdout, run.stderr, desk.read("out/report.html"), desk.read("out-protocol.html")] {
+        assert!(text.contains("htuos") && !text.contains('\u{202e}'), "{text}");
+    }
+}
